@@ -66,6 +66,11 @@ export interface GraphSource {
   readonly numericAttributes?: NumericAttributes;
   /** The numeric node attributes that a Simulation uses, in alphabetical order; absent: none. */
   readonly usedAttributes?: readonly string[];
+  /**
+   * Set if a node table has added attributes: its text, which names nodes by their labels, and these attributes. They are
+   * never used ones, since the spec has the table.
+   */
+  readonly nodeTable?: { readonly text: string; readonly columns: readonly string[] };
   /** The edges with their numeric attributes, such as `weight`; absent if they have none. */
   readonly listedEdges?: ListedEdges;
   /** The edge attributes that a Simulation uses, in alphabetical order. Only these are part of hashes and resources. */
@@ -101,7 +106,10 @@ export type UsedAttributes = Pick<GraphSource, 'usedAttributes' | 'usedEdgeAttri
 export function useAttributes(source: GraphSource, ...uses: UsedAttributes[]): GraphSource {
   let result = source;
   for (const kind of ['usedAttributes', 'usedEdgeAttributes'] as const) {
-    const names = [...new Set(uses.flatMap((use) => use[kind] ?? []))].sort();
+    const ofTable = kind === 'usedAttributes' ? source.nodeTable?.columns : [];
+    const names = [...new Set(uses.flatMap((use) => use[kind] ?? []))]
+      .filter((name) => !ofTable?.includes(name))
+      .sort();
     if (JSON.stringify(names) === JSON.stringify(source[kind] ?? [])) continue;
     const { [kind]: _, ...rest } = result;
     result = names.length > 0 ? { ...rest, [kind]: names } : rest;

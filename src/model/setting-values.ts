@@ -3,6 +3,7 @@ import {
   appliesIn,
   modeOf,
   numberOf,
+  SETTINGS,
   type SettingName,
   type SimulationSpec,
   settingsWhere,
@@ -37,8 +38,9 @@ export function settingValues(spec: Partial<SimulationSpec>): SettingValues {
   const filled: Record<string, unknown> = {
     ...Object.fromEntries(values),
     source: isSource ? String(spec.source ?? 'random') : undefined,
-    // An uplink is the number upload_mbit, and absent if it is unlimited.
-    upload: undefined,
+    // One uplink for all is the number upload_mbit, and absent if it is unlimited.
+    upload: spec.upload === 'nodes' ? spec.upload : undefined,
+    nodeTable: spec.nodeTable && SETTINGS.nodeTable.text(spec.nodeTable),
     uplink: spec.uplink,
     ...(!spec.live && { live: undefined }),
     ...(!isSource && { sources: undefined }),

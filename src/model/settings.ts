@@ -3,18 +3,28 @@
  * studies, the library's options, the page's form, columns and the conditions of comparisons all follow from it.
  */
 
+import { bytesToHex } from '@noble/hashes/utils.js';
 import { z } from 'zod';
 import { wordsOf } from '../base/errors/index.ts';
+import { createSha256 } from '../base/runtime/sha256.ts';
 import { amountIn, amountProblem, withUnit } from '../base/schema/amount.ts';
 import { isList, mapOf, orOne } from '../base/schema/index.ts';
 import { amountOf, amountText, type Dimension } from '../base/schema/units.ts';
 import { CONNECT } from '../graph/generators/connect.ts';
 import { NODE_ORDERS } from '../graph/index.ts';
+import { MAX_NODE_TABLE_LENGTH, TOO_LONG } from '../graph/node-data/node-table.ts';
 import { faultSpec, untilSpec } from './faults/fault-spec.ts';
 import { AGGREGATES } from './node/aggregate.ts';
 import { SCHEDULES } from './schedule/schedule.ts';
 import { regionsSpec, SHIPPED_REGIONS } from './time/regions.ts';
-import { DEFAULT_STREAMS, LONGEST_TIME, MOST_ITEMS, STREAMS, UPLINKS } from './time/settings.ts';
+import {
+  DEFAULT_STREAMS,
+  LONGEST_TIME,
+  MAX_UPLOAD,
+  MOST_ITEMS,
+  STREAMS,
+  UPLINKS,
+} from './time/settings.ts';
 
 /** How a simulation is played: in rounds, or in time with an exchange protocol or with a timed one. */
 export type Mode = 'rounds' | 'exchanges' | 'broadcasts';
@@ -67,6 +77,13 @@ const LONGEST_KEY = 317;
 /** Maximum length of the text that names the sources. */
 export const LONGEST_SOURCE = 10_000;
 
+/** Returns what rows and comparisons call a node table: the beginning of its hash, such as table:3fa9c1d2. */
+function nodeTableName(table: string): string {
+  const hash = createSha256();
+  hash.update(table);
+  return `table:${bytesToHex(hash.digest()).slice(0, 8)}`;
+}
+
 const node = z.union(
   [z.int().min(0), z.string().max(LONGEST_SOURCE)],
   `it must be a node or a list of nodes, with at most ${LONGEST_SOURCE} characters`,
@@ -116,7 +133,7 @@ const positiveTime = { ...time, schema: amountIn('duration', { ...TIMES, least: 
 /** A duration or a range of two gets its one text. The planner reads all other texts. */
 const latency = withUnit((text, refuse) => {
   if (text.trim() === '') return refuse('it is empty: give a duration, such as 50ms');
-  if (!/^-?\.?\d/.test(text.trim()) || /\.csv$|[/\\]/i.test(text)) return text;
+  if (!/^-?\.?\d/.test(text.trim()) || /\.(csv|tsv|txt|md|xlsx|gz)$|[/\\]/i.test(text)) return text;
   const ends = text.split('..');
   const problem = ends.map((end) => amountProblem(end, 'duration', TIMES)).find(Boolean);
   if (problem)
@@ -269,7 +286,7 @@ export const SETTINGS = {
   },
   source: {
     schema: source,
-    help: 'with start: source, the informed nodes by id or name, such as ann,bob; or random or max-degree',
+    help: 'with start: source, the informed nodes by id or name, such as ann,bob; by an attribute, such as class=home; or random or max-degree',
     defaultText: 'random',
     role: 'condition',
     flag: 'nodes',
@@ -338,6 +355,13 @@ export const SETTINGS = {
     role: 'other',
     column: null,
   },
+  nodeTable: {
+    schema: z.string().min(1).max(MAX_NODE_TABLE_LENGTH, TOO_LONG),
+    help: 'a table with attributes of the nodes, such as region, latitude, longitude, upload or class. Without a graph, each row is a node, or a group of nodes if it has a count. Flags and studies name a file; elsewhere it is the text in CSV',
+    role: 'condition',
+    flag: 'file',
+    text: (table?: string) => (table === undefined ? 'none' : nodeTableName(table)),
+  },
   peers: {
     schema: z.int().min(1).max(10_000),
     help: 'number of neighbors of each node in the random graph that a broadcast protocol gets without a graph file',
@@ -348,7 +372,7 @@ export const SETTINGS = {
   latency: {
     ...time,
     schema: latency,
-    help: `the delay of a message, one way: 50ms; 10ms..150ms, drawn for each pair of nodes; edges or edges:NAME, a number of each edge in ms; distance, from the nodes' coordinates; regions, or some of them as in regions:east-us,west-europe (${SHIPPED_REGIONS.names.join(', ')}); or a CSV file with a table of regions`,
+    help: `the delay of a message, one way: 50ms; 10ms..150ms, drawn for each pair of nodes; edges or edges:NAME, a number of each edge; distance, from the nodes' coordinates; regions, or some of them as in regions:east-us,west-europe (${SHIPPED_REGIONS.names.join(', ')}); or a file with a table of sites`,
     defaultText: 'rounds instead of time; 50ms for a broadcast protocol; 0ms with a period',
     role: 'condition',
     flag: 'delay',
@@ -363,6 +387,32 @@ export const SETTINGS = {
     column: null,
     whyOne: 'list the files of several tables in latency',
   },
+  roundTrip: {
+    schema: z.boolean(),
+    help: 'whether the latencies of a table or of edges are round trips, which are halved',
+    defaultText: 'what their header, title or name says, or else false',
+    role: 'condition',
+    modes: TIME,
+    whyOne: 'the numbers of a file have one meaning',
+  },
+  latencyUnit: {
+    schema: z.enum(['s', 'ms', 'us', 'ns']),
+    help: 'the unit of the latencies of a table or of edges',
+    defaultText: 'what their header, title or name says, or else ms',
+    role: 'condition',
+    modes: TIME,
+    flag: 'unit',
+    whyOne: 'the numbers of a file have one unit',
+  },
+  latencyColumn: {
+    schema: text.min(1),
+    help: 'the column of a table with the latencies, by name or by number from 1; or the attribute of edges',
+    defaultText: 'the mean or the median, if there are several',
+    role: 'other',
+    modes: TIME,
+    column: null,
+    whyOne: 'to compare the numbers of edges, list them in latency, as in edges:min,edges:max',
+  },
   jitter: {
     ...time,
     help: 'mean of a random extra delay of each message',
@@ -370,8 +420,8 @@ export const SETTINGS = {
     role: 'condition',
   },
   upload: {
-    schema: amountIn('rate', { least: 1, most: 1e13 }, 'unlimited'),
-    help: 'the uplink of each node, per second, such as 20Mbit',
+    schema: amountIn('rate', { least: 1, most: MAX_UPLOAD }, 'unlimited', 'nodes'),
+    help: 'the uplink of each node, per second, such as 20Mbit; or nodes, for the node attribute upload or host_bandwidth_up',
     default: 'unlimited',
     role: 'condition',
     modes: TIME,

@@ -166,7 +166,17 @@ const faults = z.strictObject({
       until: delay.optional(),
     }),
   ),
-  partitions: few(z.strictObject({ nodes, from: count, until: count, isOneWay: z.boolean() })),
+  partitions: few(
+    z.strictObject({
+      nodes,
+      from: count,
+      until: count,
+      isOneWay: z.boolean(),
+      isInbound: z.literal(true).optional(),
+      isOfDatagrams: z.literal(true).optional(),
+      peers: nodes.optional(),
+    }),
+  ),
   slow: z
     .strictObject({ nodes, delay, from: delay, until: delay.or(z.literal(Infinity)) })
     .optional(),
@@ -208,7 +218,18 @@ const time = z.strictObject({
       kind('regions', { count, delays: amounts, regionOf: z.instanceof(Uint32Array) }),
     ]),
     jitter: delay,
-    upload: atLeast(1).nullable(),
+    upload: z
+      .union(
+        [
+          atLeast(1),
+          numbers.refine(
+            (all) => all.every((rate) => rate >= 1 && rate < Infinity),
+            'must be at least 1',
+          ),
+        ],
+        'must be finite',
+      )
+      .nullable(),
     uplink: word(UPLINKS).optional(),
     streams: word(STREAMS),
     streamTimeout: delay,
@@ -246,7 +267,7 @@ const setup: z.ZodType<Setup> = z.strictObject({
       source: z.union([
         z.enum(['random', 'max-degree']),
         z.strictObject({ node: count }),
-        z.strictObject({ nodes: counts }),
+        z.strictObject({ nodes: counts, isDrawn: z.literal(true).optional() }),
       ]),
       count: count.optional(),
     }),
@@ -284,7 +305,7 @@ function mismatchOf(given: Setup): [path: string[], problem: string] | undefined
       path: [...learning, field, name.slice(0, 60)],
       array,
     }));
-  const latency = given.time?.network.latency;
+  const { latency, upload } = given.time?.network ?? {};
   const ofLatency = (...fields: string[]) =>
     fields.map((field) => ({
       path: ['time', 'network', 'latency', field],
@@ -303,6 +324,7 @@ function mismatchOf(given: Setup): [path: string[], problem: string] | undefined
   }
   const byNode = [
     ...ofLatency('latitudes', 'longitudes', 'regionOf'),
+    { path: ['time', 'network', 'upload'], array: typeof upload === 'number' ? null : upload },
     { path: ['rates'], array: rates },
     { path: ['start', 'values'], array: start.kind === 'values' ? start.values : null },
     { path: [...learning, 'numbers'], array: numbers },
@@ -328,7 +350,12 @@ function mismatchOf(given: Setup): [path: string[], problem: string] | undefined
     return [['rates'], `add up to ${ticks}, but this graph has at most ${mostTicks(graph)}`];
   }
   for (const field of ['outages', 'partitions', 'slow', 'join'] as const) {
-    for (const { nodes } of [faults?.[field] ?? []].flat()) {
+    const selections = [faults?.[field] ?? []]
+      .flat()
+      .flatMap((fault) =>
+        'peers' in fault && fault.peers ? [fault.nodes, fault.peers] : fault.nodes,
+      );
+    for (const nodes of selections) {
       const fits =
         nodes.kind === 'random'
           ? nodes.count <= nodeCount

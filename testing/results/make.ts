@@ -1,9 +1,10 @@
 // node testing/results/make.ts CHECKOUT FOLDER [GROUP]: creates small results folders of each kind with the code of a
-// checkout. GROUP is rounds (the default), time, membership, live, imports, rules-1, rules-2, no-window, window or study.
+// checkout. GROUP is rounds (the default), time, membership, live, imports, rules-1, rules-2, no-window, window, study,
+// unconverted or networks.
 // The results are committed (format-1 …), and every later version must list, verify, resume and repeat them
 // (src/apps/cli/earlier-results.test.ts). They are created once for each format, and never again with a later version.
 import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
+import { cpSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { CORRECTED, CORRECTED_STREAMS } from '../../src/apps/cli/corrected.fixture.ts';
@@ -28,6 +29,8 @@ try {
   else if (process.argv[4]?.startsWith('rules-')) makeCorrected(process.argv[4], CORRECTED);
   else if (process.argv[4]?.endsWith('window')) makeCorrected(process.argv[4], CORRECTED_STREAMS);
   else if (process.argv[4] === 'study') makeStudy();
+  else if (process.argv[4] === 'unconverted') makeFromNames('unconverted');
+  else if (process.argv[4] === 'networks') makeNetworks();
   else makeInRounds();
 } finally {
   rmSync(STUDY, { recursive: true });
@@ -123,6 +126,29 @@ function makeCorrected(group: string, commands: typeof CORRECTED): void {
   for (const [name, flags] of Object.entries(commands)) {
     play(`time-${group}-${name}`, ...flags.split(' '), '--protocols', 'protocols');
   }
+}
+
+/** Versions that neither converted the latencies of edges nor placed nodes by their names wrote the group `unconverted`. */
+function makeFromNames(group: string): void {
+  const flood = 'pings.csv --protocol flood --items 2 --repetitions 2 --latency'.split(' ');
+  play(`time-${group}-edges`, ...flood, 'edges:rtt_ms');
+  play(`time-${group}-sites`, ...flood, 'sites.csv');
+}
+
+function makeNetworks(): void {
+  makeFromNames('converted');
+  const groups = '--node-table groups.csv --repetitions 2 --latency regions --upload nodes';
+  const flood = `${groups} --protocol flood --items 3 --source class=home --crash name=dc-2@1s`;
+  play('time-node-table', ...flood.split(' '));
+  const cut = '--partition region=east-us:inbound:datagrams:name!=home-1@1s-9s --duration 20s';
+  play('time-selections', ...`${groups} --protocol swim ${cut}`.split(' '));
+  const sites = [...Array(101).keys()];
+  const rows = sites.map((from) => `${sites.map((to) => Math.abs(from - to))}\n`);
+  writeFileSync(join(STUDY, 'line.csv'), rows.join(''));
+  play(
+    'time-packed',
+    ...'--nodes 8 --protocol flood --repetitions 2 --latency line.csv'.split(' '),
+  );
 }
 
 function makeStudy(): void {

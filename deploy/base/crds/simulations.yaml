@@ -178,6 +178,9 @@ spec:
                 - rule: has(self.nodes) == has(oldSelf.nodes) && (!has(self.nodes) || self.nodes == oldSelf.nodes)
                   message: "spec.nodes cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
+                - rule: has(self.nodeTable) == has(oldSelf.nodeTable) && (!has(self.nodeTable) || self.nodeTable == oldSelf.nodeTable)
+                  message: "spec.nodeTable cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
                 - rule: has(self.peers) == has(oldSelf.peers) && (!has(self.peers) || self.peers == oldSelf.peers)
                   message: "spec.peers cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
@@ -186,6 +189,15 @@ spec:
                   reason: FieldValueForbidden
                 - rule: has(self.regions) == has(oldSelf.regions) && (!has(self.regions) || self.regions == oldSelf.regions)
                   message: "spec.regions cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                - rule: has(self.roundTrip) == has(oldSelf.roundTrip) && (!has(self.roundTrip) || self.roundTrip == oldSelf.roundTrip)
+                  message: "spec.roundTrip cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                - rule: has(self.latencyUnit) == has(oldSelf.latencyUnit) && (!has(self.latencyUnit) || self.latencyUnit == oldSelf.latencyUnit)
+                  message: "spec.latencyUnit cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                - rule: has(self.latencyColumn) == has(oldSelf.latencyColumn) && (!has(self.latencyColumn) || self.latencyColumn == oldSelf.latencyColumn)
+                  message: "spec.latencyColumn cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                 - rule: has(self.jitter) == has(oldSelf.jitter) && (!has(self.jitter) || self.jitter == oldSelf.jitter)
                   message: "spec.jitter cannot be changed: create a Simulation with another name"
@@ -407,7 +419,7 @@ spec:
                     - random
                     - source
                 source:
-                  description: "with start: source, the informed nodes by id or name, such as ann,bob; or random or max-degree (default: random)"
+                  description: "with start: source, the informed nodes by id or name, such as ann,bob; by an attribute, such as class=home; or random or max-degree (default: random)"
                   minimum: 0
                   maximum: 9007199254740991
                   maxLength: 10000
@@ -466,6 +478,10 @@ spec:
                             maximum: 9007199254740991
                             maxLength: 1000
                             x-kubernetes-int-or-string: true
+                        where:
+                          description: the nodes that it affects, by an attribute, such as class=home or region=east-us+west-europe; != selects the others
+                          type: string
+                          maxLength: 10000
                         at:
                           description: the round or time from which on the nodes are down
                           minimum: 1
@@ -519,6 +535,10 @@ spec:
                             maximum: 9007199254740991
                             maxLength: 1000
                             x-kubernetes-int-or-string: true
+                        where:
+                          description: the nodes that it affects, by an attribute, such as class=home or region=east-us+west-europe; != selects the others
+                          type: string
+                          maxLength: 10000
                         session:
                           type: object
                           required:
@@ -606,6 +626,10 @@ spec:
                             maximum: 9007199254740991
                             maxLength: 1000
                             x-kubernetes-int-or-string: true
+                        where:
+                          description: the nodes that it affects, by an attribute, such as class=home or region=east-us+west-europe; != selects the others
+                          type: string
+                          maxLength: 10000
                         community:
                           description: "the community that is cut off; requires communities: planted"
                           minimum: 0
@@ -627,6 +651,16 @@ spec:
                         oneWay:
                           description: "lose only messages from the chosen nodes to the others (default: false)"
                           type: boolean
+                        inbound:
+                          description: "in time: lose only messages from the others to the chosen nodes"
+                          type: boolean
+                        datagrams:
+                          description: "in time: lose only datagrams, as if UDP were blocked"
+                          type: boolean
+                        peers:
+                          description: "in time: the nodes on the other side, such as region=west-europe; all includes the chosen ones (default: the others)"
+                          type: string
+                          maxLength: 10000
                     pause:
                       description: nodes that are down for a while and keep their state
                       type: object
@@ -652,6 +686,10 @@ spec:
                             maximum: 9007199254740991
                             maxLength: 1000
                             x-kubernetes-int-or-string: true
+                        where:
+                          description: the nodes that it affects, by an attribute, such as class=home or region=east-us+west-europe; != selects the others
+                          type: string
+                          maxLength: 10000
                         length:
                           description: "in time: the length of repeated pauses, which from and until may limit"
                           minimum: -9007199254740991
@@ -704,6 +742,10 @@ spec:
                             maximum: 9007199254740991
                             maxLength: 1000
                             x-kubernetes-int-or-string: true
+                        where:
+                          description: the nodes that it affects, by an attribute, such as class=home or region=east-us+west-europe; != selects the others
+                          type: string
+                          maxLength: 10000
                         from:
                           description: the time at which the nodes crash
                           minimum: -9007199254740991
@@ -743,6 +785,10 @@ spec:
                             maximum: 9007199254740991
                             maxLength: 1000
                             x-kubernetes-int-or-string: true
+                        where:
+                          description: the nodes that it affects, by an attribute, such as class=home or region=east-us+west-europe; != selects the others
+                          type: string
+                          maxLength: 10000
                         delay:
                           description: how long each message waits at such a node before it is handled
                           minimum: -9007199254740991
@@ -788,6 +834,10 @@ spec:
                             maximum: 9007199254740991
                             maxLength: 1000
                             x-kubernetes-int-or-string: true
+                        where:
+                          description: the nodes that it affects, by an attribute, such as class=home or region=east-us+west-europe; != selects the others
+                          type: string
+                          maxLength: 10000
                         at:
                           description: the time at which the nodes start
                           minimum: -9007199254740991
@@ -864,13 +914,18 @@ spec:
                   type: integer
                   minimum: 2
                   maximum: 10000000
+                nodeTable:
+                  description: a table with attributes of the nodes, as CSV with a header. With nodes, each row is a node, or a group of nodes if it has a count
+                  type: string
+                  minLength: 1
+                  maxLength: 32000
                 peers:
                   description: "number of neighbors of each node in the random graph that a broadcast protocol gets without a graph file (default: 20, or fewer on few nodes)"
                   type: integer
                   minimum: 1
                   maximum: 10000
                 latency:
-                  description: "the delay of a message, one way: 50ms; 10ms..150ms, drawn for each pair of nodes; edges or edges:NAME, a number of each edge in ms; distance, from the nodes' coordinates; regions, or some of them as in regions:east-us,west-europe (East US, West US 2, Brazil South, West Europe, Central India, Southeast Asia, Japan East, Australia East); or a CSV file with a table of regions (default: rounds instead of time; 50ms for a broadcast protocol; 0ms with a period)"
+                  description: "the delay of a message, one way: 50ms; 10ms..150ms, drawn for each pair of nodes; edges or edges:NAME, a number of each edge; distance, from the nodes' coordinates; regions, or some of them as in regions:east-us,west-europe (East US, West US 2, Brazil South, West Europe, Central India, Southeast Asia, Japan East, Australia East); or a file with a table of sites (default: rounds instead of time; 50ms for a broadcast protocol; 0ms with a period)"
                   minimum: -9007199254740991
                   maximum: 9007199254740991
                   maxLength: 1000
@@ -901,6 +956,22 @@ spec:
                           type: number
                           minimum: 0
                           maximum: 3600000
+                roundTrip:
+                  description: "whether the latencies of a table or of edges are round trips, which are halved (default: what their header, title or name says, or else false)"
+                  type: boolean
+                latencyUnit:
+                  description: "the unit of the latencies of a table or of edges (default: what their header, title or name says, or else ms)"
+                  type: string
+                  enum:
+                    - s
+                    - ms
+                    - us
+                    - ns
+                latencyColumn:
+                  description: "the column of a table with the latencies, by name or by number from 1; or the attribute of edges (default: the mean or the median, if there are several)"
+                  type: string
+                  minLength: 1
+                  maxLength: 1000
                 jitter:
                   description: "mean of a random extra delay of each message (default: 0ms)"
                   minimum: -9007199254740991
@@ -908,7 +979,7 @@ spec:
                   maxLength: 1000
                   x-kubernetes-int-or-string: true
                 upload:
-                  description: "the uplink of each node, per second, such as 20Mbit (default: unlimited)"
+                  description: "the uplink of each node, per second, such as 20Mbit; or nodes, for the node attribute upload or host_bandwidth_up (default: unlimited)"
                   minimum: -9007199254740991
                   maximum: 9007199254740991
                   maxLength: 1000

@@ -683,6 +683,10 @@ spec:
                           maximum: 1
                           minimum: 0
                           type: number
+                        where:
+                          description: the nodes that it affects, by an attribute, such as class=home or region=east-us+west-europe; != selects the others
+                          maxLength: 10000
+                          type: string
                       required:
                         - session
                         - pause
@@ -736,6 +740,10 @@ spec:
                           maximum: 1
                           minimum: 0
                           type: number
+                        where:
+                          description: the nodes that it affects, by an attribute, such as class=home or region=east-us+west-europe; != selects the others
+                          maxLength: 10000
+                          type: string
                       type: object
                     join:
                       description: "in time: nodes that are not there at first, and then start knowing nobody"
@@ -779,6 +787,10 @@ spec:
                           maximum: 1
                           minimum: 0
                           type: number
+                        where:
+                          description: the nodes that it affects, by an attribute, such as class=home or region=east-us+west-europe; != selects the others
+                          maxLength: 10000
+                          type: string
                       required:
                         - at
                       type: object
@@ -802,12 +814,18 @@ spec:
                           maximum: 9007199254740991
                           minimum: 1
                           type: integer
+                        datagrams:
+                          description: "in time: lose only datagrams, as if UDP were blocked"
+                          type: boolean
                         from:
                           description: the round or time from which on links between the two sides fail
                           maxLength: 1000
                           maximum: 1000000000
                           minimum: 1
                           x-kubernetes-int-or-string: true
+                        inbound:
+                          description: "in time: lose only messages from the others to the chosen nodes"
+                          type: boolean
                         nodes:
                           description: the nodes that it affects, by id or name
                           items:
@@ -821,6 +839,10 @@ spec:
                         oneWay:
                           description: "lose only messages from the chosen nodes to the others (default: false)"
                           type: boolean
+                        peers:
+                          description: "in time: the nodes on the other side, such as region=west-europe; all includes the chosen ones (default: the others)"
+                          maxLength: 10000
+                          type: string
                         share:
                           description: share of the nodes that it affects, above 0 to 1; each run draws them
                           exclusiveMinimum: true
@@ -833,6 +855,10 @@ spec:
                           maximum: 1000000000
                           minimum: 1
                           x-kubernetes-int-or-string: true
+                        where:
+                          description: the nodes that it affects, by an attribute, such as class=home or region=east-us+west-europe; != selects the others
+                          maxLength: 10000
+                          type: string
                       required:
                         - from
                         - until
@@ -885,6 +911,10 @@ spec:
                           maximum: 1000000000
                           minimum: 1
                           x-kubernetes-int-or-string: true
+                        where:
+                          description: the nodes that it affects, by an attribute, such as class=home or region=east-us+west-europe; != selects the others
+                          maxLength: 10000
+                          type: string
                       type: object
                     restart:
                       description: "in time: nodes that crash, and come back without their state"
@@ -922,6 +952,10 @@ spec:
                           maximum: 9007199254740991
                           minimum: -9007199254740991
                           x-kubernetes-int-or-string: true
+                        where:
+                          description: the nodes that it affects, by an attribute, such as class=home or region=east-us+west-europe; != selects the others
+                          maxLength: 10000
+                          type: string
                       required:
                         - from
                         - until
@@ -968,6 +1002,10 @@ spec:
                           maximum: 9007199254740991
                           minimum: -9007199254740991
                           x-kubernetes-int-or-string: true
+                        where:
+                          description: the nodes that it affects, by an attribute, such as class=home or region=east-us+west-europe; != selects the others
+                          maxLength: 10000
+                          type: string
                       required:
                         - delay
                       type: object
@@ -1039,11 +1077,24 @@ spec:
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
                 latency:
-                  description: "the delay of a message, one way: 50ms; 10ms..150ms, drawn for each pair of nodes; edges or edges:NAME, a number of each edge in ms; distance, from the nodes' coordinates; regions, or some of them as in regions:east-us,west-europe (East US, West US 2, Brazil South, West Europe, Central India, Southeast Asia, Japan East, Australia East); or a CSV file with a table of regions (default: rounds instead of time; 50ms for a broadcast protocol; 0ms with a period)"
+                  description: "the delay of a message, one way: 50ms; 10ms..150ms, drawn for each pair of nodes; edges or edges:NAME, a number of each edge; distance, from the nodes' coordinates; regions, or some of them as in regions:east-us,west-europe (East US, West US 2, Brazil South, West Europe, Central India, Southeast Asia, Japan East, Australia East); or a file with a table of sites (default: rounds instead of time; 50ms for a broadcast protocol; 0ms with a period)"
                   maxLength: 1000
                   maximum: 9007199254740991
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
+                latencyColumn:
+                  description: "the column of a table with the latencies, by name or by number from 1; or the attribute of edges (default: the mean or the median, if there are several)"
+                  maxLength: 1000
+                  minLength: 1
+                  type: string
+                latencyUnit:
+                  description: "the unit of the latencies of a table or of edges (default: what their header, title or name says, or else ms)"
+                  enum:
+                    - s
+                    - ms
+                    - us
+                    - ns
+                  type: string
                 live:
                   description: "measure on hosts, with real timers and connections, and show the prediction beside it; requires processes or pods (default: false)"
                   type: boolean
@@ -1061,6 +1112,11 @@ spec:
                   description: "with live, the name that tells a measurement from its repeats; results with the same name are resumed (default: a new one each time, which the results record)"
                   maxLength: 64
                   pattern: ^[a-z0-9-]{1,64}$
+                  type: string
+                nodeTable:
+                  description: a table with attributes of the nodes, as CSV with a header. With nodes, each row is a node, or a group of nodes if it has a count
+                  maxLength: 32000
+                  minLength: 1
                   type: string
                 nodes:
                   description: "play on this many nodes, without a graph file (default: the nodes of the graph)"
@@ -1290,6 +1346,9 @@ spec:
                   maximum: 1000000
                   minimum: 1
                   type: integer
+                roundTrip:
+                  description: "whether the latencies of a table or of edges are round trips, which are halved (default: what their header, title or name says, or else false)"
+                  type: boolean
                 schedule:
                   description: "the order in which nodes start their exchanges in a round (default: ascending)"
                   enum:
@@ -1315,7 +1374,7 @@ spec:
                     - message: a key has at most 1000 characters
                       rule: self.all(key, size(key) <= 1000)
                 source:
-                  description: "with start: source, the informed nodes by id or name, such as ann,bob; or random or max-degree (default: random)"
+                  description: "with start: source, the informed nodes by id or name, such as ann,bob; by an attribute, such as class=home; or random or max-degree (default: random)"
                   maxLength: 10000
                   maximum: 9007199254740991
                   minimum: 0
@@ -1408,7 +1467,7 @@ spec:
                     - fifo
                   type: string
                 upload:
-                  description: "the uplink of each node, per second, such as 20Mbit (default: unlimited)"
+                  description: "the uplink of each node, per second, such as 20Mbit; or nodes, for the node attribute upload or host_bandwidth_up (default: unlimited)"
                   maxLength: 1000
                   maximum: 9007199254740991
                   minimum: -9007199254740991
@@ -1547,6 +1606,9 @@ spec:
                 - message: "spec.nodes cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                   rule: has(self.nodes) == has(oldSelf.nodes) && (!has(self.nodes) || self.nodes == oldSelf.nodes)
+                - message: "spec.nodeTable cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                  rule: has(self.nodeTable) == has(oldSelf.nodeTable) && (!has(self.nodeTable) || self.nodeTable == oldSelf.nodeTable)
                 - message: "spec.peers cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                   rule: has(self.peers) == has(oldSelf.peers) && (!has(self.peers) || self.peers == oldSelf.peers)
@@ -1556,6 +1618,15 @@ spec:
                 - message: "spec.regions cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                   rule: has(self.regions) == has(oldSelf.regions) && (!has(self.regions) || self.regions == oldSelf.regions)
+                - message: "spec.roundTrip cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                  rule: has(self.roundTrip) == has(oldSelf.roundTrip) && (!has(self.roundTrip) || self.roundTrip == oldSelf.roundTrip)
+                - message: "spec.latencyUnit cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                  rule: has(self.latencyUnit) == has(oldSelf.latencyUnit) && (!has(self.latencyUnit) || self.latencyUnit == oldSelf.latencyUnit)
+                - message: "spec.latencyColumn cannot be changed: create a Simulation with another name"
+                  reason: FieldValueForbidden
+                  rule: has(self.latencyColumn) == has(oldSelf.latencyColumn) && (!has(self.latencyColumn) || self.latencyColumn == oldSelf.latencyColumn)
                 - message: "spec.jitter cannot be changed: create a Simulation with another name"
                   reason: FieldValueForbidden
                   rule: has(self.jitter) == has(oldSelf.jitter) && (!has(self.jitter) || self.jitter == oldSelf.jitter)

@@ -68,11 +68,11 @@ export async function summarizedGraph(
 
 /** Returns the graph of a simulation with `nodes`; null for any other, or if it is too large or impossible. */
 function generatedGraph({ spec, seed, graphs }: Manifest, index: number, mostBytes: number) {
-  const { nodes, peers } = spec;
+  const { nodes, peers, nodeTable } = spec;
   const graph = graphs[index];
   if (nodes === undefined || !('start' in graph)) return null;
   try {
-    const shape = { nodes, peers, isListed: graph.origin !== undefined };
+    const shape = { nodes, peers, nodeTable, isListed: graph.origin !== undefined };
     const communities = spec.communities === 'planted' && graph.communities?.replaceAll(' ', ',');
     return {
       ...graphOfNodes(shape, seed, mostBytes),

@@ -69,7 +69,7 @@ export function compareCommand(done: (code: number) => void): Command {
         const given = command.options
           .map((option) => option.attributeName())
           .filter((flag) => command.getOptionValueSource(flag) === 'cli');
-        if (flags.nodes !== undefined && command.args.length === 0)
+        if ((flags.nodes ?? flags.nodeTable) !== undefined && command.args.length === 0)
           return playAndCompare([], flags, given);
         const places = [];
         for (const one of where) places.push(await resultsIn(one, signal));

@@ -10,6 +10,7 @@ import {
   isMembership,
   isTimedProtocol,
   type TimedDefaults,
+  type TimedParameter,
   type TimedProtocol,
 } from '../../model/protocols/timed-protocol.ts';
 import { describeStrategy, type ParameterSchema } from '../../model/strategies/index.ts';
@@ -214,6 +215,13 @@ function timedRow(loaded: LoadedProtocol, protocol: TimedProtocol): ProtocolRow 
   };
 }
 
+/** Returns the description of a parameter, with the aliases that it does not mention itself. */
+function describeParameter({ description, aliases = [] }: TimedParameter): string {
+  const words = description.split(/\W+/);
+  const others = aliases.filter((alias) => !words.includes(alias));
+  return others.length === 0 ? description : `${description}; also called ${others.join(', ')}`;
+}
+
 /** Returns a line for each parameter and each preset, with values as `--parameter` and the flags take them. */
 function timedLines(timed: NonNullable<ProtocolRow['timed']>): string[] {
   const { parameters, presets, warmUp, membership } = timed;
@@ -223,7 +231,7 @@ function timedLines(timed: NonNullable<ProtocolRow['timed']>): string[] {
   const pairs = [
     ...Object.entries(parameters).map(([name, one]) => [
       setting(name, one.default),
-      one.description,
+      describeParameter(one),
     ]),
     ...Object.entries(presets).map(([preset, values]) => [
       `--preset ${preset}`,

@@ -1,11 +1,12 @@
 import { excerpt, inputError } from '../../base/errors/index.ts';
+import type { GraphSource } from '../../graph/index.ts';
 import {
   type CompletedGraph,
   listAttributes,
   withAttributes,
-} from '../../graph/communities/attributes.ts';
-import { withValueAttribute, withValueTable } from '../../graph/communities/values.ts';
-import type { GraphSource } from '../../graph/index.ts';
+} from '../../graph/node-data/attributes.ts';
+import { formatNodeTable } from '../../graph/node-data/node-table.ts';
+import { withValueAttribute, withValueTable } from '../../graph/node-data/values.ts';
 import type { SimulateOptions } from './options.ts';
 
 /**
@@ -54,6 +55,22 @@ export function withNodeData(
     implied.start = start;
   }
   return { source, notices, implied };
+}
+
+/** Returns the option `nodeTable` as a text. Throws GossipError `input` if it is a list of anything but objects. */
+export function nodeTableText(table: SimulateOptions['nodeTable']): string | undefined {
+  if (!Array.isArray(table)) return table as string | undefined;
+  const names = [...new Set(table.flatMap((row) => Object.keys(row ?? {})))];
+  if (
+    names.length === 0 ||
+    table.some((row) => typeof row !== 'object' || row === null || Array.isArray(row))
+  )
+    throw inputError(
+      'nodeTable: it must have an object for each row, such as { count: 20, upload: "50Mbit" }',
+    );
+  return formatNodeTable(
+    new Map(names.map((name) => [name, table.map((row) => String(row[name] ?? ''))])),
+  );
 }
 
 /** Returns numbers by node as a table, whose lines count its entries. */

@@ -13,7 +13,12 @@ export type Sweep<T> = T | readonly T[];
  * What `simulate` plays. Every option has the name, the meaning and the default of the field of a Simulation and of the
  * flag of `gossip run`.
  */
-export interface SimulateOptions extends Omit<SettingOptions, 'communities'> {
+export interface SimulateOptions extends Omit<SettingOptions, 'communities' | 'nodeTable'> {
+  /**
+   * Attributes of the nodes, such as `region`, `upload` or `class`: an object for each row, or a text in CSV with a header.
+   * With a graph, `node` names the node of a row. Without one, a row is a node, or a group of `count` nodes.
+   */
+  readonly nodeTable?: string | readonly Readonly<Record<string, string | number | boolean>>[];
   /** `louvain` finds the communities, `planted` uses the graph's own; any other text names a node attribute. Default: `louvain`. */
   readonly communities?: SettingOptions['communities'] | (string & {});
   /** Start values: the name of a node attribute, or a number for each node by its id or name. Implies `start: 'values'`. */

@@ -37,7 +37,7 @@ export interface SettingOptions {
   readonly connect?: "edges" | "largest" | "none";
   /** what nodes start with: the graph's values (its valueList, or else the node attribute value), their numbers, random values, or a rumor at a source (default: values if the graph has a valueList, or else random) */
   readonly start?: "values" | "numbers" | "random" | "source";
-  /** with start: source, the informed nodes by id or name, such as ann,bob; or random or max-degree (default: random) */
+  /** with start: source, the informed nodes by id or name, such as ann,bob; by an attribute, such as class=home; or random or max-degree (default: random) */
   readonly source?: number | string | readonly (number | string)[];
   /** with start: source, the number of informed nodes; they are random unless source names them (default: 1) */
   readonly sources?: number;
@@ -58,6 +58,8 @@ export interface SettingOptions {
       readonly count?: number;
       /** the nodes that it affects, by id or name */
       readonly nodes?: number | string | readonly (number | string)[];
+      /** the nodes that it affects, by an attribute, such as class=home or region=east-us+west-europe; != selects the others */
+      readonly where?: string;
       /** the round or time from which on the nodes are down */
       readonly at?: number | string;
       /** probability per round, or in time per second, that a node crashes, instead of at */
@@ -75,6 +77,8 @@ export interface SettingOptions {
       readonly count?: number;
       /** the nodes that it affects, by id or name */
       readonly nodes?: number | string | readonly (number | string)[];
+      /** the nodes that it affects, by an attribute, such as class=home or region=east-us+west-europe; != selects the others */
+      readonly where?: string;
       /** how long a node is up each time */
       readonly session: {
         /** mean length, in rounds or as a duration */
@@ -104,6 +108,8 @@ export interface SettingOptions {
       readonly count?: number;
       /** the nodes that it affects, by id or name */
       readonly nodes?: number | string | readonly (number | string)[];
+      /** the nodes that it affects, by an attribute, such as class=home or region=east-us+west-europe; != selects the others */
+      readonly where?: string;
       /** the community that is cut off; requires communities: planted */
       readonly community?: number | string;
       /** the round or time from which on links between the two sides fail */
@@ -112,6 +118,12 @@ export interface SettingOptions {
       readonly until: number | string;
       /** lose only messages from the chosen nodes to the others (default: false) */
       readonly oneWay?: boolean;
+      /** in time: lose only messages from the others to the chosen nodes */
+      readonly inbound?: boolean;
+      /** in time: lose only datagrams, as if UDP were blocked */
+      readonly datagrams?: boolean;
+      /** in time: the nodes on the other side, such as region=west-europe; all includes the chosen ones (default: the others) */
+      readonly peers?: string;
     };
     /** nodes that are down for a while and keep their state */
     readonly pause?: {
@@ -121,6 +133,8 @@ export interface SettingOptions {
       readonly count?: number;
       /** the nodes that it affects, by id or name */
       readonly nodes?: number | string | readonly (number | string)[];
+      /** the nodes that it affects, by an attribute, such as class=home or region=east-us+west-europe; != selects the others */
+      readonly where?: string;
       /** in time: the length of repeated pauses, which from and until may limit */
       readonly length?: number | string;
       /** with length: the mean of the random time before each pause */
@@ -138,6 +152,8 @@ export interface SettingOptions {
       readonly count?: number;
       /** the nodes that it affects, by id or name */
       readonly nodes?: number | string | readonly (number | string)[];
+      /** the nodes that it affects, by an attribute, such as class=home or region=east-us+west-europe; != selects the others */
+      readonly where?: string;
       /** the time at which the nodes crash */
       readonly from: number | string;
       /** the time at which they start anew */
@@ -151,6 +167,8 @@ export interface SettingOptions {
       readonly count?: number;
       /** the nodes that it affects, by id or name */
       readonly nodes?: number | string | readonly (number | string)[];
+      /** the nodes that it affects, by an attribute, such as class=home or region=east-us+west-europe; != selects the others */
+      readonly where?: string;
       /** how long each message waits at such a node before it is handled */
       readonly delay: number | string;
       /** the time from which on the nodes are slow (default: 0s) */
@@ -166,6 +184,8 @@ export interface SettingOptions {
       readonly count?: number;
       /** the nodes that it affects, by id or name */
       readonly nodes?: number | string | readonly (number | string)[];
+      /** the nodes that it affects, by an attribute, such as class=home or region=east-us+west-europe; != selects the others */
+      readonly where?: string;
       /** the time at which the nodes start */
       readonly at: number | string;
       /** they start one by one at equal intervals, the last this long after the first */
@@ -197,20 +217,32 @@ export interface SettingOptions {
   readonly measureDecimals?: number;
   /** play on this many nodes, without a graph file (default: the nodes of the graph) */
   readonly nodes?: number;
+  /** a table with attributes of the nodes, such as region, latitude, longitude, upload or class. Without a graph, each row is a node, or a group of nodes if it has a count. Flags and studies name a file; elsewhere it is the text in CSV (default: none) */
+  readonly nodeTable?: string;
   /** number of neighbors of each node in the random graph that a broadcast protocol gets without a graph file (default: 20, or fewer on few nodes) */
   readonly peers?: number;
-  /** the delay of a message, one way: 50ms; 10ms..150ms, drawn for each pair of nodes; edges or edges:NAME, a number of each edge in ms; distance, from the nodes' coordinates; regions, or some of them as in regions:east-us,west-europe (East US, West US 2, Brazil South, West Europe, Central India, Southeast Asia, Japan East, Australia East); or a CSV file with a table of regions (default: rounds instead of time; 50ms for a broadcast protocol; 0ms with a period) */
+  /** the delay of a message, one way: 50ms; 10ms..150ms, drawn for each pair of nodes; edges or edges:NAME, a number of each edge; distance, from the nodes' coordinates; regions, or some of them as in regions:east-us,west-europe (East US, West US 2, Brazil South, West Europe, Central India, Southeast Asia, Japan East, Australia East); or a file with a table of sites (default: rounds instead of time; 50ms for a broadcast protocol; 0ms with a period) */
   readonly latency?: number | string;
   /** a table of your own for latency: regions, which is then the default latency (default: eight regions of Azure) */
   readonly regions?: {
     /** names of the regions */
     readonly names: string | readonly (string)[];
     /** one-way latencies in milliseconds: a row for each region that sends, with a number for each that receives, in the order of the names */
-    readonly ms: number | readonly (number)[] | readonly (number | readonly (number)[])[];
+    readonly ms?: number | readonly (number)[] | readonly (number | readonly (number)[])[];
+    /** in place of ms, as results have more than 100 regions: the same numbers in microseconds, as unsigned 32-bit little-endian integers in base64 */
+    readonly packed?: string;
+    /** set in results if nodes are in the regions whose names they have */
+    readonly byName?: true;
   };
+  /** whether the latencies of a table or of edges are round trips, which are halved (default: what their header, title or name says, or else false) */
+  readonly roundTrip?: boolean;
+  /** the unit of the latencies of a table or of edges (default: what their header, title or name says, or else ms) */
+  readonly latencyUnit?: "s" | "ms" | "us" | "ns";
+  /** the column of a table with the latencies, by name or by number from 1; or the attribute of edges (default: the mean or the median, if there are several) */
+  readonly latencyColumn?: string;
   /** mean of a random extra delay of each message (default: 0ms) */
   readonly jitter?: number | string;
-  /** the uplink of each node, per second, such as 20Mbit (default: unlimited) */
+  /** the uplink of each node, per second, such as 20Mbit; or nodes, for the node attribute upload or host_bandwidth_up (default: unlimited) */
   readonly upload?: number | string;
   /** whether a limited uplink gives equal shares to its peers, or sends one message after another (default: fair) */
   readonly uplink?: "fair" | "fifo";

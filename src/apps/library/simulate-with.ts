@@ -26,7 +26,7 @@ import { playInTime, playRun } from '../../simulation/run/players/play-run.ts';
 import { createRunSetup } from '../../simulation/run/run-setup.ts';
 import { rowOfRecord } from '../../simulation/storage/run-record.ts';
 import { checkOptions, FIELDS, refuseName } from './check-options.ts';
-import { withNodeData } from './node-data.ts';
+import { nodeTableText, withNodeData } from './node-data.ts';
 import type { SimulateOptions, TimedOptions } from './options.ts';
 import { strategiesWith } from './plugins.ts';
 import { type GraphInput, readGraph } from './read-graph.ts';
@@ -70,7 +70,8 @@ async function simulateOn(
   onRows?: (rows: readonly Row[]) => void,
 ): Promise<Simulation | SimulationWithRounds> {
   const {
-    name = graphs[0]?.name ?? nodesName(options.nodes!),
+    name = graphs[0]?.name ??
+      (options.nodes === undefined ? 'node-table' : nodesName(options.nodes)),
     algorithm = 'default',
     rounds: keepRounds = false,
   } = options;
@@ -122,8 +123,8 @@ async function graphsOf(graph: GraphInput | typeof NO_GRAPH, options: TimedOptio
     const { source, notices, implied } = withNodeData(await readGraph(graph), options);
     return { graphs: [source], notices: [...source.warnings, ...notices], implied };
   }
-  if (options.nodes === undefined) {
-    throw inputError('nodes: give their number, or a graph as the first argument');
+  if ((options.nodes ?? options.nodeTable) === undefined) {
+    throw inputError('nodes: give their number, a nodeTable, or a graph as the first argument');
   }
   if (options.values !== undefined) {
     throw inputError('values: they belong to the nodes of a graph: give one in place of nodes');
@@ -132,7 +133,10 @@ async function graphsOf(graph: GraphInput | typeof NO_GRAPH, options: TimedOptio
 }
 
 function overridesOf(options: TimedOptions, algorithms: readonly string[]): Overrides {
-  const given: Readonly<Record<string, unknown>> = { ...options };
+  const given: Readonly<Record<string, unknown>> = {
+    ...options,
+    nodeTable: nodeTableText(options.nodeTable),
+  };
   const fields = FIELDS.filter((name) => given[name] !== undefined).map((name) => [
     name,
     SWEEPS.includes(name) ? [given[name]].flat() : given[name],

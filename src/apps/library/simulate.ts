@@ -3,10 +3,10 @@ import type { GraphInput } from './read-graph.ts';
 import { NO_GRAPH, simulateWith } from './simulate-with.ts';
 import type { Simulation, SimulationWithRounds, TimedSimulation } from './simulation.ts';
 
-/** A graph and options, or options with a number of nodes. */
+/** A graph and options, or options with a number of nodes or a table of them. */
 type Arguments<Options> =
   | [graph: GraphInput, options: Options]
-  | [options: Options & { readonly nodes: number }];
+  | [options: Options & ({ readonly nodes: number } | { readonly nodeTable: unknown })];
 
 /** Options that are played in time. A custom exchange protocol may have the name of a built-in timed one. */
 type InTime =
@@ -38,9 +38,10 @@ export function simulate(
   first: GraphInput | TimedOptions,
   options?: TimedOptions,
 ): Promise<Simulation | TimedSimulation> {
-  const { nodes, latency, period, protocol } = Object(first);
+  const { nodes, nodeTable, latency, period, protocol } = Object(first);
   // The field `nodes` of a graphology Graph is a function.
-  const hasOption = typeof nodes === 'number' || (latency ?? period ?? protocol) !== undefined;
+  const hasOption =
+    typeof nodes === 'number' || (nodeTable ?? latency ?? period ?? protocol) !== undefined;
   const isOptions = options === undefined && hasOption;
   if (isOptions) return simulateWith(NO_GRAPH, first as TimedOptions, () => {});
   return simulateWith(first as GraphInput, options === undefined ? {} : options, () => {});

@@ -49,10 +49,10 @@ export function withUnit(read: (text: string, refuse: (problem: string) => never
   );
 }
 
-/** Returns the schema of an amount. Its output is the `amountText`, or the `word` that may stand in its place. */
-export function amountIn(dimension: Dimension, range: AmountRange, word?: string) {
+/** Returns the schema of an amount. Its output is the `amountText`, or one of the `words` that may stand in its place. */
+export function amountIn(dimension: Dimension, range: AmountRange, ...words: string[]) {
   return withUnit((text, refuse) => {
-    if (text === word) return text;
+    if (words.includes(text)) return text;
     const problem = amountProblem(text, dimension, range);
     return problem === null ? amountText(amountOf(text, dimension)!, dimension) : refuse(problem);
   });

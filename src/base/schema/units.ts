@@ -16,25 +16,41 @@ const SPELLINGS: ReadonlyMap<string, string> = new Map([
   ...Object.entries({ bps: 'bit', kbps: 'kbit', Kbps: 'kbit', Mbps: 'Mbit', Gbps: 'Gbit' }),
 ]);
 
+/** Units that are read but never written, with their factors. Go has the first, and Shadow the others. */
+const READ_ONLY = {
+  duration: { ns: 1e-3 },
+  size: {},
+  rate: { Kibit: 2 ** 10, Mibit: 2 ** 20, Gibit: 2 ** 30 },
+} as const;
+
 /** Returns the units of a dimension. */
 export function unitsOf(dimension: Dimension): string[] {
   return Object.keys(UNITS[dimension]);
 }
 
 /**
- * Parses a number with a unit. Only 0 needs none.
+ * Parses a number with a unit. Only 0 needs none. A duration may have several in descending order, as Go writes them: 1m30s.
  *
  * @returns whole microseconds, bytes or bits per second; null if the text is no such amount, or rounds to 0
  */
 export function amountOf(text: string, dimension: Dimension): number | null {
-  const [, digits, written] = /^(\d+\.?\d*|\.\d+) ?([^\d\s.]*)$/.exec(text.trim()) ?? [];
-  if (digits === undefined) return null;
-  if (written === '') return Number(digits) === 0 ? 0 : null;
-  const unit = SPELLINGS.get(written) ?? written.replace(/(?<=bit)\/s$/, '');
-  const factors: Readonly<Record<string, number>> = UNITS[dimension];
-  if (!Object.hasOwn(factors, unit)) return null;
-  const amount = Math.round(Number(digits) * factors[unit]);
-  return Number.isSafeInteger(amount) && (amount > 0 || Number(digits) === 0) ? amount : null;
+  const factors: Readonly<Record<string, number>> = {
+    ...UNITS[dimension],
+    ...READ_ONLY[dimension],
+  };
+  const terms = dimension === 'duration' ? text.trim().split(/(?<=[a-z])(?=\.?\d)/) : [text.trim()];
+  let [sum, previous] = [0, Infinity];
+  for (const term of terms) {
+    const [, digits, written] = /^(\d+(?:\.\d*)?|\.\d+) ?([^\d\s.]*)$/.exec(term) ?? [];
+    if (digits === undefined) return null;
+    if (written === '') return terms.length === 1 && Number(digits) === 0 ? 0 : null;
+    const unit = SPELLINGS.get(written) ?? written.replace(/(?<=bit)\/s$/, '');
+    if (!Object.hasOwn(factors, unit) || factors[unit] >= previous) return null;
+    previous = factors[unit];
+    sum += Number(digits) * previous;
+  }
+  const amount = Math.round(sum);
+  return Number.isSafeInteger(amount) && (amount > 0 || sum === 0) ? amount : null;
 }
 
 /** Returns the microseconds of a duration that is known to be valid, such as one of a parsed spec. */

@@ -56,18 +56,21 @@ export function createBroadcast(
   return { driver, views, deliveries, end };
 }
 
-/** Returns the node that publishes an item: named ones take turns. Null if it is random, and no live node is up. */
+/** Returns the node that publishes an item: named ones take turns. Null if it is drawn, and no surviving candidate is up. */
 function sourceOf({ configuration, repetition, faults }: RunContext, item: number, now: number) {
   const { graph, start } = configuration;
   const source = start.kind === 'source' ? start.source : 'random';
   const key = keyOf(configuration, Purpose.source, repetition, item);
+  const drawAmong = (nodes: readonly number[]) => {
+    const up = nodes.filter(
+      (node) => faults.goneAt[node] === Infinity && !faults.isCrashed(node, now),
+    );
+    return up[integer(key.k0, key.k1, 0, up.length)] ?? null;
+  };
   if (typeof source === 'object' && 'nodes' in source)
-    return source.nodes[item % source.nodes.length];
+    return source.isDrawn ? drawAmong(source.nodes) : source.nodes[item % source.nodes.length];
   if (source !== 'random' || !faults.hasOutages) return sourceNode(graph, source, key);
-  const up = Array.from(faults.goneAt.keys()).filter(
-    (node) => faults.goneAt[node] === Infinity && !faults.isCrashed(node, now),
-  );
-  return up[integer(key.k0, key.k1, 0, up.length)] ?? null;
+  return drawAmong(Array.from(faults.goneAt.keys()));
 }
 
 function refusePick(): never {

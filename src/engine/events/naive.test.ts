@@ -42,10 +42,14 @@ const outages = fc
     one({}, {}, {}, { from: 300_000 }, { from: 50_000, until: 2e6 }),
   )
   .map(([outage, how, when]) => ({ ...outage, ...how, ...when }));
-const partitions = fc.record({
-  ...{ nodes: selections, from: instants, isOneWay: fc.boolean() },
-  until: one(300_000, 1e6, 4e6, Infinity),
-});
+const partitions = fc
+  .tuple(
+    fc.record({ nodes: selections, from: instants, until: one(300_000, 1e6, 4e6, Infinity) }),
+    one({ isOneWay: false }, { isOneWay: true }, { isOneWay: false, isInbound: true }),
+    one({}, {}, { isOfDatagrams: true }),
+    one({}, {}, { peers: { kind: 'nodes', nodes: [0] } }, { peers: { kind: 'random', count: 5 } }),
+  )
+  .map((parts) => Object.assign({}, ...parts));
 const slow = fc.record({
   ...{ nodes: selections, from: instants, delay: one(0, 1, 50_000, 1e6) },
   until: one(300_000, 1e6, 4e6, Infinity),
@@ -57,7 +61,7 @@ const join = fc.record({
 const networks = fc.record({
   latency: one('zero', 'constant', 'uniform', 'edges', 'distance', 'regions'),
   jitter: one(0, 0, 1, 30_000),
-  upload: one(null, null, 8000, 77_777, 8e6, 1e9),
+  upload: one(null, null, 8000, 77_777, 8e6, 1e9, 'nodes'),
   uplink: one('fair', 'fifo'),
   streams: one('tcp', 'quic', 'retransmitted', 'reliable'),
   streamTimeout: one(1, 300_000, 1e6, 3e6, 10e6),
@@ -96,16 +100,29 @@ function latencyOf(kind, { graph, seed }) {
   }[kind];
 }
 
+function uploadOf(upload, { nodeCount }) {
+  if (upload !== 'nodes') return upload;
+  return Float64Array.from({ length: nodeCount }, (_, node) => [77_777, 8e6, 1e13][node % 3]);
+}
+
 /** The configurations of rounds, with a network and with faults in time. */
 const settings = fc.tuple(configurations, networks).map(([base, network]) => ({
   ...{ ...base, ...network },
   latency: latencyOf(network.latency, base),
+  upload: uploadOf(network.upload, base.graph),
 }));
 const broadcasts = fc
   .tuple(
     settings,
     fc.record({
-      source: one('random', 'random', 'max-degree', { node: 0 }, { nodes: [0, 0] }),
+      source: one(
+        'random',
+        'random',
+        'max-degree',
+        { node: 0 },
+        { nodes: [0, 0] },
+        { nodes: [0], isDrawn: true },
+      ),
       items: one(1, 2, 5),
       interval: one(1, 100_000, 1e6),
       itemBytes: one(0, 200, 5000, 40_000),
@@ -275,6 +292,7 @@ test('messages that overlap in congestion windows and bounded queues', () => {
         graph,
         seed,
         latency: latencyOf(network.latency, { graph, seed }),
+        upload: uploadOf(network.upload, graph),
         faults: { outages: [], partitions: [], ...network.faults, loss },
         start: { kind: 'source', source: 'random' },
         items: 10,

@@ -64,7 +64,8 @@ export function createUplinks(
 
   function enqueue(from: number, to: number, bytes: number, entry: Entry): void {
     drain(from);
-    const uplink = uplinks.get(from) ?? createUplink(upload!);
+    const uplink =
+      uplinks.get(from) ?? createUplink(typeof upload === 'number' ? upload : upload![from]);
     uplinks.set(from, uplink);
     const before = uplink.nextTime();
     const overtaken =

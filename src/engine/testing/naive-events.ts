@@ -235,9 +235,10 @@ export function naiveBroadcast(configuration: HostConfiguration, repetition: num
     const up = live.filter((id) => !faults.isCrashed(id, clock.now));
     const key = keyOf(configuration, Purpose.source, repetition, item);
     const { source: rule } = start;
+    const among = rule.isDrawn ? rule.nodes.filter((id) => up.includes(id)) : up;
     const source =
-      rule === 'random'
-        ? up[integer(key.k0, key.k1, 0, up.length)]
+      rule === 'random' || rule.isDrawn
+        ? among[integer(key.k0, key.k1, 0, among.length)]
         : (rule.nodes?.[item % rule.nodes.length] ?? sourceNode(graph, rule, key));
     const copies = nodes.map(({ id }) => (id === source ? [{ time: 0, hops: 0 }] : []));
     items.push({ published: clock.now, copies, others: up.filter((id) => id !== source) });

@@ -33,21 +33,31 @@ export function naiveFaults(configuration: HostConfiguration, repetition: number
   const slowNodes = slow
     ? [...select(slow.nodes, nodeCount, keyOf(configuration, Purpose.slow, repetition))]
     : [];
-  const cuts = partitions.map(({ nodes, from, until, isOneWay }, index) => {
+  const cuts = partitions.map(({ nodes, peers, from, until, ...kind }, index) => {
     const key = keyOf(configuration, Purpose.partition, repetition, index);
     const side = new Set(select(nodes, nodeCount, key));
-    return { side, isOneWay, from: warmUp + from, until: warmUp + until };
+    const others = [...Array(nodeCount).keys()].filter((node) => !side.has(node));
+    const links = [...side].flatMap((node) =>
+      [...(peers ? select(peers, nodeCount, key) : others)].flatMap((peer) => [
+        ...(kind.isInbound ? [] : [`${node}>${peer}`]),
+        ...(kind.isOneWay ? [] : [`${peer}>${node}`]),
+      ]),
+    );
+    return {
+      links: new Set(links),
+      isOfDatagrams: kind.isOfDatagrams,
+      from: warmUp + from,
+      until: warmUp + until,
+    };
   });
   const covers = ({ from, until }, time: number) => from <= time && time < until;
   const stopsAt = (node: number, time: number) =>
     stops.filter((stop) => stop.node === node && covers(stop, time));
   const isCrashed = (node: number, time: number) => stopsAt(node, time).some((one) => !one.isPause);
-  const isCut = (from: number, to: number, time: number) =>
+  const isCut = (from: number, to: number, time: number, isDatagram = false) =>
     cuts.some(
       (cut) =>
-        covers(cut, time) &&
-        cut.side.has(from) !== cut.side.has(to) &&
-        (!cut.isOneWay || cut.side.has(from)),
+        covers(cut, time) && cut.links.has(`${from}>${to}`) && (isDatagram || !cut.isOfDatagrams),
     );
   return {
     ...{ stops, joins, isCrashed, isCut },
@@ -114,7 +124,9 @@ export function naiveNetwork(configuration: HostConfiguration, repetition: numbe
     function packet(a: number, b: number, time: number): number | null {
       const arrival = jittered(a, b, time);
       const isLost = loss > 0 && time >= warmUp && drawLoss(a) < loss;
-      return isLost || isCut(a, b, time) || isCrashed(b, arrival) ? null : arrival;
+      return isLost || isCut(a, b, time, transport === 'datagram') || isCrashed(b, arrival)
+        ? null
+        : arrival;
     }
 
     function retried(first: number, wait: number, attempt: (time: number) => number | null) {

@@ -10,7 +10,7 @@ export function naiveSender(
   { clock, at, links, leave, timeOut },
 ) {
   const { upload, streams, streamTimeout } = settings;
-  const createUplink = () => naiveUplink(upload, settings.uplink === 'fifo');
+  const createUplink = () => naiveUplink(upload?.[from] ?? upload, settings.uplink === 'fifo');
   let uplink = createUplink();
   const connections = [];
   const streamTo = (peer: number) =>

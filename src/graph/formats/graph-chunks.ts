@@ -10,8 +10,8 @@ import { readMatrixMarket } from './numbered/matrix-market.ts';
 import { readPajek } from './pajek.ts';
 import { joinBytes } from './read-text.ts';
 import { type InputFormat, type Reading, readingFlags } from './reading.ts';
+import { isZip, sheetAsCsv } from './tables/xlsx.ts';
 import { markedEncoding, peek } from './text.ts';
-import { sheetAsCsv } from './xlsx.ts';
 import { readGexf } from './xml/gexf.ts';
 import { readGraphml } from './xml/graphml.ts';
 
@@ -83,7 +83,7 @@ async function read(chunks: AsyncGenerator<Uint8Array>, into: Collector): Promis
   const { first, stream } = await peek(chunks, START_BYTES);
   const bytes = joinBytes(first.map((chunk) => chunk.subarray(0, START_BYTES)));
   const start = new TextDecoder(markedEncoding(bytes)).decode(bytes.subarray(0, START_BYTES));
-  if (/^PK[^\w\s,;]{2}/.test(start)) return readSheet(await sheetAsCsv(file, stream), into);
+  if (isZip(bytes)) return readSheet(await sheetAsCsv(file, stream), into);
   const named = formatNamedBy(file);
   const format = reading.inputFormat ?? formatOf(start, named);
   const reader = format && FORMATS[format]?.[0];

@@ -2,8 +2,9 @@
  * Reads graph files. graph-chunks.ts chooses a reader by the content, unless the user's Reading names the format. Each
  * reader passes nodes and edges to collector.ts, which handles direction, weights and attributes for all of them.
  *
- * lists/ reads texts with rows of cells, whose layout is guessed from a sample; numbered/ those that announce their
- * size. Formats that list nodes and edges apart share listed-graph.ts. resource/ reads Graph resources.
+ * tables/ splits every kind of table into rows and cells, with a layout that it guesses from a sample. lists/ reads graphs
+ * from such rows, and numbered/ those that announce their size. Formats that list nodes and edges apart share
+ * listed-graph.ts. resource/ reads Graph resources.
  * The readers are not exported here, so that only a command with such a file loads them.
  */
 

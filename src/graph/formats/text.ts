@@ -98,23 +98,14 @@ function mixedError(file: string): Error {
  *
  * @param most maximum number of characters
  */
-export function wholeText(
+export async function wholeText(
   chunks: AsyncGenerator<Uint8Array>,
   origin: Origin,
   most: number,
 ): Promise<string> {
-  return joinText(origin.file, textBlocks(chunks, origin), most);
-}
-
-/** Joins the blocks of a text of at most `most` characters. */
-export async function joinText(
-  file: string,
-  blocks: AsyncIterable<string>,
-  most: number,
-): Promise<string> {
   let text = '';
-  for await (const block of blocks) {
-    if (text.length + block.length > most) throw tooLarge(file, most);
+  for await (const block of textBlocks(chunks, origin)) {
+    if (text.length + block.length > most) throw tooLarge(origin.file, most);
     text += block;
   }
   return text;

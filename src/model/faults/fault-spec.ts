@@ -3,6 +3,7 @@ import { amountIn, amountProblem } from '../../base/schema/amount.ts';
 import { orOne } from '../../base/schema/index.ts';
 import { amountOf, amountText } from '../../base/schema/units.ts';
 import { LONGEST_TIME } from '../time/settings.ts';
+import { MAX_SELECTION_LENGTH, parseSelection } from './selection.ts';
 
 const longestText = 1000;
 const longestList = 1000;
@@ -44,7 +45,21 @@ const length = orDuration(z.number().min(0.1).max(latestRound), 1000);
 const duration = amountIn('duration', { least: 0, most: LONGEST_TIME });
 const durationAbove0 = amountIn('duration', { least: 1000, most: LONGEST_TIME });
 
-/** Which nodes a fault affects. Exactly one of the fields is given, or none where all nodes are the default. */
+/** Returns the schema of a selection, or of a word that may stand in its place. */
+function selectionText(word?: string) {
+  return z
+    .string()
+    .max(MAX_SELECTION_LENGTH)
+    .refine(
+      (text) => text === word || parseSelection(text) !== null,
+      `it must be attribute=value, such as class=home or name=ann+bob${word ? `, or ${word}` : ''}`,
+    );
+}
+
+/**
+ * Which nodes a fault affects. Exactly one of the fields is given, or none where all nodes are the default. Beside `where`,
+ * a planned spec has the `count` of the selected nodes.
+ */
 const selection = {
   share: z
     .number()
@@ -56,6 +71,11 @@ const selection = {
   nodes: orOne(z.array(name).min(1).max(longestList))
     .optional()
     .describe('the nodes that it affects, by id or name'),
+  where: selectionText()
+    .optional()
+    .describe(
+      'the nodes that it affects, by an attribute, such as class=home or region=east-us+west-europe; != selects the others',
+    ),
 };
 
 /** Random lengths of time. */
@@ -126,6 +146,19 @@ export const faultSpec = z.strictObject({
         .boolean()
         .default(false)
         .describe('lose only messages from the chosen nodes to the others'),
+      inbound: z
+        .boolean()
+        .optional()
+        .describe('in time: lose only messages from the others to the chosen nodes'),
+      datagrams: z
+        .boolean()
+        .optional()
+        .describe('in time: lose only datagrams, as if UDP were blocked'),
+      peers: selectionText('all')
+        .optional()
+        .describe(
+          'in time: the nodes on the other side, such as region=west-europe; all includes the chosen ones (default: the others)',
+        ),
     })
     .optional()
     .describe('a split of the network into the chosen nodes and the others'),
@@ -186,6 +219,9 @@ export const ONLY_IN_TIME = [
   ['join'],
   ['pause', 'length'],
   ['pause', 'every'],
+  ['partition', 'inbound'],
+  ['partition', 'datagrams'],
+  ['partition', 'peers'],
 ] as const;
 
 /** The fields that say how much of a fault there is. 0 in one of them stands for no such fault. */

@@ -53,6 +53,11 @@ export interface Partition {
   readonly until: number;
   /** Whether only messages from the selected nodes to the others are lost. */
   readonly isOneWay: boolean;
+  /** Only in time: whether only messages to the selected nodes are lost, and whether only datagrams are. */
+  readonly isInbound?: true;
+  readonly isOfDatagrams?: true;
+  /** Only in time: the other side, which may overlap the selected nodes; absent: all other nodes. */
+  readonly peers?: Selection;
 }
 
 /** Simulated faults. They follow from the seed, so that each host knows them without being told. */

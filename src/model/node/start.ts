@@ -17,7 +17,11 @@ export type Start =
         | 'random'
         | 'max-degree'
         | { readonly node: number }
-        | { readonly nodes: readonly number[] };
+        | {
+            readonly nodes: readonly number[];
+            /** In a broadcast: whether the source of each item is drawn among them. Otherwise they take turns. */
+            readonly isDrawn?: true;
+          };
       /** Number of sources, at most the number of nodes; by default 1. */
       readonly count?: number;
     };

@@ -126,7 +126,11 @@ export interface MembershipDeclaration {
 }
 
 /** A parameter of a timed protocol. Users write durations with a unit; here they are in milliseconds. */
-export type TimedParameter = { readonly description: string } & (
+export type TimedParameter = {
+  readonly description: string;
+  /** Other names that users can write, such as those in the config files of real libraries. Results have its own name. */
+  readonly aliases?: readonly string[];
+} & (
   | { readonly type: 'boolean'; readonly default: boolean }
   | {
       readonly type: 'integer' | 'number' | 'duration';

@@ -42,17 +42,26 @@ const byName = <Value extends z.ZodType>(key: z.ZodString, value: Value) =>
     .refine((all) => Object.keys(all).length <= MOST, `it must have at most ${MOST} entries`);
 const number = z.number('it must be a finite number');
 
+const aliases = z
+  .array(
+    z.string().regex(/^[a-zA-Z]\w{0,59}$/, 'it must be a name of up to 60 letters, digits and _'),
+    'it must be a list of names',
+  )
+  .max(MOST, `it must have at most ${MOST} entries`)
+  .optional();
 const parameter = z.discriminatedUnion(
   'type',
   [
     z.strictObject({
       type: z.literal('boolean'),
       description: line,
+      aliases,
       default: z.boolean('it must be true or false'),
     }),
     z.strictObject({
       type: z.enum(['integer', 'number', 'duration']),
       description: line,
+      aliases,
       default: number,
       minimum: number.optional(),
       maximum: number.optional(),
@@ -136,8 +145,15 @@ export function timedShapeOf(code: unknown): z.ZodType {
           : 'it must be one of the parameters';
         if (message !== null) context.addIssue({ code: 'custom', path, message });
       };
+      const names = new Set([...OF_STRATEGIES, ...Object.keys(parameters)]);
       for (const [key, one] of Object.entries(parameters)) {
         check(key, one.default, ['parameters', key, 'default']);
+        for (const alias of one.aliases ?? []) {
+          const message = `${alias} is already the name of a parameter or an alias`;
+          if (names.has(alias))
+            context.addIssue({ code: 'custom', path: ['parameters', key, 'aliases'], message });
+          names.add(alias);
+        }
       }
       for (const [preset, values] of Object.entries(presets)) {
         for (const [key, one] of Object.entries(values)) check(key, one, ['presets', preset, key]);

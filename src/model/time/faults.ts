@@ -25,15 +25,15 @@ export interface TimedFaults {
   readonly contact: number | null;
   /** Checks whether a node is there from the beginning. One that joins later counts as crashed until then. */
   isFounder(node: number): boolean;
-  /** Checks whether no fault but loss happens to a node in the run. Of a partition, that is the side not chosen. */
+  /** Checks whether no fault but loss happens to a node in the run. A partition happens to its chosen nodes, not to its peers. */
   isHealthy(node: number): boolean;
   isCrashed(node: number, time: number): boolean;
   isPaused(node: number, time: number): boolean;
   /** Returns when a message that arrives at a node is passed to it: later if it is slow; null if it crashes first. */
   handledAt(node: number, arrival: number): number | null;
-  /** Checks whether a partition loses what a node sends to another. */
-  isCut(from: number, to: number, time: number): boolean;
-  /** Returns the first time from this one on at which no crash and no partition separates two nodes; Infinity: never. */
+  /** Checks whether a partition loses what a node sends to another: as a datagram, or else on a stream. */
+  isCut(from: number, to: number, time: number, isDatagram: boolean): boolean;
+  /** Returns the first time from this one on at which no crash and no partition blocks streams between two nodes; Infinity: never. */
   joinedAt(one: number, other: number, time: number): number;
   /** Calls `visit` whenever a node stops or comes back in the run: by outage, by node, and then by time. */
   forEachChange(visit: (node: number, time: number, forgets: boolean) => void): void;
@@ -81,9 +81,15 @@ export function createTimedFaults(
     ...{ ...fault, from: warmUp + fault.from, until: warmUp + fault.until },
     side: marksOf(fault.nodes, nodeCount, key),
   });
-  const partitions = (configuration.faults?.partitions ?? []).map((partition, index) =>
-    spanOf(partition, keyOf(configuration, Purpose.partition, repetition, index)),
-  );
+  const partitions = (configuration.faults?.partitions ?? []).map((partition, index) => {
+    const key = keyOf(configuration, Purpose.partition, repetition, index);
+    const span = spanOf(partition, key);
+    const { peers } = partition;
+    return {
+      ...span,
+      otherSide: peers ? marksOf(peers, nodeCount, key) : span.side.map((mark) => 1 - mark),
+    };
+  });
   const slowness = slow?.delay
     ? spanOf(slow, keyOf(configuration, Purpose.slow, repetition))
     : null;
@@ -97,17 +103,20 @@ export function createTimedFaults(
   }
 
   /** Returns when the partitions that cut a link at this time end; the time itself if there are none. */
-  function openAt(from: number, to: number, time: number): number {
+  function openAt(from: number, to: number, time: number, isDatagram: boolean): number {
     let open = time;
-    for (const { side, isOneWay, from: begin, until } of partitions) {
-      const isAcross = isOneWay ? side[from] > side[to] : side[from] !== side[to];
-      if (isAcross && time >= begin && until > open) open = until;
+    for (const partition of partitions) {
+      const { side, otherSide, from: begin, until } = partition;
+      if (time < begin || until <= open || (partition.isOfDatagrams && !isDatagram)) continue;
+      const isOutbound = !partition.isInbound && (side[from] & otherSide[to]) === 1;
+      const isInbound = !partition.isOneWay && (otherSide[from] & side[to]) === 1;
+      if (isOutbound || isInbound) open = until;
     }
     return open;
   }
 
   function joinedAt(one: number, other: number, time: number): number {
-    let joined = Math.max(openAt(one, other, time), openAt(other, one, time));
+    let joined = Math.max(openAt(one, other, time, false), openAt(other, one, time, false));
     for (const changes of crashes) {
       joined = Math.max(joined, upAt(changes, one, time), upAt(changes, other, time));
     }
@@ -134,7 +143,7 @@ export function createTimedFaults(
       const handled = Math.min(arrival + slowness.delay, slowness.until);
       return crashes.some((changes) => stopsAt(changes, node, arrival) <= handled) ? null : handled;
     },
-    isCut: (from, to, time) => openAt(from, to, time) > time,
+    isCut: (from, to, time, isDatagram) => openAt(from, to, time, isDatagram) > time,
     joinedAt(one, other, time) {
       for (let at = time; at < end; ) {
         const next = joinedAt(one, other, at);

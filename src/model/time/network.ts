@@ -96,10 +96,13 @@ function createLinks(
   }
 
   /** Returns when one packet arrives, or LOST. */
-  function cross(from: number, to: number, time: number, probability: number): number {
+  function cross(from: number, to: number, time: number, isDatagram: boolean): number {
+    const probability = isDatagram ? loss : streamLoss;
     const arrival = arrivalOf(from, to, time);
     if (probability > 0 && time >= lossFrom && drawLoss(from) < probability) return LOST;
-    return faults.isCut(from, to, time) || faults.isCrashed(to, arrival) ? LOST : arrival;
+    return faults.isCut(from, to, time, isDatagram) || faults.isCrashed(to, arrival)
+      ? LOST
+      : arrival;
   }
 
   /** Returns when the first attempt that gets through arrives, or, for a handshake, is answered. */
@@ -110,8 +113,8 @@ function createLinks(
     let attempt = time;
     do {
       if (faults.isCrashed(from, attempt)) return LOST;
-      let arrival = cross(from, to, attempt, streamLoss);
-      if (isHandshake && arrival !== LOST) arrival = cross(to, from, arrival, streamLoss);
+      let arrival = cross(from, to, attempt, false);
+      if (isHandshake && arrival !== LOST) arrival = cross(to, from, arrival, false);
       if (arrival !== LOST) return arrival;
       attempt += wait;
       wait *= 2;
@@ -130,7 +133,7 @@ function createLinks(
   }
 
   function travel(from: number, to: number, transport: Transport, time: number): number {
-    if (transport === 'datagram') return cross(from, to, time, loss);
+    if (transport === 'datagram') return cross(from, to, time, true);
     const deadline = time + streamTimeout;
     if (transport === 'dialed') {
       const opened = insist(from, to, time, deadline, true);
@@ -150,7 +153,7 @@ function createLinks(
     handshake: (from, to, time) => insist(from, to, time, time + streamTimeout, true),
     roundTrip,
     isBlocked: (from, to, time) =>
-      faults.isCut(from, to, time) || faults.isCrashed(to, time + delay(from, to)),
+      faults.isCut(from, to, time, false) || faults.isCrashed(to, time + delay(from, to)),
     isLossy: (time) => loss > 0 && time >= lossFrom,
     losesSegment: (from) => drawLoss(from) < loss,
   };

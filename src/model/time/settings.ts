@@ -39,6 +39,9 @@ export function hasWindow(streams: unknown): boolean {
   return streams === 'tcp' || streams === 'quic';
 }
 
+/** The fastest uplink, in bits per second. A message of 1 kB leaves it in under a nanosecond. */
+export const MAX_UPLOAD = 1e13;
+
 /** An uplink gives equal shares to the peers that it is sending to, or sends one message or flight after another. */
 export const UPLINKS = ['fair', 'fifo'] as const;
 
@@ -49,8 +52,8 @@ export interface NetworkSettings {
   readonly measured?: RegionLatency;
   /** The mean of an exponential extra delay of each message; 0: none. */
   readonly jitter: number;
-  /** The uplink of each node, in bits per second; null: unlimited. */
-  readonly upload: number | null;
+  /** The uplink of all nodes or of each, in bits per second; null: unlimited. */
+  readonly upload: number | Float64Array | null;
   /** Absent: fair. */
   readonly uplink?: (typeof UPLINKS)[number];
   readonly streams: (typeof STREAMS)[number];

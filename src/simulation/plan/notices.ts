@@ -5,6 +5,10 @@ import type { LoadedProtocol } from '../../model/protocols/index.ts';
 import { isMembership, isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
 import { isTimed, type SimulationSpec, simulationSpec } from '../../model/settings.ts';
 import type { LoadedStrategy, Parameters } from '../../model/strategies/index.ts';
+import { findUploadAttribute } from './graphs/uploads.ts';
+import { COORDINATES } from './latency/coordinates.ts';
+import { parseForm } from './latency/form.ts';
+import { REGION } from './latency/regions.ts';
 import { faultTimes } from './model/faults-of.ts';
 
 /** The parts of a plan that its notices depend on. */
@@ -34,6 +38,7 @@ export function noticesOf(plan: Planned): string[] {
   return [
     ...orderNotices(plan),
     ...unusedEdges(plan),
+    ...unusedAttributes(plan),
     ...ofSpec.map((text) => `${plan.name}: ${text}`),
   ];
 }
@@ -77,6 +82,31 @@ function unusedEdges({ graphs, protocol }: Planned): string[] {
   return [
     `${namesOf(listed)}: ${protocol.name} uses the nodes, but not the edges, since its nodes find their peers themselves`,
   ];
+}
+
+/** Returns a notice for the attributes that describe the network, but that a timed simulation does not use. */
+function unusedAttributes({ graphs, spec }: Planned): string[] {
+  if (!isTimed(spec)) return [];
+  const { kind } = parseForm(spec);
+  const inTable = (pattern: RegExp) =>
+    graphs.some(({ source }) => source.nodeTable?.columns.some((name) => pattern.test(name)));
+  const withUploads = graphs.filter(({ source }) => findUploadAttribute(source) !== undefined);
+  const places = [inTable(REGION) && 'regions', inTable(COORDINATES[0].names) && 'distance'].filter(
+    Boolean,
+  );
+  return [
+    spec.upload !== 'nodes' &&
+      withUploads.length > 0 &&
+      `${namesOf(withUploads)}: the node attribute ${findUploadAttribute(withUploads[0].source)} is not used; --upload nodes gives each node its uplink`,
+    kind === undefined &&
+      places.length > 0 &&
+      `the node table says where nodes are, but the latency is ${spec.latency}; --latency ${places[0]} uses their places`,
+    kind === 'regions' &&
+      spec.nodes !== undefined &&
+      spec.nodeTable !== undefined &&
+      !(inTable(REGION) || spec.regions?.byName) &&
+      'the node table has no column region, so the regions get equal shares of the nodes in the order of its rows',
+  ].filter((notice) => typeof notice === 'string');
 }
 
 function namesOf(graphs: Planned['graphs']): string {

@@ -1,5 +1,6 @@
 import { GossipError, inputError } from '../../base/errors/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
+import { parseNodeTable } from '../../graph/node-data/node-table.ts';
 import type { TimedDefaults } from '../../model/protocols/timed-protocol.ts';
 import { SETTINGS, type SimulationSpec } from '../../model/settings.ts';
 import type { Strategies } from '../../model/strategies/index.ts';
@@ -9,6 +10,7 @@ import { at } from './error-place.ts';
 import { withNodeLabels } from './graphs/named-nodes.ts';
 import { graphOfNodes, withNodes } from './graphs/of-nodes.ts';
 import { type LabeledGraph, selectGraphs } from './graphs/select-graphs.ts';
+import { withNodeTable } from './graphs/with-node-table.ts';
 import { drawMeasurement } from './measurement.ts';
 import { findSharedWork } from './model/time-of.ts';
 import {
@@ -44,6 +46,8 @@ export interface PlanRequest {
   readonly complete?: (graph: GraphSource) => GraphSource;
   /** The tables of the files that values of `latency` name, by value. The planner opens no file. */
   readonly tables?: ReadonlyMap<string, Regions>;
+  /** The same for `nodeTable`. */
+  readonly nodeTables?: ReadonlyMap<string, string>;
   /** Replaces the default items of each protocol, if several must do the same work. */
   readonly defaults?: TimedDefaults;
   /** The memory that the graph of `nodes` may take, in bytes. Default: no limit. */
@@ -122,14 +126,19 @@ export async function planResources(request: PlanRequest): Promise<Planning> {
       }
       const shared = await sharedSettings(given, request);
       const { simulation, shape } = await withNodes(
-        withTable({ ...given, spec: { ...given.spec, ...shared } }, request),
+        withTableNodes(
+          withTable({ ...given, spec: { ...given.spec, ...shared } }, request),
+          request,
+        ),
         strategies,
         overrides.fields.redraw !== undefined,
       );
       const { unread = [] } = resources;
       const own =
         shape && (unread.length > 0 ? [] : [graphOfNodes(shape, seed, request.mostBytes)]);
-      const selected = (own ?? selectGraphs(simulation, graphs, unread)).map(complete);
+      const selected = (own ?? selectGraphs(simulation, graphs, unread)).map((graph) =>
+        complete(withNodeTable(graph, simulation)),
+      );
       const { measurement = drawnMeasurement } = simulation.spec;
       const plan = withMeasurement(
         await planOn(simulation, selected, strategies, seed),
@@ -160,10 +169,27 @@ function withTable(
 ): SimulationSource {
   const { regions: own, ...spec } = simulation.spec;
   const regions = tables?.get(spec.latency ?? '');
-  if (regions) return { ...simulation, spec: { ...spec, latency: 'regions', regions } };
+  if (regions) {
+    // These settings were applied when the file was read.
+    const { roundTrip: _, latencyUnit: __, latencyColumn: ___, ...rest } = spec;
+    return { ...simulation, spec: { ...rest, latency: 'regions', regions } };
+  }
   const { latency, regions: overriding } = overrides?.fields ?? {};
   const isReplaced = own && !overriding && latency && !String(latency).startsWith('regions');
   return isReplaced ? { ...simulation, spec } : simulation;
+}
+
+/** Replaces the name of a file by its node table. Without graphs, the table has the nodes. */
+function withTableNodes(
+  simulation: SimulationSource,
+  { nodeTables, resources }: PlanRequest,
+): SimulationSource {
+  const { spec } = simulation;
+  if (spec.nodeTable === undefined) return simulation;
+  const nodeTable = nodeTables?.get(spec.nodeTable) ?? spec.nodeTable;
+  const hasGraphs = resources.graphs.length + (resources.unread?.length ?? 0) > 0;
+  const nodes = spec.nodes ?? (hasGraphs ? undefined : parseNodeTable(nodeTable).nodeCount);
+  return { ...simulation, spec: { ...spec, nodeTable, ...(nodes !== undefined && { nodes }) } };
 }
 
 async function choose(simulation: SimulationSource, strategies: Strategies): Promise<Chosen> {

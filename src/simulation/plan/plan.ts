@@ -1,17 +1,8 @@
 import { inputError, type Place } from '../../base/errors/index.ts';
 import { byName, UNCOMPILED } from '../../base/schema/index.ts';
-import { contentHash, sourceHash, wordsOfHash } from '../../graph/content-hash.ts';
-import { type GraphSource, useAttributes } from '../../graph/index.ts';
-import type {
-  Aggregate,
-  BehaviorOrigin,
-  FaultSettings,
-  Schedule,
-  Start,
-  Until,
-} from '../../model/index.ts';
+import { type GraphSource, orderNodes } from '../../graph/index.ts';
+import type { Aggregate, BehaviorOrigin, Schedule, Until } from '../../model/index.ts';
 import type { LoadedProtocol } from '../../model/protocols/index.ts';
-import { isMembership } from '../../model/protocols/timed-protocol.ts';
 import {
   isTimed,
   modeOf,
@@ -23,33 +14,31 @@ import {
 import type { Setup } from '../../model/setup.ts';
 import type { LoadedStrategy, Parameters, Strategies } from '../../model/strategies/index.ts';
 import { typedParameters } from '../../model/strategies/parameters.ts';
-import { DEFAULT_STREAMS, type Latency } from '../../model/time/settings.ts';
+import { DEFAULT_STREAMS } from '../../model/time/settings.ts';
 import { leftOut } from '../pictures/limits.ts';
 import type { TimedKind } from '../record/timed-outcomes.ts';
-import { executionFolder, simulationFolder } from '../storage/layout.ts';
+import { simulationFolder } from '../storage/layout.ts';
 import { at } from './error-place.ts';
 import type { Connection } from './graphs/connection.ts';
-import { edgeAttributesOf } from './graphs/edge-attributes.ts';
 import { graphError } from './graphs/graph-error.ts';
-import { latencyAttributes, latencyOf, withRegions } from './graphs/latency.ts';
 import { withNodeLabels } from './graphs/named-nodes.ts';
-import { attributesOf, namedAttributes, ratesOf } from './graphs/node-attributes.ts';
 import { graphOfNodes } from './graphs/of-nodes.ts';
-import { inPart, partsWarnings, playedGraph } from './graphs/parts.ts';
-import { oncePerSource } from './graphs/per-source.ts';
-import { plantedOf, withPlanted } from './graphs/planted.ts';
 import { selectGraphs } from './graphs/select-graphs.ts';
-import { startOf, storedValues, withStartValues } from './graphs/start.ts';
+import { withNodeTable } from './graphs/with-node-table.ts';
+import { withLatency } from './latency/latency.ts';
 import { drawMeasurement } from './measurement.ts';
 import { behaviorOf } from './model/behavior-of.ts';
-import { executionsOf } from './model/executions-of.ts';
-import { faultsOf, isWithoutEffect } from './model/faults-of.ts';
-import { kindOf, timeOf, withTime } from './model/time-of.ts';
+import { executionsOf, withoutAliases } from './model/executions-of.ts';
+import { isWithoutEffect } from './model/faults-of.ts';
+import { kindOf, modeWith, timeOf, withTime } from './model/time-of.ts';
 import { canBeCutOff, untilOf } from './model/until-of.ts';
 import { noticesOf } from './notices.ts';
+import { hashesOf, type PlannedGraph, planGraph, withSelectedCounts } from './plan-graph.ts';
 import { currentRules } from './rules.ts';
 import type { SimulationSource } from './simulation.ts';
 import { simulationId } from './simulation-id.ts';
+
+export type { PlannedGraph };
 
 /** A simulation that is ready to play: one algorithm on one or more graphs, with all defaults resolved. */
 export interface SimulationPlan {
@@ -83,50 +72,11 @@ export interface SimulationPlan {
   readonly warnings: readonly string[];
 }
 
-/** A graph of a simulation, with the start values of its nodes. */
-export interface PlannedGraph {
-  /** The graph that is played, with its nodes in the order in which they play. */
-  readonly source: GraphSource;
-  /** The graph as it was read, with the requested communities. */
-  readonly given: GraphSource;
-  /** What was left out of a graph in several parts, or added to it; null: nothing. */
-  readonly connection: Connection | null;
-  /** SHA-256 of everything in the graph that results depend on. */
-  readonly sha256: string;
-  /** The same without edge attributes and what latencies are from; absent if the simulation uses none. */
-  readonly unweightedSha256?: string;
-  /** The hash of edges and labels as integers, which are an input of every random draw. */
-  readonly words: readonly number[];
-  readonly start: Start;
-  /** With schedule: asynchronous, the mean number of turns per round of each node; null: all 1. */
-  readonly rates: Float64Array | null;
-  /** The numeric node attributes that the simulation uses, by name, as arrays by node. */
-  readonly attributes: Readonly<Record<string, Float64Array>>;
-  /** The edge attributes that it uses, by name, as arrays by slot (position in the graph's `neighbors`). */
-  readonly edgeAttributes: Readonly<Record<string, Float64Array>>;
-  /** Simulated faults; null: none. */
-  readonly faults: FaultSettings | null;
-  /** The delays between its nodes; null in rounds. */
-  readonly latency: Latency | null;
-  /** Decimals that measures are rounded to; null: full precision. */
-  readonly decimals: number | null;
-  /** The graph's own community for each node; null if Louvain finds them. */
-  readonly communities: Uint32Array | null;
-}
-
 const DEFAULT_MAX_ROUNDS = 10_000;
-/** Maximum number of nodes for which measures are rounded by default, as in the published runs. */
-const LARGEST_ROUNDED = 1000;
-const PUBLISHED_DECIMALS = 4;
 /** Maximum length of a simulation's name. File systems allow 255 bytes per name, and suffixes take up to 24. */
 export const LONGEST_NAME = 230;
 /** Maximum length of a graph's name with `visualize`, whose files have suffixes such as -round-1000.gexf. */
 const LONGEST_PICTURED = 239;
-
-const hashesOf = oncePerSource((source) => ({
-  words: wordsOfHash(contentHash(source.graph)),
-  sha256: sourceHash(source),
-}));
 
 /** Plans a Simulation on the graphs that it selects. Throws GossipError `input` if it cannot be played. */
 export async function planSimulation(
@@ -145,7 +95,7 @@ export async function planSimulation(
  */
 export async function planOn(
   simulation: SimulationSource,
-  graphs: readonly GraphSource[],
+  selected: readonly GraphSource[],
   strategies: Strategies,
   seed: number,
   connections?: readonly (Connection | null)[],
@@ -163,8 +113,17 @@ export async function planOn(
     () => strategies.protocols.load(simulation.spec.protocol ?? SETTINGS.protocol.default),
     () => 'spec.protocol',
   );
+  const graphs = await at(place, () => selected.map((graph) => withNodeTable(graph, simulation)));
+  const parameters = await at(place, () =>
+    withoutAliases(simulation.spec.parameters, protocol, algorithm.parameters),
+  );
   const learns = algorithm.strategy.learning !== undefined;
-  const timed = await at(place, () => withTime(withRegions(simulation), protocol, algorithm));
+  const timed = await at(place, () => {
+    // In rounds, withTime refuses the settings of latencies.
+    const isInRounds = modeWith(simulation.spec, protocol.protocol) === 'rounds';
+    const spec = isInRounds ? simulation.spec : withLatency(simulation, graphs, warnings);
+    return withTime({ ...spec, parameters }, protocol, algorithm);
+  });
   const behavior = await at(place, () => behaviorOf(timed, protocol, learns));
   const until = await at(place, () => untilOf(timed));
   const labeled = withNodeLabels({ ...simulation, spec: timed }, graphs);
@@ -173,76 +132,22 @@ export async function planOn(
     ...labeled.spec,
     ...(connections && { connect: 'none' as const }),
     ...(!simulation.isStored && defaultsOfNew(timed)),
-    parameters: typedParameters(algorithm, simulation.spec.parameters),
+    parameters: typedParameters(algorithm, parameters),
   };
   const combinations = await executionsOf(spec, { algorithm, protocol }, place);
-  const named = namedAttributes(spec, algorithm.strategy);
-  const usedAttributes = named.map(({ name }) => name);
-  const used = { usedAttributes, usedEdgeAttributes: algorithm.strategy.edgeAttributes };
-  // The parts of a graph are nothing to a protocol that ignores its edges.
-  const ofParts = isMembership(protocol.protocol)
-    ? { ...spec, connect: spec.connect ?? 'none' }
-    : spec;
-  const prepared = graphs.map((read, index) => {
-    const planted = withPlanted(read, spec);
-    const { source: given, notices } = withStartValues(planted.source, spec);
-    const played = {
-      ...playedGraph(given, ofParts),
-      ...(connections && { connection: connections[index] }),
-    };
-    warnings.push(...planted.notices, ...notices, ...partsWarnings(played, ofParts));
-    const ofLatency = latencyAttributes(spec, played.source);
-    const source = useAttributes(played.source, used, ofLatency);
-    refuseName(source);
-    const start = inPart(played, () => startOf(source, spec, warnings));
-    if (source.hasAddedValues && storedValues(source, graphs.length) === undefined) {
-      warnings.push(
-        `${source.name}: its start values are too long for the manifest, so gossip verify and --from work only if the graph is small enough to be stored; values with fewer digits take less room`,
-      );
-    }
-    const { nodeCount } = source.graph;
-    const decimals =
-      spec.measureDecimals ?? (nodeCount <= LARGEST_ROUNDED ? PUBLISHED_DECIMALS : null);
-    const communities = plantedOf(source, spec);
-    const attributes = attributesOf(source, named);
-    const rates = ratesOf(source, spec, attributes);
-    const edgeAttributes = edgeAttributesOf(played, algorithm, spec, warnings);
-    const { words, sha256 } = hashesOf(source);
-    return {
-      ...played,
-      source,
-      given: useAttributes(given, used, ofLatency),
-      sha256,
-      ...((source.usedEdgeAttributes ?? ofLatency.usedAttributes?.[0]) && {
-        unweightedSha256: hashesOf(useAttributes(played.source, { usedAttributes })).sha256,
-      }),
-      words,
-      start,
-      rates,
-      attributes,
-      edgeAttributes,
-      decimals,
-      communities,
-    };
-  });
   const planned: PlannedGraph[] = [];
-  for (const graph of prepared) {
-    const { source, communities } = graph;
-    const faults = await at(place, () =>
-      inPart(graph, () => faultsOf(source, spec.faults, communities, isTimed(spec))),
-    );
-    const latency = await at(place, () =>
-      isTimed(spec) ? latencyOf(spec, source, warnings) : null,
-    );
-    planned.push({ ...graph, faults, latency });
+  for (const [index, graph] of graphs.entries()) {
+    const context = { spec, algorithm, protocol, place, warnings, graphCount: graphs.length };
+    planned.push(await planGraph(graph, context, connections?.[index]));
   }
   const { name, spec: given } = simulation;
   const parts = { name, spec, given, algorithm, protocol, executions: combinations };
   warnings.push(...noticesOf({ ...parts, graphs: planned }));
   if (spec.visualize) warnings.push(...planned.flatMap(({ source }) => unpictured(source)));
   const { connect } = given;
+  const faults = await at(place, () => withSelectedCounts(spec, planned));
   const full = plannedSpec(
-    { ...spec, connect, seed, until: until === null ? undefined : spec.until },
+    { ...spec, faults, connect, seed, until: until === null ? undefined : spec.until },
     planned,
   );
   const timedKind = isTimed(spec)
@@ -319,8 +224,8 @@ function plannedSpec(spec: SimulationSpec, planned: readonly PlannedGraph[]): Si
  */
 export function plannedSetup(plan: SimulationPlan, planned: PlannedGraph, execution = 0): Setup {
   const { seed, aggregate, schedule, behavior, until, spec } = plan;
-  const { source, words, start, rates, faults, latency } = planned;
-  const isComplete = source.isComplete === true;
+  const { source, words, start, rates, faults, latency, uploads } = planned;
+  const network = latency && { latency, uploads, isComplete: source.isComplete === true };
   return {
     ...{ graph: source.graph, graphWords: words, seed, aggregate, schedule },
     ...{ weights: null, memory: plan.algorithm.memory, priorPartnerFactor: 1 },
@@ -330,18 +235,19 @@ export function plannedSetup(plan: SimulationPlan, planned: PlannedGraph, execut
     ...(faults !== null && { faults }),
     ...(until !== null && { until }),
     ...(plan.endsCutOff && canBeCutOff(spec, source.graph) && { endsCutOff: true }),
-    ...(latency !== null && {
-      time: timeOf(plan, plan.executions[execution], latency, isComplete),
-    }),
+    ...(network && { time: timeOf(plan, plan.executions[execution], network) }),
   };
 }
 
 /** Returns the same simulation with another seed. */
 export function withSeed(plan: SimulationPlan, seed: number): SimulationPlan {
-  const { nodes, peers } = plan.spec;
+  const { nodes, peers, nodeTable, orderNodes: order } = plan.spec;
   if (nodes === undefined || peers === undefined) return { ...withFields(plan, { seed }), seed };
   // The random graph of `nodes` depends on the seed, and nothing else of its plan depends on its edges.
-  const { graph, origin } = graphOfNodes({ nodes, peers, isListed: true }, seed);
+  const { graph, origin } = orderNodes(
+    graphOfNodes({ nodes, peers, nodeTable, isListed: true }, seed),
+    order,
+  );
   const graphs = plan.graphs.map((planned) => {
     const source = { ...planned.source, graph, origin };
     return { ...planned, source, given: source, ...hashesOf(source) };
@@ -371,14 +277,6 @@ function refuseLongName(name: string, place: Place | string): void {
     `the simulation's name, including the algorithm, has ${name.length} characters, but its files allow at most ${LONGEST_NAME}: choose a shorter one (--name)`,
     { place, field: 'metadata.name' },
   );
-}
-
-function refuseName({ name, file }: GraphSource): void {
-  try {
-    executionFolder({ folder: '', graph: name, execution: 1, executions: 1 });
-  } catch (error) {
-    throw graphError(file, (error as Error).message, { cause: error });
-  }
 }
 
 function unpictured({ name, graph, file }: GraphSource): string[] {

@@ -2,11 +2,13 @@ import { z } from 'zod';
 import type { Place } from '../../base/errors/index.ts';
 import { UNCOMPILED, withRules } from '../../base/schema/index.ts';
 import {
+  helpOf,
   LIVE_REPETITIONS,
   SETTINGS,
   type SimulationSpec,
   simulationSpec,
 } from '../../model/settings.ts';
+import { resourceRegionsSpec } from '../../model/time/regions.ts';
 import { type DeploymentSpec, deploymentRules, deploymentSpec } from './deployment.ts';
 
 /** The largest seed. JavaScript numbers represent all integers up to it exactly. */
@@ -25,13 +27,34 @@ const repetitions = SETTINGS.repetitions.schema
   .optional()
   .describe(`${SETTINGS.repetitions.help} (default: 1; ${LIVE_REPETITIONS} if live)`);
 
+/** The spec must fit into an environment variable of a pod, which has 128 KiB. So a resource has smaller tables. */
+const MAX_NODE_TABLE_LENGTH = 32_000;
+const nodeTable = z
+  .string()
+  .min(1)
+  .max(
+    MAX_NODE_TABLE_LENGTH,
+    `a node table in a Simulation resource has at most ${MAX_NODE_TABLE_LENGTH} characters: group nodes with count, or put the attributes into nodeAttributes of a Graph`,
+  )
+  .optional()
+  .describe(
+    'a table with attributes of the nodes, as CSV with a header. With nodes, each row is a node, or a group of nodes if it has a count',
+  );
+const regions = resourceRegionsSpec.optional().describe(helpOf(SETTINGS.regions));
+
 /** A Simulation resource (gossip.io/v1). Its metadata can have further fields that Kubernetes writes. */
 export const simulationResource = z.strictObject({
   apiVersion: z.literal('gossip.io/v1'),
   kind: z.literal('Simulation'),
   metadata: z.looseObject({ name: z.string() }),
   spec: withRules(
-    z.strictObject({ ...simulationSpec.shape, repetitions, ...deploymentSpec.shape }),
+    z.strictObject({
+      ...simulationSpec.shape,
+      repetitions,
+      regions,
+      nodeTable,
+      ...deploymentSpec.shape,
+    }),
     [
       {
         field: 'graphSelector.matchLabels',

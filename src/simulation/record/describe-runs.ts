@@ -63,14 +63,24 @@ const BUILT_IN = ['factor', 'priorPartnerFactor', 'weightingParamA', 'favor'];
 const PREFIXES =
   /^(bytes_per_s|property|parameter|setting|graph|crash|churn|partition|pause|until|interest)_/;
 
+/** Counters could have the names of these settings before they existed, so only a simulation that sets one reserves it. */
+const ADDED_SETTINGS = [
+  'uplink',
+  'nodeTable',
+  'roundTrip',
+  'latencyUnit',
+  'latencyColumn',
+] as const;
+
 /** Checks whether tables of runs can have a column of this name that is no counter of a timed protocol. */
 export function isReservedColumn(
   name: string,
   isMembership: boolean,
-  { live: isLive = false, uplink }: Partial<Manifest['spec']> = {},
+  spec: Partial<Manifest['spec']> = {},
 ): boolean {
-  // Counters could have this name before it was that of a setting.
-  if (name === 'uplink') return uplink !== undefined;
+  const { live: isLive = false } = spec;
+  const added = ADDED_SETTINGS.find((field) => wordsOf(field, '_') === name);
+  if (added !== undefined) return spec[added] !== undefined;
   if (LIVE_COLUMNS.includes(name)) return isLive;
   const timedKind = { ...(isMembership && { views: 'full' as const }), ...(isLive && { isLive }) };
   if (UNRESERVED.includes(name)) return hasOutcome({ timedKind }, name);

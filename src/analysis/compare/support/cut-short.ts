@@ -99,9 +99,13 @@ export function deliveredWord({ timedKind }: Experiment): string {
   return timedKind?.hasUpdates ? 'delivered or superseded' : 'delivered';
 }
 
-/** Returns the rate of a node's uplink in bytes per second; NaN if it is unlimited. */
+/** Returns the rate of a node's uplink in bytes per second; NaN if it is unlimited, or differs between nodes. */
 export function uplinkRate({ settings }: Experiment): number {
   return (Number(settings.upload_mbit) * 1e6) / 8;
+}
+
+function hasLimitedUplinks(experiment: Experiment): boolean {
+  return uplinkRate(experiment) > 0 || experiment.settings.upload === 'nodes';
 }
 
 function isUplinkBusy(experiment: Experiment, run: ComparedRun): boolean {
@@ -111,7 +115,8 @@ function isUplinkBusy(experiment: Experiment, run: ComparedRun): boolean {
 /** Checks whether the senders held more at the end of a run than the few messages that are always leaving. */
 function isOverloaded(experiment: Experiment, run: ComparedRun): boolean {
   const { timedKind, settings } = experiment;
-  const rate = uplinkRate(experiment);
+  // Each of several rates is at least what its node sends.
+  const rate = settings.upload === 'nodes' ? run.bytes_per_s! : uplinkRate(experiment);
   // Live runs and those of earlier rules have no backlog, so the load of the busiest uplink must tell.
   if (!timedKind?.hasBacklog) return isUplinkBusy(experiment, run);
   const tolerated = timedKind.isBroadcast
@@ -131,21 +136,23 @@ function describeOverload(experiment: Experiment, isRate: boolean): Problem {
   if (items === 0)
     return {
       problem,
-      fix: uplinkRate(experiment) ? 'raise --upload' : 'raise --duration, or let nodes send less',
+      fix: hasLimitedUplinks(experiment)
+        ? 'raise --upload'
+        : 'raise --duration, or let nodes send less',
     };
   // Without loss, a congestion window grows until a limited uplink is the bottleneck.
   const rate = mean(runs.map((run) => run.bytes_per_s!));
   const isWindowLimited =
     hasWindow(experiment.settings.streams) &&
     rate > 0 &&
-    (!uplinkRate(experiment) || Number(experiment.settings.loss) > 0) &&
+    (!hasLimitedUplinks(experiment) || Number(experiment.settings.loss) > 0) &&
     !runs.some((run) => isUplinkBusy(experiment, run));
-  const canRaiseUpload = uplinkRate(experiment) > 0 && !isWindowLimited;
+  const canRaiseUpload = hasLimitedUplinks(experiment) && !isWindowLimited;
   if (isRate)
     return { problem, fix: `raise ${canRaiseUpload ? '--upload or ' : ''}--item-interval` };
   // Nodes have yet to forward what they have not received, and some uplinks have more to send than the mean.
   const delivered = Math.max(0.05, mean(runs.map((run) => run.delivered!)));
-  const drainTime = (1000 * backlog) / (isWindowLimited ? rate : uplinkRate(experiment));
+  const drainTime = (1000 * backlog) / (isWindowLimited ? rate : uplinkRate(experiment) || rate);
   const drained = (2 * (duration + (drainTime || 0))) / delivered;
   return {
     problem,

@@ -159,17 +159,19 @@ function settingsInTime(samples: readonly Sample[]): Record<string, Level>[] {
     'uplink',
     'preset',
   ].map(has);
+  const [hasRates, hasTable] = ['upload', 'node_table'].map(has);
   const hasLive = samples.some(({ timedKind }) => timedKind?.isLive);
   const latest = Math.max(...new Set(samples.map(({ settings }) => Number(settings.rules))));
   return samples.map(({ algorithm, settings, timedKind, correctedIn = Infinity }) => {
-    const { latency, latency_ms, live: _, measurement: __, ...others } = settings;
+    const { latency, latency_ms, live: _, measurement: __, upload, ...others } = settings;
     return {
       ...{ protocol: settings.protocol, algorithm },
       ...(hasPreset && timedKind?.isBroadcast && { preset: settings.preset ?? 'default' }),
       ...(hasTexts
         ? { latency: latency ?? settingAmount(Number(latency_ms), 'ms') }
         : { latency_ms }),
-      ...(hasUpload && { upload_mbit: 'unlimited' }),
+      ...((hasUpload || hasRates) && { upload_mbit: upload ?? 'unlimited' }),
+      ...(hasTable && { node_table: 'none' }),
       ...(hasUplink && { uplink: 'fair' }),
       ...others,
       // Runs are also those of each later revision that corrected nothing of theirs.
@@ -264,7 +266,7 @@ export function rolesInTime({ variables, placed }: Design) {
 }
 
 const OF_NETWORK =
-  /^(latency(_ms)?|jitter_ms|upload_mbit|item_bytes|aggregate|tolerance|rules|measurement)$/;
+  /^(latency(_ms)?|latency_unit|round_trip|node_table|jitter_ms|upload_mbit|item_bytes|aggregate|tolerance|rules|measurement)$/;
 
 /**
  * Returns the variables whose levels follow from those of earlier ones. Specs in time have all their defaults filled in,

@@ -11,11 +11,11 @@ const LATENCIES: readonly (readonly [form: RegExp, sentence: string])[] = [
   [/^edges/, 'With the latency edges, each edge of the graph gives its own.'],
   [
     /^distance$/,
-    'With the latency distance, a message travels along a great circle at 200 km per millisecond.',
+    'With the latency distance, a message travels along a great circle at 200 km per millisecond. A node without coordinates is placed at the center of its neighbors.',
   ],
   [
     /^(regions|table)/,
-    "Regions have equal shares of the nodes, unless the graph names each node's region.",
+    "Regions have equal shares of the nodes, unless an attribute or its name gives each node's region.",
   ],
   [/^regions/, REGIONS_CREDIT],
   [
@@ -37,7 +37,7 @@ export function modelOfTime(rows: readonly ModeledRow[]): (string | false)[][] {
   const retransmitted = broadcasts.filter(({ settings }) => settings.streams !== 'reliable');
   const reliable = broadcasts.filter((row) => !retransmitted.includes(row));
   const windowed = broadcasts.filter(({ settings }) => hasWindow(settings.streams));
-  const limited = rows.filter(({ settings }) => 'upload_mbit' in settings);
+  const limited = rows.filter(({ settings }) => 'upload_mbit' in settings || 'upload' in settings);
   const hasItems = rows.some(({ timedKind }) => !timedKind!.isWithoutItems);
   const onGraphs = rows.filter(({ timedKind }) => timedKind!.views === undefined);
   const protocols = new Set(rows.map(({ behavior }) => behavior.protocol));
@@ -51,7 +51,13 @@ export function modelOfTime(rows: readonly ModeledRow[]): (string | false)[][] {
         ([form, text]) => rows.some(({ settings }) => form.test(`${settings.latency}`)) && text,
       ),
       has(/^jitter_ms$/) && 'Jitter is the mean of an exponential extra delay of each message.',
+      rows.some(({ settings }) => settings.round_trip === 'true') &&
+        'Where the edges have round trips, these are halved.',
+      has(/^node_table$/) &&
+        'A node table, which the manifest contains, gives the nodes their attributes.',
       limited.length === 0 && 'Bandwidth is unlimited.',
+      has(/^upload$/) &&
+        'With the upload nodes, each node has the uplink that its attribute gives.',
       limited.some(({ settings }) => settings.uplink !== 'fifo') &&
         'A fair uplink, the default, is shared equally among the peers that its node is sending to, first in, first out for each peer.',
       has(/^uplink$/, limited) &&
@@ -69,6 +75,12 @@ export function modelOfTime(rows: readonly ModeledRow[]): (string | false)[][] {
         'Streams keep their order. They send a message that is lost entirely again after 200 ms plus a round trip, and double this wait until the stream timeout.',
       has(/^loss$/, reliable) && 'Loss does not affect reliable streams.',
       has(/^(crash|churn|restart)_/) && 'A crashed node is silent.',
+      rows.some(({ settings }) => settings.partition_inbound === 'true') &&
+        'An inbound partition loses only the messages to the chosen nodes.',
+      rows.some(({ settings }) => settings.partition_datagrams === 'true') &&
+        'A partition of datagrams spares streams.',
+      has(/^partition_peers$/) &&
+        'A partition with peers cuts only the links between them and the chosen nodes.',
       has(/^restart_/) && "A node that restarts has lost its protocol's state.",
       has(/^pause_/) && 'A paused node handles nothing, and its messages wait.',
       has(/^pause_every_/) && 'The time before each of the repeated pauses is exponential.',

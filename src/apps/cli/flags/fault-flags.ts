@@ -8,8 +8,10 @@ import { numberFlag } from './flags.ts';
 
 type Time = number | string | undefined;
 
-/** A round, or a number with a unit. */
-const TIME = String.raw`(\d+|[\d.]+ ?[^\d\s.:@/-]+)`;
+/** A share, a count, or a selection such as class=home. */
+const NODES = String.raw`([\d.]+|[^=:@]+=.+?)`;
+/** A round, or a duration such as 30s or 1m30s. */
+const TIME = String.raw`(\d+|(?:[\d.]+ ?[^\d\s.:@/-]+)+)`;
 /** From a time, and perhaps until another. */
 const OPEN_SPAN = `@${TIME}(?:-${TIME})?`;
 const SPAN = `@${TIME}-${TIME}`;
@@ -18,16 +20,18 @@ const SPAN = `@${TIME}-${TIME}`;
 export const FAULT_FLAGS: readonly (readonly [string, string, (text: string) => object])[] = [
   [
     '--crash <nodes@round>',
-    'stop nodes for good from this round on: a share such as 0.1@5, or a number such as 3@5; in time, 3@30s; 0 is no crash',
+    'stop nodes for good from this round on: a share such as 0.1@5, or a number such as 3@5; in time, 3@30s. Every fault also takes a selection, such as class=home@30s or name=ann+bob@30s; 0 is no crash',
     faultFlag('nodes@round, such as 0.1@5, or in time 0.1@30s', [`@${TIME}`, (at) => ({ at })]),
   ],
   [
     '--partition <nodes@from-until>',
-    'cut off a share or a number of nodes in these rounds: 0.5@5-25 cuts off half, and reconnects them in round 25; in time, 0.5@10s-40s; 1:one-way@10s-40s loses only what 1 node sends; 0 is no partition',
+    'cut off a share or a number of nodes in these rounds: 0.5@5-25 cuts off half, and reconnects them in round 25; in time, 0.5@10s-40s; 1:one-way@10s-40s loses only what 1 node sends; in time, :inbound only what it receives, :datagrams only datagrams, and region=east-us:region=west-europe@10s-40s only the links between two selections; 0 is no partition',
     faultFlag(
-      'nodes@from-until, such as 0.5@5-25, or in time 0.5@10s-40s; for one direction, 0.5:one-way@10s-40s',
-      [SPAN, spanOf],
-      [`:one-way${SPAN}`, (from, until) => ({ ...spanOf(from, until), oneWay: true })],
+      'nodes@from-until, such as 0.5@5-25, or in time 0.5@10s-40s; :one-way, :inbound, :datagrams, and :all or a second selection can follow the nodes, as in 1:inbound@10s-40s',
+      [
+        `(:(?:one-way|inbound|datagrams|all)(?::[^@]+)?|:[^=:@]+=[^@]+|)${SPAN}`,
+        (options, from, until) => ({ ...spanOf(from, until), ...partitionFields(String(options)) }),
+      ],
     ),
   ],
   [
@@ -78,15 +82,47 @@ function faultFlag(usage: string, ...forms: [string, (...times: Time[]) => objec
   return (text: string): object => {
     if (text === '0') return { count: 0 };
     for (const [form, fieldsOf] of forms) {
-      const [, nodes, ...times] = new RegExp(`^([\\d.]+)${form}$`).exec(text.trim()) ?? [];
+      const [, nodes, ...times] = new RegExp(`^${NODES}${form}$`).exec(text.trim()) ?? [];
       if (nodes === undefined) continue;
       const fields = fieldsOf(...times.map((time) => (/^\d+$/.test(time) ? Number(time) : time)));
-      // A number with a point is a share, one without is a count.
-      const chosen = nodes.includes('.') ? { share: numberFlag(nodes) } : { count: Number(nodes) };
-      return { ...chosen, ...fields };
+      return { ...nodeFields(nodes), ...fields };
     }
-    throw new InvalidArgumentError(`It must be ${usage}.`);
+    throw new InvalidArgumentError(
+      `It must be ${usage}. The nodes are a share, a number, or a selection such as class=home or name=ann+bob.`,
+    );
   };
+}
+
+/** A number with a point is a share, and one without is a count. */
+function nodeFields(nodes: string): object {
+  if (nodes.includes('=')) return { where: nodes };
+  return nodes.includes('.') ? { share: numberFlag(nodes) } : { count: Number(nodes) };
+}
+
+const PARTITION_WORDS: ReadonlyMap<string, string> = new Map([
+  ['one-way', 'oneWay'],
+  ['inbound', 'inbound'],
+  ['datagrams', 'datagrams'],
+]);
+
+/** Parses what follows the nodes of a partition, such as :inbound:region=east-us. A value may have colons of its own. */
+function partitionFields(text: string): object {
+  const options = text.split(/:(?=(?:one-way|inbound|datagrams|all)(?::|$)|[^=:]+=)/).slice(1);
+  const wrong = options.find(
+    (option) => !PARTITION_WORDS.has(option) && option !== 'all' && !option.includes('='),
+  );
+  if (wrong !== undefined)
+    throw new InvalidArgumentError(
+      `:${wrong} is none of :one-way, :inbound, :datagrams, :all and a selection.`,
+    );
+  const fields = options.map((option) =>
+    PARTITION_WORDS.has(option) ? [PARTITION_WORDS.get(option), true] : ['peers', option],
+  );
+  if (new Set(fields.map(([name]) => name)).size === fields.length)
+    return Object.fromEntries(fields);
+  throw new InvalidArgumentError(
+    'It can have each word once, and two selections at most: join values with +, as in region=a+b.',
+  );
 }
 
 /** There is no round 0, so beside a duration it is one too. */

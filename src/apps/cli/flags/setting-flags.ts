@@ -16,6 +16,7 @@ import {
   valuesOf,
 } from '../../../model/settings.ts';
 import { valueOfText } from '../../../model/strategies/parameters.ts';
+import type { LatencyReading } from '../../../simulation/plan/latency/meaning.ts';
 import { FAULT_FLAGS } from './fault-flags.ts';
 import {
   integerFlag,
@@ -32,7 +33,10 @@ import {
  * values later.
  */
 export interface SettingFlags
-  extends OneOrMore<Omit<SimulationSpec, 'algorithm' | 'communities' | 'clock'>> {
+  extends OneOrMore<
+      Omit<SimulationSpec, 'algorithm' | 'communities' | 'clock' | keyof LatencyReading>
+    >,
+    LatencyReading {
   readonly algorithm?: readonly string[];
   readonly parameter?: Record<string, (number | string)[]>;
   /** These two may name a file or an attribute with commas, so they are split later. */
@@ -208,7 +212,8 @@ function withRanges(text: string): string[] {
 }
 
 /** The beginning of a latency. What follows a list of regions and does not begin like this is another region. */
-const LATENCY = /^-?[\d.]+ ?[a-zµμ]*(\.\.|$)|^(edges|regions)(:|$)|^distance$|\.csv$|^$/i;
+const LATENCY =
+  /^-?[\d.]+ ?[a-zµμ]*(\.\.|$)|^(\d+[hms]){2}|^(edges|regions)(:|$)|^distance$|\.(csv|tsv|txt|md|xlsx|gz)$|^$/i;
 
 /** Splits a list of latencies, in which regions:A,B,C is one. */
 function latencies(text: string): string[] {

@@ -1,12 +1,14 @@
 import { statSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { inputError, joinErrors } from '../../../base/errors/index.ts';
-import { readNodeData } from '../../../graph/communities/index.ts';
 import { nameFromFile, nameFromGraphFile, pickReading } from '../../../graph/formats/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
+import { readNodeData } from '../../../graph/node-data/index.ts';
+import { readNodeTables } from '../../../graph/node-data/read-node-table.ts';
+import { nodeNamesOf } from '../../../graph/node-names.ts';
+import { parseSelection } from '../../../model/faults/selection.ts';
 import type { Strategies } from '../../../model/strategies/index.ts';
 import { nodesName } from '../../../simulation/plan/graphs/of-nodes.ts';
-import { readLatencyTables } from '../../../simulation/plan/graphs/read-regions.ts';
 import {
   isYaml,
   type PlannedSimulation,
@@ -17,11 +19,12 @@ import {
   readResources,
   type SimulationSource,
 } from '../../../simulation/plan/index.ts';
+import { readLatencyTables } from '../../../simulation/plan/latency/read-table.ts';
 import { listFlag } from '../flags/flags.ts';
 import { openNamedCode } from '../flags/named-code.ts';
 import { nameOf, type RunFlags, writtenFlag } from '../flags/run-flags.ts';
 import { fieldsOf } from '../flags/setting-flags.ts';
-import { notice, printRead } from '../terminal/print.ts';
+import { fileContext, notice, printRead } from '../terminal/print.ts';
 import { LISTED, planCombinations } from './combinations.ts';
 import { refuseLive } from './live.ts';
 
@@ -35,7 +38,7 @@ export async function askedFor(
   paths: readonly string[],
   flags: RunFlags,
 ): Promise<readonly PlannedSimulation[]> {
-  if (paths.length === 0 && flags.nodes === undefined) {
+  if (paths.length === 0 && (flags.nodes ?? flags.nodeTable) === undefined) {
     throw inputError(
       'no graphs: name files or folders, such as examples/karate.yaml, or a number of nodes, such as --nodes 200',
     );
@@ -76,17 +79,22 @@ async function planAll(
   }
   const { complete, implied } = await nodeDataOf(flags);
   const name = nameOf(flags);
-  const given = Object.entries(fieldsOf({ ...flags, ...implied, clock: clocksOf(flags, graphs) }));
+  const given = Object.entries(
+    fieldsOf({
+      ...flags,
+      ...implied,
+      clock: clocksOf(flags, graphs),
+      source: sourcesOf(flags, graphs),
+    }),
+  );
   const isListed = ([path]: [string, unknown]) => LISTED.some((one) => one === path.split('.')[0]);
   const isOfFlags = simulations.length === 0;
+  const files = fileContext((path) => path);
   return planCombinations({
     strategies,
     complete,
-    tables: await readLatencyTables(
-      flags.latency,
-      (path) => path,
-      (line) => printRead([line]),
-    ),
+    tables: await readLatencyTables(flags.latency, flags, files),
+    nodeTables: await readNodeTables(flags.nodeTable, files),
     resources: { graphs, simulations: isOfFlags ? [simulationOf(paths, flags)] : simulations },
     values: Object.fromEntries(given.filter(isListed)),
     groups: [
@@ -109,15 +117,24 @@ function clocksOf({ clock }: RunFlags, graphs: readonly GraphSource[]) {
   return listFlag(text).map((rate) => ({ rate: rate === '1' ? 1 : rate }));
 }
 
+/** Returns the values of --source. Commas separate simulations if they stand between selections, and otherwise nodes. */
+function sourcesOf({ source }: RunFlags, graphs: readonly GraphSource[]) {
+  const items = typeof source === 'string' ? listFlag(source) : [];
+  if (items.length < 2 || !items.every(parseSelection)) return source;
+  const isName = (name: string) => graphs.some((graph) => nodeNamesOf(graph).find(name).length > 0);
+  return [`${source}`, ...items].some(isName) ? source : items;
+}
+
 /** Returns a Simulation on all graphs. Flags override its other fields. */
-function simulationOf([first]: readonly string[], { name, nodes }: RunFlags): SimulationSource {
+function simulationOf(
+  [first]: readonly string[],
+  { name, nodes, nodeTable }: RunFlags,
+): SimulationSource {
   if (first === undefined) {
-    // Each of several numbers adds a word to the name.
-    const [count, ...more] = [nodes!].flat();
-    return plainSimulation(
-      name ?? (more.length > 0 ? 'gossip' : nodesName(count)),
-      'the command line',
-    );
+    // Each of several values adds a word to the name.
+    const [value, ...more] = [nodes ?? nodeTable!].flat();
+    const own = typeof value === 'number' ? nodesName(value) : nameFromGraphFile(basename(value));
+    return plainSimulation(name ?? (more.length > 0 ? 'gossip' : own), 'the command line');
   }
   const nameFrom =
     isYaml(first) || statSync(first).isDirectory() ? nameFromFile : nameFromGraphFile;

@@ -253,6 +253,8 @@ function nameWith(name: string, words: readonly string[], algorithms: readonly s
 
 /** Returns the word that identifies a value in the name of a simulation. Stored simulations have these names. */
 function nameWord(field: string, value: unknown): string {
+  if (field === 'nodeTable' && String(value).includes('\n'))
+    return SETTINGS.nodeTable.text(String(value)).replace(':', '-');
   const isGroup = typeof value === 'object';
   const hasNames = field === 'faults' || field === 'until';
   const text = hasNames
@@ -260,7 +262,9 @@ function nameWord(field: string, value: unknown): string {
     : isGroup
       ? Object.values(value!).join('-')
       : `${value}`;
+  // Selections that differ only in their operator need different names.
   const word = text
+    .replaceAll('!=', '-not-')
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, '-')
     .replace(/^-|-$/g, '');

@@ -1,9 +1,9 @@
 import { dirname, isAbsolute, join } from 'node:path';
 import { collectErrors, type GossipError, inputError } from '../../../base/errors/index.ts';
-import { readNodeData } from '../../../graph/communities/index.ts';
 import { type Locate, namingFields, pickReading, placeOf } from '../../../graph/formats/index.ts';
 import { familyNamed } from '../../../graph/generators/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
+import { readNodeData } from '../../../graph/node-data/index.ts';
 import { readResources, refuseDoubles } from '../../../simulation/plan/index.ts';
 import { askedGraphs, makeGraphs, refuseName } from '../generate/graphs.ts';
 import { type GivenParameters, parameterFlags } from '../generate/parameters.ts';

@@ -8,8 +8,9 @@ import {
 } from '../../../base/errors/index.ts';
 import { placeOf } from '../../../graph/formats/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
+import { readNodeTables } from '../../../graph/node-data/read-node-table.ts';
+import { namesWhere } from '../../../model/settings.ts';
 import type { Strategies } from '../../../model/strategies/index.ts';
-import { readLatencyTables } from '../../../simulation/plan/graphs/read-regions.ts';
 import {
   type Overrides,
   type PlannedSimulation,
@@ -17,11 +18,12 @@ import {
   plainSimulation,
   readLines,
 } from '../../../simulation/plan/index.ts';
-import { parametersOfProtocol } from '../../../simulation/plan/model/executions-of.ts';
+import { readLatencyTables } from '../../../simulation/plan/latency/read-table.ts';
+import { parameterNames } from '../../../simulation/plan/model/executions-of.ts';
 import { checkAnswerable, checkQuestion, type QuestionFlags } from '../compare/question.ts';
 import { listFlag } from '../flags/flags.ts';
 import { LISTED, planCombinations } from '../run/combinations.ts';
-import { notice, printRead } from '../terminal/print.ts';
+import { fileContext, notice, printRead } from '../terminal/print.ts';
 import { graphsOfStudy, pathFrom } from './graphs.ts';
 import {
   meantField,
@@ -58,7 +60,9 @@ export async function planStudy(file: string, strategies: Strategies): Promise<P
     const found: GossipError[] = [];
     // The other fields can be checked without graphs.
     const given =
-      graphs?.length === 0 && fields.nodes === undefined ? { ...fields, graphs: 'none' } : fields;
+      graphs?.length === 0 && (fields.nodes ?? fields.nodeTable) === undefined
+        ? { ...fields, graphs: 'none' }
+        : fields;
     const study = await collectErrors(found, () => parseStudy({ ...read, fields: given }));
     if (study) graphs ??= await graphsOfStudy(study, read.locate, errors);
     const planning =
@@ -81,7 +85,8 @@ export async function planStudy(file: string, strategies: Strategies): Promise<P
     for (const error of placed) if (!study || !isCaused(error)) errors.push(error);
     const named = placed.flatMap(({ field }) => [field, field?.split(/[.[]/)[0]]);
     const wrong = Object.keys(fields).filter((name) => named.includes(name));
-    if (graphs === undefined && (fields.graphs ?? fields.nodes) === undefined) wrong.push('graphs');
+    if (graphs === undefined && (fields.graphs ?? fields.nodes ?? fields.nodeTable) === undefined)
+      wrong.push('graphs');
     if (wrong.length === 0) break;
     for (const name of wrong) delete fields[name];
     removed.push(...wrong.map(meantField));
@@ -159,16 +164,14 @@ async function simulationsOf(
   }
   if (errors.length > 0) return undefined;
   const groups = await groupsOf(spec, strategies, errors);
-  if (graphs.length === 0 && spec.nodes === undefined) return undefined;
+  if (graphs.length === 0 && (spec.nodes ?? spec.nodeTable) === undefined) return undefined;
   const { ends: until, seed = DEFAULT_SEED } = spec;
+  const files = fileContext((path) => pathFrom(dirname(file), path));
   const planning = await planCombinations({
     resources: { graphs, simulations: [plainSimulation(name, file)] },
     strategies,
-    tables: await readLatencyTables(
-      spec.latency,
-      (path) => pathFrom(dirname(file), path),
-      (line) => printRead([line]),
-    ),
+    tables: await readLatencyTables(spec.latency, spec, files),
+    nodeTables: await readNodeTables(spec.nodeTable, files),
     values: { ...Object.fromEntries(LISTED.map((field) => [field, spec[field]])), until, seed },
     groups,
   });
@@ -197,23 +200,20 @@ async function groupsOf(
   strategies: Strategies,
   errors: GossipError[],
 ): Promise<readonly Overrides[]> {
-  const { until, repetitions = until?.atMost, regions, simulationProperties } = spec;
-  const common = {
-    ...(repetitions && { repetitions }),
-    ...(regions && { regions }),
-    ...(simulationProperties && { simulationProperties }),
-  };
+  const given: Given = { ...spec, repetitions: spec.repetitions ?? spec.until?.atMost };
+  const singles = namesWhere(({ whyOne }) => whyOne).filter((name) => given[name] !== undefined);
+  const common = Object.fromEntries(singles.map((name) => [name, given[name]]));
   const used = new Set<string>();
-  async function usedBy(algorithms: readonly string[], given: Given): Promise<Given> {
+  async function usedBy(algorithms: readonly string[], values: Given): Promise<Given> {
     const names: string[] = [];
     for (const algorithm of algorithms) {
       const loaded = await strategies.load(algorithm);
       names.push(...Object.keys(loaded.parameters));
     }
     for (const protocol of spec.protocol ?? []) {
-      names.push(...Object.keys(parametersOfProtocol(await strategies.protocols.load(protocol))));
+      names.push(...parameterNames(await strategies.protocols.load(protocol)).keys());
     }
-    const entries = Object.entries(given).filter(([name]) => names.includes(name));
+    const entries = Object.entries(values).filter(([name]) => names.includes(name));
     for (const [name] of entries) used.add(name);
     return Object.fromEntries(entries);
   }
@@ -234,8 +234,8 @@ async function groupsOf(
       written: (field) => field,
     });
   }
-  const given = Object.keys({ ...fieldsOf(spec), ...spec.parameters });
-  for (const name of given.filter((one) => !used.has(one))) {
+  const parameters = Object.keys({ ...fieldsOf(spec), ...spec.parameters });
+  for (const name of parameters.filter((one) => !used.has(one))) {
     const field = Object.hasOwn(spec.parameters, name) ? `parameters.${name}` : name;
     const owners = spec.protocol === undefined ? 'algorithms' : 'algorithms and protocols';
     errors.push(inputError(`none of the ${owners} has this parameter: remove it`, { field }));

@@ -193,6 +193,9 @@ const studySpec = z
     seed: variedOf(seed).optional(),
     repetitions: single('repetitions'),
     regions: single('regions'),
+    roundTrip: single('roundTrip'),
+    latencyUnit: single('latencyUnit'),
+    latencyColumn: single('latencyColumn'),
     simulationProperties: single('simulationProperties'),
     measures: oneOrMore(z.enum(MEASURE_NAMES, 'it must be a measure of gossip measure')).optional(),
     outcome: text.optional().describe('what to compare, such as messages or rounds:p90'),
@@ -215,10 +218,13 @@ const studySpec = z
       .describe('file for the tables, as .tex, .md or .csv'),
     history: z.enum(['rounds', 'changes', 'summaries', 'none']).default('none'),
   })
-  .refine(({ graphs, nodes }) => graphs.length > 0 || nodes !== undefined, {
-    path: ['graphs'],
-    error: 'it is missing: name graphs, or a number of nodes (nodes: 200)',
-  })
+  .refine(
+    ({ graphs, nodes, nodeTable }) => graphs.length > 0 || (nodes ?? nodeTable) !== undefined,
+    {
+      path: ['graphs'],
+      error: 'it is missing: name graphs, or a number of nodes (nodes: 200)',
+    },
+  )
   .refine(({ repetitions, until }) => repetitions === undefined || until?.accuracy === undefined, {
     path: ['repetitions'],
     error: 'until already determines the number: remove one of them',

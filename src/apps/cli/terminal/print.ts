@@ -1,4 +1,5 @@
 import { once } from 'node:events';
+import type { FileContext } from '../../../graph/formats/tables/table-file.ts';
 
 /** Writes to standard output at the speed of its reader. */
 export interface Printer {
@@ -79,4 +80,9 @@ export function notice(message: string): void {
 /** Prints lines that say what was read to standard error. Unlike warnings, they do not begin with the program's name. */
 export function printRead(lines: readonly string[]): void {
   for (const line of lines) console.error(line);
+}
+
+/** Returns the context for reading tables on the command line. `pathOf` returns the path of a file that a value names. */
+export function fileContext(pathOf: (text: string) => string): FileContext {
+  return { pathOf, onRead: (line) => printRead([line]), warn: notice };
 }

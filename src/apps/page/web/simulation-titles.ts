@@ -33,6 +33,8 @@ const USUAL = new Map(
     until: NONE,
     jitter_ms: '0',
     upload_mbit: NONE,
+    upload: NONE,
+    node_table: NONE,
     uplink: 'fair',
     live: NONE,
   }),
@@ -292,6 +294,9 @@ const OF_FAULTS: readonly [RegExp, (...groups: string[]) => string][] = [
   ],
   [/^amnesia true/, () => 'with amnesia'],
   [/^oneWay true/, () => 'one way'],
+  [/^where (.*)/, (selection) => `with ${selection}`],
+  [/^peers (.*)/, (selection) => `toward ${selection}`],
+  [/^(inbound|datagrams) true/, (kind) => `only ${kind}`],
 ];
 
 /** Turns "crash (share 0.1, at 2)" into "crash of 10 % in round 2". */

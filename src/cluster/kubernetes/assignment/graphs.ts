@@ -13,9 +13,9 @@ import { chunksOf } from '../../../graph/formats/read-chunks.ts';
 import { type GraphSource, useAttributes } from '../../../graph/index.ts';
 import { BUILTIN_STRATEGIES } from '../../../model/strategies/builtin-strategies.ts';
 import { parseAlgorithmName } from '../../../model/strategies/index.ts';
-import { latencyAttributes } from '../../../simulation/plan/graphs/latency.ts';
 import { namedAttributes } from '../../../simulation/plan/graphs/node-attributes.ts';
 import { type Assignment, playedGraph } from '../../../simulation/plan/index.ts';
+import { latencyAttributes } from '../../../simulation/plan/latency/latency.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
 
 /** Reads a Graph resource from the API server. */

@@ -1,11 +1,11 @@
 import { quoted } from '../../../base/errors/index.ts';
 import type { Label } from '../../builder.ts';
 import type { About, Collector } from '../collector.ts';
+import { isInteger } from '../tables/cells.ts';
+import { type Dialect, filledCount, isEmpty, labelAt, type Row } from '../tables/rows.ts';
+import type { Sample } from '../tables/sample.ts';
+import { refuseBadSplit, separatorName } from '../tables/table.ts';
 import { createComments } from './comments.ts';
-import { isInteger } from './names.ts';
-import { type Dialect, filledCount, isEmpty, labelAt, type Row } from './rows.ts';
-import type { Sample } from './sample.ts';
-import { refuseBadSplit, separatorName } from './table.ts';
 
 const AS_EDGES = 'If each line is an edge, use --input-format edgelist';
 

@@ -1,8 +1,9 @@
 import { excerpt, quoted } from '../../../base/errors/index.ts';
 import { readingFlags } from '../reading.ts';
-import { ATTRIBUTE, isFraction, isHeader, isInteger, isNumber, namedEnds } from './names.ts';
-import type { SampleRow } from './sample.ts';
-import { hasRowNames, type Table } from './table.ts';
+import { isFraction, isInteger, isNumber } from '../tables/cells.ts';
+import type { SampleRow } from '../tables/sample.ts';
+import { hasRowNames, type Table } from '../tables/table.ts';
+import { ATTRIBUTE, isHeader, namedEnds } from './names.ts';
 
 /** A table and the meaning of its columns. */
 export interface Layout extends Table {
@@ -53,7 +54,7 @@ export function findLayout(table: Table): Layout {
 
 /** Returns the index of a column that a flag gives by its name or number. Throws GossipError `input` if there is none. */
 export function columnOf(
-  { names, rows, error }: Named,
+  { names, rows, error }: Pick<Layout, 'names' | 'rows' | 'error'>,
   column: string | number,
   flag: string,
 ): number {

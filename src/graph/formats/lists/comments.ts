@@ -1,6 +1,6 @@
 import { quoted } from '../../../base/errors/index.ts';
-import { isQuoted, type Row, SURE_COMMENT, textAt } from './rows.ts';
-import type { Sample } from './sample.ts';
+import { isQuoted, type Row, SURE_COMMENT, textAt } from '../tables/rows.ts';
+import type { Sample } from '../tables/sample.ts';
 
 /** What is known about the rows of a file. */
 interface RowForm {

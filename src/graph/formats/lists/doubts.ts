@@ -2,9 +2,10 @@
 import { quoted } from '../../../base/errors/index.ts';
 import type { Graph } from '../../graph.ts';
 import { readingFlags } from '../reading.ts';
+import { isInteger, isNumber, MISSING } from '../tables/cells.ts';
+import { separatorName } from '../tables/table.ts';
 import { type Layout, quotedList } from './columns.ts';
-import { isInteger, isNumber, MISSING, namedEnds } from './names.ts';
-import { separatorName } from './table.ts';
+import { namedEnds } from './names.ts';
 
 /**
  * Checks the rows above a table without a header. They must be a title, or give the numbers of nodes and edges.

@@ -1,12 +1,21 @@
 import { quoted } from '../../../base/errors/index.ts';
 import type { Label } from '../../builder.ts';
 import type { About, Collector } from '../collector.ts';
+import { parseLatency, parseLatencyOf } from '../latency-names.ts';
+import { isInteger, isNumber, MISSING } from '../tables/cells.ts';
+import {
+  filledCount,
+  isEmpty,
+  isQuoted,
+  labelAt,
+  numberAt,
+  type Row,
+  textAt,
+} from '../tables/rows.ts';
+import { separatorName, type Table } from '../tables/table.ts';
 import { columnFlags, columnOf, findLayout, type Layout } from './columns.ts';
 import { createComments } from './comments.ts';
 import { areCounts, checkAbove, mayBeCounts, reviewEdges } from './doubts.ts';
-import { isInteger, isNumber, MISSING } from './names.ts';
-import { filledCount, isEmpty, isQuoted, labelAt, numberAt, type Row, textAt } from './rows.ts';
-import { separatorName, type Table } from './table.ts';
 
 /** Matches a name in networkx's data, and its value if that is a number. */
 const DATA_ENTRY = /['"]([^'"]*)['"]\s*:\s*(?:np\.\w+\()?(-?[\d.]+(?:e[-+]?\d+)?)?/g;
@@ -144,7 +153,9 @@ function missingTexts({ rows, ends, edges }: Layout): readonly string[] {
 function findNumbers(layout: Layout, into: Collector) {
   const { names, ends, edges, width, konect, hasQuotes, reading } = layout;
   const nameOf = (column: number) => names?.[column] || `column${column + 1}`;
-  const hasNumber = (column: number) => edges.some(({ cells }) => isNumber(cells[column] ?? ''));
+  const isNumberOrDuration = (cell = '') => isNumber(cell) || parseLatency(cell) >= 0;
+  const hasNumber = (column: number) =>
+    edges.some(({ cells }) => isNumberOrDuration(cells[column]));
   const columns = [...Array(width).keys()].filter((one) => !ends.includes(one) && hasNumber(one));
   const attributes = columns.map(nameOf);
   const pointed = columns.flatMap((one) =>
@@ -167,8 +178,11 @@ function findNumbers(layout: Layout, into: Collector) {
   return {
     weight: isInteger(`${weight}`) ? nameOf(columnOf(layout, weight, 'weight')) : undefined,
     addNumbers(row: Row): void {
-      for (let at = 0; at < columns.length; at++)
-        into.edgeAttribute(attributes[at], numberAt(row, columns[at]));
+      for (let at = 0; at < columns.length; at++) {
+        let value = numberAt(row, columns[at]);
+        if (Number.isNaN(value)) value = parseLatencyOf(attributes[at], textAt(row, columns[at]));
+        into.edgeAttribute(attributes[at], value);
+      }
       if (hasQuotes) return;
       const data = textAt(row, row.count - 1);
       for (let entry = DATA_ENTRY.exec(data); entry !== null; entry = DATA_ENTRY.exec(data))

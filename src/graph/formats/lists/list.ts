@@ -3,13 +3,14 @@ import type { About, Collector } from '../collector.ts';
 import { readDimacs } from '../numbered/dimacs.ts';
 import { isMetis, readMetis } from '../numbered/metis.ts';
 import type { InputFormat } from '../reading.ts';
+import { isFraction, isNumber } from '../tables/cells.ts';
+import { EDGE_DATA, MISPLACED_QUOTE } from '../tables/rows.ts';
+import { openSample, type Sample } from '../tables/sample.ts';
+import { findTable, refuseBadSplit, type Table } from '../tables/table.ts';
 import { readAdjacencyList, readSif } from './adjacency-list.ts';
 import { readEdgeList } from './edge-list.ts';
 import { isMatrix, readEdgeIndex, readMatrix } from './matrix.ts';
-import { isFraction, isNumber, namedEnds } from './names.ts';
-import { EDGE_DATA, MISPLACED_QUOTE } from './rows.ts';
-import { openSample, type Sample } from './sample.ts';
-import { findTable, refuseBadSplit, type Table } from './table.ts';
+import { namedEnds } from './names.ts';
 
 /**
  * Reads a text with rows of cells. Its first lines decide the format, unless the user gives the format or the columns.
@@ -28,7 +29,7 @@ export async function readList(
   if (format === 'dimacs') return readDimacs(sample, into);
   if (format === 'sif') return readSif(sample, into);
   if (format === 'adjlist') return readAdjacencyList(sample, into);
-  const table = findTable(sample);
+  const table = findTable(sample, (rows) => namedEnds(rows) !== null);
   if (format === 'edge-index') return readEdgeIndex(table, into);
   if (format === 'matrix' || (format === undefined && isMatrix(table)))
     return readMatrix(table, into);

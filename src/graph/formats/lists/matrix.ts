@@ -2,9 +2,10 @@ import { quoted } from '../../../base/errors/index.ts';
 import type { Label } from '../../builder.ts';
 import type { About, Collector } from '../collector.ts';
 import { checkLabel } from '../label.ts';
-import { isNumber, namedEnds } from './names.ts';
-import { filledCount, isEmpty, labelAt, numberAt, SURE_COMMENT, textAt } from './rows.ts';
-import type { Table } from './table.ts';
+import { isNumber } from '../tables/cells.ts';
+import { filledCount, isEmpty, labelAt, numberAt, SURE_COMMENT, textAt } from '../tables/rows.ts';
+import type { Table } from '../tables/table.ts';
+import { namedEnds } from './names.ts';
 
 const NO_ENTRY = /^(NA|NaN|-|)$/i;
 const isEntry = (cell: string): boolean => isNumber(cell) || NO_ENTRY.test(cell);

@@ -1,30 +1,6 @@
-import { EDGE_DATA } from './rows.ts';
-
-type Rows = readonly { readonly cells: readonly string[] }[];
-
-/** Checks for an integer without a sign. */
-export const isInteger = (cell: string): boolean => /^\d+$/.test(cell);
-/** Checks for a number, also with a decimal comma. */
-export const isNumber = (cell: string): boolean =>
-  /^[-+]?(\d+([.,]\d*)?|\.\d+)(e[-+]?\d+)?$/i.test(cell);
-/** Checks for a number that cannot be a node; 1.0 can be one. */
-export const isFraction = (cell: string): boolean =>
-  /^-?\d*[.,]\d+$/.test(cell) && !/[.,]0+$/.test(cell);
-
-/** What R, pandas, spreadsheets and databases write for a missing value. */
-export const MISSING = [
-  'NA',
-  'NaN',
-  'nan',
-  'NULL',
-  'null',
-  'None',
-  'N/A',
-  'n/a',
-  '#N/A',
-  '-',
-  '\\N',
-];
+import { isFraction, isInteger, isNumber } from '../tables/cells.ts';
+import { EDGE_DATA } from '../tables/rows.ts';
+import type { Rows } from '../tables/sample.ts';
 
 /** Names of columns that are never the ends of an edge. */
 export const ATTRIBUTE =

@@ -1,6 +1,6 @@
 import type { About, Collector } from '../collector.ts';
-import { numberAt, textAt } from '../lists/rows.ts';
-import type { Sample } from '../lists/sample.ts';
+import { numberAt, textAt } from '../tables/rows.ts';
+import type { Sample } from '../tables/sample.ts';
 import { addNodes, integerAt, refuseCount } from './nodes.ts';
 
 /**

@@ -1,7 +1,7 @@
 import { excerpt } from '../../../base/errors/index.ts';
 import type { About, Collector } from '../collector.ts';
-import { numberAt, textAt } from '../lists/rows.ts';
-import { openSample } from '../lists/sample.ts';
+import { numberAt, textAt } from '../tables/rows.ts';
+import { openSample } from '../tables/sample.ts';
 import { addNodes, integerAt, refuseCount } from './nodes.ts';
 
 const BANNER =

@@ -1,6 +1,6 @@
 import type { About, Collector } from '../collector.ts';
-import { numberAt, textAt } from '../lists/rows.ts';
-import type { Sample } from '../lists/sample.ts';
+import { numberAt, textAt } from '../tables/rows.ts';
+import type { Sample } from '../tables/sample.ts';
 import { integerAt, refuseCount } from './nodes.ts';
 
 /** The first line of a METIS file, and where the neighbors are in the others. */

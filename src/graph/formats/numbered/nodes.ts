@@ -1,7 +1,7 @@
 /** METIS, DIMACS and Matrix Market announce their size, and number their nodes from 1. */
 import { excerpt, inputError } from '../../../base/errors/index.ts';
 import type { Collector } from '../collector.ts';
-import { isEmpty, labelAt, type Row, textAt } from '../lists/rows.ts';
+import { isEmpty, labelAt, type Row, textAt } from '../tables/rows.ts';
 
 /**
  * Returns the integer in a cell.

@@ -83,20 +83,40 @@ export default {
   summary:
     "libp2p's protocol: a node forwards items to a mesh of peers, and announces them to others",
   parameters: {
-    d: count('the aim for the size of the mesh; bounds that are not given follow it', 6),
-    dLow: count('a smaller mesh is filled up to d', 5),
-    dHigh: count('a mesh of this size is cut down to d', 12),
-    dOut: count('the least number of peers in the mesh that the node has dialed', 2),
-    dLazy: count('the least number of peers that get IHAVE at a heartbeat', 6),
+    d: {
+      ...count('the aim for the size of the mesh; bounds that are not given follow it', 6),
+      aliases: ['D', 'mesh_n'],
+    },
+    dLow: {
+      ...count('a smaller mesh is filled up to d', 5),
+      aliases: ['Dlo', 'D_low', 'mesh_n_low'],
+    },
+    dHigh: {
+      ...count('a mesh of this size is cut down to d', 12),
+      aliases: ['Dhi', 'D_high', 'mesh_n_high'],
+    },
+    dOut: {
+      ...count('the least number of peers in the mesh that the node has dialed', 2),
+      aliases: ['Dout', 'D_out', 'mesh_outbound_min'],
+    },
+    dLazy: {
+      ...count('the least number of peers that get IHAVE at a heartbeat', 6),
+      aliases: ['Dlazy', 'D_lazy', 'gossip_lazy'],
+    },
     heartbeat: {
       description: 'the time between two heartbeats',
+      aliases: ['HeartbeatInterval', 'heartbeat_interval'],
       type: 'duration',
       default: 1000,
       minimum: 1,
     },
-    windows: count('the number of heartbeats for which an item can be pulled', 5, GOSSIP_WINDOWS),
+    windows: {
+      ...count('the number of heartbeats for which an item can be pulled', 5, GOSSIP_WINDOWS),
+      aliases: ['HistoryLength', 'history_length', 'mcache_len'],
+    },
     floodPublish: {
       description: 'whether the source sends an item to all its peers',
+      aliases: ['FloodPublish', 'flood_publish'],
       type: 'boolean',
       default: false,
     },

@@ -101,50 +101,73 @@ const duration = (description: string, value: number) =>
 export default {
   summary: 'HyParView: a node keeps a few neighbors, and replaces lost ones from a larger reserve',
   parameters: {
-    activeView: count(
-      'the most neighbors of a node (paper: active view size, fanout + 1; iroh: active_view_capacity)',
-      5,
-      2,
-    ),
-    passiveView: count(
-      'the most peers in reserve (paper: passive view size; iroh: passive_view_capacity)',
-      30,
-      1,
-      1000,
-    ),
-    activeWalk: count(
-      'the hops of a join, until a node becomes a neighbor of the newcomer (paper: ARWL; iroh: active_random_walk_length)',
-      6,
-      0,
-    ),
-    passiveWalk: count(
-      'the hops that a join has left where the newcomer is put in reserve (paper: PRWL; iroh: passive_random_walk_length)',
-      3,
-      0,
-    ),
-    shuffleWalk: count(
-      'the hops of a shuffle (paper: its time to live; iroh: shuffle_random_walk_length)',
-      6,
-      0,
-    ),
-    shuffleActive: count(
-      'the neighbors in a shuffle (paper: ka; iroh: shuffle_active_view_count)',
-      3,
-      0,
-    ),
-    shufflePassive: count(
-      'the peers from the reserve in a shuffle (paper: kp; iroh: shuffle_passive_view_count)',
-      4,
-      0,
-    ),
-    shuffleInterval: duration(
-      'the time between two shuffles of a node (paper: a cycle; iroh: shuffle_interval)',
-      60_000,
-    ),
-    neighborTimeout: duration(
-      'the wait for a peer that is asked to be a neighbor, before the next is asked (iroh: neighbor_request_timeout)',
-      500,
-    ),
+    activeView: {
+      ...count(
+        'the most neighbors of a node (paper: active view size, fanout + 1; iroh: active_view_capacity)',
+        5,
+        2,
+      ),
+      aliases: ['active_view_capacity'],
+    },
+    passiveView: {
+      ...count(
+        'the most peers in reserve (paper: passive view size; iroh: passive_view_capacity)',
+        30,
+        1,
+        1000,
+      ),
+      aliases: ['passive_view_capacity'],
+    },
+    activeWalk: {
+      ...count(
+        'the hops of a join, until a node becomes a neighbor of the newcomer (paper: ARWL; iroh: active_random_walk_length)',
+        6,
+        0,
+      ),
+      aliases: ['active_random_walk_length'],
+    },
+    passiveWalk: {
+      ...count(
+        'the hops that a join has left where the newcomer is put in reserve (paper: PRWL; iroh: passive_random_walk_length)',
+        3,
+        0,
+      ),
+      aliases: ['passive_random_walk_length'],
+    },
+    shuffleWalk: {
+      ...count(
+        'the hops of a shuffle (paper: its time to live; iroh: shuffle_random_walk_length)',
+        6,
+        0,
+      ),
+      aliases: ['shuffle_random_walk_length'],
+    },
+    shuffleActive: {
+      ...count('the neighbors in a shuffle (paper: ka; iroh: shuffle_active_view_count)', 3, 0),
+      aliases: ['shuffle_active_view_count'],
+    },
+    shufflePassive: {
+      ...count(
+        'the peers from the reserve in a shuffle (paper: kp; iroh: shuffle_passive_view_count)',
+        4,
+        0,
+      ),
+      aliases: ['shuffle_passive_view_count'],
+    },
+    shuffleInterval: {
+      ...duration(
+        'the time between two shuffles of a node (paper: a cycle; iroh: shuffle_interval)',
+        60_000,
+      ),
+      aliases: ['shuffle_interval'],
+    },
+    neighborTimeout: {
+      ...duration(
+        'the wait for a peer that is asked to be a neighbor, before the next is asked (iroh: neighbor_request_timeout)',
+        500,
+      ),
+      aliases: ['neighbor_request_timeout'],
+    },
   },
   membership: { views: 'partial' },
   kinds: ['join', 'forward_join', 'neighbor', 'disconnect', 'shuffle', 'shuffle_reply'],

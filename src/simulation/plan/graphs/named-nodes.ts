@@ -2,16 +2,16 @@
 
 import { excerpt, inputError, type Place } from '../../../base/errors/index.ts';
 import { type GraphSource, labelOf } from '../../../graph/index.ts';
-import { nodeNamesOf } from '../../../graph/node-names.ts';
+import type { FaultSpec } from '../../../model/faults/fault-spec.ts';
+import { MAX_SELECTION_LENGTH, parseSelection } from '../../../model/faults/selection.ts';
 import { LONGEST_SOURCE, type SimulationSpec } from '../../../model/settings.ts';
 import type { SimulationSource } from '../simulation.ts';
 import { graphError } from './graph-error.ts';
-import { oncePerSource } from './per-source.ts';
+import { namesOf, withSelectedLabels } from './selection.ts';
+import { commonNodeTable } from './with-node-table.ts';
 
 /** Maximum number of nodes in a notice. */
 const MOST_SHOWN = 5;
-
-const namesOf = oncePerSource(nodeNamesOf);
 
 /**
  * Returns the node that a text names.
@@ -32,13 +32,16 @@ export function namedNode(
   const problem = `${excerpt(text) || '""'} ${names.problemOf(text)}`;
   if (field !== 'source')
     throw inputError(`${field}: ${problem}`, { place, field: `spec.${field}` });
-  const keywords = nodes.length === 0 ? '. Give nodes, or else random or max-degree' : '';
+  const keywords =
+    nodes.length === 0
+      ? '. Give nodes, a selection such as class=home, or else random or max-degree'
+      : '';
   throw graphError(source.file, `source ${problem}${keywords}`, { field: 'spec.source' });
 }
 
 /**
  * Returns the nodes at which a Simulation starts its rumor. There are none if it has another start, or if its source is
- * `random` or `max-degree`.
+ * `random`, `max-degree` or a selection.
  *
  * @throws GossipError `input` if a text names no node, or several
  */
@@ -46,9 +49,33 @@ export function namedSources(source: GraphSource, spec: SimulationSpec): number[
   return [...new Set(sourceTexts(source, spec).map((text) => namedNode(source, text, 'source')))];
 }
 
+/** Returns the source of a Simulation if it is a selection, such as class=home. Nodes that have such a name win. */
+export function sourceSelection(source: GraphSource, spec: SimulationSpec): string | undefined {
+  const text = String(spec.source);
+  if (spec.start !== 'source' || parseSelection(text) === null || listIn(text) !== null)
+    return undefined;
+  const { split, find } = namesOf(source);
+  return split(text).every((name) => find(name).length > 0) ? undefined : text;
+}
+
+/** Returns the selections of some faults, each with its fault and its field. */
+export function faultSelections(
+  faults: FaultSpec = {},
+): [fault: string, field: string, selection: string][] {
+  return Object.entries(faults).flatMap(([name, fault]) =>
+    Object.entries(fault ?? {})
+      .filter(
+        ([field, text]) =>
+          (field === 'where' || field === 'peers') && text !== undefined && text !== 'all',
+      )
+      .map(([field, text]): [string, string, string] => [name, field, String(text)]),
+  );
+}
+
 function sourceTexts(source: GraphSource, spec: SimulationSpec): readonly string[] {
   const text = String(spec.source ?? 'random');
   if (spec.start !== 'source' || text === 'random' || text === 'max-degree') return [];
+  if (sourceSelection(source, spec) !== undefined) return [];
   const names = namesOf(source);
   const texts =
     (text[0] === '[' && names.find(text).length === 0 && listIn(text)) || names.split(text);
@@ -99,7 +126,8 @@ export function withNodeLabels({ spec, place }: SimulationSource, graphs: readon
   }
 
   if (graphs.length === 0) return { spec, notices };
-  const labeled = { ...spec };
+  const nodeTable = commonNodeTable(graphs);
+  const labeled = { ...spec, ...(nodeTable && { nodeTable }) };
   const sources = [...new Set(labelsOf('source', (source) => sourceTexts(source, spec)))].sort();
   if (sources.length > 0 && (sources.length > 1 || sources[0] !== String(spec.source))) {
     // Joined labels may read as another label, or as a keyword.
@@ -123,5 +151,41 @@ export function withNodeLabels({ spec, place }: SimulationSource, graphs: readon
     const [contact] = labelsOf('faults.join.contact', () => [join.contact!]);
     labeled.faults = { ...labeled.faults, join: { ...join, contact } };
   }
-  return { spec: labeled, notices };
+  // The graph of `nodes` gets its names again from the spec.
+  return {
+    spec: spec.nodes === undefined ? withSelectionLabels(labeled, graphs, place) : labeled,
+    notices,
+  };
+}
+
+/** Returns a spec whose selections by name have the labels of their nodes. */
+function withSelectionLabels(
+  spec: SimulationSpec,
+  graphs: readonly GraphSource[],
+  place: Place | string,
+): SimulationSpec {
+  function relabel(selection: string, field: string): string {
+    const [text, ...others] = new Set(
+      graphs.map((graph) => withSelectedLabels(graph, selection, field)),
+    );
+    if (others.length === 0 && text.length <= MAX_SELECTION_LENGTH) return text;
+    const problem =
+      others.length > 0
+        ? 'names nodes whose ids differ between the graphs: run these graphs one by one'
+        : `names nodes whose ids have more than ${MAX_SELECTION_LENGTH} characters together: select them by an attribute`;
+    throw inputError(`${field}: ${excerpt(selection)} ${problem}`, {
+      place,
+      field: `spec.${field}`,
+    });
+  }
+  const source = sourceSelection(graphs[0], spec);
+  const labeled = { ...spec, ...(source && { source: relabel(source, 'source') }) };
+  for (const [name, field, selection] of faultSelections(spec.faults)) {
+    const fault = {
+      ...(labeled.faults![name as keyof FaultSpec] as object),
+      [field]: relabel(selection, `faults.${name}.${field}`),
+    };
+    labeled.faults = { ...labeled.faults, [name]: fault };
+  }
+  return labeled;
 }

@@ -3,6 +3,7 @@
 import { inputError } from '../../../base/errors/index.ts';
 import { complete, describe, generate } from '../../../graph/generators/index.ts';
 import type { Graph, GraphSource } from '../../../graph/index.ts';
+import { parseNodeTable, tableLabels } from '../../../graph/node-data/node-table.ts';
 import { isMembership } from '../../../model/protocols/timed-protocol.ts';
 import { SETTINGS, type SimulationSpec } from '../../../model/settings.ts';
 import type { Strategies } from '../../../model/strategies/index.ts';
@@ -17,6 +18,8 @@ export interface NodesShape {
   readonly peers?: number;
   /** Whether the graph lists its edges. */
   readonly isListed: boolean;
+  /** The text of a node table, which may name the nodes. */
+  readonly nodeTable?: string;
 }
 
 const DEFAULT_PEERS = 20;
@@ -41,7 +44,7 @@ export async function withNodes(
   isRedrawGiven = false,
 ): Promise<{ simulation: SimulationSource; shape: NodesShape | null }> {
   const { spec, place } = simulation;
-  const { nodes } = spec;
+  const { nodes, nodeTable } = spec;
   if (nodes === undefined) {
     if (spec.peers === undefined) return { simulation, shape: null };
     throw inputError(
@@ -49,16 +52,17 @@ export async function withNodes(
       { field: 'spec.peers' },
     );
   }
+  await at(place, () => checkTableSize(nodes, nodeTable));
   const { protocol } = await at(
     place,
     () => strategies.protocols.load(spec.protocol ?? SETTINGS.protocol.default),
     () => 'spec.protocol',
   );
-  if (isMembership(protocol)) return { simulation, shape: { nodes, isListed: false } };
+  if (isMembership(protocol)) return { simulation, shape: { nodes, isListed: false, nodeTable } };
   const mode = modeWith(spec, protocol);
   if (mode === 'broadcasts') {
     const peers = peersOf(nodes, spec.peers);
-    const shape = { nodes, peers, isListed: true };
+    const shape = { nodes, peers, isListed: true, nodeTable };
     return { simulation: { ...simulation, spec: { ...spec, peers } }, shape };
   }
   const algorithm = await at(
@@ -83,8 +87,19 @@ export async function withNodes(
       : {};
   return {
     simulation: { ...simulation, spec: { ...spec, ...update } },
-    shape: { nodes, isListed },
+    shape: { nodes, isListed, nodeTable },
   };
+}
+
+function checkTableSize(nodes: number, nodeTable: string | undefined): void {
+  const { nodeCount = nodes } = nodeTable === undefined ? {} : parseNodeTable(nodeTable);
+  if (nodeCount === nodes && nodes > 1) return;
+  throw inputError(
+    nodeCount < 2
+      ? `nodeTable has ${nodeCount} node${nodeCount === 1 ? '' : 's'}, but a network needs at least 2: add rows, or give a graph`
+      : `nodes is ${nodes}, but nodeTable has ${nodeCount} nodes: remove --nodes, or set nodes: ${nodeCount}`,
+    { field: 'spec.nodeTable' },
+  );
 }
 
 function isDrawn({ source = 'random' }: SimulationSpec): boolean {
@@ -143,11 +158,18 @@ export function graphOfNodes(shape: NodesShape, seed: number, mostBytes = Infini
       field: 'spec.nodes',
     });
   }
-  const key = JSON.stringify([nodes, peers, isListed, peers && seed]);
-  const source = made.get(key)?.deref() ?? make(shape, seed);
+  const key = JSON.stringify([nodes, peers, isListed, peers && seed, shape.nodeTable]);
+  const source = made.get(key)?.deref() ?? withTableLabels(make(shape, seed), shape);
   for (const [other, graph] of made) if (graph.deref() === undefined) made.delete(other);
   made.set(key, new WeakRef(source));
   return source;
+}
+
+function withTableLabels(source: GraphSource, { nodeTable }: NodesShape): GraphSource {
+  const labels = nodeTable === undefined ? null : tableLabels(parseNodeTable(nodeTable));
+  return labels?.length === source.graph.nodeCount
+    ? { ...source, graph: { ...source.graph, labels } }
+    : source;
 }
 
 function make({ nodes, peers, isListed }: NodesShape, seed: number): GraphSource {

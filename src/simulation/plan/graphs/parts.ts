@@ -63,7 +63,7 @@ export function playedGraph(given: GraphSource, spec: SimulationSpec): PlayedGra
   // A list without one entry per node was not shortened. It is refused now, since it could fit the part by chance.
   const isUnchanged = (list: 'valueList' | 'communities') =>
     part !== 'joined' && whole[list] && whole[list] === played.source[list];
-  if (isUnchanged('valueList')) startOf(whole, spec, []);
+  if (isUnchanged('valueList') && spec.start !== 'source') startOf(whole, spec, []);
   if (isUnchanged('communities')) plantedOf(whole, spec);
   return played;
 }
@@ -133,7 +133,7 @@ export function inPart<T>({ source, connection }: PlayedGraph, make: () => T): T
     return make();
   } catch (error) {
     if (!(error instanceof GossipError) || !connection?.leftOutNodes) throw error;
-    if (!/\.(sources|nodes|count)$/.test(error.field ?? '')) throw error;
+    if (!/\.(sources|nodes|count|where|peers|source)$/.test(error.field ?? '')) throw error;
     const played = connectionText(connection, source.graph.nodeCount);
     throw new GossipError(
       error.code,

@@ -1,9 +1,9 @@
+import type { GraphSource } from '../../../graph/index.ts';
 import {
   type CompletedGraph,
   listAttributes,
   withAttributes,
-} from '../../../graph/communities/attributes.ts';
-import type { GraphSource } from '../../../graph/index.ts';
+} from '../../../graph/node-data/attributes.ts';
 import type { SimulationSpec } from '../../../model/settings.ts';
 import { graphError } from './graph-error.ts';
 import { oncePerSource } from './per-source.ts';

@@ -72,6 +72,10 @@ function lineOf(subject: string, all: readonly Read[]): string {
     sizes.join(', '),
     ...Array.from(kinds.values(), (some) => playingText(some, all.length > 1)),
     ...tally(({ source }) => source.read!.details, withoutNumber),
+    ...tally(
+      ({ uses }) => uses.flatMap(({ latencySummary }) => latencySummary ?? []),
+      withoutRange,
+    ),
     ...tally(({ uses }) => (uses.some((use) => use.isInFileOrder) ? [ORDER] : [])),
   ];
   return visibleLine(`${subject}: ${clauses.join('; ')}`);
@@ -99,6 +103,11 @@ function withoutNumber(detail: string): string {
   return detail
     .replace(/ 1 ([a-z-]+( edge)?)(?= without|$)/, ' some $1s')
     .replace(/ \d+ (?=[a-z])/, ' some ');
+}
+
+/** Removes the range of latencies, which differs between graphs that are read alike. */
+function withoutRange(summary: string): string {
+  return summary.replace(/; [^;]* ms one way$/, '');
 }
 
 /** Returns "1 node", "5 nodes" or "1 to 5 nodes". */

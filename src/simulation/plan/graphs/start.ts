@@ -1,12 +1,13 @@
 import { excerpt, inputError } from '../../../base/errors/index.ts';
-import { type CompletedGraph, listAttributes } from '../../../graph/communities/attributes.ts';
-import { GREATEST_VALUE, withValueAttribute } from '../../../graph/communities/values.ts';
 import type { GraphSource } from '../../../graph/index.ts';
+import { type CompletedGraph, listAttributes } from '../../../graph/node-data/attributes.ts';
+import { GREATEST_VALUE, withValueAttribute } from '../../../graph/node-data/values.ts';
 import type { Start } from '../../../model/index.ts';
 import type { SimulationSpec } from '../../../model/settings.ts';
 import { graphError } from './graph-error.ts';
-import { namedSources } from './named-nodes.ts';
+import { namedSources, sourceSelection } from './named-nodes.ts';
 import { oncePerSource } from './per-source.ts';
+import { type Selectable, selectNodes } from './selection.ts';
 
 const valuesOf = oncePerSource((source) => parseValues(source, source.valueList!));
 const readValues = oncePerSource((source): CompletedGraph => {
@@ -43,7 +44,7 @@ export function storedValues({ hasAddedValues, valueList }: GraphSource, graphs:
  * of the published system. Adds a warning for each field that is not used. Throws GossipError `input` if spec and graph do
  * not match.
  */
-export function startOf(source: GraphSource, spec: SimulationSpec, warnings: string[]): Start {
+export function startOf(source: Selectable, spec: SimulationSpec, warnings: string[]): Start {
   const { graph, valueList, file, name } = source;
   const random = spec.randomInitialization ?? valueList === null;
   const kind = spec.start ?? (random ? 'random' : valueList === null ? 'numbers' : 'values');
@@ -82,7 +83,9 @@ export function startOf(source: GraphSource, spec: SimulationSpec, warnings: str
     );
   }
   const given = String(spec.source ?? 'random');
-  const nodes = namedSources(source, spec);
+  const selection = sourceSelection(source, spec);
+  const nodes =
+    selection === undefined ? namedSources(source, spec) : selectNodes(source, selection, 'source');
   const count = Math.max(1, nodes.length);
   if (given !== 'random' && (spec.sources ?? count) !== count) {
     throw inputError(
@@ -90,6 +93,9 @@ export function startOf(source: GraphSource, spec: SimulationSpec, warnings: str
       { field: 'spec.sources' },
     );
   }
+  // If they took turns, the same first nodes would publish in every run.
+  const isDrawn = selection !== undefined && count > (spec.items ?? Infinity);
+  if (isDrawn && count > 1) return { kind, source: { nodes, isDrawn }, count };
   if (nodes.length > 1) return { kind, source: { nodes }, count };
   if (nodes.length === 1) return { kind, source: { node: nodes[0] } };
   if (sources > 1) return { kind, source: 'random', count: sources };

@@ -2,7 +2,7 @@
 import { inputError, type Place } from '../../../base/errors/index.ts';
 import type { LoadedProtocol } from '../../../model/protocols/index.ts';
 import { timedExecutions } from '../../../model/protocols/timed-parameters.ts';
-import { isTimedProtocol } from '../../../model/protocols/timed-protocol.ts';
+import { isTimedProtocol, type TimedParameter } from '../../../model/protocols/timed-protocol.ts';
 import { type SimulationSpec, SWEEPS } from '../../../model/settings.ts';
 import type { LoadedStrategy, Parameters } from '../../../model/strategies/index.ts';
 import {
@@ -19,15 +19,54 @@ export interface SimulationCode {
 }
 
 /** Returns the parameters of a protocol by name. Only a timed one has any. */
-export function parametersOfProtocol({ protocol }: LoadedProtocol): object {
+function parametersOfProtocol({
+  protocol,
+}: LoadedProtocol): Readonly<Record<string, TimedParameter>> {
   return (isTimedProtocol(protocol) && protocol.parameters) || {};
 }
 
-/** Checks whether the strategy or the protocol has a parameter. */
+/** Returns the parameter of a protocol for each name that users can write. Names win over the aliases of a joined protocol. */
+export function parameterNames(protocol: LoadedProtocol): Map<string, string> {
+  const parameters = Object.entries(parametersOfProtocol(protocol));
+  return new Map([
+    ...parameters.flatMap(([name, { aliases = [] }]) =>
+      aliases.map((alias) => [alias, name] as const),
+    ),
+    ...parameters.map(([name]) => [name, name] as const),
+  ]);
+}
+
+/** Checks whether the strategy or the protocol has a parameter of this name or alias. */
 export function hasParameter({ algorithm, protocol }: SimulationCode, name: string): boolean {
-  return [algorithm.parameters, parametersOfProtocol(protocol)].some((all) =>
-    Object.hasOwn(all, name),
-  );
+  return Object.hasOwn(algorithm.parameters, name) || parameterNames(protocol).has(name);
+}
+
+/**
+ * Returns parameters under their own names.
+ *
+ * @param others the parameters of the strategy, whose names are no aliases
+ * @throws GossipError `input` if one is given under two names
+ */
+export function withoutAliases(
+  parameters: SimulationSpec['parameters'],
+  protocol: LoadedProtocol,
+  others: object = {},
+): SimulationSpec['parameters'] {
+  const names = parameterNames(protocol);
+  const written = new Map<string, string>();
+  for (const key of Object.keys(parameters)) {
+    const name = Object.hasOwn(others, key) ? key : (names.get(key) ?? key);
+    if (written.has(name)) {
+      throw inputError(
+        `${written.get(name)} and ${key} are the same parameter of ${protocol.name}: remove one of them`,
+        {
+          field: `spec.parameters.${key}`,
+        },
+      );
+    }
+    written.set(name, key);
+  }
+  return Object.fromEntries(Array.from(written, ([name, key]) => [name, parameters[key]]));
 }
 
 /** Returns the message for a parameter that none of some simulations has. It lists those that they have. */

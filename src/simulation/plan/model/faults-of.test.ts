@@ -105,7 +105,7 @@ test('rejects faults that make no sense, with the field and the fix', () => {
   const cases: [object, string, RegExp][] = [
     [{ crash: { share: 0.1 } }, 'crash', /add at or rate/],
     [{ crash: { share: 0.1, at: 1, rate: 0.1 } }, 'crash.rate', /remove one/],
-    [{ crash: { at: 1 } }, 'crash', /add share, count or nodes/],
+    [{ crash: { at: 1 } }, 'crash', /add share, count, nodes or where/],
     [{ crash: { at: 1, share: 1 } }, 'crash', /all nodes would be down for good/],
     [{ crash: { at: 1, count: 11 } }, 'crash.count', /has 10 nodes/],
     [{ crash: { at: 1, share: 0.01 } }, 'crash.share', /use count: 1/],

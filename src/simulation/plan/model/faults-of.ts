@@ -12,6 +12,7 @@ import type {
   Selection,
 } from '../../../model/index.ts';
 import { namedNode } from '../graphs/named-nodes.ts';
+import { type Selectable, selectNodes } from '../graphs/selection.ts';
 
 const FOREVER: Duration = { kind: 'fixed', rounds: Infinity };
 const SMALLEST_PARETO = 1.1;
@@ -63,7 +64,7 @@ export function faultTimes({
  * @throws GossipError `input` if the fields cannot be combined, or do not fit the graph
  */
 export function faultsOf(
-  source: GraphSource,
+  source: Selectable,
   spec: FaultSpec | undefined,
   communities: Uint32Array | null,
   isInTime = false,
@@ -104,7 +105,7 @@ export function isWithoutEffect(spec: FaultSpec | undefined): boolean {
   return Object.entries(spec ?? {}).every(([, fault]) => fault === undefined || fault === 0);
 }
 
-function crashOf(source: GraphSource, { crash }: FaultSpec, isInTime: boolean): Outage[] {
+function crashOf(source: Selectable, { crash }: FaultSpec, isInTime: boolean): Outage[] {
   if (crash === undefined) return [];
   const field = 'faults.crash';
   const { at, rate, recover, amnesia } = crash;
@@ -140,7 +141,7 @@ function crashOf(source: GraphSource, { crash }: FaultSpec, isInTime: boolean): 
   ];
 }
 
-function pauseOf(source: GraphSource, pause: NonNullable<FaultSpec['pause']>): Outage {
+function pauseOf(source: Selectable, pause: NonNullable<FaultSpec['pause']>): Outage {
   const field = 'faults.pause';
   const { length, every, from, until } = pause;
   if (length === undefined && every === undefined && from !== undefined && until !== undefined) {
@@ -168,7 +169,7 @@ function pauseOf(source: GraphSource, pause: NonNullable<FaultSpec['pause']>): O
 }
 
 function downOnce(
-  source: GraphSource,
+  source: Selectable,
   fault: SelectionSpec & { readonly from: Time; readonly until: Time },
   field: string,
   forgets: boolean,
@@ -183,7 +184,7 @@ function downOnce(
   };
 }
 
-function joiningOf(source: GraphSource, join: NonNullable<FaultSpec['join']>): Joining {
+function joiningOf(source: Selectable, join: NonNullable<FaultSpec['join']>): Joining {
   const field = 'faults.join';
   const nodes = selectionOf(source, join, field, false);
   if (sizeOf(nodes) >= source.graph.nodeCount) {
@@ -201,31 +202,62 @@ function joiningOf(source: GraphSource, join: NonNullable<FaultSpec['join']>): J
 }
 
 function partitionOf(
-  source: GraphSource,
+  source: Selectable,
   partition: NonNullable<FaultSpec['partition']>,
   communities: Uint32Array | null,
 ): Partition {
   const field = 'faults.partition';
-  const { community, oneWay: isOneWay } = partition;
+  const { community, oneWay: isOneWay, inbound, datagrams, peers } = partition;
+  const { nodeCount } = source.graph;
+  if (isOneWay && inbound) {
+    throw refusal(
+      `${field}.inbound`,
+      'oneWay loses only what the nodes send, and inbound only what they receive: remove both to lose everything',
+    );
+  }
   const span = spanOf(partition, field);
   const nodes =
     community === undefined
       ? selectionOf(source, partition, field, false)
       : membersOf(source, partition, communities);
-  if (sizeOf(nodes) >= source.graph.nodeCount) {
+  if (peers === undefined && sizeOf(nodes) >= nodeCount) {
     throw refusal(field, 'all nodes are on one side, so no link would fail: choose fewer');
   }
-  return { nodes, ...span, isOneWay };
+  const otherSide =
+    peers === 'all'
+      ? [...Array(nodeCount).keys()]
+      : peers && selectNodes(source, peers, `${field}.peers`);
+  if (
+    otherSide?.length === 1 &&
+    nodes.kind === 'nodes' &&
+    nodes.nodes.every((node) => node === otherSide[0])
+  ) {
+    throw refusal(
+      `${field}.peers`,
+      'both sides are the same node, so no link would fail: select others',
+    );
+  }
+  return {
+    nodes,
+    ...span,
+    isOneWay,
+    ...(inbound && { isInbound: true }),
+    ...(datagrams && { isOfDatagrams: true }),
+    ...(otherSide && { peers: { kind: 'nodes', nodes: otherSide } }),
+  };
 }
 
 function membersOf(
   { name }: GraphSource,
-  { community, share, count, nodes }: NonNullable<FaultSpec['partition']>,
+  { community, share, count, nodes, where }: NonNullable<FaultSpec['partition']>,
   communities: Uint32Array | null,
 ): Selection {
   const field = 'faults.partition.community';
-  if ((share ?? count ?? nodes) !== undefined) {
-    throw refusal(field, 'community already chooses the nodes: remove share, count and nodes');
+  if ((share ?? count ?? nodes ?? where) !== undefined) {
+    throw refusal(
+      field,
+      'community already chooses the nodes: remove share, count, nodes and where',
+    );
   }
   if (communities === null) {
     throw refusal(
@@ -291,8 +323,8 @@ export function refusal(field: string, problem: string): GossipError {
  * @throws GossipError `input` if the fields select no nodes of this graph
  */
 function selectionOf(
-  source: GraphSource,
-  { share, count, nodes }: SelectionSpec,
+  source: Selectable,
+  { share, count, nodes, where }: SelectionSpec,
   field: string,
   isAll: boolean,
 ): Selection {
@@ -300,14 +332,17 @@ function selectionOf(
   const { nodeCount } = graph;
   const refuse = (which: string, problem: string) =>
     refusal(which === '' ? field : `${field}.${which}`, problem);
-  const given = Object.entries({ share, count, nodes }).filter(([, value]) => value !== undefined);
+  const selected = where === undefined ? undefined : selectNodes(source, where, `${field}.where`);
+  const ways = { share, count: count === selected?.length ? undefined : count, nodes, where };
+  const given = Object.entries(ways).filter(([, value]) => value !== undefined);
   if (given.length > 1) {
     const names = given.map(([one]) => one).join(' and ');
     throw refuse(given[1][0], `${names} are given: remove all but one`);
   }
   if (given.length === 0 && !isAll) {
-    throw refuse('', 'no nodes are chosen: add share, count or nodes');
+    throw refuse('', 'no nodes are chosen: add share, count, nodes or where');
   }
+  if (selected !== undefined) return { kind: 'nodes', nodes: selected };
   if (count !== undefined && count > nodeCount) {
     throw refuse('count', `count is ${count}, but the graph ${name} has ${nodeCount} nodes`);
   }

@@ -226,16 +226,20 @@ export function spreadsUpdate(spec: Partial<SimulationSpec>): boolean {
   return spec.aggregate !== 'mean' && (spec.start ?? spec.randomInitialization) === undefined;
 }
 
-/**
- * Returns the settings of an execution in time.
- *
- * @param isComplete whether all nodes are neighbors, although the graph has no edges
- */
+/** What the network of a simulation takes from one of its graphs. */
+interface GraphNetwork {
+  readonly latency: Latency;
+  /** The uplink of each node, with `upload: nodes`. */
+  readonly uploads?: Float64Array;
+  /** Whether all nodes are neighbors, although the graph has no edges. */
+  readonly isComplete: boolean;
+}
+
+/** Returns the settings of an execution in time. */
 export function timeOf(
   { spec, protocol: loaded, timedKind }: Planned,
   execution: Parameters,
-  latency: Latency,
-  isComplete: boolean,
+  { latency, uploads, isComplete }: GraphNetwork,
 ): TimeSettings {
   const { protocol } = loaded;
   const time = (text = '0ms') => microseconds(text);
@@ -243,7 +247,7 @@ export function timeOf(
     network: {
       latency,
       jitter: time(spec.jitter),
-      upload: spec.upload === undefined ? null : amountOf(spec.upload, 'rate'),
+      upload: uploads ?? (spec.upload === undefined ? null : amountOf(spec.upload, 'rate')),
       ...(spec.uplink && { uplink: spec.uplink }),
       streams: spec.streams ?? SETTINGS.streams.default,
       streamTimeout: time(spec.streamTimeout),

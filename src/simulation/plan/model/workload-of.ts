@@ -8,6 +8,7 @@ import { isMembership, type TimedDefaults } from '../../../model/protocols/timed
 import type { SimulationSpec } from '../../../model/settings.ts';
 import { MOST_EXECUTIONS } from '../../../model/strategies/parameters.ts';
 import { DEFAULT_TAIL_MS, LONGEST_TIME, MOST_ITEMS } from '../../../model/time/settings.ts';
+import { withoutAliases } from './executions-of.ts';
 import { faultTimes } from './faults-of.ts';
 
 const USUAL = { items: 20, itemBytes: 200, streamTimeout: 10_000 };
@@ -67,7 +68,8 @@ export function defaultsOf(
   const { file } = loaded;
   const least = { afterFaults: DEFAULT_TAIL_MS };
   if (protocol.defaults === undefined) return { ...USUAL, ...least };
-  const executions = timedExecutions({ ...loaded, protocol }, preset, parameters, MOST_EXECUTIONS);
+  const given = withoutAliases(parameters, loaded);
+  const executions = timedExecutions({ ...loaded, protocol }, preset, given, MOST_EXECUTIONS);
   const all = executions.map((execution) => {
     let returned: unknown;
     try {

@@ -1,4 +1,4 @@
-/** The parameters of swim, with their names in memberlist's Config and in Consul's gossip_lan and gossip_wan. */
+/** The parameters of swim, with their names in the Config of memberlist and Serf, in Consul's gossip_lan and gossip_wan, and in dskit. */
 import type { MembershipProtocol } from '../../timed-protocol.ts';
 
 /** The values of the parameters. Durations are in milliseconds. */
@@ -51,56 +51,86 @@ export const METADATA_BYTES = 8;
 /** All that swim declares of its settings. The defaults are memberlist's DefaultLANConfig. */
 export const SETTINGS = {
   parameters: {
-    probeInterval: duration(
-      'the time between two probes of a node (memberlist: ProbeInterval; Consul: probe_interval)',
-      1000,
-      1,
-    ),
-    probeTimeout: duration(
-      'the wait for an ack, before others are asked to probe (memberlist: ProbeTimeout; Consul: probe_timeout)',
-      500,
-      1,
-    ),
-    indirectChecks: count(
-      'the number of nodes that are asked to probe (memberlist: IndirectChecks; Consul: fixed)',
-      3,
-      0,
-    ),
-    gossipInterval: duration(
-      'the time between two rounds of gossip (memberlist: GossipInterval; Consul: gossip_interval)',
-      200,
-      1,
-    ),
-    gossipNodes: count(
-      'the number of nodes in a round of gossip (memberlist: GossipNodes; Consul: gossip_nodes)',
-      3,
-      0,
-    ),
-    retransmitMult: count(
-      'news is sent this many times for each digit of the number of nodes (memberlist: RetransmitMult; Consul: retransmit_mult)',
-      4,
-      1,
-    ),
-    suspicionMult: count(
-      'a suspect is dead after at least this many probe intervals times log10 of the number of nodes (memberlist: SuspicionMult; Consul: suspicion_mult)',
-      4,
-      1,
-    ),
-    pushPullInterval: duration(
-      'the time between two exchanges of whole lists, at up to 32 nodes; 0: never (memberlist: PushPullInterval; Consul: fixed)',
-      30_000,
-      0,
-    ),
-    gossipToDead: duration(
-      'for how long the dead are listed and get gossip (memberlist: GossipToTheDeadTime; Consul: fixed)',
-      30_000,
-      0,
-    ),
-    reconnectInterval: duration(
-      'the time between two attempts of the cluster to rejoin a dead node; 0: never, as in memberlist alone (Serf: ReconnectInterval; Consul: fixed)',
-      30_000,
-      0,
-    ),
+    probeInterval: {
+      ...duration(
+        'the time between two probes of a node (memberlist: ProbeInterval; Consul: probe_interval)',
+        1000,
+        1,
+      ),
+      aliases: ['ProbeInterval', 'probe_interval'],
+    },
+    probeTimeout: {
+      ...duration(
+        'the wait for an ack, before others are asked to probe (memberlist: ProbeTimeout; Consul: probe_timeout)',
+        500,
+        1,
+      ),
+      aliases: ['ProbeTimeout', 'probe_timeout'],
+    },
+    indirectChecks: {
+      ...count(
+        'the number of nodes that are asked to probe (memberlist: IndirectChecks; Consul: fixed)',
+        3,
+        0,
+      ),
+      aliases: ['IndirectChecks'],
+    },
+    gossipInterval: {
+      ...duration(
+        'the time between two rounds of gossip (memberlist: GossipInterval; Consul: gossip_interval)',
+        200,
+        1,
+      ),
+      aliases: ['GossipInterval', 'gossip_interval'],
+    },
+    gossipNodes: {
+      ...count(
+        'the number of nodes in a round of gossip (memberlist: GossipNodes; Consul: gossip_nodes)',
+        3,
+        0,
+      ),
+      aliases: ['GossipNodes', 'gossip_nodes'],
+    },
+    retransmitMult: {
+      ...count(
+        'news is sent this many times for each digit of the number of nodes (memberlist: RetransmitMult; Consul: retransmit_mult)',
+        4,
+        1,
+      ),
+      aliases: ['RetransmitMult', 'retransmit_mult', 'retransmit_factor'],
+    },
+    suspicionMult: {
+      ...count(
+        'a suspect is dead after at least this many probe intervals times log10 of the number of nodes (memberlist: SuspicionMult; Consul: suspicion_mult)',
+        4,
+        1,
+      ),
+      aliases: ['SuspicionMult', 'suspicion_mult'],
+    },
+    pushPullInterval: {
+      ...duration(
+        'the time between two exchanges of whole lists, at up to 32 nodes; 0: never (memberlist: PushPullInterval; Consul: fixed)',
+        30_000,
+        0,
+      ),
+      aliases: ['PushPullInterval', 'pull_push_interval'],
+    },
+    gossipToDead: {
+      ...duration(
+        'for how long the dead are listed and get gossip (memberlist: GossipToTheDeadTime; Consul: fixed)',
+        30_000,
+        0,
+      ),
+      aliases: ['GossipToTheDeadTime', 'gossip_to_dead_nodes_time'],
+    },
+    reconnectInterval: {
+      ...duration(
+        'the time between two attempts of the cluster to rejoin a dead node; 0: never, as in memberlist alone (Serf: ReconnectInterval; Consul: fixed)',
+        30_000,
+        0,
+      ),
+      aliases: ['ReconnectInterval'],
+    },
     tcpFallback: on(
       'whether a probe without an ack is repeated over TCP (memberlist: not DisableTcpPings; Consul: on)',
     ),

@@ -1,0 +1,132 @@
+import { GossipError, inputError } from '../../../base/errors/index.ts';
+import type { Collector } from '../collector.ts';
+import { SEPARATORS } from '../reading.ts';
+import { peek, textBlocks } from '../text.ts';
+import { fromMarkdown } from './markdown.ts';
+import { createScanner, type Dialect, isQuoted, type Row, SURE_COMMENT, textsOf } from './rows.ts';
+
+/** A row at the beginning of a file. */
+export interface SampleRow {
+  readonly cells: readonly string[];
+  readonly quoted: readonly boolean[];
+  readonly line: number;
+}
+
+/** Rows, as far as tests of their content need them. */
+export type Rows = readonly Pick<SampleRow, 'cells'>[];
+
+/** A text with rows, and its beginning, from which its layout is found. */
+export interface Sample extends Pick<Collector, 'file' | 'reading' | 'warn'> {
+  /** The comments before the first other line. */
+  readonly comments: readonly { readonly text: string; readonly line: number }[];
+  /** The kind of network, if the first comment names it as KONECT does. */
+  readonly konect: string | undefined;
+  /** The first line after them and after the lines that the user skips. */
+  readonly firstLine: number;
+  /** The first lines from there on, without blank lines and comments. */
+  readonly lines: readonly string[];
+  /** Whether the sample has all lines of the file. */
+  readonly isWhole: boolean;
+  /** The separator that the user gives, that of the line "sep=;" of Excel, or a tab for a Markdown table. */
+  readonly givenSeparator: string | undefined;
+  /** Splits the first lines, without empty rows and comments. A row with a misplaced quote has no cells, and is the last. */
+  rowsBy(separator: string, hasQuotes?: boolean): SampleRow[];
+  /** Splits any text as one row. */
+  split(text: string, separator: string): readonly string[];
+  /** Splits the whole file. It can be called once. */
+  forEachRow(dialect: Dialect, onRow: (row: Row) => void): Promise<void>;
+  /** Creates the error for a line, by default `firstLine`. */
+  error(words: string, line?: number): GossipError;
+}
+
+const MOST_CHARACTERS = 1 << 18;
+const MOST_LINES = 1000;
+
+/**
+ * Reads the beginning of a text: 1,000 lines after its first comments, within 256 KiB.
+ *
+ * @param empty the message for a text without rows
+ * @throws GossipError `input` if it has only comments there
+ */
+export async function openSample(
+  chunks: AsyncGenerator<Uint8Array>,
+  { file, reading, warn }: Pick<Collector, 'file' | 'reading' | 'warn'>,
+  empty = 'the graph is empty: it has no nodes and no edges',
+): Promise<Sample> {
+  const plain = await peek(textBlocks(chunks, { file, warn }), MOST_CHARACTERS);
+  const markdown = reading.separator
+    ? null
+    : fromMarkdown(file, plain.first.join(''), plain.stream);
+  const { first, isAll, stream } = markdown ? await peek(markdown, MOST_CHARACTERS) : plain;
+  const text = first.join('');
+  // The sample ends with a line, and does not depend on the size of chunks.
+  const rest = isAll ? -1 : text.slice(MOST_CHARACTERS).search(/[\r\n]/);
+  const all = text.slice(0, rest < 0 ? undefined : MOST_CHARACTERS + rest).split(/\r\n|\r|\n/);
+  const declared = /^"?sep=(.)"?[,;\t]*$/i.exec(all[0])?.[1];
+  const skipped = reading.skipLines ?? (declared === undefined ? 0 : 1);
+  const isBlank = (line: string) => !/[^\s,;]/.test(line);
+  const firstWithout = (comment: RegExp) =>
+    all.findIndex(
+      (line, index) => index >= skipped && !isBlank(line) && !comment.test(line.trimStart()),
+    );
+  // If all lines are like "#ann,#bob", they are edges.
+  const comment = reading.comments === false || firstWithout(/^[#%]/) < 0 ? SURE_COMMENT : /^[#%]/;
+  const start = firstWithout(comment);
+  if (start < 0) {
+    throw inputError(
+      isAll
+        ? empty
+        : `the first ${MOST_CHARACTERS >> 10} KiB are only comments and skipped lines: remove them`,
+      { place: file },
+    );
+  }
+  const body = all.slice(start, start + MOST_LINES);
+  const isWhole = isAll && all.slice(start + MOST_LINES).every(isBlank);
+
+  function scan(lines: readonly string[], separator: string, hasQuotes = true): SampleRow[] {
+    const rows: SampleRow[] = [];
+    const push = createScanner(file, { separator, hasQuotes, firstLine: 1 }, (row) => {
+      const cells = textsOf(row);
+      const quoted = cells.map((_, cell) => isQuoted(row, cell));
+      if (!quoted[0] && comment.test(cells[0] ?? '')) return;
+      const cut = cells.findIndex((cell, at) => !quoted[at] && /(^|\s)[#%](\s|$)/.test(cell));
+      if (cut >= 0 && (separator === ' ' || cut > 0) && reading.comments !== false) {
+        cells.splice(cut, cells.length, cells[cut].replace(/(^|\s+)[#%](\s.*)?$/, ''));
+        if (separator === ' ') cells.pop();
+      }
+      if (cells.some((cell) => cell !== '')) rows.push({ cells, quoted, line: start + row.line });
+    });
+    try {
+      push(lines.join('\n'));
+      if (isWhole) push(null);
+    } catch (error) {
+      if (!(error instanceof GossipError)) throw error;
+      rows.push({ cells: [], quoted: [], line: start + error.place!.line! });
+    }
+    return rows;
+  }
+
+  const given = markdown ? 'tab' : (reading.separator ?? declared);
+  return {
+    file,
+    reading,
+    warn,
+    isWhole,
+    firstLine: start + 1,
+    comments: all
+      .slice(0, start)
+      .map((line, index) => ({ text: line.trim(), line: index + 1 }))
+      .filter(({ text, line }) => line > skipped && !isBlank(text)),
+    konect: /^%\s*(a?sym|bip)\b/.exec(all[0])?.[1],
+    lines: body.filter((line) => !isBlank(line) && !comment.test(line.trimStart())),
+    givenSeparator: Object.entries(SEPARATORS).find(([name]) => name === given)?.[1] ?? given,
+    rowsBy: (separator, hasQuotes) => scan(body, separator, hasQuotes),
+    split: (line, separator) => scan([line], separator)[0]?.cells ?? [],
+    async forEachRow(dialect, onRow) {
+      const push = createScanner(file, dialect, onRow);
+      for await (const block of stream) push(block);
+      push(null);
+    },
+    error: (words, line = start + 1) => inputError(words, { place: { file, line } }),
+  };
+}

@@ -1,0 +1,102 @@
+/**
+ * Reads the tables that come beside a graph: latencies, node tables, communities and start values. They go through the same
+ * steps as edge lists, so each kind only interprets its columns.
+ */
+import { chunksOf, readChunks } from '../read-chunks.ts';
+import { joinBytes } from '../read-text.ts';
+import { peek } from '../text.ts';
+import type { Columns } from './cells.ts';
+import { filledCount, isQuoted, type Row, SURE_COMMENT, textAt, textsOf } from './rows.ts';
+import { openSample } from './sample.ts';
+import { findTable, type HeaderTest, separatorName, type Table } from './table.ts';
+import { isZip, sheetAsCsv } from './xlsx.ts';
+
+/** What the reader needs to know of a kind of table. */
+export interface TableKind {
+  /** Tells users what to write, such as "write rows of from,to,ms". */
+  readonly form: string;
+  readonly isHeader: HeaderTest;
+}
+
+/** Where files are, and who hears what was read. */
+export interface FileContext {
+  /** Returns the path of the file that a value names. */
+  pathOf(text: string): string;
+  /** Receives one line for each file. */
+  onRead(line: string): void;
+  warn(text: string): void;
+}
+
+const MAX_ROWS = 10_000_000;
+const MAX_COLUMNS = 1000;
+
+/**
+ * Finds the table in a text file or in the first sheet of a workbook, and passes it to `read` while the file is open.
+ *
+ * @param warn receives doubts about the file, each with its name
+ * @throws GossipError `input` with the file and the line
+ */
+export async function withTableFile<Result>(
+  file: string,
+  { form, isHeader }: TableKind,
+  warn: (text: string) => void,
+  read: (table: Table) => Promise<Result>,
+): Promise<Result> {
+  const chunks = readChunks(file);
+  try {
+    const { first, stream } = await peek(chunks, 4);
+    const isSheet = isZip(joinBytes(first));
+    const bytes = isSheet ? chunksOf(file, await sheetAsCsv(file, stream)) : stream;
+    // "#ann" may be a name.
+    const reading = { comments: false, ...(isSheet && { separator: 'comma' }) };
+    const origin = { file, reading, warn: (text: string) => warn(`${file}: ${text}`) };
+    const sample = await openSample(bytes, origin, `the file is empty: ${form}`);
+    if (/^\s*[[{]\s*(["[{]|$)/.test(sample.lines[0]))
+      throw sample.error(`this is JSON, but a table is needed: ${form}`);
+    return await read(findTable(sample, isHeader));
+  } finally {
+    await chunks.return(undefined);
+  }
+}
+
+/**
+ * Passes on the rows of a table that are neither empty nor comments.
+ *
+ * @param model a row of the sample that has the right number of cells; the rows from there on are passed on
+ * @throws GossipError `input` if a row has another number
+ */
+export function forEachFilledRow(
+  table: Table,
+  model: Table['rows'][number],
+  onRow: (row: Row) => void,
+): Promise<void> {
+  const { length } = model.cells;
+  return table.forEachRow({ ...table, firstLine: model.line }, (row) => {
+    if (filledCount(row) === 0 || (row.mayHaveComment && isComment(row, length))) return;
+    if (row.count === length) return onRow(row);
+    throw table.error(
+      `this line has ${row.count} cells, but line ${model.line} has ${length}; put a text that contains the separator (${separatorName(table.separator)}) in quotes`,
+      row.line,
+    );
+  });
+}
+
+function isComment(row: Row, width: number): boolean {
+  const text = isQuoted(row, 0) ? '' : textAt(row, 0);
+  return SURE_COMMENT.test(text) || (/^[#%]/.test(text) && row.count !== width);
+}
+
+/** Reads all cells of a table into memory. Throws GossipError `input` beyond 1,000 columns or ten million rows. */
+export async function readColumns(table: Table, { form }: TableKind): Promise<Columns> {
+  const { file, separator, rows } = table;
+  if (rows[0].cells.length > MAX_COLUMNS)
+    throw table.error(`this line has more than ${MAX_COLUMNS} cells: ${form}`);
+  const columns = rows[0].cells.map((): string[] => []);
+  const lines: number[] = [];
+  await forEachFilledRow(table, rows[0], (row) => {
+    if (lines.push(row.line) > MAX_ROWS)
+      throw table.error(`the table has more than ${MAX_ROWS} rows`, row.line);
+    for (const [column, cell] of textsOf(row).entries()) columns[column].push(cell);
+  });
+  return { file, columns, lines, separator };
+}

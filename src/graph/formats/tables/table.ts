@@ -1,0 +1,132 @@
+import { SEPARATORS } from '../reading.ts';
+import { isInteger, isNumber } from './cells.ts';
+import { type Dialect, EDGE_DATA } from './rows.ts';
+import type { Rows, Sample, SampleRow } from './sample.ts';
+
+/** A text whose rows should have the same length. `firstLine` is that of its first row. */
+export interface Table extends Sample, Dialect {
+  /** The first rows, with the header if there is one. There is at least one. */
+  readonly rows: readonly SampleRow[];
+  /** The rows above the table: a title, or the numbers of nodes and edges. */
+  readonly above: readonly SampleRow[];
+  /** Another separator that fits too. */
+  readonly rival?: string;
+}
+
+/** Checks whether the first of some rows is clearly the header of a kind of table. Rows above it are then its title. */
+export type HeaderTest = (rows: Rows) => boolean;
+
+const MOST_ABOVE = 10;
+
+/** Returns the name of a separator, as --separator takes it. */
+export function separatorName(separator: string): string {
+  return Object.entries(SEPARATORS).find(([, one]) => one === separator)?.[0] ?? separator;
+}
+
+/**
+ * Finds the separator and the first row of a table. It prefers a separator that gives all rows the same number of cells,
+ * in the order of SEPARATORS. Otherwise it takes one that occurs in the first row, and a later row is then refused.
+ */
+export function findTable(sample: Sample, isHeader: HeaderTest): Table {
+  const { lines, reading } = sample;
+  const beforeData = lines[0].slice(0, Math.max(0, lines[0].search(EDGE_DATA)));
+  // networkx writes labels as they are, so their quotes are their own.
+  const hasQuotes = !/[\s,;]./.test(beforeData);
+  const tableOf = (separator: string): Table => {
+    const all = sample.rowsBy(separator, hasQuotes);
+    if (all.length === 0) all.push({ cells: [], quoted: [], line: sample.firstLine });
+    const isEdge = reading.columns !== undefined && all[0].cells.every(isNumber);
+    const isFixed = reading.skipLines !== undefined || reading.header === false || isEdge;
+    const rows = all.splice(isFixed ? 0 : countAbove(all, isHeader, reading.header));
+    const error: Sample['error'] = (words, line = rows[0].line) => sample.error(words, line);
+    return { ...sample, separator, hasQuotes, above: all, rows, firstLine: rows[0].line, error };
+  };
+  if (sample.givenSeparator !== undefined) return tableOf(sample.givenSeparator);
+  // networkx writes the separator before the data, too. In "a; b {}", the semicolon is part of a label.
+  if (!hasQuotes) return tableOf(/([,;]).*\1 $/.exec(beforeData)?.[1] ?? beforeData.at(-1)!);
+  // KONECT mixes tabs and blanks.
+  if (sample.konect !== undefined && !lines[0].includes(',')) return tableOf(' ');
+
+  const present = Object.values(SEPARATORS)
+    .filter((one) => lines.slice(0, MOST_ABOVE).some((line) => line.includes(one)))
+    .filter((one) => one !== ',' || !lines.some(hasDecimalComma))
+    .filter((one) => one !== '|' || !lines.every((line) => /^[^\s|]*\|\S+ +[^\s|]*\|/.test(line)))
+    .map(tableOf)
+    .filter(({ rows }) => rows[0].cells.length > 1);
+  const even = present.filter(({ rows }) => hasRowNames(rows) || isEven(rows));
+  const whole = even.filter(({ rows }) => !rows.some(cutsBrackets));
+  const plain = whole.filter(({ above, rows }) => above.length === 0 || isHeader(rows));
+  const [found, other] = [plain, whole, even].find(({ length }) => length > 0) ?? [present[0]];
+  const rival = other?.separator ?? (found?.separator === '|' ? ' ' : undefined);
+  return { ...(found ?? tableOf(' ')), rival };
+}
+
+function isEven(rows: readonly SampleRow[]): boolean {
+  return rows.every(({ cells }) => cells.length === rows[0].cells.length);
+}
+
+/** Counts the rows above a table. They differ from it in length or have empty cells, so they cannot be its rows. */
+function countAbove(rows: readonly SampleRow[], isHeader: HeaderTest, hasHeader = false): number {
+  const filled = ({ cells }: SampleRow) => cells.filter((cell) => cell !== '').length;
+  const width = rows[rows.length >> 1].cells.length;
+  const isShorter = (count: number, than: number) =>
+    rows.slice(0, count).every((row) => filled(row) < than || row.cells.length !== width);
+  const starts = [...rows.keys()].slice(0, MOST_ABOVE);
+  const fits = (at: number) => rows[at].cells.length === width || hasRowNames(rows.slice(at));
+  const header = starts.find((at) => fits(at) && isHeader(rows.slice(at)));
+  if (header !== undefined) return isShorter(header, filled(rows[header])) ? header : 0;
+  const count = starts.find((at) => fits(at) && filled(rows[at]) > 1) ?? 0;
+  const below = rows.slice(count + 1);
+  const areNumbers = below.every(({ cells }) => cells.slice(0, 2).every(isNumber));
+  const areTitles = below.length >= count && rows.slice(0, count).every((row) => filled(row) === 1);
+  return hasHeader || areTitles || (below.length > 0 && areNumbers && isEven(below)) ? count : 0;
+}
+
+/** Checks whether all rows except the header begin with their number, as R's write.table and pandas' to_string write. */
+export function hasRowNames([header, ...rows]: readonly SampleRow[]): boolean {
+  const start = rows[0]?.cells[0] === '0' ? 0 : 1;
+  const hasName = ({ cells, quoted }: SampleRow, index: number) =>
+    cells.length === header.cells.length + 1 &&
+    (cells[0] === String(start + index) || (quoted[0] && header.quoted[0]));
+  return rows.length > 0 && !header.cells.some(isInteger) && rows.every(hasName);
+}
+
+/** Checks whether a label in brackets, such as a Python tuple, is split among cells. */
+function cutsBrackets({ cells, quoted }: SampleRow): boolean {
+  const open = cells.findIndex((cell, at) => !quoted[at] && /^[([][^)\]]*$/.test(cell));
+  return open >= 0 && cells.slice(open + 1).some((cell) => /^[^([]*[)\]]/.test(cell));
+}
+
+/** Checks whether a line ends in numbers such as 0,5, after at least two other cells. */
+function hasDecimalComma(line: string): boolean {
+  const comma = line.indexOf(',');
+  if (comma < 0 || !/^\d+([;\t]-?\d*(,\d+)?)*$/.test(line.slice(comma + 1))) return false;
+  const before = line.slice(0, comma).split(/[;\s]+/);
+  return before.length > 2 && /^-?\d+$/.test(before.at(-1)!);
+}
+
+/** Refuses rows in which a guessed separator has split labels, or has left two labels in a cell. */
+export function refuseBadSplit(
+  sample: Sample,
+  rows: readonly SampleRow[],
+  separator: string,
+): void {
+  if (sample.givenSeparator !== undefined) return;
+  const name = separatorName(separator);
+  if (rows.some(cutsBrackets)) {
+    throw sample.error(
+      `${name}s stand within labels in brackets, such as the tuples of a networkx grid: separate the labels with tabs (delimiter="\\t"), or number the nodes (convert_node_labels_to_integers)`,
+    );
+  }
+  const cells = rows.flatMap((row) => row.cells.slice(0, 2).filter((_, at) => !row.quoted[at]));
+  const isMixed =
+    separator === ' '
+      ? cells.some((cell) => /[^,],$/.test(cell))
+      : cells.every((cell) => /^\d+( +[\d.]+)*$/.test(cell)) &&
+        cells.some(isInteger) &&
+        !cells.every(isInteger);
+  if (!isMixed) return;
+  throw sample.error(
+    `both blanks and ${separator === ' ' ? 'comma' : name}s stand between labels: use the same separator everywhere. If only ${name}s separate them, use --separator ${name}`,
+  );
+}

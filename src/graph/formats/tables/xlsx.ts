@@ -1,0 +1,134 @@
+import { GossipError, inputError } from '../../../base/errors/index.ts';
+import { joinBytes } from '../read-text.ts';
+
+/** The limit of the file, of the XML in it, and of the CSV. */
+const MOST_BYTES = 64 << 20;
+/** The library fills the rectangle from A1 to the last row and column. */
+const MOST_CELLS = 1 << 23;
+const MOST_ROWS = 1 << 20;
+/** Deflate expands a piece to at most 1,032 times its size. */
+const PIECE_BYTES = 1 << 14;
+
+/** Checks whether a file that begins with these bytes is a zip archive, as a workbook is. */
+export function isZip(start: Uint8Array): boolean {
+  return /^PK[^\w\s,;]{2}/.test(String.fromCharCode(...start.subarray(0, 4)));
+}
+
+/**
+ * Returns the first sheet of an Excel workbook as CSV in UTF-8, with one line for each row. Texts and dates are in
+ * quotes, numbers are bare, and errors such as #N/A are empty.
+ *
+ * @throws GossipError `input` if the file is another zip archive, damaged, or too large
+ */
+export async function sheetAsCsv(
+  file: string,
+  chunks: AsyncIterable<Uint8Array>,
+): Promise<Uint8Array> {
+  let rows: unknown[][];
+  try {
+    const [{ zipSync }, { readSheet }] = await Promise.all([
+      import('fflate'),
+      import('read-excel-file/universal'),
+    ]);
+    const parts = await unpack(file, chunks);
+    if (!parts.has('xl/workbook.xml')) {
+      throw inputError(
+        'this is a zip archive, but no .xlsx workbook: unpack it first, or save a spreadsheet as .xlsx or CSV',
+        { place: file },
+      );
+    }
+    for (const bytes of parts.values()) await checkExtent(file, new TextDecoder().decode(bytes));
+    // The library has no limits, so it gets only what has been checked.
+    rows = await readSheet(zipSync(Object.fromEntries(parts), { level: 0 }).buffer as ArrayBuffer);
+  } catch (cause) {
+    if (cause instanceof GossipError) throw cause;
+    throw inputError(
+      `the workbook or archive is damaged or incomplete (${String((cause as Error).message).slice(0, 100)}); save the sheet as CSV`,
+      { place: file, cause },
+    );
+  }
+  let length = 0;
+  const textOf = (cell: unknown): string => {
+    if (cell === null || typeof cell === 'number') return String(cell ?? '');
+    const text = String(cell instanceof Date ? cell.toJSON() : cell);
+    // Any number of cells may share one long text.
+    length += text.length;
+    if (length > MOST_BYTES) throw sizeError(file);
+    return `"${text.replace(/[\r\n]+/g, ' ').replaceAll('"', '""')}"`;
+  };
+  const lines = rows.map((row) =>
+    row.every((cell) => cell === null) ? '\n' : `${row.map(textOf).join()}\n`,
+  );
+  return new TextEncoder().encode(lines.join(''));
+}
+
+/** Returns the XML files of a workbook by path. It counts their bytes, because the sizes in an archive may be false. */
+async function unpack(
+  file: string,
+  chunks: AsyncIterable<Uint8Array>,
+): Promise<Map<string, Uint8Array>> {
+  const { Unzip, UnzipInflate } = await import('fflate');
+  const parts = new Map<string, Uint8Array>();
+  let packed = 0;
+  let unpacked = 0;
+  const unzip = new Unzip((entry) => {
+    if (!/^xl\/.*\.(xml|rels)$/.test(entry.name)) return;
+    const pieces: Uint8Array[] = [];
+    entry.ondata = (error, piece, isLast) => {
+      if (error !== null) throw error;
+      unpacked += piece.length;
+      if (unpacked > MOST_BYTES) throw sizeError(file);
+      pieces.push(piece);
+      if (isLast) parts.set(entry.name, joinBytes(pieces));
+    };
+    entry.start();
+  });
+  unzip.register(UnzipInflate);
+  for await (const chunk of chunks) {
+    for (let at = 0; at < chunk.length; at += PIECE_BYTES) {
+      unzip.push(chunk.subarray(at, at + PIECE_BYTES));
+      // A large archive without a workbook needs no further reading.
+      if (packed + at > MOST_BYTES && unpacked === 0) return parts;
+      if (packed + at > MOST_BYTES) throw sizeError(file);
+    }
+    packed += chunk.length;
+  }
+  unzip.push(new Uint8Array(0), true);
+  return parts;
+}
+
+/** Refuses a sheet whose values are too far from A1. Cells that only have a style do not count. */
+async function checkExtent(file: string, xml: string): Promise<void> {
+  if (!xml.includes('sheetData')) return;
+  const { SaxesParser } = await import('saxes');
+  const parser = new SaxesParser();
+  let [row, column, rows, columns] = [0, 0, 0, 0];
+  parser.on('opentag', ({ name, attributes }) => {
+    const local = name.slice(name.lastIndexOf(':') + 1);
+    if (local === 'row' || local === 'c') {
+      const address = /^([A-Z]{0,3})(\d*)$/.exec(attributes.r ?? '');
+      if (address === null || Object.keys(attributes).some((key) => key.endsWith(':r')))
+        throw new Error('a cell has an invalid address');
+      row = Math.max(local === 'row' ? row + 1 : row, Number(address[2]));
+      if (local === 'c')
+        column = [...address[1]].reduce((sum, letter) => 26 * sum + letter.charCodeAt(0) - 64, 0);
+      if (address[0] === '') rows = row;
+    } else if (local === 'v' || local === 'is') {
+      rows = row;
+      columns = Math.max(columns, column);
+    }
+    if (row <= MOST_ROWS && rows * columns <= MOST_CELLS) return;
+    throw inputError(
+      `a sheet reaches to row ${row} and column ${columns}, but may span at most ${MOST_CELLS} cells: save the first sheet as CSV`,
+      { place: file },
+    );
+  });
+  parser.write(xml).close();
+}
+
+function sizeError(file: string): GossipError {
+  return inputError(
+    `a workbook can have at most ${MOST_BYTES >> 20} MiB when it is unpacked: save its first sheet as CSV`,
+    { place: file },
+  );
+}

@@ -1,0 +1,194 @@
+/** Matches the rows of a table, such as one of communities or of start values, with the nodes of a graph. */
+
+import { excerpt, inputError, quoted } from '../../base/errors/index.ts';
+import { isNumeric } from '../formats/numeric-attributes.ts';
+import type { Columns } from '../formats/tables/cells.ts';
+import { labelOf } from '../graph.ts';
+import { nodeNamesOf } from '../node-names.ts';
+import type { GraphSource } from '../source.ts';
+
+/** What a table has for each node. */
+export interface Quantity {
+  /** Its name in messages, which is also the usual name of its column. */
+  readonly noun: string;
+  readonly plural: string;
+  /** Checks whether a column with this name may have it. */
+  mayBe(name: string): boolean;
+  /** Chooses among the names of columns; undefined if none fits. Throws GossipError `input` if several do. */
+  choose(names: readonly string[], file: string): string | undefined;
+}
+
+/** The cells of a table, in the order of the graph's nodes. */
+export interface NodeCells {
+  readonly texts: readonly string[];
+  /** The line of each text. */
+  readonly lines: readonly number[];
+  /** What users should check. */
+  readonly notices: readonly string[];
+}
+
+/**
+ * Finds the cell of each node of a graph.
+ *
+ * @throws GossipError `input` with the line, if a node is not in the graph or occurs twice; also if a node has no cell
+ */
+export function cellsFor(whole: Columns, source: GraphSource, quantity: Quantity): NodeCells {
+  const { name, graph } = source;
+  const { noun, plural } = quantity;
+  const { nodeCount } = graph;
+  const names = nodeNamesOf(source);
+  const find = (cell: string) => {
+    const nodes = names.find(cell);
+    // CSV for spreadsheets has a quote before a text that would be a formula.
+    return nodes.length === 0 && /^'[=+\-@\t\r]/.test(cell) ? names.find(cell.slice(1)) : nodes;
+  };
+  const table = withoutMargins(whole);
+  const { file, columns, lines } = table;
+  const chosen = columnsFor(table, source, quantity, find);
+  const { first } = chosen;
+
+  if (chosen.node === null) {
+    const texts = columns[chosen.cell].slice(first);
+    if (texts.length !== nodeCount) {
+      throw inputError(
+        `the file has ${texts.length} ${plural}, but the graph ${name} has ${nodeCount} nodes: write one ${noun} per line, or a node and its ${noun}`,
+        { place: file },
+      );
+    }
+    const [start, end] = [0, nodeCount - 1].map((node) => quoted(labelOf(graph, node)));
+    const notice = `${file}: the ${plural} are read in the order of the nodes of ${name}: the first line is for ${start}, the last for ${end}`;
+    return { texts, lines: lines.slice(first), notices: [notice] };
+  }
+
+  const texts: string[] = new Array(nodeCount).fill('');
+  const found: number[] = new Array(nodeCount).fill(0);
+  for (let row = first; row < lines.length; row++) {
+    if (chosen.graph !== null && columns[chosen.graph][row] !== name) continue;
+    const text = columns[chosen.node][row];
+    const nodes = find(text);
+    const refuse = (problem: string) => inputError(problem, { place: { file, line: lines[row] } });
+    if (nodes.length === 0 && text === '')
+      throw refuse('the cell of the node is empty: name a node, or remove the line');
+    if (nodes.length === 0)
+      throw refuse(`graph ${name} has no node ${quoted(text)}: ${names.hintFor(text)}`);
+    if (nodes.length > 1) throw refuse(`${quoted(text)} ${names.problemOf(text)}`);
+    const [node] = nodes;
+    if (texts[node] !== '') throw refuse(`node ${quoted(text)} is already on line ${found[node]}`);
+    found[node] = lines[row];
+    texts[node] = columns[chosen.cell][row];
+    if (texts[node] === '') throw refuse(`node ${quoted(text)} has no ${noun}`);
+  }
+  const without = texts.indexOf('');
+  if (without < 0) return { texts, lines: found, notices: [] };
+  throw inputError(
+    `node ${names.describe(without)} of graph ${name} is missing: every node needs a ${noun}`,
+    { place: file },
+  );
+}
+
+/** Column names for nodes. */
+export const NODE = /^((node|vertex)([ _-]?(id|name|label|number))?|id|name|label)$/i;
+
+/** Checks whether the cells of a row name a column of nodes and one of a quantity. */
+export function isHeaderOf({ mayBe }: Quantity, cells: readonly string[]): boolean {
+  return cells.some((cell) => NODE.test(cell)) && cells.some(mayBe);
+}
+
+/** Removes the empty columns that spreadsheets have around a table. */
+function withoutMargins(table: Columns): Columns {
+  const filled = table.columns.filter((column) => column.some((cell) => cell !== ''));
+  // One column alone would be read in the order of the nodes.
+  return filled.length > 1 ? { ...table, columns: filled } : table;
+}
+
+/** The columns of a table that are read. */
+interface NodeColumns {
+  /** Null if the rows are in the order of the nodes. */
+  readonly node: number | null;
+  readonly cell: number;
+  /**
+   * The column with the name of the graph, as `gossip measure --nodes` writes it for several graphs. Null if the rows
+   * apply to any graph.
+   */
+  readonly graph: number | null;
+  /** The first row after the column names. */
+  readonly first: 0 | 1;
+}
+
+/**
+ * Finds the columns with nodes and their cells.
+ *
+ * @throws GossipError `input` if they are ambiguous
+ */
+function columnsFor(
+  { file, columns, lines }: Columns,
+  { graph }: GraphSource,
+  { noun, mayBe, choose }: Quantity,
+  find: (cell: string) => readonly number[],
+): NodeColumns {
+  const names = columns.map(([name]) => name);
+  const hasSpareRow = lines.length === graph.nodeCount + 1;
+  if (columns.length === 1) {
+    const isName = mayBe(names[0]) || isAboveNumbers(columns[0]);
+    return { node: null, cell: 0, graph: null, first: hasSpareRow && isName ? 1 : 0 };
+  }
+  const isLabel = (cell: string) => find(cell).some((node) => labelOf(graph, node) === cell);
+  const isKnown = (name: string) => name === '' || NODE.test(name) || mayBe(name);
+  const hasNames =
+    (names.some(isKnown) && !names.some(isLabel)) ||
+    // R and pandas leave the name of the first column empty, and pandas calls the second one 0.
+    (names[0] === '' && !isLabel('')) ||
+    (find(names[0]).length === 0 &&
+      (columns.slice(1).some(isAboveNumbers) || (hasSpareRow && !names.some(isNumeric))));
+  const place = { file, line: lines[0] };
+  if (!hasNames) {
+    if (columns.length === 2) return { node: 0, cell: 1, graph: null, first: 0 };
+    throw inputError(`the first line must have column names, such as "node" and "${noun}"`, {
+      place,
+    });
+  }
+  const indices = [...names.keys()];
+  const called = indices.filter((column) => NODE.test(names[column]));
+  const chosen = choose(names, file);
+  const cell =
+    chosen !== undefined ? names.indexOf(chosen) : columns.length === 2 ? 1 - (called[0] ?? 0) : -1;
+  if (cell < 0) {
+    throw inputError(
+      `no column has the name "${noun}": give it to the right one of ${excerpt(names.join(', '))}`,
+      { place },
+    );
+  }
+  // Gephi writes both the ids of nodes and their labels.
+  const others = called.length > 0 ? called : indices.filter((column) => column !== cell);
+  const allAre = (test: (cell: string) => boolean) => (column: number) =>
+    others.length === 1 || columns[column].every((one, row) => row === 0 || test(one));
+  const isName = (one: string) => find(one).length === 1;
+  const ofGraph = names.indexOf('graph');
+  // R and pandas number the rows in a column without a name, so other columns with each node once come first.
+  const [node, ...rivals] = others.filter(
+    (column) =>
+      names[column] !== '' &&
+      allAre(isLabel)(column) &&
+      new Set(columns[column]).size === lines.length,
+  );
+  const rival = rivals.find((column) =>
+    columns[column].some((one, row) => row > 0 && one !== columns[node][row]),
+  );
+  if (rival !== undefined && called.length === 0) {
+    throw inputError(
+      `${quoted(names[node])} or ${quoted(names[rival])} may be the nodes: call the right column "node"`,
+      { place },
+    );
+  }
+  return {
+    node: node ?? others.find(allAre(isLabel)) ?? others.find(allAre(isName)) ?? others[0],
+    cell,
+    graph: ofGraph < 0 || ofGraph === cell ? null : ofGraph,
+    first: 1,
+  };
+}
+
+/** Checks whether a column has a word in its first row, and a number in its second. */
+function isAboveNumbers([first, second = '']: readonly string[]): boolean {
+  return !isNumeric(first.replace(',', '.')) && isNumeric(second.replace(',', '.'));
+}

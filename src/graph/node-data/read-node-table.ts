@@ -1,0 +1,62 @@
+/** Node tables from the files that the command line and studies name. */
+import { inputError } from '../../base/errors/index.ts';
+import { quotedList } from '../formats/lists/columns.ts';
+import type { Columns } from '../formats/tables/cells.ts';
+import {
+  type FileContext,
+  readColumns,
+  type TableKind,
+  withTableFile,
+} from '../formats/tables/table-file.ts';
+import {
+  createNodeTable,
+  formatNodeTable,
+  isNodeTableColumn,
+  MAX_NODE_TABLE_LENGTH,
+  TOO_LONG,
+} from './node-table.ts';
+
+const NODE_TABLE: TableKind = {
+  form: 'write a header such as node,region,upload and a row for each node',
+  isHeader: ([{ cells }]) => cells.some(isNodeTableColumn),
+};
+
+/**
+ * Reads the files among the values of `nodeTable`. A value with several lines is a table already.
+ *
+ * @returns the texts of the tables, by value
+ * @throws GossipError `input` with the file and the line
+ */
+export async function readNodeTables(
+  values: unknown,
+  { pathOf, onRead, warn }: FileContext,
+): Promise<Map<string, string>> {
+  const tables = new Map<string, string>();
+  for (const value of [values].flat()) {
+    if (typeof value !== 'string' || value.includes('\n')) continue;
+    const file = pathOf(value);
+    const cells = await withTableFile(file, NODE_TABLE, warn, (table) =>
+      readColumns(table, NODE_TABLE),
+    );
+    const { columns, lines, countColumn, nodeCount } = createNodeTable(withDecimalPoints(cells));
+    const groups =
+      countColumn === undefined ? '' : ` in ${lines.length} group${lines.length === 1 ? '' : 's'}`;
+    onRead(
+      `${file}: node table; ${nodeCount} node${nodeCount === 1 ? '' : 's'}${groups}; columns ${quotedList([...columns.keys()])}`,
+    );
+    const text = formatNodeTable(columns);
+    if (text.length > MAX_NODE_TABLE_LENGTH) throw inputError(TOO_LONG, { place: file });
+    tables.set(value, text);
+  }
+  return tables;
+}
+
+/** Turns 48,85 and 1,5 Mbit into 48.85 and 1.5 Mbit. Without semicolons between cells, 1,500 may be thousands, and stays. */
+function withDecimalPoints(table: Columns): Columns {
+  const isDecimal = (cell: string) =>
+    /^-?\d+,\d+ ?[a-z/]*$/i.test(cell) &&
+    (table.separator === ';' || !/^[1-9]\d{0,2},\d{3}(?!\d)/.test(cell));
+  const convert = (cell: string) =>
+    (isDecimal(cell) ? cell.replace(',', '.') : cell).replace(/^\u2212(?=\d)/, '-');
+  return { ...table, columns: table.columns.map((cells) => cells.map(convert)) };
+}

@@ -1,0 +1,98 @@
+/** Start values from a node attribute or a table. They become the graph's valueList. */
+
+import { inputError, type Place, quoted } from '../../base/errors/index.ts';
+import { isNumeric } from '../formats/numeric-attributes.ts';
+import type { Columns } from '../formats/tables/cells.ts';
+import { nodeNamesOf } from '../node-names.ts';
+import type { GraphSource } from '../source.ts';
+import { attributeTexts, type CompletedGraph } from './attributes.ts';
+import { cellsFor, type Quantity } from './cells.ts';
+
+/** Maximum absolute value of a start value. The sum over all nodes must be finite. */
+export const GREATEST_VALUE = 1e300;
+
+const mayBe = (name: string) => /^((start|initial)[ _-]?)?values?$/i.test(name);
+
+/** Start values, as a table has them. */
+export const VALUES: Quantity = {
+  noun: 'value',
+  plural: 'values',
+  mayBe,
+  choose(names) {
+    const found = names.filter(mayBe);
+    return found.length === 1 ? found[0] : found.find((name) => name === 'value');
+  },
+};
+
+/**
+ * Gives a graph the start values in a node attribute. Returns null if it has no such attribute.
+ *
+ * @throws GossipError `input` if a node has no number
+ */
+export function withValueAttribute(source: GraphSource, attribute: string): CompletedGraph | null {
+  const texts = attributeTexts(source, attribute);
+  if (texts === null) return null;
+  const { file } = source;
+  const notice = `${file}: start values are read from the node attribute ${attribute}`;
+  const fix = `set its attribute ${attribute} to a number`;
+  return { source: withValues(source, texts, () => file, fix), notices: [notice] };
+}
+
+/** Matches a number with a decimal comma, and one whose comma or point may separate thousands instead. */
+const COMMA = /^[-+]?\d*,\d+(e[-+]?\d+)?$/i;
+const THOUSANDS = /^[-+]?[1-9]\d{0,2}[.,]\d{3}$/;
+
+/**
+ * Gives a graph the start values in a table.
+ *
+ * @throws GossipError `input` with the line if the rows do not fit its nodes, or if a node has no number
+ */
+export function withValueTable(source: GraphSource, table: Columns): CompletedGraph {
+  const { file, separator } = table;
+  const { lines, notices, ...cells } = cellsFor(table, source, VALUES);
+  const texts = cells.texts.map((text) => text.replace('\u2212', '-'));
+  const placeOf = (node: number) => ({ file, line: lines[node] });
+  const comma = texts.find(
+    (text) => COMMA.test(text) && (separator === ';' || !THOUSANDS.test(text)),
+  );
+  const point = texts.findIndex((text) => text.includes('.'));
+  if (comma !== undefined && point >= 0) {
+    throw inputError(
+      `${quoted(texts[point])} has a point, but ${quoted(comma)} has a decimal comma: write all numbers with the same decimal mark, and without thousands separators`,
+      { place: placeOf(point) },
+    );
+  }
+  const numbers = texts.map((text) => (comma && COMMA.test(text) ? text.replace(',', '.') : text));
+  const fix = 'write numbers such as 1234.5, without units and thousands separators';
+  const isDoubtful =
+    separator === ';' &&
+    point >= 0 &&
+    texts.every((text) => !text.includes('.') || THOUSANDS.test(text));
+  const doubt = `${file}: the point in ${texts[point]} is read as a decimal point; if it separates thousands, remove it`;
+  return {
+    source: withValues(source, numbers, placeOf, fix),
+    notices: isDoubtful ? [...notices, doubt] : notices,
+  };
+}
+
+function withValues(
+  source: GraphSource,
+  texts: readonly string[],
+  placeOf: (node: number) => Place | string,
+  fix: string,
+): GraphSource {
+  const values = texts.map((text, node) => {
+    if (isNumeric(text) && Math.abs(Number(text)) <= GREATEST_VALUE) return Number(text);
+    const problem =
+      text === ''
+        ? `no value: ${fix}`
+        : isNumeric(text)
+          ? `the value ${quoted(text)}, which is too large: at most ${GREATEST_VALUE}`
+          : `the value ${quoted(text)}, which is not a number: ${fix}`;
+    const named = nodeNamesOf(source).describe(node);
+    throw inputError(`node ${named} of graph ${source.name} has ${problem}`, {
+      place: placeOf(node),
+    });
+  });
+  return { ...source, valueList: values.join(), hasAddedValues: true };
+}

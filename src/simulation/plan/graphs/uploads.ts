@@ -1,0 +1,54 @@
+/** The uplinks of nodes, from their attribute `upload` or Shadow's `host_bandwidth_up`. */
+import { quoted } from '../../../base/errors/index.ts';
+import { amountOf } from '../../../base/schema/units.ts';
+import { isNumeric } from '../../../graph/formats/numeric-attributes.ts';
+import { type GraphSource, labelOf } from '../../../graph/index.ts';
+import {
+  attributeTexts,
+  findAttribute,
+  listAttributes,
+} from '../../../graph/node-data/attributes.ts';
+import { MAX_UPLOAD } from '../../../model/time/settings.ts';
+import { graphError } from './graph-error.ts';
+
+/** Matches the attribute, and the unit in a name such as `upload_mbit` or `upload (Mbit/s)`. */
+const UPLOAD = /^(?:upload|host_bandwidth_up)(?:[ _(]+([kmg])(?:bit|bit[/_]s|bps)\)?)?$/i;
+const UNITS: Readonly<Record<string, string>> = { k: 'kbit', m: 'Mbit', g: 'Gbit' };
+const FIELD = { field: 'spec.upload' };
+
+/** Returns the attribute with the uplinks of a graph's nodes, if it has one. That of a node table comes first. */
+export function findUploadAttribute(source: GraphSource): string | undefined {
+  return (
+    source.nodeTable?.columns.find((name) => UPLOAD.test(name)) ?? findAttribute(source, UPLOAD)
+  );
+}
+
+/**
+ * Returns the uplink of each node in bits per second.
+ *
+ * @throws GossipError `input` if a node has no rate with a unit
+ */
+export function readUploads(source: GraphSource): Float64Array {
+  const { graph, file } = source;
+  const name = findUploadAttribute(source);
+  const texts = name && attributeTexts(source, name);
+  if (!texts) {
+    throw graphError(
+      file,
+      `upload nodes needs the node attribute upload or host_bandwidth_up, but ${listAttributes(source, false)}: add it with --node-table FILE, or give all nodes one rate, such as --upload 20Mbit`,
+      FIELD,
+    );
+  }
+  const unit = UNITS[UPLOAD.exec(name)![1]?.toLowerCase()] ?? '';
+  return Float64Array.from(texts, (text, node) => {
+    if (text === 'unlimited') return MAX_UPLOAD;
+    const rate = amountOf(isNumeric(text) ? `${text}${unit}` : text, 'rate');
+    if (rate !== null && rate >= 1 && rate <= MAX_UPLOAD) return rate;
+    const has = text === '' ? `no ${name}` : `the ${name} ${quoted(text)}`;
+    throw graphError(
+      file,
+      `node ${quoted(labelOf(graph, node))} of the graph ${source.name} has ${has}: give each node a rate with a unit, such as 20Mbit or 1Gbit, or the word unlimited`,
+      FIELD,
+    );
+  });
+}

@@ -1,0 +1,127 @@
+/** Latencies from the distances between nodes. */
+
+import { quoted } from '../../../base/errors/index.ts';
+import { isNumeric } from '../../../graph/formats/numeric-attributes.ts';
+import { MISSING } from '../../../graph/formats/tables/cells.ts';
+import { type Graph, type GraphSource, labelOf } from '../../../graph/index.ts';
+import {
+  attributeTexts,
+  findAttribute,
+  listAttributes,
+} from '../../../graph/node-data/attributes.ts';
+import type { Latency } from '../../../model/time/settings.ts';
+import { graphError } from '../graphs/graph-error.ts';
+import { FIELD } from './form.ts';
+
+/** The names of coordinates in real files, and their limits in degrees. Plain x and y are mostly those of a drawing. */
+export const COORDINATES = [
+  { what: 'latitude', names: /^lat(itude)?$/i, max: 90 },
+  { what: 'longitude', names: /^(lon|long|lng|longitude)$/i, max: 180 },
+] as const;
+
+const RADIANS = Math.PI / 180;
+
+/**
+ * Returns the coordinates of all nodes.
+ *
+ * @param hasRealEdges whether neighbors say where a node is; those of a random graph do not
+ * @throws GossipError `input` if a coordinate is invalid, or a node can be placed neither by its own nor by its neighbors
+ */
+export function distanceLatency(
+  source: GraphSource,
+  hasRealEdges: boolean,
+  warnings: string[],
+): Latency {
+  const { graph, name } = source;
+  const [latitudes, longitudes] = COORDINATES.map((coordinate) => readDegrees(source, coordinate));
+  const lacking = [...latitudes.keys()].filter((node) =>
+    Number.isNaN(latitudes[node] + longitudes[node]),
+  );
+  // A node with one coordinate has an error in its data.
+  const half = lacking.find(
+    (node) => !(Number.isNaN(latitudes[node]) && Number.isNaN(longitudes[node])),
+  );
+  if (hasRealEdges && half === undefined) placeByNeighbors(graph, latitudes, longitudes, lacking);
+  const unplaced = half ?? lacking.find((node) => Number.isNaN(latitudes[node]));
+  if (unplaced !== undefined) {
+    const coordinate = COORDINATES[Number.isNaN(latitudes[unplaced]) ? 0 : 1];
+    const why =
+      hasRealEdges && half === undefined ? ', and is not connected to a node that has' : '';
+    throw refuse(source, coordinate, unplaced, `none${why}`);
+  }
+  if (lacking.length > 0) {
+    const shown = lacking.slice(0, 3).map((node) => quoted(labelOf(graph, node)));
+    warnings.push(
+      `${name}: ${lacking.length} of its ${graph.nodeCount} nodes ${lacking.length === 1 ? 'has' : 'have'} no coordinates, and ${lacking.length === 1 ? 'is' : 'are'} placed among the neighbors: ${shown.join(', ')}${lacking.length > 3 ? ' …' : ''}`,
+    );
+  }
+  return { kind: 'distance', latitudes, longitudes };
+}
+
+type Coordinate = (typeof COORDINATES)[number];
+
+function refuse(
+  source: GraphSource,
+  { what, names, max }: Coordinate,
+  node: number,
+  has: string,
+): Error {
+  return graphError(
+    source.file,
+    `the latency distance needs the ${what} of each node, but node ${quoted(labelOf(source.graph, node))} of the graph ${source.name} has ${has}: set its attribute ${findAttribute(source, names)} to a number of degrees from -${max} to ${max}`,
+    FIELD,
+  );
+}
+
+/** Returns one coordinate of each node; NaN for none. */
+function readDegrees(source: GraphSource, coordinate: Coordinate): Float64Array {
+  const name = findAttribute(source, coordinate.names);
+  if (name === undefined) {
+    throw graphError(
+      source.file,
+      `the latency distance needs the ${coordinate.what} of each node, but ${listAttributes(source, true)}: give the nodes the attributes latitude and longitude in degrees, or use another latency`,
+      FIELD,
+    );
+  }
+  const texts = attributeTexts(source, name) ?? new Array<string>(source.graph.nodeCount).fill('');
+  return Float64Array.from(texts, (text, node) => {
+    if (text === '' || MISSING.includes(text)) return Number.NaN;
+    if (isNumeric(text) && Math.abs(Number(text)) <= coordinate.max) return Number(text);
+    throw refuse(source, coordinate, node, isNumeric(text) ? text : quoted(text));
+  });
+}
+
+/**
+ * Puts each node without coordinates at the center of its placed neighbors on the globe, in waves that start at the nodes with
+ * coordinates. So a junction between two cities lies on the great circle through them, and adds no delay.
+ */
+function placeByNeighbors(
+  { offsets, neighbors }: Graph,
+  latitudes: Float64Array,
+  longitudes: Float64Array,
+  lacking: readonly number[],
+): void {
+  const neighborsOf = (node: number) => [...neighbors.subarray(offsets[node], offsets[node + 1])];
+  const isPlaced = (node: number) => !Number.isNaN(latitudes[node]);
+
+  function centerOf(nodes: readonly number[]): number[] {
+    let [x, y, z] = [0, 0, 0];
+    for (const node of nodes) {
+      const [latitude, longitude] = [latitudes[node] * RADIANS, longitudes[node] * RADIANS];
+      x += Math.cos(latitude) * Math.cos(longitude);
+      y += Math.cos(latitude) * Math.sin(longitude);
+      z += Math.sin(latitude);
+    }
+    // Rounding to 11 m hides that the trigonometry of runtimes may differ in its last bit.
+    return [Math.atan2(z, Math.hypot(x, y)), Math.atan2(y, x)].map(
+      (angle) => Math.round((angle / RADIANS) * 1e4) / 1e4,
+    );
+  }
+
+  let wave = lacking.filter((node) => neighborsOf(node).some(isPlaced));
+  while (wave.length > 0) {
+    const centers = wave.map((node) => centerOf(neighborsOf(node).filter(isPlaced)));
+    for (const [at, node] of wave.entries()) [latitudes[node], longitudes[node]] = centers[at];
+    wave = [...new Set(wave.flatMap(neighborsOf))].filter((node) => !isPlaced(node));
+  }
+}

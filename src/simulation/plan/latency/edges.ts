@@ -1,0 +1,164 @@
+/** Latencies from the numbers of edges. Stored graphs have the numbers as their file does, and the spec says what they mean. */
+
+import { inputError, quoted, shellWord } from '../../../base/errors/index.ts';
+import {
+  findLatencyNames,
+  isOtherMeasure,
+  roundTripMentions,
+} from '../../../graph/formats/latency-names.ts';
+import type { GraphSource } from '../../../graph/index.ts';
+import { LATENCY_OF, latenciesByEntry } from '../../../graph/listed-edges.ts';
+import type { SimulationSpec } from '../../../model/settings.ts';
+import { LONGEST_LATENCY } from '../../../model/time/regions.ts';
+import type { Latency } from '../../../model/time/settings.ts';
+import { edgeText } from '../graphs/edge-attributes.ts';
+import { graphError } from '../graphs/graph-error.ts';
+import { FIELD, parseForm } from './form.ts';
+import {
+  delayRange,
+  describeMeaning,
+  doubtOneWay,
+  findMeaning,
+  type LatencyReading,
+  type Meaning,
+  oneWayFactor,
+} from './meaning.ts';
+
+/** The weight, and what stands for it in files without one. Not every list's third column is read as weights. */
+const WEIGHTS = ['weight', 'latency', 'delay', 'ms', 'column3'];
+
+/** Returns the names of the numbers of a graph's edges, as its file had them. */
+function listNumbers({ listedEdges }: GraphSource): string[] {
+  const names = Array.from(listedEdges?.attributes.keys() ?? [], (name) =>
+    name.startsWith(LATENCY_OF) ? name.slice(LATENCY_OF.length) : name,
+  );
+  return [...new Set(names)];
+}
+
+const flagFor = (name: string): string => `--latency ${shellWord(`edges:${name}`)}`;
+
+/** Returns the name of the numbers that a latency means. Throws GossipError `input` if it may mean several. */
+export function findEdgeAttribute(spec: SimulationSpec, source: GraphSource): string {
+  const names = listNumbers(source);
+  const named = parseForm(spec).argument ?? WEIGHTS.find((name) => names.includes(name));
+  const found = named === undefined ? findLatencyNames(names) : [named];
+  if (found.length < 2) return found[0] ?? WEIGHTS[0];
+  throw graphError(
+    source.file,
+    `the latency of an edge may be any of ${found.map(quoted).join(', ')}: name the right one, as in ${flagFor(found[0])}`,
+    FIELD,
+  );
+}
+
+/** Returns the name that the file has for some numbers. `--weight rtt_ms` gives them the name `weight` too. */
+function findOriginalName({ listedEdges }: GraphSource, name: string): string {
+  const weights = listedEdges?.attributes.get('weight');
+  if (name !== 'weight' || weights === undefined) return name;
+  const copies = [...listedEdges!.attributes].filter(([, values]) =>
+    values.every((value, edge) => Object.is(value, weights[edge])),
+  );
+  return findLatencyNames(copies.map(([other]) => other))[0] ?? name;
+}
+
+/**
+ * Returns the spec with what the numbers of the edges mean, unless they are one-way milliseconds without anyone saying so.
+ *
+ * @throws GossipError `input` if that is ambiguous, or differs between the graphs
+ */
+export function withEdgeMeaning(
+  spec: SimulationSpec,
+  { latencyColumn, ...given }: LatencyReading,
+  graphs: readonly GraphSource[],
+  warnings: string[],
+): SimulationSpec {
+  const named = latencyColumn === undefined ? spec : { ...spec, latency: `edges:${latencyColumn}` };
+  const all = graphs.map((source) => {
+    const name = findOriginalName(source, findEdgeAttribute(named, source));
+    const found = findMeaning({ file: source.file, name }, given, (text) => warnings.push(text));
+    return {
+      roundTrip: given.roundTrip ?? (found.roundTrip || undefined),
+      latencyUnit:
+        given.latencyUnit ?? (found.latencyUnit === 'ms' ? undefined : found.latencyUnit),
+    };
+  });
+  const other = all.findIndex((meaning) => JSON.stringify(meaning) !== JSON.stringify(all[0]));
+  if (other < 0) return { ...named, ...(all[0] ?? given) };
+  throw inputError(
+    `the latencies of the graphs ${graphs[0].name} and ${graphs[other].name} differ in their unit, or in being round trips: run these graphs one by one`,
+    FIELD,
+  );
+}
+
+/**
+ * Returns the latencies of a graph's edges, and says how they were read.
+ *
+ * @throws GossipError `input` if an edge has no valid number
+ */
+export function edgeLatency(
+  spec: SimulationSpec,
+  source: GraphSource,
+  warnings: string[],
+): { latency: Latency; summary: string } {
+  const { graph, file, listedEdges } = source;
+  const name = findEdgeAttribute(spec, source);
+  const needs = `the latency is the number ${quoted(name)} of each edge`;
+  const found = listedEdges && latenciesByEntry(graph, listedEdges, name);
+  if (!found)
+    throw graphError(
+      file,
+      `${needs}, but the edges of the graph ${source.name} have ${adviseOthers(source)}`,
+      FIELD,
+    );
+  const { values, differing } = found;
+  const factor = oneWayFactor(spec);
+  const wrong = values.findIndex((value) => !(value >= 0 && value * factor <= LONGEST_LATENCY));
+  if (wrong !== -1) {
+    const has = Number.isNaN(values[wrong]) ? 'none' : values[wrong];
+    throw graphError(
+      file,
+      `${needs}, but ${edgeText(source, wrong)} has ${has}: give it a number from 0 up to an hour wherever it is listed. If its unit is not ${spec.latencyUnit ?? 'ms'}, use --latency-unit`,
+      FIELD,
+    );
+  }
+  const delays = values.map((value) => Math.round(value * factor * 1000));
+  if (differing !== -1) {
+    warnings.push(
+      `${edgeText(source, differing)} is listed with different latencies; such an edge has the smallest of them in both directions, here ${delays[differing] / 1000} ms`,
+    );
+  }
+  const original = findOriginalName(source, name);
+  warnings.push(...unusedNumbers(spec, source, original));
+  const meaning: Meaning = {
+    roundTrip: spec.roundTrip ?? (roundTripMentions(original)[0] === false ? false : undefined),
+    latencyUnit: spec.latencyUnit ?? 'ms',
+  };
+  const range = delayRange(delays);
+  // Weights need not be times at all, so their size says nothing.
+  if (original !== 'weight') warnings.push(...doubtOneWay(file, meaning, range));
+  const summary = `latencies from ${quoted(original)} of each edge, ${describeMeaning(meaning, range)}`;
+  return { latency: { kind: 'edges', delays }, summary };
+}
+
+/** Says which numbers the edges have instead, and what to do. */
+function adviseOthers(source: GraphSource): string {
+  const names = listNumbers(source);
+  const [likely] = [...findLatencyNames(names), ...names.filter((name) => !isOtherMeasure(name))];
+  const has =
+    names.length === 0 ? 'no numbers' : `only ${names.slice(0, 10).map(quoted).join(', ')}`;
+  return likely === undefined
+    ? `${has}: add latencies to its file, or use another latency, such as 10ms..150ms`
+    : `${has}: if ${quoted(likely)} is the latency, use ${flagFor(likely)}`;
+}
+
+/** Warns of numbers that users may expect to have an effect. */
+function unusedNumbers(spec: SimulationSpec, source: GraphSource, used: string): string[] {
+  const isChosen = parseForm(spec).argument !== undefined;
+  const [rival] = used === 'weight' && !isChosen ? findLatencyNames(listNumbers(source)) : [];
+  const hasLoss = source.listedEdges!.attributes.get('packet_loss')?.some((loss) => loss > 0);
+  return [
+    rival !== undefined &&
+      `${source.name}: the latencies are the weights of the edges, although these also have ${quoted(rival)}; to use that, write ${flagFor(rival)}`,
+    hasLoss &&
+      `${source.name}: the packet_loss of its edges is not used; --loss sets one loss rate for all links`,
+  ].filter((warning) => typeof warning === 'string');
+}

@@ -1,0 +1,108 @@
+/** How the numbers of a file become one-way milliseconds. */
+import { inputError, quoted } from '../../../base/errors/index.ts';
+import {
+  LATENCY_UNITS,
+  roundTripMentions,
+  unitInName,
+  unitsInText,
+} from '../../../graph/formats/latency-names.ts';
+import type { SimulationSpec } from '../../../model/settings.ts';
+
+/** The settings that override what a file says about its latencies. */
+export type LatencyReading = Pick<SimulationSpec, 'roundTrip' | 'latencyUnit' | 'latencyColumn'>;
+
+/** The unit of some numbers, and whether they are round trips; undefined where nothing says. */
+export type Meaning = Pick<LatencyReading, 'roundTrip' | 'latencyUnit'>;
+
+/** Where a file describes its numbers. */
+interface Description {
+  readonly file: string;
+  /** The name of their column or attribute, or the corner of a matrix. */
+  readonly name: string;
+  /** Titles, comments, and the names of other columns. They count only where the name says nothing. */
+  readonly title?: string;
+  readonly otherNames?: readonly string[];
+}
+
+/**
+ * Returns what numbers mean: what the user says, or else what their file does.
+ *
+ * @throws GossipError `input` if the file is ambiguous, with the flags that decide
+ */
+export function findMeaning(
+  { file, name, title = '', otherNames = [] }: Description,
+  given: Meaning,
+  warn: (text: string) => void,
+): Meaning {
+  const refuse = (problem: string) => inputError(problem, { place: file, field: 'spec.latency' });
+  const units = unitsInText(title);
+  const latencyUnit = given.latencyUnit ?? unitInName(name);
+  if (latencyUnit === undefined && units.length > 1) {
+    throw refuse(
+      `the title names the units ${units.join(' and ')}: say which one the latencies have, with ${units.map((unit) => `--latency-unit ${unit}`).join(' or ')}`,
+    );
+  }
+  const text = [name, title, otherNames.join(' ')].find((one) => roundTripMentions(one).length > 0);
+  const [roundTrip, other] =
+    given.roundTrip === undefined ? roundTripMentions(text ?? '') : [given.roundTrip];
+  if (other !== undefined) {
+    const both = `${quoted(text!)} mentions both round trips and one-way times`;
+    if (roundTrip)
+      throw refuse(`${both}: use --round-trip true to halve the numbers, or --round-trip false`);
+    warn(`${file}: ${both}. The numbers are read as one-way; --round-trip halves them.`);
+  }
+  return { roundTrip, latencyUnit: latencyUnit ?? units[0] };
+}
+
+/** Returns the one-way milliseconds that the number 1 stands for. */
+export function oneWayFactor({ roundTrip, latencyUnit = 'ms' }: Meaning): number {
+  return LATENCY_UNITS[latencyUnit] / (roundTrip ? 2 : 1);
+}
+
+/**
+ * Says how numbers were read, and their range: "in ms, round trips halved; 25 to 65 ms one way".
+ *
+ * @param range in microseconds
+ */
+export function describeMeaning(
+  { roundTrip, latencyUnit }: Meaning,
+  range: readonly [low: number, high: number],
+): string {
+  const unit = latencyUnit === undefined ? 'taken as ms (--latency-unit)' : `in ${latencyUnit}`;
+  const assumed = roundTrip === undefined ? ' (--round-trip)' : '';
+  const ends = [...new Set(range)].map((delay) => delay / 1000).join(' to ');
+  return `${unit}, ${roundTrip ? 'round trips halved' : `not halved${assumed}`}; ${ends} ms one way`;
+}
+
+/** In microseconds. The slowest links between the regions of public clouds take about 200 ms one way. */
+const MAX_PLAUSIBLE_DELAY = 250_000;
+
+/** Returns a warning if numbers are read as one-way only because nothing says otherwise, although they look like round trips. */
+export function doubtOneWay(
+  file: string,
+  { roundTrip }: Meaning,
+  [, high]: readonly number[],
+): string[] {
+  if (roundTrip !== undefined) return [];
+  const reason = roundTripMentions(file.replace(/.*[/\\]/s, ''))[0]
+    ? 'its name suggests round trips'
+    : high > MAX_PLAUSIBLE_DELAY &&
+      `its latencies reach ${high / 1000} ms, which is long for one way`;
+  return reason
+    ? [`${file}: ${reason}. If they are round trips, use --round-trip; if not, --round-trip false.`]
+    : [];
+}
+
+/** Returns the lowest and the highest of the delays whose index passes a test; zeros if there are none. */
+export function delayRange(
+  delays: Float64Array,
+  isCounted: (index: number) => boolean = () => true,
+): [low: number, high: number] {
+  let [low, high] = [Infinity, 0];
+  for (let index = 0; index < delays.length; index++) {
+    if (!isCounted(index)) continue;
+    low = Math.min(low, delays[index]);
+    high = Math.max(high, delays[index]);
+  }
+  return [Math.min(low, high), high];
+}

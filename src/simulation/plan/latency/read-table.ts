@@ -1,0 +1,276 @@
+/** Tables of latencies between sites, from the files that the command line and studies name. */
+
+import { existsSync } from 'node:fs';
+import { inputError, nearest, quoted } from '../../../base/errors/index.ts';
+import { parseDecimal } from '../../../graph/formats/decimal.ts';
+import { LATENCY_UNITS, parseLatency } from '../../../graph/formats/latency-names.ts';
+import { quotedList } from '../../../graph/formats/lists/columns.ts';
+import { isNumeric } from '../../../graph/formats/numeric-attributes.ts';
+import { type Row, textAt } from '../../../graph/formats/tables/rows.ts';
+import type { Table } from '../../../graph/formats/tables/table.ts';
+import {
+  type FileContext,
+  forEachFilledRow,
+  withTableFile,
+} from '../../../graph/formats/tables/table-file.ts';
+import { SETTINGS } from '../../../model/settings.ts';
+import {
+  createRegions,
+  LONGEST_LATENCY,
+  MAX_REGIONS,
+  type Regions,
+} from '../../../model/time/regions.ts';
+import { isLatency } from './form.ts';
+import {
+  findLayout,
+  LATENCY_TABLE,
+  type MatrixLayout,
+  NO_LATENCY,
+  type PairLayout,
+  SUMMARY,
+} from './layout.ts';
+import {
+  delayRange,
+  describeMeaning,
+  doubtOneWay,
+  findMeaning,
+  type LatencyReading,
+  type Meaning,
+  oneWayFactor,
+} from './meaning.ts';
+import { tableName } from './regions.ts';
+import { completeTable, createSamples } from './samples.ts';
+import { createSites, type Sites } from './sites.ts';
+
+/** Enough for a row for each ordered pair of sites. */
+const MAX_SAMPLES = MAX_REGIONS ** 2;
+
+/**
+ * Reads the files among the values of `latency`. Other values are left to the planner.
+ *
+ * @returns the tables by value
+ * @throws GossipError `input` if a file is missing, invalid or ambiguous
+ */
+export async function readLatencyTables(
+  values: unknown,
+  reading: LatencyReading,
+  context: FileContext,
+): Promise<Map<string, Regions>> {
+  const tables = new Map<string, Regions>();
+  for (const text of [values].flat()) {
+    if (typeof text !== 'string' || isLatency(text)) continue;
+    // The planner says what is wrong with a duration.
+    if (!SETTINGS.latency.schema.safeParse(text).success) continue;
+    const file = context.pathOf(text);
+    if (!existsSync(file)) {
+      throw inputError(
+        `latency: ${quoted(text)} is neither a file nor one of 50ms, 10ms..150ms, edges, edges:NAME, distance, regions and regions:A,B,C`,
+        { field: 'spec.latency' },
+      );
+    }
+    const read = (table: Table) => readRegions(table, reading, context);
+    tables.set(text, await withTableFile(file, LATENCY_TABLE, context.warn, read));
+  }
+  return tables;
+}
+
+async function readRegions(
+  table: Table,
+  reading: LatencyReading,
+  { onRead, warn }: FileContext,
+): Promise<Regions> {
+  const { file } = table;
+  const layout = findLayout(table, reading.latencyColumn);
+  const meaning = findTableMeaning(table, layout, reading, warn);
+  const reader = createCellReader(table, meaning);
+  await (layout.kind === 'pairs'
+    ? readPairs(table, layout, reader)
+    : readMatrix(table, layout, reader));
+  const { sites, samples } = reader;
+  const { names: all, siteOf } = sites.resolve();
+  const refuse = (problem: string) => inputError(problem, { place: file });
+  if (samples.size() === 0) throw refuse(`the table has no latencies: ${LATENCY_TABLE.form}`);
+  const { ms, hasRepeats } = samples.medians(siteOf, all.length);
+  const { names, delays, leftOut, missingZeros, warnings } = completeTable(all, ms, refuse);
+  const regions = createRegions(names, delays);
+  const range = delayRange(delays, (cell) => names.length === 1 || cell % (names.length + 1) !== 0);
+  const clauses = [
+    `latencies between ${names.length} site${names.length === 1 ? '' : 's'}`,
+    `${describeLayout(layout)}${hasRepeats ? `, medians of ${samples.size()} samples` : ''}`,
+    describeMeaning(reader.hasOnlyUnits() ? { ...meaning, latencyUnit: 'ms' } : meaning, range),
+    missingZeros > 0 && `${missingZeros} zero${missingZeros === 1 ? '' : 's'} read as missing`,
+    leftOut.length > 0 && `left out without data: ${quotedList(leftOut)}`,
+    `called ${tableName(regions)} in results`,
+  ];
+  onRead(`${file}: ${clauses.filter(Boolean).join('; ')}`);
+  for (const warning of warnings) table.warn(warning);
+  if (layout.kind === 'matrix' && reading.latencyColumn !== undefined)
+    table.warn('--latency-column has no effect: this table is a matrix.');
+  for (const doubt of doubtOneWay(file, meaning, range)) warn(doubt);
+  return regions;
+}
+
+function findTableMeaning(
+  { file, comments, above }: Table,
+  layout: PairLayout | MatrixLayout,
+  reading: LatencyReading,
+  warn: (text: string) => void,
+): Meaning {
+  const lines = [...comments.map(({ text }) => text), ...above.map(({ cells }) => cells.join(' '))];
+  const header = layout.header ?? [];
+  const [name = '', otherNames] =
+    layout.kind === 'pairs' ? [header[layout.latency], header] : [header[layout.from ?? -1], []];
+  return findMeaning({ file, name, title: lines.join(' ').trim(), otherNames }, reading, warn);
+}
+
+function describeLayout(layout: PairLayout | MatrixLayout): string {
+  if (layout.kind === 'matrix')
+    return `matrix${layout.header === null && layout.from === null ? ' without names' : ''}`;
+  const { header, from, to, latency } = layout;
+  const shown = (column: number) => (header?.[column] ? quoted(header[column]) : column + 1);
+  return `column ${shown(latency)} by ${shown(from)} and ${shown(to)}`;
+}
+
+type CellReader = ReturnType<typeof createCellReader>;
+
+/** Creates the reader of the names and the numbers in the cells of a table. */
+function createCellReader(table: Table, meaning: Meaning) {
+  const { separator, error } = table;
+  const factor = oneWayFactor(meaning);
+  const sites = createSites(table);
+  const samples = createSamples();
+  let [withUnit, withPoint, withComma] = [0, '', ''];
+
+  /** Parses 4e-2, 42,5 or 42.5ms. NaN for other texts, and for 1,234 unless semicolons show that commas are decimal. */
+  function parseText(text: string): number {
+    const isDecimal = separator === ';' || !/^[1-9]\d{0,2},\d{3}(?!\d)/.test(text);
+    if (isDecimal && /\d,\d/.test(text)) withComma ||= text;
+    const plain = isDecimal ? text.replace(',', '.') : text;
+    if (isNumeric(plain)) return Number(plain);
+    withUnit++;
+    return parseLatency(plain) / LATENCY_UNITS[meaning.latencyUnit ?? 'ms'];
+  }
+
+  /** Adds the number in a cell as a sample, unless it is missing. */
+  function add(row: Row, cell: number, from: number, to: number): void {
+    let value = parseDecimal(row.codes, row.cells[3 * cell], row.cells[3 * cell + 1]);
+    if (!(value >= 0) || row.cells[3 * cell] === row.cells[3 * cell + 1]) {
+      const text = textAt(row, cell);
+      if (NO_LATENCY.test(text)) return;
+      value = parseText(text);
+    } else if (withPoint === '' && value % 1 !== 0) withPoint = textAt(row, cell);
+    const ms = value * factor;
+    if (!(ms >= 0 && ms <= LONGEST_LATENCY)) {
+      throw error(
+        `the latency from ${quoted(sites.nameOf(from))} to ${quoted(sites.nameOf(to))} is ${quoted(textAt(row, cell))}: write a number from 0 up to an hour without thousands separators, such as 42.5. If its unit is not ${meaning.latencyUnit ?? 'ms'}, use --latency-unit`,
+        row.line,
+      );
+    }
+    if (withPoint !== '' && withComma !== '') {
+      throw error(
+        `${quoted(withPoint)} has a point, but ${quoted(withComma)} has a decimal comma: write all numbers with the same decimal mark, and without thousands separators`,
+        row.line,
+      );
+    }
+    if (samples.size() === MAX_SAMPLES)
+      throw error(
+        `the table has more than ${MAX_SAMPLES} latencies, which is the limit: remove some`,
+        row.line,
+      );
+    samples.add(from, to, ms);
+    sites.connect(from, to);
+  }
+
+  return { sites, samples, add, hasOnlyUnits: () => withUnit === samples.size() };
+}
+
+/** Passes on the rows below the header. */
+async function forEachDataRow(
+  table: Table,
+  hasHeader: boolean,
+  onRow: (row: Row) => void,
+): Promise<void> {
+  const [top, next] = table.rows;
+  // The header may lack its first cell.
+  const model = !hasHeader ? top : next?.cells.length === top.cells.length + 1 ? next : top;
+  await forEachFilledRow(table, model, (row) => {
+    if (!hasHeader || row.line !== top.line) onRow(row);
+  });
+}
+
+function readPairs(
+  table: Table,
+  { header, from, to, latency }: PairLayout,
+  { sites, add }: CellReader,
+) {
+  return forEachDataRow(table, header !== null, (row) => {
+    const [sender, receiver] = [textAt(row, from), textAt(row, to)];
+    // Logs that were joined repeat their header.
+    if (sender === header?.[from] && receiver === header[to]) return;
+    add(row, latency, sites.add(sender, true, row.line), sites.add(receiver, false, row.line));
+  });
+}
+
+async function readMatrix(
+  table: Table,
+  { header, from, columns }: MatrixLayout,
+  { sites, add }: CellReader,
+): Promise<void> {
+  const { firstLine, error } = table;
+  const hasBothNames = header !== null && from !== null;
+  const receivers = columns.map((column, index) => {
+    const site = sites.add(header?.[column] ?? `site-${index + 1}`, false, firstLine);
+    if (site === index) return site;
+    throw error(`two columns are called ${quoted(header![column])}: give each site one name`);
+  });
+  const notSquare = (rows: string, line?: number) =>
+    error(
+      `a matrix without names on both sides needs as many rows as columns, but this one has ${rows} rows of ${columns.length} numbers: ${LATENCY_TABLE.form}`,
+      line,
+    );
+  /** The line of each sender. */
+  const lines = new Map<number, number>();
+  await forEachDataRow(table, header !== null, (row) => {
+    const name = from === null ? null : textAt(row, from);
+    if (name !== null && SUMMARY.test(name)) return;
+    if (!hasBothNames && lines.size === columns.length) throw notSquare('more', row.line);
+    if (header === null && name !== null) sites.rename(lines.size, name, row.line);
+    const sender = hasBothNames ? sites.add(name!, true, row.line) : lines.size;
+    if (lines.has(sender)) {
+      throw error(
+        `the row ${quoted(name!)} is already in line ${lines.get(sender)}: give each site one row`,
+        row.line,
+      );
+    }
+    lines.set(sender, row.line);
+    for (let at = 0; at < columns.length; at++) add(row, columns[at], sender, receivers[at]);
+  });
+  if (!hasBothNames && lines.size < columns.length) throw notSquare(`${lines.size}`);
+  checkRowNames(table, sites, receivers, lines);
+}
+
+/** Warns of a row without a column, and refuses it if it seems misspelled, since it would become a second site. */
+function checkRowNames(
+  { error, warn }: Table,
+  sites: Sites,
+  receivers: readonly number[],
+  lines: ReadonlyMap<number, number>,
+): void {
+  const { siteOf } = sites.resolve();
+  const lacking = (some: readonly number[], others: readonly number[]) => {
+    const known = new Set(others.map((spelling) => siteOf[spelling]));
+    return some.filter((spelling) => !known.has(siteOf[spelling]));
+  };
+  const strays = lacking([...lines.keys()], receivers);
+  if (strays.length === 0) return;
+  const stray = sites.nameOf(strays[0]);
+  const rowless = lacking(receivers, [...lines.keys()]).map(sites.nameOf);
+  const unmatched =
+    rowless.length === 0
+      ? ''
+      : `, and the column ${quoted(rowless[0])} has no row: if they are one site, spell it the same`;
+  const problem = `the row ${quoted(stray)} has no column${unmatched}`;
+  if (strays.length === 1 && rowless.length === 1 && nearest(stray, rowless) !== null)
+    throw error(problem, lines.get(strays[0]));
+  warn(`${problem}. Each row and each column is read as a site.`);
+}

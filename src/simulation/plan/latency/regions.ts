@@ -1,0 +1,216 @@
+/** Latencies by region: the table that a simulation uses, and the region of each node. */
+
+import { bytesToHex } from '@noble/hashes/utils.js';
+import { inputError, quoted } from '../../../base/errors/index.ts';
+import { createSha256 } from '../../../base/runtime/sha256.ts';
+import { type GraphSource, labelOf } from '../../../graph/index.ts';
+import { attributeTexts, findAttribute } from '../../../graph/node-data/attributes.ts';
+import { usedTexts } from '../../../graph/source.ts';
+import type { SimulationSpec } from '../../../model/settings.ts';
+import {
+  createRegionSearch,
+  createRegions,
+  LONGEST_LATENCY,
+  MAX_LISTED_REGIONS,
+  type Regions,
+  regionDelays,
+  regionKey,
+  SHIPPED_REGIONS,
+} from '../../../model/time/regions.ts';
+import type { RegionLatency } from '../../../model/time/settings.ts';
+import { graphError } from '../graphs/graph-error.ts';
+import { FIELD, parseForm } from './form.ts';
+import { type Meaning, oneWayFactor } from './meaning.ts';
+
+/** The name of the node attribute with regions. */
+export const REGION = /^region$/i;
+
+/**
+ * Returns the spec with the table of just the regions that it uses, and with one text for equal latencies. A custom table
+ * is called by its hash, since rows and comparisons must tell tables apart.
+ *
+ * @param meaning what the numbers of a custom table are
+ * @throws GossipError `input` if a region is unknown, or the table is invalid
+ */
+export function withRegions(
+  spec: SimulationSpec,
+  meaning: Meaning,
+  graphs: readonly GraphSource[],
+): SimulationSpec {
+  const { regions: custom, latency } = spec;
+  const { argument } = parseForm(spec);
+  if (custom === undefined && latency!.startsWith('table')) {
+    throw inputError(
+      `the latency ${quoted(latency!)} stands for a table that is not given: name its file on the command line or in a study, or add the field regions`,
+      FIELD,
+    );
+  }
+  const table = custom ?? SHIPPED_REGIONS;
+  const factor = custom === undefined ? 1 : oneWayFactor(meaning);
+  const { byName: _, ...whole } = table;
+  const isFinal =
+    table.packed !== undefined &&
+    table.names.length > MAX_LISTED_REGIONS &&
+    argument === undefined &&
+    factor === 1;
+  const used = isFinal ? whole : chooseRegions(table, argument, factor);
+  const byName = graphs.some((source) => isNamedAfter(source, used));
+  const named = argument === undefined ? 'regions' : `regions:${used.names}`;
+  return {
+    ...spec,
+    latency: custom === undefined ? named : tableName(used),
+    regions: byName ? { ...used, byName } : used,
+  };
+}
+
+/** Returns the latency that stands for a custom table in rows, such as table:3fa9c1d2. */
+export function tableName(regions: Regions): string {
+  const hash = createSha256();
+  hash.update(JSON.stringify([regions.names, regions.packed ? [] : [...checkTable(regions)]]));
+  hash.update(regions.packed ?? '');
+  return `table:${bytesToHex(hash.digest()).slice(0, 8)}`;
+}
+
+/** Packed tables take 50 MB, so the simulations of a sweep share the delays of the latest one. */
+let unpacked: { readonly packed: string; readonly delays: WeakRef<Float64Array> } | undefined;
+
+/** Returns the delays of a table in microseconds. Throws GossipError `input` if it is invalid. */
+function checkTable(regions: Regions): Float64Array {
+  const { names, packed } = regions;
+  const refuse = (problem: string) => inputError(`regions: ${problem}`, { field: 'spec.regions' });
+  const known = unpacked?.packed === packed ? unpacked?.delays.deref() : undefined;
+  const delays = known ?? regionDelays(regions);
+  if (delays?.length !== names.length ** 2)
+    throw refuse(`ms must have ${names.length} rows of ${names.length} numbers, one for each name`);
+  if (packed !== undefined) unpacked = { packed, delays: new WeakRef(delays) };
+  const find = createRegionSearch(names);
+  const wrong = names.findIndex((name, region) => regionKey(name) === '' || find(name) !== region);
+  if (wrong === -1) return delays;
+  throw refuse(
+    `${quoted(names[wrong])} is no name of its own: names must have letters or digits, and differ in more than their case`,
+  );
+}
+
+/** Returns the table of the listed regions, or of all, with its numbers multiplied by a factor. */
+function chooseRegions(table: Regions, list: string | undefined, factor: number): Regions {
+  const { names, ms } = table;
+  const all = checkTable(table);
+  const find = createRegionSearch(names);
+  const chosen = list?.split(',').map((name) => {
+    const region = find(name);
+    if (region !== undefined) return region;
+    throw inputError(
+      `latency: unknown region ${quoted(name.trim())}: choose from ${listRegions(names)}, or give a table of your own (--latency FILE.csv)`,
+      FIELD,
+    );
+  }) ?? [...names.keys()];
+  const twice = chosen.find((region, at) => chosen.indexOf(region) < at);
+  if (twice !== undefined)
+    throw inputError(`latency: ${names[twice]} is named twice: name each region once`, FIELD);
+  const delays = new Float64Array(chosen.length ** 2).map((_, cell) => {
+    const [from, to] = [chosen[Math.floor(cell / chosen.length)], chosen[cell % chosen.length]];
+    return Math.round(factor * (ms ? 1000 * ms[from][to] : all[from * names.length + to]));
+  });
+  if (delays.some((delay) => delay > 1000 * LONGEST_LATENCY))
+    throw inputError('regions: a latency is longer than an hour: check latencyUnit', {
+      field: 'spec.regions',
+    });
+  return createRegions(
+    chosen.map((region) => names[region]),
+    delays,
+  );
+}
+
+function listRegions(names: readonly string[]): string {
+  return `${names.slice(0, 20).join(', ')}${names.length > 20 ? ' …' : ''}`;
+}
+
+/** The texts by which nodes find their regions, and the attribute that has them; none for the labels of the nodes. */
+interface Placement {
+  readonly attribute?: string;
+  readonly texts: readonly string[];
+}
+
+/** Returns the labels or the names of the nodes, if most of them are regions of a table; else null. */
+function findNames(source: GraphSource, { names }: Regions): Placement | null {
+  const { graph, origin, isComplete } = source;
+  // The numbers of generated nodes are no names.
+  if (graph.labels === null && (origin !== undefined || isComplete)) return null;
+  const find = createRegionSearch(names);
+  const attribute = findAttribute(source, /^(name|label)$/i);
+  const countKnown = (texts: readonly string[]) =>
+    texts.filter((text) => find(text) !== undefined).length;
+  // Labels are distinct, so those of a large graph cannot be regions.
+  const length = graph.nodeCount < 2 * names.length ? graph.nodeCount : 0;
+  const labels = Array.from({ length }, (_, node) => labelOf(graph, node));
+  const found = countKnown(labels);
+  // Numbers may be those of regions by chance, unless all are.
+  if (graph.labels === null ? found === graph.nodeCount : 2 * found > graph.nodeCount)
+    return { texts: labels };
+  const texts = attribute === undefined ? null : attributeTexts(source, attribute);
+  return texts !== null && 2 * countKnown(texts) > graph.nodeCount ? { attribute, texts } : null;
+}
+
+/** Checks whether placing nodes by their names differs from placing them in order, so that it must be recorded. */
+function isNamedAfter(source: GraphSource, regions: Regions): boolean {
+  if (findAttribute(source, REGION) !== undefined) return false;
+  const { names } = regions;
+  const find = createRegionSearch(names);
+  const { texts = [] } = findNames(source, regions) ?? {};
+  return texts.some((text, node) => find(text) !== shareOf(node, texts.length, names.length));
+}
+
+function shareOf(node: number, nodeCount: number, regionCount: number): number {
+  return Math.floor((node * regionCount) / nodeCount);
+}
+
+/** Returns what says where the nodes of a graph are; null if they get equal shares, in their order. */
+export function findPlacement(source: GraphSource, regions: Regions): Placement | null {
+  const attribute = findAttribute(source, REGION);
+  if (attribute === undefined) return regions.byName ? findNames(source, regions) : null;
+  // These are the texts that results store.
+  return {
+    attribute,
+    texts: usedTexts({ ...source, usedAttributes: [attribute] })[attribute].split(','),
+  };
+}
+
+/**
+ * Returns the latencies between the nodes of a graph, and says how they were placed.
+ *
+ * @throws GossipError `input` if the table is invalid, or lacks the region of a node
+ */
+export function regionLatency(
+  source: GraphSource,
+  regions: Regions,
+): { latency: RegionLatency; summary: string } {
+  const { graph, file } = source;
+  const { names } = regions;
+  const delays = checkTable(regions);
+  const placement = findPlacement(source, regions);
+  const find = createRegionSearch(names);
+  const isByRegion = REGION.test(placement?.attribute ?? '');
+  const regionOf = new Uint32Array(graph.nodeCount).map((_, node) => {
+    if (placement === null) return shareOf(node, graph.nodeCount, names.length);
+    const text = placement.texts[node];
+    const region = find(text);
+    if (region !== undefined) return region;
+    const has = !isByRegion
+      ? 'a name that is no region of the table, unlike most nodes'
+      : text === ''
+        ? `no ${placement.attribute}`
+        : `the unknown ${placement.attribute} ${quoted(text)}`;
+    throw graphError(
+      file,
+      `node ${quoted(labelOf(graph, node))} of the graph ${source.name} has ${has}: give each node one of ${listRegions(names)}, or give a table that has its region (--latency FILE.csv)`,
+      FIELD,
+    );
+  });
+  const how = isByRegion
+    ? `by their attribute ${quoted(placement!.attribute!)}`
+    : (placement ?? findNames(source, regions))
+      ? 'by their names'
+      : 'in equal shares, in their order';
+  const summary = `nodes placed in ${new Set(regionOf).size} of ${names.length} regions ${how}`;
+  return { latency: { kind: 'regions', count: names.length, delays, regionOf }, summary };
+}

@@ -1,0 +1,202 @@
+/** Turns the samples of latencies between sites into one delay for each pair. */
+import { quoted } from '../../../base/errors/index.ts';
+import { grown } from '../../../graph/edge-list.ts';
+import { INSIDE_REGION } from '../../../model/time/regions.ts';
+
+/** Collects one-way latencies in milliseconds between the spellings of sites, which are numbered from 0 to at most 65,535. */
+export interface Samples {
+  add(from: number, to: number, ms: number): void;
+  size(): number;
+  /** Returns the median of each pair of sites, row by row, with NaN for none; and whether any pair has several samples. */
+  medians(
+    siteOf: readonly number[],
+    sites: number,
+  ): { readonly ms: Float64Array; readonly hasRepeats: boolean };
+}
+
+/** Creates an empty collection. */
+export function createSamples(): Samples {
+  let pairs: Uint32Array = new Uint32Array(1024);
+  let values: Float64Array = new Float64Array(pairs.length);
+  let size = 0;
+  return {
+    add(from, to, ms) {
+      if (size === pairs.length)
+        [pairs, values] = [grown(pairs, 2 * size), grown(values, 2 * size)];
+      pairs[size] = (from << 16) | to;
+      values[size++] = ms;
+    },
+    size: () => size,
+    medians(siteOf, sites) {
+      // A counting sort by pair. `starts` first holds the end of each pair's samples.
+      const cellOf = (sample: number) =>
+        siteOf[pairs[sample] >>> 16] * sites + siteOf[pairs[sample] & 0xffff];
+      const starts = new Uint32Array(sites ** 2 + 1);
+      for (let sample = 0; sample < size; sample++) starts[cellOf(sample)]++;
+      for (let cell = 1; cell < starts.length; cell++) starts[cell] += starts[cell - 1];
+      const sorted = new Float64Array(size);
+      for (let sample = 0; sample < size; sample++)
+        sorted[--starts[cellOf(sample)]] = values[sample];
+      const ms = new Float64Array(sites ** 2).fill(Number.NaN);
+      let hasRepeats = false;
+      for (let cell = 0; cell < ms.length; cell++) {
+        const start = starts[cell];
+        const count = starts[cell + 1] - start;
+        if (count === 0) continue;
+        if (count > 1) sorted.subarray(start, start + count).sort();
+        hasRepeats ||= count > 1;
+        ms[cell] = (sorted[start + ((count - 1) >> 1)] + sorted[start + (count >> 1)]) / 2;
+      }
+      return { ms, hasRepeats };
+    },
+  };
+}
+
+/** A delay for each pair of the sites that have data. */
+export interface CompleteTable {
+  readonly names: readonly string[];
+  /** In microseconds, row by row. */
+  readonly delays: Float64Array;
+  /** The sites without data. */
+  readonly leftOut: readonly string[];
+  /** The number of zeros that were read as missing. */
+  readonly missingZeros: number;
+  readonly warnings: readonly string[];
+}
+
+/** Above this share of pairs without a number, estimates would say more than the table does. */
+const MAX_ESTIMATED_SHARE = 0.25;
+
+/**
+ * Completes a matrix of one-way milliseconds with NaN for missing ones, which it changes. A missing direction has the
+ * latency of the other one, and a missing pair that of the fastest path through one other site.
+ *
+ * @param refuse creates the error for a problem
+ */
+export function completeTable(
+  all: readonly string[],
+  ms: Float64Array,
+  refuse: (problem: string) => Error,
+): CompleteTable {
+  const missingZeros = removeMissingZeros(ms, all.length);
+  const between = (from: number, to: number) => {
+    const forth = ms[from * all.length + to];
+    return Number.isNaN(forth) ? ms[to * all.length + from] : forth;
+  };
+  const hasData = all.map((_, site) =>
+    all.some((_, other) => (other !== site || all.length === 1) && between(site, other) >= 0),
+  );
+  const sites = [...all.keys()].filter((site) => hasData[site]);
+  if (sites.length === 0) throw refuse('the table has no latencies between its sites');
+  const names = sites.map((site) => all[site]);
+  const count = sites.length;
+  const delays = new Float64Array(count ** 2);
+  for (let from = 0; from < count; from++) {
+    for (let to = 0; to < count; to++) {
+      const found = between(sites[from], sites[to]);
+      delays[from * count + to] = Math.round(
+        1000 * (from === to && Number.isNaN(found) ? INSIDE_REGION : found),
+      );
+    }
+  }
+  const pairText = (cell: number) =>
+    `between ${quoted(names[Math.floor(cell / count)])} and ${quoted(names[cell % count])}`;
+  const warnings = [
+    ...warnOfZeros(delays, count, pairText),
+    ...estimateMissing(delays, count, pairText, refuse),
+  ];
+  return {
+    names,
+    delays,
+    leftOut: all.filter((_, site) => !hasData[site]),
+    missingZeros,
+    warnings,
+  };
+}
+
+/**
+ * Replaces the zeros that stand for "not measured" with NaN, and returns their number. They fill a row, a column or a
+ * triangle, or the opposite direction takes more than can be rounded to 0.
+ */
+function removeMissingZeros(ms: Float64Array, count: number): number {
+  // For each row, each column, and the triangles above and below the diagonal: how many zeros and other numbers it has.
+  const zeros = new Uint32Array(2 * count + 2);
+  const others = new Uint32Array(zeros.length);
+  const triangleOf = (from: number, to: number) => 2 * count + (from > to ? 1 : 0);
+  for (let from = 0; from < count; from++) {
+    for (let to = 0; to < count; to++) {
+      const value = ms[from * count + to];
+      if (from === to || Number.isNaN(value)) continue;
+      const counts = value === 0 ? zeros : others;
+      counts[from]++;
+      counts[count + to]++;
+      counts[triangleOf(from, to)]++;
+    }
+  }
+  // A table of nothing but zeros means them.
+  if (others.every((other) => other === 0)) return 0;
+  const isFilled = (line: number) => others[line] === 0 && zeros[line] > 1;
+  let removed = 0;
+  for (let from = 0; from < count; from++) {
+    for (let to = 0; to < count; to++) {
+      if (from === to || ms[from * count + to] !== 0) continue;
+      const isMissing =
+        isFilled(from) ||
+        isFilled(count + to) ||
+        others[triangleOf(from, to)] === 0 ||
+        ms[to * count + from] > 1;
+      if (!isMissing) continue;
+      ms[from * count + to] = Number.NaN;
+      removed++;
+    }
+  }
+  return removed;
+}
+
+function warnOfZeros(
+  delays: Float64Array,
+  count: number,
+  pairText: (cell: number) => string,
+): string[] {
+  const isZero = (delay: number, cell: number) => delay === 0 && cell % (count + 1) !== 0;
+  const zeros = delays.reduce((sum, delay, cell) => sum + Number(isZero(delay, cell)), 0);
+  if (zeros === 0) return [];
+  return [
+    `${zeros === 1 ? '1 latency is' : `${zeros} latencies are`} 0, such as that ${pairText(delays.findIndex(isZero))}. If 0 means "not measured", leave such cells empty.`,
+  ];
+}
+
+/** Fills in the pairs that have NaN in both directions, and returns a warning if there are any. */
+function estimateMissing(
+  delays: Float64Array,
+  count: number,
+  pairText: (cell: number) => string,
+  refuse: (problem: string) => Error,
+): string[] {
+  const missing = delays.reduce((sum, delay) => sum + (Number.isNaN(delay) ? 0.5 : 0), 0);
+  if (missing === 0) return [];
+  const pairs = (count * (count - 1)) / 2;
+  const first = delays.findIndex(Number.isNaN);
+  const lacking = (cell: number) =>
+    refuse(
+      `there is no latency ${pairText(cell)}, and ${missing} of the ${pairs} pairs of sites have none: give one for each pair, in one direction or both, or remove the sites with gaps`,
+    );
+  if (missing > MAX_ESTIMATED_SHARE * pairs) throw lacking(first);
+  // Estimates must not build on each other.
+  const measured = delays.slice();
+  for (let from = 0; from < count; from++) {
+    for (let to = from + 1; to < count; to++) {
+      if (!Number.isNaN(measured[from * count + to])) continue;
+      let best = Infinity;
+      for (let relay = 0; relay < count; relay++) {
+        const delay = measured[from * count + relay] + measured[to * count + relay];
+        if (delay < best) best = delay;
+      }
+      if (best === Infinity) throw lacking(from * count + to);
+      delays[from * count + to] = delays[to * count + from] = best;
+    }
+  }
+  return [
+    `${missing} of the ${pairs} pairs of sites ${missing === 1 ? 'has' : 'have'} no latency, and ${missing === 1 ? 'gets' : 'get'} that of the fastest path through another site, such as ${delays[first] / 1000} ms ${pairText(first)}.`,
+  ];
+}

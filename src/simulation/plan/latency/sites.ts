@@ -1,0 +1,97 @@
+/** The sites of a table, which it may spell in several ways. */
+import { quoted } from '../../../base/errors/index.ts';
+import type { Table } from '../../../graph/formats/tables/table.ts';
+import { LONGEST_REGION, MAX_REGIONS, regionKey } from '../../../model/time/regions.ts';
+import { LATENCY_TABLE } from './layout.ts';
+
+/** Collects the spellings of sites, which are numbered from 0. */
+export interface Sites {
+  /** Returns the number of a spelling, which is added if it is new. Throws GossipError `input` if it is no name. */
+  add(name: string, isSender: boolean, line: number): number;
+  nameOf(spelling: number): string;
+  /** Gives a site the name of its row, in a matrix whose columns have none. */
+  rename(spelling: number, name: string, line: number): void;
+  /** Notes that the table has a latency between two spellings. */
+  connect(from: number, to: number): void;
+  /** Returns the names of the sites, and the site of each spelling. Throws GossipError `input` if they are too many. */
+  resolve(): { readonly names: readonly string[]; readonly siteOf: readonly number[] };
+}
+
+interface Spelling {
+  name: string;
+  /** The spellings with the same letters and digits, this one included. */
+  readonly alike: Spelling[];
+  isSender: boolean;
+  isReceiver: boolean;
+  isDistinct: boolean;
+}
+
+/**
+ * Creates an empty collection. "East US" and "eastus" are one site. But AWS has us-east-1 and Google us-east1, so spellings
+ * on the same side of a table are different sites if it has a latency between them.
+ */
+export function createSites({ error }: Table): Sites {
+  const spellings: Spelling[] = [];
+  const byText = new Map<string, number>();
+  const byKey = new Map<string, Spelling[]>();
+  const connected = new Map<number, readonly [Spelling, Spelling]>();
+  const tooMany = (line?: number) =>
+    error(`the table has more than ${MAX_REGIONS} sites, which is the limit: remove some`, line);
+
+  function checkName(text: string, line: number): string {
+    if (regionKey(text) === '' || text.length > LONGEST_REGION) {
+      throw error(
+        `${quoted(text)} is no name of a site, which has letters or digits and at most ${LONGEST_REGION} characters: ${LATENCY_TABLE.form}`,
+        line,
+      );
+    }
+    return text.replace(/\s+/g, ' ');
+  }
+
+  function register(text: string, line: number): number {
+    const name = checkName(text, line);
+    const key = regionKey(name);
+    const alike = byKey.get(key) ?? [];
+    byKey.set(key, alike);
+    if (byKey.size > MAX_REGIONS || byText.size === 4 * MAX_REGIONS) throw tooMany(line);
+    const same = alike.find((other) => other.name.toLowerCase() === name.toLowerCase());
+    if (same !== undefined) return spellings.indexOf(same);
+    const added = { name, alike, isSender: false, isReceiver: false, isDistinct: false };
+    alike.push(added);
+    return spellings.push(added) - 1;
+  }
+
+  return {
+    add(text, isSender, line) {
+      let index = byText.get(text);
+      if (index === undefined) {
+        index = register(text, line);
+        byText.set(text, index);
+      }
+      spellings[index][isSender ? 'isSender' : 'isReceiver'] = true;
+      return index;
+    },
+    nameOf: (spelling) => spellings[spelling].name,
+    rename(spelling, name, line) {
+      spellings[spelling].name = checkName(name, line);
+    },
+    connect(from, to) {
+      if (from !== to && spellings[from].alike === spellings[to].alike)
+        connected.set((from << 16) | to, [spellings[from], spellings[to]]);
+    },
+    resolve() {
+      for (const [from, to] of connected.values())
+        if (to.isSender || from.isReceiver) from.isDistinct = to.isDistinct = true;
+      const standsFor = (spelling: Spelling) =>
+        spelling.isDistinct ? spelling : spelling.alike[0];
+      const sites = new Map(
+        Array.from(new Set(spellings.map(standsFor)), (site, index) => [site, index]),
+      );
+      if (sites.size > MAX_REGIONS) throw tooMany();
+      return {
+        names: Array.from(sites.keys(), ({ name }) => name),
+        siteOf: spellings.map((spelling) => sites.get(standsFor(spelling))!),
+      };
+    },
+  };
+}

@@ -1,0 +1,211 @@
+/** What a simulation needs of one of its graphs: the part that it runs on, its start, its network and its faults. */
+import { inputError, type Place } from '../../base/errors/index.ts';
+import { contentHash, sourceHash, wordsOfHash } from '../../graph/content-hash.ts';
+import { type GraphSource, useAttributes } from '../../graph/index.ts';
+import type { UsedAttributes } from '../../graph/source.ts';
+import type { FaultSpec } from '../../model/faults/fault-spec.ts';
+import type { FaultSettings, Start } from '../../model/index.ts';
+import { isMembership } from '../../model/protocols/timed-protocol.ts';
+import { isTimed, modeOf, type SimulationSpec } from '../../model/settings.ts';
+import type { Latency } from '../../model/time/settings.ts';
+import { executionFolder } from '../storage/layout.ts';
+import { at } from './error-place.ts';
+import type { Connection } from './graphs/connection.ts';
+import { edgeAttributesOf } from './graphs/edge-attributes.ts';
+import { graphError } from './graphs/graph-error.ts';
+import { faultSelections, sourceSelection } from './graphs/named-nodes.ts';
+import { attributesOf, namedAttributes, ratesOf } from './graphs/node-attributes.ts';
+import { inPart, partsWarnings, playedGraph } from './graphs/parts.ts';
+import { oncePerSource } from './graphs/per-source.ts';
+import { plantedOf, withPlanted } from './graphs/planted.ts';
+import { type Selectable, selectedAttribute, selectNodes } from './graphs/selection.ts';
+import { startOf, storedValues, withStartValues } from './graphs/start.ts';
+import { findUploadAttribute, readUploads } from './graphs/uploads.ts';
+import { latencyAttributes, planLatency } from './latency/latency.ts';
+import type { SimulationCode } from './model/executions-of.ts';
+import { faultsOf } from './model/faults-of.ts';
+
+/** A graph of a simulation, with the start values of its nodes. */
+export interface PlannedGraph {
+  /** The graph that is played, with its nodes in the order in which they play. */
+  readonly source: GraphSource;
+  /** The graph as it was read, with the requested communities. */
+  readonly given: GraphSource;
+  /** What was left out of a graph in several parts, or added to it; null: nothing. */
+  readonly connection: Connection | null;
+  /** SHA-256 of everything in the graph that results depend on. */
+  readonly sha256: string;
+  /** The same without edge attributes and what latencies, uplinks and selections are from; absent if the simulation uses none. */
+  readonly unweightedSha256?: string;
+  /** The hash of edges and labels as integers, which are an input of every random draw. */
+  readonly words: readonly number[];
+  readonly start: Start;
+  /** With schedule: asynchronous, the mean number of turns per round of each node; null: all 1. */
+  readonly rates: Float64Array | null;
+  /** The numeric node attributes that the simulation uses, by name, as arrays by node. */
+  readonly attributes: Readonly<Record<string, Float64Array>>;
+  /** The edge attributes that it uses, by name, as arrays by slot (position in the graph's `neighbors`). */
+  readonly edgeAttributes: Readonly<Record<string, Float64Array>>;
+  /** Simulated faults; null: none. */
+  readonly faults: FaultSettings | null;
+  /** The delays between its nodes; null in rounds. */
+  readonly latency: Latency | null;
+  /** Says what these delays use of the graph, as a clause for the line about its file. */
+  readonly latencySummary?: string;
+  /** With `upload: nodes`, the uplink of each node in bits per second. */
+  readonly uploads?: Float64Array;
+  /** The number of nodes that each selection of a source or of a fault's `where` has, by `source` or the name of the fault. */
+  readonly selected: Readonly<Record<string, number>>;
+  /** Decimals that measures are rounded to; null: full precision. */
+  readonly decimals: number | null;
+  /** The graph's own community for each node; null if Louvain finds them. */
+  readonly communities: Uint32Array | null;
+}
+
+/** The simulation that a graph is planned for. */
+interface GraphContext extends SimulationCode {
+  readonly spec: SimulationSpec;
+  readonly place: Place | string;
+  /** Receives what users should know. */
+  readonly warnings: string[];
+  readonly graphCount: number;
+}
+
+/** Maximum number of nodes for which measures are rounded by default, as in the published runs. */
+const LARGEST_ROUNDED = 1000;
+const PUBLISHED_DECIMALS = 4;
+
+/** Returns the hashes of a graph, which it computes once. */
+export const hashesOf = oncePerSource((source) => ({
+  words: wordsOfHash(contentHash(source.graph)),
+  sha256: sourceHash(source),
+}));
+
+/**
+ * Plans a simulation on one graph.
+ *
+ * @param connection if the graph is one that a plan has run on: how that has connected it
+ * @throws GossipError `input` if the spec does not fit the graph
+ */
+export async function planGraph(
+  read: GraphSource,
+  context: GraphContext,
+  connection?: Connection | null,
+): Promise<PlannedGraph> {
+  const { spec, algorithm, protocol, place, warnings } = context;
+  const named = namedAttributes(spec, algorithm.strategy);
+  const usedAttributes = named.map(({ name }) => name);
+  const used = { usedAttributes, usedEdgeAttributes: algorithm.strategy.edgeAttributes };
+  // The parts of a graph are nothing to a protocol that ignores its edges.
+  const ofParts = isMembership(protocol.protocol)
+    ? { ...spec, connect: spec.connect ?? 'none' }
+    : spec;
+  const planted = withPlanted(read, spec);
+  const { source: given, notices } = withStartValues(planted.source, spec);
+  const played = {
+    ...playedGraph(given, ofParts),
+    ...(connection !== undefined && { connection }),
+  };
+  warnings.push(...planted.notices, ...notices, ...partsWarnings(played, ofParts));
+  const ofNetwork = networkAttributes(spec, played.source);
+  const source = useAttributes(played.source, used, ofNetwork);
+  refuseName(source);
+  const network = isTimed(spec) ? await at(place, () => planLatency(spec, source, warnings)) : null;
+  const latency = network?.latency ?? null;
+  const selectable: Selectable =
+    latency?.kind === 'regions'
+      ? { ...source, placement: { names: spec.regions!.names, regionOf: latency.regionOf } }
+      : source;
+  const start = inPart(played, () => startOf(selectable, spec, warnings));
+  if (source.hasAddedValues && storedValues(source, context.graphCount) === undefined) {
+    warnings.push(
+      `${source.name}: its start values are too long for the manifest, so gossip verify and --from work only if the graph is small enough to be stored; values with fewer digits take less room`,
+    );
+  }
+  const communities = plantedOf(source, spec);
+  const attributes = attributesOf(source, named);
+  const isOfNetwork = (name: string) => ofNetwork.usedAttributes!.includes(name);
+  return {
+    ...played,
+    source,
+    given: useAttributes(given, used, ofNetwork),
+    ...hashesOf(source),
+    ...((source.usedEdgeAttributes || source.usedAttributes?.some(isOfNetwork)) && {
+      unweightedSha256: hashesOf(useAttributes(played.source, { usedAttributes })).sha256,
+    }),
+    start,
+    rates: ratesOf(source, spec, attributes),
+    attributes,
+    edgeAttributes: edgeAttributesOf(played, algorithm, spec, warnings),
+    decimals:
+      spec.measureDecimals ??
+      (source.graph.nodeCount <= LARGEST_ROUNDED ? PUBLISHED_DECIMALS : null),
+    communities,
+    faults: await at(place, () =>
+      inPart(played, () => faultsOf(selectable, spec.faults, communities, isTimed(spec))),
+    ),
+    latency,
+    latencySummary: network?.summary,
+    uploads: spec.upload === 'nodes' ? readUploads(source) : undefined,
+    selected: countSelected(selectable, spec),
+  };
+}
+
+/** Returns the attributes that latencies, uplinks and selections are from. Runs that differ only in them can be compared. */
+function networkAttributes(spec: SimulationSpec, source: GraphSource): UsedAttributes {
+  const { usedAttributes = [], usedEdgeAttributes } = latencyAttributes(spec, source);
+  const selections = [
+    sourceSelection(source, spec),
+    ...faultSelections(spec.faults).map(([, , text]) => text),
+  ];
+  const others = [
+    spec.upload === 'nodes' ? findUploadAttribute(source) : undefined,
+    ...selections.map((selection) => selection && selectedAttribute(source, selection)),
+  ];
+  return {
+    usedAttributes: [...usedAttributes, ...others.filter((name) => name !== undefined)],
+    usedEdgeAttributes,
+  };
+}
+
+function countSelected(source: Selectable, spec: SimulationSpec): Record<string, number> {
+  const ofSource = modeOf(spec) === 'broadcasts' ? undefined : sourceSelection(source, spec);
+  const selections = faultSelections(spec.faults).filter(([, field]) => field === 'where');
+  if (ofSource !== undefined) selections.push(['source', '', ofSource]);
+  return Object.fromEntries(
+    selections.map(([name, , text]) => [name, selectNodes(source, text, name).length]),
+  );
+}
+
+/**
+ * Returns the faults of a spec with the `count` of each selection, since readers of a manifest cannot count without the graph.
+ *
+ * @throws GossipError `input` if a selection has different numbers of nodes in the graphs
+ */
+export function withSelectedCounts(
+  { faults }: SimulationSpec,
+  graphs: readonly PlannedGraph[],
+): FaultSpec | undefined {
+  let counted = faults;
+  for (const [name, count] of Object.entries(graphs[0]?.selected ?? {})) {
+    const other = graphs.find(({ selected }) => selected[name] !== count);
+    const field = name === 'source' ? name : `faults.${name}`;
+    if (other !== undefined) {
+      throw inputError(
+        `${field} selects ${count} nodes of ${graphs[0].source.name}, but ${other.selected[name]} of ${other.source.name}: run these graphs one by one`,
+        { field: `spec.${field}` },
+      );
+    }
+    if (name !== 'source')
+      counted = { ...counted, [name]: { ...(faults![name as keyof FaultSpec] as object), count } };
+  }
+  return counted;
+}
+
+function refuseName({ name, file }: GraphSource): void {
+  try {
+    executionFolder({ folder: '', graph: name, execution: 1, executions: 1 });
+  } catch (error) {
+    throw graphError(file, (error as Error).message, { cause: error });
+  }
+}
