@@ -90,6 +90,8 @@ export interface GraphSource {
   readonly reading?: Reading;
   /** What was read: the format with its columns, and phrases such as "dropped 2 self-loops". */
   readonly read?: { readonly format: string; readonly details: readonly string[] };
+  /** The titles and comments above an edge list with numbers, which may say what these are. */
+  readonly title?: string;
   /** Warnings that the graph may differ from what the user means, one sentence each. */
   readonly warnings: readonly string[];
 }

@@ -4,6 +4,7 @@ import {
   appliesIn,
   describeFields,
   isTimed,
+  SETTINGS,
   type SettingName,
   settingsWhere,
   settingText,
@@ -35,9 +36,10 @@ export function conditionsOf(manifest: Manifest, index: number): Conditions {
 /** The conditions that exchanges and broadcasts have alike. Others must not keep the two out of one table. */
 const OF_TIME = settingsWhere(
   (setting) =>
-    setting.role === 'condition' &&
-    !appliesIn(setting, 'rounds') &&
-    appliesIn(setting, 'exchanges'),
+    setting === SETTINGS.nodeTable ||
+    (setting.role === 'condition' &&
+      !appliesIn(setting, 'rounds') &&
+      appliesIn(setting, 'exchanges')),
 );
 
 function inTime(manifest: Manifest, graph: Played['graph']): Conditions {

@@ -38,6 +38,8 @@ export interface Collector {
 export interface About {
   /** The format and how it was read, such as "edge list, columns 2 and 3". */
   readonly format: string;
+  /** The titles and comments above a list, which may say what its numbers are. */
+  readonly title?: string;
   /** The edge attribute with the weights, if the reader has chosen it. */
   readonly weight?: string;
   /** Whether the file does not say if its edges are directed. */
@@ -128,6 +130,7 @@ export function createCollector(file: string, reading: Reading = {}): Collector 
         file,
         ...(Object.keys(reading).length > 0 && { reading }),
         read: { format: about.format, details },
+        ...(about.title && numbers.size > 0 && { title: about.title }),
         warnings: [...warnings, ...alikeWarning(file, graph.labels)],
       };
     },

@@ -26,35 +26,38 @@ function separateWords(text: string): string {
     .trim();
 }
 
-/** Returns the unit in a name such as `delay_s`, `latencyUs` or `RTT (ms)`. */
+const STATISTIC = /^(avg|average|mean|median|min|max|p\d+)$/;
+
+/** Returns the unit in a name such as `delay_s`, `latencyUs`, `latency_us_avg` or `RTT (ms)`. */
 export function unitInName(name: string): LatencyUnit | undefined {
   // "Latency to East US" has no unit, and neither has "us-east".
-  const [last, ...before] = separateWords(name.replace(/ US$/, '')).split(' ').reverse();
-  return findUnit(last) ?? (before.includes('ms') ? 'ms' : unitsInText(name)[0]);
+  const words = separateWords(name.replace(/ US$/, '')).split(' ');
+  const last = words.findLast((word) => !STATISTIC.test(word)) ?? '';
+  return findUnit(last) ?? (words.includes('ms') ? 'ms' : unitsInText(name)[0]);
 }
 
-/** Returns the different units that prose gives for numbers: "in seconds" or "(ms)", but not "every 10 seconds". */
+/** The ways in which prose names a unit. A word with a hyphen, as in "in us-east-1", is none. */
+const UNIT_MENTIONS = [
+  /(?<=\b[Ii]n |\b[Uu]nits?: ?)\p{L}+(?![\p{L}\d_-]| (east|west|central|regions?)\b)/gu,
+  // "region(s)" is a plural.
+  /(?<=(^|\s|[Ll]atency|[Dd]elay|RTT|rtt)[([])\p{L}+(?=[)\],])/gu,
+  /(?<!\d ?)\b(ms|[Mm]illiseconds|[Mm]icroseconds)\b/gu,
+];
+/** Clauses about other times than latencies. */
+const OTHER_TIME = /time ?stamp|epoch|interval|timeout|duration/i;
+
+/** Returns the different units that prose gives for latencies: "in seconds" or "(ms)", but not "every 10 seconds". */
 export function unitsInText(text: string): LatencyUnit[] {
-  const mentions =
-    /(?<=\b[Ii]n |\b[Uu]nits?: ?)\p{L}+|(?<=[([])\p{L}+(?=[)\],])|(?<!\d ?)\b(ms|[Mm]illiseconds|[Mm]icroseconds)\b/gu;
-  const words = Array.from(text.matchAll(mentions), ([word]) => word);
-  // Neither "in US regions" nor "region(s)" names one.
-  const units = words
-    .filter(
-      (word) =>
-        word !== 'US' &&
-        !(
-          word === 's' &&
-          /[a-z]{2}\(s\)/.test(text) &&
-          !/(latency|delay|time|rtt)\(s\)/i.test(text)
-        ),
-    )
-    .flatMap((word) => findUnit(word.toLowerCase()) ?? []);
-  return [...new Set(units)];
+  const clauses = text.split(/[;\n]|[.,] /).filter((clause) => !OTHER_TIME.test(clause));
+  const words = clauses.flatMap((clause) =>
+    UNIT_MENTIONS.flatMap((pattern) => clause.match(pattern) ?? []),
+  );
+  return [
+    ...new Set(words.flatMap((word) => (word !== 'US' && findUnit(word.toLowerCase())) || [])),
+  ];
 }
 
-/** "mdev" is a statistic that only ping prints. */
-const ROUND_TRIP = /\b(s|min|max|avg|mean)?rtts?\b|\bround ?trip|\bping(s|ed)?\b|\bmdev\b/;
+const ROUND_TRIP = /\b(s|min|max|avg|mean)?rtts?\b|\bround ?trip|\bping(s|ed)?\b/;
 const ONE_WAY =
   /\b(one|1) ?way|\bowd\b|\bhal(f|ved|ves) (of )?(\w+ ){0,2}(rtt|round ?trip|ping)|\brtt ?\/ ?2\b/;
 
@@ -70,7 +73,7 @@ const MEAN = /\b(avg|average|mean)/;
 const MEDIAN = /\b(median|p ?50|50th)\b/;
 const EXTREME = /\b(min|max|best|worst|p ?\d+\b|\d+th\b)/;
 const OTHER =
-  /jitter|\b(m|std ?|st)dev|\b(std|sd|var|variance|loss|count|timestamp|date|interval|timeout)\b|bandwidth|throughput/;
+  /jitter|\b(m|std ?|st)dev|\b(std|sd|var|variance|loss|count|id|seq|size|timestamp|date|interval|timeout)\b|bandwidth|throughput/;
 
 /** Checks whether a name says that its numbers are no latencies, such as `jitter_ms`. */
 export function isOtherMeasure(name: string): boolean {
@@ -78,8 +81,8 @@ export function isOtherMeasure(name: string): boolean {
 }
 
 /**
- * Returns the names that are most likely those of the typical latency: means, or else medians, plain latencies, or
- * extremes. More than one is ambiguous.
+ * Returns the names that are most likely those of the typical latency: plain latencies, and means or else medians; without
+ * these, extremes. More than one is ambiguous.
  */
 export function findLatencyNames(names: readonly string[]): string[] {
   const isLatency = (words: string) => LATENCY.test(words);
@@ -90,15 +93,16 @@ export function findLatencyNames(names: readonly string[]): string[] {
         .replace(pattern, '')
         .split(' ')
         .every((word) => /^(|time)$/.test(word) || findUnit(word)));
-  const ranks = [
-    isStatistic(MEAN),
-    isStatistic(MEDIAN),
-    (words: string) => isLatency(words) && !EXTREME.test(words),
-    isLatency,
-  ];
   const possible = names.filter((name) => !isOtherMeasure(name));
-  const found = ranks.map((test) => possible.filter((name) => test(separateWords(name))));
-  return found.find(({ length }) => length > 0) ?? [];
+  const [means, medians, others] = [isStatistic(MEAN), isStatistic(MEDIAN), isLatency].map((test) =>
+    possible.filter((name) => test(separateWords(name))),
+  );
+  const plain = others.filter(
+    (name) =>
+      !EXTREME.test(separateWords(name)) && !means.includes(name) && !medians.includes(name),
+  );
+  const typical = [...plain, ...(means.length > 0 ? means : medians)];
+  return typical.length > 0 ? typical : others;
 }
 
 /** Parses a number with a unit, such as Shadow's "30 ms", into milliseconds. Returns NaN for any other text. */

@@ -1,7 +1,7 @@
 /** Node tables from the files that the command line and studies name. */
-import { inputError } from '../../base/errors/index.ts';
+import { inputError, quoted } from '../../base/errors/index.ts';
 import { quotedList } from '../formats/lists/columns.ts';
-import type { Columns } from '../formats/tables/cells.ts';
+import { type Columns, doubtfulPoint, mixedMarks, THOUSANDS } from '../formats/tables/cells.ts';
 import {
   type FileContext,
   readColumns,
@@ -38,7 +38,10 @@ export async function readNodeTables(
     const cells = await withTableFile(file, NODE_TABLE, warn, (table) =>
       readColumns(table, NODE_TABLE),
     );
-    const { columns, lines, countColumn, nodeCount } = createNodeTable(withDecimalPoints(cells));
+    refuseTotals(cells);
+    const { columns, lines, countColumn, nodeCount } = createNodeTable(
+      withDecimalPoints(cells, warn),
+    );
     const groups =
       countColumn === undefined ? '' : ` in ${lines.length} group${lines.length === 1 ? '' : 's'}`;
     onRead(
@@ -51,12 +54,32 @@ export async function readNodeTables(
   return tables;
 }
 
+/** Refuses a last row with totals, which would become further nodes. */
+function refuseTotals({ file, columns, lines }: Columns): void {
+  const first = columns.map((cells) => cells.at(-1)!).find((cell) => cell !== '')!;
+  if (lines.length < 3 || !/^((grand )?total|sum):?$/i.test(first)) return;
+  throw inputError(
+    `the row ${quoted(first)} seems to sum up the others: remove it, or rename it if it is a node`,
+    {
+      place: { file, line: lines.at(-1) },
+    },
+  );
+}
+
 /** Turns 48,85 and 1,5 Mbit into 48.85 and 1.5 Mbit. Without semicolons between cells, 1,500 may be thousands, and stays. */
-function withDecimalPoints(table: Columns): Columns {
+function withDecimalPoints(table: Columns, warn: FileContext['warn']): Columns {
+  const { file, columns, separator } = table;
+  const isAmount = (cell: string) => /^[-\u2212]?\d+[.,]\d+ ?[a-z/]*$/i.test(cell);
   const isDecimal = (cell: string) =>
-    /^-?\d+,\d+ ?[a-z/]*$/i.test(cell) &&
-    (table.separator === ';' || !/^[1-9]\d{0,2},\d{3}(?!\d)/.test(cell));
+    cell.includes(',') && isAmount(cell) && (separator === ';' || !THOUSANDS.test(cell));
+  const cells = columns.flat();
+  const withComma = cells.find(isDecimal);
+  const withPoint = cells.find(
+    (cell) => cell.includes('.') && isAmount(cell) && THOUSANDS.test(cell),
+  );
+  if (withPoint && withComma) throw inputError(mixedMarks(withPoint, withComma), { place: file });
+  if (withPoint && separator === ';') warn(`${file}: ${doubtfulPoint(withPoint)}`);
   const convert = (cell: string) =>
     (isDecimal(cell) ? cell.replace(',', '.') : cell).replace(/^\u2212(?=\d)/, '-');
-  return { ...table, columns: table.columns.map((cells) => cells.map(convert)) };
+  return { ...table, columns: columns.map((column) => column.map(convert)) };
 }

@@ -2,7 +2,7 @@
 
 import { inputError, type Place, quoted } from '../../base/errors/index.ts';
 import { isNumeric } from '../formats/numeric-attributes.ts';
-import type { Columns } from '../formats/tables/cells.ts';
+import { type Columns, doubtfulPoint, mixedMarks, THOUSANDS } from '../formats/tables/cells.ts';
 import { nodeNamesOf } from '../node-names.ts';
 import type { GraphSource } from '../source.ts';
 import { attributeTexts, type CompletedGraph } from './attributes.ts';
@@ -38,9 +38,8 @@ export function withValueAttribute(source: GraphSource, attribute: string): Comp
   return { source: withValues(source, texts, () => file, fix), notices: [notice] };
 }
 
-/** Matches a number with a decimal comma, and one whose comma or point may separate thousands instead. */
+/** Matches a number with a decimal comma. */
 const COMMA = /^[-+]?\d*,\d+(e[-+]?\d+)?$/i;
-const THOUSANDS = /^[-+]?[1-9]\d{0,2}[.,]\d{3}$/;
 
 /**
  * Gives a graph the start values in a table.
@@ -57,10 +56,7 @@ export function withValueTable(source: GraphSource, table: Columns): CompletedGr
   );
   const point = texts.findIndex((text) => text.includes('.'));
   if (comma !== undefined && point >= 0) {
-    throw inputError(
-      `${quoted(texts[point])} has a point, but ${quoted(comma)} has a decimal comma: write all numbers with the same decimal mark, and without thousands separators`,
-      { place: placeOf(point) },
-    );
+    throw inputError(mixedMarks(texts[point], comma), { place: placeOf(point) });
   }
   const numbers = texts.map((text) => (comma && COMMA.test(text) ? text.replace(',', '.') : text));
   const fix = 'write numbers such as 1234.5, without units and thousands separators';
@@ -68,7 +64,7 @@ export function withValueTable(source: GraphSource, table: Columns): CompletedGr
     separator === ';' &&
     point >= 0 &&
     texts.every((text) => !text.includes('.') || THOUSANDS.test(text));
-  const doubt = `${file}: the point in ${texts[point]} is read as a decimal point; if it separates thousands, remove it`;
+  const doubt = `${file}: ${doubtfulPoint(texts[point])}`;
   return {
     source: withValues(source, numbers, placeOf, fix),
     notices: isDoubtful ? [...notices, doubt] : notices,

@@ -13,6 +13,7 @@ const FILES = {
   'path.csv':
     'Nodes of our lab;;\nnode;class;upload (Mbit/s)\na;slow;0,8\nb;fast;800\nc;fast;800\nd;slow;8\nx;slow;8\n',
   'named.gml': `graph [ ${['ann', 'bob', 'bob', 'c=d'].map((name, id) => `node [ id ${id} name "${name}" rank ${id}.50 tier "${id < 2 ? 'a, b' : 'c'}" ]`).join(' ')} ${[1, 2, 3].map((id) => `edge [ source ${id - 1} target ${id} ]`).join(' ')} ]`,
+  'versions.csv': 'version,count\n1.1,2\n1.10,3\n',
   'ids.csv': 'id,region\n3,East US\n1,West Europe\n2,West Europe\n',
 };
 const ONCE = '--seed 1 --repetitions 1';
@@ -95,6 +96,28 @@ test('flags, studies, resources and the library give a table the same id, and an
   );
 });
 
+test('protocols are ranked for each table and each upload apart', async () => {
+  const more = { 'other.csv': GROUPS.replace('8Mbit', '1Mbit') };
+  const compare =
+    'compare --protocol flood,plumtree --items 1 --seed 1 --repetitions 2 --node-table';
+  for (const [flags, headings] of [
+    ['groups.csv,other.csv --upload nodes', /^8 nodes.*node table table:\w{8}/gm],
+    ['groups.csv --upload nodes,5Mbit', /^8 nodes.*upload (nodes|5 ?Mbit)/gm],
+  ]) {
+    const { stdout } = await run(`${compare} ${flags}`, more);
+    assert.is(new Set(stdout.match(headings)).size, 2, stdout);
+    assert.is(stdout.match(/^rank /gm).length, 2, stdout);
+  }
+});
+
+test('columns give communities, start values and clocks', async () => {
+  const more = { 't.csv': 'count,class,load\n3,a,1\n3,b,2\n' };
+  const flags =
+    '--communities class --values load --aggregate maximum --schedule asynchronous --clock load';
+  const { rows, stderr } = await run(`run --node-table t.csv ${flags} ${ONCE}`, more);
+  assert.is(rows[0]?.value, 2, stderr);
+});
+
 test('says which attributes are not used', async () => {
   const { stderr } = await flood('--node-table groups.csv');
   assert.match(stderr, 'the node attribute upload is not used; --upload nodes');
@@ -112,6 +135,7 @@ test('selects by attribute, by region and by name, and records how many', async 
       4,
     ],
     ['named.gml --crash name=bob@1s', 'name=1+2', 2],
+    ['--node-table versions.csv --crash version=1.10@1s', 'version=1.10', 3],
     ['named.gml --crash tier=c@1s', 'tier=c', 2],
     ['named.gml --crash rank=1.5@1s', 'rank=1.5', 1],
     ['path.txt --node-table path.csv --crash class=slow@1s', 'class=slow', 2],
@@ -198,6 +222,8 @@ test('names what is wrong with a table or a selection', async () => {
   for (const [flags, table, problem] of [
     ['', 'a,5\nb,6\n', /line 1: "5" is no name of a column/],
     ['', 'count,class\n1.5,a\n', /t.csv, line 2: the count is "1.5"/],
+    ['', 'class,count\na,2\nb,3\nTotal,5\n', /line 4: the row "Total" seems to sum up/],
+    ['', 'node;upload_mbit\na;8,5\nb;1.000\n', /"1.000" has a point, but "8,5"/],
     ['', 'count\n2000000\n', /the limit is 1000000/],
     ['', 'node,class\na,x\n', /at least 2/],
     ['', 'node,class\na,x\na,y\n', /two nodes are called "a"/],
@@ -209,6 +235,7 @@ test('names what is wrong with a table or a selection', async () => {
       'node,upload\na,20\nb,1Gbit\n',
       /node "a".*upload "20": give each node a rate with a unit/,
     ],
+    ['--upload nodes', 'count,upload_MBps\n4,9\n', /needs the node attribute upload/],
     ['--upload nodes', 'count\n4\n', /needs the node attribute upload/],
     ['--latency distance', 'node,lat,lon\na,1,2\nb,,\n', /node "b".*has none/],
     ['--source class=hom', GROUPS, /has the class "hom": choose from "home", "dc"/],

@@ -12,7 +12,7 @@ import {
   type Row,
   textAt,
 } from '../tables/rows.ts';
-import { separatorName, type Table } from '../tables/table.ts';
+import { separatorName, type Table, titleOf } from '../tables/table.ts';
 import { columnFlags, columnOf, findLayout, type Layout } from './columns.ts';
 import { createComments } from './comments.ts';
 import { areCounts, checkAbove, mayBeCounts, reviewEdges } from './doubts.ts';
@@ -114,6 +114,7 @@ export async function readEdgeList(
   const from = table.above.length > 0 ? `, from line ${table.firstLine}` : '';
   return {
     format: `${isBipartite ? 'bipartite ' : ''}edge list, columns ${all.slice(0, -1).join(', ')} and ${all.at(-1)}${from}`,
+    title: titleOf(table),
     weight,
     mayBeArcs: isDirected === undefined && !isBipartite,
     review: (graph) => reviewEdges(layout, graph),

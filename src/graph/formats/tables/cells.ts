@@ -1,4 +1,5 @@
 /** The cells of tables, and what their texts may be. */
+import { quoted } from '../../../base/errors/index.ts';
 
 /** All cells of a table, with its header if it has one. */
 export interface Columns {
@@ -33,3 +34,20 @@ export const MISSING = [
   '-',
   '\\N',
 ];
+
+/** Matches a number whose point or comma may separate thousands instead of decimals. */
+export const THOUSANDS = /^[-+]?[1-9]\d{0,2}[.,]\d{3}(?!\d)/;
+
+/** Matches the names of the rows and columns that spreadsheets add to a table. */
+export const SUMMARY =
+  /^((grand )?total|sum|average|avg|mean|median|min|max)\.?([ _](rtt|latency|delay|ping))?( ?\(?ms\)?)?:?$/i;
+
+/** Returns the problem of a table that has numbers with both decimal marks. */
+export function mixedMarks(withPoint: string, withComma: string): string {
+  return `${quoted(withPoint)} has a point, but ${quoted(withComma)} has a decimal comma: write all numbers with the same decimal mark, and without thousands separators`;
+}
+
+/** Returns the warning for such a point in a table with semicolons, whose locale mostly has decimal commas. */
+export function doubtfulPoint(text: string): string {
+  return `the point in ${text} is read as a decimal point; if it separates thousands, remove it`;
+}

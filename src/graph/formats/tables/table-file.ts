@@ -27,6 +27,8 @@ export interface FileContext {
   warn(text: string): void;
 }
 
+/** Begins a comment or the fence of a code block, unless its row has as many cells as the others. */
+const MARKED = /^([#%]|```)/;
 const MAX_ROWS = 10_000_000;
 const MAX_COLUMNS = 1000;
 
@@ -53,7 +55,10 @@ export async function withTableFile<Result>(
     const sample = await openSample(bytes, origin, `the file is empty: ${form}`);
     if (/^\s*[[{]\s*(["[{]|$)/.test(sample.lines[0]))
       throw sample.error(`this is JSON, but a table is needed: ${form}`);
-    return await read(findTable(sample, isHeader));
+    const table = findTable(sample, isHeader);
+    const width = table.rows[0].cells.length;
+    const rows = table.rows.filter(({ cells }) => cells.length === width || !MARKED.test(cells[0]));
+    return await read({ ...table, rows });
   } finally {
     await chunks.return(undefined);
   }
@@ -72,7 +77,8 @@ export function forEachFilledRow(
 ): Promise<void> {
   const { length } = model.cells;
   return table.forEachRow({ ...table, firstLine: model.line }, (row) => {
-    if (filledCount(row) === 0 || (row.mayHaveComment && isComment(row, length))) return;
+    const isSuspect = row.mayHaveComment || row.count !== length;
+    if (filledCount(row) === 0 || (isSuspect && isComment(row, length))) return;
     if (row.count === length) return onRow(row);
     throw table.error(
       `this line has ${row.count} cells, but line ${model.line} has ${length}; put a text that contains the separator (${separatorName(table.separator)}) in quotes`,
@@ -83,7 +89,7 @@ export function forEachFilledRow(
 
 function isComment(row: Row, width: number): boolean {
   const text = isQuoted(row, 0) ? '' : textAt(row, 0);
-  return SURE_COMMENT.test(text) || (/^[#%]/.test(text) && row.count !== width);
+  return SURE_COMMENT.test(text) || (MARKED.test(text) && row.count !== width);
 }
 
 /** Reads all cells of a table into memory. Throws GossipError `input` beyond 1,000 columns or ten million rows. */

@@ -61,6 +61,14 @@ export function findTable(sample: Sample, isHeader: HeaderTest): Table {
   return { ...(found ?? tableOf(' ')), rival };
 }
 
+/** Returns the comments and the rows above a table, one per line. */
+export function titleOf({ comments, above }: Table): string {
+  return [
+    ...comments.map(({ text }) => text),
+    ...above.map(({ cells }) => cells.join(' ').trim()),
+  ].join('\n');
+}
+
 function isEven(rows: readonly SampleRow[]): boolean {
   return rows.every(({ cells }) => cells.length === rows[0].cells.length);
 }

@@ -107,7 +107,16 @@ function attributeSearch(
   const byKey = Map.groupBy(byText.keys(), keyOf);
   const known = [...byText.keys()].filter(Boolean);
   return {
-    nodes: (value) => byKey.get(keyOf(value))?.flatMap((text) => byText.get(text)!) ?? [],
+    nodes(value) {
+      const alike = byKey.get(keyOf(value)) ?? [];
+      if (isRegion || alike.length < 2) return alike.flatMap((text) => byText.get(text)!);
+      // The versions 1.1 and 1.10 are one number in a stored graph, but a node table keeps its texts.
+      if (alike.includes(value) && source.nodeTable?.columns.includes(name!))
+        return byText.get(value)!;
+      throw refuse(
+        `${quoted(value)} may mean ${alike.map(quoted).join(' or ')}: give the nodes their ${attribute} with --node-table FILE, and write it as there`,
+      );
+    },
     problem: (value) =>
       `no node of the graph ${source.name} has the ${attribute} ${quoted(value)}: choose from ${known.slice(0, 20).map(quoted).join(', ')}${known.length > 20 ? ' …' : ''}`,
   };

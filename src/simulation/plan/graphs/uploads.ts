@@ -14,13 +14,13 @@ import { graphError } from './graph-error.ts';
 /** Matches the attribute, and the unit in a name such as `upload_mbit` or `upload (Mbit/s)`. */
 const UPLOAD = /^(?:upload|host_bandwidth_up)(?:[ _(]+([kmg])(?:bit|bit[/_]s|bps)\)?)?$/i;
 const UNITS: Readonly<Record<string, string>> = { k: 'kbit', m: 'Mbit', g: 'Gbit' };
+/** MBps are bytes. */
+const isUpload = (name: string): boolean => UPLOAD.test(name) && !name.includes('Bps');
 const FIELD = { field: 'spec.upload' };
 
 /** Returns the attribute with the uplinks of a graph's nodes, if it has one. That of a node table comes first. */
 export function findUploadAttribute(source: GraphSource): string | undefined {
-  return (
-    source.nodeTable?.columns.find((name) => UPLOAD.test(name)) ?? findAttribute(source, UPLOAD)
-  );
+  return source.nodeTable?.columns.find(isUpload) ?? findAttribute(source, { test: isUpload });
 }
 
 /**

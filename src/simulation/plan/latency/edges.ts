@@ -74,7 +74,9 @@ export function withEdgeMeaning(
   const named = latencyColumn === undefined ? spec : { ...spec, latency: `edges:${latencyColumn}` };
   const all = graphs.map((source) => {
     const name = findOriginalName(source, findEdgeAttribute(named, source));
-    const found = findMeaning({ file: source.file, name }, given, (text) => warnings.push(text));
+    const found = findMeaning({ file: source.file, name, title: source.title }, given, (text) =>
+      warnings.push(text),
+    );
     return {
       roundTrip: given.roundTrip ?? (found.roundTrip || undefined),
       latencyUnit:

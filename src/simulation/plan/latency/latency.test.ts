@@ -104,6 +104,8 @@ test('converts the numbers of edges as their name says, unless settings do', asy
     const { graphs } = await planOf('g.csv', text, { latency: 'edges', ...fields });
     assert.is(graphs[0].latency.delays[0], 1000 * ms, text);
   }
+  const titled = await planOf('g.txt', '# round trips in seconds\na b 0.1\n', { latency: 'edges' });
+  assert.is(titled.graphs[0].latency.delays[0], 50_000);
   const ambiguous = planOf('g.csv', 'source,target,rtt_a,rtt_b\na,b,1,2\n', { latency: 'edges' });
   assert.match(await problemOf(ambiguous), /"rtt_a", "rtt_b".*--latency edges:rtt_a/);
   const lossy = planOf('g.csv', 'source,target,packet_loss\na,b,0.1\n', { latency: 'edges' });

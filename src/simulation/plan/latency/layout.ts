@@ -7,7 +7,7 @@ import {
 } from '../../../graph/formats/latency-names.ts';
 import { columnOf, quotedList } from '../../../graph/formats/lists/columns.ts';
 import { namedEnds } from '../../../graph/formats/lists/names.ts';
-import { isFraction, isInteger, isNumber } from '../../../graph/formats/tables/cells.ts';
+import { isFraction, isInteger, isNumber, SUMMARY } from '../../../graph/formats/tables/cells.ts';
 import type { Rows } from '../../../graph/formats/tables/sample.ts';
 import type { Table } from '../../../graph/formats/tables/table.ts';
 import type { TableKind } from '../../../graph/formats/tables/table-file.ts';
@@ -38,8 +38,6 @@ const FROM = /^(from|source|src|origin|send)/i;
 const TO = /^(to(?![a-z])|toregion|target|dest|dst|receiv)/i;
 /** What tables have in place of a number. The King data set has -1. */
 export const NO_LATENCY = /^(|[-–—]+|-1(\.0*)?|#?n\/?a|nan|null|none|timeout|\\N)$/i;
-/** Rows and columns that spreadsheets add to a matrix. */
-export const SUMMARY = /^((grand )?total|sum|average|avg|mean|median|min|max)$/i;
 
 const isValue = (cell: string): boolean =>
   isNumber(cell) || parseLatency(cell.replace(',', '.')) >= 0;
@@ -114,7 +112,10 @@ function findEnds(rows: Rows): readonly number[] | null {
   // In a log with from_cloud and from_region, the finer one has the sites.
   const countPairs = ([from, to]: number[]) =>
     new Set(below.map(({ cells }) => `${cells[from]}\n${cells[to]}`)).size;
-  const pairs = senders.slice(0, receivers.length).map((from, index) => [from, receivers[index]]);
+  const restOf = (column: number) => names[column].replace(/^[A-Za-z][a-z]*[ _-]?/, '');
+  const all = senders.flatMap((from) => receivers.map((to) => [from, to]));
+  const alike = all.filter(([from, to]) => restOf(from) === restOf(to));
+  const pairs = alike.length > 0 ? alike : all.slice(0, 1);
   return pairs.sort((one, other) => countPairs(other) - countPairs(one))[0];
 }
 
@@ -131,7 +132,13 @@ function namesRowsBelow([{ cells: top }, ...below]: Rows): boolean {
 
 function findMatrix(table: Table, rows: Rows, filled: readonly number[]): MatrixLayout | null {
   const [{ cells: top }, ...below] = rows;
-  const [first, ...others] = filled;
+  if (filled.length < 2 || below.length === 0) return null;
+  const hasTexts = (column: number) => below.every(({ cells }) => !isEntry(cells[column] ?? ''));
+  const first =
+    hasTexts(filled.at(-1)!) && !hasTexts(filled[0]) && top.includes(below[0].cells[filled.at(-1)!])
+      ? filled.at(-1)!
+      : filled[0];
+  const others = filled.filter((column) => column !== first);
   const matrix = (
     hasHeader: boolean,
     from: number | null,
@@ -147,18 +154,18 @@ function findMatrix(table: Table, rows: Rows, filled: readonly number[]): Matrix
   const sending = others.filter((column) => senders.has(regionKey(top[column])));
   const areEntries = (some: Rows, columns: readonly number[]) =>
     some.every(({ cells }) => columns.every((column) => isEntry(cells[column] ?? '')));
-  if (filled.length < 2 || below.length === 0) return null;
 
   if (!areEntries([rows[0]], others)) {
     if (areEntries(below, filled) && sending.length === 0 && areSquare(table, below, filled))
       return matrix(true, null, filled);
     // In pairs without a header, the second column has sites too.
-    if (below.every(({ cells }) => !isEntry(cells[others[0]] ?? ''))) return null;
+    if (hasTexts(others[0])) return null;
     // Two sites give three columns, as pairs have.
     const isMatrix =
       others.length === 2 ? sending.length === 2 || top[first] === '' : sending.length > 0;
+    const ofSites = others.filter((column) => sending.includes(column) || !hasTexts(column));
     return isMatrix || (top[first] === '' && areEntries(below, others))
-      ? matrix(true, first, others)
+      ? matrix(true, first, ofSites)
       : null;
   }
   if (!areEntries(below, others)) return null;

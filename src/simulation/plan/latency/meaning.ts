@@ -19,9 +19,8 @@ interface Description {
   readonly file: string;
   /** The name of their column or attribute, or the corner of a matrix. */
   readonly name: string;
-  /** Titles, comments, and the names of other columns. They count only where the name says nothing. */
+  /** The lines of titles and comments. They count only where the name says nothing. */
   readonly title?: string;
-  readonly otherNames?: readonly string[];
 }
 
 /**
@@ -30,7 +29,7 @@ interface Description {
  * @throws GossipError `input` if the file is ambiguous, with the flags that decide
  */
 export function findMeaning(
-  { file, name, title = '', otherNames = [] }: Description,
+  { file, name, title = '' }: Description,
   given: Meaning,
   warn: (text: string) => void,
 ): Meaning {
@@ -42,7 +41,7 @@ export function findMeaning(
       `the title names the units ${units.join(' and ')}: say which one the latencies have, with ${units.map((unit) => `--latency-unit ${unit}`).join(' or ')}`,
     );
   }
-  const text = [name, title, otherNames.join(' ')].find((one) => roundTripMentions(one).length > 0);
+  const text = [name, title].find((one) => roundTripMentions(one).length > 0);
   const [roundTrip, other] =
     given.roundTrip === undefined ? roundTripMentions(text ?? '') : [given.roundTrip];
   if (other !== undefined) {

@@ -6,8 +6,14 @@ import { parseDecimal } from '../../../graph/formats/decimal.ts';
 import { LATENCY_UNITS, parseLatency } from '../../../graph/formats/latency-names.ts';
 import { quotedList } from '../../../graph/formats/lists/columns.ts';
 import { isNumeric } from '../../../graph/formats/numeric-attributes.ts';
+import {
+  doubtfulPoint,
+  mixedMarks,
+  SUMMARY,
+  THOUSANDS,
+} from '../../../graph/formats/tables/cells.ts';
 import { type Row, textAt } from '../../../graph/formats/tables/rows.ts';
-import type { Table } from '../../../graph/formats/tables/table.ts';
+import { type Table, titleOf } from '../../../graph/formats/tables/table.ts';
 import {
   type FileContext,
   forEachFilledRow,
@@ -27,7 +33,6 @@ import {
   type MatrixLayout,
   NO_LATENCY,
   type PairLayout,
-  SUMMARY,
 } from './layout.ts';
 import {
   delayRange,
@@ -90,20 +95,27 @@ async function readRegions(
   const { names: all, siteOf } = sites.resolve();
   const refuse = (problem: string) => inputError(problem, { place: file });
   if (samples.size() === 0) throw refuse(`the table has no latencies: ${LATENCY_TABLE.form}`);
-  const { ms, hasRepeats } = samples.medians(siteOf, all.length);
+  const { ms, hasRepeats, failures } = samples.medians(siteOf, all.length);
   const { names, delays, leftOut, missingZeros, warnings } = completeTable(all, ms, refuse);
+  const zeros = missingZeros + failures;
   const regions = createRegions(names, delays);
   const range = delayRange(delays, (cell) => names.length === 1 || cell % (names.length + 1) !== 0);
   const clauses = [
     `latencies between ${names.length} site${names.length === 1 ? '' : 's'}`,
     `${describeLayout(layout)}${hasRepeats ? `, medians of ${samples.size()} samples` : ''}`,
     describeMeaning(reader.hasOnlyUnits() ? { ...meaning, latencyUnit: 'ms' } : meaning, range),
-    missingZeros > 0 && `${missingZeros} zero${missingZeros === 1 ? '' : 's'} read as missing`,
+    zeros > 0 && `${zeros} zero${zeros === 1 ? '' : 's'} read as missing`,
     leftOut.length > 0 && `left out without data: ${quotedList(leftOut)}`,
     `called ${tableName(regions)} in results`,
   ];
   onRead(`${file}: ${clauses.filter(Boolean).join('; ')}`);
   for (const warning of warnings) table.warn(warning);
+  const rowless =
+    layout.kind === 'matrix' ? sites.onlyReceivers().filter((name) => !leftOut.includes(name)) : [];
+  if (rowless.length > 0)
+    table.warn(
+      `${quotedList(rowless)}: a column without a row is read as a site. If it is none, remove it.`,
+    );
   if (layout.kind === 'matrix' && reading.latencyColumn !== undefined)
     table.warn('--latency-column has no effect: this table is a matrix.');
   for (const doubt of doubtOneWay(file, meaning, range)) warn(doubt);
@@ -111,16 +123,17 @@ async function readRegions(
 }
 
 function findTableMeaning(
-  { file, comments, above }: Table,
+  table: Table,
   layout: PairLayout | MatrixLayout,
   reading: LatencyReading,
   warn: (text: string) => void,
 ): Meaning {
-  const lines = [...comments.map(({ text }) => text), ...above.map(({ cells }) => cells.join(' '))];
   const header = layout.header ?? [];
-  const [name = '', otherNames] =
-    layout.kind === 'pairs' ? [header[layout.latency], header] : [header[layout.from ?? -1], []];
-  return findMeaning({ file, name, title: lines.join(' ').trim(), otherNames }, reading, warn);
+  const name = header[layout.kind === 'pairs' ? layout.latency : (layout.from ?? -1)] ?? '';
+  const meaning = findMeaning({ file: table.file, name, title: titleOf(table) }, reading, warn);
+  // Only ping prints the statistic mdev.
+  const isOfPing = layout.kind === 'pairs' && header.some((other) => /mdev/i.test(other));
+  return isOfPing ? { ...meaning, roundTrip: meaning.roundTrip ?? true } : meaning;
 }
 
 function describeLayout(layout: PairLayout | MatrixLayout): string {
@@ -135,7 +148,7 @@ type CellReader = ReturnType<typeof createCellReader>;
 
 /** Creates the reader of the names and the numbers in the cells of a table. */
 function createCellReader(table: Table, meaning: Meaning) {
-  const { separator, error } = table;
+  const { separator, error, warn } = table;
   const factor = oneWayFactor(meaning);
   const sites = createSites(table);
   const samples = createSamples();
@@ -143,7 +156,7 @@ function createCellReader(table: Table, meaning: Meaning) {
 
   /** Parses 4e-2, 42,5 or 42.5ms. NaN for other texts, and for 1,234 unless semicolons show that commas are decimal. */
   function parseText(text: string): number {
-    const isDecimal = separator === ';' || !/^[1-9]\d{0,2},\d{3}(?!\d)/.test(text);
+    const isDecimal = separator === ';' || !THOUSANDS.test(text);
     if (isDecimal && /\d,\d/.test(text)) withComma ||= text;
     const plain = isDecimal ? text.replace(',', '.') : text;
     if (isNumeric(plain)) return Number(plain);
@@ -153,12 +166,20 @@ function createCellReader(table: Table, meaning: Meaning) {
 
   /** Adds the number in a cell as a sample, unless it is missing. */
   function add(row: Row, cell: number, from: number, to: number): void {
-    let value = parseDecimal(row.codes, row.cells[3 * cell], row.cells[3 * cell + 1]);
-    if (!(value >= 0) || row.cells[3 * cell] === row.cells[3 * cell + 1]) {
+    const start = row.cells[3 * cell];
+    const end = row.cells[3 * cell + 1];
+    let value = parseDecimal(row.codes, start, end);
+    if (!(value >= 0) || start === end) {
       const text = textAt(row, cell);
       if (NO_LATENCY.test(text)) return;
       value = parseText(text);
-    } else if (withPoint === '' && value % 1 !== 0) withPoint = textAt(row, cell);
+    } else if (
+      withPoint === '' &&
+      (value % 1 !== 0 || (end - start > 4 && row.text[end - 4] === '.'))
+    ) {
+      withPoint = textAt(row, cell);
+      if (separator === ';' && THOUSANDS.test(withPoint)) warn(doubtfulPoint(withPoint));
+    }
     const ms = value * factor;
     if (!(ms >= 0 && ms <= LONGEST_LATENCY)) {
       throw error(
@@ -167,10 +188,7 @@ function createCellReader(table: Table, meaning: Meaning) {
       );
     }
     if (withPoint !== '' && withComma !== '') {
-      throw error(
-        `${quoted(withPoint)} has a point, but ${quoted(withComma)} has a decimal comma: write all numbers with the same decimal mark, and without thousands separators`,
-        row.line,
-      );
+      throw error(mixedMarks(withPoint, withComma), row.line);
     }
     if (samples.size() === MAX_SAMPLES)
       throw error(
@@ -234,8 +252,9 @@ async function readMatrix(
     const name = from === null ? null : textAt(row, from);
     if (name !== null && SUMMARY.test(name)) return;
     if (!hasBothNames && lines.size === columns.length) throw notSquare('more', row.line);
-    if (header === null && name !== null) sites.rename(lines.size, name, row.line);
-    const sender = hasBothNames ? sites.add(name!, true, row.line) : lines.size;
+    const sender = hasBothNames
+      ? sites.add(name!, true, row.line)
+      : sites.addRow(lines.size, name, row.line);
     if (lines.has(sender)) {
       throw error(
         `the row ${quoted(name!)} is already in line ${lines.get(sender)}: give each site one row`,

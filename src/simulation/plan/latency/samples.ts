@@ -7,12 +7,21 @@ import { INSIDE_REGION } from '../../../model/time/regions.ts';
 export interface Samples {
   add(from: number, to: number, ms: number): void;
   size(): number;
-  /** Returns the median of each pair of sites, row by row, with NaN for none; and whether any pair has several samples. */
-  medians(
-    siteOf: readonly number[],
-    sites: number,
-  ): { readonly ms: Float64Array; readonly hasRepeats: boolean };
+  /** Returns the median of each pair of sites. `siteOf` has the site of each spelling. */
+  medians(siteOf: readonly number[], sites: number): Medians;
 }
+
+interface Medians {
+  /** Row by row; NaN for a pair without samples. */
+  readonly ms: Float64Array;
+  /** Whether any pair has several samples. */
+  readonly hasRepeats: boolean;
+  /** The number of zeros that were left out as failed probes, because other samples of their pair are much larger. */
+  readonly failures: number;
+}
+
+/** In milliseconds. No latency above it is rounded to 0, so a zero beside it is a missing number. */
+const MAX_ROUNDED_TO_ZERO = 1;
 
 /** Creates an empty collection. */
 export function createSamples(): Samples {
@@ -38,16 +47,17 @@ export function createSamples(): Samples {
       for (let sample = 0; sample < size; sample++)
         sorted[--starts[cellOf(sample)]] = values[sample];
       const ms = new Float64Array(sites ** 2).fill(Number.NaN);
-      let hasRepeats = false;
+      let [hasRepeats, failures] = [false, 0];
       for (let cell = 0; cell < ms.length; cell++) {
-        const start = starts[cell];
-        const count = starts[cell + 1] - start;
-        if (count === 0) continue;
-        if (count > 1) sorted.subarray(start, start + count).sort();
-        hasRepeats ||= count > 1;
-        ms[cell] = (sorted[start + ((count - 1) >> 1)] + sorted[start + (count >> 1)]) / 2;
+        let start = starts[cell];
+        const end = starts[cell + 1];
+        if (end === start) continue;
+        if (end - start > 1) sorted.subarray(start, end).sort();
+        hasRepeats ||= end - start > 1;
+        for (; sorted[start] === 0 && sorted[end - 1] > MAX_ROUNDED_TO_ZERO; start++) failures++;
+        ms[cell] = (sorted[(start + end - 1) >> 1] + sorted[(start + end) >> 1]) / 2;
       }
-      return { ms, hasRepeats };
+      return { ms, hasRepeats, failures };
     },
   };
 }
@@ -144,7 +154,7 @@ function removeMissingZeros(ms: Float64Array, count: number): number {
         isFilled(from) ||
         isFilled(count + to) ||
         others[triangleOf(from, to)] === 0 ||
-        ms[to * count + from] > 1;
+        ms[to * count + from] > MAX_ROUNDED_TO_ZERO;
       if (!isMissing) continue;
       ms[from * count + to] = Number.NaN;
       removed++;

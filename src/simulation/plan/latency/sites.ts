@@ -9,10 +9,12 @@ export interface Sites {
   /** Returns the number of a spelling, which is added if it is new. Throws GossipError `input` if it is no name. */
   add(name: string, isSender: boolean, line: number): number;
   nameOf(spelling: number): string;
-  /** Gives a site the name of its row, in a matrix whose columns have none. */
-  rename(spelling: number, name: string, line: number): void;
+  /** Makes a receiver a sender, in a matrix with names on at most one side, and returns it. `name` is that of its row. */
+  addRow(spelling: number, name: string | null, line: number): number;
   /** Notes that the table has a latency between two spellings. */
   connect(from: number, to: number): void;
+  /** Returns the names that the table has only for receivers. */
+  onlyReceivers(): string[];
   /** Returns the names of the sites, and the site of each spelling. Throws GossipError `input` if they are too many. */
   resolve(): { readonly names: readonly string[]; readonly siteOf: readonly number[] };
 }
@@ -72,13 +74,19 @@ export function createSites({ error }: Table): Sites {
       return index;
     },
     nameOf: (spelling) => spellings[spelling].name,
-    rename(spelling, name, line) {
-      spellings[spelling].name = checkName(name, line);
+    addRow(spelling, name, line) {
+      spellings[spelling].isSender = true;
+      if (name !== null) spellings[spelling].name = checkName(name, line);
+      return spelling;
     },
     connect(from, to) {
       if (from !== to && spellings[from].alike === spellings[to].alike)
         connected.set((from << 16) | to, [spellings[from], spellings[to]]);
     },
+    onlyReceivers: () =>
+      spellings
+        .filter(({ alike }) => !alike.some(({ isSender }) => isSender))
+        .map(({ name }) => name),
     resolve() {
       for (const [from, to] of connected.values())
         if (to.isSender || from.isReceiver) from.isDistinct = to.isDistinct = true;

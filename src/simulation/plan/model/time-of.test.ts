@@ -180,6 +180,8 @@ test('each setting is refused by name wherever it has no meaning', async () => {
     ...{ clock: { rate: 'degree' }, until: { fixed: 3 }, maxRounds: 9, peers: 4, items: 2 },
     ...{ upload: '1Mbit', streams: 'reliable', itemSize: '1B', preset: 'default' },
     uplink: 'fifo',
+    roundTrip: true,
+    latencyUnit: 's',
   };
   const modes = { rounds: {}, exchanges: { period: '1s' }, broadcasts: { protocol: 'flood' } };
   for (const [mode, fields] of Object.entries(modes)) {
