@@ -8,6 +8,8 @@ test('amounts are microseconds, bytes and bits per second', () => {
     ['50ms', 'duration', 50_000, '50ms'],
     ['0.05 s', 'duration', 50_000, '50ms'],
     ['2m', 'duration', 120e6, '120s'],
+    ['1h2m3.5s', 'duration', 3723.5e6, '3723.5s'],
+    ['1000 Kibit', 'rate', 1_024_000, '1024kbit'],
     ['1500ms', 'duration', 1.5e6, '1.5s'],
     ['250µs', 'duration', 250, '0.25ms'],
     ['0', 'duration', 0, '0ms'],
@@ -23,7 +25,20 @@ test('amounts are microseconds, bytes and bits per second', () => {
 });
 
 test('a text without a unit of its dimension is no amount', () => {
-  for (const text of ['50', '-5ms', 'ms', '5B', '0.1us', '1e3ms', '5constructor', '']) {
+  for (const text of [
+    '50',
+    '-5ms',
+    'ms',
+    '5B',
+    '0.1us',
+    '1e3ms',
+    '5constructor',
+    '',
+    '30s1m',
+    '1s1s',
+    '1m30',
+    '1m0',
+  ]) {
     assert.is(amountOf(text, 'duration'), null, text);
   }
   for (const text of ['20MB', '20Mb', '20']) assert.is(amountOf(text, 'rate'), null, text);

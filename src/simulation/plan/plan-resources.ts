@@ -145,6 +145,10 @@ export async function planResources(request: PlanRequest): Promise<Planning> {
         measurement,
       );
       if (planned.has(plan.folder)) throw twice(plan);
+      if (request.nodeTables?.has(given.spec.nodeTable ?? ''))
+        warnings.push(
+          `${given.spec.nodeTable} is called ${SETTINGS.nodeTable.text(plan.spec.nodeTable)} in results`,
+        );
       const { spec } = withNodeLabels(simulation, selected);
       const drawn = spec.seed === undefined;
       planned.set(plan.folder, { simulation: { ...simulation, spec }, plan, drawn, shared });

@@ -57,6 +57,20 @@ test('a table gives the nodes of a graph their attributes, also if only a part i
   assert.match(spec.nodeTable, /^node,class,upload \(Mbit\/s\)\na,slow,0.8\n/);
 });
 
+test("Shadow's bandwidths are uplinks", async () => {
+  const nodes = ['8 Mbit', '1000 Kibit'].map(
+    (rate, id) => `node [ id ${id} host_bandwidth_up "${rate}" ]`,
+  );
+  const more = {
+    'shadow.gml': `graph [ ${nodes.join(' ')} edge [ source 0 target 1 latency "5 ms" ] ]`,
+  };
+  const { rows } = await flood(
+    'shadow.gml --latency edges --upload nodes --item-size 128kB --streams retransmitted --source 1',
+    more,
+  );
+  assert.ok(Math.abs(rows[0].max_ms - 1005) < 0.5, `${rows[0].max_ms}`);
+});
+
 test('numbers in a table without a graph are the names of its nodes', async () => {
   const { rows } = await flood('--node-table ids.csv --latency regions --source 3');
   assert.is(rows[0].max_ms, 42.5);
@@ -119,7 +133,8 @@ test('columns give communities, start values and clocks', async () => {
 });
 
 test('says which attributes are not used', async () => {
-  const { stderr } = await flood('--node-table groups.csv');
+  const { stderr, rows } = await flood('--node-table groups.csv');
+  assert.match(stderr, `groups.csv is called ${rows[0].node_table} in results`);
   assert.match(stderr, 'the node attribute upload is not used; --upload nodes');
   assert.match(stderr, 'but the latency is 50ms; --latency regions');
 });

@@ -36,7 +36,7 @@ export interface MatrixLayout {
 
 const FROM = /^(from|source|src|origin|send)/i;
 const TO = /^(to(?![a-z])|toregion|target|dest|dst|receiv)/i;
-/** What tables have in place of a number. The King data set has -1. */
+/** What tables have in place of a number. Some data sets have -1. */
 export const NO_LATENCY = /^(|[-–—]+|-1(\.0*)?|#?n\/?a|nan|null|none|timeout|\\N)$/i;
 
 const isValue = (cell: string): boolean =>
@@ -81,7 +81,7 @@ export function findLayout(table: Table, latencyColumn?: string): PairLayout | M
   const others = filled.filter((column) => column !== from && column !== to);
   const latency =
     latencyColumn === undefined
-      ? chooseLatency(table, header, others)
+      ? chooseLatency(table, header, below, others)
       : columnOf({ ...table, names: header }, latencyColumn, 'latency-column');
   if (latency === from || latency === to)
     throw table.error(
@@ -130,77 +130,114 @@ function namesRowsBelow([{ cells: top }, ...below]: Rows): boolean {
   return below.some(({ cells }) => names.has(regionKey(cells.find(Boolean) ?? '')));
 }
 
+/** The first rows of a table that may be a matrix. */
+interface Candidate {
+  readonly top: readonly string[];
+  readonly below: Rows;
+  /** The columns that are not empty: all of them, the one that may have the names of the rows, and the others. */
+  readonly filled: readonly number[];
+  readonly first: number;
+  readonly others: readonly number[];
+  /** Those of the others whose top cell is also the name of a row. */
+  readonly sending: readonly number[];
+}
+
+function areEntries(rows: Rows, columns: readonly number[]): boolean {
+  return rows.every(({ cells }) => columns.every((column) => isEntry(cells[column] ?? '')));
+}
+
+function hasOnlyTexts(rows: Rows, column: number): boolean {
+  return rows.every(({ cells }) => !isEntry(cells[column] ?? ''));
+}
+
+function createMatrix(
+  header: MatrixLayout['header'],
+  from: number | null,
+  columns: readonly number[],
+): MatrixLayout {
+  return {
+    kind: 'matrix',
+    header,
+    from,
+    columns: columns.filter((column) => !SUMMARY.test(header?.[column] ?? '')),
+  };
+}
+
 function findMatrix(table: Table, rows: Rows, filled: readonly number[]): MatrixLayout | null {
   const [{ cells: top }, ...below] = rows;
   if (filled.length < 2 || below.length === 0) return null;
-  const hasTexts = (column: number) => below.every(({ cells }) => !isEntry(cells[column] ?? ''));
-  const first =
-    hasTexts(filled.at(-1)!) && !hasTexts(filled[0]) && top.includes(below[0].cells[filled.at(-1)!])
-      ? filled.at(-1)!
-      : filled[0];
+  const last = filled.at(-1)!;
+  const endsWithNames =
+    hasOnlyTexts(below, last) &&
+    !hasOnlyTexts(below, filled[0]) &&
+    top.includes(below[0].cells[last]);
+  const first = endsWithNames ? last : filled[0];
   const others = filled.filter((column) => column !== first);
-  const matrix = (
-    hasHeader: boolean,
-    from: number | null,
-    columns: readonly number[],
-  ): MatrixLayout => ({
-    kind: 'matrix',
-    header: hasHeader ? top : null,
-    from,
-    columns: columns.filter((column) => !(hasHeader && SUMMARY.test(top[column]))),
-  });
-  const namesBelow = below.map(({ cells }) => cells[first] ?? '');
-  const senders = new Set(namesBelow.map(regionKey));
+  const senders = new Set(below.map(({ cells }) => regionKey(cells[first] ?? '')));
   const sending = others.filter((column) => senders.has(regionKey(top[column])));
-  const areEntries = (some: Rows, columns: readonly number[]) =>
-    some.every(({ cells }) => columns.every((column) => isEntry(cells[column] ?? '')));
-
-  if (!areEntries([rows[0]], others)) {
-    if (areEntries(below, filled) && sending.length === 0 && areSquare(table, below, filled))
-      return matrix(true, null, filled);
-    // In pairs without a header, the second column has sites too.
-    if (hasTexts(others[0])) return null;
-    // Two sites give three columns, as pairs have.
-    const isMatrix =
-      others.length === 2 ? sending.length === 2 || top[first] === '' : sending.length > 0;
-    const ofSites = others.filter((column) => sending.includes(column) || !hasTexts(column));
-    return isMatrix || (top[first] === '' && areEntries(below, others))
-      ? matrix(true, first, ofSites)
-      : null;
-  }
+  const candidate = { top, below, filled, first, others, sending };
+  if (!areEntries([rows[0]], others)) return findMatrixBelowWords(table, candidate);
   if (!areEntries(below, others)) return null;
-  if (!namesBelow.every(isEntry)) return others.length > 2 ? matrix(false, first, others) : null;
+  if (areEntries(below, [first])) return findMatrixOfNumbers(table, candidate);
+  return others.length > 2 ? createMatrix(null, first, others) : null;
+}
 
-  // All cells are numbers, and so are the names of the sites, if there are any.
+/** Decides for a table with words in its first row. */
+function findMatrixBelowWords(
+  table: Table,
+  { top, below, filled, first, others, sending }: Candidate,
+): MatrixLayout | null {
+  if (areEntries(below, filled) && sending.length === 0 && areSquare(table, below, filled))
+    return createMatrix(top, null, filled);
+  // In pairs, the second column has sites too.
+  if (hasOnlyTexts(below, others[0])) return null;
+  const hasEmptyCorner = top[first] === '';
+  // Two sites give three columns, as pairs have.
+  const isMatrix =
+    others.length === 2
+      ? sending.length === 2 || hasEmptyCorner
+      : sending.length > 0 || (hasEmptyCorner && areEntries(below, others));
+  const ofSites = others.filter(
+    (column) => sending.includes(column) || !hasOnlyTexts(below, column),
+  );
+  return isMatrix ? createMatrix(top, first, ofSites) : null;
+}
+
+/** Decides for a table of nothing but numbers, some of which may be the names of sites. */
+function findMatrixOfNumbers(
+  table: Table,
+  { top, below, filled, first, others, sending }: Candidate,
+): MatrixLayout | null {
+  const rows = [{ cells: top }, ...below];
+  const corner = top[first];
   const header = others.map((column) => top[column]);
-  const areCounted = (cells: readonly string[]) =>
-    cells.length > 1 &&
-    cells.every((cell, at) => isInteger(cell) && Number(cell) === Number(cells[0]) + at);
-  const areNames =
+  const rowNames = below.map(({ cells }) => cells[first] ?? '');
+  const mayBeHeader =
     header.every(isInteger) && new Set(header).size === header.length && sending.length > 0;
-  const isBare =
-    isValue(top[first]) &&
-    !(
-      areCounted(header) &&
-      areCounted(namesBelow) &&
-      Number(header[0]) <= 1 &&
-      header[0] === namesBelow[0]
-    );
-  if (areNames && !isBare) return matrix(true, first, others);
-  const allNames = [top[first], ...namesBelow];
-  if (others.length > 2 && areCounted(allNames) && areSquare(table, rows, others))
-    return matrix(false, first, others);
-  if (
-    areCounted([top[first], ...header]) &&
-    table.isWhole &&
-    below.length === filled.length &&
-    filled.length > 3
-  )
-    return matrix(true, null, filled);
+  // A number in the corner belongs to the matrix, unless both sides count from 0 or 1.
+  const countsAlike =
+    isCounting(header) &&
+    isCounting(rowNames) &&
+    Number(header[0]) <= 1 &&
+    header[0] === rowNames[0];
+  if (mayBeHeader && (!isValue(corner) || countsAlike)) return createMatrix(top, first, others);
+  if (others.length > 2 && isCounting([corner, ...rowNames]) && areSquare(table, rows, others))
+    return createMatrix(null, first, others);
+  const isSquareBelow = table.isWhole && below.length === filled.length;
+  if (filled.length > 3 && isCounting([corner, ...header]) && isSquareBelow)
+    return createMatrix(top, null, filled);
   if (filled.length === 3 && !isBareMatrixOfThree(rows, filled)) return null;
   // If a matrix has gaps, an empty column may be a site, and dropping it would shift the others.
   const hasGaps = rows.some(({ cells }) => filled.some((column) => cells[column] === ''));
-  return matrix(false, null, hasGaps ? [...top.keys()] : filled);
+  return createMatrix(null, null, hasGaps ? [...top.keys()] : filled);
+}
+
+/** Checks for consecutive integers. */
+function isCounting(cells: readonly string[]): boolean {
+  return (
+    cells.length > 1 &&
+    cells.every((cell, at) => isInteger(cell) && Number(cell) === Number(cells[0]) + at)
+  );
 }
 
 /** Checks whether some rows and columns can be a square, as far as the sample shows. */
@@ -219,13 +256,14 @@ function isBareMatrixOfThree(rows: Rows, columns: readonly number[]): boolean {
 }
 
 function chooseLatency(
-  { rows, error }: Table,
+  { error }: Table,
   header: readonly string[] | null,
+  below: Rows,
   columns: readonly number[],
 ): number {
   const nameOf = (column: number) => header?.[column] || `${column + 1}`;
   const numeric = columns.filter((column) =>
-    rows.slice(1).some(({ cells }) => isValue(cells.at(column - (header ?? cells).length) ?? '')),
+    below.some(({ cells }) => isValue(cells[column] ?? '')),
   );
   // The unnamed first column of pandas and R numbers the rows.
   const names = (numeric.length > 0 ? numeric : columns)
