@@ -39,11 +39,12 @@ export const FAULT_FLAGS: readonly (readonly [string, string, (text: string) => 
     'freeze nodes, which keep their state: once, as in 3@5-25, or in time 3@10s-15s; or again and again, as in 3:2s/30s, for 2s after a mean of 30s, and with @10s-40s only in that time; 0 is no pause',
     faultFlag(
       'nodes@from-until, such as 3@5-25, or in time 3@10s-15s; for repeated pauses, nodes:length/every, such as 3:2s/30s or 3:2s/30s@10s-5min',
-      [SPAN, spanOf],
+      // This form is tried first, since the value of a selection may have a colon.
       [
         `:${TIME}/${TIME}(?:${OPEN_SPAN})?`,
         (length, every, from, until) => ({ length, every, ...spanOf(from, until, length) }),
       ],
+      [SPAN, spanOf],
     ),
   ],
   [

@@ -162,7 +162,7 @@ test('selects by attribute, by region and by name, and records how many', async 
 
 test('every fault takes a selection, and durations as Go writes them', async () => {
   const faults =
-    '--crash name=1@1m30s --pause name=2:1s/1m30s --churn name=3:1s/9s --restart name=4@1s-1m1.5s --slow name=5:2s --join name=6@1s --partition name=7:one-way:name=0+1@1s-2s';
+    '--crash name=1@1m30s --pause name=2:1s/1m30s@1s-9s --churn name=3:1s/9s --restart name=4@1s-1m1.5s --slow name=5:2s --join name=6@1s --partition name=7:one-way:name=0+1@1s-2s';
   const { spec, stderr } = await flood(`--nodes 10 ${faults}`);
   assert.equal(
     Object.values(spec.faults).map(({ count }) => count),
