@@ -10,8 +10,8 @@ import { readMatrixMarket } from './numbered/matrix-market.ts';
 import { readPajek } from './pajek.ts';
 import { joinBytes } from './read-text.ts';
 import { type InputFormat, type Reading, readingFlags } from './reading.ts';
-import { isZip, sheetAsCsv } from './tables/xlsx.ts';
-import { markedEncoding, peek } from './text.ts';
+import { sheetAsCsv } from './tables/xlsx.ts';
+import { isZip, markedEncoding, peek } from './text.ts';
 import { readGexf } from './xml/gexf.ts';
 import { readGraphml } from './xml/graphml.ts';
 

@@ -34,6 +34,11 @@ export async function peek<T extends { readonly length: number }>(
   return { first, isAll, stream: again() };
 }
 
+/** Checks whether a file that begins with these bytes is a zip archive, as a workbook is. */
+export function isZip(start: Uint8Array): boolean {
+  return /^PK[^\w\s,;]{2}/.test(String.fromCharCode(...start.subarray(0, 4)));
+}
+
 /** Returns the encoding that a byte order mark names. Excel writes UTF-16 as "Unicode text". */
 export function markedEncoding([first, second]: Uint8Array): string {
   if (first === 0xff && second === 0xfe) return 'utf-16le';

@@ -4,12 +4,11 @@
  */
 import { chunksOf, readChunks } from '../read-chunks.ts';
 import { joinBytes } from '../read-text.ts';
-import { peek } from '../text.ts';
+import { isZip, peek } from '../text.ts';
 import type { Columns } from './cells.ts';
 import { filledCount, isQuoted, type Row, SURE_COMMENT, textAt, textsOf } from './rows.ts';
 import { openSample } from './sample.ts';
 import { findTable, type HeaderTest, separatorName, type Table } from './table.ts';
-import { isZip, sheetAsCsv } from './xlsx.ts';
 
 /** What the reader needs to know of a kind of table. */
 export interface TableKind {
@@ -48,7 +47,9 @@ export async function withTableFile<Result>(
   try {
     const { first, stream } = await peek(chunks, 4);
     const isSheet = isZip(joinBytes(first));
-    const bytes = isSheet ? chunksOf(file, await sheetAsCsv(file, stream)) : stream;
+    const bytes = isSheet
+      ? chunksOf(file, await (await import('./xlsx.ts')).sheetAsCsv(file, stream))
+      : stream;
     // "#ann" may be a name.
     const reading = { comments: false, ...(isSheet && { separator: 'comma' }) };
     const origin = { file, reading, warn: (text: string) => warn(`${file}: ${text}`) };

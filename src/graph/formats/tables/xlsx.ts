@@ -1,3 +1,4 @@
+import { SaxesParser } from 'saxes';
 import { GossipError, inputError } from '../../../base/errors/index.ts';
 import { joinBytes } from '../read-text.ts';
 
@@ -8,11 +9,6 @@ const MOST_CELLS = 1 << 23;
 const MOST_ROWS = 1 << 20;
 /** Deflate expands a piece to at most 1,032 times its size. */
 const PIECE_BYTES = 1 << 14;
-
-/** Checks whether a file that begins with these bytes is a zip archive, as a workbook is. */
-export function isZip(start: Uint8Array): boolean {
-  return /^PK[^\w\s,;]{2}/.test(String.fromCharCode(...start.subarray(0, 4)));
-}
 
 /**
  * Returns the first sheet of an Excel workbook as CSV in UTF-8, with one line for each row. Texts and dates are in
@@ -37,7 +33,7 @@ export async function sheetAsCsv(
         { place: file },
       );
     }
-    for (const bytes of parts.values()) await checkExtent(file, new TextDecoder().decode(bytes));
+    for (const bytes of parts.values()) checkExtent(file, new TextDecoder().decode(bytes));
     // The library has no limits, so it gets only what has been checked.
     rows = await readSheet(zipSync(Object.fromEntries(parts), { level: 0 }).buffer as ArrayBuffer);
   } catch (cause) {
@@ -98,9 +94,8 @@ async function unpack(
 }
 
 /** Refuses a sheet whose values are too far from A1. Cells that only have a style do not count. */
-async function checkExtent(file: string, xml: string): Promise<void> {
+function checkExtent(file: string, xml: string): void {
   if (!xml.includes('sheetData')) return;
-  const { SaxesParser } = await import('saxes');
   const parser = new SaxesParser();
   let [row, column, rows, columns] = [0, 0, 0, 0];
   parser.on('opentag', ({ name, attributes }) => {
