@@ -13,10 +13,6 @@ function selection(fault: string, verb: string): Record<string, Words> {
       'Such as 0.1 for 10 %. Each run draws the nodes anew.',
     ],
     [`faults.${fault}.count`]: [`Number of nodes that ${verb}`, 'Use this instead of a share.'],
-    [`faults.${fault}.where`]: [
-      `Attribute of the nodes that ${verb}`,
-      'Such as class=home. Use this instead of a share or a number.',
-    ],
   };
 }
 

@@ -29,6 +29,8 @@ export function propertiesOf(schema: string): Schemas {
 
 /** Deepest field in the form: "faults.churn.session.mean". */
 const DEEPEST = 4;
+/** A table does not fit a field of one line, and the form does not show the attributes that a selection needs. */
+const NOT_IN_FORM = ['nodeTable', 'where'];
 
 /**
  * Returns the fields that a form can show: texts, numbers and selections. Fields of an object have its name before theirs,
@@ -36,7 +38,7 @@ const DEEPEST = 4;
  */
 export function formFields(schemas: Schemas, depth = 1): Schemas {
   const all = Object.entries(schemas).flatMap(([name, schema]): [string, FieldSchema][] => {
-    if (schema.type === 'array' || schema['x-in-time']) return [];
+    if (schema.type === 'array' || schema['x-in-time'] || NOT_IN_FORM.includes(name)) return [];
     if (schema.type !== 'object') return [[name, schema]];
     const below = depth < DEEPEST ? formFields(schema.properties ?? {}, depth + 1) : {};
     return Object.entries(below).map(([inner, one]) => [`${name}.${inner}`, one]);
