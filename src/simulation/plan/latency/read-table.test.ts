@@ -89,6 +89,7 @@ test('keeps a zero that may be meant, with a warning', async () => {
   const { ms, said } = await read('a,b,0\na,c,50\nb,c,50\n');
   assert.is(ms[0][1], 0);
   assert.match(said, /are 0, such as that between "a" and "b"/);
+  assert.is(await cellsOf('a,b,50\na,c,50\nc,b,0\n'), '1 50 50|50 1 0|50 0 1');
 });
 
 test('says in one line what it has read', async () => {

@@ -146,6 +146,10 @@ function removeMissingZeros(ms: Float64Array, count: number): number {
   // A table of nothing but zeros means them.
   if (others.every((other) => other === 0)) return 0;
   const isFilled = (line: number) => others[line] === 0 && zeros[line] > 1;
+  // In a list of pairs, a few zeros may be all that happens to lie in one triangle.
+  const cellsInTriangle = (count * (count - 1)) / 2;
+  const isFilledTriangle = (triangle: number) =>
+    others[triangle] === 0 && 2 * zeros[triangle] > cellsInTriangle;
   let removed = 0;
   for (let from = 0; from < count; from++) {
     for (let to = 0; to < count; to++) {
@@ -153,7 +157,7 @@ function removeMissingZeros(ms: Float64Array, count: number): number {
       const isMissing =
         isFilled(from) ||
         isFilled(count + to) ||
-        others[triangleOf(from, to)] === 0 ||
+        isFilledTriangle(triangleOf(from, to)) ||
         ms[to * count + from] > MAX_ROUNDED_TO_ZERO;
       if (!isMissing) continue;
       ms[from * count + to] = Number.NaN;
