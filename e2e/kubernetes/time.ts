@@ -26,7 +26,14 @@ const file = (name: string, text: string): string => {
   writeFileSync(join(folder, name), text);
   return join(folder, name);
 };
-const links = file('links.csv', 'from,to,weight\na,b,10\nb,a,10\nb,c,25\nc,a,80\nc,d,0.5\n');
+const links = file(
+  'links.csv',
+  '# round trips\nfrom,to,weight\na,b,10\nb,a,10\nb,c,25\nc,a,80\nc,d,0.5\n',
+);
+const groups = file(
+  'groups.csv',
+  'count,class,region,upload\n8,super,paris,1Gbit\n20,home,ohio,20Mbit\n12,home,tokyo,5Mbit\n',
+);
 const table = file('table.csv', 'paris,ohio,45\nparis,tokyo,110\nohio,tokyo,75\n');
 mkdirSync(join(folder, 'protocols'));
 file(
@@ -53,6 +60,12 @@ try {
   await check('nodes, a table and a custom timed protocol, with a drawn seed', () => {
     const own = ['--protocols', join(folder, 'protocols'), '--protocol', 'relay'];
     return sameAsInMemory('relay', ['--nodes', '60', '--latency', table, '--items', '3', ...own]);
+  });
+  await check('a node table with uplinks, and nodes that are selected by their attributes', () => {
+    const network = ['--node-table', groups, '--latency', table, '--upload', 'nodes'];
+    const selected = ['--source', 'class=home', '--partition', 'region=tokyo@1s-4s'];
+    const items = ['--protocol', 'gossipsub', '--items', '3', '--item-size', '16KiB'];
+    return sameAsInMemory('groups', [...network, ...selected, ...items]);
   });
   await check('swim without items, two workers', () => {
     const flags = [

@@ -1,3 +1,4 @@
+import type { LatencyUnit } from './formats/latency-names.ts';
 import type { Reading } from './formats/reading.ts';
 import { type Graph, labelOf } from './graph.ts';
 import {
@@ -92,8 +93,18 @@ export interface GraphSource {
   readonly read?: { readonly format: string; readonly details: readonly string[] };
   /** The titles and comments above an edge list with numbers, which may say what these are. */
   readonly title?: string;
+  /** The edge attributes that the file has as durations, such as "30 ms". */
+  readonly cellUnits?: ReadonlyMap<string, CellUnit>;
   /** Warnings that the graph may differ from what the user means, one sentence each. */
   readonly warnings: readonly string[];
+}
+
+/** How the durations of an edge attribute became numbers. */
+export interface CellUnit {
+  /** The unit of the numbers. */
+  readonly unit: LatencyUnit;
+  /** Whether other edges have the attribute without a unit. */
+  readonly hasPlainNumbers: boolean;
 }
 
 /** Returns the number of edges, including those that are not listed. */

@@ -2,9 +2,10 @@ import { excerpt, inputError, quoted } from '../../base/errors/index.ts';
 import { createGraphBuilder, type Label } from '../builder.ts';
 import { grown } from '../edge-list.ts';
 import type { Graph } from '../graph.ts';
-import type { GraphSource } from '../source.ts';
+import type { CellUnit, GraphSource } from '../source.ts';
 import { undirected } from './direction.ts';
 import { alikeWarning } from './label.ts';
+import { LATENCY_UNITS, parseLatency, unitInName } from './latency-names.ts';
 import { nameFromGraphFile } from './name.ts';
 import { numericAttributesOf } from './numeric-attributes.ts';
 import type { Reading } from './reading.ts';
@@ -24,6 +25,8 @@ export interface Collector {
   edge(source: Label, target: Label, isArc?: boolean): void;
   /** Adds a number to the last edge. Attributes after the first 32 names are ignored. */
   edgeAttribute(name: string, value: number): void;
+  /** Adds a duration such as "30 ms" to the last edge, in the unit of its name or else in milliseconds. Ignores other texts. */
+  edgeDuration(name: string, text: string): void;
   /** Adds a sentence about something that may make the graph differ from what the user means. */
   warn(sentence: string): void;
   /**
@@ -65,11 +68,25 @@ export function createCollector(file: string, reading: Reading = {}): Collector 
   const builder = createGraphBuilder();
   const attributes = new Map<string, Map<string, string>>();
   const columns = new Map<string, Column>();
+  /** The number of durations in each attribute that has any. */
+  const durations = new Map<string, number>();
   const warnings: string[] = [];
   let arcs: Uint8Array = new Uint8Array(0);
   let count = 0;
 
   const warn = (sentence: string): void => void warnings.push(`${file}: ${sentence}`);
+
+  function edgeAttribute(name: string, value: number): void {
+    let column = columns.get(name);
+    if (column === undefined) {
+      if (columns.size === MOST_EDGE_ATTRIBUTES) return;
+      column = { values: new Float64Array(0), length: 0 };
+      columns.set(name, column);
+    }
+    extend(column, count, 2 * count);
+    column.values[count - 1] = value;
+  }
+
   return {
     file,
     reading,
@@ -87,15 +104,12 @@ export function createCollector(file: string, reading: Reading = {}): Collector 
       }
       count++;
     },
-    edgeAttribute(name, value) {
-      let column = columns.get(name);
-      if (column === undefined) {
-        if (columns.size === MOST_EDGE_ATTRIBUTES) return;
-        column = { values: new Float64Array(0), length: 0 };
-        columns.set(name, column);
-      }
-      extend(column, count, 2 * count);
-      column.values[count - 1] = value;
+    edgeAttribute,
+    edgeDuration(name, text) {
+      const ms = parseLatency(text);
+      if (Number.isNaN(ms)) return;
+      edgeAttribute(name, ms / LATENCY_UNITS[unitInName(name) ?? 'ms']);
+      if (columns.has(name)) durations.set(name, (durations.get(name) ?? 0) + 1);
     },
     finish(about) {
       const { nodes, sources, targets } = builder.list();
@@ -131,10 +145,30 @@ export function createCollector(file: string, reading: Reading = {}): Collector 
         ...(Object.keys(reading).length > 0 && { reading }),
         read: { format: about.format, details },
         ...(about.title && numbers.size > 0 && { title: about.title }),
+        ...(durations.size > 0 && { cellUnits: findCellUnits(durations, numbers, weight) }),
         warnings: [...warnings, ...alikeWarning(file, graph.labels)],
       };
     },
   };
+}
+
+/** Returns the units of the attributes with durations. `weight` is the name that the weights have in the file. */
+function findCellUnits(
+  durations: ReadonlyMap<string, number>,
+  numbers: ReadonlyMap<string, Float64Array>,
+  weight: string | undefined,
+): Map<string, CellUnit> {
+  const units = new Map<string, CellUnit>();
+  for (const [name, count] of durations) {
+    const all = numbers.get(name)!.reduce((sum, value) => sum + Number(!Number.isNaN(value)), 0);
+    units.set(name, { unit: unitInName(name) ?? 'ms', hasPlainNumbers: count < all });
+  }
+  if (weight !== undefined) {
+    const ofWeight = units.get(weight);
+    if (ofWeight === undefined) units.delete('weight');
+    else units.set('weight', ofWeight);
+  }
+  return units;
 }
 
 /** Gives the weights the name `weight`, and returns the name that they have in the file. */

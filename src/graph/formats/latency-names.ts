@@ -111,9 +111,3 @@ export function parseLatency(text: string): number {
   const unit = word && findUnit(word.toLowerCase());
   return unit ? Number(digits) * LATENCY_UNITS[unit] : Number.NaN;
 }
-
-/** Parses such a text as a value of an attribute, into the unit of its name, or else milliseconds. */
-export function parseLatencyOf(name: string, text: string): number {
-  const ms = parseLatency(text);
-  return Number.isNaN(ms) ? ms : ms / LATENCY_UNITS[unitInName(name) ?? 'ms'];
-}

@@ -2,7 +2,6 @@ import { inputError, type Place, quoted } from '../../base/errors/index.ts';
 import { integerOf, type Label } from '../builder.ts';
 import type { Collector } from './collector.ts';
 import { checkLabel } from './label.ts';
-import { parseLatencyOf } from './latency-names.ts';
 import { isNumeric } from './numeric-attributes.ts';
 
 /** The attributes of a node or an edge. Only texts, numbers and booleans are values; a list is none. */
@@ -68,18 +67,13 @@ export function collectListed(
   for (const edge of edges) {
     into.edge(nameOf(edge, 'source'), nameOf(edge, 'target'), edge.isArc);
     for (const [name, value] of edge.values) {
-      const number = numberOf(name, value);
-      if (!Number.isNaN(number) && !IDS.test(name)) into.edgeAttribute(name, number);
+      if (IDS.test(name)) continue;
+      if (isNumeric(value)) into.edgeAttribute(name, Number(value));
+      else if (typeof value === 'string') into.edgeDuration(name, value);
     }
   }
   if (isByLabel || nodes.every(({ label }) => label === undefined)) return format;
   return `${format}, nodes named by id because ${labels.has(undefined) ? 'some have no label' : 'labels repeat'}`;
-}
-
-/** Returns the number or the duration in the value of an attribute; NaN if it has neither. */
-function numberOf(name: string, value: unknown): number {
-  if (isNumeric(value)) return Number(value);
-  return typeof value === 'string' ? parseLatencyOf(name, value) : Number.NaN;
 }
 
 /** Adds the value of an attribute. One that has several, as in a dynamic graph, has none. */

@@ -43,6 +43,9 @@ const FILES = {
     ],
   }),
   'calls.csv': 'source,target,weight\nb,a,2\nb,c,0.5\nx,y,\n',
+  'titled.txt': '# round trips in seconds\na b 0.1\n',
+  'copied.csv': 'source,target,weight,rtt\na,b,100,100\n',
+  'units.csv': 'source,target,latency\na,b,50 ms\n',
   'ring.csv': '0,x\n1,y\n2,x\n',
   'strategies/mine.ts': `export default {
   summary: 'all alike', measures: [], parameters: {}, weigh: (_, __, out) => { out.fill(1); } };`,
@@ -79,6 +82,14 @@ const inCluster = (use: (cluster: ClusterFixture, folder: string) => Promise<voi
 function field(cluster: ClusterFixture, name: string, field: string): unknown {
   const { spec = {} } = cluster.find(SIMULATION, name);
   return (spec as Record<string, unknown>)[field];
+}
+
+/** Plans a simulation again, from the resources in a cluster. */
+function planInCluster(cluster: ClusterFixture, { name, graphs, seed }) {
+  const resource = cluster.find(GRAPH, graphs[0].source.name);
+  const graph = parseGraphResource(resource, 'Graph', () => undefined);
+  const { spec } = partsOf(simulationResource.parse(cluster.find(SIMULATION, name)).spec);
+  return planOn({ name, spec, place: 'spec' }, [graph], openStrategies(), seed);
 }
 
 async function refused(action: Promise<unknown>): Promise<string> {
@@ -327,18 +338,26 @@ test(
     };
     const [{ plan }] = (await bring(cluster, folder, ['gaps.json'], flags)).all;
     assert.equal([...plan.graphs[0].rates], [1, 2, 3]);
-    const graph = parseGraphResource(cluster.find(GRAPH, 'gaps'), 'Graph', () => undefined);
-    assert.is(graph.graph.nodeCount, 5);
-    const { spec } = partsOf(simulationResource.parse(cluster.find(SIMULATION, plan.name)).spec);
-    const again = await planOn(
-      { name: plan.name, spec, place: 'spec' },
-      [graph],
-      openStrategies(),
-      plan.seed,
-    );
-    assert.is(again.id, plan.id);
+    const again = await planInCluster(cluster, plan);
+    assert.equal([again.id, again.graphs[0].given.graph.nodeCount], [plan.id, 5]);
     // The Graph is recognized as the same.
     await bring(cluster, folder, ['gaps.json'], { ...flags, name: 'other' });
+  }),
+);
+
+test(
+  'a cluster has the latencies of a file whose title, cells or other columns say what they mean',
+  inCluster(async (cluster, folder) => {
+    for (const [file, more] of [
+      ['titled.txt'],
+      ['copied.csv'],
+      ['units.csv', { latencyUnit: 's' }],
+    ]) {
+      const flags = { latency: 'edges', protocol: 'flood', ...more };
+      const [{ plan }] = (await bring(cluster, folder, [file], flags)).all;
+      const again = await planInCluster(cluster, plan);
+      assert.equal([again.id, again.graphs[0].latency.delays[0]], [plan.id, 50_000], file);
+    }
   }),
 );
 

@@ -10,6 +10,7 @@ import {
   type SimulationSpec,
   simulationResource,
 } from '../../../simulation/plan/index.ts';
+import { withStatedMeaning } from '../../../simulation/plan/latency/edges.ts';
 import { openStrategies } from '../../../simulation/plugins/index.ts';
 import {
   type Cluster,
@@ -87,10 +88,14 @@ export async function submit(
     const graphs = plan.spec.nodes ? [] : plan.graphs.map(({ given }) => given);
     const matchLabels = selectorOf(simulation, graphs);
     const deployment = deploymentOf(asked, options);
-    const resource = simulationResourceOf(simulation, {
-      ...{ matchLabels, deployment },
-      seed: drawn ? seed : null,
-    });
+    const spec = graphs.reduce(
+      (stated, graph) => withStatedMeaning(stated, plan.spec, graph),
+      simulation.spec,
+    );
+    const resource = simulationResourceOf(
+      { ...simulation, spec },
+      { matchLabels, deployment, seed: drawn ? seed : null },
+    );
     const found = existing.get(plan.name);
     return { asked, graphs, matchLabels, deployment, resource, found };
   });

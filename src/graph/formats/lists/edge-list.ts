@@ -1,7 +1,7 @@
 import { quoted } from '../../../base/errors/index.ts';
 import type { Label } from '../../builder.ts';
 import type { About, Collector } from '../collector.ts';
-import { parseLatency, parseLatencyOf } from '../latency-names.ts';
+import { parseLatency } from '../latency-names.ts';
 import { isInteger, isNumber, MISSING } from '../tables/cells.ts';
 import {
   filledCount,
@@ -180,9 +180,9 @@ function findNumbers(layout: Layout, into: Collector) {
     weight: isInteger(`${weight}`) ? nameOf(columnOf(layout, weight, 'weight')) : undefined,
     addNumbers(row: Row): void {
       for (let at = 0; at < columns.length; at++) {
-        let value = numberAt(row, columns[at]);
-        if (Number.isNaN(value)) value = parseLatencyOf(attributes[at], textAt(row, columns[at]));
+        const value = numberAt(row, columns[at]);
         into.edgeAttribute(attributes[at], value);
+        if (Number.isNaN(value)) into.edgeDuration(attributes[at], textAt(row, columns[at]));
       }
       if (hasQuotes) return;
       const data = textAt(row, row.count - 1);

@@ -5,6 +5,8 @@ import {
   findLatencyNames,
   isOtherMeasure,
   roundTripMentions,
+  unitInName,
+  unitsInText,
 } from '../../../graph/formats/latency-names.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import { LATENCY_OF, latenciesByEntry } from '../../../graph/listed-edges.ts';
@@ -73,14 +75,10 @@ export function withEdgeMeaning(
 ): SimulationSpec {
   const named = latencyColumn === undefined ? spec : { ...spec, latency: `edges:${latencyColumn}` };
   const all = graphs.map((source) => {
-    const name = findOriginalName(source, findEdgeAttribute(named, source));
-    const found = findMeaning({ file: source.file, name, title: source.title }, given, (text) =>
-      warnings.push(text),
-    );
+    const { roundTrip, latencyUnit } = findEdgeMeaning(named, source, given, warnings);
     return {
-      roundTrip: given.roundTrip ?? (found.roundTrip || undefined),
-      latencyUnit:
-        given.latencyUnit ?? (found.latencyUnit === 'ms' ? undefined : found.latencyUnit),
+      roundTrip: given.roundTrip ?? (roundTrip || undefined),
+      latencyUnit: latencyUnit === 'ms' && given.latencyUnit !== 'ms' ? undefined : latencyUnit,
     };
   });
   const other = all.findIndex((meaning) => JSON.stringify(meaning) !== JSON.stringify(all[0]));
@@ -89,6 +87,48 @@ export function withEdgeMeaning(
     `the latencies of the graphs ${graphs[0].name} and ${graphs[other].name} differ in their unit, or in being round trips: run these graphs one by one`,
     FIELD,
   );
+}
+
+/** Returns what the numbers of a graph's edges mean. Cells such as "30 ms" keep their unit, whatever else is said. */
+function findEdgeMeaning(
+  spec: SimulationSpec,
+  source: GraphSource,
+  given: Meaning,
+  warnings: string[],
+): Meaning {
+  const { file, title } = source;
+  const attribute = findEdgeAttribute(spec, source);
+  const name = findOriginalName(source, attribute);
+  const cells = source.cellUnits?.get(attribute);
+  const latencyUnit = cells?.hasPlainNumbers === false ? cells.unit : given.latencyUnit;
+  if (given.latencyUnit !== undefined && given.latencyUnit !== latencyUnit)
+    warnings.push(`${file}: --latency-unit has no effect: each ${quoted(name)} has its own unit`);
+  const warn = (text: string) => warnings.push(text);
+  const meaning = findMeaning({ file, name, title }, { ...given, latencyUnit }, warn);
+  if (cells === undefined || cells.unit === (meaning.latencyUnit ?? 'ms')) return meaning;
+  throw graphError(
+    file,
+    `some edges have ${quoted(name)} with a unit, and others as a plain number in ${meaning.latencyUnit ?? 'ms'}: write all with a unit, or all without`,
+    FIELD,
+  );
+}
+
+/**
+ * Returns a requested spec for a Graph resource. That has only the numbers of the edges, so the spec must state what the
+ * title, the cells or other attributes of the file said about them.
+ *
+ * @param planned the spec of the plan on the file
+ */
+export function withStatedMeaning(
+  spec: SimulationSpec,
+  planned: SimulationSpec,
+  source: GraphSource,
+): SimulationSpec {
+  if (parseForm(planned).kind !== 'edges') return spec;
+  const name = findEdgeAttribute(planned, source);
+  const ofResource = findMeaning({ file: source.file, name }, spec, () => {});
+  if (oneWayFactor(ofResource) === oneWayFactor(planned)) return spec;
+  return { ...spec, roundTrip: planned.roundTrip, latencyUnit: planned.latencyUnit };
 }
 
 /**
@@ -130,9 +170,13 @@ export function edgeLatency(
   }
   const original = findOriginalName(source, name);
   warnings.push(...unusedNumbers(spec, source, original));
+  // A spec leaves out one-way milliseconds, whether the file states them or not.
+  const { title = '', cellUnits } = source;
+  const isOneWay = [original, title].flatMap(roundTripMentions)[0] === false;
+  const unit = cellUnits?.get(name)?.unit ?? unitInName(original) ?? unitsInText(title)[0];
   const meaning: Meaning = {
-    roundTrip: spec.roundTrip ?? (roundTripMentions(original)[0] === false ? false : undefined),
-    latencyUnit: spec.latencyUnit ?? 'ms',
+    roundTrip: spec.roundTrip ?? (isOneWay ? false : undefined),
+    latencyUnit: spec.latencyUnit ?? (unit === 'ms' ? unit : undefined),
   };
   const range = delayRange(delays);
   // Weights need not be times at all, so their size says nothing.

@@ -99,6 +99,8 @@ test('converts the numbers of edges as their name says, unless settings do', asy
     ['min_ms,avg_ms,jitter_ms', '1,2,3', {}, 2],
     ['min_ms,avg_ms', '1,2', { latencyColumn: 'min_ms' }, 1],
     ['weight,rtt', '80,80', {}, 40],
+    ['latency', '30 ms', { latencyUnit: 's' }, 30],
+    ['delay_s', '30 ms', { latencyUnit: 'ms' }, 30],
   ]) {
     const text = `source,target,${column}\na,b,${cell}\n`;
     const { graphs } = await planOf('g.csv', text, { latency: 'edges', ...fields });
@@ -113,6 +115,28 @@ test('converts the numbers of edges as their name says, unless settings do', asy
   const { warnings, spec } = await planOf('g.txt', PATH, { latency: '50ms', roundTrip: true });
   assert.match(warnings[0], /--round-trip.*no effect with the latency 50ms/);
   assert.is(spec.roundTrip, undefined);
+});
+
+test('the unit in a cell wins over the title, and a mix with other units is refused', async () => {
+  const edges = { latency: 'edges' };
+  const head = '# in microseconds\nsource,target,latency\n';
+  const { graphs } = await planOf('g.csv', `${head}a,b,1500 us\n`, edges);
+  assert.is(graphs[0].latency.delays[0], 1500);
+  const mixed = `${head}a,b,1500 us\nb,c,1500\n`;
+  assert.match(await problemOf(planOf('g.csv', mixed, edges)), /plain number in us: write all/);
+  const inMs = await planOf('g.csv', mixed, { ...edges, latencyUnit: 'ms' });
+  assert.equal([...inMs.graphs[0].latency.delays], [1500, 1500, 1_500_000, 1_500_000]);
+});
+
+test('says what it assumes about the numbers of edges, and only that', async () => {
+  const plan = (title: string) =>
+    planOf('g.csv', `${title}source,target,latency\na,b,300\n`, { latency: 'edges' });
+  const silent = await plan('');
+  assert.match(silent.graphs[0].latencySummary, 'taken as ms (--latency-unit), not halved (--');
+  assert.match(silent.warnings[0], 'long for one way');
+  const stated = await plan('# one-way times in ms\n');
+  assert.match(stated.graphs[0].latencySummary, 'in ms, not halved; 300 ms one way');
+  assert.equal([stated.warnings, stated.id], [[], silent.id]);
 });
 
 test('places nodes without coordinates on the great circle between their neighbors', async () => {
