@@ -407,7 +407,7 @@ export const SETTINGS = {
   latencyColumn: {
     schema: text.min(1),
     help: 'the column of a table with the latencies, by name or by number from 1; or the attribute of edges',
-    defaultText: 'the mean or the median, if there are several',
+    defaultText: 'the one that is named like a latency, a mean or a median',
     role: 'other',
     modes: TIME,
     column: null,

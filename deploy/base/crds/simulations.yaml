@@ -968,7 +968,7 @@ spec:
                     - us
                     - ns
                 latencyColumn:
-                  description: "the column of a table with the latencies, by name or by number from 1; or the attribute of edges (default: the mean or the median, if there are several)"
+                  description: "the column of a table with the latencies, by name or by number from 1; or the attribute of edges (default: the one that is named like a latency, a mean or a median)"
                   type: string
                   minLength: 1
                   maxLength: 1000

@@ -1083,7 +1083,7 @@ spec:
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
                 latencyColumn:
-                  description: "the column of a table with the latencies, by name or by number from 1; or the attribute of edges (default: the mean or the median, if there are several)"
+                  description: "the column of a table with the latencies, by name or by number from 1; or the attribute of edges (default: the one that is named like a latency, a mean or a median)"
                   maxLength: 1000
                   minLength: 1
                   type: string

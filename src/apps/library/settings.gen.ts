@@ -238,7 +238,7 @@ export interface SettingOptions {
   readonly roundTrip?: boolean;
   /** the unit of the latencies of a table or of edges (default: what their header, title or name says, or else ms) */
   readonly latencyUnit?: "s" | "ms" | "us" | "ns";
-  /** the column of a table with the latencies, by name or by number from 1; or the attribute of edges (default: the mean or the median, if there are several) */
+  /** the column of a table with the latencies, by name or by number from 1; or the attribute of edges (default: the one that is named like a latency, a mean or a median) */
   readonly latencyColumn?: string;
   /** mean of a random extra delay of each message (default: 0ms) */
   readonly jitter?: number | string;
