@@ -4,7 +4,7 @@ import { excerpt, inputError, quoted } from '../../base/errors/index.ts';
 import { isNumeric } from '../formats/numeric-attributes.ts';
 import type { Columns } from '../formats/tables/cells.ts';
 import { labelOf } from '../graph.ts';
-import { nodeNamesOf } from '../node-names.ts';
+import { type NodeNames, nodeNamesOf } from '../node-names.ts';
 import type { GraphSource } from '../source.ts';
 
 /** What a table has for each node. */
@@ -37,11 +37,7 @@ export function cellsFor(whole: Columns, source: GraphSource, quantity: Quantity
   const { noun, plural } = quantity;
   const { nodeCount } = graph;
   const names = nodeNamesOf(source);
-  const find = (cell: string) => {
-    const nodes = names.find(cell);
-    // CSV for spreadsheets has a quote before a text that would be a formula.
-    return nodes.length === 0 && /^'[=+\-@\t\r]/.test(cell) ? names.find(cell.slice(1)) : nodes;
-  };
+  const find = (cell: string) => findCell(names, cell);
   const table = withoutMargins(whole);
   const { file, columns, lines } = table;
   const chosen = columnsFor(table, source, quantity, find);
@@ -84,6 +80,12 @@ export function cellsFor(whole: Columns, source: GraphSource, quantity: Quantity
     `node ${names.describe(without)} of graph ${name} is missing: every node needs a ${noun}`,
     { place: file },
   );
+}
+
+/** Returns the nodes that a cell names. CSV for spreadsheets has a quote before a text that would be a formula. */
+export function findCell(names: NodeNames, cell: string): readonly number[] {
+  const nodes = names.find(cell);
+  return nodes.length === 0 && /^'[=+\-@\t\r]/.test(cell) ? names.find(cell.slice(1)) : nodes;
 }
 
 /** Column names for nodes. */

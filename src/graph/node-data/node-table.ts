@@ -16,7 +16,7 @@ import {
 import { labelOf } from '../graph.ts';
 import { nodeNamesOf } from '../node-names.ts';
 import type { GraphSource } from '../source.ts';
-import { NODE } from './cells.ts';
+import { findCell, NODE } from './cells.ts';
 
 /** Maximum number of nodes that a table describes. */
 const MAX_TABLE_NODES = 1_000_000;
@@ -206,7 +206,7 @@ export function withNamedRows(source: GraphSource, table: NodeTable, isPart: boo
     inputError(`nodeTable: ${problem}`, { field: 'spec.nodeTable' });
   const names = nodeNamesOf(source);
   const hasNodes = ([column, cells]: [string, readonly string[]]) =>
-    column !== table.countColumn && cells.every((cell) => names.find(cell).length === 1);
+    column !== table.countColumn && cells.every((cell) => findCell(names, cell).length === 1);
   const nodeColumn = table.nodeColumn ?? [...table.columns].slice(0, 1).find(hasNodes)?.[0];
   if (nodeColumn === undefined || table.countColumn !== undefined) {
     throw refuse(
@@ -215,7 +215,7 @@ export function withNamedRows(source: GraphSource, table: NodeTable, isPart: boo
   }
   const rows = new Map<string, number>();
   for (const [row, cell] of table.columns.get(nodeColumn)!.entries()) {
-    const nodes = names.find(cell).filter((node) => !isPart || labelOf(graph, node) === cell);
+    const nodes = findCell(names, cell).filter((node) => !isPart || labelOf(graph, node) === cell);
     if (nodes.length === 0 && isPart) continue;
     if (nodes.length !== 1) throw refuse(`${excerpt(cell) || '""'} ${names.problemOf(cell)}`);
     const label = labelOf(graph, nodes[0]);

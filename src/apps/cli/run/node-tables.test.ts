@@ -57,6 +57,12 @@ test('a table gives the nodes of a graph their attributes, also if only a part i
   assert.match(spec.nodeTable, /^node,class,upload \(Mbit\/s\)\na,slow,0.8\n/);
 });
 
+test('a table names a node with the quote that spreadsheets need before a formula', async () => {
+  const more = { 'signs.txt': '+a b\nb c\n', 'signs.csv': "node,class\n'+a,x\nb,y\n" };
+  const { spec, stderr } = await flood('signs.txt --node-table signs.csv --source class=x', more);
+  assert.is(spec?.nodeTable, 'node,class\n+a,x\nb,y\n', stderr);
+});
+
 test("Shadow's bandwidths are uplinks", async () => {
   const nodes = ['8 Mbit', '1000 Kibit'].map(
     (rate, id) => `node [ id ${id} host_bandwidth_up "${rate}" ]`,
