@@ -77,10 +77,13 @@ const LONGEST_KEY = 317;
 /** Maximum length of the text that names the sources. */
 export const LONGEST_SOURCE = 10_000;
 
-/** Returns what rows and comparisons call a node table: the beginning of its hash, such as table:3fa9c1d2. */
-function nodeTableName(table: string): string {
+/** Matches the name of a file with a table. */
+export const TABLE_FILE = /\.(csv|tsv|txt|md|xlsx|gz)$/i;
+
+/** Returns what rows and comparisons call a table of nodes or latencies: the beginning of its hash, such as table:3fa9c1d2. */
+export function tableName(content: string): string {
   const hash = createSha256();
-  hash.update(table);
+  hash.update(content);
   return `table:${bytesToHex(hash.digest()).slice(0, 8)}`;
 }
 
@@ -133,7 +136,7 @@ const positiveTime = { ...time, schema: amountIn('duration', { ...TIMES, least: 
 /** A duration or a range of two gets its one text. The planner reads all other texts. */
 const latency = withUnit((text, refuse) => {
   if (text.trim() === '') return refuse('it is empty: give a duration, such as 50ms');
-  if (!/^-?\.?\d/.test(text.trim()) || /\.(csv|tsv|txt|md|xlsx|gz)$|[/\\]/i.test(text)) return text;
+  if (!/^-?\.?\d/.test(text.trim()) || TABLE_FILE.test(text) || /[/\\]/.test(text)) return text;
   const ends = text.split('..');
   const problem = ends.map((end) => amountProblem(end, 'duration', TIMES)).find(Boolean);
   if (problem)
@@ -360,7 +363,7 @@ export const SETTINGS = {
     help: 'a table with attributes of the nodes, such as region, latitude, longitude, upload or class. Without a graph, each row is a node, or a group of nodes if it has a count. Flags and studies name a file; elsewhere it is the text in CSV',
     role: 'condition',
     flag: 'file',
-    text: (table?: string) => (table === undefined ? 'none' : nodeTableName(table)),
+    text: (table?: string) => (table === undefined ? 'none' : tableName(table)),
   },
   peers: {
     schema: z.int().min(1).max(10_000),

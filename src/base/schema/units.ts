@@ -16,12 +16,12 @@ const SPELLINGS: ReadonlyMap<string, string> = new Map([
   ...Object.entries({ bps: 'bit', kbps: 'kbit', Kbps: 'kbit', Mbps: 'Mbit', Gbps: 'Gbit' }),
 ]);
 
-/** Units that are read but never written, with their factors. Go has the first, and Shadow the others. */
-const READ_ONLY = {
-  duration: { ns: 1e-3 },
-  size: {},
-  rate: { Kibit: 2 ** 10, Mibit: 2 ** 20, Gibit: 2 ** 30 },
-} as const;
+/** The factors of all units that are read. Go's `ns` and Shadow's binary rates are never written. */
+const READABLE: Readonly<Record<Dimension, Readonly<Record<string, number>>>> = {
+  duration: { ...UNITS.duration, ns: 1e-3 },
+  size: UNITS.size,
+  rate: { ...UNITS.rate, Kibit: 2 ** 10, Mibit: 2 ** 20, Gibit: 2 ** 30 },
+};
 
 /** Returns the units of a dimension. */
 export function unitsOf(dimension: Dimension): string[] {
@@ -34,10 +34,7 @@ export function unitsOf(dimension: Dimension): string[] {
  * @returns whole microseconds, bytes or bits per second; null if the text is no such amount, or rounds to 0
  */
 export function amountOf(text: string, dimension: Dimension): number | null {
-  const factors: Readonly<Record<string, number>> = {
-    ...UNITS[dimension],
-    ...READ_ONLY[dimension],
-  };
+  const factors = READABLE[dimension];
   const terms = dimension === 'duration' ? text.trim().split(/(?<=[a-z])(?=\.?\d)/) : [text.trim()];
   let [sum, previous] = [0, Infinity];
   for (const term of terms) {

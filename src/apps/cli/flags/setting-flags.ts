@@ -13,6 +13,7 @@ import {
   type SettingName,
   type SimulationSpec,
   settingsWhere,
+  TABLE_FILE,
   valuesOf,
 } from '../../../model/settings.ts';
 import { valueOfText } from '../../../model/strategies/parameters.ts';
@@ -212,14 +213,14 @@ function withRanges(text: string): string[] {
 }
 
 /** The beginning of a latency. What follows a list of regions and does not begin like this is another region. */
-const LATENCY =
-  /^-?[\d.]+ ?[a-zµμ]*(\.\.|$)|^(\d+[hms]){2}|^(edges|regions)(:|$)|^distance$|\.(csv|tsv|txt|md|xlsx|gz)$|^$/i;
+const LATENCY = /^-?[\d.]+ ?[a-zµμ]*(\.\.|$)|^(\d+[hms]){2}|^(edges|regions)(:|$)|^distance$|^$/i;
 
 /** Splits a list of latencies, in which regions:A,B,C is one. */
 function latencies(text: string): string[] {
   const values: string[] = [];
   for (const item of listFlag(text)) {
-    const isRegion = values.at(-1)?.startsWith('regions:') && !LATENCY.test(item);
+    const isLatency = LATENCY.test(item) || TABLE_FILE.test(item);
+    const isRegion = values.at(-1)?.startsWith('regions:') && !isLatency;
     values.push(isRegion ? `${values.pop()},${item}` : item);
   }
   return values;

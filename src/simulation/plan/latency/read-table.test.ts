@@ -108,6 +108,14 @@ test('warns if one-way times look like round trips, until a flag decides', async
   assert.not.match((await read('a,b,340\n', { roundTrip: false })).said, '\n');
 });
 
+test('warns once of the sites that are on only one side of a matrix', async () => {
+  const { names, said } = await read(',a,b,paris\na,1,2,3\nb,2,1,4\ntokyo,5,6,7\n');
+  assert.equal(names, ['a', 'b', 'paris', 'tokyo']);
+  const [, ...warnings] = said.split('\n');
+  assert.is(warnings.length, 1);
+  assert.match(warnings[0], 'no column for "tokyo", and a column but no row for "paris"');
+});
+
 test('estimates a few missing pairs by the fastest relay', async () => {
   const { ms, said } = await read('a,b,1\na,c,2\nb,c,2\nb,d,9\nc,d,5\n');
   assert.is(ms[0][3], 7);

@@ -43,7 +43,7 @@ import {
   type Meaning,
   oneWayFactor,
 } from './meaning.ts';
-import { tableName } from './regions.ts';
+import { regionTableName } from './regions.ts';
 import { completeTable, createSamples } from './samples.ts';
 import { createSites, type Sites } from './sites.ts';
 
@@ -88,11 +88,11 @@ async function readRegions(
   const layout = findLayout(table, reading.latencyColumn);
   const meaning = findTableMeaning(table, layout, reading, warn);
   const reader = createCellReader(table, meaning);
-  await (layout.kind === 'pairs'
-    ? readPairs(table, layout, reader)
-    : readMatrix(table, layout, reader));
+  if (layout.kind === 'pairs') await readPairs(table, layout, reader);
+  const sides = layout.kind === 'matrix' ? await readMatrix(table, layout, reader) : null;
   const { sites, samples } = reader;
   const { names: all, siteOf } = sites.resolve();
+  const { columnless = [], rowless = [] } = sides ? findUnmatched(table, sites, siteOf, sides) : {};
   const refuse = (problem: string) => inputError(problem, { place: file });
   if (samples.size() === 0) throw refuse(`the table has no latencies: ${LATENCY_TABLE.form}`);
   const { ms, hasRepeats, failures } = samples.medians(siteOf, all.length);
@@ -106,15 +106,20 @@ async function readRegions(
     describeMeaning(reader.hasOnlyUnits() ? { ...meaning, latencyUnit: 'ms' } : meaning, range),
     zeros > 0 && `${zeros} zero${zeros === 1 ? '' : 's'} read as missing`,
     leftOut.length > 0 && `left out without data: ${quotedList(leftOut)}`,
-    `called ${tableName(regions)} in results`,
+    `called ${regionTableName(regions)} in results`,
   ];
   onRead(`${file}: ${clauses.filter(Boolean).join('; ')}`);
   for (const warning of warnings) table.warn(warning);
-  const rowless =
-    layout.kind === 'matrix' ? sites.onlyReceivers().filter((name) => !leftOut.includes(name)) : [];
-  if (rowless.length > 0)
+  const [rows, columns] = [columnless, rowless].map((some) =>
+    some.filter((name) => !leftOut.includes(name)),
+  );
+  const unmatched = [
+    rows.length > 0 && `a row but no column for ${quotedList(rows)}`,
+    columns.length > 0 && `a column but no row for ${quotedList(columns)}`,
+  ].filter(Boolean);
+  if (unmatched.length > 0)
     table.warn(
-      `${quotedList(rowless)}: a column without a row is read as a site. If it is none, remove it.`,
+      `the matrix has ${unmatched.join(', and ')}. Each is read as a site: remove what is none, and spell each site in one way.`,
     );
   if (layout.kind === 'matrix' && reading.latencyColumn !== undefined)
     table.warn('--latency-column has no effect: this table is a matrix.');
@@ -229,11 +234,18 @@ function readPairs(
   });
 }
 
+/** The spellings of the sites on both sides of a matrix. */
+interface Sides {
+  /** The line of each sender. */
+  readonly lines: ReadonlyMap<number, number>;
+  readonly receivers: readonly number[];
+}
+
 async function readMatrix(
   table: Table,
   { header, from, columns }: MatrixLayout,
   { sites, add }: CellReader,
-): Promise<void> {
+): Promise<Sides> {
   const { firstLine, error } = table;
   const hasBothNames = header !== null && from !== null;
   const receivers = columns.map((column, index) => {
@@ -246,7 +258,6 @@ async function readMatrix(
       `a matrix without names on both sides needs as many rows as columns, but this one has ${rows} rows of ${columns.length} numbers: ${LATENCY_TABLE.form}`,
       line,
     );
-  /** The line of each sender. */
   const lines = new Map<number, number>();
   await forEachDataRow(table, header !== null, (row) => {
     const name = from === null ? null : textAt(row, from);
@@ -265,31 +276,28 @@ async function readMatrix(
     for (let at = 0; at < columns.length; at++) add(row, columns[at], sender, receivers[at]);
   });
   if (!hasBothNames && lines.size < columns.length) throw notSquare(`${lines.size}`);
-  checkRowNames(table, sites, receivers, lines);
+  return { lines, receivers };
 }
 
-/** Warns of a row without a column, and refuses it if it seems misspelled, since it would become a second site. */
-function checkRowNames(
-  { error, warn }: Table,
-  sites: Sites,
-  receivers: readonly number[],
-  lines: ReadonlyMap<number, number>,
-): void {
-  const { siteOf } = sites.resolve();
+/** Returns the names that are on only one side of a matrix. Refuses a misspelled one, since it would become a second site. */
+function findUnmatched(
+  { error }: Table,
+  { nameOf }: Sites,
+  siteOf: readonly number[],
+  { lines, receivers }: Sides,
+): { columnless?: string[]; rowless?: string[] } {
   const lacking = (some: readonly number[], others: readonly number[]) => {
     const known = new Set(others.map((spelling) => siteOf[spelling]));
     return some.filter((spelling) => !known.has(siteOf[spelling]));
   };
-  const strays = lacking([...lines.keys()], receivers);
-  if (strays.length === 0) return;
-  const stray = sites.nameOf(strays[0]);
-  const rowless = lacking(receivers, [...lines.keys()]).map(sites.nameOf);
-  const unmatched =
-    rowless.length === 0
-      ? ''
-      : `, and the column ${quoted(rowless[0])} has no row: if they are one site, spell it the same`;
-  const problem = `the row ${quoted(stray)} has no column${unmatched}`;
-  if (strays.length === 1 && rowless.length === 1 && nearest(stray, rowless) !== null)
-    throw error(problem, lines.get(strays[0]));
-  warn(`${problem}. Each row and each column is read as a site.`);
+  const senders = [...lines.keys()];
+  const strays = lacking(senders, receivers);
+  const columnless = strays.map(nameOf);
+  const rowless = lacking(receivers, senders).map(nameOf);
+  if (strays.length !== 1 || rowless.length !== 1 || nearest(columnless[0], rowless) === null)
+    return { columnless, rowless };
+  throw error(
+    `the row ${quoted(columnless[0])} has no column, and the column ${quoted(rowless[0])} has no row: if they are one site, spell it the same`,
+    lines.get(strays[0]),
+  );
 }

@@ -1,12 +1,10 @@
 /** Latencies by region: the table that a simulation uses, and the region of each node. */
 
-import { bytesToHex } from '@noble/hashes/utils.js';
 import { inputError, quoted } from '../../../base/errors/index.ts';
-import { createSha256 } from '../../../base/runtime/sha256.ts';
 import { type GraphSource, labelOf } from '../../../graph/index.ts';
 import { attributeTexts, findAttribute } from '../../../graph/node-data/attributes.ts';
 import { usedTexts } from '../../../graph/source.ts';
-import type { SimulationSpec } from '../../../model/settings.ts';
+import { type SimulationSpec, tableName } from '../../../model/settings.ts';
 import {
   createRegionSearch,
   createRegions,
@@ -58,17 +56,15 @@ export function withRegions(
   const named = argument === undefined ? 'regions' : `regions:${used.names}`;
   return {
     ...spec,
-    latency: custom === undefined ? named : tableName(used),
+    latency: custom === undefined ? named : regionTableName(used),
     regions: byName ? { ...used, byName } : used,
   };
 }
 
 /** Returns the latency that stands for a custom table in rows, such as table:3fa9c1d2. */
-export function tableName(regions: Regions): string {
-  const hash = createSha256();
-  hash.update(JSON.stringify([regions.names, regions.packed ? [] : [...checkTable(regions)]]));
-  hash.update(regions.packed ?? '');
-  return `table:${bytesToHex(hash.digest()).slice(0, 8)}`;
+export function regionTableName(regions: Regions): string {
+  const { names, packed = '' } = regions;
+  return tableName(JSON.stringify([names, packed ? [] : [...checkTable(regions)]]) + packed);
 }
 
 /** Packed tables take 50 MB, so the simulations of a sweep share the delays of the latest one. */

@@ -13,8 +13,6 @@ export interface Sites {
   addRow(spelling: number, name: string | null, line: number): number;
   /** Notes that the table has a latency between two spellings. */
   connect(from: number, to: number): void;
-  /** Returns the names that the table has only for receivers. */
-  onlyReceivers(): string[];
   /** Returns the names of the sites, and the site of each spelling. Throws GossipError `input` if they are too many. */
   resolve(): { readonly names: readonly string[]; readonly siteOf: readonly number[] };
 }
@@ -83,10 +81,6 @@ export function createSites({ error }: Table): Sites {
       if (from !== to && spellings[from].alike === spellings[to].alike)
         connected.set((from << 16) | to, [spellings[from], spellings[to]]);
     },
-    onlyReceivers: () =>
-      spellings
-        .filter(({ alike }) => !alike.some(({ isSender }) => isSender))
-        .map(({ name }) => name),
     resolve() {
       for (const [from, to] of connected.values())
         if (to.isSender || from.isReceiver) from.isDistinct = to.isDistinct = true;
