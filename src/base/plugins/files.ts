@@ -1,7 +1,6 @@
-import { readdirSync, realpathSync, statSync } from 'node:fs';
+import { readdirSync, statSync } from 'node:fs';
 import { registerHooks } from 'node:module';
 import { join, parse, resolve } from 'node:path';
-import { pathToFileURL } from 'node:url';
 import { stripVTControlCharacters } from 'node:util';
 import type { z } from 'zod';
 import { inputError, nearest } from '../errors/index.ts';
@@ -14,7 +13,7 @@ import {
   type PluginSource,
   type Registry,
 } from './registry.ts';
-import { readSources, type Source } from './sources.ts';
+import { PROVIDED_MODULE, readSources, type Sources } from './sources.ts';
 
 /**
  * Opens the registry of a kind with the custom code in these directories. A file runs only when it is loaded.
@@ -105,8 +104,7 @@ export async function loadPluginFile<Code>(
   };
   const mismatch = wanted === undefined ? null : findMismatch(hashes, wanted, noun);
   if (mismatch !== null) throw inputError(`${file} was not run: ${mismatch}`);
-  const run = () =>
-    importCode(file, sources.entry.bytes, fingerprint(hashes)!, [...sources.imports.values()]);
+  const run = () => importCode(sources, fingerprint(hashes)!);
   const module = await withDefaultSignals(run).catch((cause) => {
     throw inputError(`${file} cannot be loaded: ${describeThrown(cause)}`, { cause });
   });
@@ -156,28 +154,30 @@ function messageOf(issue: z.core.$ZodIssue): string {
  * @param version the fingerprint of the code
  */
 export async function importCode(
-  file: string,
-  bytes: Uint8Array,
+  { entry, imports, needsProvided }: Sources,
   version: string,
-  imports: readonly Source[] = [],
 ): Promise<Readonly<Record<string, unknown>>> {
-  const entry = { url: pathToFileURL(realpathSync(file)).href, bytes };
   const query = `?sha256=${version}`;
   const isDeno = 'Deno' in globalThis;
-  if (isDeno && imports.length === 0) return import(entry.url + query);
-  const code = new Map([entry, ...imports].map(({ url, bytes }) => [url + query, bytes]));
+  if (isDeno && imports.size === 0 && !needsProvided) return import(entry.url + query);
+  const code = new Map([entry, ...imports.values()].map(({ url, bytes }) => [url + query, bytes]));
+  // A package can import itself by its name.
+  const provided = needsProvided && import.meta.resolve(PROVIDED_MODULE);
   const hooks = registerHooks({
     resolve(specifier, context, next) {
+      if (provided && specifier === PROVIDED_MODULE) return { url: provided, shortCircuit: true };
       const resolved = next(specifier, context);
       const url = resolved.url + query;
       return code.has(context.parentURL ?? '') && code.has(url) ? { ...resolved, url } : resolved;
     },
-    load: isDeno
-      ? undefined
-      : (url, context, next) => {
-          const loaded = next(url, context);
-          return code.has(url) ? { ...loaded, source: code.get(url) } : loaded;
-        },
+    // Without this hook, Deno refuses an unknown package before it asks the other one.
+    load:
+      isDeno && !needsProvided
+        ? undefined
+        : (url, context, next) => {
+            const loaded = next(url, context);
+            return code.has(url) && !isDeno ? { ...loaded, source: code.get(url) } : loaded;
+          },
   });
   try {
     return await import(entry.url + query);

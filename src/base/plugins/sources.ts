@@ -19,7 +19,12 @@ export interface Source {
 export interface Sources {
   readonly entry: Source;
   readonly imports: ReadonlyMap<string, Source>;
+  /** Whether one of them imports PROVIDED_MODULE. */
+  readonly needsProvided: boolean;
 }
+
+/** The module that custom code gets from the running program, so that it needs no project around it. */
+export const PROVIDED_MODULE = 'gossip/protocols';
 
 const LOCAL_SPECIFIER = /^(\.{0,2}\/|file:)/;
 const SCRIPT = /\.[cm]?[jt]sx?$/;
@@ -36,9 +41,11 @@ export async function readSources(file: string): Promise<Sources> {
   });
   const entryPath = posix.basename(entry.url);
   const sources = new Map([[entryPath, entry]]);
+  let needsProvided = false;
   // The loop also visits the files that it adds.
   for (const [importerPath, importer] of sources) {
     for (const specifier of await findSpecifiers(importer)) {
+      needsProvided ||= specifier === PROVIDED_MODULE;
       if (!LOCAL_SPECIFIER.test(specifier) || specifier.includes('/node_modules/')) continue;
       const url = URL.parse(specifier, importer.url);
       const source = url && (await readSource(url).catch(() => null));
@@ -61,7 +68,7 @@ export async function readSources(file: string): Promise<Sources> {
     }
   }
   sources.delete(entryPath);
-  return { entry, imports: sources };
+  return { entry, imports: sources, needsProvided };
 }
 
 async function readSource(file: string | URL): Promise<Source> {

@@ -7,6 +7,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GossipError } from '../../base/errors/errors.ts';
 import { importCode } from '../../base/plugins/files.ts';
+import { readSources } from '../../base/plugins/sources.ts';
 import { knowledge } from '../../model/strategies/described.ts';
 import type { Learning, Measure } from '../../model/strategies/strategy.ts';
 import { openStrategies } from './index.ts';
@@ -108,7 +109,9 @@ test('runs the code that was hashed, even if the file has changed since; finds i
   const code = Buffer.from("import { two } from './beside.ts';\nexport default two as number;");
   // The file is read again.
   if ('Deno' in globalThis) writeFileSync(file, code);
-  assert.is((await importCode(file, code, 'a')).default, 2);
+  const { entry, ...others } = await readSources(file);
+  const sources = { entry: { ...entry, bytes: code }, ...others };
+  assert.is((await importCode(sources, 'a')).default, 2);
 });
 
 test('loads the current version of an edited strategy', async ({ directory }) => {
