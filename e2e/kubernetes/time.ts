@@ -38,8 +38,11 @@ const table = file('table.csv', 'paris,ohio,45\nparis,tokyo,110\nohio,tokyo,75\n
 mkdirSync(join(folder, 'protocols'));
 file(
   'protocols/relay.js',
-  `export default {
+  `import { pow } from 'gossip/protocols';
+export default {
   summary: 'a node forwards a new item to all its neighbors',
+  description: { caveats: [{ text: 'items cross each edge' }] },
+  estimateCost: () => ({ heap: { node: pow(2, 3) } }),
   publish(node, item) {
     for (const peer of node.neighbors()) node.send(peer, item, node.itemBytes);
   },

@@ -1,9 +1,11 @@
 // node scripts/modules/check.ts: checks that src/ follows rules.ts. Prints each problem, and exits with 1 if there is one.
-import { globSync } from 'node:fs';
-import { dirname, relative } from 'node:path';
+import { globSync, readFileSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { cruise, type ICruiseResult, type IModule } from 'dependency-cruiser';
-import { IN_BROWSERS, RULES, TESTS } from './rules.ts';
+import { transformSync } from 'esbuild';
+import { TIMED_PROTOCOLS } from '../../src/model/protocols/timed-protocols.ts';
+import { CORRECTIONS, IN_BROWSERS, PROTOCOL_NEUTRAL, RULES, TESTS } from './rules.ts';
 
 /** Maximum number of files in a folder, without tests. Larger folders need subfolders. */
 const MOST_FILES = 25;
@@ -48,6 +50,7 @@ export async function checkModules(folder: string): Promise<Checked> {
           `${rule.name}: ${[from, ...(cycle?.map(({ name }) => name) ?? [to])].join(' → ')}`,
       ),
       ...nodeModulesInBrowsers(modules),
+      ...namedProtocols(folder, files),
       ...crowded(files),
     ],
   };
@@ -71,6 +74,21 @@ function nodeModulesInBrowsers(modules: readonly IModule[]): string[] {
     }
   }
   return problems;
+}
+
+/** Finds the names of built-in timed protocols in code that must treat all protocols alike. Comments may have them. */
+function namedProtocols(folder: string, files: readonly string[]): string[] {
+  const names = new RegExp(`\\b(${Object.keys(TIMED_PROTOCOLS).join('|')})\\b`, 'i');
+  return files
+    .filter((file) => PROTOCOL_NEUTRAL.test(file) && isCode(file) && !TESTS.test(file))
+    .filter((file) => file !== CORRECTIONS)
+    .flatMap((file) => {
+      const text = readFileSync(join(folder, file), 'utf8');
+      if (!names.test(text)) return [];
+      const { code } = transformSync(text, { loader: 'ts', minifyWhitespace: true });
+      const [name] = names.exec(code) ?? [];
+      return name === undefined ? [] : `no knowledge of a built-in protocol: ${file} names ${name}`;
+    });
 }
 
 function crowded(files: readonly string[]): string[] {

@@ -64,6 +64,24 @@ const BREACHES: readonly (readonly [rule: string, files: Files, message: string]
     'src/engine/read.ts → src/graph/measures/index.ts → fs',
   ],
   [
+    'built-in protocols import only gossip/protocols',
+    { 'src/model/protocols/builtin/wide.ts': "import '../../../graph/graph.ts';" },
+    'src/model/protocols/builtin/wide.ts → src/graph/graph.ts',
+  ],
+  [
+    'no knowledge of a built-in protocol',
+    { 'src/analysis/imports.ts': "import '../model/protocols/builtin/wide.ts';" },
+    'src/analysis/imports.ts → src/model/protocols/builtin/wide.ts',
+  ],
+  [
+    'no knowledge of a built-in protocol',
+    {
+      'src/cluster/named.ts':
+        '// Unlike flood.\nexport const probes = (name) => /^swim/.test(name);',
+    },
+    'src/cluster/named.ts names swim',
+  ],
+  [
     'only tests import test files',
     { 'src/engine/tried.ts': "import './host.fixture.ts';" },
     'src/engine/tried.ts → src/engine/host.fixture.ts',

@@ -9,6 +9,14 @@ export const IN_BROWSERS = /^src\/(model|engine|apps\/library|apps\/page\/(repla
 /** Files for tests and builds only. */
 export const TESTS = /\.(test|fixture|conformance)\.tsx?$|\/testing\/|\/vite\.config\.ts$/;
 
+/** The built-in protocols. */
+const BUILT_IN = '^src/model/protocols/builtin/';
+
+/** Files that must work alike with any timed protocol, so their code may not name a built-in one. */
+export const PROTOCOL_NEUTRAL = /^src\/(simulation|analysis|cluster)\//;
+/** It records which results of built-in protocols were corrected. */
+export const CORRECTIONS = 'src/simulation/plan/rules.ts';
+
 const wings = (names: readonly string[]): string => `^src/(${names.join('|')})/`;
 const production = { path: '^src/', pathNot: TESTS.source };
 
@@ -20,6 +28,16 @@ export const RULES: readonly IForbiddenRuleType[] = [
     to: { path: '^src/', pathNot: wings(WINGS.slice(0, index + 1)) },
   })),
   { name: 'every file is in a wing', from: { path: '^src/', pathNot: wings(WINGS) }, to: {} },
+  {
+    name: 'built-in protocols import only gossip/protocols',
+    from: { ...production, path: BUILT_IN },
+    to: { pathNot: [BUILT_IN, '^src/model/protocols/protocol\\.ts$'] },
+  },
+  {
+    name: 'no knowledge of a built-in protocol',
+    from: { ...production, path: PROTOCOL_NEUTRAL.source },
+    to: { path: BUILT_IN },
+  },
   { name: 'no circular imports', from: { path: '^src/' }, to: { circular: true } },
   { name: 'only tests import test files', from: production, to: { path: TESTS.source } },
   {

@@ -1,6 +1,6 @@
 // node testing/results/make.ts CHECKOUT FOLDER [GROUP]: creates small results folders of each kind with the code of a
 // checkout. GROUP is rounds (the default), time, membership, live, imports, rules-1, rules-2, no-window, window, study,
-// unconverted or networks.
+// unconverted, networks or described.
 // The results are committed (format-1 …), and every later version must list, verify, resume and repeat them
 // (src/apps/cli/earlier-results.test.ts). They are created once for each format, and never again with a later version.
 import { execFileSync, spawnSync } from 'node:child_process';
@@ -31,6 +31,7 @@ try {
   else if (process.argv[4] === 'study') makeStudy();
   else if (process.argv[4] === 'unconverted') makeFromNames('unconverted');
   else if (process.argv[4] === 'networks') makeNetworks();
+  else if (process.argv[4] === 'described') makeDescribed();
   else makeInRounds();
 } finally {
   rmSync(STUDY, { recursive: true });
@@ -149,6 +150,11 @@ function makeNetworks(): void {
     'time-packed',
     ...'--nodes 8 --protocol flood --repetitions 2 --latency line.csv'.split(' '),
   );
+}
+
+function makeDescribed(): void {
+  const flags = 'friends.txt --protocols protocols --protocol described --preset slow';
+  play('time-described', ...`${flags} --items 2 --repetitions 2`.split(' '));
 }
 
 function makeStudy(): void {

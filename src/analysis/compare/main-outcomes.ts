@@ -1,6 +1,7 @@
 /** Which outcomes answer what runs in time were played for. Tables, trends and reports all choose by this. */
 import type { OutcomeName } from '../../simulation/record/outcomes.ts';
 import { hasEndingFault } from '../results/faults.ts';
+import { isMeaningful } from './described.ts';
 import type { Sample } from './samples.ts';
 
 /** The outcomes that say something about some samples in time. */
@@ -25,6 +26,7 @@ export function mainOutcomes(
   const isPartial: Test = ({ timedKind }) => timedKind?.views === 'partial';
   const hasViews: Test = (one) => isFull(one) || isPartial(one);
   const hasCrashes: Test = (one) => hasViews(one) && one.runs.some(({ crashes }) => crashes);
+  const hasStages: Test = (one) => isFull(one) && hasCrashes(one);
   const hasDeaths: Test = (one) =>
     hasViews(one) && one.runs.some(({ false_deaths }) => false_deaths);
   const hasUnhealthy: Test = (one) =>
@@ -42,10 +44,12 @@ export function mainOutcomes(
     ranked: ranking?.[0] ?? 'bytes_per_s',
     shown: [
       ...when(hasItems, 'delivered', 'mean_ms'),
-      ...when((one) => isFull(one) && hasCrashes(one), 'first_suspect_ms', 'first_dead_ms'),
+      ...when((one) => hasStages(one) && isMeaningful(one, 'first_suspect_ms'), 'first_suspect_ms'),
+      ...when(hasStages, 'first_dead_ms'),
       ...when(hasCrashes, 'all_dead_ms', 'detected'),
       ...when(hasEndingFault, 'agreed_ms'),
-      ...when(isFull, 'false_suspicions', 'false_deaths'),
+      ...when((one) => isFull(one) && isMeaningful(one, 'false_suspicions'), 'false_suspicions'),
+      ...when(isFull, 'false_deaths'),
       ...when(hasUnhealthy, 'healthy_deaths'),
       ...when(isPartial, 'view_size', 'largest_part'),
       'bytes_per_s',

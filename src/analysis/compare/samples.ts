@@ -8,13 +8,14 @@ import {
   rulesOf,
   type SimulationPlan,
 } from '../../simulation/plan/index.ts';
-import { timedKindOf } from '../../simulation/plan/manifest.ts';
+import { describedKindOf } from '../../simulation/plan/manifest.ts';
 import { missingCorrections } from '../../simulation/plan/rules.ts';
 import { isTimedRow, type OutcomeName } from '../../simulation/record/outcomes.ts';
 import type { TimedKind } from '../../simulation/record/timed-outcomes.ts';
 import type { PartialRunRow } from '../../simulation/storage/index.ts';
 import { behaviorTexts, type Combination, PLAIN_TEXTS } from './combination.ts';
 import type { Conditions } from './conditions.ts';
+import { withObserved } from './described.ts';
 import { conditionsOf, startOn, unknownConditions } from './read-conditions.ts';
 
 /** The fields of a run that are compared. */
@@ -66,10 +67,14 @@ export function samplesOf<Run extends PartialRunRow>(
   rows: readonly Run[],
 ): (DescribedSample & { readonly runs: readonly Run[] })[] {
   const groups = Map.groupBy(rows, ({ graph, execution }) => `${execution} ${graph}`);
-  return [...groups.values()].map((runs) => ({
-    ...describeSample(simulation, knows, runs[0]),
-    runs: runs.map(requireDelivery).sort((a, b) => a.run - b.run),
-  }));
+  return [...groups.values()].map((runs) => {
+    const sample = describeSample(simulation, knows, runs[0]);
+    return {
+      ...sample,
+      ...(sample.timedKind && { timedKind: withObserved(sample.timedKind, runs) }),
+      runs: runs.map(requireDelivery).sort((a, b) => a.run - b.run),
+    };
+  });
 }
 
 /** Under rules 1, nodes of a timed exchange that agreed on the wrong value were stored as converged. */
@@ -121,7 +126,7 @@ export function describeSample(
   return {
     conditions,
     ...(correction && { correctedIn: correction.revision }),
-    ...(conditions.isTimed && { timedKind: timedKindOf(manifest) }),
+    ...(conditions.isTimed && { timedKind: describedKindOf(manifest) }),
     ...(conditions.isNetwork && { graph }),
     ...{ folder, algorithm, execution, knows },
     ...{ parameters: parametersText(parameterValues), parameterValues },

@@ -215,7 +215,7 @@ export function rateOver(runs: readonly ComparedRun[], { name }: RunOutcome, lev
 /** Returns the outcomes that the timed protocols of samples or plans declare. */
 export function ownOutcomes(samples: readonly Pick<Sample, 'timedKind'>[]): RunOutcome[] {
   const tables = samples.map(({ timedKind: kind }) =>
-    outcomesOfProtocol(kind?.kinds, kind?.counters),
+    outcomesOfProtocol(kind?.kinds, kind?.counters, kind?.description?.outcomes),
   );
   return namedOutcomes(Object.fromEntries(tables.flatMap((table) => Object.entries(table))));
 }

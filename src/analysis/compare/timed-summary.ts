@@ -11,7 +11,7 @@ import { caveatSentences } from './support/caveats.ts';
 import type { Objection } from './support/claim.ts';
 import { findObjection } from './support/support.ts';
 import { objectionSentences } from './support/texts.ts';
-import { consulSentences, membershipAnswer } from './texts/membership.ts';
+import { configSentences, membershipAnswer } from './texts/membership.ts';
 import { withInterval } from './texts/numbers.ts';
 import type { TextTable } from './texts/text-table.ts';
 import { rankedText, timedCaption, timedColumns } from './texts/timed-columns.ts';
@@ -122,7 +122,7 @@ export function timedSummary(given: readonly Sample[], baseline?: string) {
       caption: [
         ...connectionSentences(groups.map(({ conditions }) => conditions)),
         ...playedSentences(design, explains),
-        ...consulSentences(played, explains),
+        ...configSentences(played, explains),
         ...timedCaption(played, outcomes, answer.length > 0, explains),
         ...(hasSpeedUps
           ? [

@@ -1,6 +1,7 @@
 import { parseHTML } from 'linkedom';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { findBuiltIn } from '../../model/protocols/protocols.ts';
 import { compare } from '../compare/index.ts';
 import { timed } from '../compare/sample.fixture.ts';
 import { NOTHING, read } from './figures.fixture.ts';
@@ -9,10 +10,15 @@ import { reportText } from './index.ts';
 
 /** Returns 12 runs of one node-hour each, without items. `dead` is the time until a crash is known to all, by run. */
 function swim(protocol, { deaths = 0, dead = null, ...settings } = {}) {
-  const base = timed(protocol, { time: null, ...settings });
+  const base = timed(protocol, { time: null, items: 0, ...settings });
   return {
     ...base,
-    timedKind: { ...base.timedKind, views: 'full', isWithoutItems: true },
+    timedKind: {
+      ...base.timedKind,
+      views: 'full',
+      isWithoutItems: true,
+      description: findBuiltIn('swim').description,
+    },
     runs: base.runs.map(({ run }) => {
       const ms = dead?.(run) ?? null;
       return {
@@ -91,7 +97,7 @@ test('the methods describe the protocols that were played, and no items if there
     const { document } = parseHTML(await reportText(compare([sample]), NOTHING));
     return document.querySelectorAll('main section')[1].textContent;
   };
-  const text = await textOf({ ...swim('swim'), parameterValues: { lifeguard: false } });
+  const text = await textOf({ ...swim('swim'), parameterValues: { lifeguard: 'false' } });
   assert.match(text, /ended with the right views.*Motivala 2002.*Without Lifeguard.*Garwood/s);
   assert.not.match(text, /deliver|HyParView|With Lifeguard|random regular/);
   const upper = timed('plumtree+hyparview', { time: 100 });
@@ -102,7 +108,11 @@ test('the methods describe the protocols that were played, and no items if there
   const other = await textOf({
     ...upper,
     runs,
-    timedKind: { ...upper.timedKind, views: 'partial' },
+    timedKind: {
+      ...upper.timedKind,
+      views: 'partial',
+      description: findBuiltIn('plumtree+hyparview').description,
+    },
   });
   assert.match(other, /connected overlay.*Rodrigues 2007.*share delivered/s);
   assert.not.match(other, /SWIM|false death/);

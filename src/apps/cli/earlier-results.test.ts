@@ -250,4 +250,10 @@ test('comparisons of uncorrected results say so, and do not repeat their errors'
   assert.match((await ask('late-fault', 'delivered>=0.9')).stdout, /^No verdict/);
 });
 
+test('a stored description is read without the code of its protocol', async () => {
+  const { stdout } = await gossip('compare', join(TESTING, 'format-2/time-described'), '--explain');
+  assert.match(stdout, 'With described, short waits act like none.');
+  assert.match(stdout, "In Example's words (relay): mean_wait 100ms.");
+});
+
 test.run();

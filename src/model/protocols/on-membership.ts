@@ -2,6 +2,8 @@
  * A broadcast protocol on top of a membership protocol, as one timed protocol. Each of the two has a state, messages and
  * timers of its own. The upper one has the lower one's view as its neighbors, and is told when they come and go.
  */
+import { joinCosts, joinDescriptions } from './join-declarations.ts';
+import { findDescription } from './stored-description.ts';
 import type {
   Belief,
   Drawing,
@@ -24,9 +26,6 @@ type Wrapped =
 
 type Node = MembershipNode<State, Wrapped, Wrapped, TimedValues>;
 type Layer = MembershipNode<never, unknown, unknown, TimedValues>;
-
-/** The memory that a broadcast protocol is assumed to need for each neighbor, in bytes. */
-const BYTES_PER_NEIGHBOR = 100;
 
 /**
  * Returns a protocol that plays `upper` on the views of `lower`. It has the parameters, presets and counters of both.
@@ -83,7 +82,7 @@ export function onMembership(
     }
   }
 
-  const { views, bytesPerMember = BYTES_PER_NEIGHBOR } = lower.membership;
+  const { views, bytesPerMember } = lower.membership;
   const protocol: MembershipProtocol<State, Wrapped, Wrapped> = {
     summary: `${lower.summary}; on top of it, ${upper.summary}`,
     parameters: merged(upper.parameters, lower.parameters, 'parameter'),
@@ -96,8 +95,15 @@ export function onMembership(
     warmUp: (upper.warmUp ?? 0) + (lower.warmUp ?? 0),
     kinds: [...upperKinds, ...prefixed.values()],
     counters: merged(upper.counters, lower.counters, 'counter'),
-    membership: { views, bytesPerMember: bytesPerMember + BYTES_PER_NEIGHBOR },
+    membership: { views, bytesPerMember },
     libraryLimits: upper.libraryLimits,
+    description: joinDescriptions(
+      findDescription(upper),
+      findDescription(lower as TimedProtocol),
+      prefixed,
+      upper.kinds ? undefined : { item: 'items' },
+    ),
+    estimateCost: (values) => joinCosts(upper.estimateCost?.(values), lower.estimateCost?.(values)),
     drawing: drawingOf(upper, lower),
     defaults(values, preset) {
       const {

@@ -1,3 +1,9 @@
+/** The module `gossip/protocols`: all that a protocol needs. The built-in ones import nothing else. */
+
+// The functions of Math may differ in their last digits between runtimes, and then so would runs.
+export { exp, log, pow } from '../../base/random/elementary.ts';
+export type * from './cost.ts';
+export type * from './description.ts';
 export type * from './timed-protocol.ts';
 
 /** How two values become one: the smaller, the greater, or the mean of both. */

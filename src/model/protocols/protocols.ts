@@ -8,8 +8,10 @@ import {
 } from '../../base/plugins/registry.ts';
 import flood from './builtin/flood.ts';
 import { BUILTIN_PROTOCOLS } from './builtin-protocols.ts';
+import type { ProtocolDescription } from './description.ts';
 import { onMembership } from './on-membership.ts';
 import type { Protocol } from './protocol.ts';
+import { findDescription } from './stored-description.ts';
 import { isMembership, isTimedProtocol, type TimedProtocol } from './timed-protocol.ts';
 import { TIMED_PROTOCOLS, timedShapeOf } from './timed-protocols.ts';
 
@@ -103,6 +105,15 @@ export const MEMBERSHIP_PROTOCOLS = TIMED_NAMES.filter((name) =>
   isMembership(TIMED_PROTOCOLS[name]),
 );
 
+/** Built-in protocols by their role, for messages that need an example and for stand-ins of custom protocols. */
+export const TYPICAL_PROTOCOLS = {
+  simplest: 'flood',
+  broadcast: 'gossipsub',
+  fullViews: 'swim',
+  partialViews: 'hyparview',
+  joined: 'plumtree+hyparview',
+} as const;
+
 /** The names of each built-in broadcast protocol on top of each of them. */
 export const JOINED_PROTOCOLS = TIMED_NAMES.flatMap((upper) =>
   MEMBERSHIP_PROTOCOLS.includes(upper)
@@ -154,7 +165,36 @@ export function withFlooding(protocol: TimedProtocol): TimedProtocol {
   // Nobody asked for a broadcast, so the workload stays that of the membership protocol.
   const defaults: typeof flooded.defaults = (values, preset) =>
     protocol.defaults?.(values, preset) ?? {};
-  return Object.assign(flooded, { defaults, libraryLimits: protocol.libraryLimits });
+  const own = findDescription(protocol);
+  const description: ProtocolDescription | undefined = own && {
+    ...flooded.description,
+    title: own.title,
+    citation: own.citation,
+    methods: [...(own.methods ?? []), FLOODING],
+  };
+  return Object.assign(flooded, { defaults, description, libraryLimits: protocol.libraryLimits });
+}
+
+const FLOODING = { text: 'Items are flooded over the views.', when: { items: true } };
+
+/** Stand-ins for a custom part of a joined protocol, which declare nothing. */
+const UNKNOWN_BROADCAST: TimedProtocol = { summary: 'unknown', publish() {}, receive() {} };
+const UNKNOWN_MEMBERSHIP = { ...UNKNOWN_BROADCAST, membership: { views: 'full' } };
+
+/**
+ * Returns what is known of a timed protocol without custom code: a built-in one, or one that is joined with a built-in one.
+ *
+ * @param custom the part of the name that is custom, if it may also be the name of a built-in protocol
+ */
+export function findBuiltIn(name: string, custom?: string): TimedProtocol | undefined {
+  const parts = name.split('+');
+  const [upper, lower] = parts.map((part) =>
+    part !== custom && Object.hasOwn(TIMED_PROTOCOLS, part) ? TIMED_PROTOCOLS[part] : undefined,
+  );
+  if (parts.length === 1) return upper && withFlooding(upper);
+  const below = lower ?? UNKNOWN_MEMBERSHIP;
+  const isKnown = (upper ?? lower) !== undefined && !isMembership(upper) && isMembership(below);
+  return isKnown ? onMembership(upper ?? UNKNOWN_BROADCAST, below) : undefined;
 }
 
 function joined(names: readonly string[], codes: readonly Code[]): Code {

@@ -72,6 +72,20 @@ export function timedValuesOf(
   ) as TimedValues;
 }
 
+/** Returns the values of a protocol's parameters if none is given: those of a preset, or else their defaults. */
+export function presetValues(
+  { parameters = {}, presets = {} }: TimedProtocol,
+  preset?: string,
+): TimedValues {
+  const ofPreset = presets[preset ?? ''];
+  return Object.fromEntries(
+    Object.entries(parameters).map(([name, parameter]) => [
+      name,
+      ofPreset?.[name] ?? parameter.default,
+    ]),
+  );
+}
+
 /**
  * Returns each combination of the given values, with the preset or the defaults for the other parameters, after
  * `settle`. The last parameter varies fastest.

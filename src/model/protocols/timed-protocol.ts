@@ -2,6 +2,8 @@
  * A timed protocol is a state machine without I/O. A driver calls its handlers, one at a time, and they take no time.
  * They act only through `node`, and report facts from which the driver computes all outcomes.
  */
+import type { ProtocolCost } from './cost.ts';
+import type { ProtocolDescription } from './description.ts';
 
 /** Something that is published. Items are numbered from 0, in the order of publishing. */
 export type Item = number;
@@ -187,6 +189,10 @@ export interface TimedProtocol<
   /** Whether it calls `node.pick`, so that the strategy matters. Default: false. */
   readonly picks?: boolean;
   readonly libraryLimits?: LibraryLimits;
+  /** What answers and reports say about it. */
+  readonly description?: ProtocolDescription;
+  /** Returns what it needs of a machine with these values of its parameters. */
+  estimateCost?(values: Values): ProtocolCost;
   readonly drawing?: Drawing<State, Timer>;
   /**
    * Makes the values of parameters fit each other, before anything is played.

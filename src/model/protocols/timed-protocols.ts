@@ -1,11 +1,13 @@
 /** Timed protocols as plugins: the built-in ones, and the shape of a custom one. */
 import { z } from 'zod';
+import { faultSpec } from '../faults/fault-spec.ts';
 import { LONGEST_TIME } from '../time/settings.ts';
 import flood from './builtin/flood.ts';
 import gossipsub from './builtin/gossipsub.ts';
 import hyparview from './builtin/hyparview.ts';
 import plumtree from './builtin/plumtree.ts';
 import swim from './builtin/swim/swim.ts';
+import { descriptionSchema, findDescription } from './stored-description.ts';
 import { parameterProblem } from './timed-parameters.ts';
 import { isMembership, type TimedProtocol } from './timed-protocol.ts';
 
@@ -109,6 +111,7 @@ const fields = z.object({
       "it must be an object such as { library: 'mine', itemBytes: 65536 }",
     )
     .optional(),
+  estimateCost: method('values').optional(),
   settle: method('values, given').optional(),
   start: method('node').optional(),
   publish: method('node, item'),
@@ -158,6 +161,38 @@ export function timedShapeOf(code: unknown): z.ZodType {
       for (const [preset, values] of Object.entries(presets)) {
         for (const [key, one] of Object.entries(values)) check(key, one, ['presets', preset, key]);
       }
+      checkDescription(code as TimedProtocol, context);
     },
   );
+}
+
+/** What conditions of descriptions can name besides parameters. */
+const OF_RUNS = ['items', 'warmUp', ...Object.keys(faultSpec.shape)];
+
+/** Adds an issue for each invalid field of a description, and each name in it that the protocol does not declare. */
+function checkDescription(protocol: TimedProtocol, context: z.RefinementCtx): void {
+  const { data: description, error } = descriptionSchema.safeParse(findDescription(protocol) ?? {});
+  for (const issue of error?.issues ?? [])
+    context.addIssue({ ...issue, path: ['description', ...issue.path] });
+  if (description === undefined) return;
+  const checkNames = (named: object = {}, known: readonly string[], ...path: PropertyKey[]) => {
+    for (const name of Object.keys(named).filter((name) => !known.includes(name))) {
+      const message = `it must be one of ${known.join(', ') || 'those that the protocol declares'}`;
+      context.addIssue({ code: 'custom', path: ['description', ...path, name], message });
+    }
+  };
+  const [parameters, presets, counters] = (['parameters', 'presets', 'counters'] as const).map(
+    (field) => Object.keys(protocol[field] ?? {}),
+  );
+  checkNames(description.kindLabels, protocol.kinds ?? [], 'kindLabels');
+  checkNames(description.outcomes, counters, 'outcomes');
+  checkNames(description.configs, presets, 'configs');
+  for (const [preset, { keys }] of Object.entries(description.configs ?? {}))
+    checkNames(keys, parameters, 'configs', preset, 'keys');
+  for (const field of ['methods', 'caveats'] as const) {
+    for (const [index, entry] of (description[field] ?? []).entries()) {
+      if (typeof entry === 'string') continue;
+      checkNames(entry.when, [...parameters, ...OF_RUNS], field, index, 'when');
+    }
+  }
 }

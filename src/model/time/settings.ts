@@ -111,3 +111,6 @@ export const LARGEST_LIVE_MESSAGE = 2 ** 24;
 export const MOST_ITEMS = 1_000_000;
 /** Maximum weight of the messages and timers that wait in a run. A number weighs 1, and an object 8. */
 export const MOST_WAITING = 2 ** 25;
+
+/** The size of an item or of an exchange's message, unless a protocol has another default. */
+export const DEFAULT_ITEM_BYTES = 200;

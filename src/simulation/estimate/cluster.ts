@@ -60,12 +60,12 @@ export function clusterNeeds(sizes: SimulationSizes, deployment: DeploymentSpec)
   const { parallelism = 1, pod } = deployment;
   const isLive = sizes.live !== undefined;
   const nodesPerHost = nodesPerHostOf({ ...deployment, live: isLive }, largest.nodes);
-  const live = isLive ? liveResources(largest, nodesPerHost, sizes.namedViews) : undefined;
+  const live = isLive ? liveResources(largest, nodesPerHost, sizes.named?.views) : undefined;
   const onHosts = deployment.deployment !== 'memory';
   const count = onHosts ? Math.ceil(largest.nodes / nodesPerHost) : parallelism;
   const own = onHosts
     ? (live?.host ?? hostResources(largest, nodesPerHost))
-    : workerResources(largest, sizes.keepsObjects, sizes.namedViews);
+    : workerResources(largest, sizes.named?.keepsObjects, sizes.named?.views);
   const holders = { count, ...merged(own, pod?.resources) };
   const runner = onHosts
     ? { count: 1, ...(live?.runner ?? runnerResources(largest, count)) }

@@ -124,7 +124,7 @@ export const IN_TIME = {
   objects: { node: 5000, slot: 700, message: 160 },
 } as const;
 
-/** The costs of swim (full views) and of hyparview (partial ones). Bytes are peaks, with garbage that is not yet collected. */
+/** The costs of full and of partial views, as measured with the built-in protocols. Bytes are peaks, with garbage that is not yet collected. */
 export const VIEWS = {
   /** Bytes per node, beside the lists: with full views, with partial ones, and with these below a protocol with objects. */
   full: 12_000,
@@ -132,8 +132,6 @@ export const VIEWS = {
   partialBelow: 28_000,
   /** Bytes per pair of nodes of a protocol that does not declare them. */
   member: 100,
-  /** Those of swim while no node has had to refute much. It declares those of a cluster that flaps. */
-  calmMember: 3,
   /** Per node and member of which it has news: bytes, the weight of waiting timers, and seconds. */
   news: 800,
   newsWaiting: 7,
@@ -153,47 +151,18 @@ export const VIEWS = {
     partial: { quiet: 0.35, item: 5, change: 0 },
   },
 } as const;
-/** Bytes, and the weight of waiting messages, per pair of nodes of a broadcast protocol that has all nodes as neighbors. */
-export const ON_FULL_VIEWS: Readonly<
-  Record<string, { readonly bytes: number; readonly waiting: number }>
-> = {
-  flood: { bytes: 70, waiting: 1 },
-  gossipsub: { bytes: 160, waiting: 0 },
-  plumtree: { bytes: 750, waiting: 8 },
-};
-
-/** Bytes of heap per node of a timed protocol. */
-interface HeapCosts {
-  /** Its state at the start, and that per slot of its set of peers. */
-  readonly node: number;
-  readonly peer?: number;
-  /** What traffic adds: once, per cached item, and per link that an item is crossing. */
-  readonly busy?: number;
-  readonly item?: number;
-  readonly link?: number;
-  /** The most that each further item in flight adds per link. */
-  readonly overlap?: number;
-}
-
 /**
  * Bytes of heap that survive a full garbage collection, measured on Node 24 with 4 to 50 peers and rounded down.
- * heap.test.ts measures them again.
+ * Protocols declare their own share. heap.test.ts measures them again.
  */
 export const HEAP = {
   /** The program itself, from a worker thread of the bundle to the main thread of a checkout. */
   program: { min: 8 * 2 ** 20, max: 32 * 2 ** 20 },
   /** Per node of an exchange protocol. */
   exchanges: { min: 48, max: 200 },
-  protocols: {
-    flood: { node: 8, overlap: 1 },
-    gossipsub: { node: 1050, peer: 20, busy: 60, item: 90, overlap: 25 },
-    plumtree: { node: 830, peer: 20, link: 40, overlap: 45 },
-    hyparview: { node: 650, busy: 600 },
-    swim: { node: 1700 },
-  } as Readonly<Record<string, HeapCosts>>,
   /** With congestion windows, the most per link: for its connection, and for each item that is crossing it. */
   window: { connection: 800, write: 300 },
-  /** Number of neighbors on top of hyparview. */
+  /** Number of neighbors on top of partial views. */
   activeView: 4,
   /** How long an item is assumed to be in flight. */
   spreadMicroseconds: 2e6,

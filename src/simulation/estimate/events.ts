@@ -1,7 +1,9 @@
 /** The work of runs in time, guessed from their settings. */
 import { BUILTIN_PROTOCOLS } from '../../model/protocols/index.ts';
+import { findBuiltIn } from '../../model/protocols/protocols.ts';
 import { isTimed, type SimulationSpec } from '../../model/settings.ts';
 import type { Setup } from '../../model/setup.ts';
+import { defaultCost } from './protocol-cost.ts';
 import { guessViewEvents, type ViewSizes } from './views.ts';
 
 /** The work of a run in time. */
@@ -40,12 +42,10 @@ export function guessEvents(
   }
   const { items, interval } = workload;
   if (views !== undefined) {
-    const probeInterval = Number(workload.parameters.probeInterval) || undefined;
     return guessViewEvents(views, nodeCount, {
       warmUp: warmUp / 1e6,
       duration: duration / 1e6,
       items,
-      probeInterval,
     });
   }
   const atOnce = Math.min(items, Math.ceil(SPREADING / Math.max(1, interval)));
@@ -58,6 +58,7 @@ export function guessEvents(
 /** Checks whether nodes keep their state in objects, as far as a spec shows. It need not be a planned one. */
 export function keepsObjects(spec: SimulationSpec): boolean {
   const { protocol = 'push-pull' } = spec;
-  if (protocol === 'flood' || Object.hasOwn(BUILTIN_PROTOCOLS, protocol)) return false;
-  return isTimed(spec) || protocol === 'gossipsub' || protocol === 'plumtree';
+  const builtIn = findBuiltIn(protocol);
+  if (builtIn !== undefined) return defaultCost(builtIn).keepsObjects ?? true;
+  return isTimed(spec) && !Object.hasOwn(BUILTIN_PROTOCOLS, protocol);
 }

@@ -8,8 +8,8 @@ import { openStrategies } from '../plugins/index.ts';
 import { setupOf } from '../run/interruptible-setup.ts';
 import { createMeasurer } from '../run/measures.ts';
 import { beginInTime } from '../run/players/play-run.ts';
-import { HEAP } from './costs.ts';
 import { findHeapProblem, findHeapWarning } from './heap.ts';
+import { defaultCost } from './protocol-cost.ts';
 import { estimateRunHeap } from './views.ts';
 
 const MIB = 2 ** 20;
@@ -28,7 +28,8 @@ function measureHeap(): number {
 }
 
 test('every built-in timed protocol has costs', () => {
-  assert.equal(Object.keys(HEAP.protocols).sort(), Object.keys(TIMED_PROTOCOLS).sort());
+  for (const [name, protocol] of Object.entries(TIMED_PROTOCOLS))
+    assert.ok(defaultCost(protocol).heap.node > 0, name);
 });
 
 const MEASURED = [

@@ -4,6 +4,7 @@ import { SEGMENT_BYTES } from '../../model/time/congestion.ts';
 import { hasWindow } from '../../model/time/settings.ts';
 import { type PlannedGraph, plannedSetup, type SimulationPlan } from '../plan/plan.ts';
 import { HEAP } from './costs.ts';
+import { declaredCost } from './protocol-cost.ts';
 import { bytesText, countText } from './words.ts';
 
 const MIB = 2 ** 20;
@@ -21,12 +22,14 @@ export interface HeapEstimate {
 }
 
 /**
- * Estimates the heap of a plan's largest run; undefined in rounds and for custom protocols, whose state is unknown.
+ * Estimates the heap of a plan's largest run; undefined in rounds, and for a protocol that does not declare its heap.
  *
  * @param newsBytes what faults may add with full member lists
  */
 export function estimateHeap(plan: SimulationPlan, newsBytes: number): HeapEstimate | undefined {
-  if (plan.timedKind === undefined || plan.protocol.sha256 !== null) return undefined;
+  if (plan.timedKind === undefined) return undefined;
+  const { isBroadcast } = plan.timedKind;
+  if (isBroadcast ? !declaredCost(plan).heap : plan.protocol.sha256 !== null) return undefined;
   let [nodes, min, max] = [0, 0, 0];
   for (const graph of plan.graphs) {
     const { nodeCount } = graph.source.graph;
@@ -63,29 +66,18 @@ function estimateNode(plan: SimulationPlan, planned: PlannedGraph, execution: nu
       workload.items,
       Math.ceil(Math.min(microseconds, duration) / Math.max(1, workload.interval)),
     );
-  const { windows = 1, heartbeat = 0 } = workload.parameters;
-  const cached = countItems((Number(windows) - 1) * Number(heartbeat) * 1000);
-  // In Plumtree, the first item floods, and later ones are announced, which takes twice the memory.
+  const { heap, cacheTime = 0, maxCopies = Infinity } = declaredCost(plan, execution);
+  const cached = countItems(cacheTime * 1000);
+  // Where the first item floods and later ones are announced, these take twice the memory.
   const waves = Math.min(2, countItems(duration));
   const overlapping = Math.max(0, countItems(HEAP.spreadMicroseconds) - 1);
 
-  let [state, traffic, burst] = [0, 0, 0];
-  for (const name of plan.protocol.name.split('+')) {
-    const {
-      node = 0,
-      peer = 0,
-      busy = 0,
-      item = 0,
-      link = 0,
-      overlap = 0,
-    } = HEAP.protocols[name] ?? {};
-    state += node + peer * capacity;
-    traffic += busy + item * cached + link * waves * Math.max(0, degree - 2);
-    burst += overlap * overlapping * degree;
-  }
+  const { node = 0, peer = 0, busy = 0, item = 0, link = 0, overlap = 0 } = heap ?? {};
+  const state = node + peer * capacity;
+  const traffic = busy + item * cached + link * waves * Math.max(0, degree - 2);
+  let burst = overlap * overlapping * degree;
   if (hasWindow(network.streams) && itemBytes > SEGMENT_BYTES) {
-    // Only gossipsub has the parameter dHigh. It sends items to its mesh, and to few other peers.
-    const links = Math.min(degree, Number(workload.parameters.dHigh ?? degree));
+    const links = Math.min(degree, maxCopies);
     burst += links * (HEAP.window.connection + HEAP.window.write * (1 + overlapping));
   }
   // Otherwise, an item may keep only a few nodes busy at a time.

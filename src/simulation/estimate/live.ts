@@ -3,8 +3,14 @@ import { inputError } from '../../base/errors/index.ts';
 import { microseconds } from '../../base/schema/units.ts';
 import { MOST_FACTS } from '../../engine/live/trace.ts';
 import { modeOf } from '../../model/settings.ts';
-import type { Setup } from '../../model/setup.ts';
-import { plannedSetup, type SimulationPlan, sizeOfPart, wholeOf } from '../plan/index.ts';
+import {
+  type PlannedGraph,
+  plannedSetup,
+  type SimulationPlan,
+  sizeOfPart,
+  wholeOf,
+} from '../plan/index.ts';
+import { declaredCost } from './protocol-cost.ts';
 import { countText, manyText } from './words.ts';
 
 /** The real time of a live run. */
@@ -68,15 +74,15 @@ export function liveTimeText(plans: readonly SimulationPlan[], runsOf?: RunsOf):
 }
 
 /**
- * Refuses live plans of built-in protocols whose trace cannot fit. Any other run fails when its trace is full.
+ * Refuses live plans whose trace cannot fit, by the costs that their protocols declare. Any other run fails when its trace is full.
  *
  * @throws GossipError `input`
  */
 export function refuseLongTraces(plans: readonly SimulationPlan[]): void {
-  for (const plan of plans.filter(({ spec, protocol }) => spec.live && protocol.sha256 === null)) {
+  for (const plan of plans.filter(({ spec }) => spec.live)) {
     for (const graph of plan.graphs) {
       const facts = plan.executions.reduce(
-        (most, _, index) => Math.max(most, fewestFacts(plannedSetup(plan, graph, index), plan)),
+        (most, _, index) => Math.max(most, fewestFacts(plan, graph, index)),
         0,
       );
       if (facts <= MOST_FACTS) continue;
@@ -89,19 +95,19 @@ export function refuseLongTraces(plans: readonly SimulationPlan[]): void {
 }
 
 /** Returns a low estimate of the facts of a run, so that none is refused that would fit. */
-function fewestFacts({ graph, time }: Setup, { spec }: SimulationPlan): number {
+function fewestFacts(plan: SimulationPlan, planned: PlannedGraph, execution: number): number {
+  const { graph, time } = plannedSetup(plan, planned, execution);
   const { workload, duration } = time!;
   const { nodeCount, edgeCount } = graph;
   // Nodes may agree after any number of turns.
   if (workload.kind === 'exchanges') return 0;
-  const { probeInterval = Infinity, dLow = 2 } = workload.parameters;
+  const { probeInterval = Infinity, minCopies = 0 } = declaredCost(plan, execution);
   // Answers are not counted, which leaves room for nodes that are down.
-  const probes = (nodeCount * duration) / 1000 / Number(probeInterval);
+  const probes = (nodeCount * duration) / 1000 / probeInterval;
   // Other faults than loss can keep items from most nodes.
-  if (Object.keys(spec.faults ?? {}).some((fault) => fault !== 'loss')) return probes;
+  if (Object.keys(plan.spec.faults ?? {}).some((fault) => fault !== 'loss')) return probes;
   const flooded = Math.max(nodeCount - 1, 2 * edgeCount - nodeCount + 1);
-  const meshed = Math.max(1, Number(dLow) - 1) * (nodeCount - 1);
-  const copies = spec.protocol === 'flood' ? flooded : Math.min(flooded, meshed);
+  const copies = Math.min(flooded, minCopies * (nodeCount - 1));
   // Each copy is sent and delivered, but those of a protocol that probes share their datagrams.
   return probes + workload.items * copies * (probes > 0 ? 1 : 2);
 }

@@ -15,6 +15,7 @@ import {
 import { type EventSizes, guessEvents, keepsObjects } from './events.ts';
 import type { HeapEstimate } from './heap.ts';
 import { type LiveSizes, liveSizesOf } from './live.ts';
+import { declaredCost } from './protocol-cost.ts';
 import { estimateRunHeap, namedViews, type ViewSizes, viewsOf } from './views.ts';
 
 /** The properties of a simulation that determine its needs. */
@@ -33,12 +34,12 @@ export interface SimulationSizes {
   readonly behavior?: BehaviorSizes;
   /** Whether a timed protocol keeps its state in objects. */
   readonly keepsObjects?: boolean;
-  /** Absent in rounds and with a custom protocol. */
+  /** Absent in rounds, and with a protocol that does not declare it. */
   readonly heap?: HeapEstimate;
   /** Absent without a membership protocol. */
   readonly views?: ViewSizes;
-  /** What the operator, which loads no custom code, knows of them. */
-  readonly namedViews?: ViewSizes;
+  /** What the operator, which loads no custom code, knows of both. */
+  readonly named?: Pick<SimulationSizes, 'keepsObjects' | 'views'>;
   /** Absent unless it is live. */
   readonly live?: LiveSizes;
   readonly history: HistoryKind;
@@ -96,9 +97,13 @@ export function sizesOf(plan: SimulationPlan, history: HistoryKind | null = null
     measures: algorithm.strategy.measures,
     ...(algorithm.strategy.edgeAttributes?.length && { readsEdges: true }),
     aggregate,
-    ...(keepsObjects(spec) && { keepsObjects: true }),
-    ...(plan.timedKind?.views && { views: viewsOf(plan), namedViews: namedViews(spec) }),
-    ...(plan.timedKind && { heap: estimateRunHeap(plan) }),
+    ...(plan.timedKind && {
+      keepsObjects:
+        declaredCost(plan).keepsObjects ?? (plan.timedKind.isBroadcast || keepsObjects(spec)),
+      views: viewsOf(plan),
+      named: { keepsObjects: keepsObjects(spec), views: namedViews(spec) },
+      heap: estimateRunHeap(plan),
+    }),
     ...(spec.live && { live: liveSizesOf(plan) }),
     history: historyOf(plan, history),
     runsPerBlock: blockSizeOf(plan, historyOf(plan, history)),

@@ -3,47 +3,57 @@ import { inputError } from '../../base/errors/index.ts';
 import { type MemoryRoom, memoryRoom } from '../../base/runtime/memory.ts';
 import { amountOf } from '../../base/schema/units.ts';
 import type { SelectionSpec } from '../../model/faults/fault-spec.ts';
+import type { ProtocolCost } from '../../model/protocols/cost.ts';
+import {
+  findBuiltIn,
+  MEMBERSHIP_PROTOCOLS,
+  TYPICAL_PROTOCOLS,
+} from '../../model/protocols/protocols.ts';
 import { isMembership, type MembershipDeclaration } from '../../model/protocols/timed-protocol.ts';
-import { TIMED_PROTOCOLS } from '../../model/protocols/timed-protocols.ts';
 import type { SimulationSpec } from '../../model/settings.ts';
 import { MOST_FULL_VIEWS, MOST_WAITING } from '../../model/time/settings.ts';
 import type { SimulationPlan } from '../plan/plan.ts';
-import { EVENT, ON_FULL_VIEWS, VIEWS, WORKER } from './costs.ts';
+import { EVENT, VIEWS, WORKER } from './costs.ts';
 import { estimateHeap, findHeapProblem, type HeapEstimate, mayExceedHeap } from './heap.ts';
+import { declaredCost, defaultCost } from './protocol-cost.ts';
 import { bytesText, countText, manyText } from './words.ts';
 
 /** What the needs of a membership protocol depend on, besides the number of nodes. */
 export interface ViewSizes extends Pick<SimulationSpec, 'faults' | 'streams'> {
   readonly protocol: string;
   readonly membership: MembershipDeclaration;
-  /** Whether its costs were measured. Of custom code, only the declared lists are certain. */
-  readonly isBuiltIn: boolean;
+  /** What it declares. Without `heap`, only the size of its lists is certain. */
+  readonly cost: ProtocolCost;
 }
 
 /** Returns the sizes that the name of a spec's protocol shows; undefined without a built-in membership protocol. */
-export function namedViews({
-  protocol = '',
-  faults,
-  streams,
-}: SimulationSpec): ViewSizes | undefined {
-  const parts = protocol.split('+').map((name) => Object(TIMED_PROTOCOLS)[name]);
-  const lower = parts.at(-1);
-  if (!isMembership(lower)) return undefined;
-  return {
-    protocol,
-    faults,
-    streams,
-    membership: lower.membership,
-    isBuiltIn: parts.every(Boolean),
-  };
+export function namedViews(spec: SimulationSpec): ViewSizes | undefined {
+  const { protocol: name = '' } = spec;
+  if (!MEMBERSHIP_PROTOCOLS.includes(name.split('+').at(-1)!)) return undefined;
+  const protocol = findBuiltIn(name);
+  return protocol && describeViews(spec, protocol, defaultCost(protocol));
 }
 
 /** Returns the sizes of a plan; undefined without a membership protocol. */
-export function viewsOf({ spec, protocol: loaded }: SimulationPlan): ViewSizes | undefined {
-  const { name, protocol, sha256 } = loaded;
-  if (sha256 === null) return namedViews(spec);
+export function viewsOf(plan: SimulationPlan): ViewSizes | undefined {
+  return describeViews(plan.spec, plan.protocol.protocol, declaredCost(plan));
+}
+
+function describeViews(
+  { protocol: name, faults, streams, items }: SimulationSpec,
+  protocol: unknown,
+  cost: ProtocolCost,
+): ViewSizes | undefined {
   if (!isMembership(protocol)) return undefined;
-  return { protocol: name, faults: spec.faults, membership: protocol.membership, isBuiltIn: false };
+  // A broadcast protocol without state needs nothing unless there are items.
+  const isIdle = items === 0 && cost.keepsObjects === false;
+  return {
+    protocol: name!,
+    faults,
+    streams,
+    membership: protocol.membership,
+    cost: isIdle ? { ...cost, onFullViews: undefined } : cost,
+  };
 }
 
 const seconds = (time: number | string) => (amountOf(String(time), 'duration') ?? Infinity) / 1e6;
@@ -81,7 +91,7 @@ function newsOf(sizes: ViewSizes, nodes: number, within: number): number {
 }
 
 /**
- * Returns about how many members loss makes suspect within some seconds, with swim's defaults: the direct probe fails, and
+ * Returns about how many members loss makes suspect within some seconds, with a probe a second: the direct probe fails, and
  * those of three helpers. TCP saves a probe only if it is fast, unless its streams lose nothing.
  */
 function suspectedMembers({ faults, streams }: ViewSizes, nodes: number, within: number): number {
@@ -89,18 +99,12 @@ function suspectedMembers({ faults, streams }: ViewSizes, nodes: number, within:
   return nodes * Math.min(1, within * (1 - kept ** 2) * (1 - kept ** 4) ** 3);
 }
 
-function upperOf({ protocol }: ViewSizes) {
-  const [upper, lower] = protocol.split('+');
-  if (lower === undefined) return undefined;
-  return ON_FULL_VIEWS[Object.hasOwn(ON_FULL_VIEWS, upper) ? upper : 'gossipsub'];
-}
-
 /** Returns the bytes of a run in typed arrays and in objects, and the weight of its waiting events. */
 function runOf(sizes: ViewSizes, nodes: number) {
   const { views, bytesPerMember = VIEWS.member } = sizes.membership;
-  const upper = upperOf(sizes);
+  const { onFullViews: upper, keepsObjects, calmBytesPerMember = bytesPerMember } = sizes.cost;
   if (views === 'partial') {
-    const isPlain = upper === undefined || upper === ON_FULL_VIEWS.flood;
+    const isPlain = upper === undefined || keepsObjects === false;
     return {
       lists: 0,
       objects: nodes * (isPlain ? VIEWS.partial : VIEWS.partialBelow),
@@ -116,7 +120,7 @@ function runOf(sizes: ViewSizes, nodes: number) {
   const ofNews = all * VIEWS.news + Math.min(all * VIEWS.garbage, VIEWS.mostGarbage);
   return {
     // The driver has a byte for each pair.
-    lists: pairs * ((sizes.isBuiltIn && isCalm ? VIEWS.calmMember : bytesPerMember) + 1),
+    lists: pairs * ((isCalm ? calmBytesPerMember : bytesPerMember) + 1),
     objects: nodes * VIEWS.full + ofNews + pairs * (upper?.bytes ?? 0),
     waiting: news * VIEWS.newsWaiting + pairs * (upper?.waiting ?? 0),
     newsBytes: all * VIEWS.news,
@@ -153,23 +157,19 @@ export function fewerThreadsText(threads: number, jobs: number): string {
   return `the memory has room for the runs of ${manyText(threads, 'thread')}, not of ${jobs}`;
 }
 
-/** Guesses the work of a run that lasts `duration` seconds after `warmUp`, with a probe every `probeInterval` ms. */
+/** Guesses the work of a run that lasts `duration` seconds after `warmUp`. */
 export function guessViewEvents(
   sizes: ViewSizes,
   nodes: number,
-  {
-    warmUp,
-    duration,
-    items,
-    probeInterval = 1000,
-  }: Record<'warmUp' | 'duration' | 'items', number> & { probeInterval?: number },
+  { warmUp, duration, items }: Record<'warmUp' | 'duration' | 'items', number>,
 ) {
+  const { probeInterval = 1000, onFullViews } = sizes.cost;
   const { quiet, item, change } = VIEWS.events[sizes.membership.views];
   const isFull = sizes.membership.views === 'full';
   const changed = isFull ? changedMembers(sizes, nodes, duration) : 0;
   const perNode =
     (quiet * (warmUp + duration) * 1000) / probeInterval +
-    items * (isFull && upperOf(sizes) ? nodes : item) +
+    items * (isFull && onFullViews ? nodes : item) +
     // A datagram has room for much news.
     change * Math.sqrt(changed);
   const events = Math.ceil(nodes * perNode);
@@ -186,11 +186,12 @@ function excessOf(sizes: ViewSizes, nodes: number, room: Partial<MemoryRoom>): s
     return `has more nodes than full member lists can have, ${countText(MOST_FULL_VIEWS)}`;
   }
   const { lists, objects, waiting } = runOf(sizes, nodes);
-  const bytes = sizes.isBuiltIn ? viewBytes(sizes, nodes) : WORKER.process + lists;
+  const isMeasured = sizes.cost.heap !== undefined;
+  const bytes = isMeasured ? viewBytes(sizes, nodes) : WORKER.process + lists;
   if (bytes > memory) {
     return `needs about ${bytesText(bytes)} of memory, but the limit is ${bytesText(memory)}`;
   }
-  if (!sizes.isBuiltIn) return null;
+  if (!isMeasured) return null;
   if (waiting > MOST_WAITING)
     return 'is expected to exceed the limit on waiting messages and timers';
   const live = objects * VIEWS.liveShare;
@@ -216,7 +217,7 @@ export function misfitOf(
   const fixes = [
     most < 2 ? 'more memory' : `at most ${countText(most)} nodes (--nodes ${most})`,
     ...(excessOf({ ...sizes, faults: {} }, nodes, room) === null ? ['faults of fewer nodes'] : []),
-    ...(isFull ? ['hyparview, whose nodes know only a few others'] : []),
+    ...(isFull ? [`${TYPICAL_PROTOCOLS.partialViews}, whose nodes know only a few others`] : []),
   ];
   return `a run of ${sizes.protocol} on ${countText(nodes)} nodes ${excess}: use ${fixes.join(', or ')}`;
 }

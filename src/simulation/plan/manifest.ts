@@ -4,6 +4,11 @@ import { MAX_IMPORTS } from '../../base/plugins/hashes.ts';
 import { listOf, mapOf } from '../../base/schema/index.ts';
 import { amountOf } from '../../base/schema/units.ts';
 import { originSpec, type Reading, readingSpec } from '../../graph/formats/index.ts';
+import { findBuiltIn } from '../../model/protocols/protocols.ts';
+import {
+  storeDescription,
+  storedDescriptionSchema,
+} from '../../model/protocols/stored-description.ts';
 import { simulationSpec } from '../../model/settings.ts';
 import { namesOf } from '../../model/strategies/index.ts';
 import { SEGMENT_BYTES } from '../../model/time/congestion.ts';
@@ -89,6 +94,7 @@ const timedKind: z.ZodType<TimedKind> = z.strictObject({
   hasUpdates: z.literal(true).optional(),
   kinds: z.array(column).max(1000),
   counters: mapOf(200, z.string(), 1000),
+  description: storedDescriptionSchema.optional(),
 });
 
 /** The first format. Each run has its own objects and no curve. */
@@ -252,6 +258,17 @@ export function endsCutOff(manifest: Manifest): boolean {
 /** Returns what decides the outcomes of a simulation in time; undefined in rounds, and without a manifest. */
 export function timedKindOf(manifest: Manifest | null): TimedKind | undefined {
   return manifest?.format === 2 ? manifest.timedKind : undefined;
+}
+
+/** Like `timedKindOf`, with the description of built-in code if the manifest has none. */
+export function describedKindOf(manifest: Manifest | null): TimedKind | undefined {
+  const kind = timedKindOf(manifest);
+  if (!kind?.isBroadcast || kind.description !== undefined) return kind;
+  const { spec, protocol: custom } = manifest!;
+  // Code that the library got as a value has no file of its name.
+  const customName = custom && (nameOf(custom.file) ?? custom.file.replace(/.*\./s, ''));
+  const protocol = findBuiltIn(spec.protocol!, customName);
+  return { ...kind, description: protocol && storeDescription(protocol, spec.preset) };
 }
 
 /** Returns the number of runs on a graph per object; null if each run has its own objects. */

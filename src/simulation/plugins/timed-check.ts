@@ -34,6 +34,9 @@ const FIELDS = [
   'kinds',
   'counters',
   'picks',
+  'libraryLimits',
+  'description',
+  'estimateCost',
   'drawing',
   'settle',
 ];

@@ -5,6 +5,7 @@ import type {
   TimedMeasurements,
   Timekeeping,
 } from '../../engine/events/measurements.ts';
+import type { StoredDescription } from '../../model/protocols/stored-description.ts';
 import type { OutcomeDeclaration } from './outcome-declaration.ts';
 
 /** What decides which outcomes the runs of a simulation in time have. */
@@ -27,6 +28,8 @@ export interface TimedKind {
   /** The kinds of messages and the counters that a timed protocol declares. */
   readonly kinds: readonly string[];
   readonly counters: Readonly<Record<string, string>>;
+  /** What the protocol says about itself. Manifests have it only for a custom one; samples also for a built-in one. */
+  readonly description?: StoredDescription;
 }
 
 /** The declaration of an outcome in time. */
@@ -147,7 +150,7 @@ const OF_UPDATES = {
   ...SHARE,
   unit: 'share of pairs',
   exists: ({ hasUpdates }: TimedKind) => hasUpdates === true,
-  existsWith: 'several items that supersede each other, as those of `swim` do',
+  existsWith: 'several items of a protocol whose items supersede each other',
   summary: PERCENT,
 } as const;
 
@@ -433,6 +436,7 @@ export const TIMED_OUTCOMES = {
 export function outcomesOfProtocol(
   kinds: readonly string[] = [],
   counters: Readonly<Record<string, string>> = {},
+  described: StoredDescription['outcomes'] = {},
 ): Record<string, TimedOutcomeDeclaration> {
   const outcomes: Record<string, TimedOutcomeDeclaration> = {};
   for (const kind of kinds) {
@@ -443,8 +447,13 @@ export function outcomesOfProtocol(
     );
   }
   for (const [name, definition] of Object.entries(counters)) {
+    const { unit, lessIsBetter = null } = described[name] ?? {};
     outcomes[name] = {
-      ...{ type: 'number', heading: name, unit: COUNTER_UNIT, definition, lessIsBetter: null },
+      type: 'number',
+      heading: unit === undefined ? name : `${name} (${unit})`,
+      unit: COUNTER_UNIT,
+      definition,
+      lessIsBetter,
       storedDecimals: AMOUNT.storedDecimals,
       of: (run) => perNode(run, run.counters[name]),
       summary: interval(2),

@@ -7,6 +7,7 @@ import type { Sample } from '../samples.ts';
 import type { RunsSummary } from '../summarize.ts';
 import { percentText, settingAmount } from '../texts/amounts.ts';
 import { listText } from '../texts/names.ts';
+import { capitalized } from '../trend/words.ts';
 
 type Row = Pick<RunsSummary, 'outcomes'> &
   Pick<Sample, 'name' | 'timedKind' | 'settings' | 'parameterValues'>;
@@ -15,7 +16,7 @@ type Row = Pick<RunsSummary, 'outcomes'> &
 export function caveatSentences(rows: readonly Row[]): string[] {
   return [
     ...supersededSentences(rows),
-    ...droppedSentences(rows),
+    ...counterSentences(rows),
     ...timeoutSentences(rows),
     ...stalledSentences(rows),
   ];
@@ -36,21 +37,23 @@ function supersededSentences(rows: readonly Row[]): string[] {
   ];
 }
 
-/** Says that gossipsub dropped frames, which lowers its times and bytes; empty if it did in no row. */
-function droppedSentences(rows: readonly Row[]): string[] {
-  const dropping = rows.filter(
-    (row) =>
-      row.parameterValues.outboundQueue && row.outcomes?.['dropped_frames' as OutcomeName]?.mean,
+/** States the warnings that protocols attach to their counters, for those that are above 0 in some row. */
+function counterSentences(rows: readonly Row[]): string[] {
+  const raised = rows.flatMap((row) =>
+    Object.entries(row.timedKind?.description?.outcomes ?? {})
+      .filter(([counter, { warning }]) => warning && row.outcomes?.[counter as OutcomeName]?.mean)
+      .map(([counter, { warning }]) => ({ name: row.name!, text: `${warning} (${counter})` })),
   );
-  if (dropping.length === 0) return [];
-  const names = new Set(dropping.map(({ name }) => name!));
-  const named = rows.filter(({ name }) => names.has(name!)).length;
-  const share = named > dropping.length ? `${dropping.length} of the ${named} rows` : 'runs';
-  const where = rows.length === 1 ? 'Outbound' : `In ${share} of ${listText([...names])}, outbound`;
-  const peers = dropping.some(hasOutage) ? 'slow or unreachable peers' : 'peers';
-  return [
-    `${where} queues overflowed, and nodes dropped frames instead of sending them to ${peers} (dropped_frames).`,
-  ];
+  return Array.from(
+    Map.groupBy(raised, ({ text }) => text),
+    ([text, same]) => {
+      if (rows.length === 1) return `${capitalized(text)}.`;
+      const names = new Set(same.map(({ name }) => name));
+      const named = rows.filter(({ name }) => names.has(name!)).length;
+      const share = named > same.length ? `${same.length} of the ${named} rows` : 'runs';
+      return `In ${share} of ${listText([...names])}, ${text}.`;
+    },
+  );
 }
 
 /** Checks whether a row's streams can meet an unreachable peer. */

@@ -26,7 +26,14 @@ export interface Claim {
 
 /** Why runs do not support a claim. Plain JSON. */
 export interface Objection {
-  readonly reason: 'late' | 'missed-fault' | 'cut-short' | 'incomplete' | 'idle' | 'diluted';
+  readonly reason:
+    | 'late'
+    | 'not-applicable'
+    | 'missed-fault'
+    | 'cut-short'
+    | 'incomplete'
+    | 'idle'
+    | 'diluted';
   /** What happened in the runs, as a clause. */
   readonly problem: string;
   /** How to change the experiment or the question, as a clause that names flags. */

@@ -4,6 +4,7 @@
  */
 
 import { mean } from '../../../base/statistics/index.ts';
+import { findMissingFeature } from '../described.ts';
 import { percentText } from '../texts/amounts.ts';
 import { type Claim, type Experiment, MISS_TOLERANCE, type Objection, subjectOf } from './claim.ts';
 import { deliveredWord, findCutShort, missingShare } from './cut-short.ts';
@@ -21,6 +22,7 @@ export function findObjection(experiments: readonly Experiment[], claim: Claim):
     experiments.map((experiment) => find(experiment, claim)).find(Boolean) ?? null;
   return (
     inAny(findLateness) ??
+    inAny(findInapplicable) ??
     inAny(findMissedFault) ??
     inAny(findCutShort) ??
     inAny(findEarlyEnd) ??
@@ -60,6 +62,17 @@ function findLateness({ timedKind, runs }: Experiment): Objection | null {
     problem: 'hosts were too busy to keep time',
     fix: 'use fewer --nodes, or a machine with more idle cores',
   };
+}
+
+/** A protocol without probes has no false suspicions, which must not make it the best in them. */
+function findInapplicable({ timedKind }: Experiment, { outcome }: Claim): Objection | null {
+  const feature = findMissingFeature(timedKind, outcome);
+  if (feature === undefined) return null;
+  const [problem, other] =
+    feature === 'probes'
+      ? ['the protocol has no probes that could fail', 'false_deaths']
+      : ['the protocol declares members dead without suspecting them first', 'first_dead_ms'];
+  return { reason: 'not-applicable', problem, fix: `ask about ${other} instead` };
 }
 
 /** Returns the mean share of the crashes, or else of the deliveries, that the outcome of a claim covers. */

@@ -1,6 +1,5 @@
 /** What runs of membership protocols show, in words that an operator knows. Their columns are in timed-columns.ts. */
 import { wordsOf } from '../../../base/errors/index.ts';
-import { SETTINGS } from '../../../model/protocols/builtin/swim/parameters.ts';
 import { OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
 import {
   endsAtRandom,
@@ -11,10 +10,10 @@ import {
   isSteady,
   troublesOf,
 } from '../../results/faults.ts';
+import { absenceCaveats, isMeaningful } from '../described.ts';
 import type { Sample } from '../samples.ts';
 import { knownMean, type RunsSummary } from '../summarize.ts';
-import { isHyparview } from '../trend/setting-sentences.ts';
-import { measuredText, percentText, rateDigits, settingAmount } from './amounts.ts';
+import { measuredText, percentText, rateDigits } from './amounts.ts';
 import { listText } from './names.ts';
 
 /** The summary of a sample in time, with what was played. */
@@ -54,7 +53,7 @@ function detectionText(row: PlayedRow, isFull: boolean): string[] {
       ];
   const reached = stages.flatMap(([name, what]) => {
     const time = meanText(row, name);
-    return time === null ? [] : `${what} after ${time}`;
+    return time === null || !isMeaningful(row, name) ? [] : `${what} after ${time}`;
   });
   const before = `before the run ended${hasReturns(row) ? ' or the node came back' : ''}`;
   if (reached.length === 0) return [`No crash was noticed ${before}.`];
@@ -80,15 +79,17 @@ export function disagreementText(rows: readonly PlayedRow[]): string {
 export function remedies(undetected: PlayedRow[], unagreed: PlayedRow[]): string[] {
   const isRestarted = (row: PlayedRow) =>
     hasFault(row, 'restart') && !hasFault(row, 'crash', 'churn');
-  const isApart = (row: PlayedRow) =>
-    isSwim(row) &&
-    hasFault(row, 'partition') &&
-    Number.parseFloat(`${row.parameterValues.reconnectInterval}`) === 0;
+  const isExplained = (outcome: OutcomeName) => (row: PlayedRow) =>
+    absenceCaveats([row], outcome).length > 0;
+  const needsTime =
+    !undetected.every((row) => isRestarted(row) || isExplained('all_dead_ms')(row)) ||
+    !unagreed.every(isExplained('agreed_ms'));
   const texts = [
-    (!undetected.every(isRestarted) || !unagreed.every(isApart)) &&
+    needsTime &&
       `A longer --duration gives them more time${unagreed.some(hasLastingFault) ? ', but views may never agree while loss or another fault goes on' : ''}.`,
     undetected.some(isRestarted) && 'A node that restarts soon enough is never marked failed.',
-    unagreed.some(isApart) && 'With reconnectInterval=0, a long partition never heals.',
+    ...absenceCaveats(undetected, 'all_dead_ms'),
+    ...absenceCaveats(unagreed, 'agreed_ms'),
   ];
   return texts.filter((text) => text !== false);
 }
@@ -142,11 +143,12 @@ function alarmsText(row: PlayedRow, nodes: number): string[] {
     healthy!.events === deaths.events
       ? ''
       : ` That includes nodes that were ${troubles.join(' or ')} at some time. Healthy ones were ${healthy!.events ? `marked failed ${countOf(healthy!)}${byWhom}` : 'never marked failed'}: ${rateOf(healthy!)}.`;
+  const ofProbes = false_suspicions!.events
+    ? `A running node was suspected after a failed probe ${countOf(false_suspicions!)}: ${rateOf(false_suspicions!, 'false suspicion')}.`
+    : 'No probe of a running node failed.';
   return [
     `${deaths.events ? `A running node was marked failed ${countOf(deaths)}` : 'No running node was marked failed'} ${hours}: ${rateOf(deaths, 'false death')}.${ofHealthy}`,
-    false_suspicions!.events
-      ? `A running node was suspected after a failed probe ${countOf(false_suspicions!)}: ${rateOf(false_suspicions!, 'false suspicion')}.`
-      : 'No probe of a running node failed.',
+    ...(isMeaningful(row, 'false_suspicions') ? [ofProbes] : []),
   ];
 }
 
@@ -163,25 +165,16 @@ function deliveryText(row: PlayedRow): string[] {
   const { mean: delivered } = knownMean(row, 'delivered');
   if (delivered === null) return [];
   const time = meanText(row, 'mean_ms');
-  const what = row.settings.protocol === 'swim' ? 'Updates of metadata' : 'Items';
+  const { itemLabel = 'items' } = row.timedKind!.description ?? {};
   return [
-    `${what} reach ${percentText(delivered)} of the live nodes${time ? `, in a mean time of ${time}` : ''}.`,
+    `${itemLabel[0].toUpperCase()}${itemLabel.slice(1)} reach ${percentText(delivered)} of the live nodes${time ? `, in a mean time of ${time}` : ''}.`,
   ];
-}
-
-/** Returns what a kind of message is for, if it is of a built-in membership protocol; otherwise its name. */
-function purposeOf(row: PlayedRow, kind: string): string {
-  const lower = /^membership_(.+)/.exec(kind)?.[1];
-  if (isHyparview(row)) return lower ? 'upkeep of the overlay' : kind === 'item' ? 'items' : kind;
-  const own = row.settings.protocol === 'swim' ? kind : lower;
-  if (!isSwim(row) || own === undefined) return kind;
-  if (own === 'gossip') return lower ? 'gossip about members' : own;
-  return own === 'push_pull' ? 'syncs of whole member lists' : 'probes and their answers';
 }
 
 function trafficText(row: PlayedRow): string {
   const bytesOf = (kind: string) => knownMean(row, `bytes_per_s_${kind}` as OutcomeName).mean ?? 0;
-  const kinds = [...Map.groupBy(row.timedKind!.kinds, (kind) => purposeOf(row, kind))]
+  const labels = new Map(Object.entries(row.timedKind!.description?.kindLabels ?? {}));
+  const kinds = [...Map.groupBy(row.timedKind!.kinds, (kind) => labels.get(kind) ?? kind)]
     .map(([purpose, some]) => ({
       purpose,
       bytes: some.reduce((sum, one) => sum + bytesOf(one), 0),
@@ -196,38 +189,33 @@ function trafficText(row: PlayedRow): string {
   ].join(' ');
 }
 
-/** Checks whether swim is played, alone or below another protocol. */
-export function isSwim({ settings, timedKind }: PlayedRow): boolean {
-  // A custom protocol may have this name.
-  return timedKind?.views === 'full' && /(^|\+)swim$/.test(`${settings.protocol}`);
-}
-
 /**
- * Returns the settings of swim in these rows under their names in Consul, in a sentence for each of its presets.
+ * Returns the parameters of these rows under their keys in a product's config file, in a sentence for each preset that
+ * stands for one.
  *
  * @param explains false: only for the presets of which a value was changed
  */
-export function consulSentences(rows: readonly PlayedRow[], explains = true): string[] {
-  const presets = Map.groupBy(rows.filter(isSwim), ({ settings }) => settings.preset);
-  return [...presets].flatMap(([preset, some]) => {
-    if (preset !== 'consul-lan' && preset !== 'consul-wan') return [];
-    const block = preset.replace('consul-', '');
-    const usual: Record<string, unknown> = SETTINGS.presets[preset];
+export function configSentences(rows: readonly PlayedRow[], explains = true): string[] {
+  const withConfig = rows.filter(({ timedKind }) => timedKind?.description?.config);
+  const groups = Map.groupBy(withConfig, ({ timedKind }) =>
+    JSON.stringify(timedKind!.description!.config),
+  );
+  const hasSeveralPresets = new Set(rows.flatMap(({ settings }) => settings.preset ?? [])).size > 1;
+  return [...groups.values()].flatMap((some) => {
+    const { product, block, keys, defaults } = some[0].timedKind!.description!.config!;
     const [named, others]: string[][] = [[], []];
     let isChanged = false;
-    for (const [name, declared] of Object.entries(SETTINGS.parameters)) {
+    for (const [name, key] of Object.entries(keys)) {
       const values = [...new Set(some.map(({ parameterValues }) => `${parameterValues[name]}`))];
-      const inConsul = /Consul: (\w+_\w+)/.exec(declared.description)?.[1];
-      const own = usual[name] ?? declared.default;
-      const text = declared.type === 'duration' ? settingAmount(Number(own), 'ms') : `${own}`;
-      const differs = values.some((value) => value !== text);
+      const differs = values.some((value) => value !== `${defaults[name]}`);
       isChanged ||= differs;
-      if (inConsul) named.push(`${inConsul} ${values.join(' or ')}`);
+      if (key !== null) named.push(`${key} ${values.join(' or ')}`);
       else if (differs) others.push(`${wordsOf(name, ' ')} ${values.join(' or ')}`);
     }
     if (!explains && !isChanged) return [];
+    const preset = hasSeveralPresets ? `, preset ${some[0].settings.preset}` : '';
     const fixed = others.length > 0 ? ` That block has no setting for: ${others.join(', ')}.` : '';
-    return `In Consul's words${presets.size > 1 ? `, preset ${preset}` : ''} (gossip_${block}): ${named.join(', ')}.${fixed}`;
+    return `In ${product}'s words${preset} (${block}): ${named.join(', ')}.${fixed}`;
   });
 }
 

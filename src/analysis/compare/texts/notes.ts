@@ -16,7 +16,7 @@ import {
   USUAL_END,
   unusualEnds,
 } from './ends.ts';
-import { consulSentences } from './membership.ts';
+import { configSentences } from './membership.ts';
 import { createNames, listText, type Names } from './names.ts';
 import { alikeSentences, hasAlike, shareSentences } from './shares.ts';
 import { alarmColumns, type Detail, outcomesOf, rankedColumns } from './tables.ts';
@@ -216,7 +216,7 @@ export function rankingCaption(comparison: Comparison, detail: Detail = 3): stri
     if (!trend) texts.push(...settingSentences(designIn(graphs)));
     const isAnswered = rows.length === 1;
     texts.push(
-      ...consulSentences(rows),
+      ...configSentences(rows),
       ...timedCaption(rows, rankedColumns(graphs, detail), isAnswered),
     );
   } else {

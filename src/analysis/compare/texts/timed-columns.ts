@@ -1,16 +1,11 @@
 /** The columns of outcomes in time and their caption, for `gossip run` and for rankings. */
 import { OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { hasEndingFault, isSteady } from '../../results/faults.ts';
+import { isMeaningful, outcomeCaveats } from '../described.ts';
 import { knownMean } from '../summarize.ts';
 import { UNSTEADY } from '../trend/setting-sentences.ts';
 import { notationOf, rateDigits, rateText } from './amounts.ts';
-import {
-  disagreementText,
-  isSwim,
-  type PlayedRow,
-  remedies,
-  wrongViewsText,
-} from './membership.ts';
+import { disagreementText, type PlayedRow, remedies, wrongViewsText } from './membership.ts';
 
 /** The column of an outcome in time. */
 export interface TimedColumn {
@@ -36,6 +31,7 @@ function timedColumn(name: OutcomeName, head: string, isBrief: boolean): TimedCo
     ...{ name, head, hasWideOnly },
     cell(row) {
       const { mean, interval, runs } = knownMean(row, name);
+      if (!isMeaningful(row, name)) return '-';
       if (mean === null) return isUnreached(row, name) ? `(0 of ${row.runs})` : '-';
       if (summary?.kind === 'rate') return rateText(mean, interval);
       const { digits, symbol } =
@@ -111,13 +107,13 @@ export function headOf(name: OutcomeName): string {
 /**
  * Explains the outcomes of items and of traffic among these, and those of membership as `ofViews` does.
  *
- * @param ofBytes what to add about bytes
+ * @param caveats what protocols say about these outcomes
  * @param isFirstShown whether the duplicates of the first item stand apart
  */
 export function meaningsOf(
   names: readonly OutcomeName[],
   ofViews = viewsCaption(names.map((name) => ({ name }))),
-  ofBytes: string | false = false,
+  caveats: readonly string[] = [],
   isFirstShown = false,
 ): string[] {
   const has = (name: OutcomeName) => names.includes(name);
@@ -129,7 +125,7 @@ export function meaningsOf(
       `${times.map(headOf).join(', ')}: time from publishing until ${times.length === 1 && has('max_ms') ? 'the last' : 'that many'} of the nodes that got the item had it.`,
     ...ofViews,
     'Bytes are what one node sends, without transport headers.',
-    ofBytes,
+    ...caveats,
     has('duplicates') &&
       `duplicates: further copies of an item that a node gets${isFirstShown ? '; with "first", of the later items and of the first one' : ''}.`,
     has('mean_error') && `mean error: ${OUTCOME.mean_error.definition}.`,
@@ -162,7 +158,7 @@ function tableCaveats(rows: readonly PlayedRow[], columns: readonly TimedColumn[
   const names = columns.map(({ name }) => name);
   return [
     ...caveatsOf(names, (share) => rows.some((row) => (knownMean(row, share).mean ?? 1) < 1)),
-    rows.some(isSwim) && "swim's member lists count uncompressed, unlike memberlist's.",
+    ...outcomeCaveats(rows, names),
     columns.includes(DEATHS_IN_A_RUN) &&
       `Compare false deaths by ${DEATHS_IN_A_RUN.head}: rates fall with the length of a run.`,
     names.includes('duplicates') &&
@@ -280,8 +276,10 @@ export function timedCaption(
       : meaningsOf(
           columns.map(({ name }) => name),
           isAnswered ? [] : viewsCaption(columns),
-          rows.some(isSwim) &&
-            "swim's member lists (push_pull) are counted without compression, which makes them several times smaller in memberlist.",
+          outcomeCaveats(
+            rows,
+            columns.map(({ name }) => name),
+          ),
           rows.some(isFirstApart),
         ),
     [

@@ -1,9 +1,9 @@
 import { wordsOf } from '../../../base/errors/index.ts';
-import hyparview from '../../../model/protocols/builtin/hyparview.ts';
-import { METADATA_BYTES } from '../../../model/protocols/builtin/swim/parameters.ts';
 import { SEGMENT_BYTES } from '../../../model/time/congestion.ts';
+import { DEFAULT_ITEM_BYTES } from '../../../model/time/settings.ts';
 import { FAULTS, hasFault, isSteady } from '../../results/faults.ts';
 import type { Conditions } from '../conditions.ts';
+import { generalCaveats } from '../described.ts';
 import type { Sample } from '../samples.ts';
 import { settingAmount } from '../texts/amounts.ts';
 import { distinctEnds, isAgreement, USUAL_END } from '../texts/ends.ts';
@@ -80,15 +80,19 @@ const OF_WORKLOAD = /^(peers|items|(item_interval|warm_up|max_duration|period)_m
 function fixedOf({ shared, placed }: Design): Variable[] {
   const { isTimed } = placed[0].sample.conditions;
   const isWithoutItems = placed.every(({ sample }) => sample.timedKind?.isWithoutItems);
-  const hasFullViews = placed.some(({ sample }) => sample.timedKind?.views === 'full');
+  // Without items, their size can only be that of what full views have about each member.
+  const hasOwnSize = placed.some(
+    ({ sample: { timedKind: kind, settings } }) =>
+      kind?.views === 'full' &&
+      settings.item_bytes !== (kind.description?.defaultItemBytes ?? DEFAULT_ITEM_BYTES),
+  );
   const hasLargeItems = placed.some(
     ({ sample }) => Number(sample.settings.item_bytes) > SEGMENT_BYTES,
   );
   return shared.filter(({ name, role, levels: [level] }) => {
     if (name === 'streams' && hasLargeItems) return true;
     if (name === 'rules') return false;
-    if (isWithoutItems && name === 'item_bytes' && (level === METADATA_BYTES || !hasFullViews))
-      return false;
+    if (isWithoutItems && name === 'item_bytes' && !hasOwnSize) return false;
     if (isTimed && (OF_WORKLOAD.test(name) || USUAL_IN_TIME[name] === level)) return false;
     // A parameter of a protocol that is off is no absent feature.
     if (isTimed && role === 'compared' && level === 'false') return true;
@@ -136,25 +140,8 @@ function timedSentences({ variables, following, placed }: Design, explains: bool
     ...[...kinds].map(([kind, some]) =>
       kind ? broadcastText(some, explains) : exchangeText(some, explains || kinds.size > 1),
     ),
-    ...(placed.some(({ sample }) => isUnsettled(sample))
-      ? [
-          `hyparview's nodes join during the warm-up. With much less than its default of ${hyparview.warmUp / 1000}s, the overlay may not have settled, and items can be late or lost without any fault.`,
-        ]
-      : []),
+    ...generalCaveats(placed.map(({ sample }) => sample)),
   ];
-}
-
-function isUnsettled(sample: Sample): boolean {
-  return isHyparview(sample) && Number(sample.settings.warm_up_ms ?? 0) < hyparview.warmUp / 4;
-}
-
-/** Checks whether hyparview is played, alone or below another protocol. */
-export function isHyparview({
-  settings,
-  timedKind,
-}: Pick<Sample, 'settings' | 'timedKind'>): boolean {
-  // A custom protocol may have this name.
-  return timedKind?.views === 'partial' && /(^|\+)hyparview$/.test(`${settings.protocol}`);
 }
 
 /** Returns the values that samples have of a setting, in ascending order if they are numbers. */

@@ -27,6 +27,7 @@ import {
 import { COUNTER_UNIT, TIMED_OUTCOMES } from '../../../simulation/record/timed-outcomes.ts';
 import { hasEndingFault } from '../../results/faults.ts';
 import { differenceProbability, haveSameDraws, levelOf } from '../contrast.ts';
+import { type DescribedRow, outcomeCaveats } from '../described.ts';
 import type { ComparedRun, Sample } from '../samples.ts';
 import { outcomeIn, ownOutcomes, rateOver, reachesAll, roundsOf } from '../summarize.ts';
 import { isLowerBound } from '../support/cut-short.ts';
@@ -50,6 +51,8 @@ export interface Statistic {
   readonly lessIsBetter: boolean | null;
   /** Number of decimals in texts. */
   readonly decimals: number;
+  /** What the protocols say about the outcome, as sentences; absent: nothing. */
+  readonly caveats?: readonly string[];
 }
 
 /** The value of a statistic in some runs. */
@@ -260,7 +263,16 @@ export function statisticOf(text: string, field = '--outcome', kinds: Kinds = []
     throw refuse(`there is no such outcome; use ${near ?? `one of ${names.join(', ')}`}`);
   }
   const { heading, definition, unit, lessIsBetter, decimals, isShare } = source;
-  const common = { outcome, definition, unit, lessIsBetter, decimals };
+  const samples = kinds.filter((kind): kind is DescribedRow => 'settings' in kind);
+  const caveats = outcomeCaveats(samples, [outcome]);
+  const common = {
+    outcome,
+    definition,
+    unit,
+    lessIsBetter,
+    decimals,
+    ...(caveats.length > 0 && { caveats }),
+  };
   if (summary === 'mean' && more.length === 0) {
     const kind = isShare ? 'share' : source.summary?.kind === 'rate' ? 'rate' : 'mean';
     const label = { share: heading, rate: `rate of ${heading}`, mean: `mean ${heading}` }[kind];

@@ -36,7 +36,7 @@ export function definitionsOf(...statistics: readonly Statistic[]): string[] {
           `${/_ms$|_per_s(_|$)/.test(outcome) ? outcome : capitalized(outcome.replaceAll('_', ' '))}${unit === RATE ? `, ${unit}` : ''}: ${definition}.`,
       ),
     ),
-    ...compressionSentences(statistics),
+    ...new Set(statistics.flatMap(({ caveats = [] }) => caveats)),
   ];
 }
 
@@ -44,14 +44,8 @@ export function definitionsOf(...statistics: readonly Statistic[]): string[] {
 export function cautionsOf(...statistics: readonly Statistic[]): string[] {
   return [
     ...(statistics.some(({ unit }) => unit === RATE) ? [`False alarms are ${RATE}.`] : []),
-    ...compressionSentences(statistics),
+    ...new Set(statistics.flatMap(({ caveats = [] }) => caveats)),
   ];
-}
-
-function compressionSentences(statistics: readonly Statistic[]): string[] {
-  return statistics.some(({ outcome }) => outcome === 'bytes_per_s_push_pull')
-    ? ['Lists count without compression, so memberlist sends several times fewer of these bytes.']
-    : [];
 }
 
 /** Returns "on ba with loss 0.1"; empty without levels. */

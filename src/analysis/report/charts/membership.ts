@@ -1,9 +1,9 @@
 /** The figures of membership protocols: for each question, its outcomes as dots, with a row for each combination. */
 import { OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
+import { isMeaningful, outcomeCaveats } from '../../compare/described.ts';
 import type { ComparedGraph, ComparedRow } from '../../compare/index.ts';
 import { knownMean } from '../../compare/summarize.ts';
 import { percentText } from '../../compare/texts/amounts.ts';
-import { isSwim } from '../../compare/texts/membership.ts';
 import { UNSTEADY } from '../../compare/trend/setting-sentences.ts';
 import { hasEndingFault, isSteady } from '../../results/faults.ts';
 import { logSentences, outcomeAxis, withUnit } from './axes.ts';
@@ -103,6 +103,7 @@ function panelsOf(tables: readonly ComparedGraph[], { arises }: Question) {
 }
 
 function dotOf(row: ComparedRow, name: OutcomeName): Spot {
+  if (!isMeaningful(row, name)) return spotOf(null, { value: null, interval: null });
   const { mean: value, interval } = knownMean(row, name);
   return spotOf(null, { value, interval, events: row.outcomes![name]?.events });
 }
@@ -180,9 +181,8 @@ function dotsFigure(tables: readonly ComparedGraph[], question: Question): Drawi
     isRate && !rows.every(isSteady) && UNSTEADY,
     rows.some(noteOf) && question.ofNotes,
     ...outcomes.map((name) => `“${OUTCOME[name].heading}”: ${OUTCOME[name].definition}.`),
-    unit === 'bytes per second' &&
-      rows.some(isSwim) &&
-      'Bytes are without transport headers. The lists of swim count without compression, so memberlist sends less.',
+    unit === 'bytes per second' && 'Bytes are without transport headers.',
+    ...outcomeCaveats(rows, outcomes),
     ...logSentences({ [question.label]: x.axis }),
   ];
   return { caption: sentences.filter(Boolean).join(' '), draw };

@@ -1,5 +1,7 @@
+import { citeProtocol } from '../../../model/protocols/join-declarations.ts';
 import { REGIONS_CREDIT } from '../../../model/time/regions.ts';
 import { hasWindow } from '../../../model/time/settings.ts';
+import { methodSentences } from '../../compare/described.ts';
 import { type ModeledRow, modelOfMembership } from './model-of-membership.ts';
 
 /** By the form of a latency, what it means. A constant one needs no words. */
@@ -24,6 +26,24 @@ const LATENCIES: readonly (readonly [form: RegExp, sentence: string])[] = [
   ],
 ];
 
+/** Returns a paragraph for each protocol that describes itself. What joined protocols share is said once. */
+function describeProtocols(rows: readonly ModeledRow[]): (string | false)[][] {
+  const said = new Set<string | false>();
+  const isNew = (sentence: string | false) => !said.has(sentence) && Boolean(said.add(sentence));
+  return Array.from(
+    Map.groupBy(rows, ({ behavior }) => behavior.protocol),
+    ([name, own]) => {
+      const title = citeProtocol(own[0].timedKind!.description);
+      return [
+        title !== undefined && `The protocol ${name} is ${title}.`,
+        name.includes('+') &&
+          'In a name with +, the first protocol spreads items over the neighbors that the second gives it.',
+        ...methodSentences(own),
+      ].filter(isNew);
+    },
+  );
+}
+
 /** Describes the network and the outcomes of runs in time, in paragraphs of sentences. Mentions only what the runs had. */
 export function modelOfTime(rows: readonly ModeledRow[]): (string | false)[][] {
   if (!rows[0].timedKind) return [];
@@ -40,7 +60,6 @@ export function modelOfTime(rows: readonly ModeledRow[]): (string | false)[][] {
   const limited = rows.filter(({ settings }) => 'upload_mbit' in settings || 'upload' in settings);
   const hasItems = rows.some(({ timedKind }) => !timedKind!.isWithoutItems);
   const onGraphs = rows.filter(({ timedKind }) => timedKind!.views === undefined);
-  const protocols = new Set(rows.map(({ behavior }) => behavior.protocol));
   return [
     [
       rows.some(({ timedKind }) => timedKind!.isLive)
@@ -94,10 +113,9 @@ export function modelOfTime(rows: readonly ModeledRow[]): (string | false)[][] {
       ) &&
         'A protocol with full views loses messages in the warm-up too, so that it has settled under that loss.',
       has(/^peers$/, onGraphs) && 'The peers of a broadcast protocol form a random regular graph.',
-      [...protocols].some((name) => /^gossipsub(\+|$)/.test(name)) &&
-        'Gossipsub is version 1.1 with the IDONTWANT of 1.2, for one topic and without peer scoring.',
       'Not modeled are overflows of queues in the network, socket buffers, limits of downloads, shared links, bursts of loss, the set-up of lasting connections, and CPU time, except for waits that a protocol sets itself.',
     ],
+    ...describeProtocols(rows),
     ...modelOfMembership(rows),
     [
       hasItems &&

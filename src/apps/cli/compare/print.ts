@@ -41,12 +41,19 @@ export function answerText(
   live?: LiveSummary,
   explains = false,
 ): string {
-  if (format === 'json')
-    return `${JSON.stringify({ ...comparison, ...(live && liveJson(live)) }, null, 2)}\n`;
+  if (format === 'json') {
+    const all = { ...comparison, ...(live && liveJson(live)) };
+    return `${JSON.stringify(all, withoutDescriptions, 2)}\n`;
+  }
   if (format === 'csv') return csvOf(comparison, live && [liveCells(live)]);
   const [ofComparison, ofLive] = TEXTS[format];
   const above = comparison ? ofComparison(comparison, explains) : '';
   return [above, live && ofLive(live, above, explains)].filter(Boolean).join('\n');
+}
+
+/** Leaves out the paragraphs that each row has about its protocol. */
+function withoutDescriptions(field: string, value: object): object {
+  return field === 'timedKind' && value ? { ...value, description: undefined } : value;
 }
 
 const notesOf = (live: LiveSummary) => [...liveCaption(live), ...lateSentences(live)];

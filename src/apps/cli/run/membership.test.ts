@@ -31,7 +31,7 @@ test('one run of swim is answered in sentences, with the names that Consul has',
       assert.match(text, /go to other regions\. By kind: .*syncs of whole member lists \d/);
       assert.not.match(text, /ping_req|nack/);
       assert.match(text, '(gossip_lan): probe_interval 1s, probe_timeout 500ms');
-      assert.match(text, 'without compression');
+      assert.match(text, 'With swim, member lists count uncompressed');
       assert.not.match(text, /peers|item|To ask more|no setting/);
       const [head, row] = (await compare('--format', 'csv')).split('\n');
       assert.match(head, /,ranked_by,.*,false_deaths_high,false_deaths_events,/);
@@ -108,7 +108,7 @@ test('a restart that nobody marks is not blamed on the duration', () =>
 test('a short warm-up of hyparview is named, and its traffic is told by purpose', async () => {
   const flags = '--protocol hyparview --items 1 --duration 5s';
   await played(`${flags} --warm-up 2s`, (text) => {
-    assert.match(text, `much less than its default of ${hyparview.warmUp / 1000}s`);
+    assert.match(text, `much less than the default of ${hyparview.warmUp / 1000}s`);
     assert.match(text, /By kind: (?=.*items \d)(?=.*upkeep of the overlay \d)/);
   });
   await played(flags, (text) => assert.not.match(text, 'settled'));

@@ -1,5 +1,5 @@
 /** The sizes of libp2p's pubsub frames, in bytes: protobuf with a topic of 5 bytes, ids of 20, and no signatures. */
-import type { LibraryLimits } from '../timed-protocol.ts';
+import type { LibraryLimits } from '../protocol.ts';
 
 /** Returns the size of a length, which takes one byte for every seven bits. */
 export function varint(length: number): number {

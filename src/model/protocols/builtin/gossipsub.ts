@@ -6,7 +6,7 @@
  *
  * Left out: scoring, opportunistic grafting, peer exchange, direct peers, fanout, and the limits against spam.
  */
-import type { Item, TimedNode, TimedProtocol } from '../timed-protocol.ts';
+import type { Item, TimedNode, TimedProtocol } from '../protocol.ts';
 import {
   answerBytes,
   GO_LIMITS,
@@ -145,6 +145,25 @@ export default {
     dropped_frames: 'frames that a node dropped because the outbound queue to a peer was full',
   },
   libraryLimits: GO_LIMITS,
+  description: {
+    title: 'GossipSub',
+    citation: 'Vyzovitis, Napora, McCormick, Dias and Psaras 2020',
+    methods: [
+      'GossipSub is version 1.1 with the IDONTWANT of 1.2, for one topic and without peer scoring.',
+    ],
+    outcomes: {
+      dropped_frames: {
+        warning: 'outbound queues overflowed, and nodes dropped frames instead of sending them',
+      },
+    },
+  },
+  estimateCost: ({ dLow, dHigh, windows, heartbeat }) => ({
+    heap: { node: 1050, peer: 20, busy: 60, item: 90, overlap: 25 },
+    cacheTime: (windows - 1) * heartbeat,
+    minCopies: Math.max(1, dLow - 1),
+    maxCopies: dHigh,
+    onFullViews: { bytes: 160, waiting: 0 },
+  }),
   drawing: {
     edges: { name: 'mesh', of: (state) => state.mesh },
     timerName: (timer) => (timer === 'heartbeat' ? timer : 'validation'),

@@ -10,7 +10,7 @@
  * drops a neighbor for any reason sends DISCONNECT; so does one that gets a random walk from a stranger; and shuffles
  * go to the neighbors in turn, so that each is written to.
  */
-import type { Belief, MembershipNode, MembershipProtocol } from '../timed-protocol.ts';
+import type { Belief, MembershipNode, MembershipProtocol } from '../protocol.ts';
 import { varint } from './frames.ts';
 
 type Values = Readonly<
@@ -98,6 +98,10 @@ const count = (description: string, value: number, minimum: number, maximum = 10
 const duration = (description: string, value: number) =>
   ({ description, type: 'duration', default: value, minimum: 1 }) as const;
 
+const KINDS = ['join', 'forward_join', 'neighbor', 'disconnect', 'shuffle', 'shuffle_reply'];
+/** Five minutes for the joins, and five shuffles of each node, in milliseconds. */
+const WARM_UP = 600_000;
+
 export default {
   summary: 'HyParView: a node keeps a few neighbors, and replaces lost ones from a larger reserve',
   parameters: {
@@ -170,9 +174,25 @@ export default {
     },
   },
   membership: { views: 'partial' },
-  kinds: ['join', 'forward_join', 'neighbor', 'disconnect', 'shuffle', 'shuffle_reply'],
-  // Five minutes for the joins, and five shuffles of each node.
-  warmUp: 600_000,
+  kinds: KINDS,
+  warmUp: WARM_UP,
+  description: {
+    title: 'HyParView',
+    citation: 'Leitão, Pereira and Rodrigues 2007',
+    methods: [
+      'In HyParView, each node has a small symmetric active view, its neighbors, and a larger passive view from which it replaces those that it loses. It notices a failure only when a write times out. Where the paper is silent, the model follows iroh-gossip.',
+    ],
+    caveats: [
+      {
+        text: `nodes join during the warm-up. With much less than the default of ${WARM_UP / 1000}s, the overlay may not have settled, and items can be late or lost without any fault`,
+        when: { warmUp: { below: WARM_UP / 4 } },
+      },
+    ],
+    kindLabels: Object.fromEntries(KINDS.map((kind) => [kind, 'upkeep of the overlay'])),
+    probes: false,
+    suspects: false,
+  },
+  estimateCost: () => ({ heap: { node: 650, busy: 600 } }),
   // Each neighbor has had a shuffle by then, with a minute to spare for its timeout and the repair.
   defaults: ({ activeView, shuffleInterval }) => ({
     afterFaults: activeView * shuffleInterval + 60_000,

@@ -7,7 +7,7 @@
  *
  * Left out: the expiry of ids and payloads. A node can serve every item that it has.
  */
-import type { Item, TimedNode, TimedProtocol } from '../timed-protocol.ts';
+import type { Item, TimedNode, TimedProtocol } from '../protocol.ts';
 import { varint } from './frames.ts';
 
 /** The sizes of iroh's messages in bytes, with ids of 32 bytes and hops below 128, without the topic and framing. */
@@ -89,6 +89,18 @@ export default {
     library: 'iroh-gossip',
     itemBytes: MAX_MESSAGE_BYTES - (gossipBytes(MAX_MESSAGE_BYTES) - MAX_MESSAGE_BYTES),
   },
+  description: {
+    title: 'Plumtree',
+    citation: 'Leitão, Pereira and Rodrigues 2007',
+    methods: [
+      'Plumtree is modeled as iroh-gossip runs it. Nodes push items along a spanning tree, which the first item builds by flooding, and announce them to their other peers.',
+    ],
+  },
+  estimateCost: () => ({
+    heap: { node: 830, peer: 20, link: 40, overlap: 45 },
+    minCopies: 1,
+    onFullViews: { bytes: 750, waiting: 8 },
+  }),
   drawing: {
     edges: { name: 'eager links', of: (state) => state.eager },
     timerName: (timer) => (timer === 'dispatch' ? 'dispatch of announcements' : 'graft timeout'),

@@ -4,6 +4,8 @@ import { flagOf, inputError } from '../../../base/errors/index.ts';
 import { amountOf, amountText, durationText, microseconds } from '../../../base/schema/units.ts';
 import { ONLY_IN_TIME } from '../../../model/faults/fault-spec.ts';
 import type { LoadedProtocol, TimedProtocol } from '../../../model/protocols/index.ts';
+import { TYPICAL_PROTOCOLS } from '../../../model/protocols/protocols.ts';
+import { storeDescription } from '../../../model/protocols/stored-description.ts';
 import { timedValuesOf } from '../../../model/protocols/timed-parameters.ts';
 import {
   isMembership,
@@ -20,6 +22,7 @@ import {
 } from '../../../model/settings.ts';
 import type { LoadedStrategy, Parameters } from '../../../model/strategies/index.ts';
 import {
+  DEFAULT_ITEM_BYTES,
   hasWindow,
   LARGEST_LIVE_MESSAGE,
   type Latency,
@@ -41,7 +44,7 @@ interface Planned {
 
 /** The latency of a broadcast protocol that is given none, unless it is played live. */
 export const DEFAULT_LATENCY = '50ms';
-const DEFAULT_ITEM_SIZE = '200B';
+const DEFAULT_ITEM_SIZE = amountText(DEFAULT_ITEM_BYTES, 'size');
 /** By default, exchanges go on for at most this many periods after the latest fault. */
 const MOST_PERIODS = 1000;
 /** In bytes. It leaves room for what a protocol adds to an item. */
@@ -125,7 +128,7 @@ function withoutMeaning(field: string, setting: Setting, mode: Mode, protocol: s
     return `${field} has no meaning in rounds: play in time by adding latency (--latency ${DEFAULT_LATENCY}), or ${remove}`;
   }
   if (appliesIn(setting, 'broadcasts')) {
-    return `${field} has no meaning for the exchange protocol ${protocol}: choose a broadcast protocol (--protocol gossipsub), or ${remove}`;
+    return `${field} has no meaning for the exchange protocol ${protocol}: choose a broadcast protocol (--protocol ${TYPICAL_PROTOCOLS.broadcast}), or ${remove}`;
   }
   return mode === 'broadcasts'
     ? `${field} has no meaning for the broadcast protocol ${protocol}: ${remove}`
@@ -274,7 +277,10 @@ export function timeOf(
  *
  * @throws GossipError `input` if a counter of the protocol has the name of another column
  */
-export function kindOf(spec: SimulationSpec, { protocol, file }: LoadedProtocol): TimedKind {
+export function kindOf(
+  spec: SimulationSpec,
+  { protocol, file, sha256 }: LoadedProtocol,
+): TimedKind {
   const isBroadcast = isTimedProtocol(protocol);
   const { kinds = [], counters = {} } = isBroadcast ? protocol : {};
   const { membership } = isMembership(protocol) ? protocol : {};
@@ -285,6 +291,8 @@ export function kindOf(spec: SimulationSpec, { protocol, file }: LoadedProtocol)
   // A protocol can send messages of many segments even if its items are small.
   const hasWindows = isBroadcast && hasWindow(spec.streams) && !spec.live;
   const hasRegions = spec.regions !== undefined;
+  // Results of built-in protocols get the current wording when they are read.
+  const description = isBroadcast && sha256 !== null && storeDescription(protocol, spec.preset);
   return {
     ...{ isBroadcast, isMean: spec.aggregate === 'mean', hasRegions },
     ...(membership && { views: membership.views }),
@@ -297,5 +305,6 @@ export function kindOf(spec: SimulationSpec, { protocol, file }: LoadedProtocol)
       !('superseded' in counters || 'newest_delivered' in counters) && { hasUpdates: true }),
     kinds,
     counters,
+    ...(description && { description }),
   };
 }

@@ -1,17 +1,24 @@
 /** What a timed protocol is given to do, and for how long: the settings, or else its own defaults, or else the usual ones. */
+
 import { z } from 'zod';
 import { type GossipError, inputError } from '../../../base/errors/index.ts';
 import { amountOf, amountText, durationText, microseconds } from '../../../base/schema/units.ts';
 import type { LoadedProtocol, TimedProtocol } from '../../../model/protocols/index.ts';
+import { TYPICAL_PROTOCOLS } from '../../../model/protocols/protocols.ts';
 import { timedExecutions, timedValuesOf } from '../../../model/protocols/timed-parameters.ts';
 import { isMembership, type TimedDefaults } from '../../../model/protocols/timed-protocol.ts';
 import type { SimulationSpec } from '../../../model/settings.ts';
 import { MOST_EXECUTIONS } from '../../../model/strategies/parameters.ts';
-import { DEFAULT_TAIL_MS, LONGEST_TIME, MOST_ITEMS } from '../../../model/time/settings.ts';
+import {
+  DEFAULT_ITEM_BYTES,
+  DEFAULT_TAIL_MS,
+  LONGEST_TIME,
+  MOST_ITEMS,
+} from '../../../model/time/settings.ts';
 import { withoutAliases } from './executions-of.ts';
 import { faultTimes } from './faults-of.ts';
 
-const USUAL = { items: 20, itemBytes: 200, streamTimeout: 10_000 };
+const USUAL = { items: 20, itemBytes: DEFAULT_ITEM_BYTES, streamTimeout: 10_000 };
 /** After this many times the mean, 95 % of the crashed nodes are back. */
 const RECOVERIES = 3;
 /** The default workload grows to span a fault only if at most this many items precede it. */
@@ -109,7 +116,7 @@ export function workloadOf(
   if (items === 0 && !isMembership(protocol)) {
     throw specError(
       'items',
-      `items is 0, but ${name} does nothing but spread items: raise items (--items), or choose a membership protocol (--protocol swim)`,
+      `items is 0, but ${name} does nothing but spread items: raise items (--items), or choose a membership protocol (--protocol ${TYPICAL_PROTOCOLS.fullViews})`,
     );
   }
   const { warmUp = 0 } = protocol as TimedProtocol;

@@ -1,5 +1,5 @@
 import { GossipError, inputError } from '../../../../base/errors/index.ts';
-import { MEMBERSHIP_PROTOCOLS } from '../../../../model/protocols/protocols.ts';
+import { MEMBERSHIP_PROTOCOLS, TYPICAL_PROTOCOLS } from '../../../../model/protocols/protocols.ts';
 import { isTimed, namesWhere } from '../../../../model/settings.ts';
 import type { Strategies } from '../../../../model/strategies/index.ts';
 import { type Limits, needsOf, sizesOf } from '../../../../simulation/estimate/index.ts';
@@ -128,12 +128,12 @@ async function planSpec(
 
 /** Plans a spec with a custom protocol as if it had a built-in one: an exchange protocol, or else a timed one. */
 async function planUnknown(spec: SimulationSpec, request: AcceptRequest, strategies: Strategies) {
-  const protocol = spec.items === 0 || spec.protocol!.includes('+') ? 'hyparview' : 'flood';
+  const needsMembership = spec.items === 0 || spec.protocol!.includes('+');
+  const protocol = TYPICAL_PROTOCOLS[needsMembership ? 'partialViews' : 'simplest'];
   const timed = { ...spec, protocol, preset: undefined, parameters: {} };
   const asTimed = () => planSpec(timed, request, strategies);
   const ofBroadcasts = namesWhere(({ modes }) => String(modes) === 'broadcasts');
-  if (protocol !== 'flood' || ofBroadcasts.some((name) => spec[name] !== undefined))
-    return asTimed();
+  if (needsMembership || ofBroadcasts.some((name) => spec[name] !== undefined)) return asTimed();
   return planSpec({ ...spec, protocol: undefined }, request, strategies).catch((error) =>
     onHosts(request.deployment) && !spec.live
       ? Promise.reject(error)

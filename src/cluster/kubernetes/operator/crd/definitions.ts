@@ -1,7 +1,7 @@
 import { stringify } from 'yaml';
 import { VALIDATIONS } from '../../../../base/schema/index.ts';
 import { graphResource } from '../../../../graph/formats/index.ts';
-import { JOINED_PROTOCOLS } from '../../../../model/protocols/protocols.ts';
+import { JOINED_PROTOCOLS, TYPICAL_PROTOCOLS } from '../../../../model/protocols/protocols.ts';
 import { simulationResource } from '../../../../simulation/plan/index.ts';
 import { openProtocols, openStrategies } from '../../../../simulation/plugins/index.ts';
 import { MUTABLE } from '../simulation.ts';
@@ -120,7 +120,7 @@ const knownAlgorithm = {
 /** Lets the API server refuse an unknown protocol. */
 const knownProtocol = {
   rule: `has(self.protocols) || !has(self.protocol) || self.protocol in ${JSON.stringify([...protocols, ...JOINED_PROTOCOLS])}`,
-  message: `unknown protocol. For a custom one, name its ConfigMap in spec.protocols. Built-in protocols: ${protocols.join(', ')}; and a broadcast protocol on a membership protocol, as in plumtree+hyparview`,
+  message: `unknown protocol. For a custom one, name its ConfigMap in spec.protocols. Built-in protocols: ${protocols.join(', ')}; and a broadcast protocol on a membership protocol, as in ${TYPICAL_PROTOCOLS.joined}`,
   fieldPath: '.protocol',
 };
 

@@ -1,5 +1,5 @@
 /** A node's member list. There are as many lists as nodes, so it takes only 3 bytes for each node, or 6 with high incarnations. */
-import type { TimedNode } from '../../timed-protocol.ts';
+import type { TimedNode } from '../../protocol.ts';
 
 /** The statuses of a member. */
 export const [UNLISTED, ALIVE, SUSPECT, DEAD] = [0, 1, 2, 3];

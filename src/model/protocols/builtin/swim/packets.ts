@@ -1,5 +1,5 @@
 /** What swim sends: the sizes of its messages, and the queue of news from which it fills its datagrams. */
-import type { Item } from '../../timed-protocol.ts';
+import type { Item } from '../../protocol.ts';
 
 /** A statement about a member. */
 export interface News {

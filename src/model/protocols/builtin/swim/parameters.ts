@@ -1,5 +1,5 @@
 /** The parameters of swim, with their names in the Config of memberlist and Serf, in Consul's gossip_lan and gossip_wan, and in dskit. */
-import type { MembershipProtocol } from '../../timed-protocol.ts';
+import type { MembershipProtocol } from '../../protocol.ts';
 
 /** The values of the parameters. Durations are in milliseconds. */
 export type SwimValues = Readonly<
@@ -46,7 +46,7 @@ const WAN = {
 };
 
 /** The bytes of metadata that a node has by default. */
-export const METADATA_BYTES = 8;
+const METADATA_BYTES = 8;
 
 /** All that swim declares of its settings. The defaults are memberlist's DefaultLANConfig. */
 export const SETTINGS = {

@@ -12,8 +12,8 @@
  *
  * Left out: compression, encryption, graceful leave, the broadcasts of applications, and the limit of the inbound queue.
  */
-import { log } from '../../../../base/random/index.ts';
-import type { Item, MembershipNode, MembershipProtocol } from '../../timed-protocol.ts';
+import { type Item, log, type MembershipNode, type MembershipProtocol } from '../../protocol.ts';
+import { DESCRIPTION } from './description.ts';
 import {
   ALIVE,
   choose,
@@ -143,6 +143,13 @@ export default {
   ...SETTINGS,
   membership: { views: 'full', bytesPerMember: 6, supersedes: true },
   kinds: ['ping', 'ack', 'ping_req', 'nack', 'gossip', 'tcp_ping', 'tcp_ack', 'push_pull'],
+  description: DESCRIPTION,
+  estimateCost: ({ probeInterval }) => ({
+    heap: { node: 1700 },
+    minCopies: 1,
+    probeInterval,
+    calmBytesPerMember: 3,
+  }),
 
   start(node) {
     const { probeInterval, gossipInterval, pushPullInterval, reconnectInterval } = node.parameters;

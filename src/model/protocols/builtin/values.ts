@@ -1,4 +1,4 @@
-import type { Participant, Protocol } from './protocol.ts';
+import type { Participant, Protocol } from '../protocol.ts';
 
 /** Creates a protocol in which these nodes tell their value, and whoever hears one combines it with its own. */
 export function tellValues(summary: string, speakers: Protocol['speakers']): Protocol {

@@ -1,0 +1,145 @@
+/** Applies what timed protocols say about themselves to the rows in which they ran. */
+import { amountOf } from '../../base/schema/units.ts';
+import type { Caveat, ConditionalText } from '../../model/protocols/description.ts';
+import type { StoredDescription } from '../../model/protocols/stored-description.ts';
+import type { TimedKind } from '../../simulation/record/timed-outcomes.ts';
+import { FAULTS, hasFault } from '../results/faults.ts';
+
+/** What decides which statements of a description are true of some runs. */
+export interface DescribedRow {
+  readonly timedKind?: TimedKind;
+  readonly settings: Readonly<Record<string, number | string>>;
+  readonly parameterValues: Readonly<Record<string, number | string>>;
+}
+
+/** Returns a parameter, a setting or a fault of a row as a number. Durations are in milliseconds. */
+function readNumber(row: DescribedRow, name: string): number {
+  const { settings, parameterValues } = row;
+  if (Object.hasOwn(parameterValues, name)) {
+    const value = parameterValues[name];
+    if (typeof value === 'number') return value;
+    return value === 'true' ? 1 : (amountOf(value, 'duration') ?? 0) / 1000;
+  }
+  const fault = FAULTS.find((known) => known === name);
+  if (fault !== undefined) return Number(hasFault(row, fault));
+  return Number(settings[name === 'warmUp' ? 'warm_up_ms' : name] ?? 0);
+}
+
+function holds(row: DescribedRow, { when = {} }: ConditionalText): boolean {
+  return Object.entries(when).every(([name, wanted]) => {
+    const value = readNumber(row, name);
+    return typeof wanted === 'boolean' ? (value !== 0) === wanted : value < wanted.below;
+  });
+}
+
+/** Returns the sentences about the methods of these rows' protocols, each once. */
+export function methodSentences(rows: readonly DescribedRow[]): string[] {
+  const all = rows.flatMap((row) => row.timedKind?.description?.methods ?? []);
+  const textOf = (method: string | ConditionalText) =>
+    typeof method === 'string' ? method : method.text;
+  const applicable = new Set(
+    rows.flatMap((row) =>
+      (row.timedKind?.description?.methods ?? [])
+        .filter((method) => typeof method === 'string' || holds(row, method))
+        .map(textOf),
+    ),
+  );
+  // The order is that of the descriptions, whichever row comes first.
+  return [...new Set(all.map(textOf))].filter((text) => applicable.has(text));
+}
+
+/** Returns the caveats of a row that apply to its runs. */
+function findCaveats(row: DescribedRow, isWanted: (caveat: Caveat) => boolean): Caveat[] {
+  const { caveats = [] } = row.timedKind?.description ?? {};
+  return caveats.filter((caveat) => isWanted(caveat) && holds(row, caveat));
+}
+
+/** Returns a sentence for each caveat, with the protocols that it is about. */
+function stateCaveats(rows: readonly DescribedRow[], isWanted: (caveat: Caveat) => boolean) {
+  const found = rows.flatMap((row) =>
+    findCaveats(row, isWanted).map(({ text }) => ({ text, protocol: `${row.settings.protocol}` })),
+  );
+  return Array.from(
+    Map.groupBy(found, ({ text }) => text),
+    ([text, same]) => {
+      const protocols = new Set(same.map(({ protocol }) => protocol));
+      return `With ${new Intl.ListFormat('en').format(protocols)}, ${text}.`;
+    },
+  );
+}
+
+/** Returns the caveats of these rows that concern all their outcomes. */
+export function generalCaveats(rows: readonly DescribedRow[]): string[] {
+  return stateCaveats(rows, ({ about }) => about === undefined);
+}
+
+/** Returns the caveats of these rows about the values of some outcomes. */
+export function outcomeCaveats(
+  rows: readonly DescribedRow[],
+  outcomes: readonly string[],
+): string[] {
+  return stateCaveats(
+    rows,
+    ({ about = [], explainsAbsence }) =>
+      !explainsAbsence && about.some((name) => outcomes.includes(name)),
+  );
+}
+
+/** Returns why longer runs of these rows would lack an outcome too, as far as their protocols say. */
+export function absenceCaveats(rows: readonly DescribedRow[], outcome: string): string[] {
+  return stateCaveats(
+    rows,
+    ({ about = [], explainsAbsence = false }) => explainsAbsence && about.includes(outcome),
+  );
+}
+
+/** The outcomes of full views that only some protocols have, with the field of the description that says so. */
+const FEATURES: ReadonlyMap<string, 'probes' | 'suspects'> = new Map([
+  ['false_suspicions', 'probes'],
+  ['first_suspect_ms', 'suspects'],
+]);
+
+/** The outcomes of a run that show whether nodes probe and suspect. */
+interface ObservedRun {
+  readonly false_suspicions?: number;
+  readonly first_suspect_ms?: number | null;
+  readonly first_dead_ms?: number | null;
+}
+
+/** Adds to a description what its runs show: a protocol that has failed probes does probe, whatever it declares. */
+export function withObserved(kind: TimedKind, runs: readonly ObservedRun[]): TimedKind {
+  if (kind.views !== 'full') return kind;
+  const description: StoredDescription = {
+    ...kind.description,
+    ...(runs.some((run) => run.false_suspicions) && { probes: true }),
+    ...(runs.some((run) => run.first_suspect_ms !== run.first_dead_ms) && { suspects: true }),
+  };
+  return { ...kind, description };
+}
+
+/**
+ * Checks whether an outcome of full views says something about a row's protocol. Without probes, there are no false
+ * suspicions; without suspicions, the first suspicion is the first death.
+ */
+export function isMeaningful(
+  { timedKind }: Pick<DescribedRow, 'timedKind'>,
+  outcome: string,
+): boolean {
+  const feature = FEATURES.get(outcome);
+  return (
+    feature === undefined ||
+    timedKind?.views !== 'full' ||
+    timedKind.description?.[feature] === true
+  );
+}
+
+/** Returns what a protocol declares that its nodes never do, if that leaves an outcome without meaning. */
+export function findMissingFeature(
+  timedKind: Partial<TimedKind> | undefined,
+  outcome: string,
+): 'probes' | 'suspects' | undefined {
+  const feature = FEATURES.get(outcome);
+  const isDenied =
+    feature && timedKind?.views === 'full' && timedKind.description?.[feature] === false;
+  return isDenied ? feature : undefined;
+}

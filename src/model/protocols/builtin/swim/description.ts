@@ -1,0 +1,81 @@
+/** What answers and reports say about swim. */
+import type { ProtocolDescription } from '../../protocol.ts';
+
+const PROBES = 'probes and their answers';
+const LIFEGUARD = 'Lifeguard (Dadgar, Phillips and Currey 2018)';
+
+/** The keys of Consul's gossip_lan and gossip_wan. */
+const CONSUL_KEYS = {
+  probeInterval: 'probe_interval',
+  probeTimeout: 'probe_timeout',
+  indirectChecks: null,
+  gossipInterval: 'gossip_interval',
+  gossipNodes: 'gossip_nodes',
+  retransmitMult: 'retransmit_mult',
+  suspicionMult: 'suspicion_mult',
+  pushPullInterval: null,
+  gossipToDead: null,
+  reconnectInterval: null,
+  tcpFallback: null,
+  lifeguard: null,
+  coordinates: null,
+};
+
+/** The description of swim. */
+export const DESCRIPTION: ProtocolDescription = {
+  title: 'SWIM',
+  citation: 'Das, Gupta and Motivala 2002',
+  methods: [
+    'SWIM is modeled as hashicorp/memberlist 0.7 runs it. Each node lists all members, and probes one after the other, directly and then through helpers. A member that does not answer is suspected, and declared dead unless it refutes that in time. News rides on probes and on rounds of gossip, in datagrams that are not sent again. The first nodes start with full lists.',
+    {
+      text: 'With the TCP fallback, a probe without an ack is also repeated on a stream.',
+      when: { tcpFallback: true },
+    },
+    {
+      text: 'In a push-pull, two nodes swap their whole lists on a stream. These count without compression, so memberlist sends fewer bytes.',
+      when: { pushPullInterval: true },
+    },
+    {
+      text: `With ${LIFEGUARD}, a node that may itself be at fault probes more slowly, a suspicion lasts longer unless others confirm it, and a suspect is told so when it is probed.`,
+      when: { lifeguard: true },
+    },
+    {
+      text: `Without ${LIFEGUARD}, probes keep their pace, and each suspicion has the shortest timeout.`,
+      when: { lifeguard: false },
+    },
+    {
+      text: 'Nodes try to reconnect to dead members, as Serf does.',
+      when: { reconnectInterval: true },
+    },
+    { text: "An item of SWIM is an update of its source's metadata.", when: { items: true } },
+  ],
+  caveats: [
+    {
+      text: "member lists count uncompressed, unlike memberlist's",
+      about: ['bytes_per_s', 'bytes_per_s_push_pull'],
+    },
+    {
+      text: 'a long partition never heals if reconnectInterval is 0',
+      when: { partition: true, reconnectInterval: false },
+      about: ['agreed_ms'],
+      explainsAbsence: true,
+    },
+  ],
+  kindLabels: {
+    ping: PROBES,
+    ack: PROBES,
+    ping_req: PROBES,
+    nack: PROBES,
+    gossip: 'gossip about members',
+    tcp_ping: PROBES,
+    tcp_ack: PROBES,
+    push_pull: 'syncs of whole member lists',
+  },
+  itemLabel: 'updates of metadata',
+  probes: true,
+  suspects: true,
+  configs: {
+    'consul-lan': { product: 'Consul', block: 'gossip_lan', keys: CONSUL_KEYS },
+    'consul-wan': { product: 'Consul', block: 'gossip_wan', keys: CONSUL_KEYS },
+  },
+};

@@ -1,0 +1,114 @@
+/** The description of a protocol as results have it, and its schema. */
+import { z } from 'zod';
+import type { ConfigBlock, ProtocolDescription } from './description.ts';
+import { presetValues, writtenValue } from './timed-parameters.ts';
+import { isMembership, type TimedProtocol } from './timed-protocol.ts';
+
+/** A description for one preset. */
+export interface StoredDescription extends Omit<ProtocolDescription, 'configs'> {
+  /** The size of an item that the protocol's `defaults` give, if any. */
+  readonly defaultItemBytes?: number;
+  /** With the values of its parameters under that preset, as executions have them. */
+  readonly config?: ConfigBlock & { readonly defaults: Readonly<Record<string, number | string>> };
+}
+
+/** Joined protocols have the entries and the titles of two. */
+const MAX_ENTRIES = 200;
+const MAX_TEXT_LENGTH = 2000;
+
+function createSchemas(maxEntries: number, maxLength: number) {
+  const textRule = `it must be a string of one line, with at most ${maxLength} characters`;
+  const text = z
+    .string(textRule)
+    .max(maxLength, textRule)
+    .regex(/^\P{Cc}+$/u, textRule);
+  const flag = z.boolean('it must be true or false');
+  const tooMany = `it must have at most ${maxEntries} entries`;
+  const list = <Entry extends z.ZodType>(entry: Entry) =>
+    z.array(entry, 'it must be a list').max(maxEntries, tooMany);
+  const byName = <Value extends z.ZodType>(value: Value) =>
+    z
+      .record(text, value, 'it must be an object')
+      .refine((all) => Object.keys(all).length <= maxEntries, tooMany);
+  const condition = z.union(
+    [flag, z.strictObject({ below: z.number() })],
+    'it must be true, false, or such as { below: 1000 }',
+  );
+  const conditional = z.strictObject(
+    { text, when: byName(condition).optional() },
+    "it must be an object such as { text: '…' }",
+  );
+  const caveat = conditional.extend({
+    about: list(text).optional(),
+    explainsAbsence: flag.optional(),
+  });
+  const counter = z.strictObject(
+    { unit: text.optional(), lessIsBetter: flag.optional(), warning: text.optional() },
+    "it must be an object such as { unit: 'frames', lessIsBetter: true }",
+  );
+  const block = z.strictObject(
+    { product: text, block: text, keys: byName(text.nullable()) },
+    'it must be an object with product, block and keys',
+  );
+  const common = z.strictObject({
+    title: text.optional(),
+    citation: text.optional(),
+    methods: list(z.union([text, conditional], `${textRule}, or { text, when }`)).optional(),
+    caveats: list(caveat).optional(),
+    kindLabels: byName(text).optional(),
+    itemLabel: text.optional(),
+    outcomes: byName(counter).optional(),
+    probes: flag.optional(),
+    suspects: flag.optional(),
+  });
+  const defaults = byName(z.union([z.number(), text]));
+  return {
+    declared: common.extend({ configs: byName(block).optional() }),
+    stored: common.extend({
+      defaultItemBytes: z.number().optional(),
+      config: block.extend({ defaults }).optional(),
+    }),
+  };
+}
+
+/** The schema of the field `description` of a custom protocol. */
+export const descriptionSchema: z.ZodType<ProtocolDescription> = createSchemas(
+  MAX_ENTRIES,
+  MAX_TEXT_LENGTH,
+).declared;
+
+/** The schema of a description in a manifest. It has room for a protocol that is joined with another. */
+export const storedDescriptionSchema: z.ZodType<StoredDescription> = createSchemas(
+  2 * MAX_ENTRIES,
+  5 * MAX_TEXT_LENGTH,
+).stored;
+
+/** Returns the description of a protocol. Before that field existed, protocols could have a text of their own in it. */
+export function findDescription({ description }: TimedProtocol): ProtocolDescription | undefined {
+  return typeof description === 'object' && description !== null ? description : undefined;
+}
+
+/** Returns what results keep of a protocol's description; undefined if it has none. */
+export function storeDescription(
+  protocol: TimedProtocol,
+  preset: string | undefined,
+): StoredDescription | undefined {
+  const description = findDescription(protocol);
+  if (description === undefined) return undefined;
+  const { configs = {}, ...stored } = description;
+  const { parameters = {} } = protocol;
+  const values = presetValues(protocol, preset);
+  const block = preset !== undefined && Object.hasOwn(configs, preset) && configs[preset];
+  const defaults = Object.keys(block ? block.keys : {}).map((name) => [
+    name,
+    writtenValue(parameters[name], values[name]),
+  ]);
+  // Parsing fixes the order of the fields, so that a manifest has the same bytes when it is written again.
+  return storedDescriptionSchema.parse({
+    ...stored,
+    defaultItemBytes: isMembership(protocol)
+      ? protocol.defaults?.(values, preset).itemBytes
+      : undefined,
+    ...(block && { config: { ...block, defaults: Object.fromEntries(defaults) } }),
+  });
+}

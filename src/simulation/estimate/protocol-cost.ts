@@ -1,0 +1,64 @@
+/** What timed protocols declare of their costs, for a plan or for the name in a spec. */
+import { z } from 'zod';
+import { inputError } from '../../base/errors/index.ts';
+import type { ProtocolCost } from '../../model/protocols/cost.ts';
+import { presetValues, timedValuesOf } from '../../model/protocols/timed-parameters.ts';
+import { isTimedProtocol, type TimedProtocol } from '../../model/protocols/timed-protocol.ts';
+import type { SimulationPlan } from '../plan/plan.ts';
+import { ADDED_PARAMETERS } from '../plan/rules.ts';
+
+const RULE = 'it must be a number from 0';
+const amount = z.number(RULE).min(0, RULE);
+const copies = z.custom<number>((value) => typeof value === 'number' && value >= 0, RULE);
+const schema: z.ZodType<ProtocolCost> = z.strictObject({
+  heap: z
+    .strictObject({
+      node: amount,
+      peer: amount,
+      busy: amount,
+      item: amount,
+      link: amount,
+      overlap: amount,
+    })
+    .partial()
+    .required({ node: true })
+    .optional(),
+  cacheTime: amount.optional(),
+  keepsObjects: z.boolean('it must be true or false').optional(),
+  minCopies: copies.optional(),
+  maxCopies: copies.optional(),
+  onFullViews: z.strictObject({ bytes: amount, waiting: amount }).optional(),
+  probeInterval: amount.positive('it must be above 0').optional(),
+  calmBytesPerMember: amount.optional(),
+});
+
+/**
+ * Returns the cost that a plan's protocol declares for an execution; no fields if it declares none.
+ *
+ * @throws GossipError `input` if the declaration throws or is invalid
+ */
+export function declaredCost(
+  { protocol: loaded, executions }: SimulationPlan,
+  execution = 0,
+): ProtocolCost {
+  const { protocol, file } = loaded;
+  if (!isTimedProtocol(protocol) || protocol.estimateCost === undefined) return {};
+  const values = timedValuesOf(protocol, { ...ADDED_PARAMETERS, ...executions[execution] });
+  let cost: unknown;
+  try {
+    cost = protocol.estimateCost(values);
+  } catch (cause) {
+    throw inputError(`${file}: estimateCost has thrown ${cause}`, { cause });
+  }
+  const { data, error } = schema.safeParse(cost);
+  if (error === undefined) return data;
+  const [{ path, message }] = error.issues;
+  throw inputError(
+    `${file}: estimateCost has returned an invalid ${path.join('.') || 'cost'}: ${message}`,
+  );
+}
+
+/** Returns the cost of a built-in protocol with the defaults of its parameters. */
+export function defaultCost(protocol: TimedProtocol): ProtocolCost {
+  return protocol.estimateCost?.(presetValues(protocol)) ?? {};
+}
