@@ -1,5 +1,4 @@
 /** `gossip strategies` and `gossip protocols`, which list what can be named and check a custom file. */
-import Table from 'cli-table3';
 import { Command } from 'commander';
 import { CHECK_LIMIT } from '../../base/plugins/index.ts';
 import { amountText, durationText } from '../../base/schema/units.ts';
@@ -28,7 +27,7 @@ import {
   STRATEGIES_FLAG,
 } from './flags/code-folders.ts';
 import { createChoiceOption, formatExamples } from './flags/flags.ts';
-import { wrap } from './terminal/table.ts';
+import { boxedTable, wrap } from './terminal/table.ts';
 
 /** What differs between the commands. A Row is an entry of the list, as it is printed in JSON. */
 interface PluginCommand<Row> {
@@ -71,7 +70,7 @@ export function strategiesCommand(done: (code: number) => void): Command {
     tables: [
       {
         columns: {
-          algorithm: 42,
+          algorithm: 52,
           'what it does': 44,
           'each node must know': 14,
           'parameters (default)': 34,
@@ -291,14 +290,8 @@ function createCommand<Row>(
       const rows = await Promise.all(list(flags));
       if (flags.format === 'json') return console.log(JSON.stringify(rows, null, 2));
       for (const { columns, cellsOf, note } of tables) {
-        const table = new Table({
-          head: Object.keys(columns),
-          style: { head: [], border: [] },
-          colWidths: Object.values(columns),
-          wordWrap: true,
-        });
-        table.push(...rows.map(cellsOf).filter((cells) => cells !== null));
-        console.log(table.toString());
+        const body = rows.map(cellsOf).filter((cells) => cells !== null);
+        console.log(boxedTable([Object.keys(columns), ...body], Object.values(columns)));
         if (note !== undefined) console.log(note);
       }
     });

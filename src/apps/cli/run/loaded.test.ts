@@ -23,7 +23,7 @@ const NOT_NEEDED: readonly RegExp[] = [
   /\/src\/simulation\/(pictures\/(?!limits)|estimate\/index|storage\/minio\.ts)/,
   /\/src\/graph\/formats\/(xml\/|numbered\/|graph-chunks)/,
   /\/node_modules\/(@bufbuild|@connectrpc|@grpc|@kubernetes|@opentelemetry|@resvg)\//,
-  /\/node_modules\/(cli-progress|cli-table3|minio|pdfkit|saxes)\//,
+  /\/node_modules\/(cli-progress|minio|pdfkit|saxes)\//,
   ...('Deno' in globalThis ? [] : [/\/zod\/.*\/locales\/(?!en\.js)/]),
 ];
 

@@ -36,6 +36,35 @@ export function plainTable(
   return texts.join('\n');
 }
 
+/**
+ * Formats a table with a border around each cell, for long texts. Lines that are too long are broken between words.
+ *
+ * @param widths of the columns in characters, with a blank on each side
+ */
+export function boxedTable(
+  rows: readonly (readonly string[])[],
+  widths: readonly number[],
+): string {
+  const rule = (left: string, middle: string, right: string) =>
+    `${left}${widths.map((width) => '─'.repeat(width)).join(middle)}${right}`;
+  const texts = rows.map((row) => {
+    const cells = row.map((cell, column) => {
+      const room = widths[column] - 2;
+      const lines = visible(cell).split('\n');
+      return lines.flatMap((line) => (widthOf(line) > room ? wrap(line, room).split('\n') : line));
+    });
+    const pad = (line: string, column: number) =>
+      ` ${line}${' '.repeat(Math.max(1, widths[column] - 1 - widthOf(line)))}`;
+    return Array.from(
+      { length: Math.max(...cells.map((lines) => lines.length)) },
+      (_, line) => `│${cells.map((lines, column) => pad(lines[line] ?? '', column)).join('│')}│`,
+    ).join('\n');
+  });
+  return [rule('┌', '┬', '┐'), texts.join(`\n${rule('├', '┼', '┤')}\n`), rule('└', '┴', '┘')].join(
+    '\n',
+  );
+}
+
 /** Returns the columns that a line takes in a terminal. The search for emoji is slow to compile, so ASCII skips it. */
 function widthOf(line: string): number {
   return /^[ -~]*$/.test(line) ? line.length : stringWidth(line);
