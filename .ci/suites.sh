@@ -159,11 +159,11 @@ suite_kubernetes() {
   alone lines 'Simulations on a cluster' e2e/kubernetes/run
 }
 
-# keeping_total NAME COMMAND…: runs tests, and writes their number to $work/NAME.total.
+# keeping_total NAME COMMAND…: runs tests, and writes their number, with the skipped ones, to $work/NAME.total.
 keeping_total() {
   "${@:2}" 2>&1 | tee "$work/$1.said"
   local code=${PIPESTATUS[0]}
-  grep '^ *Total:' "$work/$1.said" | tail -n 1 >"$work/$1.total"
+  awk '/^ *Total:/ { total = $2 } /^ *Skipped:/ { skipped = $2 } END { print total + skipped }' "$work/$1.said" >"$work/$1.total"
   return "$code"
 }
 
