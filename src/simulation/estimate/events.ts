@@ -1,6 +1,7 @@
 /** The work of runs in time, guessed from their settings. */
 import { BUILTIN_PROTOCOLS } from '../../model/protocols/index.ts';
 import { findBuiltIn } from '../../model/protocols/protocols.ts';
+import { isMembership } from '../../model/protocols/timed-protocol.ts';
 import { isTimed, type SimulationSpec } from '../../model/settings.ts';
 import type { Setup } from '../../model/setup.ts';
 import { defaultCost } from './protocol-cost.ts';
@@ -59,6 +60,8 @@ export function guessEvents(
 export function keepsObjects(spec: SimulationSpec): boolean {
   const { protocol = 'push-pull' } = spec;
   const builtIn = findBuiltIn(protocol);
-  if (builtIn !== undefined) return defaultCost(builtIn).keepsObjects ?? true;
+  // Views are objects, also below a broadcast protocol that keeps none.
+  if (builtIn !== undefined)
+    return isMembership(builtIn) || (defaultCost(builtIn).keepsObjects ?? true);
   return isTimed(spec) && !Object.hasOwn(BUILTIN_PROTOCOLS, protocol);
 }

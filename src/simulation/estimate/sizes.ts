@@ -89,6 +89,7 @@ const METADATA = 400;
 /** Returns the properties of a plan that determine its needs. */
 export function sizesOf(plan: SimulationPlan, history: HistoryKind | null = null): SimulationSizes {
   const { algorithm, executions, spec, aggregate, graphs } = plan;
+  const isKnownToKeepObjects = keepsObjects(spec);
   return {
     name: plan.name,
     executions: executions.length,
@@ -99,9 +100,9 @@ export function sizesOf(plan: SimulationPlan, history: HistoryKind | null = null
     aggregate,
     ...(plan.timedKind && {
       keepsObjects:
-        declaredCost(plan).keepsObjects ?? (plan.timedKind.isBroadcast || keepsObjects(spec)),
+        declaredCost(plan).keepsObjects ?? (plan.timedKind.isBroadcast || isKnownToKeepObjects),
       views: viewsOf(plan),
-      named: { keepsObjects: keepsObjects(spec), views: namedViews(spec) },
+      named: { keepsObjects: isKnownToKeepObjects, views: namedViews(spec) },
       heap: estimateRunHeap(plan),
     }),
     ...(spec.live && { live: liveSizesOf(plan) }),

@@ -4,7 +4,7 @@ import { quantityOf } from '../../base/schema/index.ts';
 import { simulationSpec } from '../../model/settings.ts';
 import { planResources } from '../plan/index.ts';
 import { openStrategies } from '../plugins/index.ts';
-import { needsOf, sizesOf } from './index.ts';
+import { keepsObjects, needsOf, sizesOf } from './index.ts';
 import { threadsThatFit } from './views.ts';
 
 const GIB = 2 ** 30;
@@ -23,6 +23,13 @@ async function threadsOf(fields: object, memory = 1024 * GIB, heap = memory) {
     return error.message;
   }
 }
+
+test('the operator expects objects of each protocol that has views, also of a custom one below flood', () => {
+  const keeps = (protocol) => keepsObjects(simulationSpec.parse({ protocol, latency: '50ms' }));
+  for (const protocol of ['flood+custom', 'flood+swim', 'swim', 'hyparview', 'gossipsub', 'custom'])
+    assert.is(keeps(protocol), true, protocol);
+  for (const protocol of ['flood', 'push-pull']) assert.is(keeps(protocol), false, protocol);
+});
 
 test('the number of threads follows the memory, in a run as in its plan', async () => {
   assert.is(await threadsOf({ nodes: 200 }, GIB), 8);
