@@ -1,15 +1,15 @@
 /**
- * Writes the types of the library's options from the table of settings: `npm run generate`. With --check, fails if they
- * are out of date. They are written out because the package's types must not need zod.
+ * Writes the types of the library's options and the defaults of settings from the table of settings: `npm run generate`. With
+ * --check, fails if they are out of date. They are written out because the package's types and the web UI's first chunk must
+ * not need zod.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { z } from 'zod';
 import { FIELDS } from '../src/apps/library/check-options.ts';
+import { defaultValues } from '../src/model/setting-values.ts';
 import { helpOf, SETTINGS, valuesOf } from '../src/model/settings.ts';
 
 type Schema = z.core.JSONSchema.JSONSchema;
-
-const FILE = new URL('../src/apps/library/settings.gen.ts', import.meta.url);
 
 function typeOf(schema: Schema, indent: string): string {
   const { type, anyOf, items, properties = {}, required = [] } = schema;
@@ -36,14 +36,26 @@ const fields = FIELDS.map((name): [string, Schema] => {
   const values = name === 'source' ? { type: 'array' as const, items: schema } : schema;
   return [name, { ...values, description: helpOf(SETTINGS[name]) }];
 });
-const text = `// Generated from src/model/settings.ts by \`npm run generate\`. Do not edit.
-
-/** The options of \`simulate\` that are settings of a Simulation. */
+// A field has no text for a feature that is off or unlimited.
+const defaults = Object.entries(defaultValues())
+  .filter(([, value]) => value !== 'false' && value !== 'unlimited')
+  .map(([name, value]) => `  ${name}: '${value}',\n`);
+const FILES = {
+  'apps/library/settings.gen.ts': `/** The options of \`simulate\` that are settings of a Simulation. */
 export interface SettingOptions ${typeOf({ type: 'object', properties: Object.fromEntries(fields) }, '')}
-`;
+`,
+  'model/setting-defaults.gen.ts': `/** The defaults of settings as texts, by the names of their columns. */
+export const SETTING_DEFAULTS: Readonly<Record<string, string>> = {
+${defaults.join('')}};
+`,
+};
 
-if (!process.argv.includes('--check')) writeFileSync(FILE, text);
-else if (readFileSync(FILE, 'utf8') !== text) {
-  console.error("The library's options are out of date: run npm run generate");
-  process.exitCode = 1;
+for (const [path, content] of Object.entries(FILES)) {
+  const file = new URL(`../src/${path}`, import.meta.url);
+  const text = `// Generated from src/model/settings.ts by \`npm run generate\`. Do not edit.\n\n${content}`;
+  if (!process.argv.includes('--check')) writeFileSync(file, text);
+  else if (readFileSync(file, 'utf8') !== text) {
+    console.error(`src/${path} is out of date: run npm run generate`);
+    process.exitCode = 1;
+  }
 }

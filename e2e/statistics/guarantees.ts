@@ -6,8 +6,9 @@
 import { choiceOf } from '../../src/analysis/compare/choice/choice.ts';
 import { evidenceOf, requirementOf } from '../../src/analysis/compare/choice/requirement.ts';
 import { levelOf } from '../../src/analysis/compare/contrast.ts';
+import { estimate } from '../../src/analysis/compare/estimate.ts';
 import type { Sample } from '../../src/analysis/compare/index.ts';
-import { estimateOf, statisticOf, valuesIn } from '../../src/analysis/compare/trend/statistic.ts';
+import { statisticOf, valuesIn } from '../../src/analysis/compare/statistic.ts';
 import { deriveKey, Purpose, sequence } from '../../src/base/random/index.ts';
 import { mean, meanInterval } from '../../src/base/statistics/index.ts';
 import { playSample } from './play.ts';
@@ -79,7 +80,7 @@ function withShare(share: number): Sample {
 function checkInterval(what: string, pool: Sample, name: string, counts: number[]): void {
   const [statistic, truth] = [statisticOf(name), truthOf(pool, name)];
   check(what, counts, (runs) => {
-    const { interval } = estimateOf([drawn(pool, runs)], statistic);
+    const { interval } = estimate([drawn(pool, runs)], statistic);
     return interval !== null && interval.low <= truth && truth <= interval.high;
   });
 }

@@ -1,7 +1,7 @@
+import { createTable, type Table } from '../../src/analysis/answer/answer.ts';
+import { formatValue, PLAIN, textCell } from '../../src/analysis/answer/format.ts';
+import { createNames } from '../../src/analysis/compare/distinguish/names.ts';
 import type { Comparison } from '../../src/analysis/compare/index.ts';
-import type { TextTable } from '../../src/analysis/compare/texts/index.ts';
-import { createNames } from '../../src/analysis/compare/texts/names.ts';
-import { withInterval } from '../../src/analysis/compare/texts/numbers.ts';
 import type { Interval } from '../../src/base/statistics/index.ts';
 
 /** How many times as fast as `default` an algorithm was in published runs. */
@@ -19,7 +19,7 @@ export interface Claim {
 export interface TestedClaims {
   /** "This study confirms 3 of 4 clear published differences. …" */
   readonly summary: string;
-  readonly table: TextTable;
+  readonly table: Table;
 }
 
 /** Compares published speed-ups with those of a study; null: nothing was published about it. */
@@ -34,7 +34,10 @@ export function testClaims(claims: readonly Claim[], comparison: Comparison): Te
     );
     if (found === undefined) return [];
     const verdict = verdictOf(interval, found.interval);
-    const cells = [withInterval(ratio, interval), withInterval(found.ratio, found.interval)];
+    const cells = [
+      formatValue(ratio, PLAIN, interval),
+      formatValue(found.ratio, PLAIN, found.interval),
+    ];
     return [{ verdict, cells: [rowName(found.row), ...cells, verdict] }];
   });
   if (tested.length === 0) return null;
@@ -42,12 +45,19 @@ export function testClaims(claims: readonly Claim[], comparison: Comparison): Te
   const confirmed = clear.filter(({ verdict }) => verdict === 'yes');
   return {
     summary: `This study confirms ${confirmed.length} of ${clear.length} clear published ${clear.length === 1 ? 'difference' : 'differences'}. A difference to default is clear if the interval of its speed-up excludes 1.`,
-    table: {
-      title: 'Speed-ups over default',
-      head: ['algorithm', 'published (95 % CI)', 'this study (95 % CI)', 'confirmed'],
-      rows: tested.map(({ cells }) => cells),
-      isNumber: [false, true, true, false],
-    },
+    table: createTable(
+      'Speed-ups over default',
+      ['algorithm', 'published (95 % CI)', 'this study (95 % CI)', 'confirmed'].map(
+        (label, index) => ({
+          id: label,
+          label,
+          type: index === 1 || index === 2 ? 'number' : 'text',
+          priority: 1,
+          cell: ({ cells }: (typeof tested)[number]) => textCell(cells[index]),
+        }),
+      ),
+      tested,
+    ),
   };
 }
 

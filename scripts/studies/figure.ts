@@ -1,10 +1,14 @@
 import { parseHTML } from 'linkedom';
+import type { Answer } from '../../src/analysis/answer/answer.ts';
+import { createNames } from '../../src/analysis/compare/distinguish/names.ts';
 import type { Comparison } from '../../src/analysis/compare/index.ts';
-import { createNames } from '../../src/analysis/compare/texts/names.ts';
 import { svgText } from '../../src/analysis/report/charts/canvas.ts';
 import { PAPER } from '../../src/analysis/report/charts/palette.ts';
 import { drawOverGraphs, drawSpeedUps } from '../../src/analysis/report/charts/speed-ups.ts';
 import { figuresOf } from '../../src/analysis/report/figures.ts';
+
+/** A comparison as `gossip study --format json` prints it. */
+export type Answered = Comparison & { readonly answer: Answer };
 
 const SVG = 'http://www.w3.org/2000/svg';
 /** Pixels around what is drawn. */

@@ -3,13 +3,12 @@
  * number is asserted, so that a change of the model stops the script instead of leaving a stale sentence.
  */
 import assert from 'node:assert/strict';
+import { formatValue, percentText, rateDigits } from '../../src/analysis/answer/format.ts';
+import { markdownTable } from '../../src/analysis/answer/markdown.ts';
 import type { Candidate } from '../../src/analysis/compare/choice/choice.ts';
-import type { Comparison } from '../../src/analysis/compare/index.ts';
-import { measuredText, percentText, rateDigits } from '../../src/analysis/compare/texts/amounts.ts';
-import { markdownTable, tablesOf } from '../../src/analysis/compare/texts/index.ts';
-import type { Estimate } from '../../src/analysis/compare/trend/statistic.ts';
-import type { Levels } from '../../src/analysis/compare/trend/variables.ts';
-import { answersOf } from './figure.ts';
+import type { Levels } from '../../src/analysis/compare/distinguish/variables.ts';
+import type { Estimate } from '../../src/analysis/compare/estimate.ts';
+import { type Answered, answersOf } from './figure.ts';
 
 /** The page. What stands between the comments NAME and /NAME is written by `withAnswer`. */
 export const QUESTIONS_PAGE = 'docs/membership-questions.md';
@@ -17,14 +16,14 @@ export const QUESTIONS_PAGE = 'docs/membership-questions.md';
 interface Answer {
   readonly sentences: readonly string[];
   /** Comparisons whose tables follow that of the study. */
-  readonly further?: readonly Comparison[];
+  readonly further?: readonly Answered[];
 }
 
 /** Compares the runs of the same study by another outcome. */
-type Ask = (outcome: string) => Promise<Comparison>;
+type Ask = (outcome: string) => Promise<Answered>;
 
 /** Writes the answer of each study, by its name. Throws if the runs no longer bear it out. */
-export const ANSWERS: Readonly<Record<string, (own: Comparison, ask: Ask) => Promise<Answer>>> = {
+export const ANSWERS: Readonly<Record<string, (own: Answered, ask: Ask) => Promise<Answer>>> = {
   'fast-detection': fastDetection,
   ...{ flapping, isolation, retransmits, zones },
 };
@@ -33,7 +32,7 @@ export const ANSWERS: Readonly<Record<string, (own: Comparison, ask: Ask) => Pro
 export function withAnswer(
   page: string,
   name: string,
-  comparison: Comparison,
+  comparison: Answered,
   { sentences, further = [] }: Answer,
 ): string {
   const marks = [`<!-- ${name} -->`, `<!-- /${name} -->`];
@@ -43,13 +42,13 @@ export function withAnswer(
     marks[0],
     sentences.join('\n'),
     `![${answersOf(comparison)[0].title}, with 95 % intervals](studies/${name}.svg)`,
-    ...[comparison, ...further].map((one) => markdownTable(tablesOf(one)[0])),
+    ...[comparison, ...further].map((one) => markdownTable(one.answer.tables[0])),
   ];
   return `${page.slice(0, from)}${parts.join('\n\n')}\n\n${page.slice(to)}`;
 }
 
 /** Returns the point of a trend that has these levels. */
-function pointAt({ trend }: Comparison, wanted: Levels): Estimate {
+function pointAt({ trend }: Answered, wanted: Levels): Estimate {
   const found = trend!.panels.flatMap((panel) =>
     panel.lines.flatMap((line) =>
       line.points.filter(({ at }) => {
@@ -62,14 +61,14 @@ function pointAt({ trend }: Comparison, wanted: Levels): Estimate {
   return found[0];
 }
 
-const time = ({ value }: Estimate) => measuredText(value!, null, 'ms');
-const traffic = ({ value }: Estimate) => measuredText(value!, null, 'bytes per second');
+const time = ({ value }: Estimate) => formatValue(value!, { dimension: 'time' });
+const traffic = ({ value }: Estimate) => formatValue(value!, { dimension: 'byte rate' });
 const rate = ({ value }: Estimate) => rateDigits(value!);
 const times = (one: Estimate, other: Estimate) =>
   Number((one.value! / other.value!).toPrecision(2));
 const percent = (share: number) => `${Math.round(100 * share)} %`;
 
-async function fastDetection(own: Comparison, ask: Ask): Promise<Answer> {
+async function fastDetection(own: Answered, ask: Ask): Promise<Answer> {
   const { candidates } = own.choice!.cases[0];
   const at = (interval: number, mult: number) =>
     candidates.find(
@@ -93,9 +92,9 @@ async function fastDetection(own: Comparison, ask: Ask): Promise<Answer> {
   };
 }
 
-async function flapping(own: Comparison, ask: Ask): Promise<Answer> {
+async function flapping(own: Answered, ask: Ask): Promise<Answer> {
   const [healthy, detection] = [await ask('healthy_deaths'), await ask('first_dead_ms')];
-  const at = (of: Comparison, preset: string, seconds: number, lifeguard = 'true') =>
+  const at = (of: Answered, preset: string, seconds: number, lifeguard = 'true') =>
     pointAt(of, { preset, lifeguard, slow_delay_ms: 1000 * seconds });
   assert(
     times(at(healthy, 'consul-lan', 10, 'false'), at(own, 'consul-lan', 10, 'false')) > 0.5,
@@ -119,7 +118,7 @@ async function flapping(own: Comparison, ask: Ask): Promise<Answer> {
   };
 }
 
-async function isolation(own: Comparison, ask: Ask): Promise<Answer> {
+async function isolation(own: Answered, ask: Ask): Promise<Answer> {
   const lengths = own.trend!.by!.levels as number[];
   const at = (mult: number, length: number) =>
     pointAt(own, { suspicion_mult: mult, partition_until_ms: length });
@@ -158,7 +157,7 @@ async function isolation(own: Comparison, ask: Ask): Promise<Answer> {
   };
 }
 
-async function retransmits(own: Comparison): Promise<Answer> {
+async function retransmits(own: Answered): Promise<Answer> {
   const at = (nodes: number, mult: number) => pointAt(own, { nodes, retransmit_mult: mult }).value!;
   const share = (nodes: number, mult: number) => percentText(at(nodes, mult));
   assert(
@@ -174,9 +173,9 @@ async function retransmits(own: Comparison): Promise<Answer> {
   };
 }
 
-async function zones(own: Comparison, ask: Ask): Promise<Answer> {
+async function zones(own: Answered, ask: Ask): Promise<Answer> {
   const [total, delivered] = [await ask('bytes_per_s'), await ask('delivered')];
-  const at = (of: Comparison, nodes: number, mult = 4) =>
+  const at = (of: Answered, nodes: number, mult = 4) =>
     pointAt(of, { nodes, retransmit_mult: mult });
   const shareAt = (nodes: number, mult: number) =>
     at(own, nodes, mult).value! / at(total, nodes, mult).value!;

@@ -1,21 +1,14 @@
-import type { Comparison } from '../../src/analysis/compare/index.ts';
-import {
-  answerOf,
-  captionOf,
-  markdownTable,
-  markdownText,
-  problemsOf,
-  tablesOf,
-} from '../../src/analysis/compare/texts/index.ts';
+import { captionOf, notesOf } from '../../src/analysis/answer/answer.ts';
+import { markdownTable, markdownText } from '../../src/analysis/answer/markdown.ts';
 import { type Claim, testClaims } from './claims.ts';
-import { answersOf } from './figure.ts';
+import { type Answered, answersOf } from './figure.ts';
 
 /** What a page is made of. */
 export interface RenderedStudy {
   readonly name: string;
   /** The text of its file. */
   readonly yaml: string;
-  readonly comparison: Comparison;
+  readonly comparison: Answered;
   readonly claims: readonly Claim[];
 }
 
@@ -25,7 +18,8 @@ export function pageOf({ name, yaml, comparison, claims }: RenderedStudy): strin
   const [question, ...background] = comment.trim().split(/(?<=\?) /);
   const { series } = comparison;
   // Each of many graphs has a table, which the report shows.
-  const tables = tablesOf(comparison).slice(0, series.length || undefined);
+  const whole = comparison.answer;
+  const tables = whole.tables.slice(0, series.length || undefined);
   const tested = testClaims(claims, comparison);
   const [answer] = answersOf(comparison);
   const shown = answer?.title ?? `Speed-ups over ${comparison.baseline}`;
@@ -33,13 +27,15 @@ export function pageOf({ name, yaml, comparison, claims }: RenderedStudy): strin
   return `${[
     `# ${question}`,
     background.join(' '),
-    ...answerOf(comparison).map(markdownText),
+    ...[whole.headline, notesOf(whole, 'finding')].map((sentences) =>
+      markdownText(sentences.join(' ')),
+    ),
     `![${shown}, with 95 % intervals](${name}.svg)`,
     ...tables.map(markdownTable),
-    ...problemsOf(comparison)
+    ...notesOf(whole, 'warning')
       .filter(() => answer)
       .map(markdownText),
-    `<details><summary>What the columns mean</summary>\n\n${captionOf(comparison)
+    `<details><summary>What the columns mean</summary>\n\n${captionOf(whole, tables)
       .map((text) => `- ${markdownText(text)}`)
       .join('\n')}\n\n</details>`,
     ...(tested === null

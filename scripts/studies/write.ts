@@ -9,9 +9,8 @@ import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs, promisify } from 'node:util';
-import type { Comparison } from '../../src/analysis/compare/index.ts';
 import type { Claim } from './claims.ts';
-import { studyFigure } from './figure.ts';
+import { type Answered, studyFigure } from './figure.ts';
 import { ANSWERS, QUESTIONS_PAGE, withAnswer } from './membership.ts';
 import { pageOf } from './page.ts';
 
@@ -48,7 +47,7 @@ try {
   if (values.results === undefined) await rm(results, { recursive: true });
 }
 
-async function play(name: string, ...question: string[]): Promise<Comparison> {
+async function play(name: string, ...question: string[]): Promise<Answered> {
   const flags = ['--results', results, '--format', 'json', ...question];
   const { stdout } = await promisify(execFile)(
     process.execPath,

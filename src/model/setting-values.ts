@@ -1,6 +1,7 @@
 import { wordsOf } from '../base/errors/index.ts';
 import {
   appliesIn,
+  defaultOf,
   modeOf,
   numberOf,
   SETTINGS,
@@ -51,6 +52,17 @@ export function settingValues(spec: Partial<SimulationSpec>): SettingValues {
   return Object.fromEntries(
     fieldsOf({ ...settings, ...spec.faults, loss: spec.faults?.loss ?? 0 }, ''),
   );
+}
+
+/** Returns the defaults of all settings that have one, like `settingValues`. */
+export function defaultValues(): SettingValues {
+  const values = settingsWhere(() => true)
+    .filter(([name]) => !LEFT_OUT.includes(name))
+    .map(([name, setting]) => {
+      const value = defaultOf(setting);
+      return numberOf(name, setting, value) ?? [name, value];
+    });
+  return Object.fromEntries(fieldsOf({ ...Object.fromEntries(values), loss: 0 }, ''));
 }
 
 /** The fields of faults that are rounds, or durations. */

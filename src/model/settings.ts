@@ -48,6 +48,8 @@ export interface Setting {
   readonly dimension?: Dimension;
   /** The value that means the same as none. Ids, manifests and rows leave it out. */
   readonly default?: unknown;
+  /** The value that new simulations get, if it is one and not `default`. Answers name only other values. */
+  readonly assumed?: number | string;
   /** The default in words, if it is not one value. */
   readonly defaultText?: string;
   /** Whether nodes receive it in their behavior. Unless it has its default, they then play in the general loop. */
@@ -188,28 +190,28 @@ export const SETTINGS = {
   factor: {
     schema: orOne(list(z.number().gt(0))),
     help: 'weight of the neighbors that favor selects; other neighbors have weight 1; multiple values define a sweep',
-    defaultText: '1.5',
+    assumed: 1.5,
     role: 'parameter',
     isInId: false,
   },
   priorPartnerFactor: {
     schema: orOne(list(z.number().min(0).max(1))),
     help: 'with memory, the factor from 0 to 1 that the weight of a previous partner is multiplied by; multiple values define a sweep',
-    defaultText: '0.5',
+    assumed: 0.5,
     role: 'parameter',
     isInId: false,
   },
   weightingParamA: {
     schema: orOne(list(z.number().min(0).max(1))),
     help: 'for strategies that mix weights, the share from 0 to 1 of the community weights beside the measure; multiple values define a sweep',
-    defaultText: '0.5',
+    assumed: 0.5,
     role: 'parameter',
     isInId: false,
   },
   favor: {
     schema: z.enum(['inside', 'outside']),
     help: "whether factor applies to the neighbors inside or outside the node's community",
-    defaultText: 'inside',
+    assumed: 'inside',
     role: 'parameter',
     isInId: false,
     flag: 'side',
@@ -284,13 +286,14 @@ export const SETTINGS = {
   start: {
     schema: z.enum(['values', 'numbers', 'random', 'source']),
     help: "what nodes start with: the graph's values (its valueList, or else the node attribute value), their numbers, random values, or a rumor at a source",
+    assumed: 'random',
     defaultText: 'values if the graph has a valueList, or else random',
     role: 'condition',
   },
   source: {
     schema: source,
     help: 'with start: source, the informed nodes by id or name, such as ann,bob; by an attribute, such as class=home; or random or max-degree',
-    defaultText: 'random',
+    assumed: 'random',
     role: 'condition',
     flag: 'nodes',
   },
@@ -341,7 +344,7 @@ export const SETTINGS = {
   maxRounds: {
     schema: z.int().min(1).max(1_000_000_000),
     help: 'stop a run after this many rounds, even if it has not converged',
-    defaultText: '10000',
+    assumed: 10_000,
     role: 'other',
     modes: ROUNDS,
   },
@@ -368,6 +371,7 @@ export const SETTINGS = {
   peers: {
     schema: z.int().min(1).max(10_000),
     help: 'number of neighbors of each node in the random graph that a broadcast protocol gets without a graph file',
+    assumed: 20,
     defaultText: '20, or fewer on few nodes',
     role: 'other',
     modes: BROADCASTS,
@@ -443,7 +447,7 @@ export const SETTINGS = {
     help: 'tcp and quic have a congestion window and lose segments; without a window, a lost message is retransmitted, or streams are reliable',
     // What a stored spec without it means. The planner records a value for each new simulation.
     default: 'retransmitted',
-    defaultText: DEFAULT_STREAMS,
+    assumed: DEFAULT_STREAMS,
     role: 'other',
     modes: BROADCASTS,
     flag: 'kind',
@@ -451,6 +455,7 @@ export const SETTINGS = {
   streamTimeout: {
     ...positiveTime,
     help: 'how long a message on a stream is retransmitted',
+    assumed: '10s',
     defaultText: "30s for gossipsub and flood; else 10s, or the protocol's",
     role: 'other',
     modes: BROADCASTS,
@@ -458,6 +463,7 @@ export const SETTINGS = {
   items: {
     schema: z.int().min(0).max(MOST_ITEMS),
     help: 'number of items that are published in a run; 0 only with a membership protocol',
+    assumed: 20,
     defaultText: '20, or as many as the duration has room for; 0 with swim',
     role: 'other',
     modes: BROADCASTS,
@@ -465,6 +471,7 @@ export const SETTINGS = {
   itemSize: {
     schema: amountIn('size', { least: 1, most: 2 ** 30 }),
     help: 'the payload of an item, or the size of a message of an exchange',
+    assumed: '200B',
     defaultText: '200B; 8B with swim',
     role: 'condition',
     modes: TIME,
@@ -474,7 +481,7 @@ export const SETTINGS = {
   itemInterval: {
     ...time,
     help: 'the time between two items',
-    defaultText: '3s',
+    assumed: '3s',
     role: 'other',
     modes: BROADCASTS,
   },
@@ -496,6 +503,7 @@ export const SETTINGS = {
   period: {
     ...positiveTime,
     help: 'the time between two turns of a node with an exchange protocol',
+    assumed: '200ms',
     defaultText: 'rounds instead of time; 200ms with a latency',
     role: 'compared',
     modes: ['exchanges'],
@@ -611,10 +619,15 @@ export function isInteger(setting: Setting): boolean {
   return values instanceof z.ZodNumber && values.isInt;
 }
 
+/** Returns the value of a setting that is not given; undefined if it has none, or if that depends on others. */
+export function defaultOf({ schema, assumed, default: value }: Setting): unknown {
+  return assumed ?? value ?? schema.safeParse(undefined).data;
+}
+
 /** Returns the help of a setting with its default. */
-export function helpOf({ help, schema, defaultText, default: value }: Setting): string {
-  const shown = defaultText ?? describeValue(value ?? schema.safeParse(undefined).data ?? 'none');
-  return `${help} (default: ${shown || 'none'})`;
+export function helpOf(setting: Setting): string {
+  const shown = setting.defaultText ?? describeValue(defaultOf(setting) ?? 'none');
+  return `${setting.help} (default: ${shown || 'none'})`;
 }
 
 /** Returns a value of a setting as text; that of its default if it is absent. */

@@ -33,8 +33,16 @@ export function combinationOf(row: Combination): string {
   return JSON.stringify([row.algorithm, row.parameters, row.behavior, otherSettings(row)]);
 }
 
+/** Returns the algorithm or the protocol of a row. */
+export function subjectOf(
+  row: Pick<Combination, 'algorithm' | 'behavior'>,
+  subject: 'algorithm' | 'protocol',
+): string {
+  return subject === 'algorithm' ? row.algorithm : row.behavior.protocol;
+}
+
 /** Returns the settings that are neither conditions nor behavior, such as `communities`, by readable name. */
-export function otherSettings({ settings }: Combination): [name: string, value: string][] {
+function otherSettings({ settings }: Combination): [name: string, value: string][] {
   return OTHERS.flatMap((name): [string, string][] => {
     const value = settings[wordsOf(name, '_')];
     return value === undefined ? [] : [[wordsOf(name, ' '), String(value)]];

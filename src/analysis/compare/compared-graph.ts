@@ -1,21 +1,10 @@
-import {
-  FEWEST_FOR_INTERVAL,
-  ratioProbability,
-  runsNeeded,
-  standardDeviation,
-} from '../../base/statistics/index.ts';
+import { FEWEST_FOR_INTERVAL, runsNeeded, standardDeviation } from '../../base/statistics/index.ts';
+import type { OutcomeName } from '../../simulation/record/outcomes.ts';
 import type { Conditions } from './conditions.ts';
-import {
-  type Contrast,
-  differenceProbability,
-  leadersOf,
-  levelOf,
-  meansOf,
-  type Ranks,
-  ranksOf,
-} from './contrast.ts';
+import { type Contrast, leadersOf, levelOf, meansOf, type Ranks, ranksOf } from './contrast.ts';
 import type { SampleGroup } from './groups.ts';
-import type { MainOutcomes } from './main-outcomes.ts';
+import { kindOf } from './kinds/index.ts';
+import type { MainOutcomes } from './kinds/main-outcomes.ts';
 import type { Sample } from './samples.ts';
 import { byReach, type RunsSummary, roundsOf } from './summarize.ts';
 import type { Objection } from './support/claim.ts';
@@ -43,6 +32,8 @@ export interface ComparedRow extends RunsSummary, Omit<Sample, 'runs' | 'conditi
 /** One table: all results on one graph under the same conditions. */
 export interface ComparedGraph {
   readonly conditions: Conditions;
+  /** The outcome that the rows are ranked by, unless nodes can lose interest. */
+  readonly rankedBy: OutcomeName;
   /** What the rows are ranked by, and what else matters; only if one has a membership protocol. */
   readonly main?: MainOutcomes;
   /** From the best mean of the compared outcome to the worst; rows without a mean or with an objection are last. */
@@ -70,17 +61,16 @@ export function compareOnGraph(group: SampleGroup): ComparedGraph {
   const level = levelOf(comparisons);
   const meansAt = (one: number, other: number) =>
     meansOf(tested[one].sample, tested[other].sample, outcome)!;
-  // With a constant latency, runs in time are often all alike.
-  const probabilityOf = conditions.isTimed ? differenceProbability : ratioProbability;
+  const { testDifference } = kindOf(members[0].sample);
   const isBetter = tableOf(
     tested.length,
-    (one, other) => (probabilityOf(meansAt(one, other)) ?? 1) < level,
+    (one, other) => (testDifference(meansAt(one, other)) ?? 1) < level,
   );
   const ranks = ranksOf(tested.length, isBetter);
   const rows = members.map((member): ComparedRow => {
     const { runs, conditions: own, ...identity } = member.sample;
-    const rounds = own.isTimed ? [] : runs.map(roundsOf);
-    const deviation = own.isTimed ? Number.NaN : standardDeviation(rounds);
+    const rounds = member.summary.lowerBound !== null ? runs.map(roundsOf) : [];
+    const deviation = standardDeviation(rounds);
     const isBaseline = member.baseline === member.sample;
     return {
       ...identity,
@@ -104,6 +94,7 @@ export function compareOnGraph(group: SampleGroup): ComparedGraph {
   const placeOf = (index: number) => members.indexOf(tested[index]);
   return {
     conditions,
+    rankedBy: outcome.name,
     ...(main && { main }),
     rows: isComparable ? rows : rows.sort(byReach),
     fastest: best.map(placeOf),

@@ -7,9 +7,9 @@ import {
 } from '../../base/statistics/index.ts';
 import { type Combination, combinationOf } from './combination.ts';
 import { levelOf, type Ranks, ranksOf, ratioOverGraphs } from './contrast.ts';
-import { type GroupMember, rankedOutcome, type SampleGroup } from './groups.ts';
+import type { GroupMember, SampleGroup } from './groups.ts';
+import { kindOf } from './kinds/index.ts';
 import type { Sample } from './samples.ts';
-import { outcomeMean } from './summarize.ts';
 
 /** The results of one algorithm with its parameters over several graphs, which are a sample of similar graphs. */
 export interface SeriesRow extends Combination, Pick<Sample, 'knows'> {
@@ -66,6 +66,7 @@ export function compareOverGraphs(
     const logs = candidates[one].logs.map((log, graph) => log - candidates[other].logs[graph]);
     return (meanProbability(logs) ?? 1) < levelOf(comparisons);
   });
+  const shown = (some[0].main ? some[0].outcome : kindOf(some[0].members[0].sample).rankedBy).name;
   const rows = candidates.map(({ members }, index): SeriesRow => {
     const { algorithm, parameters, behavior, settings, knows, name } = members[0].sample;
     const isBaseline = members.every(isOwnBaseline);
@@ -76,11 +77,11 @@ export function compareOverGraphs(
     return {
       ...{ algorithm, parameters, behavior, settings, knows, isBaseline, ratios },
       ...(name !== undefined && { name }),
-      means: members.map(({ summary, sample }) => {
-        const { mean: value, interval } = outcomeMean(
-          summary,
-          some[0].main ? some[0].outcome : rankedOutcome(sample.conditions),
-        );
+      means: members.map(({ summary }) => {
+        const { mean: value, interval } = summary.outcomes?.[shown] ?? {
+          mean: summary.meanRounds,
+          interval: summary.interval,
+        };
         return { value, interval };
       }),
       ranks: graphs.length < FEWEST_FOR_INTERVAL ? null : ranks[index],

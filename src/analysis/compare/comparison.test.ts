@@ -1,10 +1,11 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { settingValues } from '../../model/setting-values.ts';
 import { OUTCOME } from '../../simulation/record/outcomes.ts';
+import { captionOf, conclusionsOf, headlineOf, tablesOf, warningsOf } from './answer.fixture.ts';
 import { behaviorTexts } from './combination.ts';
 import { compare } from './comparison.ts';
 import { sampleOf } from './sample.fixture.ts';
-import { answerOf, captionOf, problemsOf, tablesOf } from './texts/index.ts';
 
 const SLOW = [20, 22, 19, 21, 18, 23, 20, 21];
 const FAST = [10, 12, 9, 10, 10, 11, 10, 11];
@@ -26,7 +27,10 @@ test('rows are ordered by mean, and algorithms without a significant difference 
   const { interval, probability, pairs, superiority } = rows[0].contrast!;
   assert.ok(interval!.low > 1 && probability! < 0.05);
   assert.equal([pairs, superiority], [8, 1]);
-  assert.match(answerOf(compare(THREE))[0], /^On ring, fast and alike may each be the fastest/);
+  assert.match(
+    conclusionsOf(compare(THREE))[0],
+    /^On ring, fast and alike may each be the fastest/,
+  );
 });
 
 test('a comparison is plain JSON', () => {
@@ -41,8 +45,11 @@ test('an algorithm with a run that did not converge has no mean, speed-up or ran
     [last.algorithm, last.meanRounds, last.contrast, last.ranks, last.rounds[1]],
     ['endless', null, null, null, null],
   );
-  assert.match(problemsOf(comparison).join('\n'), /ring: endless: some runs did not converge/);
-  assert.match(tablesOf(comparison)[0].rows.at(-1)!.join(' '), '1 of 5 not converged');
+  assert.match(warningsOf(comparison).join('\n'), /ring: endless: some runs did not converge/);
+  assert.match(
+    tablesOf(comparison)[0].rows.at(-1)!.join(' '),
+    '≥24.00 (1 of 5 did not converge: 0.5 to 71.7 %)',
+  );
 });
 
 test('an algorithm with fewer than 5 runs has no rank and is not in the answer', () => {
@@ -50,8 +57,8 @@ test('an algorithm with fewer than 5 runs has no rank and is not in the answer',
   const [{ rows, fastest }] = comparison.graphs;
   assert.equal([rows[0].algorithm, rows[0].ranks, fastest], ['hasty', null, [1, 2]]);
   assert.match(
-    answerOf(comparison)[0],
-    /^On ring, among algorithms with at least 5 runs .* fast and alike/,
+    conclusionsOf(comparison)[0],
+    /^On ring, among those with a value in each of at least 5 runs, fast and alike/,
   );
 });
 
@@ -69,8 +76,8 @@ test('names algorithms with unpaired, missing or identical runs', () => {
   assert.ok(rows.get('seeded')!.contrast!.probability! < 0.05);
   const twin = rows.get('twin')!.contrast!;
   assert.equal([twin.isSame, twin.probability, twin.interval], [true, null, null]);
-  const text = problemsOf(comparison).join('\n');
-  assert.match(text, /seeded and later: runs are not paired with those of default/);
+  const text = [...warningsOf(comparison), ...captionOf(comparison)].join('\n');
+  assert.match(text, /seeded.* and later.*: runs are not paired with those of default/);
   assert.match(text, 'begun: only 8 of 30 runs are finished');
   assert.match(text, 'twin: runs are identical to those of default');
 });
@@ -87,7 +94,7 @@ test('different graphs with the same name, and different conditions, have separa
     comparison.graphs.map(({ rows }) => rows.length),
     [3, 1, 1],
   );
-  assert.match(problemsOf(comparison).join('\n'), '2 different graphs are named ring');
+  assert.match(warningsOf(comparison).join('\n'), '2 different graphs are named ring');
   assert.match(tablesOf(comparison).at(-1)!.title, 'schedule shuffled');
 });
 
@@ -107,14 +114,14 @@ test('over several graphs, each graph counts as one value, and intervals need 5 
   assert.is(rows[0].isHeterogeneous, true);
   const few = over(3);
   assert.equal([few.series[0].rows[0].interval, few.series[0].rows[0].ranks], [null, null]);
-  assert.match(answerOf(few)[0], '3 graphs are too few for conclusions about other graphs');
-  assert.match(captionOf(few).join('\n'), 'need at least 5 graphs');
+  assert.match(conclusionsOf(few)[0], '3 graphs are too few for conclusions about other graphs');
+  assert.match(warningsOf(few).join('\n'), 'need at least 5 graphs');
   const alike = compare(
     ['a', 'b', 'c', 'd', 'e'].flatMap((graph) =>
       ['twin', 'default'].map((algorithm) => sampleOf(algorithm, SLOW, { graph })),
     ),
   );
-  assert.match(answerOf(alike)[0], /1\.00 to 1\.00 times as fast as default\.$/);
+  assert.match(conclusionsOf(alike)[0], /1\.00 to 1\.00 times as fast as default\.$/);
 });
 
 test('answers and tables over several graphs name the conditions in which they differ', () => {
@@ -134,10 +141,13 @@ test('answers and tables over several graphs name the conditions in which they d
     titles,
   );
   for (const [index, title] of titles.entries())
-    assert.ok(answerOf(both)[index].startsWith(`Over ${title}, fast takes`), answerOf(both)[index]);
+    assert.ok(
+      conclusionsOf(both)[index].startsWith(`Over ${title}, fast is fastest`),
+      conclusionsOf(both)[index],
+    );
   assert.is(tablesOf(compare(under('random')))[0].title, '2 graphs');
   // Further sentences would repeat the tables: one per graph.
-  assert.is(answerOf(both).length, 3, answerOf(both).join('\n'));
+  assert.is(conclusionsOf(both).length, 2, conclusionsOf(both).join('\n'));
 });
 
 test('rejects missing runs, an unknown baseline and too many samples', () => {
@@ -150,14 +160,19 @@ test('rejects missing runs, an unknown baseline and too many samples', () => {
   assert.throws(() => compare(many), /ring: too many to compare/);
 });
 
-const PUSH = behaviorTexts({ protocol: 'push' });
-const TIRED = behaviorTexts({ interest: { after: 'feedback', by: 'counter', k: 2 } });
+const having = (spec) => ({ behavior: behaviorTexts(spec), settings: settingValues(spec) });
+const PLAIN = having({});
+const PUSH = having({ protocol: 'push' });
+const TIRED = having({ interest: { after: 'feedback', by: 'counter', k: 2 } });
 
 test('names protocols if they differ, and compares them with the plain exchange', () => {
-  const push = sampleOf('default', SLOW, { folder: 'a', behavior: PUSH });
-  const comparison = compare([push, sampleOf('default', FAST, { folder: 'b' })]);
+  const push = sampleOf('default', SLOW, { folder: 'a', ...PUSH });
+  const comparison = compare([push, sampleOf('default', FAST, { folder: 'b', ...PLAIN })]);
   assert.is(comparison.baseline, 'default (push-pull)');
-  assert.match(answerOf(comparison)[0], 'On ring, default (push-pull) is fastest: 10.38 rounds.');
+  assert.match(
+    conclusionsOf(comparison)[0],
+    'On ring, default (push-pull) is fastest: 10.38 rounds.',
+  );
   const [{ head, rows }] = tablesOf(comparison);
   assert.equal(
     rows.map((cells) => [
@@ -170,20 +185,25 @@ test('names protocols if they differ, and compares them with the plain exchange'
     ],
   );
   assert.is(compare([push]).baseline, 'default');
-  assert.match(captionOf(compare([push]))[0], 'Conditions: protocol push; schedule ascending.');
-  const chosen = compare([push, sampleOf('default', FAST, { folder: 'b' })], { preferred: push });
+  assert.match(captionOf(compare([push])).join(' '), 'Fixed: algorithm default; protocol push;');
+  const chosen = compare([push, sampleOf('default', FAST, { folder: 'b', ...PLAIN })], {
+    preferred: push,
+  });
   assert.is(chosen.baseline, 'default (push)');
 });
 
-test('names behavior only where tables do not imply it', () => {
-  const plain = sampleOf('default', FAST, { graph: 'path' });
-  const push = sampleOf('default', SLOW, {
-    folder: 'b',
-    behavior: behaviorTexts({ protocol: 'push' }),
-  });
+test('joins tables that have one row each, with a column for all that differs', () => {
+  const plain = sampleOf('default', FAST, { graph: 'path', ...PLAIN });
+  const [{ head, rows }] = tablesOf(
+    compare([plain, sampleOf('default', SLOW, { folder: 'b', ...PUSH })]),
+  );
   assert.equal(
-    tablesOf(compare([plain, push])).map(({ head, rows: [row] }) => row[head.indexOf('algorithm')]),
-    ['default', 'default (push)'],
+    [head, ...rows].map((cells) => cells.slice(0, 2)),
+    [
+      ['protocol', 'graph'],
+      ['push', 'ring'],
+      ['push-pull', 'path'],
+    ],
   );
 });
 
@@ -192,26 +212,29 @@ test('shows how many nodes hold the final value under faults', () => {
   const runs = sample.runs.map((run) => ({ ...run, reached: 0.25 }));
   const comparison = compare([{ ...sample, runs }]);
   const [{ head, rows }] = tablesOf(comparison);
-  assert.is(rows[0][head.indexOf('reached')], '25.0 %');
+  assert.is(rows[0][head.indexOf('reached')], '25 %');
   assert.match(captionOf(comparison).join(' '), 'reached: share of all nodes');
 });
 
 test('compares rumors in which nodes lose interest by what they reach, not by rounds', () => {
-  const tired = sampleOf('default', FAST, { folder: 'a', behavior: TIRED });
+  const tired = sampleOf('default', FAST, { folder: 'a', ...TIRED });
   const runs = tired.runs.map((run) => ({
     ...run,
     ...{ messages: 90, residue: 0.25, traffic: 3, t_last: 7 },
   }));
-  const comparison = compare([{ ...tired, runs }, sampleOf('default', SLOW, { folder: 'b' })]);
+  const comparison = compare([
+    { ...tired, runs },
+    sampleOf('default', SLOW, { folder: 'b', ...PLAIN }),
+  ]);
   assert.is(
-    answerOf(comparison)[0],
-    'On ring, default (interest never lost) reaches all nodes in 8 of 8 runs (63 to 100 %) with 41.0 messages per node. The fewest messages are sent by default (interest feedback counter 2): it reaches 75.0 % of the nodes with 10.0 messages per node.',
+    headlineOf(comparison).join(' '),
+    'On ring, default (no loss of interest) reaches all nodes in 8 of 8 runs (63 to 100 %) with 41.0 messages per node. The fewest messages are sent by default (loss of interest): it reaches 75.0 % of the nodes with 10.0 messages per node.',
   );
   const [{ rows }] = comparison.graphs;
   assert.ok(rows.every(({ ranks, contrast }) => ranks === null && contrast === null));
   const [{ head, rows: lines }] = tablesOf(comparison);
   assert.not.ok(head.some((text) => /rank|speed-up/.test(text)));
-  assert.match(lines[1].join(' '), '0.2500 (all alike) 0 of 8 (0 to 37 %) 3.00 7.0');
+  assert.match(lines[1].join(' '), '7.0 0.2500 (all alike) 0 % (0 to 36.9) 10.0 3.00');
   assert.match(captionOf(comparison).join(' '), 'or until no node spreads the rumor');
 });
 
@@ -225,12 +248,12 @@ test('states the effect of faults only if nothing else differs and all nodes are
       conditions: { ...conditions, fields },
       runs: runs.map((run) => ({ ...run, reached })),
     };
-    return answerOf(compare([lossy, sampleOf('default', FAST)]))[0];
+    return conclusionsOf(compare([lossy, sampleOf('default', FAST)])).join('\n');
   };
   // The sums of the rounds are 164 and 83.
   assert.match(
     answer(1),
-    /^On ring, default takes 1\.98 \(1\.\d+ to 2\.\d+\) times as many rounds with loss 0\.2 as/,
+    /^On ring, default takes 1\.98 \(1\.\d+ to 2\.\d+\) times as many rounds with loss 0\.2 as/m,
   );
   for (const other of [
     answer(0.9),

@@ -1,17 +1,19 @@
 import { GossipError, inputError } from '../../base/errors/index.ts';
 import { type Choice, type ChoiceRequest, choiceOf } from './choice/choice.ts';
+import { PLAIN_TEXTS } from './combination.ts';
 import { type ComparedGraph, compareOnGraph } from './compared-graph.ts';
 import { type ComparedSeries, compareOverGraphs, seriesOf } from './compared-series.ts';
 import { conditionsKey } from './conditions.ts';
-import { baselineOf, type ComparedBy, groupSamples, rankedOutcome } from './groups.ts';
+import { withNames } from './distinguish/names.ts';
+import { baselineOf, type ComparedBy, groupSamples } from './groups.ts';
+import { kindOf } from './kinds/index.ts';
 import { leavingOutLate, withoutLate } from './late-runs.ts';
 import type { Sample } from './samples.ts';
 import { findSlowdowns, type Slowdown } from './slowdowns.ts';
+import { meanOf } from './statistic.ts';
 import { findObjection } from './support/support.ts';
 import type { Disputed } from './support/texts.ts';
-import { baselineName } from './texts/names.ts';
 import { isAsked, type Question, type Trend, trendOf } from './trend/trend.ts';
-import { withNames } from './trend/words.ts';
 
 /** Maximum of samples² × runs per graph. It takes a few seconds to compare. */
 const MOST_WORK = 1e9;
@@ -64,7 +66,7 @@ export interface ComparisonRequest
  *   question
  */
 export function compare(samples: readonly Sample[], by: ComparisonRequest = {}): Comparison {
-  const { rounds, time } = Object.groupBy(samples, (one) => (one.timedKind ? 'time' : 'rounds'));
+  const { rounds, time } = Object.groupBy(samples, (sample) => kindOf(sample).name);
   if (rounds === undefined || time === undefined) return compareAlike(samples, by);
   const [inRounds, inTime] = [rounds, time].map((some) => {
     try {
@@ -88,6 +90,20 @@ export function compare(samples: readonly Sample[], by: ComparisonRequest = {}):
   };
 }
 
+/** Makes errors name the fields of a request or the options of the library instead of the flags of the command. */
+export function withoutFlags<T>(work: () => T): T {
+  try {
+    return work();
+  } catch (error) {
+    if (!(error instanceof GossipError)) throw error;
+    throw inputError(
+      error.message
+        .replace(/(?<=^| )--(outcome|by|panels|require|minimize|baseline)\b/g, '$1')
+        .replace(/ with --\w+ or --simulation$/, ' by their simulations'),
+    );
+  }
+}
+
 /** Returns the comparisons that stand each for itself: that in rounds, and that in time. Null has none. */
 export function partsOf(comparison: Comparison | null): Comparison[] {
   if (comparison === null) return [];
@@ -102,13 +118,13 @@ function compareAlike(samples: readonly Sample[], by: ComparisonRequest): Compar
     .filter((sample) => withoutLate(sample).length === 0)
     .map((sample) => ({
       name: sample.name!,
-      objection: findObjection([sample], { outcome: 'mean_ms', unit: 'ms' }),
+      objection: findObjection([sample], meanOf(kindOf(sample).rankedBy)),
     }));
   return excluded.length === 0 ? comparison : { ...comparison, excluded };
 }
 
 function compareOnTime(given: readonly Sample[], by: ComparisonRequest): Comparison {
-  const samples = given[0]?.timedKind ? withNames(given) : given;
+  const samples = withNames(given);
   const { ranking, control } = rank(samples, by);
   const choice = choiceOf(samples, by);
   const trend = choice && (by.by ?? by.panels) === undefined ? null : trendOf(samples, by, control);
@@ -134,17 +150,17 @@ export function compareByRounds(
 function rank(samples: readonly Sample[], by: ComparisonRequest) {
   if (samples.length === 0) throw inputError('there are no finished runs to compare');
   const outcome = by.rankedBy;
-  const algorithms = samples.map(({ algorithm: name, behavior: spec, timedKind }) => ({
-    algorithm: { name },
-    spec,
-    timedKind,
+  const algorithms = samples.map((sample) => ({
+    ...sample,
+    algorithm: { name: sample.algorithm },
+    spec: sample.behavior,
   }));
   const baseline = baselineOf(algorithms, by.baseline);
   const tables = [...Map.groupBy(samples, ({ conditions }) => conditionsKey(conditions)).values()];
   tables.forEach(refuseMany);
   const groups = groupSamples(samples, { outcome, baseline, preferred: by.preferred });
   const graphs = groups.map(compareOnGraph);
-  const slowdowns = findSlowdowns(tables, outcome ?? rankedOutcome(samples[0].conditions));
+  const slowdowns = findSlowdowns(tables, outcome ?? kindOf(samples[0]).rankedBy);
   const [control] = groups.flatMap(({ members }) => members[0].baseline ?? []);
   const ranking = {
     baseline: baselineName(graphs, baseline),
@@ -155,6 +171,27 @@ function rank(samples: readonly Sample[], by: ComparisonRequest) {
     ...(slowdowns.length > 0 && { slowdowns }),
   };
   return { ranking, control };
+}
+
+/** Returns the baselines as JSON and CSV name them: in rounds, with what their nodes do if that tells them from other rows. */
+function baselineName(graphs: readonly ComparedGraph[], algorithm: string): string {
+  const rows = graphs.flatMap((graph) => graph.rows);
+  const baselines = rows.filter(({ isBaseline }) => isBaseline);
+  if (baselines[0]?.name !== undefined)
+    return [...new Set(baselines.map(({ name }) => name))].join(' or ');
+  const differs = (some: ComparedGraph['rows'], name: string) =>
+    some.some(({ behavior }) => behavior[name] !== some[0].behavior[name]);
+  const texts = baselines.map(({ behavior }) =>
+    Object.entries(PLAIN_TEXTS)
+      .filter(([name, plain]) =>
+        behavior[name] === plain
+          ? graphs.some((graph) => differs(graph.rows, name))
+          : differs(rows, name),
+      )
+      .map(([name]) => (name === 'protocol' ? behavior[name] : `${name} ${behavior[name]}`))
+      .join(', '),
+  );
+  return new Set(texts).size !== 1 || texts[0] === '' ? algorithm : `${algorithm} (${texts[0]})`;
 }
 
 function refuseMany(group: readonly Sample[]): void {

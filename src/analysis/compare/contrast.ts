@@ -12,8 +12,9 @@ import {
   type TwoMeans,
 } from '../../base/statistics/index.ts';
 import type { RunOutcome } from '../../simulation/record/outcomes.ts';
+import { isLive } from './late-runs.ts';
 import type { ComparedRun, Sample } from './samples.ts';
-import { outcomeIn } from './summarize.ts';
+import { outcomeIn } from './statistic.ts';
 
 /** The difference in an outcome between two samples. P-value and interval are adjusted for all comparisons of the table. */
 export interface Contrast {
@@ -55,7 +56,7 @@ export function contrastOf(
   const values = valuesOf([baseline.runs, sample.runs], outcome);
   if (values === null) return null;
   // Without latency, items can take no time at all, to which there is no ratio.
-  if (sample.conditions.isTimed && values.some((some) => mean(some) === 0)) return null;
+  if (values.some((some) => mean(some) === 0)) return null;
   const pairs = pairsOf(baseline, sample);
   const means = meansOf(baseline, sample, outcome);
   const { numerator, denominator } = means ?? separateMeans(...values);
@@ -87,8 +88,7 @@ function valuesOf(lists: TwoRunLists, outcome: RunOutcome): [number[], number[]]
 
 /** Checks whether runs with the same number follow from the same random draws. Live runs do not follow from theirs. */
 export function haveSameDraws(one: Sample, other: Sample): boolean {
-  const isLive = one.timedKind?.isLive || other.timedKind?.isLive;
-  return !isLive && one.seed !== null && one.seed === other.seed;
+  return !isLive(one) && !isLive(other) && one.seed !== null && one.seed === other.seed;
 }
 
 /**

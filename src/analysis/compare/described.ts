@@ -3,6 +3,7 @@ import { amountOf } from '../../base/schema/units.ts';
 import type { Caveat, ConditionalText } from '../../model/protocols/description.ts';
 import type { StoredDescription } from '../../model/protocols/stored-description.ts';
 import type { TimedKind } from '../../simulation/record/timed-outcomes.ts';
+import { listText } from '../answer/format.ts';
 import { FAULTS, hasFault } from '../results/faults.ts';
 
 /** What decides which statements of a description are true of some runs. */
@@ -63,7 +64,7 @@ function stateCaveats(rows: readonly DescribedRow[], isWanted: (caveat: Caveat) 
     Map.groupBy(found, ({ text }) => text),
     ([text, same]) => {
       const protocols = new Set(same.map(({ protocol }) => protocol));
-      return `With ${new Intl.ListFormat('en').format(protocols)}, ${text}.`;
+      return `With ${listText([...protocols])}, ${text}.`;
     },
   );
 }

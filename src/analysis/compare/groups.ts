@@ -1,12 +1,14 @@
 import { inputError } from '../../base/errors/index.ts';
 import { mean } from '../../base/statistics/index.ts';
 import { OUTCOME, type RunOutcome } from '../../simulation/record/outcomes.ts';
-import { isPlain, PLAIN_TEXTS } from './combination.ts';
+import { isPlain, PLAIN_TEXTS, subjectOf } from './combination.ts';
 import { type Conditions, conditionsKey } from './conditions.ts';
 import { type Contrast, contrastOf } from './contrast.ts';
-import { type MainOutcomes, mainOutcomes } from './main-outcomes.ts';
+import { kindOf } from './kinds/index.ts';
+import type { MainOutcomes } from './kinds/main-outcomes.ts';
 import type { Sample } from './samples.ts';
-import { hasRumors, outcomeIn, type RunsSummary, summarizeSamples } from './summarize.ts';
+import { type Kinds, meanOf, outcomeIn } from './statistic.ts';
+import { hasRumors, type RunsSummary, summarizeSamples } from './summarize.ts';
 import type { Objection } from './support/claim.ts';
 import { findObjections } from './support/support.ts';
 
@@ -49,11 +51,6 @@ export interface ComparedBy {
   readonly preferred?: Sample;
 }
 
-/** Returns the outcome that samples without a membership protocol are ranked by, unless another is asked for. */
-export function rankedOutcome({ isTimed }: Conditions): RunOutcome {
-  return isTimed ? OUTCOME.mean_ms : OUTCOME.num_rounds;
-}
-
 /**
  * Groups samples by graph and conditions, in the order given, and contrasts each with the baseline of its group.
  *
@@ -68,26 +65,25 @@ export function groupSamples(samples: readonly Sample[], by: ComparedBy): Sample
   const groups = Map.groupBy(samples, ({ conditions }) => conditionsKey(conditions));
   // The graphs of a series need the same outcome.
   const seriesKey = ({ conditions }: Sample) => JSON.stringify(conditions.fields);
+  const kind = kindOf(samples[0]);
   const mains = new Map(
-    [...Map.groupBy(samples, seriesKey)]
-      .filter(([, some]) => some.some(({ timedKind }) => timedKind?.views))
-      .map(([key, some]) => [key, mainOutcomes(some)]),
+    Array.from(Map.groupBy(samples, seriesKey), ([key, some]) => [key, kind.findMain(some)]),
   );
   return [...groups.values()].map((group) => groupOf(group, by, mains.get(seriesKey(group[0]))));
 }
 
 function groupOf(samples: readonly Sample[], by: ComparedBy, main?: MainOutcomes): SampleGroup {
   const [{ conditions }] = samples;
-  const outcome = by.outcome ?? (main ? OUTCOME[main.ranked] : rankedOutcome(conditions));
+  const outcome = by.outcome ?? (main ? OUTCOME[main.ranked] : kindOf(samples[0]).rankedBy);
   // A ratio of bytes or of false alarms is no speed-up.
-  const hasRatios = !main || by.outcome !== undefined || outcome.unit === 'ms';
+  const hasRatios = !main || by.outcome !== undefined || outcome.dimension === 'time';
   const summaries = samples.map((sample) => summarizeSamples([sample], samples));
   const isComparable = outcome.summary?.kind !== 'censored' || !hasRumors({ rows: summaries });
   const comparisons = Math.max(1, samples.length - 1);
   const baselines = baselinesOf(samples, by);
   const objections = findObjections(
     samples.map((sample) => [sample]),
-    { outcome: outcome.name, unit: outcome.unit },
+    meanOf(outcome),
   );
   const disputed = new Set(samples.filter((_, index) => objections[index]));
   const members = samples.map((sample, index) => {
@@ -118,9 +114,9 @@ function groupOf(samples: readonly Sample[], by: ComparedBy, main?: MainOutcomes
 
 /** Returns the samples that can be a baseline: those of its algorithm with one behavior. The first of each seed is one. */
 function baselinesOf(samples: readonly Sample[], { baseline, preferred }: ComparedBy): Sample[] {
-  const own = samples.filter(
-    ({ algorithm, behavior, conditions }) =>
-      algorithm === baseline || (conditions.isTimed && behavior.protocol === baseline),
+  const { baselineVariables } = kindOf(samples[0]);
+  const own = samples.filter((sample) =>
+    baselineVariables.some((variable) => subjectOf(sample, variable) === baseline),
   );
   const first =
     own.find((sample) => sample === preferred) ??
@@ -140,19 +136,18 @@ export function defaultBaseline(algorithms: readonly string[]): number {
  * @throws GossipError `input` if no plan has the given algorithm
  */
 export function baselineOf(
-  plans: readonly {
+  plans: readonly (Kinds[number] & {
     readonly algorithm: { readonly name: string };
     readonly spec?: { readonly protocol?: string };
-    readonly timedKind?: unknown;
-  }[],
+  })[],
   named?: string,
 ): string {
   const names = [...new Set(plans.map(({ algorithm }) => algorithm.name))];
   if (named === undefined) return names[defaultBaseline(names)];
   const protocols = new Set(
-    plans.flatMap(({ spec, timedKind }) =>
-      timedKind ? (spec?.protocol ?? PLAIN_TEXTS.protocol) : [],
-    ),
+    plans
+      .filter((plan) => kindOf(plan).baselineVariables.includes('protocol'))
+      .map(({ spec }) => spec?.protocol ?? PLAIN_TEXTS.protocol),
   );
   if (names.includes(named) || protocols.has(named)) return named;
   throw inputError(

@@ -1,25 +1,24 @@
 /**
- * One comparison behind `gossip run`, `compare`, `study` and the page.
+ * One analysis behind `gossip run`, `compare`, `study`, the library and the web UI:
  *
- * samples.ts collects the runs of one algorithm with one set of parameters on one graph. groups.ts groups samples by
- * their conditions and chooses the baseline of each group. contrast.ts pairs the runs of a sample with those of its
- * baseline, and tests the difference in one outcome.
+ *     samples -> distinguish -> estimate -> question -> Answer
  *
- * trend/ draws any outcome against any variable, and choice/ finds the cheapest combination that meets requirements.
- * Both identify samples by the variables of trend/variables.ts.
+ * samples.ts collects the runs of one algorithm with one set of parameters on one graph. distinguish/ finds the variables in
+ * which samples differ, and estimate.ts the value of a statistic in their runs. kinds/ declares what differs between
+ * simulations in rounds and timed ones.
  *
- * The rest are views of these groups. summary-rows.ts has the rows of `gossip run`, and timed-summary.ts those in time.
- * comparison.ts adds ranks on each graph
- * and over series of graphs; texts/ turns it into sentences and tables, and message.ts into a response for the page.
+ * The questions are the summary (summary-rows.ts, timed-rows.ts), the ranking (groups.ts, comparison.ts), trend/ and choice/.
+ * support/ says which of their conclusions the runs do not support. answers/ turns each into an Answer, and json.ts, csv.ts
+ * and message.ts into what programs read.
  */
 
+export { answerOf, answersOf } from './answers/comparison.ts';
 export { criteriaOf } from './choice/choice.ts';
 export type { ComparedGraph, ComparedRow } from './compared-graph.ts';
 export type { ComparedSeries } from './compared-series.ts';
 export { type Comparison, type ComparisonRequest, compare, partsOf } from './comparison.ts';
 export { baselineOf } from './groups.ts';
 export { withoutLate } from './late-runs.ts';
-export { mainOutcomes } from './main-outcomes.ts';
 export { comparisonMessage, trendMessage } from './message.ts';
 export {
   type DescribedSample,
@@ -31,6 +30,7 @@ export {
   samplesPlanned,
   samplesPlayed,
 } from './samples.ts';
+export { hasFaultsFor, lackText, statisticOf } from './statistic.ts';
 export {
   type RunsSummary,
   roundsOf,
@@ -38,8 +38,4 @@ export {
   summarize,
   summarizedRun,
 } from './summarize.ts';
-export { type SummaryRow, summaryRows } from './summary-rows.ts';
-export type { OutcomeColumn } from './texts/outcome-columns.ts';
-export { timedSummary } from './timed-summary.ts';
-export { hasFaultsFor, lackText, statisticOf } from './trend/statistic.ts';
 export { layoutOf } from './trend/trend.ts';

@@ -1,15 +1,21 @@
 /** The one rule for live runs whose hosts were too busy to keep time: they take part in no comparison. */
 import { GossipError, inputError } from '../../base/errors/index.ts';
 import type { Sample } from './samples.ts';
+import type { Experiment } from './support/claim.ts';
 
 /** Returns the name that tells the runs of a live sample from those of other commands, which may have had other hosts. */
 export function measurementOf({ settings }: Pick<Sample, 'settings'>): string {
   return String(settings.measurement ?? 'unnamed');
 }
 
+/** Checks whether the runs of a sample were measured on hosts. */
+export function isLive({ timedKind }: Pick<Experiment, 'timedKind'>): boolean {
+  return timedKind?.isLive === true;
+}
+
 /** Returns a sample without its late runs, in a list that is empty if it has no others. */
 export function withoutLate(sample: Sample): Sample[] {
-  if (!sample.timedKind?.isLive) return [sample];
+  if (!isLive(sample)) return [sample];
   const runs = sample.runs.filter((run) => !run.is_late);
   const lateRuns = sample.runs.length - runs.length;
   return runs.length === 0 ? [] : [{ ...sample, runs, lateRuns }];
@@ -30,7 +36,7 @@ export function leavingOutLate<Result>(
   samples: readonly Sample[],
   compare: (onTime: readonly Sample[]) => Result,
 ): Result & { readonly late?: string } {
-  const live = samples.flatMap(({ timedKind, runs }) => (timedKind?.isLive ? runs : []));
+  const live = samples.filter(isLive).flatMap(({ runs }) => runs);
   const count = live.filter((run) => run.is_late).length;
   if (count === 0) return compare(samples) as Result & {};
   const onTime = samples.flatMap(withoutLate);

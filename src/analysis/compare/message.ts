@@ -1,23 +1,29 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
-import { GossipError, inputError } from '../../base/errors/index.ts';
+import { inputError } from '../../base/errors/index.ts';
 import type {
   Question as QuestionMessage,
   SpeedUpSchema,
 } from '../../base/gen/gossip/v1/simulation_pb.ts';
+import {
+  type Answer,
+  captionOf,
+  headText,
+  notesOf,
+  selectColumns,
+  type Table,
+} from '../answer/answer.ts';
+import { shareText } from '../answer/format.ts';
+import { answerOf } from './answers/comparison.ts';
 import type { ComparedRow } from './compared-graph.ts';
-import { compare, compareByRounds } from './comparison.ts';
+import { compare, compareByRounds, withoutFlags } from './comparison.ts';
 import { type Conditions, conditionsKey } from './conditions.ts';
 import type { Contrast } from './contrast.ts';
+import { distinguish, withoutContained } from './distinguish/distinguish.ts';
 import { defaultBaseline } from './groups.ts';
 import type { DescribedSample, Sample } from './samples.ts';
+import { STATISTIC_OUTCOMES, statisticOf, valuesIn } from './statistic.ts';
 import { hasRumors } from './summarize.ts';
-import { answerOf } from './texts/answer.ts';
-import { captionOf, problemsOf } from './texts/notes.ts';
-import { shareText } from './texts/numbers.ts';
-import { STATISTIC_OUTCOMES, statisticOf, valuesIn } from './trend/statistic.ts';
-import { trendTable } from './trend/texts.ts';
 import { type Question, statisticFor } from './trend/trend.ts';
-import { designOf } from './trend/variables.ts';
 
 export type { DescribedSample, Sample };
 
@@ -69,13 +75,15 @@ export function comparisonMessage(samples: readonly Sample[], asked: number) {
             : wellFormed(differenceText(chosen, sample)),
     };
   });
+  const answer = answerOf(comparison);
+  // The web UI has no table over several graphs, and no columns of details.
+  const tables = answer.tables
+    .slice(comparison.series.length)
+    .map((table) => selectColumns(table, ({ priority }) => priority <= 3));
   return {
     comparison,
     baseline: baseline + 1,
-    answer: answerOf(comparison).map(wellFormed),
-    problems: problemsOf(comparison).map(wellFormed),
-    // The page has no table over several graphs.
-    caption: captionOf({ ...comparison, series: [] }, 2).map(wellFormed),
+    ...answerMessage(answer, tables),
     contestants,
   };
 }
@@ -102,13 +110,14 @@ export function trendMessage(
     }),
   );
   const trend = comparison.trend!;
-  const { title, head, rows, isNumber } = trendTable(trend);
+  const answer = answerOf(comparison);
+  const [table] = answer.tables;
   const families = Map.groupBy(samples, ({ conditions }) => conditions.origin?.family);
   const hasSeveralGraphs = [...families.values()].some(
     (some) => new Set(some.map(({ conditions }) => conditions.sha256)).size > 1,
   );
   const variables = [
-    ...designOf(samples).variables,
+    ...distinguish(withoutContained(samples)).variables,
     ...(hasSeveralGraphs ? [{ name: 'graph', label: 'graph' }] : []),
   ];
   return {
@@ -118,12 +127,12 @@ export function trendMessage(
       by: wellFormed(trend.by?.name ?? ''),
       panels: trend.ofPanels.map(({ name }) => wellFormed(name)),
     },
-    answer: answerOf(comparison).map(wellFormed),
-    problems: problemsOf(comparison).map(wellFormed),
-    caption: captionOf(comparison).map(wellFormed),
+    ...answerMessage(answer, [table]),
     table: {
-      ...{ title: wellFormed(title), head: head.map(wellFormed), isNumber: [...isNumber] },
-      rows: rows.map((cells) => ({ cells: cells.map(wellFormed) })),
+      title: wellFormed(table.title),
+      head: table.columns.map(headText).map(wellFormed),
+      isNumber: table.columns.map(({ type }) => type === 'number'),
+      rows: table.rows.map((cells) => ({ cells: cells.map(({ text }) => wellFormed(text)) })),
     },
     outcomes: STATISTIC_OUTCOMES.map((name) => statisticOf(name))
       .filter((statistic) => !valuesIn(samples, statistic).every(Number.isNaN))
@@ -138,18 +147,13 @@ export function trendMessage(
   };
 }
 
-/** Makes errors name the fields of a request instead of the flags of the command. */
-function withoutFlags<T>(work: () => T): T {
-  try {
-    return work();
-  } catch (error) {
-    if (!(error instanceof GossipError)) throw error;
-    throw inputError(
-      error.message
-        .replace(/(?<=^| )--(outcome|by|panels)\b/g, '$1')
-        .replace(/ with --\w+ or --simulation$/, ' by their simulations'),
-    );
-  }
+/** Returns the texts of an answer, with a caption for the tables that the web UI shows. */
+function answerMessage(answer: Answer, tables: readonly Table[]) {
+  return {
+    answer: [...answer.headline, ...notesOf(answer, 'finding')].map(wellFormed),
+    problems: notesOf(answer, 'warning').map(wellFormed),
+    caption: captionOf(answer, tables).map(wellFormed),
+  };
 }
 
 /** Replaces lone surrogates, which names may contain but UTF-8 messages may not. */

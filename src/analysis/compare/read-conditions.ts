@@ -9,7 +9,7 @@ import {
   settingsWhere,
   settingText,
 } from '../../model/settings.ts';
-import { endsCutOff, type Manifest, rulesOf } from '../../simulation/plan/index.ts';
+import { endsCutOff, type Manifest, rulesOf } from '../../simulation/plan/manifest.ts';
 import { describeEnd } from '../../simulation/plan/model/until-of.ts';
 import { beginningOf } from './beginning.ts';
 import type { Conditions } from './conditions.ts';

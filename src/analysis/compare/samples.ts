@@ -2,13 +2,9 @@ import { settingValues } from '../../model/setting-values.ts';
 import type { Knowledge, Parameters } from '../../model/strategies/index.ts';
 import { knowledge } from '../../model/strategies/index.ts';
 import type { PlayedSimulation } from '../../simulation/index.ts';
-import {
-  type Manifest,
-  manifestOf,
-  rulesOf,
-  type SimulationPlan,
-} from '../../simulation/plan/index.ts';
-import { describedKindOf } from '../../simulation/plan/manifest.ts';
+import { describedKindOf, type Manifest, rulesOf } from '../../simulation/plan/manifest.ts';
+import { manifestOf } from '../../simulation/plan/manifest-of.ts';
+import type { SimulationPlan } from '../../simulation/plan/plan.ts';
 import { missingCorrections } from '../../simulation/plan/rules.ts';
 import { isTimedRow, type OutcomeName } from '../../simulation/record/outcomes.ts';
 import type { TimedKind } from '../../simulation/record/timed-outcomes.ts';

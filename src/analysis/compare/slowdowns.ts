@@ -4,6 +4,7 @@ import { type Combination, combinationOf } from './combination.ts';
 import { conditionsKey } from './conditions.ts';
 import { type Contrast, contrastOf } from './contrast.ts';
 import type { Sample } from './samples.ts';
+import { meanOf } from './statistic.ts';
 import { findObjection } from './support/support.ts';
 
 /** The effect of simulated faults on an algorithm. `ratio` is how many times worse it is with them than without. */
@@ -42,8 +43,7 @@ export function findSlowdowns(
       const control = twins.find(({ sample }) => sample.conditions.fields.faults === undefined);
       if (control === undefined) return [];
       return twins.flatMap(({ sample }) =>
-        isCompleteWithFaults(sample) &&
-        !findObjection([sample], { outcome: outcome.name, unit: outcome.unit })
+        isCompleteWithFaults(sample) && !findObjection([sample], meanOf(outcome))
           ? [{ sample, control }]
           : [],
       );

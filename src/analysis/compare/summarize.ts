@@ -1,30 +1,23 @@
-import {
-  type Interval,
-  mean,
-  meanInterval,
-  median,
-  rateInterval,
-} from '../../base/statistics/index.ts';
+/** The estimates of all outcomes of some runs, and the fields in which JSON output has them. */
+import { FEWEST_FOR_INTERVAL, type Interval, median } from '../../base/statistics/index.ts';
 import {
   hasOutcome,
-  namedOutcomes,
   OUTCOME,
-  OUTCOMES,
-  OUTCOMES_IN_TIME,
   type OutcomeName,
   type RunOutcome,
 } from '../../simulation/record/outcomes.ts';
-import { outcomesOfProtocol } from '../../simulation/record/timed-outcomes.ts';
 import type { PartialRunRow } from '../../simulation/storage/index.ts';
+import { type Estimate, estimate, measuredPart } from './estimate.ts';
+import { kindOf } from './kinds/index.ts';
 import type { ComparedRun, Sample } from './samples.ts';
-import { isLowerBound } from './support/cut-short.ts';
+import { meanOf, outcomeIn, statisticName, statisticOf } from './statistic.ts';
+import type { Experiment } from './support/claim.ts';
 
 /** The fields of a run that a summary needs. */
 export type SummarizedRun = Pick<PartialRunRow, 'num_rounds' | 'converged' | 'exchanges'> &
   Partial<Pick<PartialRunRow, OutcomeName>>;
 
-/** The outcomes that summaries have, in the order of their table. */
-export const SUMMARIZED = OUTCOMES.filter(({ summary }) => summary !== undefined);
+const SUMMARIZED = kindOf().summarized([]);
 
 /** The summary of one outcome over several runs, in its unit. */
 export interface OutcomeMean {
@@ -44,11 +37,16 @@ export interface OutcomeMean {
   readonly partial?: { readonly runs: number } & Pick<OutcomeMean, 'mean' | 'interval'>;
 }
 
+/** The estimates of some runs, by the names of their statistics. */
+export type Estimates = Readonly<Partial<Record<string, Estimate>>>;
+
 /**
- * Summary statistics of several runs, as JSON output has them. Some outcomes have keys of their own, and all others are
- * in `outcomes`. `outcomeMean` reads both kinds. Runs in time have all their outcomes there, and null for those of rounds.
+ * The summary of several runs. All fields but `estimates` are those of JSON output, and follow from it: some outcomes have
+ * keys of their own, and all others are in `outcomes`. Timed runs have null for those of rounds.
  */
 export interface RunsSummary {
+  /** The mean of each outcome that has a summary and that all runs have. JSON output leaves it out. */
+  readonly estimates: Estimates;
   readonly runs: number;
   /** Number of runs that converged. */
   readonly converged: number;
@@ -94,35 +92,69 @@ interface RumorSummary {
   readonly tLast: number;
 }
 
-/** Summarizes at least one run. */
+/** Summarizes at least one run in rounds, without what only settings and graphs tell. */
 export function summarize(runs: readonly SummarizedRun[]): RunsSummary {
-  const means: Means = {};
-  for (const outcome of SUMMARIZED) {
-    if (runs.some((run) => outcomeIn(run, outcome) === undefined)) continue;
-    means[outcome.name] = meanOver(runs, outcome);
-  }
-  const {
-    num_rounds,
-    t99,
-    max_load,
-    messages,
-    residue,
-    traffic,
-    t_last,
-    reached,
-    time100,
-    ...outcomes
-  } = means;
-  const cutOff = runs.filter((run) => run.cut_off).length;
-  const middle = median(runs.map(roundsOf));
+  const experiment = { runs: runs as ComparedRun[], settings: {}, conditions: { nodes: null } };
+  return summarizeOutcomes([experiment], SUMMARIZED);
+}
+
+/**
+ * Summarizes the runs of samples.
+ *
+ * @param table the samples that they are shown with
+ */
+export function summarizeSamples(samples: readonly Sample[], table = samples): RunsSummary {
+  const summary = summarizeOutcomes(samples, kindOf(samples[0]).summarized(samples));
+  // A timed protocol may have counters of these names.
+  const has = (name: OutcomeName) =>
+    summary.lowerBound !== null && table.some(({ runs }) => runs[0][name] !== undefined);
+  // Beside rumors, a row whose nodes never lose interest also has a residue.
+  const implied = has('residue') ? ['residue', 'reached_all'] : has('reached') ? ['reached'] : [];
+  const further = implied.map((name) => [name, estimate(samples, statisticOf(name))]);
+  const estimates: Estimates = { ...Object.fromEntries(further), ...summary.estimates };
+  if (!has('residue')) return { ...summary, estimates };
+  const { rumor, runs } = summary;
+  const share = estimates.reached_all!.value;
+  const reachedAll = share === null ? null : Math.round(share * runs);
+  // Residues that are only rounded to 0 are not all alike.
+  if (rumor?.residue !== 0 || reachedAll === runs) return { ...summary, estimates, reachedAll };
   return {
+    ...summary,
+    estimates: { ...estimates, residue: { ...estimates.residue!, isAlike: false } },
+    reachedAll,
+    rumor: { ...rumor, interval: null },
+  };
+}
+
+function summarizeOutcomes(
+  experiments: readonly Experiment[],
+  candidates: readonly RunOutcome[],
+): RunsSummary {
+  const runs = experiments.flatMap((experiment) => experiment.runs);
+  const had = candidates.filter(
+    ({ name, summary }) => summary?.isImplied || runs.every((run) => run[name] !== undefined),
+  );
+  const estimates: Record<string, Estimate> = {};
+  const [ofRounds, outcomes]: Means[] = [{}, {}];
+  for (const outcome of had) {
+    const statistic = meanOf(outcome);
+    estimates[statistic.name] = estimate(experiments, statistic);
+    const hasKey = outcome.subject !== 'counter' && WITH_KEYS.includes(outcome.name);
+    (hasKey ? ofRounds : outcomes)[outcome.name] = releasedMean(estimates[statistic.name], outcome);
+  }
+  const { num_rounds, t99, max_load, messages, residue, traffic, t_last, reached, time100 } =
+    ofRounds;
+  const cutOff = num_rounds ? runs.filter((run) => run.cut_off).length : 0;
+  const middle = num_rounds ? median(runs.map(roundsOf)) : Number.NaN;
+  return {
+    estimates,
     runs: runs.length,
     converged: runs.filter((run) => run.converged).length,
     ...(cutOff > 0 && { cutOff }),
-    meanRounds: num_rounds!.mean,
-    interval: num_rounds!.interval,
+    meanRounds: num_rounds?.mean ?? null,
+    interval: num_rounds?.interval ?? null,
     medianRounds: Number.isFinite(middle) ? middle : null,
-    lowerBound: mean(runs.map((run) => run.num_rounds!)),
+    lowerBound: num_rounds ? measuredPart(estimates.rounds).value : null,
     t99: t99?.mean ?? null,
     maxLoad: max_load?.mean ?? null,
     messages: messages?.mean ?? null,
@@ -140,164 +172,58 @@ export function summarize(runs: readonly SummarizedRun[]): RunsSummary {
   };
 }
 
-/**
- * Summarizes the runs of samples, with what only their settings and graphs tell.
- *
- * @param table the samples that they are shown with
- */
-export function summarizeSamples(samples: readonly Sample[], table = samples): RunsSummary {
-  if (samples[0].conditions.isTimed) return summarizeInTime(samples);
-  const summary = summarize(samples.flatMap(({ runs }) => runs));
-  if (table.every(({ runs }) => runs[0].residue === undefined)) return summary;
-  const all = samples.flatMap((sample) => sample.runs.map((run) => reachesAll(run, sample)));
-  const reachedAll = all.includes(null) ? null : all.filter(Boolean).length;
-  const { rumor, runs } = summary;
-  // Residues that are only rounded to 0 are not all alike.
-  const isRounded = rumor?.residue === 0 && reachedAll !== runs;
-  return { ...summary, reachedAll, ...(isRounded && { rumor: { ...rumor, interval: null } }) };
-}
+/** The outcomes that have keys of their own in RunsSummary. */
+const WITH_KEYS: readonly OutcomeName[] = [
+  'num_rounds',
+  't99',
+  'max_load',
+  'messages',
+  'residue',
+  'traffic',
+  't_last',
+  'reached',
+  'time100',
+];
 
-function summarizeInTime(samples: readonly Sample[]): RunsSummary {
-  const runs = samples.flatMap((sample) => sample.runs);
-  const had = [
-    ...OUTCOMES_IN_TIME.filter(({ name }) => hasOutcome(samples[0], name)),
-    ...ownOutcomes(samples),
-  ].filter(({ name }) => runs.every((run) => run[name] !== undefined));
-  return {
-    runs: runs.length,
-    converged: runs.filter((run) => run.converged).length,
-    ...{ meanRounds: null, interval: null, medianRounds: null, lowerBound: null },
-    ...{ t99: null, maxLoad: null, messages: null },
-    outcomes: Object.fromEntries(
-      had.map((outcome) => [
-        outcome.name,
-        {
-          ...meanInTime(runs, outcome),
-          ...(isLowerBound(samples, { outcome: outcome.name, unit: outcome.unit }) && {
-            isLowerBound: true,
-          }),
-        },
-      ]),
-    ),
-  };
-}
-
-function meanInTime(runs: readonly ComparedRun[], outcome: RunOutcome): OutcomeMean {
-  if (outcome.summary?.kind === 'rate') {
-    const { rate, low, high, events, exposure } = rateOver(runs, outcome);
-    // JSON has no infinity.
-    const interval = exposure > 0 ? { low, high } : null;
-    return { mean: rate, interval, events, nodeHours: exposure };
-  }
-  const known = runs.filter((run) => run[outcome.name] !== null);
-  const isPartial = known.length > 0 && known.length < runs.length;
-  return {
-    ...meanOver(runs, outcome),
-    ...(isPartial && { partial: { runs: known.length, ...meanOver(known, outcome) } }),
-  };
-}
-
-/**
- * Returns an outcome of the kind `rate` over runs, per node and hour, with its confidence interval.
- *
- * @param level each end is a one-sided bound at (1 + level) / 2
- */
-export function rateOver(runs: readonly ComparedRun[], { name }: RunOutcome, level?: number) {
-  return rateInterval(
-    runs.map((run) => ({
-      events: Math.round(run[name]! * run.node_hours!),
-      exposure: run.node_hours!,
-    })),
-    level,
-  );
-}
-
-/** Returns the outcomes that the timed protocols of samples or plans declare. */
-export function ownOutcomes(samples: readonly Pick<Sample, 'timedKind'>[]): RunOutcome[] {
-  const tables = samples.map(({ timedKind: kind }) =>
-    outcomesOfProtocol(kind?.kinds, kind?.counters, kind?.description?.outcomes),
-  );
-  return namedOutcomes(Object.fromEntries(tables.flatMap((table) => Object.entries(table))));
-}
-
-/** Returns the mean share of pairs that runs in time delivered; 1 for runs in rounds. */
-export function deliveredOf({ outcomes }: Pick<RunsSummary, 'outcomes'>): number {
-  return outcomes?.delivered?.mean ?? 1;
-}
-
-/** From this number of nodes on, the share of one node is rounded to 0 in rows. */
-export const UNSEEN_NODE = 2 * 10 ** OUTCOME.reached.storedDecimals!;
-
-/** Checks whether all nodes hold the final value at the end of a run; null: its row does not tell. */
-export function reachesAll(run: ComparedRun, { conditions, settings }: Sample): boolean | null {
-  const { reached = OUTCOME.reached.implied!(run), converged, time100, useful } = run;
-  const { nodes } = conditions;
-  if (reached !== 1 || (nodes ?? 0) < UNSEEN_NODE) return reached === 1;
-  if (time100 === null || run.cut_off) return false;
-  const has = (names: RegExp) => Object.keys(settings).some((name) => names.test(name));
-  // Nodes that are down need not agree, and may have forgotten the value.
-  if (has(/^(crash|churn|pause)_/)) return null;
-  if (time100 !== undefined) return true;
-  if (!has(/^(interest_|until_(coverage|fixed))/)) return converged;
-  const { source, sources, schedule, aggregate } = settings;
-  // If a rumor takes effect at once, each node is informed by one useful exchange.
-  const isCounted = schedule !== 'synchronous' && aggregate !== 'mean' && useful !== null;
-  if (!isCounted || source === undefined || `${source}`.includes(',')) return null;
-  return useful === nodes! - Number(sources);
-}
-
-/** Reads the mean of an outcome from a summary. */
-export function outcomeMean(summary: RunsSummary, { name }: RunOutcome): OutcomeMean {
-  const { meanRounds, interval, t99, maxLoad, messages, rumor, reached, time, outcomes } = summary;
-  const own: Partial<Record<OutcomeName, [mean?: number | null, interval?: Interval | null]>> = {
-    num_rounds: [meanRounds, interval],
-    t99: [t99],
-    max_load: [maxLoad],
-    messages: [messages],
-    residue: [rumor?.residue, rumor?.interval],
-    traffic: [rumor?.traffic],
-    t_last: [rumor?.tLast],
-    reached: [reached],
-    time100: [time],
-  };
-  return outcomes?.[name] ?? { mean: own[name]?.[0] ?? null, interval: own[name]?.[1] ?? null };
-}
-
-/** Returns the mean of an outcome in time over the runs that have a value, and their number, which may be 0. */
-export function knownMean(
-  row: Pick<RunsSummary, 'outcomes' | 'runs'> & Pick<Sample, 'timedKind'>,
-  name: OutcomeName,
-): NonNullable<OutcomeMean['partial']> {
-  const { outcomes, runs } = row;
-  const {
-    mean = null,
-    interval = null,
-    partial,
-  } = (hasOutcome(row, name) && outcomes?.[name]) || {};
-  return partial ?? { mean, interval, runs: mean === null ? 0 : runs };
-}
-
-/** Returns an outcome of a run; null: the run did not get that far, or it is unknown; undefined: it has no such outcome. */
-export function outcomeIn(
-  run: SummarizedRun,
-  { name, summary, implied }: RunOutcome,
-): number | null | undefined {
-  if (summary?.kind === 'censored' && !run.converged && !run.cut_off) return null;
-  return run[name] === undefined && summary?.isImplied ? implied?.(run) : run[name];
-}
-
-function meanOver(runs: readonly SummarizedRun[], outcome: RunOutcome): OutcomeMean {
-  const values = runs.map((run) => outcomeIn(run, outcome));
-  const { summary, min = -Infinity, max = Infinity } = outcome;
-  if (!values.every((value) => typeof value === 'number')) return { mean: null, interval: null };
-  const interval = summary?.kind === 'mean' ? null : meanInterval(values);
-  return {
-    mean: mean(values),
+/** Returns an estimate as JSON output has it. There, runs that are all alike have an interval of the width 0. */
+function releasedMean(estimate: Estimate, { summary }: RunOutcome): OutcomeMean {
+  const { partial, events, nodeHours, isLowerBound } = estimate;
+  const { value, interval, runs, isAlike } = measuredPart(estimate);
+  const bound = isLowerBound && { isLowerBound };
+  if (events !== undefined) return { mean: value, interval, events, nodeHours, ...bound };
+  if (value === null || (summary?.kind === 'censored' && partial))
+    return { mean: null, interval: null, ...bound };
+  const ends = isAlike && runs >= FEWEST_FOR_INTERVAL ? { low: value, high: value } : interval;
+  const measured = {
+    mean: value,
     interval:
-      interval === null || summary?.kind === 'censored'
-        ? interval
-        : { low: Math.max(min, interval.low), high: Math.min(max, interval.high) },
+      ends === null || summary?.kind === 'mean'
+        ? null
+        : summary?.kind === 'censored'
+          ? { mean: value, low: 2 * value - ends.high, high: ends.high }
+          : ends,
   };
+  return partial && partial.runs < partial.allRuns
+    ? { mean: null, interval: null, partial: { runs, ...measured }, ...bound }
+    : { ...measured, ...bound };
+}
+
+/** Returns the estimate of an outcome in a summary; undefined if its runs lack the outcome, or have a counter of that name. */
+export function estimateIn(
+  row: Pick<RunsSummary, 'estimates'> & Pick<Sample, 'timedKind'>,
+  name: OutcomeName,
+): Estimate | undefined {
+  return hasOutcome(row, name) ? row.estimates[statisticName({ name })] : undefined;
+}
+
+/** Returns the mean of an outcome over the runs that have a value, and their number, which may be 0. */
+export function knownMean(...[row, name]: Parameters<typeof estimateIn>) {
+  return measuredPart(estimateIn(row, name));
+}
+
+/** Returns the mean share of pairs that timed runs delivered; 1 for runs in rounds. */
+export function deliveredOf({ estimates }: Pick<RunsSummary, 'estimates'>): number {
+  return estimates.delivered?.value ?? 1;
 }
 
 /** Returns only the fields of a run that a summary needs, to save memory. */
@@ -306,11 +232,6 @@ export function summarizedRun(run: SummarizedRun): SummarizedRun {
   const outcomes: Record<string, number | null | undefined> = {};
   for (const { name } of SUMMARIZED) outcomes[name] = run[name];
   return { num_rounds, converged, exchanges, cut_off, ...outcomes };
-}
-
-/** Returns the number of runs that stopped at their limit of rounds. */
-export function stoppedOf(row: Pick<RunsSummary, 'runs' | 'converged' | 'cutOff'>): number {
-  return row.runs - row.converged - (row.cutOff ?? 0);
 }
 
 /** Returns a run's rounds, or Infinity if it stopped at its limit. */

@@ -17,7 +17,7 @@ import { ratioOverGraphs } from './contrast.ts';
 import { baselineOf, type GroupMember, groupSamples } from './groups.ts';
 import { otherConditions } from './read-conditions.ts';
 import { type ComparedRun, type Sample, samplesPlayed } from './samples.ts';
-import { type RunsSummary, summarizeSamples } from './summarize.ts';
+import { type Estimates, type RunsSummary, summarizeSamples } from './summarize.ts';
 import type { Objection } from './support/claim.ts';
 
 /** The results of one algorithm and execution, on one graph or over all graphs of a simulation. */
@@ -64,6 +64,8 @@ export interface SummaryRow extends RunsSummary, StartTexts {
   readonly size?: SizeEstimate | null;
   /** Lowest and highest numbers over several graphs; null for one graph. */
   readonly ranges: Ranges | null;
+  /** Its sample; over several graphs, the first. JSON output leaves it out. */
+  readonly sample: Sample;
 }
 
 /** The lowest and the highest value over several graphs; null if the value is missing for one of them. */
@@ -155,6 +157,7 @@ function rowOf(
     },
     ...(objection && { objection }),
     ranges: null,
+    sample,
     isBaseline: baseline === sample,
   };
 }
@@ -173,9 +176,12 @@ function overGraphs(
   const isOneSize = rows.every((row) => row.nodes === nodes);
   const means = rows.map(({ meanRounds }) => meanRounds ?? Number.NaN);
   const joined = (texts: readonly string[]) => [...new Set(texts)].join(', ');
+  const summary = summarizeSamples(samples);
+  const interval = isOneSize ? meanInterval(means) : null;
   return {
     ...rows[0],
-    ...summarizeSamples(samples),
+    ...summary,
+    estimates: overGraphEstimates(summary, interval),
     ...(!isOneSize && NO_MEANS),
     graph: `all ${rows.length} graphs`,
     objection: rows.find((row) => row.objection)?.objection,
@@ -185,7 +191,7 @@ function overGraphs(
     population: 'graphs',
     start: joined(rows.map(({ start }) => start)),
     furtherRuns: joined(rows.map(({ furtherRuns }) => furtherRuns)),
-    interval: isOneSize ? meanInterval(means) : null,
+    interval,
     isBaseline: rows.every(({ isBaseline }) => isBaseline),
     speedUp: commonSpeedUp(rows, comparisons),
     ranges: {
@@ -197,7 +203,18 @@ function overGraphs(
   };
 }
 
+/** The intervals of all runs together would apply to these graphs only, so only the rounds get one, which is over graphs. */
+function overGraphEstimates({ estimates }: RunsSummary, interval: Interval | null): Estimates {
+  return Object.fromEntries(
+    Object.entries(estimates).map(([name, estimate]) => [
+      name,
+      { ...estimate!, interval: name === 'rounds' ? interval : null, isAlike: false },
+    ]),
+  );
+}
+
 const NO_MEANS = {
+  estimates: {},
   meanRounds: null,
   medianRounds: null,
   lowerBound: null,

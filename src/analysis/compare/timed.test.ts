@@ -1,9 +1,18 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { compare, criteriaOf, timedSummary } from './index.ts';
+import { formatValue, percentText } from '../answer/format.ts';
+import {
+  conclusionsOf,
+  latexOf,
+  saidOf,
+  summaryOf,
+  tablesOf,
+  warningsOf,
+} from './answer.fixture.ts';
+import { csvOf } from './csv.ts';
+import { compare, criteriaOf } from './index.ts';
 import { timed } from './sample.fixture.ts';
-import { measuredText, percentText } from './texts/amounts.ts';
-import { answerOf, captionOf, csvOf, latexOf, problemsOf, tablesOf } from './texts/index.ts';
+import { timedRows } from './timed-rows.ts';
 
 const HASTY = timed('hasty', { time: 100, delivered: 0.6, bytes: 300 });
 const THOROUGH = timed('thorough', { time: 400 });
@@ -12,29 +21,37 @@ test('only 1 is 100 %, and amounts have three digits in a readable unit', () => 
   assert.equal([1, 0.99996, 1 - 1e-12, 0.9986, 0.623, 0].map(percentText), [
     ...['100 %', '99.996 %', '99.9999999999 %', '99.86 %', '62.3 %', '0 %'],
   ]);
-  assert.is(measuredText(999.4, null, 'ms'), '999 ms');
-  assert.is(measuredText(999.6, { low: 950, high: 1049 }, 'ms'), '1.00 s (0.95 to 1.05)');
-  assert.is(measuredText(12_345_678, null, 'bytes per second'), '12.3 MB/s');
+  assert.is(formatValue(999.4, { dimension: 'time' }), '999 ms');
+  assert.is(
+    formatValue(999.6, { dimension: 'time' }, { low: 950, high: 1049 }),
+    '1.00 s (0.95 to 1.05)',
+  );
+  assert.is(formatValue(412, { dimension: 'time' }, { low: 405, high: 419 }), '412 ±7 ms');
+  assert.is(percentText(0.000_012), '0.0012 %');
+  assert.is(formatValue(12_345_678, { dimension: 'byte rate' }), '12.3 MB/s');
 });
 
 test('a protocol that delivers less never wins by time', () => {
   const ranking = compare([HASTY, THOROUGH]);
-  assert.match(answerOf(ranking)[0], 'No conclusion for hasty: 60 % were delivered, against 100 %');
-  assert.match(answerOf(ranking)[1], 'thorough delivers 100 %');
-  for (const detail of [1, 2, 3]) assert.ok(tablesOf(ranking, detail)[0].rows[1].includes('60 %'));
+  assert.match(
+    conclusionsOf(ranking)[0],
+    'No conclusion for hasty: 60 % were delivered, against 100 %',
+  );
+  assert.match(conclusionsOf(ranking)[1], 'thorough delivers 100 %');
+  assert.match(latexOf(ranking), String.raw`hasty & 60 \%`);
   const trend = compare([HASTY, THOROUGH], { outcome: 'p99_ms' });
-  assert.match(answerOf(trend)[1], 'only thorough has a comparable value');
-  assert.match(tablesOf(trend)[0].rows[1][1], / ms \(.*\), 60 % delivered$/);
-  assert.match(latexOf(trend), String.raw`, 60 \% delivered`);
+  assert.match(conclusionsOf(trend)[1], 'only thorough has a comparable value');
+  assert.match(tablesOf(trend)[0].rows[1][1], /±\d+ ms \(60 % delivered\)$/);
+  assert.match(latexOf(trend), String.raw`scriptsize 60 \% delivered`);
   assert.match(csvOf(trend), /^protocol,runs,unfinished,delivered,p99_ms.*\nhasty,12,0,0\.[56]/);
 });
 
 test('a choice says what the cheapest leaves undelivered, and a limit on that excludes it', () => {
   const loose = compare([HASTY, THOROUGH], { require: ['p99_ms<=1s'] });
   assert.is(loose.choice.cost.name, 'bytes_per_item');
-  assert.match(answerOf(loose)[0], 'No verdict for hasty: 60 % were delivered');
+  assert.match(conclusionsOf(loose)[0], 'No verdict for hasty: 60 % were delivered');
   const lenient = compare([HASTY, THOROUGH], { require: ['p99_ms<=1s', 'delivered>=0.2'] });
-  assert.match(answerOf(lenient)[0], /hasty meets .* It delivered 60 %/);
+  assert.match(saidOf(lenient), /hasty meets .* The choice delivered 60 %/);
   assert.equal(
     tablesOf(loose)[0].rows.map((cells) => cells[1]),
     ['60 %', '100 %'],
@@ -59,9 +76,12 @@ test('limits have units, and a limit on bytes makes time the cost', () => {
 test('runs that deliver nothing or take no time have no speed-up', () => {
   const odd = [timed('mute', { time: null, delivered: 0 }), timed('instant', { time: 0 })];
   const comparison = compare([THOROUGH, ...odd]);
-  assert.not.match(JSON.stringify([answerOf(comparison), tablesOf(comparison)]), /NaN|Infinity/);
-  assert.match(answerOf(comparison)[1], /instant is fastest, with a mean time of 0 ms/);
-  const { rows } = timedSummary([THOROUGH, ...odd]);
+  assert.not.match(
+    JSON.stringify([conclusionsOf(comparison), tablesOf(comparison)]),
+    /NaN|Infinity/,
+  );
+  assert.match(conclusionsOf(comparison)[1], /instant is fastest: a mean time of 0 ms/);
+  const rows = timedRows([THOROUGH, ...odd]);
   assert.equal(
     rows.slice(1).map(({ speedUp }) => speedUp),
     [null, null],
@@ -71,9 +91,9 @@ test('runs that deliver nothing or take no time have no speed-up', () => {
 test('times that never vary are still ranked', () => {
   // The times of a protocol with seven letters are all alike.
   const alike = [timed('slowest', { time: 150 }), timed('fastest', { time: 100 })];
-  assert.match(answerOf(compare(alike))[0], 'fastest is fastest, with a mean time of 100 ms');
+  assert.match(conclusionsOf(compare(alike))[0], 'fastest is fastest: a mean time of 100 ms');
   const tied = compare([alike[1], timed('another', { time: 100 })]);
-  assert.match(answerOf(tied)[0], 'their mean times, 100 ms, do not differ');
+  assert.match(conclusionsOf(tied)[0], 'a mean time of 100 ms, with no significant difference');
 });
 
 test('an unlimited uplink and a latency that is no number are levels beside amounts', () => {
@@ -81,7 +101,7 @@ test('an unlimited uplink and a latency that is no number are levels beside amou
     timed('flood', { time: 100 }),
     timed('flood', { time: 200, upload_mbit: 20, latency_ms: undefined, latency: 'regions' }),
   ];
-  const { head, rows } = timedSummary(samples).tableWithout([], false);
+  const { head, rows } = summaryOf(samples);
   assert.equal(
     [head, ...rows].map((cells) => cells.slice(0, 2)),
     [
@@ -95,13 +115,13 @@ test('an unlimited uplink and a latency that is no number are levels beside amou
 test('runs that deliver nothing are not called unfinished, and have no rounds', () => {
   const mute = timed('mute', { time: null, delivered: 0 });
   const trend = compare([THOROUGH, mute], { outcome: 'p99_ms' });
-  assert.is(tablesOf(trend)[0].rows[1][1], '12 of 12 runs delivered nothing');
-  assert.match(problemsOf(trend)[0], '(mute): some of these runs delivered nothing.');
+  assert.is(tablesOf(trend)[0].rows[1][1], '- (0 of 12 runs)');
+  assert.match(warningsOf(trend)[0], '(mute): some of these runs delivered nothing.');
   assert.is(trend.graphs[0].rows[0].lowerBound, null);
 });
 
 test('a limit on the mean of delivered says which rare runs it misses', () => {
-  const caption = (limit) => captionOf(compare([HASTY, THOROUGH], { require: [limit] })).join(' ');
+  const caption = (limit) => saidOf(compare([HASTY, THOROUGH], { require: [limit] }));
   assert.match(caption('delivered>=0.999'), 'if 1 run in 120 delivered nothing, 12 runs would');
   assert.not.match(caption('converged>=0.5'), 'delivered nothing');
 });
@@ -129,10 +149,10 @@ test('each workload is ranked by itself, unless exchanges are compared too', () 
 });
 
 test('a ranking in LaTeX saves width: intervals are below values, and the baseline is in the caption', () => {
-  const latex = latexOf(compare([HASTY, THOROUGH]));
+  const latex = latexOf(compare([timed('quick', { time: 100 }), THOROUGH]));
   assert.match(latex, String.raw`ms\\[-2pt]\scriptsize $\pm$`);
-  assert.match(latex, String.raw`\shortstack[r]{speed-up\\(95 \% CI)}`);
-  assert.match(latex, 'ring. Speed-ups are over hasty.}');
+  assert.match(latex, String.raw`\shortstack[r]{speed-up\\{}(95 \% CI)}`);
+  assert.match(latex, /\\caption.*speed-up: mean time to delivery of quick/);
 });
 
 test('a comparison of times says who agrees on a wrong mean', () => {
@@ -143,8 +163,8 @@ test('a comparison of times says who agrees on a wrong mean', () => {
     runs: sample.runs.map((run) => ({ ...run, mean_error })),
   });
   const comparison = compare([erring(timed('quick', { time: 9 }), 0.012), erring(THOROUGH, 1e-4)]);
-  assert.match(problemsOf(comparison).join(), /With quick, nodes can agree on a wrong .* 1\.2 % /);
-  assert.not.ok(tablesOf(comparison)[0].head.includes('99 %'));
+  assert.match(saidOf(comparison), /With quick, nodes can agree on a wrong .* 1\.2 % /);
+  assert.not.ok(tablesOf(comparison)[0].head.includes('p99'));
 });
 
 test.run();

@@ -1,6 +1,6 @@
 import { median } from '../../base/statistics/index.ts';
+import { listText } from '../answer/format.ts';
 import { measurementOf } from '../compare/late-runs.ts';
-import { listText } from '../compare/texts/names.ts';
 import type { LiveRun, LiveSample } from './predict.ts';
 
 /** Returns the one-way latencies from each host to each, in milliseconds: the medians over runs with equally many hosts. */

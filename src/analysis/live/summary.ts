@@ -1,11 +1,12 @@
 import { differenceInterval, type Interval, mean } from '../../base/statistics/index.ts';
 import { OUTCOMES_IN_TIME, type OutcomeName } from '../../simulation/record/outcomes.ts';
-import { mainOutcomes, type Sample } from '../compare/index.ts';
+import { distinguishRows, withoutContained } from '../compare/distinguish/distinguish.ts';
+import { settingSentences, settingsLine } from '../compare/distinguish/settings.ts';
+import { byLevels, nameText } from '../compare/distinguish/variables.ts';
+import { mainOutcomes } from '../compare/kinds/main-outcomes.ts';
 import { measurementOf } from '../compare/late-runs.ts';
-import { ownOutcomes } from '../compare/summarize.ts';
-import { playedSentences } from '../compare/trend/setting-sentences.ts';
-import { byLevels, designOf } from '../compare/trend/variables.ts';
-import { nameText } from '../compare/trend/words.ts';
+import type { Sample } from '../compare/samples.ts';
+import { ownOutcomes } from '../compare/statistic.ts';
 import { latenciesOf } from './latencies.ts';
 import type { LiveRun, LiveSample } from './predict.ts';
 
@@ -67,8 +68,8 @@ export interface LiveSummary {
   readonly parts: readonly LivePart[];
   /** Sentences on what was played. */
   readonly setting: readonly string[];
-  /** The same for a short caption. */
-  readonly shortSetting: readonly string[];
+  /** The settings that differ from their defaults, in one line. */
+  readonly settingsLine: string;
 }
 
 /**
@@ -77,9 +78,8 @@ export interface LiveSummary {
  * @param isSorted whether to order them by their settings, and not as given
  */
 export function liveSummary(samples: readonly LiveSample[], isSorted = false): LiveSummary {
-  if (samples.length === 0) return { parts: [], setting: [], shortSetting: [] };
-  const isNetwork = samples.every(({ conditions }) => conditions.isNetwork);
-  const design = designOf(samples, isNetwork ? 'family' : 'graph');
+  if (samples.length === 0) return { parts: [], setting: [], settingsLine: '' };
+  const design = distinguishRows(withoutContained(samples));
   const [protocol] = [...design.variables, ...design.shared].filter(
     (one) => one.name === 'protocol',
   );
@@ -94,7 +94,8 @@ export function liveSummary(samples: readonly LiveSample[], isSorted = false): L
       return { row: rowOf(sample, name, isLate), sample, shown: shownOf(sample) };
     });
   });
-  return { parts, setting: playedSentences(design), shortSetting: playedSentences(design, false) };
+  const runs = samples.map((sample) => sample.runs.length);
+  return { parts, setting: settingSentences(design), settingsLine: settingsLine(design, runs) };
 }
 
 function shownOf(sample: LiveSample): OutcomeName[] {

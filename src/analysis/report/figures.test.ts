@@ -5,10 +5,10 @@ import { parseHTML } from 'linkedom';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { settingValues } from '../../model/setting-values.ts';
+import { latexOf } from '../compare/answer.fixture.ts';
 import { behaviorTexts } from '../compare/combination.ts';
 import { compare } from '../compare/index.ts';
 import { sampleOf } from '../compare/sample.fixture.ts';
-import { latexOf } from '../compare/texts/index.ts';
 import { PAPER } from './charts/palette.ts';
 import { NOTHING, read } from './figures.fixture.ts';
 import { pageFigures, reportText, writeFigures } from './index.ts';
@@ -67,11 +67,14 @@ test('curves are found under the name that the graph has in their own simulation
 
 test('the baseline is named like its row, if other rows have its algorithm', () => {
   const samples = [2, 3].map((factor) =>
-    sample({ algorithm: 'weighted' }, 5 * factor, { parameters: `factor=${factor}` }),
+    sample({ algorithm: 'weighted' }, 5 * factor, {
+      parameters: `factor=${factor}`,
+      parameterValues: { factor },
+    }),
   );
   assert.is(
     read(compare(samples), 'speed-up').figure.title,
-    'Speed-up over weighted (factor=2) on ring',
+    'Speed-up over weighted (factor 2) on ring',
   );
 });
 
@@ -207,7 +210,7 @@ test('writes at most 12 files, with captions', async () => {
 test('the LaTeX table of a trend has a caption that stands alone', () => {
   assert.match(
     latexOf(compare(LOSS)),
-    /^ {2}\\caption.*Student's t.*ring \(9 nodes.*protocol pull, push/m,
+    /^ {2}\\caption.*ring \(9 nodes.*protocol pull, push.*Student's t/m,
   );
 });
 

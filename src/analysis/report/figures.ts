@@ -1,20 +1,25 @@
 import { parseHTML } from 'linkedom';
 import { visibleLine } from '../../base/errors/index.ts';
+import { percentText, rangeText } from '../answer/format.ts';
+import { rankedStatistic, rankingObjections } from '../compare/answers/ranking.ts';
 import { isPlain } from '../compare/combination.ts';
+import { distinguish } from '../compare/distinguish/distinguish.ts';
+import {
+  createNames,
+  type Named,
+  type Names,
+  samplesInTables,
+} from '../compare/distinguish/names.ts';
+import { settingSentences } from '../compare/distinguish/settings.ts';
 import {
   type ComparedGraph,
   type ComparedRow,
   type Comparison,
   partsOf,
 } from '../compare/index.ts';
+import { kindOf } from '../compare/kinds/index.ts';
+import { isDetection } from '../compare/statistic.ts';
 import { deliveredOf, hasRumors } from '../compare/summarize.ts';
-import { percentText } from '../compare/texts/amounts.ts';
-import { rankingObjections } from '../compare/texts/answer.ts';
-import { createNames, type Named, type Names } from '../compare/texts/names.ts';
-import { rangeText } from '../compare/texts/numbers.ts';
-import { settingSentences } from '../compare/trend/setting-sentences.ts';
-import { isDetection, statisticOf } from '../compare/trend/statistic.ts';
-import { designIn } from '../compare/trend/variables.ts';
 import type { LiveSummary } from '../live/index.ts';
 import { type Figure, fileName, svgText } from './charts/canvas.ts';
 import { choiceFigure, costsOf, drawCosts } from './charts/costs.ts';
@@ -75,6 +80,11 @@ export function partsWithFigures(comparison: Comparison | null, figureData: Figu
   });
 }
 
+/** Checks whether a comparison has figures with a panel for each table, which need the curves of its runs. */
+export function hasOverviews({ graphs }: Comparison): boolean {
+  return kindOf(graphs[0].rows[0]).name === 'time';
+}
+
 /** Returns the figures of a comparison. Figures without data are omitted. */
 export function figuresOf(compared: Comparison, { spreads, measures }: FigureData): Figures {
   // SVG files must not contain control characters.
@@ -86,7 +96,7 @@ export function figuresOf(compared: Comparison, { spreads, measures }: FigureDat
     (one) => one ?? [],
   );
   const series = comparison.series.map((_, index) => ofSeries(comparison, index, measures, names));
-  const { isTimed } = comparison.graphs[0].conditions;
+  const isTimed = hasOverviews(comparison);
   const all = [...comparison.graphs.keys()];
   const combinations = new Set(comparison.graphs.flatMap(({ rows }) => rows.map(names.rowName)));
   const isShared =
@@ -107,7 +117,10 @@ export function figuresOf(compared: Comparison, { spreads, measures }: FigureDat
 
 /** Returns sentences on the runs, the graphs and the settings of some tables. */
 export function settingOf(graphs: readonly ComparedGraph[]): string[] {
-  return [...settingSentences(designIn(graphs)), ...createNames({ graphs }).connections];
+  return [
+    ...settingSentences(distinguish(samplesInTables(graphs))),
+    ...createNames({ graphs }).connections,
+  ];
 }
 
 /** Completes the captions of the figures of some tables. */
@@ -116,8 +129,7 @@ function captioned(
   figures: readonly (Figure | false)[],
 ): Figure[] {
   const runs = rangeText(graphs.flatMap(({ rows }) => rows.map((row) => row.runs)));
-  const where = graphs[0].conditions.isTimed ? ' under each set of conditions' : ' on each graph';
-  const each = `Each combination has ${runs} run${runs === '1' ? '' : 's'}${graphs.length > 1 ? where : ''}.`;
+  const each = `Each combination has ${runs} run${runs === '1' ? '' : 's'}${graphs.length > 1 ? ' in each table' : ''}.`;
   const setting = [...rankingObjections({ graphs }), each, ...settingOf(graphs)].join(' ');
   return figures
     .filter((figure) => figure !== false)
@@ -131,32 +143,24 @@ function baselineIn(
   { rowName }: Names,
 ): string {
   const row = rows.find(({ isBaseline }) => isBaseline);
-  return row ? rowName({ ...row, seed: undefined, folder: undefined }) : baseline;
-}
-
-/** Returns what a table in time is ranked by. */
-function rankedIn({ main }: ComparedGraph) {
-  return statisticOf(main?.ranked ?? 'mean_ms');
+  return row ? rowName({ ...row, folder: undefined }) : baseline;
 }
 
 /** Checks whether a table is ranked by rounds or by a time. A ratio of traffic or of false deaths is no speed-up. */
 function hasSpeedUps(table: ComparedGraph): boolean {
-  return rankedIn(table).unit === 'ms';
+  return ['rounds', 'time'].includes(rankedStatistic(table).dimension);
 }
 
 /** Says what the speed-ups of some tables divide. */
 function ratioText([table]: readonly ComparedGraph[], baseline: string): string {
-  const { conditions } = table;
-  const { outcome, label } = rankedIn(table);
-  if (outcome !== 'mean_ms') return `The ${label} of ${baseline} / that of the combination.`;
-  return conditions.isTimed
-    ? `Mean time of ${baseline} / mean time of the combination. Times leave out what was never delivered.`
-    : `Mean rounds of ${baseline} / mean rounds of the algorithm.`;
+  const { subject, label } = rankedStatistic(table);
+  const caveat = subject === 'delivery time' ? ' Times leave out what was never delivered.' : '';
+  return `The ${label} of ${baseline} / that of the row.${caveat}`;
 }
 
 /** Returns names that say if a row in time delivered less than everything in one of these tables, or detected not all crashes. */
 function withShare(tables: readonly ComparedGraph[], { rowName }: Names): Names['rowName'] {
-  const isOfCrashes = isDetection(rankedIn(tables[0]));
+  const isOfCrashes = isDetection(rankedStatistic(tables[0]));
   const shareOf = (row: ComparedRow) => (isOfCrashes ? (detectedOf(row) ?? 1) : deliveredOf(row));
   const rows = tables.flatMap((table) => table.rows).filter((row) => shareOf(row) < 1);
   return (row) => {
@@ -168,7 +172,7 @@ function withShare(tables: readonly ComparedGraph[], { rowName }: Names): Names[
 
 /** Returns the name of a figure of one table. */
 function fileOf(index: number, place: string, what: string): string {
-  return [index + 1, fileName(place), what].filter(Boolean).join('-');
+  return [index + 1, fileName(visibleLine(place)), what].filter(Boolean).join('-');
 }
 
 /** Returns the figures of items and those of membership, with a panel for each of these tables. */
@@ -176,14 +180,14 @@ function inTime(
   { graphs }: Comparison,
   indices: readonly number[],
   spreads: readonly Spread[],
-  { graphName }: Names,
+  { graphName, fileName: tableFile }: Names,
 ): Figure[] {
   const place = visibleLine(graphName(indices[0]));
   const tables = indices.map((index) => graphs[index]);
   const withItems = tables
     .map((table) => ({
       ...table,
-      rows: table.rows.filter((row) => !row.timedKind!.isWithoutItems),
+      rows: table.rows.filter(({ estimates }) => estimates.delivered !== undefined),
     }))
     .filter(({ rows }) => rows.length > 0);
   const ofItems = withItems.length > 0 && {
@@ -192,14 +196,15 @@ function inTime(
   };
   const ofViews = membershipFigures(tables);
   const drawings =
-    rankedIn(tables[0]).outcome === 'mean_ms'
+    rankedStatistic(tables[0]).outcome === 'mean_ms'
       ? { ...ofItems, ...ofViews }
       : { ...ofViews, ...ofItems };
   return captioned(
     tables,
     Object.entries(drawings).map(([what, drawing]) => {
       const file = fileName(what.toLowerCase());
-      const name = indices.length === graphs.length ? file : fileOf(indices[0], place, file);
+      const name =
+        indices.length === graphs.length ? file : fileOf(indices[0], tableFile(indices[0]), file);
       return (
         drawing !== null && {
           ...drawing,
@@ -225,7 +230,8 @@ function ofSeries(
   const name = series.length === 1 ? 'over-graphs' : `over-graphs-${index + 1}`;
   const place = visibleLine(names.seriesName(one));
   const tables = graphs.map((graph) => comparison.graphs[graph]);
-  const isTimed = tables[0].conditions.isTimed === true;
+  const ranked = rankedStatistic(tables[0]);
+  const isTimed = ranked.dimension === 'time';
   if (!hasSpeedUps(tables[0])) return [];
   const named = { ...names, rowName: withShare(tables, names) };
   const outcome = isTimed ? 'time' : 'rounds';
@@ -247,8 +253,7 @@ function ofSeries(
       ]
         .filter(Boolean)
         .join(' '),
-      draw: (canvas) =>
-        drawMeasures(canvas, one, measured, named, isTimed ? rankedIn(tables[0]).label : null),
+      draw: (canvas) => drawMeasures(canvas, one, measured, named, isTimed ? ranked.label : null),
     },
   ]);
 }
@@ -264,7 +269,7 @@ function ofGraph(
   const { rows, conditions } = graph;
   const baseline = baselineIn(rows, comparison, names);
   const place = visibleLine(graphName(index));
-  const file = (what: string) => fileOf(index, place, what);
+  const file = (what: string) => fileOf(index, names.fileName(index), what);
   const panels = panelsOf(graph, spreads);
   const isReach = hasRumors(graph);
   const costs = costsOf(graph, isReach, rowName);

@@ -11,7 +11,7 @@ import { withAllEdges } from '../../simulation/plan/graphs/of-nodes.ts';
 import type { Storage } from '../../simulation/storage/index.ts';
 import type { Sample } from '../compare/index.ts';
 import { conditionsOf } from '../compare/read-conditions.ts';
-import { columnName } from '../compare/trend/statistic.ts';
+import { columnName } from '../compare/statistic.ts';
 import { findSimulations, graphOf, type StoredSimulation } from '../results/index.ts';
 
 /** A simulation and its storage. */

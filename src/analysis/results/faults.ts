@@ -47,7 +47,9 @@ function isBeforeEnd({ settings }: Played, moment: string): boolean {
  * Checks whether views are full and a fault ends, or nodes join, before the runs do. Only then can a missing `agreed_ms`
  * mean that views had not agreed yet. Nodes that come back at random may do so in only some of the runs.
  */
-export function hasEndingFault(played: Played & { readonly timedKind?: TimedKind }): boolean {
+export function hasEndingFault(
+  played: Played & { readonly timedKind?: Partial<TimedKind> },
+): boolean {
   const isEnd = (name: string) => /_until_ms$|^join_at_ms$/.test(name) && isBeforeEnd(played, name);
   const isEnding = endsAtRandom(played) || Object.keys(played.settings).some(isEnd);
   return played.timedKind?.views === 'full' && isEnding;

@@ -4,7 +4,7 @@ import { type Column, describeRuns, firstColumnsOf, mergeColumns } from '../../s
 import { withAllEdges } from '../../simulation/plan/graphs/of-nodes.ts';
 import { timedKindOf } from '../../simulation/plan/manifest.ts';
 import { CONNECTION_COLUMNS, LIVE_COLUMNS } from '../../simulation/record/describe-runs.ts';
-import { hasOutcome, OUTCOME } from '../../simulation/record/outcomes.ts';
+import { hasOutcome, OUTCOME, OUTCOMES_IN_TIME } from '../../simulation/record/outcomes.ts';
 import { outcomesOf } from '../../simulation/record/record-of.ts';
 import type { TidyRuns } from '../../simulation/record/tidy-runs.ts';
 import {
@@ -32,20 +32,9 @@ export interface RunsTable {
 }
 
 /** The outcomes in time that a table for people has. */
-const SHOWN_IN_TIME = [
-  'delivered',
-  'p50_ms',
-  'p99_ms',
-  'max_ms',
-  'duplicates',
-  'detected',
-  'all_dead_ms',
-  'false_deaths',
-  'bytes_per_item',
-  'bytes_per_s',
-  'mean_error',
-  'is_late',
-] as const;
+const SHOWN_IN_TIME = OUTCOMES_IN_TIME.filter(
+  ({ name, priority = 4 }) => priority <= 2 || name === 'is_late',
+).map(({ name }) => name);
 
 /**
  * Returns the finished runs of several simulations, in their order. Without `tidy`, settings that a simulation lacks

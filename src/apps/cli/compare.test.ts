@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { gossip, inFolder, KARATE } from './command.fixture.ts';
-import { comparisonText } from './compare/print.ts';
 
 const PLAYED = ['--seed', '1', '--algorithm', 'default,default_memory,betweenness_weighted'];
 
@@ -31,10 +30,6 @@ test('gives the same comparison for new and stored runs, in every format', () =>
 
     const json = await gossip('compare', results, '--format', 'json');
     const comparison = JSON.parse(json.stdout);
-    for (const width of [80, 100, 120, 200]) {
-      const lines = comparisonText(comparison, width).split('\n');
-      assert.is(Math.max(...lines.map((line) => line.length)) <= width, true, `${width} columns`);
-    }
     // gossip run prints the same numbers for the same runs.
     const run = await gossip(
       ...['run', KARATE, ...PLAYED, '--results', results, '--format', 'json'],
@@ -60,7 +55,7 @@ test('does not pair runs of the published system, which have no manifest', () =>
         rmSync(join(folder, simulation, file), { force: true });
       }
     }
-    const { code, stdout, stderr } = await gossip('compare', folder);
+    const { code, stdout, stderr } = await gossip('compare', folder, '--explain');
     assert.is(code, 0, stderr);
     assert.match(stdout, 'runs are not paired with those of default');
     assert.match(stdout, 'karate: some results have no manifest');
@@ -108,7 +103,7 @@ test('does not promise that further runs reach all nodes if 30 runs did', () => 
     assert.match(stdout, '0.0000 (all alike)');
     assert.match(stdout, 'at most 11.6 % of further runs differ');
     assert.not.match(stdout, 'also apply');
-    assert.match((await gossip('run', ...flags)).stdout, '30 of 30 (88.4 to 100 %)');
+    assert.match((await gossip('run', ...flags)).stdout, '100 % (88.4 to 100)');
   });
 });
 
@@ -127,7 +122,7 @@ test('takes requirements as flags and from a study, and checks them before any r
       assert.match(stderr, '"rounds=12": write one outcome');
     }
     assert.not.ok(readdirSync(folder).includes('results'));
-    const answer = 'With 95 % confidence, push-pull meets rounds<=12 and reached_all>=0.9.';
+    const answer = 'With 95 % confidence, push-pull meets rounds<=12 and reached_all>=0.9, with';
     assert.match(
       (await gossip('study', join(folder, 'good.yaml'), '--results', results)).stdout,
       answer,

@@ -67,21 +67,21 @@ test('gossip/protocols can be imported outside a project, also by worker threads
     const places = ['--protocols', join(folder, 'p'), '--results', join(folder, 'results')];
     const { code, stdout, stderr } = await startGossip(...flags, ...places).ended;
     assert.is(code, 0, stderr);
-    assert.match(stdout, 'No probe of a running node failed.');
+    assert.match(stdout, /^protocol +false suspicions /m);
   }));
 
 test('a detector without probes and suspicions is ranked beside swim, and nothing is said of either', () =>
   inFolder({}, async (folder) => {
     const flags = `--nodes 12 --crash 1@5s ${FEW}`;
     const both = await ask(folder, `compare --protocol phi-accrual,swim ${flags}`, EXAMPLES);
-    assert.match(both, /^On 12 nodes, swim is fastest/);
-    assert.match(both, /2 +phi-accrual +5 +- +\S+ ±\S+ s +\S+ ±\S+ s +- +0/);
+    assert.match(both, /^On 12 nodes, swim has the lowest mean time until dead for all/);
+    assert.match(both, /2 +phi-accrual +- +\S+ s +\S+ ±\S+ s +- +0/);
     const probes = await ask(folder, 'compare FOLDER/results --outcome false_suspicions', EXAMPLES);
     assert.match(probes, 'No conclusion for phi-accrual: the protocol has no probes');
     // The second declares nothing, so its runs have to show what it does.
     for (const name of ['phi-accrual', 'heartbeat']) {
       const alone = await ask(folder, `run --protocol ${name} ${flags} --explain`, EXAMPLES);
-      assert.match(alone, 'a crashed node is marked failed (dead) by the first node after');
+      assert.match(alone, 'a crashed node is first declared dead after');
       assert.not.match(alone, /probe|suspect|suspicion/);
     }
   }));

@@ -203,7 +203,8 @@ test('a study from before the window continues as it began, and is then run anew
     cpSync(whole, folder, { recursive: true });
     for (const name of readdirSync(folder))
       if (/gossipsub|push-pull/.test(name)) rmSync(join(folder, name), { recursive: true });
-    const study = () => gossip('study', join(INPUTS, 'blocks.yaml'), '--results', folder);
+    const study = () =>
+      gossip('study', join(INPUTS, 'blocks.yaml'), '--results', folder, '--explain');
     assert.match((await study()).stderr, /an earlier version started this study.*2 of 6 runs/s);
     const outcomesIn = (results) =>
       Object.entries(objectsIn(results)).filter(([key]) => /runs\.csv$|study\.json$/.test(key));
@@ -234,7 +235,7 @@ test('a comparison with results from before the window names all that differs', 
   const folders = ['no-window', 'window'].map((group) =>
     join(TESTING, 'format-2', `time-${group}-blocks`),
   );
-  const { stdout, stderr } = await gossip('compare', ...folders);
+  const { stdout, stderr } = await gossip('compare', ...folders, '--explain');
   assert.match(stderr, 'was recorded before streams had a congestion window');
   assert.match(stdout, 'gossipsub (streams retransmitted)');
   assert.match(stdout, 'these differ too: stream timeout, outbound queue');
@@ -245,7 +246,7 @@ test('comparisons of uncorrected results say so, and do not repeat their errors'
     gossip('compare', join(TESTING, 'format-2', `time-rules-1-${name}`), '--require', limit);
   const lost = await ask('lost-rumor', 'converged>=0.9');
   assert.match(lost.stderr, 'was recorded with rules 1');
-  assert.match(lost.stdout, 'The runs have converged 0.000');
+  assert.match(lost.stdout, 'The runs have converged 0 %');
   assert.match((await ask('overload', 'p99_ms<=60s')).stdout, /^No verdict/);
   assert.match((await ask('late-fault', 'delivered>=0.9')).stdout, /^No verdict/);
 });

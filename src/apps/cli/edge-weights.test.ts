@@ -149,7 +149,7 @@ test('weights of 0 play if values can get around them, or with a limit of rounds
     assert.match(stderr, 'all weights are 0 at 1 of 3 nodes');
     const cut = await gossip('run', join(folder, 'cut.csv'), ...flags, '--max-rounds', '5');
     assert.match(cut.stderr, 'values may never reach all nodes');
-    assert.match(cut.stdout, '> 5');
+    assert.match(cut.stdout, '≥5.00 (30 of 30 did not converge');
   });
 });
 

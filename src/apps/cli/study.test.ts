@@ -175,7 +175,10 @@ test('until adds repetitions for the requested accuracy, with the same results a
     const endless = await study(folder, `${short}maxRounds: 1\n`);
     assert.match(endless.stderr, /there are no speed-ups, because runs did not converge/);
     const alone = short.replace('[default, default_memory]', 'default');
-    assert.match((await study(folder, alone)).stderr, /because there is only one algorithm/);
+    assert.match(
+      (await study(folder, alone)).stderr,
+      /because nothing is compared under the same conditions/,
+    );
   }));
 
 test('until makes rates accurate where nothing is timed, and a time without its fault is refused at once', () =>

@@ -34,9 +34,14 @@ const others = z.object(
   'the options must be an object',
 );
 
-/** Throws GossipError `input` if an option does not exist, or if one that is no field of a Simulation is invalid. */
-export function checkOptions(options: object): void {
-  const known: string[] = [...FIELDS, ...Object.keys(others.shape)];
+/**
+ * Throws GossipError `input` if an option does not exist, or if one that is no field of a Simulation is invalid.
+ *
+ * @param further the options that only the caller has
+ */
+export function checkOptions(options: object, further: z.ZodRawShape = {}): void {
+  const schema = others.extend(further);
+  const known: string[] = [...new Set([...FIELDS, ...Object.keys(schema.shape)])];
   const unknown = Object.keys(Object(options)).find((name) => !known.includes(name));
   if (unknown === 'live') {
     throw inputError(
@@ -48,7 +53,7 @@ export function checkOptions(options: object): void {
     const right = near === null ? `the options are ${known.join(', ')}` : `did you mean ${near}?`;
     throw inputError(`${unknown}: there is no such option: ${right}`);
   }
-  const { error } = others.safeParse(options);
+  const { error } = schema.safeParse(options);
   if (error === undefined) return;
   const { path, message } = error.issues[0];
   throw inputError([...path.slice(0, 1), message].join(': '));

@@ -1,3 +1,4 @@
+import { meanOf } from '../../analysis/compare/statistic.ts';
 import { findObjection } from '../../analysis/compare/support/support.ts';
 import { inputError } from '../../base/errors/index.ts';
 import { sequence } from '../../base/random/index.ts';
@@ -14,12 +15,12 @@ import { refuseTooLarge } from '../../simulation/estimate/views.ts';
 import type { Measurer } from '../../simulation/index.ts';
 import { nodesName } from '../../simulation/plan/graphs/of-nodes.ts';
 import { readLines } from '../../simulation/plan/graphs/read-lines.ts';
-import type { Overrides, SimulationPlan } from '../../simulation/plan/index.ts';
+import type { Manifest, Overrides, Planning, SimulationPlan } from '../../simulation/plan/index.ts';
 import { manifestOf } from '../../simulation/plan/manifest-of.ts';
 import { planResources } from '../../simulation/plan/plan-resources.ts';
 import { plainSimulation } from '../../simulation/plan/simulation.ts';
 import { describeRuns } from '../../simulation/record/describe-runs.ts';
-import { type CommonOutcomeCells, cutOffText } from '../../simulation/record/outcomes.ts';
+import { type CommonOutcomeCells, cutOffText, OUTCOME } from '../../simulation/record/outcomes.ts';
 import { outcomesOf, playedAlgorithm, recordOf } from '../../simulation/record/record-of.ts';
 import { definedScores, estimateNotice, measureNodes } from '../../simulation/run/node-measures.ts';
 import { playInTime, playRun } from '../../simulation/run/players/play-run.ts';
@@ -34,6 +35,20 @@ import type { Row, Simulation, SimulationWithRounds } from './simulation.ts';
 
 /** Stands for the graph of a simulation with `nodes`. */
 export const NO_GRAPH = Symbol();
+
+/** Returns the graph and the options among the arguments of a call. The first is the options if there is no graph. */
+export function splitArguments<Options extends object>(
+  first: GraphInput | Options,
+  options: Options | undefined,
+): [graph: GraphInput | typeof NO_GRAPH, options: Options] {
+  const { nodes, nodeTable, latency, period, protocol } = Object(first);
+  // The field `nodes` of a graphology Graph is a function, and that of its JSON has objects.
+  const hasOption =
+    typeof [nodes].flat()[0] === 'number' ||
+    (nodeTable ?? latency ?? period ?? protocol) !== undefined;
+  if (options === undefined && hasOption) return [NO_GRAPH, first as Options];
+  return [first as GraphInput, options === undefined ? ({} as Options) : options];
+}
 
 /**
  * Does the same as `simulate`.
@@ -64,25 +79,50 @@ export async function simulateNodes(
 }
 
 async function simulateOn(
-  { graphs, notices, implied }: Awaited<ReturnType<typeof graphsOf>>,
+  given: Graphs,
   options: TimedOptions & Pick<SimulateOptions, 'rounds'>,
   onSetup: PlaySettings['onSetup'],
   onRows?: (rows: readonly Row[]) => void,
 ): Promise<Simulation | SimulationWithRounds> {
+  const planning = await planResources(planRequestOf(given, options));
+  const { played: _, ...simulation } = await playPlanning(
+    planning,
+    given,
+    options,
+    onSetup,
+    onRows,
+  );
+  return simulation;
+}
+
+/** The graph that was given, if any, with notices about it and the options that its data implies. */
+export type Graphs = Awaited<ReturnType<typeof graphsOf>>;
+
+/** Returns what options ask to plan. */
+export function planRequestOf({ graphs, implied }: Graphs, options: TimedOptions) {
   const {
     name = graphs[0]?.name ??
       (options.nodes === undefined ? 'node-table' : nodesName(options.nodes)),
     algorithm = 'default',
-    rounds: keepRounds = false,
   } = options;
   if (graphs.length > 0 || options.name !== undefined) refuseName(name);
-  const planning = await planResources({
+  return {
     resources: { graphs, simulations: [plainSimulation(name, 'simulate')] },
     strategies: strategiesWith(options),
     overrides: overridesOf({ ...options, ...implied }, [algorithm].flat()),
-  });
-  if (planning.problems.length > 0) throw planning.problems[0].error;
+  };
+}
 
+/** Runs what was planned. `played` has the rows of each plan. */
+export async function playPlanning(
+  planning: Planning,
+  { graphs, notices }: Graphs,
+  options: Pick<SimulateOptions, 'rounds' | 'sample' | 'signal'>,
+  onSetup: PlaySettings['onSetup'] = () => {},
+  onRows?: (rows: readonly Row[]) => void,
+) {
+  if (planning.problems.length > 0) throw planning.problems[0].error;
+  const { rounds: keepRounds = false, sample, signal } = options;
   const plans = planning.planned.map(({ plan }) => plan);
   if (keepRounds && plans[0].timedKind !== undefined) {
     throw inputError('rounds: a simulation in time has no rounds: remove this option');
@@ -93,32 +133,43 @@ async function simulateOn(
   const rows: Row[] = [];
   const rounds: (readonly Float64Array[])[] = [];
   const notice = (text: string) => void warnings.add(text);
-  const settings = {
-    ...{ sample: options.sample, signal: options.signal, keepRounds, notice },
-    measurer: createMeasurer(options, notice),
-    onSetup,
-    onRun(row: Row, values: readonly Float64Array[]) {
-      rows.push(row);
-      rounds.push(values);
-      onRows?.(rows);
-    },
-  };
+  const measurer = createMeasurer(options, notice);
+  function onRun(row: Row, values: readonly Float64Array[]) {
+    rows.push(row);
+    rounds.push(values);
+    onRows?.(rows);
+  }
+  const played = [];
   for (const plan of plans) {
     const first = rows.length;
-    await play(plan, settings);
+    const manifest = await play(plan, {
+      sample,
+      signal,
+      keepRounds,
+      notice,
+      measurer,
+      onSetup,
+      onRun,
+    });
+    played.push({ plan, manifest, rows: rows.slice(first) });
     if (plan.timedKind !== undefined) warnOfObjections(plan, rows.slice(first), notice);
   }
   const cutOff = rows.filter((row) => row.cut_off).length;
   if (cutOff > 0) notice(`${cutOffText(cutOff, rows.length)}; their rows have cut_off above 0`);
-  const simulation = { rows, read: readLines(graphs, plans).join(''), warnings: [...warnings] };
+  const simulation = {
+    rows,
+    read: readLines(graphs, plans).join(''),
+    warnings: [...warnings],
+    played,
+  };
   if (!keepRounds) return simulation;
-  const played = plans[0].graphs[0].source.graph;
-  const nodes = Array.from({ length: played.nodeCount }, (_, node) => labelOf(played, node));
+  const { graph } = plans[0].graphs[0].source;
+  const nodes = Array.from({ length: graph.nodeCount }, (_, node) => labelOf(graph, node));
   return { ...simulation, nodes, rounds };
 }
 
 /** Returns the given graph with the data that the options name, if there is one. */
-async function graphsOf(graph: GraphInput | typeof NO_GRAPH, options: TimedOptions) {
+export async function graphsOf(graph: GraphInput | typeof NO_GRAPH, options: TimedOptions) {
   if (graph !== NO_GRAPH) {
     const { source, notices, implied } = withNodeData(await readGraph(graph), options);
     return { graphs: [source], notices: [...source.warnings, ...notices], implied };
@@ -171,13 +222,13 @@ function warnOfObjections(
   const conditions = { nodes: plan.graphs[0].source.graph.nodeCount };
   for (const runs of Map.groupBy(rows, ({ execution }) => execution).values()) {
     const experiment = { settings, conditions, timedKind: plan.timedKind, runs };
-    const objection = findObjection([experiment], { outcome: 'bytes_per_item', unit: 'bytes' });
+    const objection = findObjection([experiment], meanOf(OUTCOME.bytes_per_item));
     if (objection !== null) notice(`${plan.name}: ${objection.problem}`);
   }
 }
 
-/** Plays all runs of a plan with a single graph, in this thread. */
-async function play(plan: SimulationPlan, settings: PlaySettings): Promise<void> {
+/** Plays all runs of a plan with a single graph, in this thread. Returns its manifest. */
+async function play(plan: SimulationPlan, settings: PlaySettings): Promise<Manifest> {
   const { sample = null, signal, onRun, keepRounds } = settings;
   const { algorithm, protocol, aggregate, seed } = plan;
   const isMeasured = algorithm.strategy.measures.includes('betweenness');
@@ -217,22 +268,23 @@ async function play(plan: SimulationPlan, settings: PlaySettings): Promise<void>
       onRun({ ...rowOfRecord(record), ...described } as Row satisfies CommonOutcomeCells, rounds);
     }
   }
+  return manifest;
 }
 
-/** Creates a measurer for a single graph. It computes each measure once, in this thread. */
+/** Creates a measurer that computes each measure once for a graph and a seed, in this thread. */
 function createMeasurer(
   { sample, signal }: Pick<SimulateOptions, 'sample' | 'signal'>,
   notice: (text: string) => void,
 ): Measurer {
   const known = new Map<string, unknown>();
-  function once<T>(measure: string, compute: () => T): T {
-    if (!known.has(measure)) known.set(measure, compute());
-    return known.get(measure) as T;
-  }
-
   return {
     measure(planned, measures, seed) {
       const { graph, name } = planned.source;
+      function once<T>(measure: string, compute: () => T): T {
+        const key = `${planned.words} ${seed} ${measure}`;
+        if (!known.has(key)) known.set(key, compute());
+        return known.get(key) as T;
+      }
       const leading = () => once('eigenvector', () => eigenvector(graph));
       return measureNodes(planned, measures, seed, {
         communities: (key) => once('communities', () => communities(graph, sequence(key))),

@@ -1,6 +1,6 @@
 import type { SimulateOptions, TimedOptions } from './options.ts';
 import type { GraphInput } from './read-graph.ts';
-import { NO_GRAPH, simulateWith } from './simulate-with.ts';
+import { simulateWith, splitArguments } from './simulate-with.ts';
 import type { Simulation, SimulationWithRounds, TimedSimulation } from './simulation.ts';
 
 /** A graph and options, or options with a number of nodes or a table of them. */
@@ -38,11 +38,5 @@ export function simulate(
   first: GraphInput | TimedOptions,
   options?: TimedOptions,
 ): Promise<Simulation | TimedSimulation> {
-  const { nodes, nodeTable, latency, period, protocol } = Object(first);
-  // The field `nodes` of a graphology Graph is a function.
-  const hasOption =
-    typeof nodes === 'number' || (nodeTable ?? latency ?? period ?? protocol) !== undefined;
-  const isOptions = options === undefined && hasOption;
-  if (isOptions) return simulateWith(NO_GRAPH, first as TimedOptions, () => {});
-  return simulateWith(first as GraphInput, options === undefined ? {} : options, () => {});
+  return simulateWith(...splitArguments(first, options), () => {});
 }

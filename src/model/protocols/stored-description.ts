@@ -2,17 +2,20 @@
 import { z } from 'zod';
 import type { ConfigBlock, ProtocolDescription } from './description.ts';
 import { presetValues, writtenValue } from './timed-parameters.ts';
-import { isMembership, type TimedProtocol } from './timed-protocol.ts';
+import { isMembership, type TimedDefaults, type TimedProtocol } from './timed-protocol.ts';
 
 /** A description for one preset. */
 export interface StoredDescription extends Omit<ProtocolDescription, 'configs'> {
   /** The size of an item that the protocol's `defaults` give, if any. */
   readonly defaultItemBytes?: number;
+  /** What a simulation with this preset has unless it is given other values. Times are in milliseconds. */
+  readonly defaults?: Pick<TimedDefaults, 'items' | 'streamTimeout' | 'warmUp'> & {
+    readonly parameters: Readonly<Record<string, number | string>>;
+  };
   /** With the values of its parameters under that preset, as executions have them. */
   readonly config?: ConfigBlock & { readonly defaults: Readonly<Record<string, number | string>> };
 }
 
-/** Joined protocols have the entries and the titles of two. */
 const MAX_ENTRIES = 200;
 const MAX_TEXT_LENGTH = 2000;
 
@@ -66,6 +69,14 @@ function createSchemas(maxEntries: number, maxLength: number) {
     declared: common.extend({ configs: byName(block).optional() }),
     stored: common.extend({
       defaultItemBytes: z.number().optional(),
+      defaults: z
+        .strictObject({
+          items: z.number().optional(),
+          streamTimeout: z.number().optional(),
+          warmUp: z.number().optional(),
+          parameters: z.record(z.string(), z.union([z.number(), z.string()])),
+        })
+        .optional(),
       config: block.extend({ defaults }).optional(),
     }),
   };
@@ -99,16 +110,19 @@ export function storeDescription(
   const { parameters = {} } = protocol;
   const values = presetValues(protocol, preset);
   const block = preset !== undefined && Object.hasOwn(configs, preset) && configs[preset];
-  const defaults = Object.keys(block ? block.keys : {}).map((name) => [
-    name,
-    writtenValue(parameters[name], values[name]),
-  ]);
+  const written = (names: readonly string[]) =>
+    Object.fromEntries(names.map((name) => [name, writtenValue(parameters[name], values[name])]));
+  const workload = isMembership(protocol) ? protocol.defaults?.(values, preset) : undefined;
   // Parsing fixes the order of the fields, so that a manifest has the same bytes when it is written again.
   return storedDescriptionSchema.parse({
     ...stored,
-    defaultItemBytes: isMembership(protocol)
-      ? protocol.defaults?.(values, preset).itemBytes
-      : undefined,
-    ...(block && { config: { ...block, defaults: Object.fromEntries(defaults) } }),
+    defaultItemBytes: workload?.itemBytes,
+    defaults: {
+      items: workload?.items,
+      streamTimeout: (isMembership(protocol) ? workload : protocol.libraryLimits)?.streamTimeout,
+      warmUp: workload?.warmUp ?? protocol.warmUp,
+      parameters: written(Object.keys(parameters)),
+    },
+    ...(block && { config: { ...block, defaults: written(Object.keys(block.keys)) } }),
   });
 }

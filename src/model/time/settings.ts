@@ -99,6 +99,8 @@ export interface TimeSettings {
 
 /** By default, a broadcast goes on for this long after the interval of its last item. */
 export const DEFAULT_TAIL_MS = 10_000;
+/** By default, exchanges go on for at most this many periods after the latest fault. */
+export const DEFAULT_PERIODS = 1000;
 /** Maximum of the warm-up, of the duration, and of every other time: 5 days. */
 export const LONGEST_TIME = 5 * 24 * 3600 * 1e6;
 /** Maximum number of nodes whose views are full. They have 2^30 pairs. */

@@ -41,7 +41,6 @@ export {
   wholeOf,
 } from './part.ts';
 export {
-  LONGEST_NAME,
   type PlannedGraph,
   plannedSetup,
   planOn,
@@ -62,8 +61,6 @@ export {
 export {
   type PlannedSimulation,
   type Planning,
-  type PlanProblem,
-  type PlanRequest,
   planResources,
 } from './plan-resources.ts';
 export { isYaml, unusedReading } from './read-file.ts';

@@ -5,7 +5,7 @@
 import type { Counts } from '../../model/node/counters.ts';
 import type { Protocol } from '../../model/protocols/index.ts';
 import type { SimulationSpec } from '../../model/settings.ts';
-import type { OutcomeDeclaration } from './outcome-declaration.ts';
+import type { EndedRun, OutcomeDeclaration } from './outcome-declaration.ts';
 import { TIMED_OUTCOMES, type TimedKind, type TimedOutcomeDeclaration } from './timed-outcomes.ts';
 
 /** What is measured in every run. Outcomes are computed from it. */
@@ -63,9 +63,22 @@ interface ImplyingRow {
   readonly reached?: number;
 }
 
-const COUNT = { type: 'integer', min: 0, lessIsBetter: true } as const;
-const AMOUNT = { type: 'number', min: 0, lessIsBetter: true, storedDecimals: 4 } as const;
-const SHARE = { ...AMOUNT, unit: 'share of nodes', max: 1 } as const;
+const COUNT = { type: 'integer', dimension: 'number', min: 0, lessIsBetter: true } as const;
+const AMOUNT = { ...COUNT, type: 'number', storedDecimals: 4 } as const;
+const SHARE = { ...AMOUNT, dimension: 'share', unit: 'share of nodes', max: 1 } as const;
+const ROUNDS = { dimension: 'rounds', unit: 'rounds', subject: 'speed' } as const;
+
+/** What a run would still have needed after its limit of rounds is unknown, so it must not look fast or cheap. */
+const UNTIL_THE_END = {
+  policy: 'censored',
+  reason: 'did not converge',
+  isUnfinished: (run: EndedRun) => !run.converged && !run.cut_off,
+} as const;
+const MESSAGES = { dimension: 'messages', subject: 'load', missing: UNTIL_THE_END } as const;
+const IF_REACHED = {
+  isNullable: true,
+  missing: { policy: 'partial', reason: 'did not get that far' },
+} as const;
 
 /** Returns 1 - share, with the decimals of stored shares. */
 const restOf = (share?: number) =>
@@ -87,10 +100,10 @@ const roundUntil = (percent: 50 | 90 | 99) => {
   const name = `t${percent}` as const;
   return {
     ...COUNT,
+    ...ROUNDS,
+    ...IF_REACHED,
     heading: name,
-    unit: 'rounds',
     definition: `first round in which ${percent} % of nodes hold the final value`,
-    isNullable: true,
     of: (run: Measurements) => run[name],
   } as const;
 };
@@ -98,10 +111,10 @@ const roundUntil = (percent: 50 | 90 | 99) => {
 const timeUntil = (percent: number, index: number) =>
   ({
     ...AMOUNT,
+    ...ROUNDS,
+    ...IF_REACHED,
     heading: `time${percent}`,
-    unit: 'rounds',
-    definition: `time at which ${percent} % of nodes hold the final value`,
-    isNullable: true,
+    definition: `time, in rounds, at which ${percent} % of nodes hold the final value`,
     isDetail: true,
     exists: (spec: SimulationSpec) => spec.schedule === 'asynchronous' && spec.aggregate !== 'mean',
     existsWith: '`schedule: asynchronous`, except for `mean`',
@@ -112,6 +125,7 @@ const timeUntil = (percent: number, index: number) =>
 const partOfSum = (part: 'up' | 'down' | 'missing', definition: string) =>
   ({
     heading: `sum_${part}`,
+    dimension: 'number',
     unit: 'as the values',
     definition,
     lessIsBetter: null,
@@ -127,11 +141,13 @@ const partOfSum = (part: 'up' | 'down' | 'missing', definition: string) =>
 const TABLE = {
   num_rounds: {
     ...COUNT,
+    ...ROUNDS,
     heading: 'rounds',
-    unit: 'rounds',
     definition: 'rounds until the end of the run',
     of: (run) => run.rounds,
+    missing: UNTIL_THE_END,
     summary: { kind: 'censored', decimals: 2 },
+    priority: 1,
   },
   exchanges: {
     ...COUNT,
@@ -139,10 +155,12 @@ const TABLE = {
     unit: 'exchanges',
     definition: 'contacts between two nodes, also those in which neither tells a value',
     of: (run) => run.counts.exchanges,
+    missing: UNTIL_THE_END,
   },
   useful: {
     ...COUNT,
     heading: 'useful',
+    label: 'useful exchanges',
     unit: 'exchanges',
     definition:
       'exchanges in which a node hears a better value than it had (for a mean, a different one) before the exchange or, in a synchronous round, before the round',
@@ -151,17 +169,21 @@ const TABLE = {
   },
   t50: roundUntil(50),
   t90: roundUntil(90),
-  t99: { ...roundUntil(99), summary: { kind: 'mean', decimals: 1 } },
+  t99: { ...roundUntil(99), summary: { kind: 'mean', decimals: 1 }, priority: 4 },
   max_load: {
     ...AMOUNT,
     heading: 'busiest node',
+    label: 'load of the busiest node',
+    subject: 'load',
     unit: 'exchanges per round',
     definition: 'exchanges per round of the busiest node, as initiator or partner',
     of: (run) => run.maxLoad,
-    summary: { kind: 'mean', decimals: 1, definition: 'its exchanges per round' },
+    summary: { kind: 'mean', decimals: 1 },
+    priority: 3,
   },
   messages: {
     ...COUNT,
+    ...MESSAGES,
     heading: 'messages',
     unit: 'messages',
     definition: 'all requests and replies, also those without a value',
@@ -173,22 +195,28 @@ const TABLE = {
     summary: {
       kind: 'mean',
       decimals: 1,
-      scale: 'per node',
+      isPerNode: true,
       heading: 'messages per node',
       isImplied: true,
     },
+    priority: 1,
   },
   residue: {
     ...SHARE,
     heading: 'residue',
+    // Papers on rumors give it as a fraction, and a stored 0 may be rounded.
+    dimension: 'number',
+    subject: 'reach',
     definition: 'share of nodes that never got the rumor',
     ...WITH_INTEREST,
     of: (run) => 1 - run.holding / run.nodes,
     implied: (row) => restOf(row.reached) ?? (isAllReached(row) ? 0 : null),
     summary: { kind: 'interval', decimals: 4 },
+    priority: 1,
   },
   traffic: {
     ...AMOUNT,
+    ...MESSAGES,
     heading: 'traffic',
     unit: 'messages per node',
     definition: 'messages with the rumor, per node',
@@ -196,32 +224,32 @@ const TABLE = {
     ...WITH_INTEREST,
     of: (run) => run.counts.rumors / run.nodes,
     summary: { kind: 'mean', decimals: 2 },
+    priority: 2,
   },
   t_last: {
     ...COUNT,
+    ...ROUNDS,
     heading: 't_last',
-    unit: 'rounds',
     definition: 'last round in which a node got the rumor; 0 if none did',
     isDetail: true,
     ...WITH_INTEREST,
     of: (run) => run.tLast,
-    summary: { kind: 'mean', decimals: 1, definition: 'last round in which a node got it' },
+    summary: { kind: 'mean', decimals: 1 },
+    priority: 3,
   },
   time50: timeUntil(50, 0),
   time90: timeUntil(90, 1),
   time99: timeUntil(99, 2),
   time100: {
     ...timeUntil(100, 3),
-    summary: {
-      kind: 'mean',
-      decimals: 2,
-      heading: 'time',
-      definition: 'mean time until all nodes hold the final value; a round is a unit of time',
-    },
+    summary: { kind: 'mean', decimals: 2, heading: 'time' },
+    priority: 2,
   },
   lost: {
     ...COUNT,
+    ...MESSAGES,
     heading: 'lost',
+    label: 'lost messages',
     unit: 'messages',
     definition: 'messages that were lost by simulated faults',
     exists: (spec) => spec.faults !== undefined,
@@ -232,13 +260,16 @@ const TABLE = {
   reached: {
     ...SHARE,
     heading: 'reached',
+    label: 'share of nodes reached',
+    subject: 'reach',
     definition: 'share of all nodes that hold the final value at the end',
     lessIsBetter: false,
     exists: (spec) => (spec.faults ?? spec.until?.coverage ?? spec.until?.fixed) !== undefined,
     existsWith: '`faults`, or `until` with `coverage` or `fixed`',
     of: (run) => run.holding / run.nodes,
     implied: (row) => restOf(row.residue) ?? (isAllReached(row) ? 1 : null),
-    summary: { kind: 'mean', decimals: 1, scale: 'percent' },
+    summary: { kind: 'mean', decimals: 1 },
+    priority: 1,
   },
   sum_up: partOfSum('up', 'what nodes that are up hold of the sum of all values'),
   sum_down: partOfSum('down', 'what nodes that are down hold of the sum of all values'),
@@ -246,6 +277,7 @@ const TABLE = {
   cut_off: {
     ...SHARE,
     heading: 'cut off',
+    label: 'share of nodes cut off',
     definition:
       'share of all nodes that have crashed or are outside the largest part, in a run that was cut off; 0 in other runs',
     // One node of a million must not be rounded to 0.

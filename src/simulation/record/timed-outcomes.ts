@@ -6,7 +6,7 @@ import type {
   Timekeeping,
 } from '../../engine/events/measurements.ts';
 import type { StoredDescription } from '../../model/protocols/stored-description.ts';
-import type { OutcomeDeclaration } from './outcome-declaration.ts';
+import type { EndedRun, OutcomeDeclaration } from './outcome-declaration.ts';
 
 /** What decides which outcomes the runs of a simulation in time have. */
 export interface TimedKind {
@@ -39,10 +39,18 @@ export interface TimedOutcomeDeclaration extends OutcomeDeclaration {
   of(run: TimedMeasurements): number | null;
 }
 
-/** The unit of the counters of protocols, and of nothing else. */
-export const COUNTER_UNIT = 'per node';
-
-const AMOUNT = { type: 'number', min: 0, lessIsBetter: true, storedDecimals: 4 } as const;
+const AMOUNT = {
+  type: 'number',
+  dimension: 'number',
+  min: 0,
+  lessIsBetter: true,
+  storedDecimals: 4,
+} as const;
+const TIME = { ...AMOUNT, dimension: 'time', unit: 'ms' } as const;
+const BYTES = { ...AMOUNT, dimension: 'bytes', unit: 'bytes' } as const;
+/** One miss among many pairs must not be rounded away. */
+const SHARE = { ...AMOUNT, dimension: 'share', max: 1, storedDecimals: 12 } as const;
+const IF_DELIVERED = { policy: 'partial', reason: 'delivered nothing' } as const;
 const interval = (decimals: number) => ({ kind: 'interval', decimals }) as const;
 
 const OF_ITEMS = {
@@ -66,12 +74,14 @@ const ofViews = (wanted: NonNullable<TimedKind['views']>) => ({
   existsWith: `a membership protocol with ${wanted} views`,
 });
 
-const time = (name: keyof NonNullable<Spread['times']>, heading: string, what: string) =>
+const time = (name: keyof NonNullable<Spread['times']>, what: string) =>
   ({
-    ...AMOUNT,
+    ...TIME,
     ...OF_ITEMS,
-    heading,
-    unit: 'ms',
+    heading: name,
+    label: `${name} time`,
+    subject: 'delivery time',
+    missing: IF_DELIVERED,
     definition: `${what} from publishing to first delivery, among the nodes that an item reached; the mean over items`,
     isNullable: true,
     of: ({ spread }: TimedMeasurements) => spread.times?.[name] ?? null,
@@ -86,7 +96,9 @@ const rate = (heading: string, definition: string, total: (run: TimedMeasurement
   ({
     ...AMOUNT,
     heading,
+    dimension: 'byte rate',
     unit: 'bytes per second',
+    subject: 'traffic rate',
     definition,
     isNullable: true,
     of: (run: TimedMeasurements) =>
@@ -96,10 +108,18 @@ const rate = (heading: string, definition: string, total: (run: TimedMeasurement
 
 const detection = (name: keyof Membership['times'], heading: string, until: string) =>
   ({
-    ...AMOUNT,
+    ...TIME,
     ...OF_MEMBERSHIP,
     heading,
-    unit: 'ms',
+    label: `time until ${heading}`,
+    subject: 'detection',
+    missing: {
+      policy: 'partial',
+      reason: 'missed a crash',
+      // The crashes that a run missed are the slowest, so the mean of the others would flatter it.
+      isUnfinished: ({ detected }: EndedRun) => (detected ?? 1) < 1,
+      isMoot: ({ crashes }: EndedRun) => crashes === 0,
+    },
     definition: `time from a crash until ${until}; the mean over the crashes that got that far`,
     isNullable: true,
     of: ({ membership }: TimedMeasurements) => membership!.times[name],
@@ -118,7 +138,10 @@ const timekeeping = (
   definition: string,
 ) =>
   ({
-    ...{ ...OF_LIVE_RUNS, heading, definition, unit: 'ms' },
+    ...OF_LIVE_RUNS,
+    ...TIME,
+    heading,
+    definition,
     of: (run: TimedMeasurements) => run.timekeeping![name],
   }) as const;
 
@@ -136,14 +159,14 @@ const alarms = (
     heading,
     definition,
     storedDecimals: undefined,
+    dimension: 'event rate',
     unit: 'per node and hour',
+    subject: 'alarms',
     of: ({ membership }: TimedMeasurements) =>
       membership![name] && (membership![name] * HOUR) / membership!.upTime,
     summary: { kind: 'rate', decimals: 3 },
   }) as const;
 
-const SHARE = { ...AMOUNT, max: 1, storedDecimals: 12 } as const;
-const PERCENT = { ...interval(1), scale: 'percent' } as const;
 const share = (part: number, whole: number) => (whole === 0 ? 0 : part / whole);
 
 const OF_UPDATES = {
@@ -151,18 +174,25 @@ const OF_UPDATES = {
   unit: 'share of pairs',
   exists: ({ hasUpdates }: TimedKind) => hasUpdates === true,
   existsWith: 'several items of a protocol whose items supersede each other',
-  summary: PERCENT,
+  summary: interval(1),
 } as const;
 
 const COPIES = { ...AMOUNT, unit: 'copies per node and item', summary: interval(2) } as const;
-const HOPS = { ...AMOUNT, ...OF_COPIES, unit: 'hops', isNullable: true } as const;
+const HOPS = {
+  ...AMOUNT,
+  ...OF_COPIES,
+  dimension: 'hops',
+  unit: 'hops',
+  isNullable: true,
+  // With a time but no hops, a node got an item from a relay that lacked it.
+  missing: { ...IF_DELIVERED, isMoot: (run: EndedRun) => run.mean_ms !== null },
+} as const;
 
 /** By the name of the column, in the order of runs.csv. A new outcome goes at the end. */
 export const TIMED_OUTCOMES = {
   duration_ms: {
-    ...AMOUNT,
+    ...TIME,
     heading: 'duration',
-    unit: 'ms',
     definition:
       'length of the run after the warm-up; exchanges end when the nodes that are up agree',
     lessIsBetter: null,
@@ -170,30 +200,32 @@ export const TIMED_OUTCOMES = {
     of: (run) => run.duration,
   },
   delivered: {
-    ...AMOUNT,
+    ...SHARE,
     ...OF_ITEMS,
     heading: 'delivered',
+    label: 'share delivered',
+    subject: 'delivery share',
+    priority: 1,
     unit: 'share of pairs',
     definition:
       'share of the pairs of an item and a live node other than its source that were delivered. With exchanges, the item is the final value, which nodes that are down at the end may lack; a mean is delivered to all at once, by the agreement',
     lessIsBetter: false,
-    max: 1,
-    // One miss among many pairs must not be rounded away.
-    storedDecimals: 12,
     // Without pairs nothing is missed, unless no node is left.
     of: ({ spread: { pairs, delivered }, liveNodes }) =>
       pairs === 0 ? Math.min(1, liveNodes) : delivered / pairs,
-    summary: PERCENT,
+    summary: interval(1),
   },
-  mean_ms: time('mean', 'mean time', 'mean time'),
-  p50_ms: time('p50', 'half', 'median time'),
-  p90_ms: time('p90', '90 %', '90th percentile of the time'),
-  p99_ms: time('p99', '99 %', '99th percentile of the time'),
-  max_ms: time('max', 'last', 'longest time'),
+  mean_ms: { ...time('mean', 'mean time'), label: 'time to delivery', priority: 1 },
+  p50_ms: { ...time('p50', 'median time'), priority: 4 },
+  p90_ms: time('p90', '90th percentile of the time'),
+  p99_ms: { ...time('p99', '99th percentile of the time'), priority: 1 },
+  max_ms: { ...time('max', 'longest time'), priority: 3 },
   duplicates: {
     ...COPIES,
     ...OF_COPIES,
     heading: 'duplicates',
+    subject: 'item cost',
+    priority: 3,
     definition: 'further copies that a live node gets of an item',
     of: (run) => perNode(run, run.spread.duplicates) / run.spread.items,
   },
@@ -209,6 +241,7 @@ export const TIMED_OUTCOMES = {
     ...COPIES,
     ...OF_BROADCASTS,
     heading: 'duplicates of later items',
+    subject: 'item cost',
     definition: 'further copies that a live node gets of an item after the first',
     isNullable: true,
     isDetail: true,
@@ -227,51 +260,64 @@ export const TIMED_OUTCOMES = {
   },
   max_hops: {
     ...HOPS,
-    heading: 'most hops',
+    heading: 'max hops',
     definition: 'longest path of a first delivery; the mean over items',
     of: ({ spread }) => spread.hops?.max ?? null,
     summary: interval(1),
   },
   bytes_per_item: {
-    ...AMOUNT,
+    ...BYTES,
     ...OF_ITEMS,
-    heading: 'bytes per item',
-    unit: 'bytes',
+    heading: 'bytes/item',
+    label: 'bytes per item',
+    subject: 'item cost',
+    priority: 2,
     definition: 'all bytes that a live node sends, for each item, without transport headers',
     of: (run) => perNode(run, run.traffic.bytes) / run.spread.items,
     summary: interval(0),
   },
-  bytes_per_s: rate(
-    'bytes per second',
-    'bytes that a live node sends per second of the run',
-    (run) => perNode(run, run.traffic.bytes),
-  ),
+  bytes_per_s: {
+    ...rate('bytes/s', 'bytes that a live node sends per second of the run', (run) =>
+      perNode(run, run.traffic.bytes),
+    ),
+    label: 'bytes per second',
+    priority: 1,
+  },
   datagrams_per_s: {
     ...rate(
       'datagrams per second',
       'datagrams that a live node sends per second of the run',
       (run) => perNode(run, run.traffic.datagrams),
     ),
+    dimension: 'number',
     unit: 'datagrams per second',
     summary: interval(1),
   },
-  busiest_bytes_per_s: rate(
-    'busiest node',
-    'bytes per second of the live node that sends most',
-    (run) => run.traffic.busiestBytes,
-  ),
+  busiest_bytes_per_s: {
+    ...rate(
+      'busiest node',
+      'bytes per second of the live node that sends most',
+      (run) => run.traffic.busiestBytes,
+    ),
+    label: 'bytes per second of the busiest node',
+  },
   cross_region_bytes_per_s: {
     ...rate(
       'between regions',
       'bytes that a live node sends to other regions per second of the run',
       (run) => perNode(run, run.traffic.crossRegionBytes),
     ),
+    label: 'bytes per second between regions',
+    priority: 4,
     exists: ({ hasRegions }) => hasRegions,
     existsWith: '`latency` by regions',
   },
   mean_error: {
     ...AMOUNT,
-    heading: 'error of the mean',
+    heading: 'mean error',
+    label: 'error of the mean',
+    priority: 1,
+    dimension: 'share',
     unit: 'share of the range',
     definition:
       'distance of the mean of the nodes that are up at the end from the mean at the start, as a share of max - min at the start',
@@ -282,7 +328,11 @@ export const TIMED_OUTCOMES = {
     summary: interval(5),
   },
   crashes: {
-    ...{ type: 'integer', min: 0, lessIsBetter: null, isDetail: true },
+    type: 'integer',
+    dimension: 'number',
+    min: 0,
+    lessIsBetter: null,
+    isDetail: true,
     ...OF_MEMBERSHIP,
     heading: 'crashes',
     unit: 'crashes',
@@ -293,6 +343,9 @@ export const TIMED_OUTCOMES = {
     ...SHARE,
     ...OF_MEMBERSHIP,
     heading: 'detected',
+    label: 'share of crashes detected',
+    subject: 'detection',
+    priority: 1,
     unit: 'share of crashes',
     definition:
       'share of the crashes after which the node left the views of all nodes that were up, before it came back or the run ended',
@@ -300,16 +353,27 @@ export const TIMED_OUTCOMES = {
     isNullable: true,
     of: ({ membership }) =>
       membership!.crashes === 0 ? null : membership!.detected / membership!.crashes,
-    summary: PERCENT,
+    summary: { ...interval(1), omittedAt: 1 },
   },
   first_suspect_ms: {
     ...detection('firstSuspect', 'first suspected', 'one node suspects it'),
     ...ofViews('full'),
+    priority: 4,
   },
-  first_dead_ms: detection('firstDead', 'first declared dead', 'one node declares it dead'),
-  all_dead_ms: detection('allDead', 'dead for all', 'no node that is up has it in its view'),
+  first_dead_ms: {
+    ...detection('firstDead', 'first dead', 'one node declares it dead'),
+    priority: 3,
+  },
+  all_dead_ms: {
+    ...detection('allDead', 'dead for all', 'no node that is up has it in its view'),
+    priority: 1,
+  },
   node_hours: {
-    ...{ type: 'number', min: 0, lessIsBetter: null, isDetail: true },
+    type: 'number',
+    dimension: 'number',
+    min: 0,
+    lessIsBetter: null,
+    isDetail: true,
     ...ofViews('full'),
     heading: 'node-hours',
     unit: 'hours',
@@ -317,26 +381,39 @@ export const TIMED_OUTCOMES = {
       'sum of the times for which each node was up, which it is also while slow, paused or cut off',
     of: ({ membership }) => membership!.upTime / HOUR,
   },
-  false_suspicions: alarms(
-    'falseSuspicions',
-    'false suspicions',
-    'failed probes of nodes that are up, counted by the prober alone',
-  ),
-  false_deaths: alarms(
-    'falseDeaths',
-    'false deaths',
-    "nodes that are up and go from dead in nobody's view to dead in somebody's",
-  ),
-  healthy_deaths: alarms(
-    'healthyDeaths',
-    'false deaths of healthy nodes',
-    'false deaths of nodes to which no fault but loss happens in the run',
-  ),
+  false_suspicions: {
+    ...alarms(
+      'falseSuspicions',
+      'false suspicions',
+      'failed probes of nodes that are up, counted by the prober alone',
+    ),
+    priority: 3,
+  },
+  false_deaths: {
+    ...alarms(
+      'falseDeaths',
+      'false deaths',
+      "nodes that are up and go from dead in nobody's view to dead in somebody's",
+    ),
+    priority: 1,
+  },
+  healthy_deaths: {
+    ...alarms(
+      'healthyDeaths',
+      'healthy deaths',
+      'false deaths of nodes to which no fault but loss happens in the run',
+    ),
+    label: 'false deaths of healthy nodes',
+    priority: 1,
+  },
   agreed_ms: {
-    ...AMOUNT,
+    ...TIME,
     ...ofViews('full'),
     heading: 'views agree',
-    unit: 'ms',
+    label: 'time until views agree',
+    subject: 'agreement',
+    priority: 1,
+    missing: { policy: 'partial', reason: 'ended before views agreed' },
     definition:
       'time from the end of the last fault, such as a partition or a restart, until all views have exactly the nodes that are up, and no suspect',
     isNullable: true,
@@ -347,16 +424,19 @@ export const TIMED_OUTCOMES = {
     ...SHARE,
     ...ofViews('full'),
     heading: 'wrong entries',
+    label: 'share of wrong entries',
     unit: 'share of pairs',
     definition:
       'share of the other nodes that a view has although they are down, or lacks although they are up; the mean over the run',
     of: ({ membership }) => membership!.wrongShare,
-    summary: { ...PERCENT, decimals: 3 },
+    summary: interval(3),
   },
   view_size: {
     ...AMOUNT,
     ...ofViews('partial'),
     heading: 'neighbors',
+    subject: 'overlay',
+    priority: 3,
     unit: 'nodes',
     definition: 'neighbors that are up, for each node that is up at the end',
     lessIsBetter: null,
@@ -366,22 +446,28 @@ export const TIMED_OUTCOMES = {
   one_sided: {
     ...SHARE,
     ...ofViews('partial'),
-    heading: 'one-sided links',
+    heading: 'one-sided',
+    label: 'share of one-sided links',
+    subject: 'overlay',
+    priority: 4,
     unit: 'share of links',
     definition: 'share of those neighbors that do not have the node in their own view',
     of: ({ membership }) => share(membership!.overlay!.oneSided, membership!.overlay!.links),
-    summary: PERCENT,
+    summary: { ...interval(1), omittedAt: 0 },
   },
   largest_part: {
     ...SHARE,
     ...ofViews('partial'),
     heading: 'connected',
+    label: 'share of nodes connected',
+    subject: 'overlay',
+    priority: 1,
     unit: 'share of nodes',
     definition:
       'share of the nodes that are up at the end that are in the largest connected part of the overlay',
     lessIsBetter: false,
     of: ({ membership }) => share(membership!.overlay!.largestPart, membership!.overlay!.nodes),
-    summary: PERCENT,
+    summary: interval(1),
   },
   is_late: {
     ...{ ...OF_LIVE_RUNS, type: 'integer', max: 1 },
@@ -393,19 +479,19 @@ export const TIMED_OUTCOMES = {
   },
   lateness_p99_ms: timekeeping(
     'latenessP99',
-    'lateness, 99 %',
+    'p99 lateness',
     '99th percentile of how late timers fired, at the host where it is highest',
   ),
-  lateness_max_ms: timekeeping('latenessMax', 'lateness, most', 'how late the latest timer fired'),
+  lateness_max_ms: timekeeping('latenessMax', 'max lateness', 'how late the latest timer fired'),
   clock_uncertainty_ms: timekeeping(
     'clockUncertainty',
     'uncertainty of clocks',
     'the most by which the clocks of two hosts may have differed after their correction, before or after the run',
   ),
   backlog_bytes: {
-    ...AMOUNT,
+    ...BYTES,
     heading: 'backlog',
-    unit: 'bytes',
+    priority: 1,
     definition:
       "bytes of the messages that still wait for a surviving node's uplink or congestion windows when the run ends",
     exists: ({ hasBacklog }) => hasBacklog === true,
@@ -423,6 +509,7 @@ export const TIMED_OUTCOMES = {
   newest_delivered: {
     ...OF_UPDATES,
     heading: 'newest delivered',
+    subject: 'delivery share',
     definition: 'share delivered of the newest item of each source',
     lessIsBetter: false,
     of: ({ spread, liveNodes }) => {
@@ -451,7 +538,9 @@ export function outcomesOfProtocol(
     outcomes[name] = {
       type: 'number',
       heading: unit === undefined ? name : `${name} (${unit})`,
-      unit: COUNTER_UNIT,
+      dimension: 'number',
+      unit: 'per node',
+      subject: 'counter',
       definition,
       lessIsBetter,
       storedDecimals: AMOUNT.storedDecimals,

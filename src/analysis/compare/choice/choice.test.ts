@@ -1,8 +1,8 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { conclusionsOf, latexOf, markdownOf, tablesOf } from '../answer.fixture.ts';
 import { compare, criteriaOf } from '../index.ts';
 import { sampleOf } from '../sample.fixture.ts';
-import { answerOf, latexOf, markdownOf, tablesOf } from '../texts/index.ts';
 
 /** Returns rounds whose mean is `center`. */
 const around = (center, runs = 30) =>
@@ -25,15 +25,16 @@ function sample(fanOut, rounds, { settings = {}, nodes = 9, row = (_) => ({}) } 
   };
 }
 
-const answer = (samples, ...require) => answerOf(compare(samples, { require })).join('\n');
+const answer = (samples, ...require) => conclusionsOf(compare(samples, { require })).join('\n');
 const verdicts = (samples, ...require) =>
   compare(samples, { require }).choice.cases[0].candidates.map(({ verdict }) => verdict);
 
 test('names the cheapest combination that meets the requirements, and nothing else', () => {
   const samples = [sample(3, around(10)), sample(1, around(30)), sample(2, around(15))];
   const comparison = compare(samples, { require: ['rounds <= 20'], minimize: 'messages' });
-  assert.equal(answerOf(comparison), [
-    'With 95 % confidence, fan-out 2 meets rounds<=20. Of those shown to, it has the lowest mean messages: 60.00 (58.76 to 61.24). All cheaper ones fail.',
+  assert.equal(conclusionsOf(comparison), [
+    'With 95 % confidence, fan-out 2 meets rounds<=20, with the lowest mean messages of those shown to: 60.00 (58.76 to 61.24).',
+    'All cheaper ones fail.',
   ]);
   const [table, ...more] = tablesOf(comparison);
   assert.equal(more, []);
@@ -69,7 +70,7 @@ test('a share of 0.99 takes 299 runs without a miss, and 368 among two combinati
     assert.equal(verdicts(all(299, 1), require), ['meets']);
     assert.equal(verdicts(all(367, 2), require), ['undecided', 'undecided']);
     assert.equal(verdicts(all(368, 2), require), ['meets', 'meets']);
-    assert.match(answer(all(30, 1), require), /more runs are needed\..* about 300 repetitions/);
+    assert.match(answer(all(30, 1), require), /more runs are needed\..* about 300 repetitions/s);
   }
 });
 
@@ -103,13 +104,16 @@ test('a run that did not converge fails a mean, and counts against a quantile', 
   assert.equal(verdicts(samples, 'rounds<=20'), ['fails']);
   assert.equal(verdicts(samples, 'rounds:p90<=20'), ['meets']);
   assert.equal(verdicts(samples, 'rounds:p99<=20'), ['undecided']);
-  assert.match(answer(samples, 'rounds:p90<=20'), '1 of its runs ended before all nodes held');
+  assert.match(
+    answer(samples, 'rounds:p90<=20'),
+    "1 of the choice's runs ended before all nodes held",
+  );
 });
 
 test('names the nearest combination if none qualifies', () => {
   assert.is(
     answer([sample(1, around(30)), sample(2, around(15))], 'rounds<=5'),
-    'No combination meets rounds<=5. Nearest is fan-out 2, with rounds 15.00 (14.69 to 15.31).',
+    'No combination meets rounds<=5.\nNearest is fan-out 2, with rounds 15.00 (14.69 to 15.31).',
   );
 });
 
@@ -121,7 +125,7 @@ test('chooses for each fault, and for all of them', () => {
   );
   assert.is(
     answer(samples, 'rounds<=20'),
-    'With 95 % confidence, fan-out 2 meets rounds<=20 in both values of loss. Of those shown to, it has the lowest mean messages: 46.00 on average. All cheaper ones fail.\nThe choice for each case alone: fan-out 1 with loss 0; fan-out 2 with loss 0.3.',
+    'With 95 % confidence, fan-out 2 meets rounds<=20 in both values of loss, with the lowest mean messages of those shown to: 46.00 on average.\nAll cheaper ones fail.\nThe choice for each case alone: fan-out 1 with loss 0; fan-out 2 with loss 0.3.',
   );
 });
 
@@ -134,7 +138,7 @@ test('with only a cost, it names the cheapest, its rivals and the frontier', () 
   ];
   const comparison = compare(samples, { minimize: 'messages' });
   assert.match(
-    answerOf(comparison)[0],
+    conclusionsOf(comparison).join(' '),
     /^Without requirements, fan-out 1 has the lowest mean messages: 30.00 .* The cost of fan-out 3 is not significantly higher\.$/,
   );
   assert.equal(
@@ -162,7 +166,7 @@ test('on a large graph, a rounded residue of 0 does not count as reaching all no
   const unknown = large('synchronous', {});
   assert.throws(() => answer(unknown, require), /does not show one missed node/);
   assert.equal(verdicts(unknown, 'residue:median<=0'), ['undecided']);
-  assert.match(answerOf(compare(unknown))[0], 'reaches over 99.9 % of the nodes');
+  assert.match(conclusionsOf(compare(unknown))[0], 'reaches over 99.9 % of the nodes');
   assert.equal(tablesOf(compare(unknown))[0].rows[0].slice(2, 4), ['0.0000', 'unknown']);
 });
 

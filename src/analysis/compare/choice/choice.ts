@@ -3,33 +3,32 @@
 import { inputError, quoted } from '../../../base/errors/index.ts';
 import { mean } from '../../../base/statistics/index.ts';
 import { levelOf } from '../contrast.ts';
-import { mainOutcomes } from '../main-outcomes.ts';
-import type { Sample } from '../samples.ts';
-import { type Objection, subjectOf } from '../support/claim.ts';
-import { findObjections } from '../support/support.ts';
-import { durationSentences, settingSentences } from '../trend/setting-sentences.ts';
+import { distinguish, withoutContained } from '../distinguish/distinguish.ts';
+import { settingSentences } from '../distinguish/settings.ts';
 import {
-  checkOutcome,
-  deliveredIn,
-  detectedIn,
-  differs,
-  type Estimate,
-  estimateOf,
-  isDetection,
-  type Kinds,
-  type Statistic,
-  statisticOf,
-  valuesIn,
-} from '../trend/statistic.ts';
-import {
-  designOf,
   type Levels,
   levelsText,
   type Split,
   samplesIn,
   splitBy,
   type Variable,
-} from '../trend/variables.ts';
+} from '../distinguish/variables.ts';
+import { type Estimate, estimate } from '../estimate.ts';
+import { kindOf } from '../kinds/index.ts';
+import type { CandidateFacts } from '../kinds/kind.ts';
+import { durationSentences } from '../kinds/workloads.ts';
+import type { Sample } from '../samples.ts';
+import { differs } from '../significance.ts';
+import {
+  checkOutcome,
+  isDetection,
+  type Kinds,
+  type Statistic,
+  statisticOf,
+  valuesIn,
+} from '../statistic.ts';
+import type { Objection } from '../support/claim.ts';
+import { findObjections } from '../support/support.ts';
 import {
   type Evidence,
   type Exposure,
@@ -99,7 +98,7 @@ export interface Alternative {
 }
 
 /** A combination in one case. */
-export interface Candidate extends Alternative {
+export interface Candidate extends Alternative, CandidateFacts {
   /** Like all estimates here, with an unadjusted 95 % interval. Verdicts are stricter. */
   readonly cost: Estimate;
   readonly outcome: Estimate;
@@ -111,12 +110,6 @@ export interface Candidate extends Alternative {
   readonly isRival: boolean;
   /** Number of runs that ended before all nodes held the final value. */
   readonly incomplete: number;
-  /** Only in time: the mean share of pairs that were delivered, and whether runs end when the nodes agree. */
-  readonly delivered?: number;
-  readonly isExchange?: boolean;
-  /** Only with a membership protocol: the mean share of crashes that were detected, and with full views the false deaths. */
-  readonly detected?: number;
-  readonly falseDeaths?: Estimate;
 }
 
 const MOST_REQUIREMENTS = 10;
@@ -130,27 +123,21 @@ const MOST_REQUIREMENTS = 10;
 export function criteriaOf(
   { require = [], minimize }: ChoiceRequest,
   kinds: Kinds = [],
-  speed = usualOutcomes(kinds)[0],
+  speed = kindOf(kinds[0]).typicalOutcomes(kinds)[0],
 ): Pick<Choice, 'requirements' | 'cost'> | null {
   if (require.length === 0 && minimize === undefined) return null;
   if (require.length > MOST_REQUIREMENTS)
     throw inputError(`--require: give at most ${MOST_REQUIREMENTS} requirements`);
   const requirements = require.map((text) => requirementOf(text, kinds));
-  const [, traffic] = usualOutcomes(kinds);
+  const [, traffic] = kindOf(kinds[0]).typicalOutcomes(kinds);
   const limitsTraffic = requirements.every(({ statistic }) =>
-    /messages|bytes/.test(statistic.unit),
+    ['messages', 'bytes', 'byte rate'].includes(statistic.dimension),
   );
   const cost = statisticOf(minimize ?? (limitsTraffic ? speed : traffic), '--minimize', kinds);
   if (cost.lessIsBetter !== false) return { requirements, cost };
   throw inputError(
     `--minimize ${quoted(minimize!)}: more of this is better, so it is no cost; minimize ${speed === 'rounds' ? 'residue, ' : ''}${[...new Set([traffic, speed])].join(' or ')}, or use --require '${cost.name}>=0.99'`,
   );
-}
-
-function usualOutcomes(kinds: Kinds): [speed: string, traffic: string] {
-  if (kinds.some(({ timedKind }) => timedKind?.isWithoutItems))
-    return ['all_dead_ms', 'bytes_per_s'];
-  return kinds[0]?.timedKind ? ['mean_ms', 'bytes_per_item'] : ['rounds', 'messages'];
 }
 
 /**
@@ -162,14 +149,15 @@ export function choiceOf(
   samples: readonly Sample[],
   request: ChoiceRequest & { readonly outcome?: string; readonly details?: boolean },
 ): Choice | null {
-  const speed = samples[0].timedKind ? mainOutcomes(samples).ranked : 'rounds';
+  const kind = kindOf(samples[0]);
+  const speed = kind.speedOf(samples);
   const criteria = criteriaOf(request, samples, speed);
   if (criteria === null) return null;
   const { requirements, cost } = criteria;
   const required = requirements.map(({ statistic }) => statistic);
   for (const statistic of required) checkOutcome(samples, statistic, '--require');
   checkOutcome(samples, cost, '--minimize');
-  const [, traffic] = usualOutcomes(samples);
+  const [, traffic] = kind.typicalOutcomes(samples);
   const usual = samples.some(({ settings }) => 'interest_k' in settings) ? 'residue' : speed;
   const outcome = [
     ...(request.outcome === undefined ? [] : [statisticOf(request.outcome, '--outcome', samples)]),
@@ -178,7 +166,7 @@ export function choiceOf(
     ...[usual, traffic, 'datagrams_per_s'].map((name) => statisticOf(name)),
   ].find(({ name }) => name !== cost.name)!;
   if (request.outcome !== undefined) checkOutcome(samples, outcome, '--outcome');
-  const design = designOf(samples);
+  const design = distinguish(withoutContained(samples));
   const ofCandidates = design.variables.filter(({ role }) => role === 'compared');
   const ofCases = design.variables.filter(({ role }) => role !== 'compared');
   const splits = splitBy(design.placed, ofCases).map(({ levels, placed }) => ({
@@ -210,20 +198,17 @@ function candidatesOf(
   level: number,
 ): Candidate[] {
   const { requirements, cost, outcome, ofCandidates } = asked;
-  const { isTimed } = parts[0].placed[0].sample.conditions;
   // Without requirements, the question is for the cheapest, whatever it delivers.
   const acceptsMisses =
     requirements.length === 0 ||
-    requirements.some((requirement) =>
-      isTimed
-        ? subjectOf(requirement.statistic) === 'delivery share' && !isUpper(requirement)
-        : /^(reached|residue)/.test(requirement.statistic.outcome),
-    );
+    requirements.some((requirement) => {
+      const { subject } = requirement.statistic;
+      return subject === 'reach' || (subject === 'delivery share' && !isUpper(requirement));
+    });
   const tested = parts.map((part) => {
     const samples = samplesIn(part);
-    const [{ timedKind }] = samples;
     const checks = requirements.map((requirement) => ({
-      ...estimateOf(samples, requirement.statistic),
+      ...estimate(samples, requirement.statistic),
       ...evidenceOf(samples, requirement, level, acceptsMisses),
     }));
     const { runsToDecide: runs, ...evidence } = together(checks);
@@ -231,19 +216,14 @@ function candidatesOf(
       name: levelsText(part.levels, ofCandidates),
       levels: part.levels,
       samples,
-      cost: estimateOf(samples, cost),
-      outcome: estimateOf(samples, outcome),
+      cost: estimate(samples, cost),
+      outcome: estimate(samples, outcome),
       checks,
       ...evidence,
       runsToDecide: runs && Math.ceil(runs / samples.length),
       shortfall: largest(checks.map((check, at) => shortfallOf(check, requirements[at]))),
       incomplete: valuesIn(samples, statisticOf('reached_all')).filter((one) => one === 0).length,
-      ...(timedKind && !timedKind.isWithoutItems && { delivered: deliveredIn(samples) }),
-      ...(timedKind && { isExchange: !timedKind.isBroadcast }),
-      ...(timedKind?.views && { detected: detectedIn(samples) }),
-      ...(timedKind?.views === 'full' && {
-        falseDeaths: estimateOf(samples, statisticOf('false_deaths')),
-      }),
+      ...kindOf(samples[0]).describeCandidate(samples),
     };
   });
   const meeting = tested.filter(({ verdict }) => verdict === 'meets');

@@ -1,8 +1,8 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { conclusionsOf, saidOf, tablesOf, warningsOf } from '../answer.fixture.ts';
 import { compare } from '../index.ts';
 import { members, NO_CRASH } from '../sample.fixture.ts';
-import { answerOf, captionOf, problemsOf, tablesOf } from '../texts/index.ts';
 
 const SAFE = { require: ['false_deaths<0.001'], minimize: 'all_dead_ms' };
 const candidatesOf = (samples, asked) => compare(samples, asked).choice.cases[0].candidates;
@@ -15,7 +15,7 @@ test('no false death meets a limit only from -ln(0.05) / limit node-hours on', (
 
 test('too few node-hours are named, with the repetitions and the duration that are enough', () => {
   const comparison = compare([members('swim')], SAFE);
-  const [answer] = answerOf(comparison);
+  const answer = saidOf(comparison);
   assert.match(answer, '120 node-hours are too few to tell, since that takes about 3,000');
   assert.match(answer, /about 300 repetitions would decide.* --duration 25h\./);
   assert.equal(verdictsOf([members('swim', { hours: 25 * 10 })], SAFE), ['meets']);
@@ -25,8 +25,8 @@ test('too few node-hours are named, with the repetitions and the duration that a
 test('a longer run is no advice if it would dilute a fault', () => {
   const cut = members('swim', { partition_from_ms: 1000, partition_until_ms: 9000 });
   const comparison = compare([cut], SAFE);
-  assert.not.match(answerOf(comparison)[0], '--duration');
-  assert.match(captionOf(comparison).join(), 'they depend on the duration');
+  assert.not.match(saidOf(comparison), '--duration');
+  assert.match(saidOf(comparison), 'they depend on the duration');
 });
 
 test('the fastest that is safe is chosen, and deaths in one burst count as little evidence', () => {
@@ -38,8 +38,8 @@ test('the fastest that is safe is chosen, and deaths in one burst count as littl
     members('slow', { time: 9000, hours }),
   ];
   assert.equal(verdictsOf(samples, SAFE), ['fails', 'undecided', 'meets', 'meets']);
-  const [fastest] = answerOf(compare(samples, { minimize: 'all_dead_ms' }));
-  assert.match(fastest, /hasty has the lowest.* But it declared nodes dead that were up/);
+  const fastest = saidOf(compare(samples, { minimize: 'all_dead_ms' }));
+  assert.match(fastest, /hasty has the lowest.* But the choice declared nodes dead that were up/);
 });
 
 test('a setting that misses crashes is never the fastest, and meets no limit on the time', () => {
@@ -55,18 +55,18 @@ test('a setting that misses crashes is never the fastest, and meets no limit on 
       ['sure meets', 'blind fails'],
     );
     const trend = compare(samples, { outcome: 'all_dead_ms' });
-    assert.match(answerOf(trend)[1], 'only sure has a comparable value');
-    assert.match(tablesOf(trend)[0].rows[1][1], /^2 of 12 runs missed a crash, [\d.]+ % detected$/);
+    assert.match(conclusionsOf(trend)[1], 'only sure has a comparable value');
+    assert.match(tablesOf(trend)[0].rows[1][1], / ms \((10 of 12 runs|95\.8 % detected)\)$/);
     const median = compare(samples, { outcome: 'all_dead_ms:median' });
-    assert.match(tablesOf(median)[0].rows[1][1], / ms .*% detected$/);
+    assert.match(tablesOf(median)[0].rows[1][1], / ms .*% detected\)$/);
   }
 });
 
 test('a setting whose cost is unknown is not called cheaper', () => {
   const blind = (name, hours) =>
     members(name, { hours, of: () => ({ detected: 0, all_dead_ms: null }) });
-  const [answer] = answerOf(compare([blind('a', 1), blind('b', 1000)], SAFE));
-  assert.match(answer, 'Its cost is unknown. Undecided: a;');
+  const answer = saidOf(compare([blind('a', 1), blind('b', 1000)], SAFE));
+  assert.match(answer, /at an unknown cost\..* Undecided: a;/);
 });
 
 test('runs without a crash have no time to detect one', () => {
@@ -90,16 +90,16 @@ test('views that never agreed are told from runs in which no fault ends', () => 
     members('back', { ...cut, of: (run) => ({ agreed_ms: 900 + run }) }),
   ];
   const trend = compare(samples, { outcome: 'agreed_ms' });
-  assert.is(tablesOf(trend)[0].rows[1][1], '1 of 12 runs ended before views agreed');
-  assert.match(problemsOf(trend).join(), '(lost): some of these runs ended before views agreed');
+  assert.is(tablesOf(trend)[0].rows[1][1], '10.0 ms (all alike, 11 of 12 runs)');
+  assert.match(warningsOf(trend).join(), '(lost): some of these runs ended before views agreed');
   assert.throws(() => compare([members('swim')], { outcome: 'agreed_ms' }), /no fault ends/);
 });
 
 test('shares are percentages that are not rounded to the best value', () => {
   const samples = [members('swim', { of: () => ({ wrong_views: 0.00004, detected: 0.99996 }) })];
   const cell = (outcome) => tablesOf(compare(samples, { outcome }))[0].rows[0].at(-1);
-  assert.is(cell('wrong_views'), '0.004 % (all 12 runs)');
-  assert.is(cell('detected'), '99.996 % (all 12 runs)');
+  assert.is(cell('wrong_views'), '0.004 % (all alike)');
+  assert.is(cell('detected'), '99.996 % (all alike)');
 });
 
 test('candidates are named by their parameters, not by the warm-up that follows from these', () => {

@@ -9,14 +9,21 @@ import {
   rateInterval,
 } from '../../../base/statistics/index.ts';
 import { LONGEST_TIME } from '../../../model/time/settings.ts';
-import { OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
+import type { OutcomeDimension } from '../../../simulation/record/outcome-declaration.ts';
 import { isSteady } from '../../results/faults.ts';
+import { eventsIn } from '../estimate.ts';
 import type { Sample } from '../samples.ts';
-import { UNSEEN_NODE } from '../summarize.ts';
+import {
+  boundsOf,
+  type Kinds,
+  type Statistic,
+  statisticOf,
+  UNSEEN_NODE,
+  valuesIn,
+} from '../statistic.ts';
 import type { Objection } from '../support/claim.ts';
 import { findProvisos } from '../support/scope.ts';
 import { findObjection } from '../support/support.ts';
-import { boundsOf, type Kinds, type Statistic, statisticOf, valuesIn } from '../trend/statistic.ts';
 
 /** A limit for the true value of a statistic. */
 export interface Requirement {
@@ -75,7 +82,7 @@ export function requirementOf(given: string, kinds: Kinds = []): Requirement {
   const { min, max } = boundsOf(statistic);
   if (!Number.isFinite(limit) || limit < min || limit > max) {
     const range = max === 1 ? ' from 0 to 1, such as 0.99' : min === 0 ? ' of at least 0' : '';
-    const example = WITH_UNITS[statistic.unit]?.example;
+    const example = WITH_UNITS[statistic.dimension]?.example;
     throw refuse(
       `the limit must be a number${range}${example ? `, or one with a unit, such as ${example}` : ''}`,
     );
@@ -86,40 +93,32 @@ export function requirementOf(given: string, kinds: Kinds = []): Requirement {
     throw refuse(`all runs meet this; use ${isUpper(requirement) ? '>=' : '<='}, or another limit`);
   if (limit === best && (statistic.kind !== 'quantile' || !relation.endsWith('='))) {
     throw refuse(
-      `no number of runs can show this, since the next run may differ; leave some room, as in '${roomyExample(statistic, kinds)}'`,
+      `no number of runs can show this, since the next run may differ; leave some room, as in '${roomyExample(statistic)}'`,
     );
   }
   return requirement;
 }
 
-function roomyExample({ outcome, kind, lessIsBetter }: Statistic, kinds: Kinds): string {
+function roomyExample({ outcome, kind, subject, lessIsBetter, dimension }: Statistic): string {
   if (kind === 'rate') return `${outcome}<0.001`;
-  if (kinds.every(({ timedKind }) => !timedKind)) return 'reached_all>=0.99';
-  if (kinds.every(({ timedKind }) => !timedKind?.views)) return 'delivered>=0.999';
-  return lessIsBetter ? `${outcome}<0.1` : `${outcome}>=0.9`;
+  if (subject === 'reach') return 'reached_all>=0.99';
+  return lessIsBetter ? `${outcome}<${dimension === 'share' ? 0.1 : 1}` : `${outcome}>=0.999`;
 }
 
-const PERCENTAGE = {
-  example: '99.9%',
-  read: (text: string) => Number(text.replace(/(?<=\d) ?%$/, 'e-2')),
+/** By dimension: how a limit with a unit is read. */
+const WITH_UNITS: Partial<
+  Record<OutcomeDimension, { example: string; read(text: string): number | null }>
+> = {
+  time: { example: '0.5s', read: (text) => (amountOf(text, 'duration') ?? Number.NaN) / 1000 },
+  bytes: { example: '2kB', read: (text) => amountOf(text, 'size') },
+  'byte rate': { example: '2kB/s', read: (text) => amountOf(text.replace(/\/s$/, ''), 'size') },
+  share: { example: '99.9%', read: (text) => Number(text.replace(/(?<=\d) ?%$/, 'e-2')) },
 };
 
-/** By the unit of an outcome: how a limit with a unit is read. */
-const WITH_UNITS: Readonly<Record<string, { example: string; read(text: string): number | null }>> =
-  {
-    ms: { example: '0.5s', read: (text) => (amountOf(text, 'duration') ?? Number.NaN) / 1000 },
-    bytes: { example: '2kB', read: (text) => amountOf(text, 'size') },
-    'bytes per second': {
-      example: '2kB/s',
-      read: (text) => amountOf(text.replace(/\/s$/, ''), 'size'),
-    },
-    ...{ 'share of pairs': PERCENTAGE, 'share of crashes': PERCENTAGE },
-  };
-
 /** Returns a limit in the unit of its outcome; NaN if it is none. */
-function limitOf(text: string, { unit }: Statistic): number {
+function limitOf(text: string, { dimension }: Statistic): number {
   return Number.isNaN(Number(text))
-    ? (WITH_UNITS[unit]?.read(text.trim()) ?? Number.NaN)
+    ? (WITH_UNITS[dimension]?.read(text.trim()) ?? Number.NaN)
     : Number(text);
 }
 
@@ -213,8 +212,8 @@ function exposureOf(samples: readonly Sample[], factor: number): Exposure {
 /** Checks whether a limit on a share of nodes depends on single nodes that rounded rows do not show. */
 function isTooFine(samples: readonly Sample[], { statistic, limit }: Requirement): boolean {
   return (
-    statistic.unit === OUTCOME.reached.unit &&
-    !samples[0].timedKind &&
+    statistic.subject === 'reach' &&
+    statistic.kind !== 'share' &&
     Math.min(limit, 1 - limit) < 1 / UNSEEN_NODE &&
     samples.some(({ conditions }) => (conditions.nodes ?? 0) >= UNSEEN_NODE)
   );
@@ -232,12 +231,7 @@ const MANY_RUNS = 200;
 /** A rate is on one side of a limit if its one-sided bound is. */
 function rateTest(samples: readonly Sample[], requirement: Requirement): Test {
   const { statistic, limit } = requirement;
-  const seen = samples.flatMap(({ runs }) =>
-    runs.map(({ node_hours: exposure = 0, [statistic.outcome as OutcomeName]: rate }) => ({
-      events: Math.round(rate! * exposure!),
-      exposure: exposure!,
-    })),
-  );
+  const seen = eventsIn(samples, statistic);
   const { rate } = rateInterval(seen);
   const isBelow = rate < limit;
   return {
@@ -316,11 +310,10 @@ function strayOf(
 ): number {
   const wait = sign === 1 ? Math.max(...samples.map(longestWait)) : 1;
   if (statistic.outcome === 'delivered') return 1 - limit;
+  const rounds = samples.flatMap(({ runs }) => runs.flatMap((run) => run.num_rounds ?? []));
+  if (rounds.length > 0) return (wait * Math.abs(center)) / Math.max(1, mean(rounds));
   // A tenth is about what one more hop adds.
-  if (samples[0].timedKind)
-    return Math.max(Math.abs(center) / 10, statistic.unit === 'ms' ? wait : 0);
-  const rounds = mean(samples.flatMap(({ runs }) => runs.map((run) => run.num_rounds!)));
-  return (wait * Math.abs(center)) / Math.max(1, rounds);
+  return Math.max(Math.abs(center) / 10, statistic.dimension === 'time' ? wait : 0);
 }
 
 /**

@@ -4,16 +4,15 @@ import { mean } from '../../../base/statistics/index.ts';
 import { retransmissionTimeout } from '../../../model/time/congestion.ts';
 import { DEFAULT_TAIL_MS, hasWindow } from '../../../model/time/settings.ts';
 import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
+import { formatValue, percentText } from '../../answer/format.ts';
 import { endsAtRandom, hasFault, hasReturns } from '../../results/faults.ts';
 import type { ComparedRun } from '../samples.ts';
-import { measuredText, percentText } from '../texts/amounts.ts';
 import {
   type Claim,
   type Experiment,
   MISS_TOLERANCE,
   type Objection,
   type Problem,
-  subjectOf,
 } from './claim.ts';
 import { durationFlag, faultName, faultWindows, readWorkload, timeText } from './timeline.ts';
 
@@ -29,7 +28,7 @@ const TYPICAL_LATENCY_MS = 100;
 /** Returns an objection if a longer run could overturn a claim. */
 export function findCutShort(experiment: Experiment, claim: Claim): Objection | null {
   if (experiment.timedKind === undefined) return null;
-  const subject = subjectOf(claim);
+  const { subject } = claim;
   const isOfViews = subject === 'detection' || subject === 'agreement';
   const cut = isOfViews
     ? (findShortOutages(experiment, claim) ?? findUnsettledViews(experiment, claim))
@@ -45,7 +44,7 @@ export function isLowerBound(experiments: readonly Experiment[], claim: Claim): 
 }
 
 function findUnsettledItems(experiment: Experiment, claim: Claim): Problem | null {
-  const subject = subjectOf(claim);
+  const { subject } = claim;
   const isTraffic = subject === 'item cost' || subject === 'traffic rate';
   // A lower bound does show that the true value is above a limit.
   if (claim.above !== undefined || !(isTraffic || subject.startsWith('delivery'))) return null;
@@ -130,7 +129,7 @@ function describeOverload(experiment: Experiment, isRate: boolean): Problem {
   const { items, duration } = readWorkload(experiment);
   const backlog = timedKind?.hasBacklog ? mean(runs.map((run) => run.backlog_bytes!)) : 0;
   const problem = timedKind?.hasBacklog
-    ? `runs ended with a backlog of ${measuredText(backlog, null, 'bytes')} per node`
+    ? `runs ended with a backlog of ${formatValue(backlog, { dimension: 'bytes' })} per node`
     : 'an uplink was busy for most of a run, and may have ended with a backlog';
   if (!timedKind?.isBroadcast) return { problem, fix: 'raise --upload or --period' };
   if (items === 0)
@@ -211,7 +210,7 @@ function pendingShare(experiment: Experiment, settling: number): number {
 
 /** A failure detector takes a while to raise a false alarm, so the part of a fault after the run may have them all. */
 function findUnfinishedFault(experiment: Experiment, claim: Claim): Problem | null {
-  if (subjectOf(claim) !== 'alarms' || claim.below === undefined) return null;
+  if (claim.subject !== 'alarms' || claim.below === undefined) return null;
   const { duration } = readWorkload(experiment);
   const window = faultWindows(experiment).find(({ until }) => until > duration && until < Infinity);
   if (window === undefined) return null;
@@ -223,8 +222,8 @@ function findUnfinishedFault(experiment: Experiment, claim: Claim): Problem | nu
 
 /** A crash that goes unnoticed because it is too brief or too recent says nothing about a limit on the time to notice it. */
 function findShortOutages(experiment: Experiment, claim: Claim): Problem | null {
-  const { outcome, unit, above } = claim;
-  if (subjectOf(claim) !== 'detection' || unit !== 'ms' || above === undefined) return null;
+  const { outcome, dimension, above } = claim;
+  if (claim.subject !== 'detection' || dimension !== 'time' || above === undefined) return null;
   const { runs } = experiment;
   const { duration } = readWorkload(experiment);
   const canBeShort = faultWindows(experiment).some(({ fault, from, until, meanWait }) =>
@@ -259,7 +258,7 @@ function findUnsettledViews(experiment: Experiment, claim: Claim): Problem | nul
   const since = Math.max(...moments);
   const { duration } = readWorkload(experiment);
   const isDecided =
-    claim.unit === 'ms'
+    claim.dimension === 'time'
       ? claim.below !== undefined || (claim.above ?? Infinity) <= duration - since
       : claim.above !== undefined;
   if (isDecided) return null;

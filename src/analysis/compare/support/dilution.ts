@@ -4,7 +4,7 @@ import { mean } from '../../../base/statistics/index.ts';
 import { DEFAULT_TAIL_MS } from '../../../model/time/settings.ts';
 import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { hasReturns } from '../../results/faults.ts';
-import { type Claim, type Experiment, type Objection, subjectOf } from './claim.ts';
+import type { Claim, Experiment, Objection } from './claim.ts';
 import {
   type FaultWindow,
   faultName,
@@ -23,7 +23,7 @@ const AFTERMATH_MS = 60_000;
 
 /** Returns the share of a run in which faults cause false alarms, if a claim is about these, or else in which items are published. */
 export function activeShare(experiment: Experiment, claim: Claim): number | null {
-  if (subjectOf(claim) === 'alarms') return mostDiluted(experiment, true)?.share ?? null;
+  if (claim.subject === 'alarms') return mostDiluted(experiment, true)?.share ?? null;
   const { items, interval, duration } = readWorkload(experiment);
   return items * interval > 0 ? Math.min(1, (items * interval) / duration) : null;
 }
@@ -35,7 +35,7 @@ function meanValue({ runs }: Experiment, { outcome }: Claim): number {
 /** Time without items lowers the traffic per second, and adds the upkeep of an overlay to the bytes per item. */
 export function findIdleTail(experiment: Experiment, claim: Claim): Objection | null {
   const { outcome, below = Infinity, above = 0, standard } = claim;
-  const isRate = subjectOf(claim) === 'traffic rate';
+  const isRate = claim.subject === 'traffic rate';
   const hasUpkeep = outcome === 'bytes_per_item' && experiment.timedKind?.views !== undefined;
   const active = isRate || hasUpkeep ? activeShare(experiment, claim) : null;
   if (active === null || active >= MIN_ACTIVE_SHARE * (standard?.activeShare ?? 1)) return null;
@@ -72,7 +72,7 @@ function mostDiluted(
 /** Any limit on a mean is met if enough healthy time precedes the fault. Objects if it might not be met without that. */
 export function findDilutedFault(experiment: Experiment, claim: Claim): Objection | null {
   const { outcome, below = Infinity, above = -Infinity, standard } = claim;
-  const subject = subjectOf(claim);
+  const { subject } = claim;
   const isOfAlarms = subject === 'alarms';
   const isMeanOverRun = isOfAlarms || subject === 'delivery time' || outcome === 'delivered';
   const window =

@@ -5,7 +5,7 @@ import type { Claim, Experiment, Objection } from './claim.ts';
 /** Returns an objection to an upper limit on rounds or messages if runs lost the rumor, or did not wait for nodes that return. */
 export function findEarlyEnd(experiment: Experiment, claim: Claim): Objection | null {
   const { settings, runs, timedKind } = experiment;
-  const isLimited = claim.below !== undefined && /^(rounds|messages)/.test(claim.unit);
+  const isLimited = claim.below !== undefined && ['rounds', 'messages'].includes(claim.dimension);
   // Another rule for the end says itself how many nodes are enough.
   const hasOwnEnd = Object.keys(settings).some((name) => /^(until|interest)_/.test(name));
   if (timedKind || !isLimited || hasOwnEnd || claim.acceptsMisses || settings.aggregate === 'mean')

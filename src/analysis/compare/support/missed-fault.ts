@@ -1,6 +1,6 @@
 /** Whether runs met the faults of their simulation. */
 import { DEFAULT_TAIL_MS } from '../../../model/time/settings.ts';
-import { type Claim, type Experiment, type Objection, type Problem, subjectOf } from './claim.ts';
+import type { Claim, Experiment, Objection, Problem } from './claim.ts';
 import {
   durationFlag,
   type FaultWindow,
@@ -17,12 +17,13 @@ const MIN_EXPECTED_STRIKES = 3;
 const AFTER_FAULT_MS = 60_000;
 const ITEMS_AFTER_FAULT = 20;
 
+const OF_ITEMS: readonly Claim['subject'][] = ['delivery time', 'delivery share', 'item cost'];
+
 /** Returns an objection if most runs ended before a fault, or if the claim is about items and none met it. */
 export function findMissedFault(experiment: Experiment, claim: Claim): Objection | null {
   const { isBroadcast, isWithoutItems, views } = experiment.timedKind ?? {};
   // The traffic and the beliefs of a membership protocol go on without items.
-  const isOfItems =
-    isBroadcast && !isWithoutItems && (!views || /^(delivery|item) /.test(subjectOf(claim)));
+  const isOfItems = isBroadcast && !isWithoutItems && (!views || OF_ITEMS.includes(claim.subject));
   for (const window of faultWindows(experiment)) {
     const miss = isOfItems ? missedByItems(experiment, window) : missedByRuns(experiment, window);
     const found = miss ?? tooRare(experiment, window, isOfItems === true);

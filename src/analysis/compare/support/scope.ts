@@ -1,6 +1,6 @@
 /** How far a supported claim reaches, where readers would take it for more. */
 import { mean } from '../../../base/statistics/index.ts';
-import { type Claim, type Experiment, subjectOf } from './claim.ts';
+import type { Claim, Experiment } from './claim.ts';
 import { uplinkRate } from './cut-short.ts';
 import { faultName, faultWindows, readWorkload } from './timeline.ts';
 
@@ -9,7 +9,7 @@ export function findProvisos(experiment: Experiment, claim: Claim): string[] {
   const { timedKind } = experiment;
   const { items, interval } = readWorkload(experiment);
   if (!timedKind?.isBroadcast || items === 0) return [];
-  const subject = subjectOf(claim);
+  const { subject } = claim;
   if (subject === 'detection' && timedKind.views === 'partial')
     return [
       'sending items reveals crashes, so an idle overlay (--items 0) may notice them much later',

@@ -4,9 +4,9 @@
  */
 
 import { mean } from '../../../base/statistics/index.ts';
+import { percentText } from '../../answer/format.ts';
 import { findMissingFeature } from '../described.ts';
-import { percentText } from '../texts/amounts.ts';
-import { type Claim, type Experiment, MISS_TOLERANCE, type Objection, subjectOf } from './claim.ts';
+import { type Claim, type Experiment, MISS_TOLERANCE, type Objection } from './claim.ts';
 import { deliveredWord, findCutShort, missingShare } from './cut-short.ts';
 import { activeShare, findDilutedFault, findIdleTail } from './dilution.ts';
 import { findEarlyEnd } from './early-end.ts';
@@ -77,7 +77,7 @@ function findInapplicable({ timedKind }: Experiment, { outcome }: Claim): Object
 
 /** Returns the mean share of the crashes, or else of the deliveries, that the outcome of a claim covers. */
 function completeShare(experiments: readonly Experiment[], claim: Claim): number {
-  const isOfCrashes = subjectOf(claim) === 'detection';
+  const isOfCrashes = claim.subject === 'detection';
   return mean(
     experiments.flatMap((experiment) =>
       experiment.runs.map((run) =>
@@ -89,9 +89,9 @@ function completeShare(experiments: readonly Experiment[], claim: Claim): number
 
 /** What never arrived is in no time and costs no bytes, so delivering less looks faster and cheaper. */
 function findIncomplete(experiments: readonly Experiment[], claim: Claim): Objection | null {
-  const { outcome, unit, below, standard, acceptsMisses } = claim;
-  const subject = subjectOf(claim);
-  const isOfCrashes = subject === 'detection' && unit === 'ms';
+  const { outcome, dimension, below, standard, acceptsMisses } = claim;
+  const { subject } = claim;
+  const isOfCrashes = subject === 'detection' && dimension === 'time';
   const isFlattered =
     isOfCrashes || ['delivery time', 'item cost', 'traffic rate'].includes(subject);
   if (!isFlattered || acceptsMisses) return null;

@@ -1,6 +1,6 @@
-/** Objections in words. They are part of an answer's headline, and not of its notes. */
+/** Objections in words. The first is in the headline of an answer. */
 
-import { listText } from '../texts/names.ts';
+import { listText } from '../../answer/format.ts';
 import type { Objection } from './claim.ts';
 
 /** A row, point or candidate, by the name that sentences give it. The name is empty if it is the only one. */
@@ -20,6 +20,6 @@ export function objectionSentences(lead: string, rows: readonly Disputed[]): str
     const [{ name, problem, fix }] = same;
     const names = listText([...new Set(same.map((row) => row.name))]);
     const isShared = same.every((row) => row.problem === problem || row.name === name);
-    return `${lead}${names && ` for ${names}`}: ${isShared ? '' : `for example, with ${name}, `}${problem}. To fix this, ${fix}.`;
+    return `${lead}${names && ` for ${names}`}: ${isShared ? '' : `for example, with ${name}, `}${problem}; to fix this, ${fix}.`;
   });
 }

@@ -1,6 +1,7 @@
 /** When the items and the faults of an experiment happen. Times are milliseconds after the warm-up, or rounds from 1. */
+
+import { settingAmount } from '../../answer/format.ts';
 import { FAULTS, hasFault } from '../../results/faults.ts';
-import { settingAmount } from '../texts/amounts.ts';
 import type { Experiment } from './claim.ts';
 
 /** The items of a timed run. An exchange protocol has one, at time 0. */

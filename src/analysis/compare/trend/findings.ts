@@ -1,34 +1,36 @@
 /** What a trend says: which combination is best, and what makes its points hard to compare. */
 
+import { capitalized, listText } from '../../answer/format.ts';
 import { leadersOf, levelOf } from '../contrast.ts';
-import type { Sample } from '../samples.ts';
-import type { Objection } from '../support/claim.ts';
-import { findObjections } from '../support/support.ts';
-import { objectionSentences } from '../support/texts.ts';
-import { listText } from '../texts/names.ts';
-import { unknownReach } from '../texts/shares.ts';
-import { durationSentences } from './setting-sentences.ts';
-import {
-  detectedIn,
-  differs,
-  estimateOf,
-  fewestToTest,
-  isDetection,
-  type Statistic,
-  statisticOf,
-  type TestName,
-  valuesIn,
-} from './statistic.ts';
 import {
   type Design,
   type Levels,
   levelsText,
+  nameText,
+  placeText,
   type Split,
   samplesIn,
   splitBy,
   type Variable,
-} from './variables.ts';
-import { capitalized, estimateText, FEW, failureOf, nameText, placeText } from './words.ts';
+} from '../distinguish/variables.ts';
+import { detectedIn, estimate, estimateText } from '../estimate.ts';
+import { durationSentences } from '../kinds/workloads.ts';
+import type { Sample } from '../samples.ts';
+import { differs, fewestToTest, type TestName } from '../significance.ts';
+import {
+  isDetection,
+  type Statistic,
+  statisticOf,
+  superlativeOf,
+  unknownReach,
+  valuesIn,
+} from '../statistic.ts';
+import type { Objection } from '../support/claim.ts';
+import { findObjections } from '../support/support.ts';
+import { objectionSentences } from '../support/texts.ts';
+
+/** Sentences list at most this many places or groups of leaders. */
+export const FEW = 3;
 
 /** The objections to the points of a trend, by each of their samples. */
 export type Objections = ReadonlyMap<Sample, Objection>;
@@ -74,13 +76,13 @@ export function disputePoints(
  *
  * @param tests gets the tests that were made
  */
-export function leadText(
+export function leadSentences(
   design: Design,
   statistic: Statistic,
   by: Variable | null,
   tests: Set<TestName>,
   objections: Objections,
-): string {
+): string[] {
   const { placed } = design;
   const { compared, ofPlaces } = splitRoles(design, by);
   const supported = { ...design, placed: placed.filter(({ sample }) => !objections.has(sample)) };
@@ -89,12 +91,7 @@ export function leadText(
     (place) => contestIn(place, compared, statistic, tests, objections) ?? [],
   );
   if (places.length === 0) return valuesText(supported, statistic, by, null);
-  const { lessIsBetter, label, unit } = statistic;
-  const best = `the ${lessIsBetter ? 'lowest' : 'highest'} ${label}`;
-  const [is, may] =
-    unit === 'rounds' || statistic.name === 'mean_ms'
-      ? ['is fastest', 'be the fastest']
-      : [`has ${best}`, `have ${best}`];
+  const [is, may] = superlativeOf(statistic);
   const cases = `${ofPlaces.length > 1 ? 'combinations' : 'values'} of ${listText(ofPlaces.map(({ label }) => label))}`;
   const groups = [
     ...Map.groupBy(places, ({ names, known, count, needed }) =>
@@ -128,9 +125,9 @@ export function leadText(
   if (more > 0) texts.push(`The table shows the other ${more}.`);
   if (groups.length === 1 && places[0].names.length === 1)
     texts.push(
-      valuesText(supported, statistic, compared.includes(by!) ? null : by, places[0].leader),
+      ...valuesText(supported, statistic, compared.includes(by!) ? null : by, places[0].leader),
     );
-  return texts.join(' ').trim();
+  return texts;
 }
 
 /** Returns the combinations in a place that no other beats significantly; null without any to compare. */
@@ -144,7 +141,7 @@ function contestIn(
   const all = splitBy(placed, compared);
   const ranked = all
     .filter((candidate) => !objections.has(candidate.placed[0].sample))
-    .map((one) => ({ ...one, ...estimateOf(samplesIn(one), statistic) }))
+    .map((one) => ({ ...one, ...estimate(samplesIn(one), statistic) }))
     .filter(({ value }) => value !== null)
     .sort((a, b) => (statistic.lessIsBetter ? 1 : -1) * (a.value! - b.value!));
   if (all.length < 2 || ranked.length === 0 || statistic.lessIsBetter === null) return null;
@@ -169,13 +166,13 @@ function valuesText(
   statistic: Statistic,
   by: Variable | null,
   only: Levels | null,
-): string {
+): string[] {
   const others = variables.filter((one) => one !== by);
   const own = placed.filter(({ levels }) =>
     Object.entries(only ?? {}).every(([name, level]) => (levels[name] ?? level) === level),
   );
   const lines = splitBy(own, others);
-  if (lines.length === 0 || lines.length > FEW) return '';
+  if (lines.length === 0 || lines.length > FEW) return [];
   const named = others.filter(({ name }) => !(name in (only ?? {})));
   const ofPoints =
     by === null ? [] : [{ ...by, role: by.isNumeric ? 'condition' : by.role } as const];
@@ -188,15 +185,15 @@ function valuesText(
     const points = isDetection(statistic) && crashed.length > 0 ? crashed : all;
     const ends = points.length > 2 && by!.isNumeric ? [points[0], points.at(-1)!] : points;
     const parts = ends.map((point) => {
-      const estimate = estimateOf(samplesIn(point), statistic);
-      const text = estimateText(estimate, statistic);
-      const isUnfinished = estimate.value === null && estimate.unfinished > 0;
-      return `${isUnfinished ? `unknown (${text})` : text} ${placeText(point.levels, ofPoints)}`.trim();
+      const text = estimateText(estimate(samplesIn(point), statistic), statistic);
+      return `${text} ${placeText(point.levels, ofPoints)}`.trim();
     });
     const place = placeText(line.levels, named);
     return `${listText(parts)}${place && parts.length > 1 ? ',' : ''} ${place}`.trim();
   });
-  return `The estimate of ${only === null ? 'the' : 'its'} ${statistic.label} is ${texts.join('; ')}.`;
+  return [
+    `The estimate of ${only === null ? 'the' : 'its'} ${statistic.label} is ${texts.join('; ')}.`,
+  ];
 }
 
 /** Returns what makes points hard to compare, as a caption can say it. */
@@ -205,17 +202,17 @@ export function trendCaveats(design: Design, statistic: Statistic, by: Variable 
   const samples = placed.map(({ sample }) => sample);
   const texts: string[] = [];
   const lacking = splitBy(placed, variables).filter(
-    (point) => estimateOf(samplesIn(point), statistic).value === null,
+    (point) => estimate(samplesIn(point), statistic).value === null,
   );
   if (lacking.length > 0) {
     const isFailure = lacking.every(
       (point) => !valuesIn(samplesIn(point), statistic).includes(Number.NaN),
     );
     const why =
-      (isFailure && failureOf(statistic)) ||
+      (isFailure && statistic.missing?.reason) ||
       `do not have the outcome ${statistic.outcome}, or did not get that far`;
     const names = lacking.map(({ levels }) => `(${levelsText(levels, variables)})`);
-    texts.push(`There is no value for ${listText(names)}: some of these runs ${why}.`);
+    texts.push(`There is no final value for ${listText(names)}: some of these runs ${why}.`);
     if (isDetection(statistic) && detectedIn(samples) < 1) {
       texts.push(
         'A longer --duration may detect more; for nodes that come back or keep crashing, see --outcome detected or wrong_views.',
@@ -224,7 +221,7 @@ export function trendCaveats(design: Design, statistic: Statistic, by: Variable 
   }
   const reach = valuesIn(samples, statisticOf('reached_all'));
   if (statistic.outcome === 'reached_all' && reach.includes(Number.NaN))
-    texts.push(`${unknownReach()}.`);
+    texts.push(`${capitalized(unknownReach())}.`);
   if (statistic.lessIsBetter && statistic.outcome !== 'residue' && reach.includes(0)) {
     texts.push(
       `${reach.filter((one) => one === 0).length} of ${reach.length} runs ended before all nodes held the final value, so a lower value need not be better.`,

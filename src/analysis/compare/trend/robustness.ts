@@ -1,23 +1,26 @@
 /** How a statistic changes with a fault, as a ratio to the same line without it. */
 
 import { sameRatioProbability } from '../../../base/statistics/index.ts';
+import { formatValue, listText, PLAIN } from '../../answer/format.ts';
 import { leadersOf, levelOf } from '../contrast.ts';
-import type { Objection } from '../support/claim.ts';
-import { findObjections } from '../support/support.ts';
-import { objectionSentences } from '../support/texts.ts';
-import { listText } from '../texts/names.ts';
-import { withInterval } from '../texts/numbers.ts';
-import { type Ratio, ratiosOf, type Statistic, statisticOf } from './statistic.ts';
 import {
   type Design,
+  endsOf,
   type Levels,
   levelsText,
   levelText,
+  nameText,
   pick,
+  placeText,
   splitBy,
   type Variable,
-} from './variables.ts';
-import { endsOf, FEW, nameText, placeText } from './words.ts';
+} from '../distinguish/variables.ts';
+import { type Ratio, ratiosOf } from '../significance.ts';
+import { type Statistic, statisticOf } from '../statistic.ts';
+import type { Objection } from '../support/claim.ts';
+import { findObjections } from '../support/support.ts';
+import { objectionSentences } from '../support/texts.ts';
+import { FEW } from './findings.ts';
 
 /** A statistic with a fault / the statistic without it. */
 export interface Degradation extends Ratio {
@@ -34,7 +37,7 @@ export interface WithheldRatio extends Pick<Degradation, 'fault' | 'levels'> {
   readonly objection: Objection;
 }
 
-/** Returns the ratios of each fault that varies, and a paragraph on which combination degrades least. */
+/** Returns the ratios of each fault that varies, and sentences on which combination degrades least. */
 export function robustnessOf(
   design: Design,
   asked: Statistic,
@@ -42,7 +45,7 @@ export function robustnessOf(
 ): {
   readonly degradations: Degradation[];
   readonly withheld: WithheldRatio[];
-  readonly text: string;
+  readonly sentences: string[];
 }[] {
   // The residue without faults is often 0, to which there is no ratio.
   const statistic = asked.name === 'residue' ? statisticOf('reached') : asked;
@@ -63,7 +66,7 @@ export function robustnessOf(
         unequal,
       ),
     ];
-    return { degradations, withheld, text: sentences.join(' ') };
+    return { degradations, withheld, sentences };
   });
 }
 
@@ -143,7 +146,9 @@ function describe(
               : ` in ${group.length} of ${places.length} cases`;
         const factors =
           names.length === 1 && group.length <= FEW
-            ? listText(ratios.map((one) => withInterval(one.ratio, one.interval) + placeOf(one)))
+            ? listText(
+                ratios.map((one) => formatValue(one.ratio, PLAIN, one.interval) + placeOf(one)),
+              )
             : `${low === high ? low : `${low} to ${high}`}${where}`;
         if (isAlone) return `the ratio${names[0] && ` of ${names[0]}`}${at} is ${factors}`;
         return names.length === 1
@@ -156,7 +161,7 @@ function describe(
     lowest === 0 || lowest === 'no' ? `without ${fault.fault}` : `with ${levelText(fault, lowest)}`;
   const faulty = levelText(fault, highest);
   const scope = degradations.some(({ means }) => means === null) ? ', in these runs' : '';
-  return `With ${faulty}${scope}${among}, ${sentences.join('; ')}. A ratio is the ${label} with ${faulty}, divided by the ${label} ${control}.`;
+  return `With ${faulty}${scope}${among}, relative to the ${label} ${control}, ${sentences.join('; ')}.`;
 }
 
 /** Returns those that no other beats significantly. Ratios without a test are taken as they are. */

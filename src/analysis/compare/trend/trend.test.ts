@@ -3,9 +3,10 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { settingValues } from '../../../model/setting-values.ts';
 import { simulationSpec } from '../../../model/settings.ts';
+import { captionOf, conclusionsOf, tablesOf, warningsOf } from '../answer.fixture.ts';
+import { csvOf } from '../csv.ts';
 import { compare, statisticOf } from '../index.ts';
 import { sampleOf } from '../sample.fixture.ts';
-import { answerOf, captionOf, csvOf, problemsOf, tablesOf } from '../texts/index.ts';
 
 const ROUNDS = [10, 12, 11, 13, 10, 14, 12, 11, 12, 15];
 /** The sum of ROUNDS is 120. */
@@ -45,14 +46,15 @@ test('draws rounds against a fault, and says which is fastest and which degrades
     ['', 'pull', '0: 12', '0.3: 30'],
     ['', 'push', '0: 24', '0.3: 36'],
   ]);
-  const [lead, robustness] = answerOf(comparison);
+  const [lead, values, robustness] = conclusionsOf(comparison);
+  assert.is(lead, 'For both values of loss, pull is fastest.');
+  assert.match(values, 'The estimate of its mean rounds is 12.00 (');
   assert.match(
-    lead,
-    'For both values of loss, pull is fastest. The estimate of its mean rounds is 12.00 (',
+    robustness,
+    'With loss 0.3, relative to the mean rounds without loss, push degrades least, with a ratio of 1.50 (',
   );
-  assert.match(robustness, 'With loss 0.3, push degrades least, with a ratio of 1.50 (');
   const [{ head, rows }, ...more] = tablesOf(comparison);
-  assert.equal(head, ['protocol', 'loss 0', 'loss 0.3', 'ratio']);
+  assert.equal(head, ['protocol', 'loss 0', 'loss 0.3', 'ratio (loss 0.3 / loss 0)']);
   assert.equal([rows.map((row) => row[3].slice(0, 4)), more], [['2.50', '1.50'], []]);
   assert.is(tablesOf(compare(LOSS, { details: true })).length, 3);
 });
@@ -83,7 +85,7 @@ test('CSV has what was asked for, and otherwise the ranking that programs expect
 
 test('names no winner where the runs show no difference', () => {
   const noisy = ROUNDS.toReversed();
-  const [lead, robustness] = answerOf(
+  const [lead, robustness] = conclusionsOf(
     compare([
       ...[sample({ protocol: 'push' }), sample({ protocol: 'pull' }, noisy)],
       sample(
@@ -101,7 +103,7 @@ test('names no winner where the runs show no difference', () => {
 });
 
 test('says that runs are too few for a test, and how many it needs', () => {
-  const [lead] = answerOf(compare(LOSS, { outcome: 'rounds:p90' }));
+  const [lead] = conclusionsOf(compare(LOSS, { outcome: 'rounds:p90' }));
   // 0.9 ** 36 is the first power below 0.025.
   assert.match(lead, 'pull is fastest in these runs, but a test needs at least 36 runs.');
 });
@@ -119,8 +121,8 @@ test('ranks ratios without any spread as they are, and gives them no interval', 
   ];
   const comparison = compare(samples, { outcome: 'reached' });
   assert.match(
-    answerOf(comparison)[1],
-    'in these runs, push degrades least, with a ratio of 1.00.',
+    conclusionsOf(comparison).at(-1),
+    /in these runs, .* push degrades least, with a ratio of 1\.00\.$/,
   );
   assert.equal(
     tablesOf(comparison)[0].rows.map((row) => row.at(-1)),
@@ -141,12 +143,12 @@ test('gives the same trend in any order of the samples', () => {
 
 test('lets protocols on the axis compete, and names the only one that finishes', () => {
   assert.match(
-    answerOf(compare(LOSS, { by: 'protocol' }))[0],
+    conclusionsOf(compare(LOSS, { by: 'protocol' }))[0],
     'For both values of loss, pull is fastest.',
   );
   const stopped = sample({ protocol: 'push', faults: { loss: 0.3 } }, [...ROUNDS, 0]);
   assert.match(
-    answerOf(compare(LOSS.with(2, stopped)))[0],
+    conclusionsOf(compare(LOSS.with(2, stopped)))[1],
     'With loss 0.3, only pull has a value.',
   );
 });
@@ -166,7 +168,7 @@ test('keeps the ranking as the answer if only algorithms differ', () => {
       [],
     ],
   );
-  assert.match(answerOf(comparison)[0], 'default has the lowest mean messages per node');
+  assert.match(conclusionsOf(comparison)[0], 'default has the lowest mean messages per node');
 });
 
 test('finds the best also if more is better, and none if neither is', () => {
@@ -176,8 +178,11 @@ test('finds the best also if more is better, and none if neither is', () => {
     return { ...one, runs };
   };
   const samples = [reaching('default', 1), reaching('far', 2)];
-  assert.match(answerOf(compare(samples, { outcome: 'reached' }))[0], 'far has the highest mean');
-  assert.not.match(answerOf(compare(samples, { outcome: 'useful' }))[0], /highest|lowest/);
+  assert.match(
+    conclusionsOf(compare(samples, { outcome: 'reached' }))[0],
+    'far has the highest mean',
+  );
+  assert.not.match(conclusionsOf(compare(samples, { outcome: 'useful' }))[0], /highest|lowest/);
 });
 
 test('uses the runs without a fault as the control of each of its variants', () => {
@@ -199,19 +204,22 @@ test('uses the runs without a fault as the control of each of its variants', () 
 test('has no mean if a run did not converge, but a median', () => {
   const samples = [sample({}), sample({ faults: { loss: 0.5 } }, [...ROUNDS, 0])];
   const comparison = compare(samples);
-  assert.equal(tablesOf(comparison)[0].rows[0][1], '1 of 11 runs unfinished');
-  assert.match(problemsOf(comparison)[0], 'no value for (loss 0.5)');
+  assert.equal(
+    tablesOf(comparison)[0].rows[0][1],
+    '≥20.00 (1 of 11 did not converge: 0.2 to 41.3 %)',
+  );
+  assert.match(warningsOf(comparison)[0], 'no final value for (loss 0.5)');
   assert.equal(pointsOf(compare(samples, { outcome: 'rounds:median' })), [
     ['', '', '0: 12', '0.5: 12'],
   ]);
   assert.equal(pointsOf(compare(samples, { outcome: 'rounds:p95' }))[0][3], '0.5: null');
   const [all, most] = tablesOf(compare(samples, { outcome: 'converged' }))[0].rows[0];
-  assert.equal([all, most], ['1.000 (0.692 to 1.000)', '0.909 (0.587 to 0.998)']);
+  assert.equal([all, most], ['100 % (69.2 to 100)', '90.9 % (58.7 to 99.77)']);
 });
 
 test('says that runs were alike instead of an interval of width 0', () => {
   const comparison = compare([sample({}, [6, 6, 6, 6, 6]), sample({ faults: { loss: 0.1 } })]);
-  assert.is(tablesOf(comparison)[0].rows[0][0], '6.00 (all 5 runs)');
+  assert.is(tablesOf(comparison)[0].rows[0][0], '6.00 (all alike)');
 });
 
 const generated = (graph, nodeCount, factor, family = 'ring') =>
@@ -278,7 +286,7 @@ test('measures a graph that lacks the parameter on the axis, or leaves it out', 
   ]);
   const comparison = compare(samples, { by: 'nodeCount' });
   assert.equal(pointsOf(comparison), [['', '', '10: 12', '20: 24']]);
-  assert.is(problemsOf(comparison)[0], 'Left out, without a value of nodeCount: file.');
+  assert.is(warningsOf(comparison)[0], 'Left out, without a value of nodeCount: file.');
 });
 
 test('splits lines by seed only if nothing else tells samples apart', () => {

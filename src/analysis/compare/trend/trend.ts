@@ -1,33 +1,17 @@
 /** One outcome against one variable: the data of the figure and the table that answer a study's question. */
 
 import { inputError, nearest, quoted } from '../../../base/errors/index.ts';
+import { listText } from '../../answer/format.ts';
 import { combinationOf } from '../combination.ts';
-import { mainOutcomes } from '../main-outcomes.ts';
-import type { Sample } from '../samples.ts';
-import type { Objection } from '../support/claim.ts';
-import { listText } from '../texts/names.ts';
-import { disputePoints, leadText, type Objections, trendCaveats } from './findings.ts';
-import { type Degradation, robustnessOf, type WithheldRatio } from './robustness.ts';
-import { settingSentences } from './setting-sentences.ts';
-import {
-  checkOutcome,
-  columnName,
-  type Estimate,
-  estimateOf,
-  type Ratio,
-  ratiosOf,
-  type Statistic,
-  statisticOf,
-  type TestName,
-} from './statistic.ts';
+import { distinguish, withoutContained } from '../distinguish/distinguish.ts';
+import { settingSentences } from '../distinguish/settings.ts';
 import {
   type Design,
-  designOf,
   isCalled,
   type Level,
   type Levels,
-  levelCell,
   levelsText,
+  levelValue,
   type MeasuredGraphs,
   type Placed,
   pick,
@@ -35,7 +19,15 @@ import {
   samplesIn,
   splitBy,
   type Variable,
-} from './variables.ts';
+} from '../distinguish/variables.ts';
+import { type Estimate, estimate } from '../estimate.ts';
+import { kindOf } from '../kinds/index.ts';
+import type { Sample } from '../samples.ts';
+import { type Ratio, ratiosOf, type TestName } from '../significance.ts';
+import { checkOutcome, columnName, type Statistic, statisticOf } from '../statistic.ts';
+import type { Objection } from '../support/claim.ts';
+import { disputePoints, leadSentences, type Objections, trendCaveats } from './findings.ts';
+import { type Degradation, robustnessOf, type WithheldRatio } from './robustness.ts';
 
 /** What users ask of a comparison. Gossip chooses what is absent, from what varies. */
 export interface Question {
@@ -67,7 +59,7 @@ export interface Trend {
   readonly withheldRatios?: readonly WithheldRatio[];
   /** Sentences on the objections to points. `findings` begins with them, and a figure needs them too; absent: none. */
   readonly disputes?: readonly string[];
-  /** What the runs say, in paragraphs. */
+  /** What the runs say, in sentences. */
   readonly findings: readonly string[];
   /** The tests by which the findings name the best combinations. */
   readonly tests: readonly TestName[];
@@ -164,7 +156,7 @@ export function trendOf(
   });
   const isVersus = panels.some(({ lines }) => lines.some(({ versus }) => versus));
   const tests = new Set<TestName>();
-  const lead = leadText(design, statistic, by, tests, objections);
+  const lead = leadSentences(design, statistic, by, tests, objections);
   const robustness = robustnessOf(design, statistic, ofPanels);
   const withheldRatios = robustness.flatMap(({ withheld }) => withheld);
   return {
@@ -174,7 +166,7 @@ export function trendOf(
     degradations: robustness.flatMap(({ degradations }) => degradations),
     ...(withheldRatios.length > 0 && { withheldRatios }),
     ...(disputes.length > 0 && { disputes }),
-    findings: [...disputes, lead, ...robustness.map(({ text }) => text)].filter(Boolean),
+    findings: [...disputes, ...lead, ...robustness.flatMap(({ sentences }) => sentences)],
     tests: [...tests],
     setting: settingSentences(design),
     problems: [...notes, ...trendCaveats(design, statistic, by)],
@@ -229,11 +221,13 @@ function pooled(design: Design, kept: readonly (Variable | null)[]): Design {
   // The family is first, and so the last to go.
   while (splitBy(design.placed, ofGraphs).length > FEW_PANELS) dropped.push(ofGraphs.pop()!);
   const variables = design.variables.filter((one) => !dropped.includes(one));
-  const placed = design.placed.map(({ sample, levels }) => ({
-    sample,
-    levels: pick(levels, variables),
-  }));
+  const placed = design.placed.map((own) => ({ ...own, levels: pick(own.levels, variables) }));
   return { ...design, variables, placed };
+}
+
+/** Returns all points of a trend. */
+export function pointsIn({ panels }: Trend): TrendPoint[] {
+  return panels.flatMap(({ lines }) => lines.flatMap(({ points }) => points));
 }
 
 /** Checks whether a question names anything. */
@@ -246,7 +240,7 @@ function designFor(samples: readonly Sample[], { by = '', panels = [], measured 
   const name = columnName(by);
   const graphs = [by, ...panels].includes('graph') ? 'graph' : 'family';
   const asked = [by, ...panels];
-  const design = designOf(samples, graphs, asked);
+  const design = distinguish(withoutContained(samples), graphs, asked);
   const role = design.variables.find((one) => one.name === name)?.role;
   const having = design.placed.filter(({ levels }) => name in levels).map(({ sample }) => sample);
   const isMeasure = measured !== undefined && (role ?? 'graph') === 'graph';
@@ -264,7 +258,11 @@ function designFor(samples: readonly Sample[], { by = '', panels = [], measured 
   );
   return {
     samples: known,
-    design: designOf(known, isMeasure ? { name, values: measured } : graphs, asked),
+    design: distinguish(
+      withoutContained(known),
+      isMeasure ? { name, values: measured } : graphs,
+      asked,
+    ),
     notes:
       lacking.size === 0 ? [] : [`Left out, without a value of ${by}: ${listText([...lacking])}.`],
   };
@@ -279,7 +277,7 @@ function variableOf({ variables, shared }: Design, given: string, flag: string):
   const names = variables.map((one) => one.name);
   const same = named(shared);
   const why = same
-    ? `all runs have the value ${same.unit ? levelCell(same.levels[0], same) : same.levels[0]}`
+    ? `all runs have the value ${same.unit ? levelValue(same.levels[0], same) : same.levels[0]}`
     : 'no setting that varies, and no measure, has this name';
   const near = same ? null : nearest(name, names);
   const fix =
@@ -347,12 +345,12 @@ function countLines(panels: readonly Split[], ofLines: readonly Variable[]): num
 export function statisticFor(samples: readonly Sample[], outcome?: string): Statistic {
   const has = (setting: string) => samples.some(({ settings }) => setting in settings);
   // Rounds say little if runs end before all nodes have the value, or in a fixed round.
-  const usual = has('interest_k') ? 'residue' : has('until_fixed') ? 'reached' : 'rounds';
-  const statistic = statisticOf(
-    outcome ?? (samples[0].timedKind ? mainOutcomes(samples).ranked : usual),
-    '--outcome',
-    samples,
-  );
+  const usual = has('interest_k')
+    ? 'residue'
+    : has('until_fixed')
+      ? 'reached'
+      : kindOf(samples[0]).speedOf(samples);
+  const statistic = statisticOf(outcome ?? usual, '--outcome', samples);
   checkOutcome(samples, statistic, '--outcome');
   return statistic;
 }
@@ -364,10 +362,10 @@ function pointsOf(
   objections: Objections,
 ): TrendPoint[] {
   return splitBy(placed, by === null ? [] : [by]).flatMap((point) => {
-    const estimate = { ...estimateOf(samplesIn(point), statistic), graphs: point.placed.length };
+    const estimated = { ...estimate(samplesIn(point), statistic), graphs: point.placed.length };
     const levels =
       by === null ? [null] : by.name in point.levels ? [point.levels[by.name]] : by.levels;
     const objection = objections.get(point.placed[0].sample);
-    return levels.map((at) => ({ at, ...estimate, ...(objection && { objection }) }));
+    return levels.map((at) => ({ at, ...estimated, ...(objection && { objection }) }));
   });
 }

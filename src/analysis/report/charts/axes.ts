@@ -1,5 +1,5 @@
 /** Axes that contain all their values, with round ticks whose labels do not overlap. */
-import { SYMBOLS } from '../../compare/texts/amounts.ts';
+import { type Quantity, SYMBOLS } from '../../answer/format.ts';
 import { textWidth } from './canvas.ts';
 
 /** An axis of a panel. */
@@ -38,10 +38,10 @@ export function valueAxis(values: readonly number[], isLog?: boolean): Axis {
 /** Times get a logarithmic axis from this ratio on, since one slow protocol would hide how the others differ. */
 export const TIMES_APART = 10;
 
-/** Returns an axis for the results of an outcome with this unit. */
-export function outcomeAxis(values: readonly number[], unit: string): Axis {
+/** Returns an axis for the results of an outcome */
+export function outcomeAxis(values: readonly number[], { dimension }: Quantity): Axis {
   const [least, most] = extentOf(values);
-  return valueAxis(values, unit === 'ms' ? most > TIMES_APART * least : undefined);
+  return valueAxis(values, dimension === 'time' ? most > TIMES_APART * least : undefined);
 }
 
 /**
@@ -63,26 +63,29 @@ export function levelAxis(levels: readonly number[], { hasRoundTicks = false } =
     : axis;
 }
 
-/**
- * Returns an axis whose ticks are in a unit that suits them, and its label with that unit: "time (s)". Other units than those
- * of runs in time change nothing.
- */
-export function withUnit(axis: Axis, label: string, unit = ''): { axis: Axis; label: string } {
+/** The quantity of an axis of milliseconds. */
+export const MILLISECONDS: Quantity = { dimension: 'time' };
+
+/** Returns an axis whose ticks are in a unit that suits them, and its label with that unit: "time (s)". Plain numbers have none. */
+export function withUnit(
+  axis: Axis,
+  label: string,
+  { dimension }: Quantity,
+): { axis: Axis; label: string } {
   const scaled = (factor: number, symbol: string) => ({
     axis: { ...axis, text: (tick: number) => tickText(tick / factor) },
     label: `${label} (${symbol})`,
   });
-  if (/^share of (pairs|crashes|links)$/.test(unit)) return scaled(0.01, '%');
-  if (unit === 'share of the range') return scaled(0.01, '% of the range');
-  if (unit === 'per node and hour') return scaled(1, unit);
-  if (unit === 'Mbit') return scaled(1, 'Mbit/s');
-  if (!Object.hasOwn(SYMBOLS, unit)) return { axis, label };
+  if (dimension === 'share') return scaled(0.01, '%');
+  if (dimension === 'event rate') return scaled(1, 'per node and hour');
+  const symbols = SYMBOLS[dimension];
+  if (symbols === undefined) return { axis, label };
   const [best = []] = axis.ticks;
   const least = best.find((tick) => tick > 0) ?? 0;
-  const step = SYMBOLS[unit].findLastIndex(
+  const step = symbols.findLastIndex(
     (_, at) => at === 0 || (axis.ends[1] >= 2 * 1000 ** at && least >= 1000 ** at / 10),
   );
-  return scaled(1000 ** step, SYMBOLS[unit][step]);
+  return scaled(1000 ** step, symbols[step]);
 }
 
 /** Says which axes are logarithmic, given their labels. */

@@ -1,11 +1,12 @@
 /** Figures of an outcome against its cost: that of a choice, and that of a ranking. */
 import { visibleLine } from '../../../base/errors/index.ts';
+import { capitalized } from '../../answer/format.ts';
+import { choiceCaption } from '../../compare/answers/choice.ts';
 import type { Candidate, Choice } from '../../compare/choice/choice.ts';
-import { choiceCaption } from '../../compare/choice/texts.ts';
+import type { Estimate } from '../../compare/estimate.ts';
 import type { ComparedGraph, ComparedRow } from '../../compare/index.ts';
+import type { Statistic } from '../../compare/statistic.ts';
 import { residueOf } from '../../compare/summarize.ts';
-import type { Estimate, Statistic } from '../../compare/trend/statistic.ts';
-import { capitalized } from '../../compare/trend/words.ts';
 import { type Axis, logSentences, outcomeAxis, valueAxis, withUnit } from './axes.ts';
 import { type Canvas, type Figure, fileName } from './canvas.ts';
 import { cellsOf, drawGrid, type GridPanel, keyOf } from './grid.ts';
@@ -30,7 +31,7 @@ export function choiceFigure(choice: Choice): Figure {
   const [x, y] = (['cost', 'outcome'] as const).map((what) =>
     outcomeAxis(
       [...numbersIn(all.map((one) => spotOf(null, one[what]))), ...limitsOf(choice, choice[what])],
-      choice[what].unit,
+      choice[what],
     ),
   );
   const known = all.filter(isKnown);
@@ -47,7 +48,7 @@ export function choiceFigure(choice: Choice): Figure {
     boundSentence(known.flatMap((one) => [one.cost, one.outcome].map((it) => spotOf(null, it)))),
     shareSentence(all.map(markedOf)),
     ...logSentences({ [cost.label]: x, [outcome.label]: y }),
-    ...choiceCaption(choice, true),
+    ...choiceCaption(choice),
     ...choice.setting,
   ];
   return {
@@ -89,7 +90,7 @@ function drawChoice(canvas: Canvas, choice: Choice, x: Axis, y: Axis): SVGSVGEle
   const { palette, isNarrow } = canvas;
   const all = cases.flatMap(({ candidates }) => candidates);
   const styles = stylesOf(palette, all, ofCandidates, false);
-  const across = withUnit(x, cost.label, cost.unit);
+  const across = withUnit(x, cost.label, cost);
   const frontier = { color: palette.quiet, dash: 'none', width: 0.8 };
   const limit = { color: palette.ink, dash: '5,3', width: 1 };
   const { columns, cells } = cellsOf(cases, ofCases, isNarrow ? 2 : 3);
@@ -168,7 +169,7 @@ function drawChoice(canvas: Canvas, choice: Choice, x: Axis, y: Axis): SVGSVGEle
       ? [{ name: 'chosen', style: { color: palette.ink, ...RING } }]
       : []),
   ];
-  return drawGrid(canvas, { panels, columns, y: withUnit(y, outcome.label, outcome.unit), key });
+  return drawGrid(canvas, { panels, columns, y: withUnit(y, outcome.label, outcome), key });
 }
 
 /** A row of a ranking as a point: its messages per node, and its rounds or the share of nodes that it reaches. */

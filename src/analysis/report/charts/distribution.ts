@@ -1,7 +1,7 @@
 import { dot, rectX, ruleX, ruleY } from '@observablehq/plot';
 import { mean, quantile } from '../../../base/statistics/index.ts';
+import { shareText } from '../../answer/format.ts';
 import type { ComparedGraph, ComparedRow } from '../../compare/index.ts';
-import { unconvergedText } from '../../compare/texts/shares.ts';
 import { type Canvas, OWN_COLOR, withEnds } from './canvas.ts';
 import { drawRows } from './row-chart.ts';
 
@@ -86,5 +86,7 @@ function binsOf({ rounds }: ComparedRow, binOf: (rounds: number) => number) {
 }
 
 function meanText(row: ComparedRow): string {
-  return row.meanRounds?.toFixed(2) ?? unconvergedText(row);
+  return (
+    row.meanRounds?.toFixed(2) ?? shareText(row.runs - row.converged, row.runs, 'not converged')
+  );
 }

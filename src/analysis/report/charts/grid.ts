@@ -1,7 +1,7 @@
 /** Panels in a grid, with their axes and one legend. All positions are pixels of the whole figure. */
 import { link, type Markish, rect, type TextOptions, text } from '@observablehq/plot';
 import { visibleLine } from '../../../base/errors/index.ts';
-import { type Levels, levelsText, type Variable } from '../../compare/trend/variables.ts';
+import { type Levels, levelsText, type Variable } from '../../compare/distinguish/variables.ts';
 import { type Axis, fittingTicks, TICK_SIZE } from './axes.ts';
 import { type Canvas, drawPlot, textWidth, widthOf, wrapName } from './canvas.ts';
 import { type LineStyle, lineMarks, type ToPixels, withoutInterval } from './lines.ts';

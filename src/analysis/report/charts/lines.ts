@@ -1,7 +1,12 @@
 /** Lines and dots with their intervals, in styles that differ also without color. */
 import { area, arrow, dot, line, link, type Markish, type SymbolName } from '@observablehq/plot';
-import type { Estimate } from '../../compare/trend/statistic.ts';
-import { byLevels, type Levels, levelsText, type Variable } from '../../compare/trend/variables.ts';
+import {
+  byLevels,
+  type Levels,
+  levelsText,
+  type Variable,
+} from '../../compare/distinguish/variables.ts';
+import type { Estimate } from '../../compare/estimate.ts';
 import { type FigurePalette, SERIES } from './palette.ts';
 
 /** How a series looks. */

@@ -3,11 +3,10 @@ import { ruleX } from '@observablehq/plot';
 import { visibleLine } from '../../../base/errors/index.ts';
 import { curveTime } from '../../../engine/events/measurements.ts';
 import { OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
-import { headOf } from '../../compare/texts/timed-columns.ts';
+import { hostSentences, isPredicted, LATE_DIFFERENCE, rowTitle } from '../../live/answer.ts';
 import { FEWEST_LIVE_RUNS, type LivePart, type LiveSummary } from '../../live/summary.ts';
-import { hostSentences, isPredicted, LATE_DIFFERENCE, rowTitle } from '../../live/texts.ts';
 import { createSpreadCollector } from '../spread.ts';
-import { valueAxis, withUnit } from './axes.ts';
+import { MILLISECONDS, valueAxis, withUnit } from './axes.ts';
 import type { Canvas, Figure } from './canvas.ts';
 import { columnsFor, drawGrid, type GridPanel } from './grid.ts';
 import { inPixels, type LineStyle, lineMarks, spotOf, withoutInterval } from './lines.ts';
@@ -85,33 +84,21 @@ function outcomesFigure(parts: readonly LivePart[]): Drawing {
     const rows = parts.filter(({ shown }) => shown.includes(name));
     const values = rows.flatMap((part) => valuesOf(part, name)).filter((one) => !Number.isNaN(one));
     if (values.length === 0) return [];
-    const { max, unit } = OUTCOME[name];
-    const scale = max === 1 ? 100 : 1;
-    const axis = valueAxis([0, ...values.map((value) => scale * value)], false);
-    const x =
-      max === 1
-        ? { axis, label: `${headOf(name)} (%)` }
-        : withUnit(
-            axis,
-            name === 'p99_ms' ? '99th percentile of the time' : OUTCOME[name].heading,
-            unit,
-          );
-    return { name, rows, scale, x };
+    const { heading, label = heading } = OUTCOME[name];
+    return { name, rows, x: withUnit(valueAxis([0, ...values], false), label, OUTCOME[name]) };
   });
 
   function draw(canvas: Canvas): SVGSVGElement {
     const { measuredOf, predicted, key } = stylesOf(canvas, parts, false);
     const panels = drawn.map(
-      ({ name, rows, scale, x }): GridPanel => ({
+      ({ name, rows, x }): GridPanel => ({
         ...{ title: '', x: x.axis, xLabel: x.label, rows: rows.map(titleOf) },
         marks: (toX, toY) =>
           lineMarks(
             rows.flatMap((part, at) =>
               valuesOf(part, name).map((value, side) => ({
                 style: side === 0 ? measuredOf(part) : predicted,
-                spots: [
-                  withoutInterval({ x: toX(scale * value), y: toY(at) + (side ? APART : -APART) }),
-                ],
+                spots: [withoutInterval({ x: toX(value), y: toY(at) + (side ? APART : -APART) })],
               })),
             ),
             canvas.palette,
@@ -144,7 +131,7 @@ function differencesFigure(parts: readonly LivePart[]): Drawing | null {
     const panels = drawn.map(
       ({ part, points }): GridPanel => ({
         ...{ title: titleOf(part), x, xLabel: 'measured - predicted (% of predicted)' },
-        rows: points.map(({ name }) => headOf(name)),
+        rows: points.map(({ name }) => OUTCOME[name].heading),
         marks(toX, toY, { y1, y2 }) {
           const placed = points.map(({ spot: { y, low, high } }, at) => ({
             ...{ x: toX(y), y: toY(at), low: toX(low), high: toX(high) },
@@ -186,7 +173,9 @@ function deliveryFigure(all: readonly LivePart[]): Drawing | null {
     }),
   );
   if (parts.length === 0) return null;
-  const axes = curves.map((pair) => withUnit(timeAxis(pair), 'time since publishing', 'ms'));
+  const axes = curves.map((pair) =>
+    withUnit(timeAxis(pair), 'time since publishing', MILLISECONDS),
+  );
 
   function draw(canvas: Canvas): SVGSVGElement {
     const { measuredOf, predicted, key } = stylesOf(canvas, parts, true);

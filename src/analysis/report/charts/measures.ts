@@ -1,9 +1,9 @@
 import { mean, studentQuantile } from '../../../base/statistics/index.ts';
+import type { Names } from '../../compare/distinguish/names.ts';
 import type { ComparedSeries } from '../../compare/index.ts';
-import type { Names } from '../../compare/texts/names.ts';
-import { columnName } from '../../compare/trend/statistic.ts';
+import { columnName } from '../../compare/statistic.ts';
 import type { ComparedMeasure } from '../measured.ts';
-import { levelAxis, valueAxis, withUnit } from './axes.ts';
+import { levelAxis, MILLISECONDS, valueAxis, withUnit } from './axes.ts';
 import type { Canvas } from './canvas.ts';
 import { columnsFor, drawGrid, type GridPanel } from './grid.ts';
 import {
@@ -84,7 +84,7 @@ export function drawMeasures(
     }),
   );
   const axis = valueAxis(numbersIn(drawn.flatMap(spotsIn)), false);
-  const y = time ? withUnit(axis, time, 'ms') : { axis, label: 'mean rounds' };
+  const y = time ? withUnit(axis, time, MILLISECONDS) : { axis, label: 'mean rounds' };
   return drawGrid(canvas, { panels, columns: columnsFor(panels.length, isNarrow ? 2 : 3), y, key });
 }
 

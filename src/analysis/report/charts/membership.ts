@@ -1,10 +1,15 @@
 /** The figures of membership protocols: for each question, its outcomes as dots, with a row for each combination. */
-import { OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
+import {
+  OUTCOME,
+  OUTCOMES_IN_TIME,
+  type OutcomeName,
+} from '../../../simulation/record/outcomes.ts';
+import { percentText } from '../../answer/format.ts';
 import { isMeaningful, outcomeCaveats } from '../../compare/described.ts';
 import type { ComparedGraph, ComparedRow } from '../../compare/index.ts';
-import { knownMean } from '../../compare/summarize.ts';
-import { percentText } from '../../compare/texts/amounts.ts';
-import { UNSTEADY } from '../../compare/trend/setting-sentences.ts';
+import { UNSTEADY } from '../../compare/kinds/workloads.ts';
+import { isDetection, meanOf } from '../../compare/statistic.ts';
+import { estimateIn, knownMean } from '../../compare/summarize.ts';
 import { hasEndingFault, isSteady } from '../../results/faults.ts';
 import { logSentences, outcomeAxis, withUnit } from './axes.ts';
 import type { Canvas } from './canvas.ts';
@@ -29,7 +34,9 @@ interface Question {
 
 const QUESTIONS: Readonly<Record<string, Question>> = {
   'Time to notice a crash': {
-    outcomes: ['first_suspect_ms', 'first_dead_ms', 'all_dead_ms'],
+    outcomes: OUTCOMES_IN_TIME.filter((outcome) => isDetection(meanOf(outcome))).map(
+      ({ name }) => name,
+    ),
     label: 'mean time since the crash',
     arises: (row) => detectedOf(row) !== null,
     note: (row) => (detectedOf(row) === 1 ? '' : `${percentText(detectedOf(row)!)} detected`),
@@ -49,11 +56,11 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
   'False alarms': {
     outcomes: ['healthy_deaths', 'false_deaths', 'false_suspicions'],
     label: 'events',
-    arises: ({ timedKind }) => timedKind!.views === 'full',
+    arises: (row) => estimateIn(row, 'false_deaths') !== undefined,
   },
   'The overlay at the end': {
     outcomes: ['largest_part'],
-    arises: ({ timedKind }) => timedKind!.views === 'partial',
+    arises: (row) => estimateIn(row, 'largest_part') !== undefined,
     label: 'share of the nodes in the largest connected part',
   },
   Traffic: {
@@ -66,7 +73,7 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
 
 /** Returns the mean share of crashes that became known to all; null without crashes. */
 export function detectedOf(row: Parameters<typeof knownMean>[0]): number | null {
-  return row.timedKind?.views ? knownMean(row, 'detected').mean : null;
+  return knownMean(row, 'detected').value;
 }
 
 /** Returns the figures of tables with membership protocols by their titles, with that of the ranked outcome first. */
@@ -104,8 +111,8 @@ function panelsOf(tables: readonly ComparedGraph[], { arises }: Question) {
 
 function dotOf(row: ComparedRow, name: OutcomeName): Spot {
   if (!isMeaningful(row, name)) return spotOf(null, { value: null, interval: null });
-  const { mean: value, interval } = knownMean(row, name);
-  return spotOf(null, { value, interval, events: row.outcomes![name]?.events });
+  const { value, interval } = knownMean(row, name);
+  return spotOf(null, { value, interval, events: row.estimates[name]?.events });
 }
 
 /** Returns null without two dots, since the answer then says all. */
@@ -119,9 +126,9 @@ function dotsFigure(tables: readonly ComparedGraph[], question: Question): Drawi
     (name) => dotsOf(name).length > 0,
   );
   const dots = outcomes.flatMap(dotsOf);
-  const { unit, max } = OUTCOME[question.outcomes[0]];
-  if (dots.length < 2 || dots.every(({ y }) => y === max)) return null;
-  const x = withUnit(outcomeAxis(numbersIn(dots), unit), question.label, unit);
+  const outcome = OUTCOME[question.outcomes[0]];
+  if (dots.length < 2 || dots.every(({ y }) => y === outcome.max)) return null;
+  const x = withUnit(outcomeAxis(numbersIn(dots), outcome), question.label, outcome);
   const noteOf = (row: ComparedRow) => question.note?.(row) ?? '';
 
   function draw(canvas: Canvas): SVGSVGElement {
@@ -167,7 +174,7 @@ function dotsFigure(tables: readonly ComparedGraph[], question: Question): Drawi
       ...{ panels: drawn, columns: isNarrow ? 1 : Math.min(2, drawn.length) },
       ...{
         y: 16 + outcomes.length * DODGE,
-        key: key.length > 1 || outcomes[0] === 'all_dead_ms' ? key : [],
+        key: key.length > 1 || outcome.subject === 'detection' ? key : [],
       },
     });
   }
@@ -181,7 +188,7 @@ function dotsFigure(tables: readonly ComparedGraph[], question: Question): Drawi
     isRate && !rows.every(isSteady) && UNSTEADY,
     rows.some(noteOf) && question.ofNotes,
     ...outcomes.map((name) => `“${OUTCOME[name].heading}”: ${OUTCOME[name].definition}.`),
-    unit === 'bytes per second' && 'Bytes are without transport headers.',
+    outcome.dimension === 'byte rate' && 'Bytes are without transport headers.',
     ...outcomeCaveats(rows, outcomes),
     ...logSentences({ [question.label]: x.axis }),
   ];

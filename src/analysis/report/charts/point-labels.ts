@@ -1,9 +1,9 @@
 /** Texts beside points, each where it covers the least. All positions are pixels. */
 
 import { link, type Markish } from '@observablehq/plot';
+import { percentText } from '../../answer/format.ts';
+import type { Estimate } from '../../compare/estimate.ts';
 import type { Objection } from '../../compare/support/claim.ts';
-import { percentText } from '../../compare/texts/amounts.ts';
-import type { Estimate } from '../../compare/trend/statistic.ts';
 import { textWidth } from './canvas.ts';
 import { type Box, labels } from './grid.ts';
 import type { FigurePalette } from './palette.ts';

@@ -1,12 +1,12 @@
 import { dot, ruleY } from '@observablehq/plot';
+import { formatValue, PLAIN, SAME_RUNS } from '../../answer/format.ts';
+import type { Names } from '../../compare/distinguish/names.ts';
 import type {
   ComparedGraph,
   ComparedRow,
   ComparedSeries,
   Comparison,
 } from '../../compare/index.ts';
-import type { Names } from '../../compare/texts/names.ts';
-import { SAME_RUNS, withInterval } from '../../compare/texts/numbers.ts';
 import { type Canvas, OWN_COLOR, withEnds } from './canvas.ts';
 import { drawRows } from './row-chart.ts';
 
@@ -63,7 +63,7 @@ function ratioText({ isBaseline, contrast }: ComparedRow): string {
   if (isBaseline) return 'baseline';
   if (contrast === null) return '-';
   if (contrast.isSame) return SAME_RUNS;
-  return withInterval(contrast.ratio, contrast.interval);
+  return formatValue(contrast.ratio, PLAIN, contrast.interval);
 }
 
 /** Draws each algorithm's speed-up over the baseline on each graph, and its mean over all graphs. */
@@ -78,7 +78,7 @@ export function drawOverGraphs(
   const ends = rows.flatMap(({ interval }) => Object.values(interval ?? {}));
   return drawRows(canvas, {
     ...{ rows, rowName: names.rowName },
-    valueText: (row) => (row.isBaseline ? 'baseline' : withInterval(row.ratio, row.interval)),
+    valueText: (row) => (row.isBaseline ? 'baseline' : formatValue(row.ratio, PLAIN, row.interval)),
     valueTitle: rows.some(({ interval }) => interval !== null) ? 'speed-up (95 % CI)' : 'speed-up',
     x: speedUpAxis([...all.flat(), ...ends], baseline),
     line: 1,

@@ -2,12 +2,23 @@
 import { visibleLine } from '../../../base/errors/index.ts';
 import { curveTime } from '../../../engine/events/measurements.ts';
 import { OUTCOME } from '../../../simulation/record/outcomes.ts';
+import { percentText } from '../../answer/format.ts';
+import { distinguish } from '../../compare/distinguish/distinguish.ts';
+import { samplesInTables } from '../../compare/distinguish/names.ts';
+import { byLevels, levelsText } from '../../compare/distinguish/variables.ts';
 import type { ComparedGraph, ComparedRow } from '../../compare/index.ts';
-import { deliveredOf, outcomeMean } from '../../compare/summarize.ts';
-import { percentText } from '../../compare/texts/amounts.ts';
-import { byLevels, designIn, levelsText, rolesInTime } from '../../compare/trend/variables.ts';
+import { kindOf } from '../../compare/kinds/index.ts';
+import { deliveredOf } from '../../compare/summarize.ts';
 import { type Spread, spreadOf } from '../spread.ts';
-import { type Axis, logSentences, outcomeAxis, TIMES_APART, valueAxis, withUnit } from './axes.ts';
+import {
+  type Axis,
+  logSentences,
+  MILLISECONDS,
+  outcomeAxis,
+  TIMES_APART,
+  valueAxis,
+  withUnit,
+} from './axes.ts';
 import type { Canvas, Figure } from './canvas.ts';
 import { cellsOf, columnsFor, drawGrid, type GridPanel } from './grid.ts';
 import {
@@ -31,20 +42,21 @@ export const MOST_CURVES = HUES + 1;
 
 /** Returns the titles of the panels, and the names and the order of the combinations, which are those of a trend. */
 export function layoutOf(tables: readonly ComparedGraph[]) {
-  const design = designIn(tables);
+  const design = distinguish(samplesInTables(tables));
   const { placed } = design;
-  const { given, compared } = rolesInTime(design);
+  const given = kindOf(placed[0].sample).tableVariables(design);
+  const compared = design.variables.filter((variable) => !given.includes(variable));
   const ordered = placed.toSorted(byLevels(compared));
   const isOneProtocol = compared.every(({ name }) => name !== 'protocol');
   // The caption names a protocol that all have.
+  const details = new Map(
+    placed.map(({ sample, levels }) => [sample.name, levelsText(levels, compared)]),
+  );
   const nameOf = ({ name }: Pick<ComparedRow, 'name'>) =>
-    visibleLine(isOneProtocol ? name!.replace(/^\S+ \((.*)\)$/s, '$1') : name!);
+    visibleLine((isOneProtocol && details.get(name)) || name!);
   const groups = new Map(
     ordered.map(({ sample, levels }) => [nameOf(sample), levelsText(levels, compared.slice(0, 1))]),
   );
-  // Of rows that differ only in their folder, the design has one.
-  for (const name of tables.flatMap(({ rows }) => rows.map(nameOf)))
-    if (!groups.has(name)) groups.set(name, '');
   const hues = [...new Set(groups.values())];
   const panels = tables.map(({ rows, conditions }) => {
     const { levels } = placed.find(({ sample }) => sample.conditions === conditions)!;
@@ -89,7 +101,11 @@ export function deliveryFigure(
   }));
   const all = drawn.flatMap(({ curves }) => curves);
   if (all.length === 0) return null;
-  const x = withUnit(timeAxis(all.map(({ spots }) => spots)), 'time since publishing', 'ms');
+  const x = withUnit(
+    timeAxis(all.map(({ spots }) => spots)),
+    'time since publishing',
+    MILLISECONDS,
+  );
   const isApart = names.length > MOST_CURVES;
   const hasBands = all.some(({ row }) => row.runs > 1);
   const baseline = isApart ? all.find(({ row }) => row.isBaseline) : undefined;
@@ -174,10 +190,9 @@ export function bytesFigure(tables: readonly ComparedGraph[]): Drawing | null {
   const drawn = titled.map(({ title, rows }) => ({
     title,
     points: rows.flatMap((row) => {
-      const [bytes, time] = [OUTCOME.bytes_per_item, OUTCOME.mean_ms].map((outcome) => {
-        const { mean: value, interval } = outcomeMean(row, outcome);
-        return spotOf(null, { value, interval });
-      });
+      const [bytes, time] = [row.estimates.bytes_per_item!, row.estimates.mean_ms!].map(
+        (estimate) => spotOf(null, estimate),
+      );
       return Number.isNaN(bytes.y + time.y) ? [] : [{ row, bytes, time }];
     }),
   }));
@@ -186,12 +201,12 @@ export function bytesFigure(tables: readonly ComparedGraph[]): Drawing | null {
   const x = withUnit(
     valueAxis(numbersIn(all.map(({ bytes }) => bytes))),
     'sent per node and item',
-    'bytes',
+    OUTCOME.bytes_per_item,
   );
   const y = withUnit(
-    outcomeAxis(numbersIn(all.map(({ time }) => time)), 'ms'),
+    outcomeAxis(numbersIn(all.map(({ time }) => time)), MILLISECONDS),
     'mean time to delivery',
-    'ms',
+    MILLISECONDS,
   );
 
   /** @param isNumbered whether points have numbers, which the legend explains, instead of their names */

@@ -1,11 +1,12 @@
 /** The figure that answers a study's question: an outcome against a variable. */
 import { visibleLine } from '../../../base/errors/index.ts';
-import { isOfCrashes, type Statistic } from '../../compare/trend/statistic.ts';
-import { pointsIn, ranked, trendCaption, trendTitle } from '../../compare/trend/texts.ts';
+import { ranked, trendCaption, trendTitle } from '../../compare/answers/trend.ts';
+import { levelText, levelValue, type Variable } from '../../compare/distinguish/variables.ts';
+import { estimateText } from '../../compare/estimate.ts';
+import type { Statistic } from '../../compare/statistic.ts';
 import type { Trend, TrendPoint } from '../../compare/trend/trend.ts';
-import { levelCell, levelText, type Variable } from '../../compare/trend/variables.ts';
-import { estimateText } from '../../compare/trend/words.ts';
-import { type Axis, levelAxis, logSentences, outcomeAxis, withUnit } from './axes.ts';
+import { pointsIn } from '../../compare/trend/trend.ts';
+import { type Axis, levelAxis, logSentences, MILLISECONDS, outcomeAxis, withUnit } from './axes.ts';
 import { type Canvas, type Figure, fileName, textWidth } from './canvas.ts';
 import { type Box, cellsOf, drawGrid, type GridPanel, keyOf, labels } from './grid.ts';
 import {
@@ -23,7 +24,7 @@ import { caveatText, pointLabels, shareSentence } from './point-labels.ts';
 
 /** Checks whether an outcome is one of membership that runs often lack: they had no crash, missed it, or did not agree. */
 export function isOftenLacking(statistic: Statistic): boolean {
-  return isOfCrashes(statistic) || statistic.outcome === 'agreed_ms';
+  return statistic.subject === 'detection' || statistic.outcome === 'agreed_ms';
 }
 
 /** Returns the figure of a trend, with a caption that can stand alone; null if all runs lack such an outcome. */
@@ -37,7 +38,7 @@ export function trendFigure(trend: Trend): Figure | null {
     ({ lines }) => by === null || lines.some((line) => line.points.some(isKept)),
   );
   const spots = points.map((point) => spotOf(null, point));
-  const axis = outcomeAxis(numbersIn(spots), statistic.unit);
+  const axis = outcomeAxis(numbersIn(spots), statistic);
   const isLine = by?.isNumeric === true;
   const isBare = ({ isAlike, interval }: TrendPoint) => isAlike && interval === null;
   const has = (point?: TrendPoint) => point?.interval && point.events !== 0;
@@ -110,7 +111,7 @@ function drawLines(canvas: Canvas, trend: Trend, axis: Axis): SVGSVGElement {
       },
     };
   });
-  const y = withUnit(axis, statistic.label, statistic.unit);
+  const y = withUnit(axis, statistic.label, statistic);
   return drawGrid(canvas, { panels, columns, y, key: keyOf(styles) });
 }
 
@@ -118,16 +119,17 @@ function drawLines(canvas: Canvas, trend: Trend, axis: Axis): SVGSVGElement {
 function axisOf(by: Variable): { axis: Axis; label: string } {
   const axis = levelAxis(by.levels as number[]);
   // Users write sizes in multiples of 1,000 or of 1,024, so each tick has its own unit.
-  if (by.unit !== 'bytes') return withUnit(axis, by.label, by.unit);
+  if (by.unit === 'ms') return withUnit(axis, by.label, MILLISECONDS);
+  if (by.unit !== 'bytes') return { axis, label: `${by.label}${by.unit ? ' (Mbit/s)' : ''}` };
   const ticks = [by.levels as number[], ...axis.ticks];
-  return { axis: { ...axis, ticks, text: (tick) => levelCell(tick, by) }, label: by.label };
+  return { axis: { ...axis, ticks, text: (tick) => levelValue(tick, by) }, label: by.label };
 }
 
 /** Draws a row for each level of `by`, with a dot for each combination. Without `by`, each combination has a row. */
 function drawDots(canvas: Canvas, given: Trend, axis: Axis): SVGSVGElement {
   const trend = given.by === null && given.ofLines.length === 0 ? asOnePanel(given) : given;
   const { by, statistic } = trend;
-  const { axis: x, label: xLabel } = withUnit(axis, statistic.label, statistic.unit);
+  const { axis: x, label: xLabel } = withUnit(axis, statistic.label, statistic);
   const { palette } = canvas;
   const styles = stylesOf(
     palette,

@@ -1,11 +1,12 @@
-import { choiceCaption, choiceTable } from '../../compare/choice/texts.ts';
-import type { Comparison, DescribedSample } from '../../compare/index.ts';
-import { answerOf, problemsOf, type TextTable } from '../../compare/texts/index.ts';
-import { createNames } from '../../compare/texts/names.ts';
-import { rankingCaption } from '../../compare/texts/notes.ts';
-import { rankingTables } from '../../compare/texts/tables.ts';
-import { ratioCaption, trendTable, trendTitle } from '../../compare/trend/texts.ts';
-import { type LiveSummary, lateSentences, liveCaption, liveTables } from '../../live/index.ts';
+import { type Answer, captionOf, createTable, notesOf, type Table } from '../../answer/answer.ts';
+import { textCell } from '../../answer/format.ts';
+import { rankingTables } from '../../compare/answers/ranking.ts';
+import { trendTitle } from '../../compare/answers/trend.ts';
+import { createNames } from '../../compare/distinguish/names.ts';
+import { answerOf, type Comparison, type DescribedSample } from '../../compare/index.ts';
+import { kindOf } from '../../compare/kinds/index.ts';
+import { isLive } from '../../compare/late-runs.ts';
+import { type LiveSummary, lateSentences, liveAnswer } from '../../live/index.ts';
 import type { Figure } from '../charts/canvas.ts';
 import { liveFigures } from '../charts/live.ts';
 import type { Figures } from '../figures.ts';
@@ -39,12 +40,14 @@ export function contentOf(
   ];
   const sources = sourcesOf(samples, command);
   const late = live ? lateSentences(live) : [];
-  const answers = comparisons.map(
-    (one) => html`${isMixed ? html`<h2>In ${kindOf(one)}</h2>` : null}${answerIn(one)}`,
+  const answers = comparisons.map(answerOf);
+  const conclusions = comparisons.map(
+    (one, index) =>
+      html`${isMixed ? html`<h2>In ${kindName(one)}</h2>` : null}${conclusionsIn(answers[index])}`,
   );
   const sections = parts.map((part, index) => {
-    const { shown, details } = sectionsOf(part, document);
-    const kind = isMixed ? ` in ${kindOf(part.comparison)}` : '';
+    const { shown, details } = sectionsOf(part, answers[index], document);
+    const kind = isMixed ? ` in ${kindName(part.comparison)}` : '';
     return html`<section>
 ${isMixed || live ? html`<h2>Figures and tables${kind}</h2>` : html`<h2 class="unseen">Figures and tables</h2>`}
 ${shown}
@@ -61,7 +64,7 @@ ${index === parts.length - 1 ? sources : null}
   });
   return html`<header>
 <h1>${titleOf(...comparisons)}</h1>
-${answers}${late.length === 0 ? null : html`${parts.length > 0 ? html`<h2>Late runs</h2>` : null}<div class="answer">${paragraphs(late)}</div>`}
+${conclusions}${late.length === 0 ? null : html`${parts.length > 0 ? html`<h2>Late runs</h2>` : null}<div class="answer">${paragraphs(late)}</div>`}
 </header>
 <main>
 ${live ? liveSection(live, parts.length === 0, document) : null}${parts.length === 0 ? html`<section>${sources}</section>` : sections}
@@ -70,13 +73,14 @@ ${live ? liveSection(live, parts.length === 0, document) : null}${parts.length =
 
 /** @param isAlone whether no comparison follows, whose methods describe the event engine */
 function liveSection(live: LiveSummary, isAlone: boolean, document: Document): Html {
-  const tables = liveTables(live).map((table) => shownTable(table, []));
+  const answer = liveAnswer(live);
+  const tables = answer.tables.map(shownTable);
   const [first, ...more] = liveFigures(live).map((figure) => drawnFigure(figure, document));
   return html`<section>
 <h2>Measured beside predicted</h2>
 ${first ?? null}
 ${tables.length > FEW.tables ? fold(`${tables.length} tables`, html`${tables}`) : tables}
-<p class="quiet">${liveCaption(live).join(' ')}</p>
+<p class="quiet">${[...notesOf(answer, 'warning'), ...captionOf(answer)].join(' ')}</p>
 ${more}
 </section>
 <section>
@@ -85,44 +89,46 @@ ${paragraphs(liveMethods(live, isAlone))}
 </section>`;
 }
 
-function kindOf({ graphs }: Comparison): 'rounds' | 'time' {
-  return graphs[0].conditions.isTimed ? 'time' : 'rounds';
+function kindName({ graphs }: Comparison): string {
+  return kindOf(graphs[0].rows[0]).name;
 }
 
-function answerIn(comparison: Comparison): Html {
-  const [first, ...further] = answerOf(comparison);
-  const [lead, ...rest] = first.split(/(?<=\.) (?=[A-Z])/);
-  const answer = [lead, rest.join(' '), ...further].filter(Boolean);
-  return html`<div class="answer">${paragraphs(answer.slice(0, FEW.paragraphs))}</div>
-${answer.length > FEW.paragraphs ? fold('More of the answer', paragraphs(answer.slice(FEW.paragraphs))) : null}`;
+function conclusionsIn(answer: Answer): Html {
+  const texts = [...answer.headline, ...notesOf(answer, 'finding')];
+  return html`<div class="answer">${paragraphs(texts.slice(0, FEW.paragraphs))}</div>
+${texts.length > FEW.paragraphs ? fold('More of the answer', paragraphs(texts.slice(FEW.paragraphs))) : null}`;
 }
 
 /** Returns the figures and tables of the first screens, and those that are folded. */
-function sectionsOf({ comparison, figures }: Part, document: Document) {
+function sectionsOf({ comparison, figures }: Part, answer: Answer, document: Document) {
   const { answers, overviews } = figures;
-  const problems = problemsOf(comparison);
+  const problems = notesOf(answer, 'warning');
   const draw = (some: readonly Figure[]) => some.map((figure) => drawnFigure(figure, document));
-  const [shown, ...folded] = rankingsOf(comparison, figures);
-  const isAnswered = Boolean(comparison.choice ?? comparison.trend);
-  const parts = (isAnswered ? [shown, ...folded] : folded).map(({ table, drawn, note }) =>
+  const rankings = rankingsOf(comparison, figures);
+  const [shown, ...folded] = rankings;
+  const questions = [comparison.choice, comparison.trend].filter(Boolean).length;
+  const isAnswered = questions > 0;
+  const parts = (isAnswered ? rankings : folded).map(({ table, drawn, note }) =>
     fold(table.title, html`${tableOf(table)}${draw(drawn)}${note}`, 'ranking'),
   );
-  const columns = paragraphs(rankingCaption({ ...comparison, trend: undefined }));
+  const tables = isAnswered ? answer.tables.slice(0, questions) : [shown.table];
+  const columns = paragraphs(captionOf(answer, [...tables, ...rankings.map(({ table }) => table)]));
   const [first, ...more] = isAnswered ? [] : [...overviews.slice(0, 1), ...shown.drawn];
   return {
     shown: html`${draw(first ? [first] : answers)}
 ${problems.length > FEW.problems ? fold(`${problems.length} limitations`, listOf(problems)) : problems.length > 0 ? html`<p class="limitations">Limitations:</p>${listOf(problems)}` : null}
-${isAnswered ? answerTables(comparison) : shownTable(shown.table, [])}${draw(overviews.filter((one) => one !== first))}`,
+${tables.map(shownTable)}<p class="quiet">${notesOf(answer, 'context').join(' ')}</p>
+${draw(overviews.filter((one) => one !== first))}`,
     details: html`${more.length === 0 ? null : fold(`More figures of ${shown.table.title}`, html`${draw(more)}`, 'ranking')}
 ${
   isAnswered
     ? fold(
-        `Rankings${comparison.graphs.some(({ main }) => main) ? '' : ` by ${kindOf(comparison)}`} (${parts.length})`,
-        html`${hiddenRanking(comparison, problems)}${parts}${fold('Columns', columns, 'ranking')}`,
+        `Rankings (${parts.length})`,
+        html`${hiddenRanking(comparison, problems)}${parts}`,
         'ranking',
       )
-    : html`${parts.length > FEW.tables ? fold(`${parts.length} more rankings`, html`${parts}`, 'ranking') : parts}${fold('Columns', columns)}`
-}`,
+    : html`${parts.length > FEW.tables ? fold(`${parts.length} more rankings`, html`${parts}`, 'ranking') : parts}`
+}${fold('Columns', columns)}`,
   };
 }
 
@@ -139,21 +145,13 @@ function fold(summary: string, content: Html, kind: 'ranking' | 'printed' = 'pri
   return html`<details class="${kind}"><summary>${breakable(summary)}</summary>\n${content}</details>\n`;
 }
 
-/** Returns the tables of the choice and the trend. */
-function answerTables({ choice, trend }: Comparison): Html[] {
-  return [
-    ...(choice ? [shownTable(choiceTable(choice), choiceCaption(choice))] : []),
-    ...(trend ? [shownTable(trendTable(trend), ratioCaption(trend))] : []),
-  ];
-}
-
 /** Returns a table of the first screens. If it is long, it scrolls. */
-function shownTable(table: TextTable, notes: readonly string[]): Html {
+function shownTable(table: Table): Html {
   const isLong = table.rows.length > FEW.rows;
   return html`<div class="${isLong ? 'shown long' : 'shown'}">
 <h3>${breakable(table.title)}${isLong ? html` <span class="quiet">${table.rows.length} rows</span>` : null}</h3>
 ${tableOf(table)}
-${notes.length === 0 ? null : html`<p class="quiet">${notes.join(' ')}</p>`}</div>\n`;
+</div>\n`;
 }
 
 /** Returns the tables of the ranking with as many of their figures as keep the file small. */
@@ -170,7 +168,7 @@ function rankingsOf(comparison: Comparison, { rankings }: Figures) {
 /** Returns the methods and further limitations of a ranking that the answer does not rest on. */
 function hiddenRanking(comparison: Comparison, said: readonly string[]): Html | null {
   if (comparison.isRanked) return null;
-  const problems = problemsOf({ ...comparison, isRanked: true }).filter(
+  const problems = notesOf(answerOf({ ...comparison, isRanked: true }), 'warning').filter(
     (text) => !said.includes(text),
   );
   return html`<p>${rankingMethods(comparison)}</p>
@@ -180,7 +178,7 @@ ${problems.length === 0 ? null : fold('Limitations', listOf(problems), 'ranking'
 /** Returns a title such as "Gossip: 30 algorithms on ba-1000". */
 export function titleOf(...parts: readonly Comparison[]): string {
   const subjects = parts.map(
-    (one) => `${parts.length > 1 ? `in ${kindOf(one)}, ` : ''}${subjectOf(one)}`,
+    (one) => `${parts.length > 1 ? `in ${kindName(one)}, ` : ''}${subjectOf(one)}`,
   );
   return `Gossip: ${subjects.join('; ') || 'late live runs'}`;
 }
@@ -196,21 +194,26 @@ function subjectOf(comparison: Comparison): string {
       : `${names.size} ${graphs.every(({ conditions }) => conditions.isNetwork) ? 'networks' : 'graphs'}`;
   const what = trend
     ? trendTitle(trend)
-    : `${algorithms} ${kindOf(comparison) === 'time' ? 'combination' : 'algorithm'}${algorithms === 1 ? '' : 's'}`;
+    : `${algorithms} ${kindName(comparison) === 'time' ? 'combination' : 'algorithm'}${algorithms === 1 ? '' : 's'}`;
   return `${what} on ${names.size === 1 ? [...names][0] : where}`;
 }
 
 /** Returns the sources of a report: the command that reproduces it, its graphs and results, and the citation. */
 function sourcesOf(rows: readonly DescribedSample[], command: string): Html {
   const versions = [...new Set(rows.flatMap(({ version }) => version ?? []))];
-  const texts = (
-    title: string,
-    head: string[],
-    cells: (string | number | null)[][],
-  ): TextTable => ({
-    ...{ title, head, isNumber: head.map((name) => ['nodes', 'edges', 'seed'].includes(name)) },
-    rows: distinct(cells.map((line) => line.map((cell) => `${cell ?? 'unknown'}`))),
-  });
+  const texts = (title: string, head: string[], cells: (string | number | null)[][]): Table =>
+    createTable(
+      title,
+      head.map((id, index) => ({
+        id,
+        label: id,
+        type: 'text',
+        priority: 1,
+        cell: (line: (typeof cells)[number]) =>
+          textCell(`${line[index] ?? 'unknown'}`, [], line[index]),
+      })),
+      [...new Map(cells.map((line) => [JSON.stringify(line), line])).values()],
+    );
   const graphTable = texts(
     'Graphs',
     ['graph', 'nodes', 'edges', 'SHA-256'],
@@ -224,14 +227,14 @@ function sourcesOf(rows: readonly DescribedSample[], command: string): Html {
     ['folder', 'algorithm', 'seed', 'version'],
     rows.map(({ folder, algorithm, seed, version }) => [folder, algorithm, seed, version]),
   );
-  const hasLive = rows.some(({ timedKind }) => timedKind?.isLive);
+  const hasLive = rows.some(isLive);
   const version = versions.length === 0 ? '' : ` (version ${versions.join(', ')})`;
   return html`<details class="printed"><summary>Reproduce this report</summary>
 <pre>${command}</pre>
 ${graphTable.rows.length === 0 ? null : html`<h3>Graphs</h3>\n${tableOf(graphTable)}`}
 <h3>Results</h3>
 ${
-  rows.some(({ version, timedKind }) => version !== null && !timedKind?.isLive)
+  rows.some((row) => row.version !== null && !isLive(row))
     ? html`<p><code>gossip run --from FOLDER/manifest.json</code> repeats the runs of a folder${hasLive ? ', unless they are live' : ''}.</p>`
     : null
 }${hasLive ? html`<p>Live runs do not follow from their seed. <code>gossip verify FOLDER</code> computes their outcomes again from their traces.</p>` : null}
@@ -249,8 +252,4 @@ ${tableOf(resultTable)}
   }
 }</pre>
 </details>`;
-}
-
-function distinct(lines: readonly string[][]): string[][] {
-  return [...new Map(lines.map((line) => [JSON.stringify(line), line])).values()];
 }

@@ -1,6 +1,6 @@
 import { visible } from '../../../base/errors/index.ts';
 import { xmlText } from '../../../simulation/pictures/xml.ts';
-import type { TextTable } from '../../compare/texts/index.ts';
+import { type Cell, type Column, headText, type Table } from '../../answer/answer.ts';
 import { type Figure, svgText } from '../charts/canvas.ts';
 import { VARIABLES } from '../charts/palette.ts';
 
@@ -22,9 +22,9 @@ function written(part: Part): string {
   return 'html' in part ? part.html : part.map(written).join('');
 }
 
-/** Returns a text that browsers may break at these places; by default, after underscores. */
-export function breakable(text: string, places = /(?<=_)/): Html {
-  const parts = text.split(places);
+/** Returns a text that browsers may break after underscores. */
+export function breakable(text: string): Html {
+  const parts = text.split(/(?<=_)/);
   return html`${parts.map((part, index) => (index === 0 ? part : html`<wbr>${part}`))}`;
 }
 
@@ -32,14 +32,20 @@ export function breakable(text: string, places = /(?<=_)/): Html {
 const FEW_COLUMNS = 8;
 
 /** Returns a sortable table. */
-export function tableOf({ title, head, rows, isNumber }: TextTable): Html {
-  const kind = (column: number) =>
-    isNumber[column] ? 'number' : head[column] === 'algorithm' ? 'name' : 'text';
-  const places = head.length > FEW_COLUMNS ? /(?<=_)|(?<= )(?=[(±])/ : undefined;
+export function tableOf({ title, columns, rows }: Table): Html {
+  const kinds = columns.map(({ type }, index): Column['type'] =>
+    rows.some((cells) => typeof cells[index].value === 'number') ? 'number' : type,
+  );
+  const content = ({ text, lines }: Cell) =>
+    columns.length > FEW_COLUMNS && lines.length > 1
+      ? html`${breakable(lines[0])} <wbr>(${lines.slice(1).join(', ')})`
+      : breakable(text);
+  const cellOf = (cell: Cell, index: number) =>
+    html`<td class="${kinds[index]}"${typeof cell.value === 'number' ? html` data-value="${cell.value}"` : null}>${content(cell)}</td>`;
   return html`<div class="scroll" role="region" aria-label="Table: ${title}" tabindex="0"><table>
-<thead><tr>${head.map((text, column) => html`<th scope="col" class="${kind(column)}"><button type="button">${text}</button></th>`)}</tr></thead>
+<thead><tr>${columns.map((column, index) => html`<th scope="col" class="${kinds[index]}"><button type="button">${headText(column)}</button></th>`)}</tr></thead>
 <tbody>
-${rows.map((cells) => html`<tr>${cells.map((text, column) => html`<td class="${kind(column)}">${breakable(text, places)}</td>`)}</tr>\n`)}</tbody>
+${rows.map((cells) => html`<tr>${cells.map(cellOf)}</tr>\n`)}</tbody>
 </table></div>`;
 }
 

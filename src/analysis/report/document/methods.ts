@@ -1,25 +1,22 @@
+import { FEWEST_FOR_INTERVAL } from '../../../base/statistics/index.ts';
 import { MOST_LATENESS } from '../../../engine/events/measurements.ts';
-import { OUTCOME } from '../../../simulation/record/outcomes.ts';
+import { listText, rangeText } from '../../answer/format.ts';
+import { rankedStatistic } from '../../compare/answers/ranking.ts';
 import type { Choice } from '../../compare/choice/choice.ts';
 import { isAssuming } from '../../compare/choice/requirement.ts';
-import { rankedOutcome } from '../../compare/groups.ts';
-import type { ComparedRow, ComparedSeries, Comparison } from '../../compare/index.ts';
-import { outcomeMean, summarizeSamples } from '../../compare/summarize.ts';
-import { listText } from '../../compare/texts/names.ts';
-import { rangeText } from '../../compare/texts/numbers.ts';
-import {
-  type Estimate,
-  type Statistic,
-  statisticOf,
-  type TestName,
-} from '../../compare/trend/statistic.ts';
-import { pointsIn } from '../../compare/trend/texts.ts';
+import { pick } from '../../compare/distinguish/variables.ts';
+import type { Estimate } from '../../compare/estimate.ts';
+import type { ComparedSeries, Comparison } from '../../compare/index.ts';
+import { kindOf } from '../../compare/kinds/index.ts';
+import type { TestName } from '../../compare/significance.ts';
+import type { Statistic } from '../../compare/statistic.ts';
+import { summarizeSamples } from '../../compare/summarize.ts';
 import type { Trend } from '../../compare/trend/trend.ts';
-import { pick } from '../../compare/trend/variables.ts';
+import { pointsIn } from '../../compare/trend/trend.ts';
+import { hostSentences, isPredicted } from '../../live/answer.ts';
 import type { LiveSummary } from '../../live/index.ts';
-import { hostSentences, isPredicted } from '../../live/texts.ts';
 import { settingOf } from '../figures.ts';
-import { modelOfTime } from './model-of-time.ts';
+import { describeEnds, modelOfTime } from './model-of-time.ts';
 
 /** Describes how the numbers were computed, for the methods section of a paper. Mentions only tests that were used. */
 export function methodsOf(comparison: Comparison): string[] {
@@ -168,14 +165,8 @@ function areRatiosTested({ degradations, ofLines, ofPanels }: Trend): boolean {
 export function rankingMethods(comparison: Comparison): string {
   const { graphs, series } = comparison;
   return paragraph([
-    graphs.some(({ rows, conditions, main }) =>
-      rows.some(
-        (row) =>
-          outcomeMean(row, main ? OUTCOME.bytes_per_s : rankedOutcome(conditions)).interval !==
-          null,
-      ),
-    ) &&
-      `95 % confidence intervals of ${graphs[0].conditions.isTimed ? 'means' : 'mean rounds'} are ${INTERVALS.mean}.`,
+    graphs.some(({ rows }) => rows.some(({ runs }) => runs >= FEWEST_FOR_INTERVAL)) &&
+      `95 % confidence intervals of means are ${INTERVALS.mean}.`,
     ...comparedText(comparison),
     ...(series.length === 0 ? [] : overGraphsText(series)),
   ]);
@@ -188,7 +179,6 @@ function runsText({ graphs }: Comparison): string {
   const each = rangeText(rows.map(({ runs }) => runs));
   const samples = rangeText(graphs.map((graph) => graph.rows.length));
   const sets = new Set(graphs.map(({ conditions }) => JSON.stringify(conditions.fields)));
-  const { isTimed } = graphs[0].conditions;
   const place = graphs.every(({ conditions }) => conditions.isNetwork) ? 'network' : 'graph';
   const where =
     graphs.length === 1
@@ -200,33 +190,11 @@ function runsText({ graphs }: Comparison): string {
     cutOff === 0
       ? ''
       : `; in ${cutOff}, nodes were cut off for good, and the rounds were counted until no value could change`;
-  const [done, undone] = !isTimed
-    ? ['converged', 'did not converge']
-    : rows.some(({ timedKind }) => timedKind!.views)
-      ? viewsEnds(rows)
-      : rows.some(({ timedKind }) => timedKind!.isMean)
-        ? [
-            'delivered everything or ended in agreement',
-            'did not deliver everything or end in agreement',
-          ]
-        : ['delivered everything', 'did not deliver everything'];
+  const [done, undone] = describeEnds(rows);
   const end = endless === 0 ? `all of which ${done}` : `${endless} of which ${undone}${why}`;
-  const what = `${isTimed ? 'protocol' : 'algorithm'} configuration`;
+  const what = `${kindOf(rows[0]).rowSubject} configuration`;
   const which = samples === '1' ? `one ${what}` : `each of ${samples} ${what}s`;
   return `${each} runs of ${which} on ${where} (${all.toLocaleString('en-US')} runs in total, ${end})`;
-}
-
-/** Says what runs with membership protocols did if they converged, and if not. */
-function viewsEnds(rows: readonly ComparedRow[]): string[] {
-  const has = (views: string) => rows.some(({ timedKind }) => timedKind!.views === views);
-  const states = [has('full') && 'the right views', has('partial') && 'a connected overlay'];
-  const state = states.filter(Boolean).join(' or ');
-  return rows.every(({ timedKind }) => timedKind!.isWithoutItems)
-    ? [`ended with ${state}`, `did not end with ${state}`]
-    : [
-        `delivered all items and ended with ${state}`,
-        `missed an item or did not end with ${state}`,
-      ];
 }
 
 function comparedText({ graphs, baseline }: Comparison): string[] {
@@ -236,25 +204,20 @@ function comparedText({ graphs, baseline }: Comparison): string[] {
   const ranked = graphs.some((graph) => graph.rows.some(({ ranks }) => ranks !== null));
   const paired = tested.filter(({ pairs }) => pairs !== null).length;
   const counts = rangeText(graphs.map(({ comparisons }) => comparisons));
-  const { isTimed } = graphs[0].conditions;
-  const labels = new Set(graphs.map(({ main }) => statisticOf(main?.ranked ?? 'mean_ms').label));
-  const hasViews = graphs.some(({ main }) => main);
-  const compared = hasViews
-    ? `The ${[...labels].join(', or the ')} was compared with that of ${baseline}`
-    : `Mean ${isTimed ? 'times' : 'rounds'} were compared with those of ${baseline}`;
-  const ratio = hasViews ? 'ratio' : 'speed-up';
+  const labels = new Set(graphs.map((graph) => rankedStatistic(graph).label));
+  const compared = `The ${[...labels].join(', or the ')} of each row ${labels.has('mean rounds') ? 'were compared with those' : 'was compared with that'} of ${baseline}`;
   return [
     paired === 0
       ? ''
-      : `${compared} by paired t-tests over runs with common random numbers. The confidence interval of a ${ratio} contains all ratios that the test does not reject (Fieller 1954).`,
+      : `${compared} by paired t-tests over runs with common random numbers. The confidence interval of a speed-up contains all ratios that the test does not reject (Fieller 1954).`,
     paired === tested.length
       ? ''
       : `${paired === 0 ? compared : 'Other runs were compared'} by Welch's t-test, since the runs are not known to have common random numbers.`,
     tested.length === 0
       ? ''
-      : `P-values and confidence intervals of ${ratio}s are adjusted for ${counts} comparison${counts === '1' ? '' : 's'} per ${isTimed ? 'table' : 'graph'} (Bonferroni).`,
+      : `P-values and confidence intervals of speed-ups are adjusted for ${counts} comparison${counts === '1' ? '' : 's'} per table (Bonferroni).`,
     ranked
-      ? `Ranks are 95 % confidence sets based on tests of all pairs of ${isTimed ? 'configurations' : 'algorithms'} (Mogstad, Romano, Shaikh and Wilhelm 2024).`
+      ? `Ranks are 95 % confidence sets based on tests of all pairs of rows (Mogstad, Romano, Shaikh and Wilhelm 2024).`
       : '',
   ];
 }

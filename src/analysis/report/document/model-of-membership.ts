@@ -5,7 +5,7 @@ import { detectedOf } from '../charts/membership.ts';
 
 /** What the description of a model needs of a row. */
 export type ModeledRow = Omit<DescribedSample, 'conditions'> &
-  Pick<ComparedRow, 'runs' | 'converged' | 'outcomes'>;
+  Pick<ComparedRow, 'runs' | 'converged' | 'estimates'>;
 
 /** Describes the outcomes of the membership protocols of some rows, in paragraphs of sentences. */
 export function modelOfMembership(all: readonly ModeledRow[]): (string | false)[][] {

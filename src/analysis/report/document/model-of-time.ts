@@ -129,3 +129,27 @@ export function modelOfTime(rows: readonly ModeledRow[]): (string | false)[][] {
     ],
   ];
 }
+
+/** Says what the runs of some rows did if they converged, and if not. */
+export function describeEnds(rows: readonly ModeledRow[]): [done: string, undone: string] {
+  const kinds = rows.flatMap(({ timedKind }) => timedKind ?? []);
+  if (kinds.length === 0) return ['converged', 'did not converge'];
+  const has = (wanted: string) => kinds.some(({ views }) => views === wanted);
+  const state = [has('full') && 'the right views', has('partial') && 'a connected overlay']
+    .filter(Boolean)
+    .join(' or ');
+  if (state === '') {
+    return kinds.some(({ isMean }) => isMean)
+      ? [
+          'delivered everything or ended in agreement',
+          'did not deliver everything or end in agreement',
+        ]
+      : ['delivered everything', 'did not deliver everything'];
+  }
+  return kinds.every(({ isWithoutItems }) => isWithoutItems)
+    ? [`ended with ${state}`, `did not end with ${state}`]
+    : [
+        `delivered all items and ended with ${state}`,
+        `missed an item or did not end with ${state}`,
+      ];
+}

@@ -42,13 +42,10 @@ function sortBy(head) {
   body.append(...rows.map(({ row }) => row));
 }
 
-/** Returns the first number of a numeric cell, or null. "< 0.001" is slightly less than 0.001. */
+/** Returns the text of a cell, or in a numeric column its value or null. */
 function keyOf(cell) {
-  const text = cell.textContent.trim();
-  if (!cell.classList.contains('number')) return text;
-  const number = Number.parseFloat(text.replace(/^< /, '').replaceAll(',', ''));
-  if (Number.isNaN(number)) return null;
-  return text.startsWith('<') ? number - 1e-9 : number;
+  if (!cell.classList.contains('number')) return cell.textContent.trim();
+  return cell.dataset.value === undefined ? null : Number(cell.dataset.value);
 }
 
 /** Compares two keys. Cells without a number are last in both orders. */

@@ -4,7 +4,7 @@ import * as assert from 'uvu/assert';
 import { gossip, inFolder, KARATE } from '../command.fixture.ts';
 
 const FEW = '--repetitions 5 --seed 1 --jobs 1';
-const POINTER = /\n--explain defines the columns\.\n$/;
+const POINTER = /\n--explain says more\.\n$/;
 const FLOOD = '--nodes 20 --protocol flood,gossipsub --peers 4 --items 2 --warm-up 3s';
 
 async function printed(...args: string[]): Promise<string> {
@@ -17,13 +17,13 @@ const tablesIn = (text: string) => text.split('\n\n').filter((part) => part.incl
 
 /** Command lines, with what their short caption must say, and what only --explain says. */
 const CASES = [
-  ['compare KARATE --algorithm default,default_memory', /seed of the start 1/, /^p: p-value/m],
+  ['compare KARATE --algorithm default,default_memory', /same start values/, /^p: p-value/m],
   ['compare KARATE --until fixed=3', /^Runs last until the fixed end/m, /^rounds: mean/m],
-  ['compare KARATE --loss 0,0.2', /seed 1\.\n.*from 5 runs.*\nratio: /s, /Student's t/],
+  ['compare KARATE --loss 0,0.2', /5 runs each; seed 1\./, /Student's t/],
   ['compare KARATE --fan-out 1,2 --require rounds<=9', /no rare runs/, /Bonferroni/],
   [`compare ${FLOOD} --partition 0.5@0s-60s`, /Times count only the nodes/, /^delivered: /m],
   [`run ${FLOOD} --partition 0.5@0s-60s`, /Times count only the nodes/, /^delivered: /m],
-  [`run ${FLOOD}`, /^Bytes are per node\. ±: 95 % confidence interval\.$/m, /transport headers/],
+  [`run ${FLOOD}`, /^Bytes are per node\.\n95 % intervals apply/m, /transport headers/],
 ] as const;
 
 for (const [line, kept, defined] of CASES) {
@@ -34,6 +34,11 @@ for (const [line, kept, defined] of CASES) {
       const explained = await printed(...words, '--results', folder, '--explain');
       assert.match(short, kept);
       assert.match(short, POINTER);
+      const headline = short.split('\n\n')[0];
+      assert.ok(
+        headline.includes('─') || headline.split(/\.(?:\s|$)/).filter(Boolean).length <= 2,
+        headline,
+      );
       assert.not.match(short, defined);
       assert.match(explained, defined);
       assert.not.match(explained, POINTER);

@@ -42,18 +42,18 @@ test('each run is predicted with the latencies that it measured, on top of the e
     assert.is(outcomes.bytes_per_item.interval, null);
     assert.not('is_late' in outcomes);
     const { stdout } = await compare(folder);
-    assert.match(stdout, /mean time +23\.0 ms +23\.0 ms +0\.00 ms \(-2\.31 to \+2\.31\) +0\.0 %/);
+    assert.match(stdout, /mean +23\.0 ms +23\.0 ms +0\.00 ms \(-2\.31 to \+2\.31\) +0\.0 %/);
     assert.match(stdout, /bytes\/item .* 0 B \(no variation\)/);
     assert.match(stdout, 'on 3 hosts, with median one-way latencies of 3 ms between them');
     assert.match(stdout, 'Emulated on top: latency 20ms.');
     assert.not.match(stdout, /Datagrams|late run|prediction leaves out/);
     assert.not.match(stdout, /delivered: |predicted: |timers fired/);
-    assert.match(stdout, /\n--explain defines the columns\.\n$/);
+    assert.match(stdout, /\n--explain says more\.\n$/);
     const explained = (await compare(folder, '--explain')).stdout;
     for (const text of [
       'With flood, each',
       'delivered: share of',
-      'half, 99 %, last: ',
+      'p99: 99th percentile',
       'timers fired',
     ])
       assert.is(explained.split(text).length, 2, text);
@@ -69,7 +69,7 @@ test('one run has a difference without an interval, and datagrams are said to us
   inFolder({}, async (folder) => {
     await measure(folder, '--nodes 8 --protocol push-pull --seed 1 --repetitions 1');
     const { stdout } = await compare(folder);
-    assert.match(stdout, /push-pull: 1 run\n.*?\nmean time [^(\n]* [-+]?[\d.]+ ms +\S+ %\n/s);
+    assert.match(stdout, /push-pull: 1 run\n.*?\nmean [^(\n]* [-+]?[\d.]+ ms +\S+ %\n/s);
     assert.match(stdout, /Nothing was emulated\..*?Datagrams traveled over TCP/s);
     assert.match(stdout, 'Intervals need at least 3 runs');
   }));
@@ -183,7 +183,7 @@ test('live runs are not paired, and neither repeats nor simulations share their 
       [true, [5, 5], null],
       [true, [5, 5], null],
     ]);
-    assert.match((await compare(folder)).stdout, /^On 8 nodes \(live, measurement /m);
+    assert.match((await compare(folder)).stdout, /^8 nodes \(measurement /m);
     const { trend } = await jsonOf(folder, '--outcome', 'mean_ms', '--baseline', 'flood');
     assert.equal(
       trend.panels.map(({ lines }) => lines.find(({ versus }) => versus).versus.means.isPaired),
@@ -290,7 +290,7 @@ test('gossip run marks late runs in each format, and gives them no speed-up', ()
     assert.is(csv.stdout.trimEnd().split('\n').length, 5);
     const { stdout } = await run('--baseline', 'flood');
     assert.not.match(stdout.split('flood: 1 run')[0], 'plumtree');
-    assert.match(stdout, /plumtree: 2 late runs.*?3 of 4 runs were late/s);
+    assert.match(stdout, /3 of 4 runs were late.*plumtree: 2 late runs/s);
   }));
 
 test('--live is refused before anything is announced or written', () =>

@@ -1,29 +1,14 @@
-import { type Comparison, partsOf } from '../../../analysis/compare/index.ts';
-import {
-  answerOf,
-  captionOf,
-  csvOf,
-  type Detail,
-  latexOf,
-  latexTables,
-  markdownOf,
-  markdownTable,
-  markdownText,
-  problemsOf,
-  shortCaption,
-  type TextTable,
-  tablesOf,
-} from '../../../analysis/compare/texts/index.ts';
-import {
-  type LiveSummary,
-  lateSentences,
-  liveCaption,
-  liveCells,
-  liveTables,
-} from '../../../analysis/live/index.ts';
-import { liveJson, liveText, noticeLate } from '../run/live-answer.ts';
+import type { Answer } from '../../../analysis/answer/answer.ts';
+import { renderLatex } from '../../../analysis/answer/latex.ts';
+import { renderMarkdown } from '../../../analysis/answer/markdown.ts';
+import { csvOf } from '../../../analysis/compare/csv.ts';
+import { answerOf, answersOf, type Comparison } from '../../../analysis/compare/index.ts';
+import { jsonOf } from '../../../analysis/compare/json.ts';
+import { isLive } from '../../../analysis/compare/late-runs.ts';
+import { type LiveSummary, liveAnswer, liveCells } from '../../../analysis/live/index.ts';
+import { liveJson, noticeLate } from '../run/live-answer.ts';
+import { renderAnswers } from '../terminal/answer.ts';
 import { forReader } from '../terminal/print.ts';
-import { fits, MEMBERSHIP_WIDTH, titledTable, withPointer, wrap } from '../terminal/table.ts';
 
 /** The output formats of a comparison. */
 export const COMPARISON_FORMATS = ['table', 'markdown', 'latex', 'csv', 'json'] as const;
@@ -33,136 +18,56 @@ export type ComparisonFormat = (typeof COMPARISON_FORMATS)[number];
  * Returns a comparison, followed by live runs beside their predictions.
  *
  * @param comparison null if all runs were late
- * @param explains whether the captions of the format `table` also define the columns, as the others always do
+ * @param explain whether the format `table` also has all findings, settings and definitions, as the others always do
+ * @param further answers that follow in the formats for people
  */
 export function answerText(
   comparison: Comparison | null,
   format: ComparisonFormat,
   live?: LiveSummary,
-  explains = false,
+  explain = false,
+  further: readonly Answer[] = [],
 ): string {
-  if (format === 'json') {
-    const all = { ...comparison, ...(live && liveJson(live)) };
-    return `${JSON.stringify(all, withoutDescriptions, 2)}\n`;
-  }
+  if (format === 'json')
+    return `${jsonOf({ ...(comparison && withAnswers(comparison)), ...(live && liveJson(live)) })}\n`;
   if (format === 'csv') return csvOf(comparison, live && [liveCells(live)]);
-  const [ofComparison, ofLive] = TEXTS[format];
-  const above = comparison ? ofComparison(comparison, explains) : '';
-  return [above, live && ofLive(live, above, explains)].filter(Boolean).join('\n');
+  const isRepeat = comparison !== null && live !== undefined && isOneLiveRow(comparison);
+  const answers = [
+    ...(isRepeat ? [] : answersOf(comparison)),
+    ...(live ? [liveAnswer(live)] : []),
+    ...further,
+  ];
+  if (format === 'table')
+    return `${renderAnswers(answers, { width: process.stdout.columns, explain })}\n`;
+  return answers.map(format === 'latex' ? renderLatex : renderMarkdown).join('\n');
 }
 
-/** Leaves out the paragraphs that each row has about its protocol. */
-function withoutDescriptions(field: string, value: object): object {
-  return field === 'timedKind' && value ? { ...value, description: undefined } : value;
+/** Returns a comparison with the answer of each of its parts. */
+function withAnswers({ inTime, ...comparison }: Comparison): object {
+  return {
+    ...comparison,
+    answer: answerOf(comparison),
+    ...(inTime && { inTime: withAnswers(inTime) }),
+  };
 }
 
-const notesOf = (live: LiveSummary) => [...liveCaption(live), ...lateSentences(live)];
-
-const TEXTS: Record<
-  'table' | 'markdown' | 'latex',
-  [
-    ofComparison: (comparison: Comparison, explains: boolean) => string,
-    ofLive: (live: LiveSummary, above: string, explains: boolean) => string,
-  ]
-> = {
-  table: [
-    (comparison, explains) => `${comparisonText(comparison, process.stdout.columns, explains)}\n`,
-    (live, above, explains) => `${liveText(live, process.stdout.columns, above, explains)}\n`,
-  ],
-  markdown: [
-    markdownOf,
-    (live) =>
-      `${[...liveTables(live).map(markdownTable), ...notesOf(live).map(markdownText)].join('\n\n')}\n`,
-  ],
-  latex: [latexOf, (live) => latexTables(liveTables(live), notesOf(live))],
-};
+/** Checks whether a comparison only ranks one live row, whose table beside its prediction says the same. */
+function isOneLiveRow({ graphs, inTime, trend, choice, excluded }: Comparison): boolean {
+  const [row, ...others] = graphs.flatMap(({ rows }) => rows);
+  return (
+    others.length === 0 && isLive(row) && !(row.objection ?? inTime ?? trend ?? choice ?? excluded)
+  );
+}
 
 /** Prints what answerText returns. */
 export function printComparison(
   comparison: Comparison | null,
   { format, explain = false }: { readonly format: ComparisonFormat; readonly explain?: boolean },
   live?: LiveSummary,
+  further?: readonly Answer[],
 ): void {
-  const text = answerText(comparison, format, live, explain);
-  if (format === 'table') console.log(withPointer(text.slice(0, -1), explain));
+  const text = answerText(comparison, format, live, explain, further);
+  if (format === 'table') console.log(text.slice(0, -1));
   else process.stdout.write(forReader(text));
   if (live && format !== 'table') noticeLate(live);
-}
-
-/** Longer names are broken into several lines in narrow tables. */
-const LONG_NAME = 22;
-/** The layouts from the widest to the narrowest. */
-const LAYOUTS: readonly [detail: Detail, isNarrow: boolean][] = [
-  [3, false],
-  [3, true],
-  [2, true],
-  [1, true],
-];
-
-/**
- * Formats a comparison for a terminal: the answer, one table per graph, and notes on the numbers.
- *
- * @param width the maximum length of a line in characters; wider tables are broken into more lines and fewer columns
- * @param explains whether the notes also define the columns
- */
-export function comparisonText(
-  comparison: Comparison,
-  width = Number.POSITIVE_INFINITY,
-  explains = false,
-): string {
-  if (comparison.inTime) {
-    const [inRounds, inTime] = partsOf(comparison).map((part) =>
-      comparisonText(part, width, explains),
-    );
-    return `In rounds\n\n${inRounds}\n\nIn time\n\n${inTime}`;
-  }
-  const layoutOf = ([detail, isNarrow]: (typeof LAYOUTS)[number]) => {
-    const tables = tablesOf(comparison, detail);
-    return { detail, tables: (isNarrow ? tables.map(narrow) : tables).map(titledTable) };
-  };
-  const hasViews = comparison.graphs.some(({ main }) => main);
-  const room = hasViews && !Number.isFinite(width) ? MEMBERSHIP_WIDTH : width;
-  const { detail, tables } = layoutOf(
-    LAYOUTS.find((layout) => layoutOf(layout).tables.every((table) => fits(table, room))) ??
-      LAYOUTS[3],
-  );
-  const lines = (sentences: readonly string[]) =>
-    sentences.map((sentence) => wrap(sentence, width)).join('\n');
-  return [
-    lines(answerOf(comparison)),
-    ...tables,
-    lines([
-      ...problemsOf(comparison),
-      ...(explains ? captionOf : shortCaption)(comparison, detail),
-    ]),
-  ].join('\n\n');
-}
-
-/** Returns a narrower table, with intervals and parameters on separate lines. */
-function narrow(table: TextTable): TextTable {
-  const cell = (text: string, column: number) =>
-    table.head[column] === 'algorithm' || (table.head[column] === 'protocol' && text.endsWith(')'))
-      ? nameLines(text)
-      : text.replace(/ (?=\(|graph$|neighbors$|[\d.]+ % delivered$)/g, '\n');
-  return {
-    ...table,
-    head: table.head.map((text) =>
-      text.replace(
-        / (?=\(|over|node$|know$|differ$|dead$|deaths$|suspicions$|regions$|agree$)/g,
-        '\n',
-      ),
-    ),
-    rows: table.rows.map((cells) => cells.map(cell)),
-  };
-}
-
-/** Breaks a long algorithm name after a _, and puts each parameter on its own line. */
-function nameLines(name: string): string {
-  const [algorithm, ...parameters] = name.split(/ \(|, |\)$/).filter((part) => part !== '');
-  const lines = [''];
-  for (const word of algorithm.split(/(?<=_)/)) {
-    if (lines.at(-1)!.length + word.length > LONG_NAME) lines.push('');
-    lines[lines.length - 1] += word;
-  }
-  return [...lines, ...parameters].join('\n  ');
 }

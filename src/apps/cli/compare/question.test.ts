@@ -48,7 +48,7 @@ figures: figures
 test('a study of loss gives one figure of rounds against loss, and says which protocol degrades least', () =>
   inFolder({ 'loss.yaml': LOSS }, async (folder) => {
     const [study, results] = [join(folder, 'loss.yaml'), join(folder, 'results')];
-    const { stdout } = await gossip('study', study, '--results', results);
+    const { stdout } = await gossip('study', study, '--results', results, '--explain');
     // By pandas, the mean rounds are 70.30 and 49.55 on ba, and 44.95 and 33.15 on ws.
     assert.match(
       stdout,
@@ -96,7 +96,7 @@ test('a combination that stops at the limit of rounds is not the cheapest', () =
       ...['compare', KARATE, '--protocol', 'push,push-pull', '--loss', '0.6', '--max-rounds', '15'],
       ...['--start', 'numbers', '--seed', '1', '--minimize', 'messages', '--results', results],
     );
-    assert.match(stdout, /^push +30 of 30 runs unfinished/m);
+    assert.match(stdout, /^push +≥510\.00 \(30 of 30 did not converge/m);
     assert.not.match(stdout, 'push has the lowest');
   }));
 

@@ -20,17 +20,16 @@ test('exchanges and broadcasts share one table, whose caption states both worklo
   inFolder({}, async (results) => {
     const run = ['run', ...SMALL, '--latency', '50ms', '--loss', '0,0.05', '--items', '4'];
     run.push('--protocol', 'push-pull,flood,plumtree', '--results', results);
-    const [table, caption] = (await printed(...run)).split('\n\n');
+    const [, table, caption] = (await printed(...run, '--explain')).split('\n\n');
     const lines = table.split('\n');
     assert.equal(cellsOf(lines[0]), [
-      ...['protocol', 'loss', 'delivered', 'half', '99 %', 'last'],
+      ...['protocol', 'loss', 'delivered', 'mean', 'p50', 'p99', 'max'],
       ...['bytes/s', 'bytes/item', 'duplicates'],
     ]);
     assert.is(lines.length, 2 + 6);
-    assert.ok(lines.every(({ length }) => length <= 100));
     // 20 of the 29 other nodes are peers of the source, and the rest are two hops away.
-    assert.match(table, /^flood +0 +100 % +50\.0( ±0\.0)? ms +100 ±0 ms/m);
-    assert.match(table, /^plumtree .* \(first 18\.\d\)$/m);
+    assert.match(table, /^flood +0 +100 % .* 50\.0 ms +100 ms \(all alike\)/m);
+    assert.match(table, /^plumtree .* \(first item 18\.\d+\)$/m);
     assert.match(caption, 'With push-pull, each node knows all others');
     assert.match(caption, 'real nodes go on sending');
     assert.match(caption, 'each node has 20 peers, and a run of 22s has 4 items');
@@ -53,7 +52,7 @@ test('exchanges and broadcasts share one table, whose caption states both worklo
 test('a caption speaks of one peer in the singular', () =>
   inFolder({}, async (results) => {
     const run = ['run', '--nodes', '2', '--protocol', 'flood', '--jobs', '1', '--results', results];
-    assert.match(await printed(...run), 'each node has 1 peer, and');
+    assert.match(await printed(...run, '--explain'), 'each node has 1 peer, and');
   }));
 
 test('a duration is a numeric axis, defaults that follow are no variables, and protocols have outcomes of their own', () =>
@@ -94,7 +93,10 @@ test('rounds and time get separate answers, and a kind that cannot answer says w
     const { inTime, ...inRounds } = await json('compare', mixed);
     assert.equal(inRounds, alone);
     assert.equal(inTime, await json('compare', timed));
-    assert.match(await printed('compare', mixed), /^In rounds\n.*\nIn time\n/s);
+    assert.match(
+      await printed('compare', mixed),
+      /^On karate, default takes .* rounds\.\n.*\n\nOn karate, push-pull delivers/s,
+    );
     const csv = (await printed('compare', mixed, '--format', 'csv')).trim().split('\n');
     assert.is(csv.length, 3);
     assert.match(csv[0], /,mean_rounds,.*,mean_ms,/);

@@ -117,7 +117,7 @@ test('values that a backlog cuts short can fail an upper limit, but neither meet
   assert.not.ok((await candidates(`${flags} --minimize bytes_per_item`))[0].isChosen);
   assert.match(
     await output(`run ${flags} --repetitions 2`),
-    /^Warning: .* backlog of .*\n\nprotocol .* backlog\n.*\nflood +≥/,
+    /^Warning: .* backlog of .*\n.* delivers at least .*\n\nprotocol .* backlog\n.*\nflood +≥/,
   );
   assert.match(
     await output(`compare ${flags} --repetitions 2 --format csv`),
@@ -136,10 +136,13 @@ test('a run that ends soon after a crash does not fail a limit on its detection'
 test('a membership protocol without publish keeps its default of no items', async () => {
   const flags = 'run --nodes 20 --crash 1@10s --repetitions 3 --protocol';
   assert.match(
-    await output(`${flags} heartbeat`, '--protocols', EXAMPLES),
+    await output(`${flags} heartbeat --explain`, '--protocols', EXAMPLES),
     'Each node sends 18.7 B/s',
   );
-  assert.match(await output(`${flags} flood+heartbeat`, '--protocols', EXAMPLES), 'has 20 items');
+  assert.match(
+    await output(`${flags} flood+heartbeat --explain`, '--protocols', EXAMPLES),
+    'has 20 items',
+  );
 });
 
 test('superseded updates are told from lost ones', async () => {
@@ -147,7 +150,7 @@ test('superseded updates are told from lost ones', async () => {
     'run --nodes 30 --protocol swim --latency 1ms --source 0 --items 20 --item-interval 100ms --repetitions 2';
   assert.match(
     await output(command),
-    /a newer one that superseded it. The newest update .* reached all nodes/,
+    /a newer one that superseded it; the newest update .* reached all nodes/,
   );
   const { delivered, superseded } = (await json(command)).rows[0].outcomes;
   assert.equal(
@@ -254,7 +257,7 @@ test('a count of unfinished runs does not look like a value in LaTeX', async () 
   const text = await output(
     'compare --nodes 20 --loss 0,0.9 --max-rounds 6 --repetitions 5 --format latex',
   );
-  assert.match(text, /\}5 of 5\\.*scriptsize runs unfinished/);
+  assert.match(text, /\$\\geq\$6\.00\\.*scriptsize 5 of 5 did not converge/);
 });
 
 const HALVES = `export default {

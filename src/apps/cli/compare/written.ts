@@ -73,13 +73,11 @@ export async function writeAsked(
     console.error(`Table: ${table}`);
   }
   if (report === undefined && figures === undefined) return;
-  const { readFigureData, writeFigures, writeReport } = await import(
+  const { hasOverviews, readFigureData, writeFigures, writeReport } = await import(
     '../../../analysis/report/index.ts'
   );
   // Only the figures of rankings and of runs in time need the curves of runs and the measures of graphs.
-  const isNeeded = partsOf(comparison).some(
-    (one) => one.isRanked || one.graphs[0].conditions.isTimed,
-  );
+  const isNeeded = partsOf(comparison).some((part) => part.isRanked || hasOverviews(part));
   const read =
     comparison !== null && (report !== undefined || allFigures || isNeeded)
       ? await readFigureData(comparison, storages, notice)

@@ -1,7 +1,11 @@
+import { roundsAnswer, timedAnswer } from '../../../analysis/compare/answers/summary.ts';
 import { baselineOf } from '../../../analysis/compare/groups.ts';
-import { withoutLate } from '../../../analysis/compare/late-runs.ts';
+import { jsonOf } from '../../../analysis/compare/json.ts';
+import { kindOf } from '../../../analysis/compare/kinds/index.ts';
+import { isLive, withoutLate } from '../../../analysis/compare/late-runs.ts';
 import { samplesPlayed } from '../../../analysis/compare/samples.ts';
 import { summaryRows } from '../../../analysis/compare/summary-rows.ts';
+import { timedRows } from '../../../analysis/compare/timed-rows.ts';
 import { inputError } from '../../../base/errors/index.ts';
 import { MEASURES, type MeasureName } from '../../../graph/measures/index.ts';
 import { type PlayedSimulation, runsCsvOf } from '../../../simulation/index.ts';
@@ -9,17 +13,10 @@ import type { SimulationPlan } from '../../../simulation/plan/index.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
 import { measureNames } from '../flags/measure-names.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
+import { renderAnswers } from '../terminal/answer.ts';
 import { forReader, notice } from '../terminal/print.ts';
-import { withPointer } from '../terminal/table.ts';
 import { checkSaveLatency } from './live.ts';
-import {
-  errorsText,
-  measureGraphs,
-  measureMeanings,
-  measureTables,
-  valuesOf,
-} from './measured-graphs.ts';
-import { summaryTable } from './summary-table.ts';
+import { errorsText, measureGraphs, measuresAnswer, valuesOf } from './measured-graphs.ts';
 
 /** How to print the results of a command. */
 export interface AnswerSettings
@@ -92,9 +89,9 @@ export async function printAnswer(
   signal?: AbortSignal,
 ): Promise<void> {
   const { format, explain = false, jobs, baseline, isBaselineNamed, measures } = settings;
-  // Only runs in time load the code of their answers.
+  // Only live runs load the code of their predictions.
   const live = simulations.some(({ plan }) => plan.spec.live)
-    ? await (await import('./live-answer.ts')).liveAnswer(storage, simulations, settings, signal)
+    ? await (await import('./live-answer.ts')).predictLive(storage, simulations, settings, signal)
     : null;
   const plans = simulations.map(({ plan }) => plan);
   const measured = await measureGraphs(plans, measures, { jobs, notice });
@@ -111,42 +108,34 @@ export async function printAnswer(
     );
     return;
   }
-  const rows = summaryRows(
-    simulations.filter(({ plan }) => !plan.timedKind),
-    baseline,
-  );
-  const timed = simulations.filter(({ plan }) => plan.timedKind).flatMap(samplesPlayed);
+  const { rounds = [], time = [] } = Object.groupBy(simulations, ({ plan }) => kindOf(plan).name);
+  const rows = summaryRows(rounds, baseline);
+  const timed = time.flatMap(samplesPlayed);
   if (format === 'json') {
-    const names = simulations.map(({ plan }) => ({
-      name: plan.name,
-      id: plan.id,
-      folder: plan.folder,
-      seed: plan.seed,
+    const names = simulations.map(({ plan: { name, id, folder, seed } }) => ({
+      name,
+      id,
+      folder,
+      seed,
     }));
-    const summary =
-      timed.length > 0 && (await import('../../../analysis/compare/timed-summary.ts'));
-    const all = [...rows, ...(summary ? summary.timedSummary(timed, baseline).rows : [])];
+    const all = [...rows, ...(timed.length > 0 ? timedRows(timed, baseline) : [])];
     const described = all.map((row) => ({ ...row, ...valuesOn(row.graph) }));
-    const json = { simulations: names, baseline, rows: described, ...live?.json };
-    console.log(JSON.stringify(json, null, 2));
+    console.log(jsonOf({ simulations: names, baseline, rows: described, ...live?.json }));
     return;
   }
-  const width = process.stdout.columns;
-  const texts = rows.length > 0 ? [summaryTable(rows, baseline, width, measured, explain)] : [];
   // Live runs have tables of their own, which lack only speed-ups.
-  const shown = timed.filter((one) => isBaselineNamed || !one.timedKind?.isLive);
-  const onTime = shown.filter((one) => withoutLate(one).length > 0);
-  if (onTime.length > 0) {
-    const { timedTable } = await import('./timed-table.ts');
-    texts.push(timedTable(onTime, isBaselineNamed ? baseline : undefined, width, explain));
-  }
-  if (live !== null) texts.push(...live.texts(width, texts.join(' '), explain));
-  if (rows.length === 0 && measures.length > 0)
-    texts.push(
-      ...measureTables(measured, width ?? Number.POSITIVE_INFINITY),
-      ...(explain ? measureMeanings(measured) : []),
-    );
-  console.log(withPointer(texts.join('\n\n'), explain));
+  const shown = timed.filter(
+    (sample) => (isBaselineNamed || !isLive(sample)) && withoutLate(sample).length > 0,
+  );
+  const answers = [
+    ...(rows.length > 0 ? [roundsAnswer(rows)] : []),
+    ...(shown.length > 0
+      ? [timedAnswer(timedRows(shown, isBaselineNamed ? baseline : undefined), isBaselineNamed)]
+      : []),
+    ...(live?.answers ?? []),
+    ...(measures.length > 0 ? [measuresAnswer(measured)] : []),
+  ];
+  console.log(renderAnswers(answers, { width: process.stdout.columns, explain }));
 }
 
 /** Maximum number of simulations that a message names. */

@@ -8,6 +8,7 @@ import { readNodeTables } from '../../../graph/node-data/read-node-table.ts';
 import { nodeNamesOf } from '../../../graph/node-names.ts';
 import { parseSelection } from '../../../model/faults/selection.ts';
 import type { Strategies } from '../../../model/strategies/index.ts';
+import { LISTED, planCombinations } from '../../../simulation/plan/combinations.ts';
 import { nodesName } from '../../../simulation/plan/graphs/of-nodes.ts';
 import {
   isYaml,
@@ -25,7 +26,6 @@ import { openNamedCode } from '../flags/named-code.ts';
 import { nameOf, type RunFlags, writtenFlag } from '../flags/run-flags.ts';
 import { fieldsOf } from '../flags/setting-flags.ts';
 import { fileContext, notice, printRead } from '../terminal/print.ts';
-import { LISTED, planCombinations } from './combinations.ts';
 import { refuseLive } from './live.ts';
 
 /**

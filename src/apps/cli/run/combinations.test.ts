@@ -144,7 +144,7 @@ test('all combinations share a drawn seed, have rows that differ, and resume', (
       ...['--resume', '--results', results],
     );
     assert.equal(readdirSync(results).sort(), folders);
-    assert.match(again.stdout, /^karate +default +pull +2 +ascending +loss 0\.1 /m);
+    assert.match(again.stdout, /^pull +2 +0\.1 /m);
   }));
 
 test('lists override Simulation resources, and 0 removes their fault', () =>

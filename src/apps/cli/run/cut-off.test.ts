@@ -37,7 +37,7 @@ test('crashes on a sparse graph give a mean of a few rounds, and the reason', ()
     const algorithms = ['--algorithm', 'default,default_memory'];
     const run = await printed('run', KARATE, ...CRASH, ...algorithms, '--results', folder);
     for (const text of [run, await printed('compare', folder)]) {
-      assert.match(text, /4\.90 \(4\.42 to 5\.38\).*6 of 30 cut off/s);
+      assert.match(text, '4.90 (4.42 to 5.38, 6 of 30 cut off');
       assert.match(text, '12 of 60 runs were cut off: crashes or');
       assert.match(text, 'until all nodes that are up agree, or until no value can change');
       assert.not.match(text, /not converged|mean at least|there is no mean|earlier version/);
@@ -53,7 +53,7 @@ test('crashes on a sparse graph give a mean of a few rounds, and the reason', ()
 test('a row with runs at the limit also says how many were cut off', () =>
   inFolder({}, async (folder) => {
     const text = await printed('run', KARATE, ...CRASH, '--max-rounds', '5', '--results', folder);
-    assert.match(text, /of 30 not converged.*\n +5 of 30 cut off.*\n +mean at least/);
+    assert.match(text, /≥4\.50 \(6 of 30 did not converge.*, 5 of 30 cut off/);
     assert.not.match(text, 'earlier version');
   }));
 
@@ -112,7 +112,7 @@ test('the same command continues an earlier simulation under its rule, and says 
     const text = await printed('run', ...SAME, '--results', folder);
     assert.equal(filesBelow(folder), filesBelow(EARLIER));
     assert.match(text, 'friends-default was started by an earlier version and keeps its rule');
-    assert.match(text, /3 of 5 not converged.*Crashes may have cut nodes off/s);
+    assert.match(text, /3 of 5 did not converge.*Crashes may have cut nodes off/s);
     assert.not.match(text, 'or until no value can change');
     const more = await printed(
       'run',

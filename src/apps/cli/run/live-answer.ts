@@ -6,19 +6,17 @@ import {
   type LiveSummary,
   latencyTable,
   lateSentences,
-  liveCaption,
+  liveAnswer,
   liveSummary,
-  liveTables,
   withPredictions,
 } from '../../../analysis/live/index.ts';
 import type { PlayedSimulation } from '../../../simulation/index.ts';
 import { type Storage, writeWhole } from '../../../simulation/storage/index.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { notice } from '../terminal/print.ts';
-import { fits, titledTable, wrap } from '../terminal/table.ts';
 
 /** Predicts the live ones among simulations and writes their latencies. Returns what they add to the answer of `gossip run`. */
-export async function liveAnswer(
+export async function predictLive(
   storage: Storage,
   simulations: readonly PlayedSimulation[],
   { format, jobs, saveLatency }: Pick<RunFlags, 'format' | 'jobs' | 'saveLatency'>,
@@ -33,38 +31,7 @@ export async function liveAnswer(
   const summary = liveSummary(samples);
   await writeLatency(saveLatency, samples);
   if (format !== 'table') noticeLate(summary);
-  return {
-    json: liveJson(summary),
-    texts: (width: number, above: string, explains: boolean) =>
-      samples.length > 0 ? [liveText(summary, width, above, explains)] : [],
-  };
-}
-
-/**
- * Formats live runs beside their predictions. Tables that are wider than `width` get their intervals on further lines.
- *
- * @param above the text that is printed first, whose sentences the caption does not repeat
- * @param explains whether the caption also defines the columns
- */
-export function liveText(
-  summary: LiveSummary,
-  width = Number.POSITIVE_INFINITY,
-  above = '',
-  explains = false,
-): string {
-  const lines = (texts: readonly string[]) => texts.map((text) => wrap(text, width)).join('\n');
-  const tables = liveTables(summary).map((given) => {
-    const table = { ...given, title: wrap(given.title, width) };
-    const text = titledTable(table);
-    if (fits(text, width)) return text;
-    const [head, ...rows] = [table.head, ...table.rows].map((cells) =>
-      cells.map((cell) => cell.replace(' (', '\n(')),
-    );
-    return titledTable({ ...table, head, rows });
-  });
-  return [...tables, lines(liveCaption(summary, above, explains)), lines(lateSentences(summary))]
-    .filter(Boolean)
-    .join('\n\n');
+  return { json: liveJson(summary), answers: samples.length > 0 ? [liveAnswer(summary)] : [] };
 }
 
 /** Returns the field that JSON output has if there are live runs. */

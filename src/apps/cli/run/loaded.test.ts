@@ -19,7 +19,7 @@ registerHooks({
 const NOT_NEEDED: readonly RegExp[] = [
   /\/src\/cluster\/(?!processes\/on-processes)/,
   /\/src\/engine\/(events\/(?!measurements)|live\/(?!trace)|rounds\/shards\/)/,
-  /\/src\/analysis\/(live\/|report\/|compare\/(trend\/|choice\/|timed-summary))/,
+  /\/src\/analysis\/(live\/|report\/|compare\/(trend\/|choice\/))/,
   /\/src\/simulation\/(pictures\/(?!limits)|estimate\/index|storage\/minio\.ts)/,
   /\/src\/graph\/formats\/(xml\/|numbered\/|graph-chunks)/,
   /\/node_modules\/(@bufbuild|@connectrpc|@grpc|@kubernetes|@opentelemetry|@resvg)\//,
@@ -35,7 +35,7 @@ test('a small run in rounds loads no code for time, clusters, figures or other f
       stdio: 'pipe',
     });
     const loaded = readFileSync(join(folder, 'loaded'), 'utf8').split('\n');
-    assert.ok(loaded.some((url) => url.endsWith('/cli/run/summary-table.ts')));
+    assert.ok(loaded.some((url) => url.endsWith('/compare/answers/summary.ts')));
     assert.equal(
       loaded.filter((url) => NOT_NEEDED.some((pattern) => pattern.test(url))),
       [],

@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { gossip, inFolder, KARATE } from '../command.fixture.ts';
-import { measureTables } from './measured-graphs.ts';
-import { summaryTable } from './summary-table.ts';
+import { renderAnswers } from '../terminal/answer.ts';
+import { measuresAnswer } from './measured-graphs.ts';
 
 const ring = (count: number) =>
   Array.from({ length: count }, (_, node) => `${node} ${(node + 1) % count}\n`).join('');
@@ -19,17 +19,16 @@ async function said(folder: string, ...args: string[]): Promise<string> {
   return stdout;
 }
 
-test('prints the measures of one graph as a sentence, and of several as columns', () =>
+test('prints the measures as a table with a row for each graph', () =>
   inFolder(RINGS, async (folder) => {
     const one = await said(folder, KARATE, ...MEASURED, '--explain');
-    assert.match(one, /^karate: diameter 5; density 0\.13904\.\ndiameter: longest distance/m);
+    assert.match(one, /^karate +5 +0\.13904\n\ndiameter: longest distance/m);
     const [a, b] = Object.keys(RINGS).map((file) => join(folder, file));
     const several = await said(folder, a, b, ...MEASURED);
     assert.not.match(several, 'longest distance');
-    assert.match(several, /^graph .* diameter +density\n/);
+    assert.match(several, /^graph +diameter +density\n/m);
     assert.match(several, /^a .* 4 +0\.25$/m);
     assert.match(several, /^b .* 6 +0\.18182$/m);
-    assert.match(several, /^all 2 graphs .* - +-$/m);
   }));
 
 test('adds the measures of the graph to each row of JSON and CSV', () =>
@@ -67,26 +66,15 @@ test('rejects an unknown measure before any run', () =>
     assert.is(existsSync(results), false);
   }));
 
-test('prints measures in separate tables if the columns do not fit', () =>
-  inFolder(RINGS, async (folder) => {
-    const args = Object.keys(RINGS).map((file) => join(folder, file));
-    const { rows, baseline } = JSON.parse(await said(folder, ...args, '--format', 'json'));
-    const findings = new Map(
-      ['a', 'b'].map((graph) => [
-        graph,
-        new Map([
-          ['density', { value: 0.25, error: 0, remark: null }],
-          ['averagePathLength', { value: 4.56789012, error: 0.01234, remark: null }],
-        ] as const),
-      ]),
-    );
-    const measured = { measures: ['density', 'averagePathLength'] as const, findings };
-    const narrow = summaryTable(rows, baseline, 72, measured);
-    assert.match(narrow, /\n\ngraph +density +average\n/);
-    assert.match(narrow, /^b +0\.25 +4\.5679 ± 0\.012$/m);
-    assert.ok(narrow.split('\n').every(({ length }) => length <= 72));
-    assert.is(measureTables(measured, 25).length, 2);
-  }));
+test('prints measures with their errors, in several tables if the columns do not fit', () => {
+  const found = new Map([
+    ['density', { value: 0.25, error: 0, remark: null }],
+    ['averagePathLength', { value: 4.56789012, error: 0.01234, remark: null }],
+  ]);
+  const answer = measuresAnswer({ measures: [...found.keys()], findings: new Map([['b', found]]) });
+  assert.match(renderAnswers([answer]), /^b +0\.25 +4\.5679 ± 0\.012$/m);
+  assert.is(renderAnswers([answer], { width: 25 }).match(/^graph/gm).length, 2);
+});
 
 test('prints a notice about estimates for JSON and CSV, which have no errors', () =>
   inFolder({ 'large.txt': ring(25_000).replace(/.*\n$/, '') }, async (folder) => {

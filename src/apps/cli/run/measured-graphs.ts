@@ -1,4 +1,11 @@
-import type { SummaryRow } from '../../../analysis/compare/index.ts';
+import {
+  type Answer,
+  type Cell,
+  type ColumnOf,
+  createAnswer,
+  createTable,
+} from '../../../analysis/answer/answer.ts';
+import { EMPTY_CELL, textCell } from '../../../analysis/answer/format.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import {
   type Finding,
@@ -8,7 +15,6 @@ import {
 } from '../../../graph/measures/index.ts';
 import { withAllEdges } from '../../../simulation/plan/graphs/of-nodes.ts';
 import type { SimulationPlan } from '../../../simulation/plan/index.ts';
-import { fits, plainTable } from '../terminal/table.ts';
 
 /** The measures of a command's graphs. */
 export interface MeasuredGraphs {
@@ -65,45 +71,22 @@ export function valuesOf(
   return Object.fromEntries(measures.map((name) => [name, found?.get(name)?.value ?? null]));
 }
 
-/** Returns one column per measure, for tables with rows of several graphs. */
-export function measureColumns({ measures, findings }: MeasuredGraphs) {
-  return measures.map((name) => ({
-    head: name,
-    narrowHead: onLines(name),
-    isNumber: true,
-    cell: ({ graph }: Pick<SummaryRow, 'graph'>) => findingText(findings.get(graph)?.get(name)),
-  }));
-}
-
-/** Returns separate tables with one row per graph, as many as needed so that each fits `width`. */
-export function measureTables({ measures, findings }: MeasuredGraphs, width: number): string[] {
-  const rows = [...findings].map(([graph, found]) => [
-    graph,
-    ...measures.map((name) => findingText(found.get(name))),
-  ]);
-  const table = plainTable(['graph', ...measures.map(onLines)], rows, [
-    'left',
-    ...measures.map(() => 'right' as const),
-  ]);
-  if (measures.length === 1 || fits(table, width)) return [table];
-  const half = Math.ceil(measures.length / 2);
-  return [measures.slice(0, half), measures.slice(half)].flatMap((some) =>
-    measureTables({ measures: some, findings }, width),
-  );
-}
-
-/** Returns the measures of a single graph as a sentence: "karate: density 0.13904; diameter 5." */
-export function measureLine({ measures, findings }: MeasuredGraphs): string[] {
-  return [...findings].map(([graph, found]) => {
-    const texts = measures.map((name) => `${name} ${findingText(found.get(name))}`);
-    return `${graph}: ${texts.join('; ')}.`;
-  });
-}
-
-/** Returns one line that explains the measures, or none without measures. */
-export function measureMeanings({ measures }: MeasuredGraphs): string[] {
-  if (measures.length === 0) return [];
-  return [measures.map((name) => `${name}: ${MEASURES[name].meaning}.`).join(' ')];
+/** Returns the measures as a table with a row for each graph. */
+export function measuresAnswer({ measures, findings }: MeasuredGraphs): Answer {
+  const columns: ColumnOf<string>[] = [
+    { id: 'graph', label: 'graph', type: 'name', priority: 1, cell: (graph) => textCell(graph) },
+    ...measures.map(
+      (name): ColumnOf<string> => ({
+        id: name,
+        label: name,
+        type: 'number',
+        priority: 1,
+        definition: `${name}: ${MEASURES[name].meaning}.`,
+        cell: (graph) => findingCell(findings.get(graph)!.get(name)),
+      }),
+    ),
+  ];
+  return createAnswer([], [createTable('', columns, [...findings.keys()])], []);
 }
 
 /** Returns the errors of a graph's estimates, as in "averagePathLength ± 0.012"; empty if all values are exact. */
@@ -114,16 +97,12 @@ export function errorsText(found: ReadonlyMap<MeasureName, Finding>): string {
     .join(', ');
 }
 
-/** Formats a value with 5 digits and, for an estimate, its error; "-" if there is no value. */
-function findingText(finding: Finding | undefined): string {
-  if (finding === undefined || finding.value === null) return '-';
-  const value = String(Number(finding.value.toPrecision(5)));
-  return finding.error > 0 ? `${value} ${errorText(finding.error)}` : value;
-}
-
-/** Breaks a camel-case name into one line per word. */
-function onLines(name: string): string {
-  return name.replace(/(?<=[a-z])(?=[A-Z])/g, '\n');
+/** Returns a value with 5 digits and, for an estimate, its error. */
+function findingCell(finding: Finding | undefined): Cell {
+  if (finding === undefined || finding.value === null) return EMPTY_CELL;
+  const { value, error } = finding;
+  const lines = [String(Number(value.toPrecision(5))), ...(error > 0 ? [errorText(error)] : [])];
+  return { value, text: lines.join(' '), lines };
 }
 
 function errorText(error: number): string {

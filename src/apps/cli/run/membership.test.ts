@@ -18,41 +18,42 @@ const played = (args, check) =>
   });
 
 const tablesIn = (text) => text.split('\n\n').filter((part) => part.includes('─'));
-const isNarrow = (table) => table.split('\n').every(({ length }) => length <= 120);
 
 test('one run of swim is answered in sentences, with the names that Consul has', () =>
   played(
     '--protocol swim --preset consul-lan --latency regions --crash 1@10s --explain',
     async (text, compare) => {
-      assert.match(text, /^On average, a crashed node is suspected after .* by all nodes after/);
+      assert.match(text, /^On average, a crashed node is suspected after .* dead for all after/);
       // 5 runs of 70 s, in which one of 12 nodes is up for only 10 s: -ln(0.025) / 1.083.
       assert.match(text, 'in 1.1 node-hours: at most 3.5 false deaths per node and hour');
       assert.match(text, 'or 981 a day among 12 nodes');
-      assert.match(text, /go to other regions\. By kind: .*syncs of whole member lists \d/);
+      assert.match(text, /go to other regions\..*by kind: .*syncs of whole member lists \d/s);
       assert.not.match(text, /ping_req|nack/);
       assert.match(text, '(gossip_lan): probe_interval 1s, probe_timeout 500ms');
       assert.match(text, 'With swim, member lists count uncompressed');
-      assert.not.match(text, /peers|item|To ask more|no setting/);
+      assert.not.match(text, /peers|item|Nothing fails|no setting/);
       const [head, row] = (await compare('--format', 'csv')).split('\n');
       assert.match(head, /,ranked_by,.*,false_deaths_high,false_deaths_events,/);
       assert.match(row, ',all_dead_ms,');
     },
   ));
 
-test('a short caption has the unit of false alarms, and the settings of swim only if one is changed', async () => {
+test('a short answer has the unit of false alarms, and only the parameters that are changed', async () => {
   await played('--protocol swim --preset lan,wan --duration 5s', (text) => {
-    assert.match(text, 'False alarms are per node and hour.');
-    assert.not.match(text, /Consul|these differ too/);
+    assert.match(text, 'false alarms are per node and hour.');
+    assert.not.match(text, /Consul|probe interval|these differ too/);
   });
   await played(
     '--protocol swim --preset consul-lan --parameter suspicionMult=6 --duration 5s',
-    (text) => assert.match(text, 'suspicion_mult 6'),
+    (text) => assert.match(text, /; duration 5s; suspicion mult 6; 5 runs;/),
   );
 });
 
 test("Consul's WAN pool gossips to 3 nodes, and has no setting for some parameters", () =>
-  played('--protocol swim --preset consul-wan --parameter indirectChecks=1 --duration 5s', (text) =>
-    assert.match(text, /\(gossip_wan\): .*gossip_nodes 3, .*no setting for: indirect checks 1\./),
+  played(
+    '--protocol swim --preset consul-wan --parameter indirectChecks=1 --duration 5s --explain',
+    (text) =>
+      assert.match(text, /\(gossip_wan\): .*gossip_nodes 3, .*no setting for: indirect checks 1\./),
   ));
 
 test('with coordinates, nodes send the 226 B/s of UDP that were measured on Consul 1.7.3', () =>
@@ -67,25 +68,25 @@ test('with coordinates, nodes send the 226 B/s of UDP that were measured on Cons
 
 test('without a question, a line names the flags that ask one', () =>
   played('--protocol swim --preset local --duration 5s', (text) => {
-    assert.match(text, /To ask more: --crash 1@10s/);
+    assert.match(text, /Nothing fails or spreads in these runs: add --crash 1@10s/);
     assert.not.match(text, 'Consul');
-    assert.not.match(tablesIn(text)[0], /all dead|views agree/);
+    assert.not.match(tablesIn(text)[0], /dead for all|views agree/);
   }));
 
 test('views that never agreed differ from a run without a fault that ends', () =>
   played('--protocol swim --partition 0,0.5@1s-30s --duration 30010ms', (text) => {
     assert.match(text, /^ +0 +- /m);
-    assert.match(text, /^ +0\.5 +\(0 of 5\) /m);
-    assert.match(text, 'views had not agreed by the end');
+    assert.match(text, /^ +0\.5 +- \(0 of 5 runs\) /m);
+    assert.match(text, 'leave out the runs that ended before views agreed');
     assert.match(text, 'At the end of 5 of 10 runs, some node');
   }));
 
-test('a list of protocols with both kinds of views fits 120 columns', () =>
+test('a list of protocols with both kinds of views has one table with the outcomes of both', () =>
   played(
     '--protocol swim,hyparview --crash 1@2s --items 2 --duration 30s',
     async (text, compare) => {
       for (const [table, ...more] of [tablesIn(text), tablesIn(await compare())]) {
-        assert.ok(isNarrow(table) && more.length === 0, table);
+        assert.equal(more, []);
         assert.match(table, /deaths.*connected|connected.*deaths/s);
       }
     },
@@ -107,9 +108,9 @@ test('a restart that nobody marks is not blamed on the duration', () =>
 
 test('a short warm-up of hyparview is named, and its traffic is told by purpose', async () => {
   const flags = '--protocol hyparview --items 1 --duration 5s';
-  await played(`${flags} --warm-up 2s`, (text) => {
+  await played(`${flags} --warm-up 2s --explain`, (text) => {
     assert.match(text, `much less than the default of ${hyparview.warmUp / 1000}s`);
-    assert.match(text, /By kind: (?=.*items \d)(?=.*upkeep of the overlay \d)/);
+    assert.match(text, /by kind: (?=.*items \d)(?=.*upkeep of the overlay \d)/);
   });
   await played(flags, (text) => assert.not.match(text, 'settled'));
 });

@@ -126,7 +126,7 @@ test('protocols are ranked for each table and each upload apart', async () => {
   ]) {
     const { stdout } = await run(`${compare} ${flags}`, more);
     assert.is(new Set(stdout.match(headings)).size, 2, stdout);
-    assert.is(stdout.match(/^rank /gm).length, 2, stdout);
+    assert.is(stdout.match(/^protocol /gm).length, 2, stdout);
   }
 });
 

@@ -60,7 +60,7 @@ withFiles('plays the largest part as a file with only this part, and says so', a
     part.rows.map((row) => ({ ...row, id: whole.row.id, left_out_nodes: '5' })),
   );
   assert.is.not(whole.row.id, part.row.id);
-  assert.match(whole.stdout, /nodes left out.* 2 +5 /s);
+  assert.match(whole.stdout, /nodes left out\n.*\n.* 5\n/);
   assert.match(
     whole.stdout,
     'Runs on islands used the largest of 3 parts, with 5 of 10 nodes left out.',
@@ -202,7 +202,7 @@ withFiles(
       [await density(''), await density(' --connect largest'), await density(' --connect edges')],
       [8 / 45, 0.5, 10 / 45],
     );
-    assert.match((await run('./islands.txt --with-measures density')).stdout, 'density 0.5.');
+    assert.match((await run('./islands.txt --with-measures density')).stdout, /^islands +0\.5$/m);
   },
 );
 

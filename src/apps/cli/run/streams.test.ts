@@ -21,7 +21,7 @@ const byColumn = (runs, key, value) =>
 
 test('streams are tcp by default, and take a list', async () => {
   const flags = '--protocol flood --item-size 16KiB --items 2';
-  const { runs, stdout } = await run(flags);
+  const { runs, stdout } = await run(`${flags} --explain`);
   assert.equal(byColumn(runs, 'streams', 'mean_ms'), { tcp: 150 });
   assert.match(stdout, 'streams tcp');
   const listed = await run(`${flags} --streams quic,retransmitted`);
@@ -61,7 +61,7 @@ test('a burst overflows the 32 frames that wait behind the one being written', a
 test('the fix for a backlog in congestion windows works', async () => {
   const flags = '--protocol flood --item-size 1MB --loss 0.05';
   const { stdout } = await run(flags);
-  const [, fix] = /To fix this, let it drain with (.+)\.$/m.exec(stdout);
+  const [, fix] = /to fix this, let it drain with (.+)\.$/m.exec(stdout);
   const { runs } = await run(`${flags} ${fix}`);
   assert.equal([runs[0].delivered, runs[0].backlog_bytes], [1, 0]);
 });

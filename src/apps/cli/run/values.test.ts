@@ -118,7 +118,7 @@ test('verifies a simulation whose source was given by name, without its file', (
     async (folder) => {
       const [graph, results] = [join(folder, 'g.graphml'), join(folder, 'r')];
       const run = ['run', graph, '--start', 'source', '--seed', '1', '--results', results];
-      assert.match(await said(...run, '--source', 'fay,ann'), '2 sources (n0,n5)');
+      assert.match(await said(...run, '--source', 'fay,ann'), 'source n0,n5; sources 2');
       await said(...run, '--source', 'n0,fay', '--resume');
       rmSync(graph);
       assert.match(await said('verify', results), /^20 of 20 equal/);

@@ -3,8 +3,8 @@
 import { z } from 'zod';
 import { isList } from '../../../base/schema/index.ts';
 import { AMOUNTS, roundsOf } from '../../../model/faults/fault-spec.ts';
+import { combinationsOf, countCombinations } from '../../../simulation/plan/combinations.ts';
 import { MOST_VALUES, rangeOf } from '../flags/flags.ts';
-import { combinationsOf, countCombinations } from '../run/combinations.ts';
 
 type Values<T> = z.ZodType<readonly T[], unknown>;
 

@@ -17,7 +17,7 @@ import { printComparison } from '../compare/print.ts';
 import { answer, checkAnswerable, checkQuestion, type QuestionFlags } from '../compare/question.ts';
 import { checkWritten, type WrittenFlags, writeAsked } from '../compare/written.ts';
 import { DEFAULT_RESULTS } from '../flags/flags.ts';
-import { measureGraphs, measureMeanings, measureTables } from '../run/measured-graphs.ts';
+import { measureGraphs, measuresAnswer } from '../run/measured-graphs.ts';
 import { type PlayRequest, playAsked } from '../run/play.ts';
 import { processesOf, type WhereFlags } from '../run.ts';
 import { notice } from '../terminal/print.ts';
@@ -199,20 +199,16 @@ async function printStudy(
   { baseline, measures, storage }: Asked,
   flags: StudyFlags,
 ): Promise<Comparison> {
-  const { format, explain, jobs } = flags;
+  const { format, jobs } = flags;
   const samples = simulations.flatMap(samplesPlayed);
   const comparison = await answer(samples, { ...flags, baseline }, [storage]);
-  printComparison(comparison, flags);
-  if (measures.length === 0) return comparison;
-  if (format === 'table') {
-    const plans = simulations.map(({ plan }) => plan);
-    const measured = await measureGraphs(plans, measures, { jobs, notice });
-    const width = process.stdout.columns ?? Number.POSITIVE_INFINITY;
-    const texts = [
-      ...measureTables(measured, width),
-      ...(explain ? measureMeanings(measured) : []),
-    ];
-    console.log(`\n${texts.join('\n\n')}`);
-  } else notice('the measures of graphs are printed only with --format table');
+  const plans = simulations.map(({ plan }) => plan);
+  const isMeasured = measures.length > 0 && format === 'table';
+  const further = isMeasured
+    ? [measuresAnswer(await measureGraphs(plans, measures, { jobs, notice }))]
+    : [];
+  printComparison(comparison, flags, undefined, further);
+  if (measures.length > 0 && !isMeasured)
+    notice('the measures of graphs are printed only with --format table');
   return comparison;
 }

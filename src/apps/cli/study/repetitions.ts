@@ -59,13 +59,9 @@ export function untilText(until: Accuracy, repetitions: number, comparison: Comp
   const compared = others.filter(({ contrast }) => contrast !== null).length;
   const plain = new Set(tablesIn(comparison).flatMap((table) => plainOutcome(table) ?? []));
   if (compared === 0 && plain.size === 0) {
-    const [{ conditions, main }] = comparison.graphs;
-    const [alone, lacking] = conditions.isTimed
-      ? [
-          'nothing is compared under the same conditions',
-          `runs have no ${main?.ranked ?? 'mean time'} above 0`,
-        ]
-      : ['there is only one algorithm', 'runs did not converge'];
+    const alone = 'nothing is compared under the same conditions';
+    const { rankedBy } = comparison.graphs[0];
+    const lacking = `runs ${OUTCOME[rankedBy].missing?.reason}, or have a mean of 0`;
     const disputed = tablesIn(comparison)
       .flatMap(({ rows }) => rows)
       .find((row) => row.objection);
@@ -93,7 +89,7 @@ function tablesIn(comparison: Comparison): Comparison['graphs'] {
 
 /** Returns the outcome that a table is ranked by, if it is no time, so that there are no speed-ups. */
 function plainOutcome({ main }: ComparedGraph) {
-  return main && OUTCOME[main.ranked].unit !== 'ms' ? main.ranked : null;
+  return main && OUTCOME[main.ranked].dimension !== 'time' ? main.ranked : null;
 }
 
 function percent(share: number): string {

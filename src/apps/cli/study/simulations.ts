@@ -11,6 +11,7 @@ import type { GraphSource } from '../../../graph/index.ts';
 import { readNodeTables } from '../../../graph/node-data/read-node-table.ts';
 import { namesWhere } from '../../../model/settings.ts';
 import type { Strategies } from '../../../model/strategies/index.ts';
+import { LISTED, planCombinations } from '../../../simulation/plan/combinations.ts';
 import {
   type Overrides,
   type PlannedSimulation,
@@ -22,7 +23,6 @@ import { readLatencyTables } from '../../../simulation/plan/latency/read-table.t
 import { parameterNames } from '../../../simulation/plan/model/executions-of.ts';
 import { checkAnswerable, checkQuestion, type QuestionFlags } from '../compare/question.ts';
 import { listFlag } from '../flags/flags.ts';
-import { LISTED, planCombinations } from '../run/combinations.ts';
 import { fileContext, notice, printRead } from '../terminal/print.ts';
 import { graphsOfStudy, pathFrom } from './graphs.ts';
 import {

@@ -26,10 +26,10 @@ import {
   simulationSpec,
   valuesOf,
 } from '../../../model/settings.ts';
+import { LISTED } from '../../../simulation/plan/combinations.ts';
 import { readDocuments } from '../../../simulation/plan/index.ts';
 import { TABLE_FILE } from '../compare/written.ts';
 import { rangeOf } from '../flags/flags.ts';
-import { LISTED } from '../run/combinations.ts';
 import { oneOrMore, parseAt, variedOf, withFieldsOf } from './lists.ts';
 
 const { shape } = simulationSpec;

@@ -1,9 +1,6 @@
 import stringWidth from 'string-width';
-import type { TextTable } from '../../../analysis/compare/texts/index.ts';
+import { wrap as wrapLines } from '../../../analysis/answer/format.ts';
 import { visible } from '../../../base/errors/index.ts';
-
-/** The width of a table of membership protocols that does not go to a terminal. They have many columns. */
-export const MEMBERSHIP_WIDTH = 120;
 
 /** Formats a table whose only border is a line below the head. */
 export function plainTable(
@@ -70,17 +67,6 @@ function widthOf(line: string): number {
   return /^[ -~]*$/.test(line) ? line.length : stringWidth(line);
 }
 
-/** Formats a table with its title. */
-export function titledTable({ title, head, rows, isNumber }: TextTable): string {
-  const alignment = isNumber.map((number) => (number ? 'right' : 'left'));
-  return `${title}\n\n${plainTable(head, rows, alignment)}`;
-}
-
-/** Ends tables and their captions with a line on --explain, unless that flag is given. */
-export function withPointer(text: string, explains: boolean): string {
-  return explains ? text : `${text}\n--explain defines the columns.`;
-}
-
 /** Returns whether no line of a table is longer than `width` characters. */
 export function fits(table: string, width: number): boolean {
   return table.split('\n').every((line) => line.length <= width);
@@ -88,11 +74,5 @@ export function fits(table: string, width: number): boolean {
 
 /** Breaks a line between words into lines of at most `width` characters. Longer words stay whole. */
 export function wrap(line: string, width: number): string {
-  const lines = [''];
-  for (const word of line.split(' ')) {
-    const longer = lines.at(-1) === '' ? word : `${lines.at(-1)} ${word}`;
-    if (longer.length <= width || lines.at(-1) === '') lines[lines.length - 1] = longer;
-    else lines.push(word);
-  }
-  return lines.join('\n');
+  return wrapLines(line, width).join('\n');
 }

@@ -21,7 +21,9 @@ const inTime = (fields = {}): Titled => ({ algorithm: 'default', fields: { ...TI
 const texts = (...all: Titled[]) => titlesOf(all).map((title) => titleText(title));
 
 test('a simulation alone names its faults and unusual settings', () => {
-  const [title] = titlesOf([inRounds({ faults: 'loss 0.07', protocol: 'push', fan_out: '2' })]);
+  const [title] = titlesOf([
+    inRounds({ faults: 'loss 0.07', protocol: 'push', fan_out: '2' }, { faults: ['7 % loss'] }),
+  ]);
   assert.is(titleText(title, 'karate'), 'Default strategy on karate · push · 7 % loss · fan-out 2');
   assert.equal(texts(inRounds()), ['Default strategy']);
 });
@@ -41,7 +43,10 @@ test('titles name what differs, but not the parameters that another strategy lac
 });
 
 test('rows of a comparison omit what all share, and name usual values', () => {
-  const rows = [inRounds({ protocol: 'push' }), inRounds({ protocol: 'push', faults: 'loss 0.1' })];
+  const rows = [
+    inRounds({ protocol: 'push' }),
+    inRounds({ protocol: 'push', faults: 'loss 0.1' }, { faults: ['10 % loss'] }),
+  ];
   assert.equal(
     contrastsOf(rows).map(({ details }) => details),
     [['no faults'], ['10 % loss']],
@@ -75,21 +80,6 @@ test('in time, the protocol is the subject, and what follows from a field is lef
   assert.equal(texts(inTime(), { algorithm: 'default', fields: flood }), [
     'Gossipsub · latency 50 ms',
     'Flood · upload 20 Mbit/s · latency 10 ms to 1.5 s',
-  ]);
-});
-
-test('faults read as words, and lose nothing', () => {
-  const faults = [
-    'crash (share 0.1, at 2)',
-    'crash (count 1, at 10s, recover 5s, amnesia true)',
-    'churn (session (mean 50, distribution exponential), pause (mean 5, distribution pareto, shape 2))',
-    'partition (nodes 3 4, from 1, until 4, oneWay true)',
-  ];
-  assert.equal(fieldTexts('faults', faults.join(', ')), [
-    'crash of 10 % in round 2',
-    'crash of 1 node at 10 s for 5 s with amnesia',
-    'churn (up 50 rounds, down 5 rounds, distribution pareto, shape 2)',
-    'partition of nodes 3 4 from round 1 until round 4 one way',
   ]);
 });
 

@@ -1,11 +1,12 @@
 /** Titles of simulations for people, in rounds and in time. Commands and details have the exact names and seeds. */
 
 import type { Simulation } from '../../../base/gen/gossip/v1/simulation_pb.ts';
+import { SETTING_DEFAULTS } from '../../../model/setting-defaults.gen.ts';
 import { count, counted } from './format.ts';
 
 /** What a title is made of. Simulations have all of it. */
 export type Titled = Pick<Simulation, 'algorithm' | 'fields'> &
-  Partial<Pick<Simulation, 'graphs' | 'seed' | 'name' | 'folder'>>;
+  Partial<Pick<Simulation, 'graphs' | 'seed' | 'name' | 'folder' | 'faults'>>;
 
 /** A title in parts, which `titleText` joins. */
 export interface Title {
@@ -18,26 +19,26 @@ export interface Title {
 /** The value of a field that a simulation does not have. */
 const NONE = '-';
 
-/** Settings that a title names whenever they have another value than this one, in the order of titles. */
-const USUAL = new Map(
-  Object.entries({
-    protocol: 'push-pull',
-    preset: NONE,
-    faults: NONE,
-    fan_out: '1',
-    interest: NONE,
-    aggregate: 'minimum',
-    schedule: 'ascending',
-    clock_rate: '1',
-    sources: '1',
-    until: NONE,
-    jitter_ms: '0',
-    upload_mbit: NONE,
-    upload: NONE,
-    node_table: NONE,
-    uplink: 'fair',
-    live: NONE,
-  }),
+/** Settings that a title names whenever they do not have their default, in the order of titles. */
+const NAMED = new Map(
+  [
+    'protocol',
+    'preset',
+    'faults',
+    'fan_out',
+    'interest',
+    'aggregate',
+    'schedule',
+    'clock_rate',
+    'sources',
+    'until',
+    'jitter_ms',
+    'upload_mbit',
+    'upload',
+    'node_table',
+    'uplink',
+    'live',
+  ].map((name) => [name, SETTING_DEFAULTS[name] ?? NONE]),
 );
 
 /** Fields that mostly follow from others. A title names them only if nothing else tells it from another. */
@@ -50,7 +51,7 @@ const MINOR =
  */
 export function titlesOf(all: readonly Titled[]): Title[] {
   return titles(all, (name, value) =>
-    USUAL.has(name) ? value !== USUAL.get(name) && value !== NONE : undefined,
+    NAMED.has(name) ? value !== NAMED.get(name) && value !== NONE : undefined,
   );
 }
 
@@ -70,7 +71,7 @@ function titles(
   isSaid: (name: string, value: string) => boolean | undefined,
 ): Title[] {
   const names = [
-    ...new Set([...USUAL.keys(), ...all.flatMap(({ fields }) => Object.keys(fields))]),
+    ...new Set([...NAMED.keys(), ...all.flatMap(({ fields }) => Object.keys(fields))]),
   ];
   const main = names.filter((name) => !MINOR.test(name));
   const differing = new Set(main.filter((name) => differs(all, name)));
@@ -81,11 +82,13 @@ function titles(
     const said = main.filter((name) => {
       const value = valueIn(one, name);
       if (name === 'protocol' && isTimedProtocol(one)) return false;
-      if (value === NONE && !USUAL.has(name)) return false;
+      if (value === NONE && !NAMED.has(name)) return false;
       const apart = own.get(subject)!;
       return isSaid(name, value) ?? apart.get(name) ?? differing.has(name);
     });
-    return { one, subject, details: said.flatMap((name) => fieldTexts(name, valueIn(one, name))) };
+    const textsOf = (name: string) =>
+      name === 'faults' && one.faults?.length ? one.faults : fieldTexts(name, valueIn(one, name));
+    return { one, subject, details: said.flatMap(textsOf) };
   });
   const seeds = seedTexts(all.map(({ seed }) => seed));
   const lastResorts: ((one: Titled) => string)[] = [
@@ -109,7 +112,7 @@ function titles(
 /** Checks whether a field has several values. That another strategy lacks a parameter is no difference. */
 function differs(all: readonly Titled[], name: string): boolean {
   const values = new Set(all.map((one) => valueIn(one, name)));
-  if (!USUAL.has(name)) values.delete(NONE);
+  if (!NAMED.has(name)) values.delete(NONE);
   return values.size > 1;
 }
 
@@ -123,7 +126,7 @@ function differingIn(kin: readonly Titled[], names: readonly string[]): Map<stri
   const apart = names.filter((name) => ways(name) > 1);
   return new Map(
     apart.map((name) => {
-      const isParameter = !USUAL.has(name) && !WORDS.has(name) && !name.includes('_');
+      const isParameter = !NAMED.has(name) && !WORDS.has(name) && !name.includes('_');
       const causes = isParameter ? ['preset', name.replace(/[A-Z].*/, '')] : [];
       if (name === 'source') causes.push('start');
       const follows = causes.some((cause) => cause !== name && ways(cause) === ways(cause, name));
@@ -133,7 +136,7 @@ function differingIn(kin: readonly Titled[], names: readonly string[]): Map<stri
 }
 
 function valueIn({ fields }: Titled, name: string): string {
-  return Object.hasOwn(fields, name) ? fields[name] : (USUAL.get(name) ?? NONE);
+  return Object.hasOwn(fields, name) ? fields[name] : (NAMED.get(name) ?? NONE);
 }
 
 /** Timed protocols have no turns, so they have no schedule. */
@@ -237,10 +240,9 @@ const UNITS = new Map([
   ['bytes', 'bytes'],
 ]);
 
-/** Returns any field of `Simulation.fields` in words: "upload 20 Mbit/s". Faults have one text each. */
+/** Returns any field of `Simulation.fields` in words: "upload 20 Mbit/s". Faults have texts of their own. */
 export function fieldTexts(name: string, value: string): string[] {
   if (value === NONE) return WITHOUT.has(name) ? [WITHOUT.get(name)!] : [];
-  if (name === 'faults') return partsOf(value).map(faultText);
   if (WORDS.has(name)) return [WORDS.get(name)!(value)];
   if (name.startsWith('graph ')) return [`${name} ${value}`];
   const unit = UNITS.get(name.split('_').at(-1)!);
@@ -260,54 +262,4 @@ export function fieldName(name: string): string {
 /** Separates durations from their units: "50 ms". */
 function spaced(text: string): string {
   return text.replaceAll(/(?<=(?:^| )[\d.]+)(?=(?:us|ms|s|min|h)\b)/g, ' ');
-}
-
-/** Splits a text at the commas outside parentheses. */
-function partsOf(text: string): string[] {
-  const parts = [''];
-  let depth = 0;
-  for (const letter of text) {
-    depth += Number(letter === '(') - Number(letter === ')');
-    if (letter === ',' && depth === 0) parts.push('');
-    else parts[parts.length - 1] += letter;
-  }
-  return parts.map((part) => part.trim());
-}
-
-const percent = (share: string) => `${Number((100 * Number(share)).toPrecision(10))} %`;
-const length = (text: string) => (/^[\d.]+$/.test(text) ? counted(Number(text), 'round') : text);
-
-/** How the fields of a fault read. Others stay as they are. */
-const OF_FAULTS: readonly [RegExp, (...groups: string[]) => string][] = [
-  [/^share (.*)/, (share) => `of ${percent(share)}`],
-  [/^count (.*)/, (nodes) => `of ${counted(Number(nodes), 'node')}`],
-  [/^nodes (\S*)$/, (node) => `of node ${node}`],
-  [/^(nodes|community) (.*)/, (what, names) => `of ${what} ${names}`],
-  [/^at (\d+)$/, (round) => `in round ${round}`],
-  [/^(from|until) (\d+)$/, (end, round) => `${end} round ${round}`],
-  [/^rate (.*)/, (rate) => `at a rate of ${percent(rate)}`],
-  [/^recover (.*)/, (mean) => `for ${length(mean)}`],
-  [/^(?:length|delay) (.*)/, (time) => `for ${time}`],
-  [
-    /^(session|pause) \(mean ([^,]*)(?:, distribution exponential)?(.*)\)/,
-    (what, mean, more) => `(${what === 'session' ? 'up' : 'down'} ${length(mean)}${more})`,
-  ],
-  [/^amnesia true/, () => 'with amnesia'],
-  [/^oneWay true/, () => 'one way'],
-  [/^where (.*)/, (selection) => `with ${selection}`],
-  [/^peers (.*)/, (selection) => `toward ${selection}`],
-  [/^(inbound|datagrams) true/, (kind) => `only ${kind}`],
-];
-
-/** Turns "crash (share 0.1, at 2)" into "crash of 10 % in round 2". */
-function faultText(text: string): string {
-  const [, loss] = /^loss (.*)/.exec(text) ?? [];
-  if (loss !== undefined) return `${percent(loss)} loss`;
-  const [, kind, fields] = /^(\w+) \((.*)\)$/s.exec(text) ?? [];
-  if (kind === undefined) return text;
-  const words = partsOf(fields).map((part) => {
-    const [pattern, say] = OF_FAULTS.find(([one]) => one.test(part)) ?? [];
-    return say?.(...pattern!.exec(part)!.slice(1)) ?? part;
-  });
-  return spaced([kind === 'slow' ? 'delay' : kind, ...words].join(' ').replace(') (', ', '));
 }

@@ -23,6 +23,7 @@ import {
 import type { LoadedStrategy, Parameters } from '../../../model/strategies/index.ts';
 import {
   DEFAULT_ITEM_BYTES,
+  DEFAULT_PERIODS,
   hasWindow,
   LARGEST_LIVE_MESSAGE,
   type Latency,
@@ -45,8 +46,6 @@ interface Planned {
 /** The latency of a broadcast protocol that is given none, unless it is played live. */
 export const DEFAULT_LATENCY = '50ms';
 const DEFAULT_ITEM_SIZE = amountText(DEFAULT_ITEM_BYTES, 'size');
-/** By default, exchanges go on for at most this many periods after the latest fault. */
-const MOST_PERIODS = 1000;
 /** In bytes. It leaves room for what a protocol adds to an item. */
 const LARGEST_LIVE_ITEM = LARGEST_LIVE_MESSAGE - 1024;
 
@@ -216,7 +215,7 @@ function ofExchanges(spec: SimulationSpec): Partial<SimulationSpec> {
       `schedule ${schedule} has no meaning in time: remove it for a turn in every period, or choose exponential waits (--schedule asynchronous)`,
     );
   }
-  const limit = Math.min(LONGEST_TIME, latestFault(spec) + MOST_PERIODS * microseconds(period));
+  const limit = Math.min(LONGEST_TIME, latestFault(spec) + DEFAULT_PERIODS * microseconds(period));
   const hasSource = (spec.source ?? spec.sources) !== undefined;
   return {
     ...{ latency, period, warmUp, duration: spec.duration ?? durationText(limit) },

@@ -1,13 +1,9 @@
 import { Code } from '@connectrpc/connect';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import {
-  compare,
-  type Sample,
-  samplesOf,
-  summaryRows,
-} from '../../../../analysis/compare/index.ts';
-import { answerOf, problemsOf } from '../../../../analysis/compare/texts/index.ts';
+import { conclusionsOf, warningsOf } from '../../../../analysis/compare/answer.fixture.ts';
+import { compare, type Sample, samplesOf } from '../../../../analysis/compare/index.ts';
+import { summaryRows } from '../../../../analysis/compare/summary-rows.ts';
 import { findSimulations, readRows } from '../../../../analysis/results/index.ts';
 import {
   memoryStorage,
@@ -91,8 +87,8 @@ test('the answer, ranks and probabilities are those of gossip compare', () =>
     const comparison = compare(samples);
     const contestants = samples.map(({ folder }) => ({ folder, graph: 'karate' }));
     const told = await reader(storage).compareSimulations({ contestants });
-    assert.equal(told.answer, answerOf(comparison));
-    assert.equal(told.problems, problemsOf(comparison));
+    assert.equal(told.answer, conclusionsOf(comparison));
+    assert.equal(told.problems, warningsOf(comparison));
     for (const [index, row] of comparison.graphs[0].rows.entries()) {
       const { ranks, speedUp, knows } = told.contestants.find(({ place }) => place === index + 1)!;
       assert.equal([ranks!.first, ranks!.last], [row.ranks!.first, row.ranks!.last]);

@@ -17,6 +17,7 @@ import type {
 import { quantile } from '../../../../base/statistics/index.ts';
 import type { Knowledge } from '../../../../model/strategies/index.ts';
 import type { PartialRunRow } from '../../../../simulation/storage/index.ts';
+import { faultTexts } from './fault-texts.ts';
 import { type FindSimulation, refuseGraph } from './find.ts';
 import { fieldsMessage, summaryMessage, wellFormed } from './messages.ts';
 import { invalid, missing, tooLarge } from './refusals.ts';
@@ -157,6 +158,7 @@ function aloneMessage({ simulation, graph, sample }: Entered) {
     quartiles: rounds.every(Number.isFinite) ? QUARTILES.map((q) => quantile(rounds, q)) : [],
     furtherRuns: sample.conditions.furtherRuns,
     fields: fieldsMessage(simulation, { graph, execution }),
+    faults: faultTexts(simulation.manifest?.spec.faults),
     knows: sample.knows ?? '',
   };
 }

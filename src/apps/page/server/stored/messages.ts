@@ -9,6 +9,7 @@ import type {
 import { AGGREGATE_CODES, SCHEDULE_CODES } from '../../../../cluster/host/converters/index.ts';
 import type { PartialRunRow } from '../../../../simulation/storage/index.ts';
 import { outcomeFields } from '../../run-outcomes.ts';
+import { faultTexts } from './fault-texts.ts';
 
 /** The only values that the published system supports. */
 const PUBLISHED = { aggregate: 'minimum', schedule: 'ascending' };
@@ -33,6 +34,7 @@ export function simulationMessage(
     aggregate: AGGREGATE_CODES[aggregate as keyof typeof AGGREGATE_CODES],
     schedule: SCHEDULE_CODES[schedule as keyof typeof SCHEDULE_CODES],
     fields: fieldsMessage(simulation),
+    faults: faultTexts(manifest?.spec.faults),
   };
 }
 

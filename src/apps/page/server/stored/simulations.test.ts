@@ -1,7 +1,7 @@
 import { Code } from '@connectrpc/connect';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { type SummaryRow, summaryRows } from '../../../../analysis/compare/index.ts';
+import { type SummaryRow, summaryRows } from '../../../../analysis/compare/summary-rows.ts';
 import {
   memoryStorage,
   ownObjects,

@@ -2,6 +2,9 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import type { HandlerContext } from '@connectrpc/connect';
 import pLimit from 'p-limit';
+import { wordingOf } from '../../../../analysis/compare/answers/rows.ts';
+import { type Sample, samplesOf } from '../../../../analysis/compare/index.ts';
+import { summarizeSamples } from '../../../../analysis/compare/summarize.ts';
 import type { StoredSimulation } from '../../../../analysis/results/index.ts';
 import { GossipError } from '../../../../base/errors/index.ts';
 import type { Recording } from '../../../../base/gen/gossip/v1/recording_pb.ts';
@@ -41,19 +44,14 @@ export function getTimedSimulation(find: FindSimulation, rowsOf: RowsOf) {
     const manifest = simulation.manifest!;
     const rows = await allOf(rowsOf(simulation, null));
     const groups = Map.groupBy(rows, ({ graph, execution }) => `${execution} ${graph}`);
-    const names = outcomesIn(simulation).map(({ name }) => name);
     const summaries = manifest.graphs.flatMap(({ name: graph, nodes }) =>
       manifest.executions.map((_, index) => {
         const execution = index + 1;
         const runs = groups.get(`${execution} ${graph}`) ?? [];
-        const means = names.map((name): [string, number] => [
-          name,
-          runs.reduce((sum, row) => sum + (cellOf(row, name) ?? Number.NaN), 0) / runs.length,
-        ]);
         return {
           ...{ graph: wellFormed(graph), execution, nodes: uint32(nodes), runs: runs.length },
           fields: fieldsMessage(simulation, { graph, execution }),
-          outcomes: Object.fromEntries(means.filter(([, mean]) => !Number.isNaN(mean))),
+          ...(runs.length > 0 && estimatesMessage(samplesOf(simulation, null, runs)[0])),
         };
       }),
     );
@@ -62,6 +60,17 @@ export function getTimedSimulation(find: FindSimulation, rowsOf: RowsOf) {
       repetitions: uint32(manifest.spec.repetitions),
       isLive: timedKindOf(manifest)!.isLive,
     };
+  };
+}
+
+/** Returns the means of a sample, and its row in the table of `gossip run`. */
+function estimatesMessage(sample: Sample) {
+  const row = { ...sample, ...summarizeSamples([sample]) };
+  const means = Object.entries(row.outcomes ?? {}).filter(([, { mean }]) => mean !== null);
+  const columns = wordingOf(row).columns([row]);
+  return {
+    outcomes: Object.fromEntries(means.map(([name, { mean }]) => [name, mean!])),
+    cells: Object.fromEntries(columns.map(({ id, cell }) => [id, cell(row).text])),
   };
 }
 

@@ -1,6 +1,5 @@
 import { inWords } from '../simulation-titles.ts';
 import './answer.css';
-import { leadOf } from './lead.ts';
 
 /** Longer statements, in characters, are set in smaller letters. */
 const LONG = 40;
@@ -29,15 +28,11 @@ export function Answer({
   );
 }
 
-/**
- * A sentence of `gossip compare` with its main statement in large letters.
- */
+/** The first sentence of an answer, in large letters. */
 export function AnswerLine({ text }: { text: string }) {
-  const [lead, rest] = leadOf(text);
   return (
     <p class="answer-line">
-      <b class={lead.length > LONG ? 'answer-text long' : 'answer-text'}>{lead}</b>{' '}
-      {rest !== '' && <span>{rest}</span>}
+      <b class={text.length > LONG ? 'answer-text long' : 'answer-text'}>{inWords(text)}</b>
     </p>
   );
 }

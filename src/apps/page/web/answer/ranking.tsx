@@ -1,4 +1,4 @@
-import { ALIKE, isAlike } from '../../../../analysis/compare/texts/numbers.ts';
+import { ALIKE, isAlike } from '../../../../analysis/answer/format.ts';
 import type { Compared, Summary } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { formatNumber, ticks } from '../charts/axis.ts';
 import { decimal } from '../format.ts';

@@ -1,4 +1,4 @@
-import { withInterval } from '../../../../analysis/compare/texts/numbers.ts';
+import { formatValue, PLAIN } from '../../../../analysis/answer/format.ts';
 import { formatNumber, ticks } from './axis.ts';
 import { type Dot, type Dots, heapDots, type RunRounds } from './dots.ts';
 import { csv } from './download.ts';
@@ -199,7 +199,7 @@ export function distributionTable(rows: readonly DistributionRow[]): string[][] 
 
 /** Formats a mean with its interval like the command line. */
 function meanText({ mean, interval }: DistributionRow): string {
-  return mean === null ? '' : withInterval(mean, interval);
+  return mean === null ? '' : formatValue(mean, PLAIN, interval);
 }
 
 /** Returns the runs as CSV, one record per run. */

@@ -5,7 +5,7 @@ import {
   type Sample,
   trendMessage,
 } from '../../../../analysis/compare/message.ts';
-import { columnName } from '../../../../analysis/compare/trend/statistic.ts';
+import { columnName } from '../../../../analysis/compare/statistic.ts';
 import { GossipError } from '../../../../base/errors/index.ts';
 import {
   ComparedSchema,

@@ -2,8 +2,8 @@ import { Code } from '@connectrpc/connect';
 import { parseHTML } from 'linkedom';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { conclusionsOf, tablesOf } from '../../../../../analysis/compare/answer.fixture.ts';
 import { compare, samplesPlayed } from '../../../../../analysis/compare/index.ts';
-import { answerOf, tablesOf } from '../../../../../analysis/compare/texts/index.ts';
 import { memoryStorage, ownObjects } from '../../../../../analysis/results/storage.fixture.ts';
 import { graphFromEdges } from '../../../../../graph/index.ts';
 import type { Storage } from '../../../../../simulation/storage/index.ts';
@@ -33,8 +33,8 @@ test('a trend has the defaults, answer and table of gossip compare, and its repo
     const told = await client.getTrend({ contestants: [...contestants, contestants[0]] });
     const expected = compare(samples, { outcome: 'rounds' });
     assert.equal([told.question!.outcome, told.question!.by], ['rounds', 'loss']);
-    assert.equal(told.answer, answerOf(expected));
-    assert.match(told.answer[1], 'least');
+    assert.equal(told.answer, conclusionsOf(expected));
+    assert.match(told.answer.at(-1), 'least');
     assert.equal(
       told.table!.rows.map(({ cells }) => cells),
       tablesOf(expected)[0].rows,
@@ -53,7 +53,10 @@ test('a trend has the defaults, answer and table of gossip compare, and its repo
 
     const question = { outcome: 'messages:p90', by: 'fanOut', panels: ['protocol'] };
     const other = await client.getTrend({ contestants, question, withoutFigure: true });
-    assert.equal([other.answer, other.figure], [answerOf(compare(samples, question)), undefined]);
+    assert.equal(
+      [other.answer, other.figure],
+      [conclusionsOf(compare(samples, question)), undefined],
+    );
     const { document } = parseHTML((await client.getReport({ contestants, question })).html);
     assert.match(document.querySelector('.answer')!.textContent!, '90 % quantile of messages');
     assert.is(
@@ -64,7 +67,7 @@ test('a trend has the defaults, answer and table of gossip compare, and its repo
     // The answer of a ranking describes its rows, even if a fault varies.
     const few = contestants.slice(0, 2).map(({ folder }) => ({ folder, graph: 'karate' }));
     const ranking = await client.compareSimulations({ contestants: few });
-    assert.match(ranking.answer[0], /^On karate/);
+    assert.match(ranking.answer[1], /^On karate/);
     assert.match(ranking.caption.join(' '), 'rounds: mean number of rounds');
     const { html } = await client.getReport({ contestants: few, question: { by: 'loss' } });
     assert.match(

@@ -1,16 +1,21 @@
-import { notationOf, percentText } from '../../../../../analysis/compare/texts/amounts.ts';
+import {
+  capitalized,
+  formatValue,
+  notationOf,
+  percentText,
+} from '../../../../../analysis/answer/format.ts';
+import { meanOf } from '../../../../../analysis/compare/statistic.ts';
+import { OUTCOME } from '../../../../../simulation/record/outcomes.ts';
 import { ticks } from '../../charts/axis.ts';
 import {
-  amount,
   type Chart,
   completeShare,
   type Estimate,
   estimate,
-  estimateText,
   type Measure,
   objectionTo,
 } from './measures.ts';
-import { capital, type Played } from './words.ts';
+import type { Played } from './words.ts';
 import './bars.css';
 
 /** A bar from 0 for each outcome of a chart and each side, with its 95 % interval and its numbers. */
@@ -18,14 +23,11 @@ export function Bars({ chart, played }: { chart: Chart; played: readonly Played[
   const lines = chart.measures.flatMap((measure) =>
     played.map((side, at) => ({ measure, side, at, found: estimate(side.rows, measure) })),
   );
-  const most = Math.max(...lines.map(({ found }) => found?.interval?.high ?? found?.mean ?? 0));
+  const most = Math.max(...lines.map(({ found }) => found?.interval?.high ?? found?.value ?? 0));
   const place = (value: number) => `${(100 * Math.max(0, value)) / (most || 1)}%`;
   const marks = ticks(0, most, 3);
   const last = marks.at(-1)!;
-  const { digits, symbol } = notationOf(last, chart.measures[0].unit) ?? {
-    digits: String,
-    symbol: '',
-  };
+  const { digits, symbol } = notationOf(last, chart.measures[0]);
   return (
     <table class="bars">
       <caption>{chart.title}</caption>
@@ -36,9 +38,9 @@ export function Bars({ chart, played }: { chart: Chart; played: readonly Played[
             data-outcome={measure.name}
             style={{ color: `var(--series-${at + 1})` }}
           >
-            <th scope="row">{capital(measure.label ?? side.label)}</th>
+            <th scope="row">{capitalized(measure.caption ?? side.label)}</th>
             <td class="bar">
-              {found !== null && <span class="length" style={{ width: place(found.mean) }} />}
+              {found !== null && <span class="length" style={{ width: place(found.value) }} />}
               {found?.interval && (
                 <span
                   class="spread"
@@ -61,7 +63,7 @@ export function Bars({ chart, played }: { chart: Chart; played: readonly Played[
             <div aria-hidden="true">
               {marks.map((tick) => (
                 <span key={tick} style={{ left: place(tick) }}>
-                  {Number(digits(tick))}
+                  {Number(digits(tick).replaceAll(',', ''))}
                   {tick === last && tick > 0 && symbol}
                 </span>
               ))}
@@ -77,7 +79,9 @@ export function Bars({ chart, played }: { chart: Chart; played: readonly Played[
 function numberText({ rows }: Played, measure: Measure, found: Estimate | null): string {
   if (found === null) return '–';
   const isLowerBound = objectionTo(rows, measure)?.reason === 'cut-short';
-  return isLowerBound ? `≥${amount(found.mean, measure)}` : estimateText(found, measure);
+  return isLowerBound
+    ? `≥${formatValue(found.value, measure)}`
+    : formatValue(found.value, measure, found.interval);
 }
 
 /** Says what a number leaves out. */
@@ -85,7 +89,7 @@ function caveatOf({ rows }: Played, { unit }: Measure, found: Estimate | null): 
   if (rows.length === 0) return '';
   const share = completeShare(rows);
   if (rows[0].delivered !== undefined && share < 1) {
-    const isLowerBound = objectionTo(rows, { name: 'delivered', unit: 'share of pairs' }) !== null;
+    const isLowerBound = objectionTo(rows, meanOf(OUTCOME.delivered)) !== null;
     return `${isLowerBound ? '≥' : ''}${percentText(share)} delivered`;
   }
   const runs = found?.runs ?? 0;

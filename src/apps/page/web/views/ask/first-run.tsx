@@ -1,10 +1,11 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { capitalized } from '../../../../../analysis/answer/format.ts';
 import type { Recording } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
 import { microseconds } from '../../../../../base/schema/units.ts';
 import { useWork } from '../../work/use-work.ts';
 import { TimedFigure } from '../time/figure.tsx';
 import type { TimedRequest } from './play-timed.ts';
-import { capital, type Played } from './words.ts';
+import type { Played } from './words.ts';
 
 /** For how long a picture goes on after all know of a crash, in milliseconds. */
 const AFTER_CRASH = 3000;
@@ -15,7 +16,7 @@ export function FirstRun({ start, played }: { start: () => Worker; played: reado
   const all = useWork<Recording>(start, requests);
   const problem = all.find((one) => one.problem !== undefined)?.problem;
   const sides = all.flatMap(({ found }, at) =>
-    found ? { label: capital(played[at].label), recording: found } : [],
+    found ? { label: capitalized(played[at].label), recording: found } : [],
   );
   // Below a long answer, the picture would be over before anyone sees it. So it begins anew when it comes into sight.
   const [isSeen, setSeen] = useState(false);

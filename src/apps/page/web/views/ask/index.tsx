@@ -1,4 +1,5 @@
 import { useState } from 'preact/hooks';
+import { capitalized } from '../../../../../analysis/answer/format.ts';
 import { copyText } from '../../copy.ts';
 import { goTo, linkWith, type PageView, placeLink, useInUrl } from '../../place.ts';
 import { useTitle } from '../../title.ts';
@@ -11,7 +12,7 @@ import { FirstRun } from './first-run.tsx';
 import { QUESTIONS, trialOf } from './questions.ts';
 import { TITLES } from './titles.ts';
 import { useAnswer } from './use-answer.ts';
-import { capital, type Played } from './words.ts';
+import type { Played } from './words.ts';
 import './ask.css';
 
 type Name = keyof typeof QUESTIONS;
@@ -129,7 +130,7 @@ function Watch({ played, params }: { played: readonly Played[]; params: URLSearc
             >
               {played.map(({ label, options: { protocol } }) => (
                 <option key={protocol} value={protocol}>
-                  {capital(label)}
+                  {capitalized(label)}
                 </option>
               ))}
             </select>

@@ -1,45 +1,36 @@
 /** The outcomes that questions show, summarized and written as `gossip run` does. */
 
+import {
+  estimate as estimateRuns,
+  measuredPart,
+} from '../../../../../analysis/compare/estimate.ts';
+import { meanOf, type Statistic } from '../../../../../analysis/compare/statistic.ts';
 import type { Experiment, Objection } from '../../../../../analysis/compare/support/claim.ts';
 import { exceedsUplink } from '../../../../../analysis/compare/support/scope.ts';
 import { findObjection } from '../../../../../analysis/compare/support/support.ts';
-import {
-  measuredText,
-  notationOf,
-  rateDigits,
-  rateText,
-} from '../../../../../analysis/compare/texts/amounts.ts';
-import {
-  type Interval,
-  mean,
-  meanInterval,
-  rateInterval,
-} from '../../../../../base/statistics/index.ts';
+import { type Interval, mean, meanInterval } from '../../../../../base/statistics/index.ts';
+import { OUTCOME } from '../../../../../simulation/record/outcomes.ts';
 import type { TimedRow } from '../../../../library/simulation.ts';
 
-/** An outcome of runs in time. */
-export interface Measure {
-  /** The column of rows. */
-  readonly name: string;
-  readonly unit: 'ms' | 'bytes' | 'bytes per second' | 'per node and hour';
-}
+/** An outcome of timed runs, with its summary. */
+export type Measure = Statistic;
 
 /** The outcomes that answers name. */
 export const MEASURES = {
-  reach: { name: 'p99_ms', unit: 'ms' },
-  perItem: { name: 'bytes_per_item', unit: 'bytes' },
-  suspected: { name: 'first_suspect_ms', unit: 'ms' },
-  firstDead: { name: 'first_dead_ms', unit: 'ms' },
-  allDead: { name: 'all_dead_ms', unit: 'ms' },
-  suspicions: { name: 'false_suspicions', unit: 'per node and hour' },
-  deaths: { name: 'false_deaths', unit: 'per node and hour' },
-  perSecond: { name: 'bytes_per_s', unit: 'bytes per second' },
-} as const satisfies Record<string, Measure>;
+  reach: meanOf(OUTCOME.p99_ms),
+  perItem: meanOf(OUTCOME.bytes_per_item),
+  suspected: meanOf(OUTCOME.first_suspect_ms),
+  firstDead: meanOf(OUTCOME.first_dead_ms),
+  allDead: meanOf(OUTCOME.all_dead_ms),
+  suspicions: meanOf(OUTCOME.false_suspicions),
+  deaths: meanOf(OUTCOME.false_deaths),
+  perSecond: meanOf(OUTCOME.bytes_per_s),
+} as const;
 
 /** Bars on one axis: an outcome of each side, or several outcomes, with labels, of a single side. */
 export interface Chart {
   readonly title: string;
-  readonly measures: readonly (Measure & { readonly label?: string })[];
+  readonly measures: readonly (Measure & { readonly caption?: string })[];
 }
 
 /** How long an item takes, and what it costs. */
@@ -53,16 +44,16 @@ export const CRASH_CHARTS: readonly Chart[] = [
   {
     title: 'Time from the crash until',
     measures: [
-      { ...MEASURES.suspected, label: 'one suspects it' },
-      { ...MEASURES.firstDead, label: 'one marks it failed' },
-      { ...MEASURES.allDead, label: 'all know' },
+      { ...MEASURES.suspected, caption: 'one suspects it' },
+      { ...MEASURES.firstDead, caption: 'one marks it failed' },
+      { ...MEASURES.allDead, caption: 'all know' },
     ],
   },
   {
     title: 'False alarms per node and hour',
     measures: [
-      { ...MEASURES.suspicions, label: 'suspected' },
-      { ...MEASURES.deaths, label: 'marked failed' },
+      { ...MEASURES.suspicions, caption: 'suspected' },
+      { ...MEASURES.deaths, caption: 'marked failed' },
     ],
   },
 ];
@@ -77,7 +68,7 @@ export const CRASH_COMPARED: readonly Chart[] = [
 
 /** The mean of an outcome over the runs that have it. */
 export interface Estimate {
-  readonly mean: number;
+  readonly value: number;
   /** The 95 % confidence interval; null if there are too few runs. */
   readonly interval: Interval | null;
   readonly runs: number;
@@ -88,60 +79,37 @@ export function known(rows: readonly TimedRow[], name: string): number[] {
   return rows.map((row) => row[name]).filter((value) => typeof value === 'number');
 }
 
-/** Returns null if no run has the outcome. False alarms are all events over all hours. */
-export function estimate(rows: readonly TimedRow[], { name, unit }: Measure): Estimate | null {
-  const values = known(rows, name);
-  const runs = values.length;
-  if (runs === 0) return null;
-  if (unit === 'per node and hour') {
-    const hours = known(rows, 'node_hours');
-    const { rate, low, high } = rateInterval(
-      values.map((value, run) => ({
-        events: Math.round(value * hours[run]),
-        exposure: hours[run],
-      })),
-    );
-    return { mean: rate, interval: { low, high }, runs };
-  }
-  return { mean: mean(values), interval: meanInterval(values), runs };
+/** Returns null if no run has the outcome. */
+export function estimate(rows: readonly TimedRow[], measure: Measure): Estimate | null {
+  if (rows.length === 0) return null;
+  const { value, interval, runs } = measuredPart(estimateRuns([experimentOf(rows)], measure));
+  return value === null ? null : { value, interval, runs };
 }
 
-/** Returns "13.3 s". */
-export function amount(value: number, { unit }: Measure): string {
-  return unit === 'per node and hour' ? rateDigits(value) : measuredText(value, null, unit);
-}
-
-/** Returns "13.3 ±0.8 s", or of false alarms "1.4 (1.2 to 1.7)". */
-export function estimateText({ mean, interval }: Estimate, { unit }: Measure): string {
-  if (unit === 'per node and hour') return rateText(mean, interval);
-  const { digits, symbol } = notationOf(mean, unit)!;
-  return `${digits(mean)}${interval === null ? '' : ` ±${digits(interval.high - mean)}`}${symbol}`;
-}
+const isOfBroadcast = ([first]: readonly TimedRow[]) => first?.backlog_bytes !== undefined;
 
 /** Returns why the runs of a broadcast question do not support a claim about an outcome; null if they do. */
-export function objectionTo(
-  rows: readonly TimedRow[],
-  { name, unit }: { readonly name: string; readonly unit: string },
-): Objection | null {
-  const experiment = experimentOf(rows);
-  return experiment && findObjection([experiment], { outcome: name, unit });
+export function objectionTo(rows: readonly TimedRow[], measure: Measure): Objection | null {
+  return isOfBroadcast(rows) ? findObjection([experimentOf(rows)], measure) : null;
 }
 
 /** Checks whether the items of a broadcast question came faster than some uplink could send them. */
 export function isUnsustainable(rows: readonly TimedRow[]): boolean {
-  const experiment = experimentOf(rows);
-  return experiment !== null && exceedsUplink(experiment);
+  return isOfBroadcast(rows) && exceedsUplink(experimentOf(rows));
 }
 
-/** Returns the runs of a broadcast question as one experiment; null for other runs. */
-function experimentOf(rows: readonly TimedRow[]): Experiment | null {
+/** Returns the runs of one side of a question as an experiment. */
+function experimentOf(rows: readonly TimedRow[]): Experiment {
   const [first] = rows;
-  if (first?.backlog_bytes === undefined) return null;
   return {
     // The library's rows have their settings as columns.
     settings: first as Experiment['settings'],
     conditions: { nodes: Number(first.nodes) },
-    timedKind: { isBroadcast: first.items !== undefined, hasBacklog: true },
+    timedKind: {
+      isBroadcast: first.items !== undefined,
+      ...(isOfBroadcast(rows) && { hasBacklog: true }),
+      ...(first.false_deaths !== undefined && { views: 'full' }),
+    },
     runs: rows,
   };
 }

@@ -1,10 +1,14 @@
 /** What the runs of a question show, in sentences. A difference is claimed only if the runs tell it from chance. */
-import { percentText, rateDigits } from '../../../../../analysis/compare/texts/amounts.ts';
+import {
+  capitalized,
+  formatValue,
+  percentText,
+  rateDigits,
+} from '../../../../../analysis/answer/format.ts';
 import { FEWEST_FOR_INTERVAL } from '../../../../../base/statistics/index.ts';
 import type { TimedRow } from '../../../../library/simulation.ts';
 import { count } from '../../format.ts';
 import {
-  amount,
   clearRatio,
   completeShare,
   estimate,
@@ -30,14 +34,9 @@ const { reach, perItem, suspected, firstDead, allDead, deaths, perSecond } = MEA
 const LIST = new Intl.ListFormat('en');
 const TOO_FEW = 'It takes more runs to compare.';
 
-/** Begins a text with a capital letter. */
-export function capital(text: string): string {
-  return text.charAt(0).toUpperCase() + text.slice(1);
-}
-
 function meanText({ rows }: Played, measure: Measure): string | undefined {
   const found = estimate(rows, measure);
-  return found === null ? undefined : amount(found.mean, measure);
+  return found === null ? undefined : formatValue(found.value, measure);
 }
 
 /** Whether all was delivered, but not all was sent. */
@@ -52,7 +51,7 @@ export function crashWords(played: readonly Played[], change?: string): Words {
   if (change !== undefined) return crashChange(played, change);
   const [side] = played;
   const among = `Among ${count(side.options.nodes)} nodes`;
-  const aDay = 24 * side.options.nodes * estimate(side.rows, deaths)!.mean;
+  const aDay = 24 * side.options.nodes * estimate(side.rows, deaths)!.value;
   const alarms =
     aDay === 0
       ? 'In these runs, no running node was marked failed'
@@ -80,9 +79,9 @@ function crashChange(played: readonly Played[], change: string): Words {
   const isFewer = after.interval!.high < before.interval!.low;
   const alarms = (isMore || isFewer) && `there are ${isMore ? 'more' : 'fewer'} false alarms`;
   const wrongly =
-    before.mean + after.mean === 0
+    before.value + after.value === 0
       ? 'With neither was a running node marked failed.'
-      : `Per node and hour, running nodes were marked failed ${amount(after.mean, deaths)} times instead of ${amount(before.mean, deaths)}${alarms ? '' : ', which may be chance'}.`;
+      : `Per node and hour, running nodes were marked failed ${formatValue(after.value, deaths)} times instead of ${formatValue(before.value, deaths)}${alarms ? '' : ', which may be chance'}.`;
   const bytes = `Each node sends ${instead(played, perSecond)}.`;
   if (!played.every(isComplete)) {
     return {
@@ -115,7 +114,7 @@ export function broadcastWords(played: readonly Played[], change?: string): Word
     side === other || (clearRatio(side.rows, other.rows, measure, pairs) ?? 1) < 1;
   // The headline must also hold for the row that is not ranked.
   const scoped = (holds: (unranked: Played) => boolean, text: string) => ({
-    headline: capital(apart.every(holds) ? text : `apart from push-pull, ${text}`),
+    headline: capitalized(apart.every(holds) ? text : `apart from push-pull, ${text}`),
     details,
   });
   if (complete.length < 2) {
@@ -160,7 +159,7 @@ function sideTexts(played: readonly Played[]): string[] {
       .map((side) =>
         hasBacklog(side)
           ? backlogText(side)
-          : `${capital(side.label)} made ${shareText(side)} of the deliveries before the run ended.`,
+          : `${capitalized(side.label)} made ${shareText(side)} of the deliveries before the run ended.`,
       ),
   ];
 }

@@ -1,9 +1,10 @@
 import { memo } from 'preact/compat';
 import {
+  formatValue,
+  PLAIN,
   probabilityText,
   rankText,
-  withInterval,
-} from '../../../../../analysis/compare/texts/numbers.ts';
+} from '../../../../../analysis/answer/format.ts';
 import { useClient } from '../../calls/client.ts';
 import { CsvButton } from '../../charts/download-button.tsx';
 import { decimal } from '../../format.ts';
@@ -118,7 +119,7 @@ function StatisticsTable({ all, baseline, caption, isMean, params }: AllRunsProp
                   <td class="number">
                     {summary?.mean === undefined
                       ? '–'
-                      : withInterval(summary.mean, summary.interval ?? null)}
+                      : formatValue(summary.mean, PLAIN, summary.interval ?? null)}
                   </td>
                   <td class="number">{summary?.median ?? '–'}</td>
                   {isCompared && (

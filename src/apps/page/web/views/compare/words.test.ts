@@ -53,16 +53,16 @@ test('labels name differing settings also if the algorithms differ, but no unuse
   const lossy = { protocol: 'push', faults: 'loss 0.1', power: '2' };
   const all = [
     contestant({}),
-    contestant({ algorithm: 'b', parameters: 'power=2', fields: lossy }),
+    contestant({ algorithm: 'b', parameters: 'power=2', fields: lossy, faults: ['10 % loss'] }),
   ];
   assert.equal(labelsOf(all), ['Default strategy · push-pull · no faults', 'B · push · 10 % loss']);
 });
 
 test('faults that all executions share are said once', () => {
-  const faults = 'loss 0.1';
+  const faults = ['10 % loss'];
   const all = [
-    contestant({ fields: { faults } }),
-    contestant({ fields: { faults, fan_out: '2' } }),
+    contestant({ fields: { faults: 'loss 0.1' }, faults }),
+    contestant({ fields: { faults: 'loss 0.1', fan_out: '2' }, faults }),
   ];
   assert.equal(sharedOf(all), ['10 % loss']);
 });

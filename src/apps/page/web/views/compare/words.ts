@@ -1,8 +1,4 @@
-import {
-  SAME_RUNS,
-  shareText,
-  withInterval,
-} from '../../../../../analysis/compare/texts/numbers.ts';
+import { formatValue, PLAIN, SAME_RUNS, shareText } from '../../../../../analysis/answer/format.ts';
 import { Aggregate } from '../../../../../base/gen/gossip/v1/host_pb.ts';
 import type {
   Compared,
@@ -21,7 +17,10 @@ import {
   withParameters,
 } from '../../simulation-titles.ts';
 
-type Named = Pick<Compared, 'name' | 'algorithm' | 'parameters' | 'seed' | 'contestant' | 'fields'>;
+type Named = Pick<
+  Compared,
+  'name' | 'algorithm' | 'parameters' | 'seed' | 'contestant' | 'fields' | 'faults'
+>;
 
 /** Returns unique labels: the strategy, and whatever the executions differ in. */
 export function labelsOf(all: readonly Named[]): string[] {
@@ -48,7 +47,7 @@ function titled(one: Named): Titled {
 export function speedUpText({ speedUp, unpaired }: Pick<Compared, 'speedUp' | 'unpaired'>): string {
   if (unpaired !== '') return `not compared: ${unpaired}`;
   if (speedUp === undefined) return '1';
-  return speedUp.sameRuns ? SAME_RUNS : withInterval(speedUp.ratio, speedUp.interval ?? null);
+  return speedUp.sameRuns ? SAME_RUNS : formatValue(speedUp.ratio, PLAIN, speedUp.interval ?? null);
 }
 
 /** Explains the columns that `gossip compare` does not explain, one sentence per column that has values. */

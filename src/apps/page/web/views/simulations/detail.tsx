@@ -1,5 +1,5 @@
 import { lazy, Suspense } from 'preact/compat';
-import { ALIKE, isAlike } from '../../../../../analysis/compare/texts/numbers.ts';
+import { ALIKE, isAlike } from '../../../../../analysis/answer/format.ts';
 import { cutOffText } from '../../../../../simulation/record/outcomes.ts';
 import { useCall } from '../../calls/use-request.ts';
 import { download } from '../../charts/download.ts';

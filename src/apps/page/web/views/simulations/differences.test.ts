@@ -14,7 +14,10 @@ test('says how simulations on the same graph differ, and faults also of one that
     textsOf(
       club({ schedule: 'ascending', start: 'random', factor: '1.5, 3' }),
       club({ schedule: 'synchronous', start: 'random', factor: '1.5, 3', power: '2' }),
-      club({ start: 'source', factor: '1.5', faults: 'loss 0.1' }, 'other'),
+      {
+        ...club({ start: 'source', factor: '1.5', faults: 'loss 0.1' }, 'other'),
+        faults: ['10 % loss'],
+      },
     ),
     ['', 'synchronous schedule · power = 2', '10 % loss'],
   );

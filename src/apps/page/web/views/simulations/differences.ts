@@ -1,4 +1,5 @@
 import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { SETTING_DEFAULTS } from '../../../../../model/setting-defaults.gen.ts';
 import { titlesOf } from '../../simulation-titles.ts';
 
 type WithFields = Pick<Simulation, 'fields'>;
@@ -13,22 +14,22 @@ export const OF_STRATEGIES = [
 ];
 
 /** The values of settings that are no fields of a simulation that has their default. */
-const DEFAULTS: Readonly<Record<string, string>> = {
+const ABSENT: Readonly<Record<string, string>> = {
   faults: 'none',
-  protocol: 'push-pull',
-  fan_out: '1',
+  protocol: SETTING_DEFAULTS.protocol,
+  fan_out: SETTING_DEFAULTS.fan_out,
 };
 
 /**
  * Returns the details of each simulation's title among those on the same graphs, such as "10 % loss · a rumor". Lists show
  * names and seeds anyway, so these omit them.
  */
-export function differences<T extends Pick<Simulation, 'algorithm' | 'graphs' | 'fields'>>(
-  all: readonly T[],
-): ReadonlyMap<T, string> {
+export function differences<
+  T extends Pick<Simulation, 'algorithm' | 'graphs' | 'fields' | 'faults'>,
+>(all: readonly T[]): ReadonlyMap<T, string> {
   return new Map(
     [...Map.groupBy(all, ({ graphs }) => graphs.join()).values()].flatMap((group) =>
-      titlesOf(group.map(({ algorithm, fields }) => ({ algorithm, fields }))).map(
+      titlesOf(group.map(({ algorithm, fields, faults }) => ({ algorithm, fields, faults }))).map(
         ({ details }, index) => [group[index], details.join(' · ')] as const,
       ),
     ),
@@ -46,7 +47,7 @@ export function differingFields(group: readonly WithFields[]): string[] {
 
 /** Returns the value of a field, or its default; undefined if it has none. */
 export function fieldOf({ fields }: WithFields, name: string): string | undefined {
-  return [fields, DEFAULTS].find((texts) => Object.hasOwn(texts, name))?.[name];
+  return [fields, ABSENT].find((texts) => Object.hasOwn(texts, name))?.[name];
 }
 
 function textOf(one: WithFields, name: string): string {

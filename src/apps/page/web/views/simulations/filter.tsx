@@ -2,7 +2,7 @@ import { useRef } from 'preact/hooks';
 import { isTaken, useKeyDown, useKeyHelp } from '../../keys.ts';
 import { useInUrl } from '../../place.ts';
 import { fieldName } from '../../simulation-titles.ts';
-import { chosenIn, type Facet, facetText, withChosen } from './rows.ts';
+import { chosenIn, type Facet, withChosen } from './rows.ts';
 
 const KEYS = { title: 'Simulations', keys: [['/', 'filter simulations']] } as const;
 
@@ -40,7 +40,7 @@ export function Filter({
           onInput={({ currentTarget }) => setText(currentTarget.value)}
         />
       </label>
-      {facets.map(({ name, values }) => (
+      {facets.map(({ name, values, texts }) => (
         <select
           key={name}
           aria-label={name}
@@ -48,9 +48,9 @@ export function Filter({
           onChange={({ currentTarget: { value } }) => setText(withChosen(text, name, value))}
         >
           <option value="">any {fieldName(name)}</option>
-          {values.map((value) => (
+          {values.map((value, index) => (
             <option key={value} value={value}>
-              {facetText(name, value)}
+              {texts[index]}
             </option>
           ))}
         </select>

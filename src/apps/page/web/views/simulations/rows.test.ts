@@ -106,18 +106,25 @@ const ONE: Faceted = {
 test('offers strategy, graph and other fields that differ', () => {
   const other = { ...ONE, algorithm: 'b', fields: { ...ONE.fields, schedule: 'random' } };
   assert.equal(facetsOf([ONE, other]), [
-    { name: 'strategy', values: ['b', 'default'] },
-    { name: 'schedule', values: ['ascending', 'random'] },
+    { name: 'strategy', values: ['b', 'default'], texts: ['b', 'default'] },
+    {
+      name: 'schedule',
+      values: ['ascending', 'random'],
+      texts: ['ascending schedule', 'random schedule'],
+    },
   ]);
   assert.equal(facetsOf([ONE, ONE]), []);
   assert.equal(facetsOf([ONE, { ...ONE, fields: { ...ONE.fields, tolerance: '1' } }]), []);
 });
 
 test('offers and selects faults, and settings at their defaults', () => {
-  const all = [row('plain'), row('lossy', { fields: { faults: 'loss 0.1', protocol: 'push' } })];
+  const all = [
+    row('plain'),
+    row('lossy', { fields: { faults: 'loss 0.1', protocol: 'push' }, faults: ['10 % loss'] }),
+  ];
   assert.equal(facetsOf(all), [
-    { name: 'faults', values: ['loss_0.1', 'none'] },
-    { name: 'protocol', values: ['push', 'push-pull'] },
+    { name: 'faults', values: ['loss_0.1', 'none'], texts: ['10 % loss', 'no faults'] },
+    { name: 'protocol', values: ['push', 'push-pull'], texts: ['push', 'push-pull'] },
   ]);
   assert.equal(filtered(all, 'faults=loss_0.1'), [all[1]]);
   assert.equal(filtered(all, 'protocol=push-pull'), [all[0]]);

@@ -16,7 +16,15 @@ export interface Sort {
 /** The fields that the list filters and sorts by. */
 type Row = Pick<
   Simulation,
-  'folder' | 'name' | 'algorithm' | 'graphs' | 'seed' | 'finished' | 'timestamp' | 'fields'
+  | 'folder'
+  | 'name'
+  | 'algorithm'
+  | 'graphs'
+  | 'seed'
+  | 'finished'
+  | 'timestamp'
+  | 'fields'
+  | 'faults'
 >;
 
 const NEWEST_FIRST: Sort = { column: 'began', isDescending: true };
@@ -89,12 +97,14 @@ function compare(a: string | number | bigint, b: string | number | bigint): numb
 }
 
 /** The fields of a simulation that facets use. */
-export type Faceted = Pick<Simulation, 'algorithm' | 'graphs' | 'fields'>;
+export type Faceted = Pick<Simulation, 'algorithm' | 'graphs' | 'fields' | 'faults'>;
 
 /** A field in which simulations differ, with its values. The filter accepts "name=value". */
 export interface Facet {
   readonly name: string;
   readonly values: readonly string[];
+  /** The values in words. */
+  readonly texts: readonly string[];
 }
 
 const MOST_FACETS = 5;
@@ -110,7 +120,12 @@ export function facetsOf(simulations: readonly Faceted[]): Facet[] {
     .filter((name) => !OMITTED.test(name))
     .map((name) => ({ name, values: valuesOf(simulations, name) }))
     .filter(({ values }) => values.length > 1 && values.length <= MOST_VALUES)
-    .slice(0, MOST_FACETS);
+    .slice(0, MOST_FACETS)
+    .map(({ name, values }) => ({
+      name,
+      values,
+      texts: values.map((value) => facetText(simulations, name, value)),
+    }));
 }
 
 function valuesOf(simulations: readonly Faceted[], name: string): string[] {
@@ -128,13 +143,13 @@ function textsOf({ algorithm, graphs, fields }: Faceted, name: string): readonly
 }
 
 /** Returns a value of a facet in words. */
-export function facetText(name: string, value: string): string {
+function facetText(simulations: readonly Faceted[], name: string, value: string): string {
   if (name === 'graph') return value;
   if (name === 'strategy') return nameText(value);
   const isNone = value === '-' || (name === 'faults' && value === 'none');
-  return isNone
-    ? `no ${fieldName(name)}`
-    : fieldTexts(name, value.replaceAll('_', ' ')).join(' · ');
+  if (isNone) return `no ${fieldName(name)}`;
+  const having = simulations.find((simulation) => textsOf(simulation, name).includes(value))!;
+  return (name === 'faults' ? having.faults : fieldTexts(name, fieldOf(having, name)!)).join(' · ');
 }
 
 /** Returns the value that a filter selects for a field; empty: all. */

@@ -11,7 +11,7 @@ import { allRuns, type RunsPlace, runsCsv } from './runs-csv.ts';
 
 /** The outcomes that the table can have, first those that are counted in rounds. */
 const LISTED = OUTCOMES.filter(({ isDetail }) => !isDetail).sort(
-  (a, b) => Number(b.unit === 'rounds') - Number(a.unit === 'rounds'),
+  (a, b) => Number(b.dimension === 'rounds') - Number(a.dimension === 'rounds'),
 );
 
 /** Capitalizes a heading, unless it is a symbol such as t50. */

@@ -7,11 +7,10 @@ import { placeLink } from '../../place.ts';
 import { titlesOf, titleText } from '../../simulation-titles.ts';
 import { Heads, Scroll } from '../../table.tsx';
 import { QuestionLinks } from '../ask/links.tsx';
-import { OUTCOME_WORDS, outcomeText } from '../time/outcomes.ts';
+import { outcomeTitle, TABLE_OUTCOMES } from '../time/outcomes.ts';
 
 /** Number of simulations that are shown at first, and that each press of the button adds. */
 const PAGE = 12;
-const COLUMNS = ['delivered', 'max_ms', 'all_dead_ms', 'bytes_per_s'];
 
 /** The simulations in time, the latest first, with a table for each graph. */
 export function TimedSimulations({ simulations }: { simulations: readonly Simulation[] }) {
@@ -28,7 +27,7 @@ export function TimedSimulations({ simulations }: { simulations: readonly Simula
       <h2 id="timed">Simulations in time</h2>
       <p class="quiet">
         Select one to watch its messages. The numbers are means over its runs, and times count only
-        the nodes that got an item. For intervals and rankings, use <code>gossip compare</code>.
+        the nodes that got an item. For rankings, use <code>gossip compare</code>.
       </p>
       <QuestionLinks />
       {error !== undefined && <p class="notice wrong">{error}</p>}
@@ -52,8 +51,9 @@ function Executions({
   executions: readonly TimedExecution[];
 }) {
   const titles = titlesOf(executions);
-  const columns = COLUMNS.filter((name) =>
-    executions.some(({ summary }) => name in summary.outcomes),
+  const columns = TABLE_OUTCOMES.filter(
+    ({ name, priority }) =>
+      priority === 1 && executions.some(({ summary }) => name in summary.cells),
   );
   return (
     <Scroll label={`On ${graph}`}>
@@ -61,34 +61,36 @@ function Executions({
         <thead>
           <tr>
             <Heads names={[`On ${graph}`]} />
-            <Heads names={[...columns.map((name) => OUTCOME_WORDS[name][0]), 'Runs']} isNumber />
+            <Heads names={[...columns.map(outcomeTitle), 'Runs']} isNumber />
           </tr>
         </thead>
         <tbody>
-          {executions.map(({ folder, about, summary: { execution, runs, outcomes } }, at) => (
-            <tr key={`${folder} ${execution}`}>
-              <th scope="row">
-                {runs === 0 ? (
-                  titleText(titles[at])
-                ) : (
-                  <a href={placeLink('time', { simulation: folder, graph, execution })}>
-                    {titleText(titles[at])}
-                  </a>
-                )}
-              </th>
-              {columns.map((name) => (
-                <td key={name} class="number">
-                  {outcomeText(outcomes, name)}
+          {executions.map(
+            ({ folder, about, summary: { execution, runs, outcomes, cells } }, at) => (
+              <tr key={`${folder} ${execution}`}>
+                <th scope="row">
+                  {runs === 0 ? (
+                    titleText(titles[at])
+                  ) : (
+                    <a href={placeLink('time', { simulation: folder, graph, execution })}>
+                      {titleText(titles[at])}
+                    </a>
+                  )}
+                </th>
+                {columns.map(({ name }) => (
+                  <td key={name} class="number">
+                    {cells[name] ?? '–'}
+                  </td>
+                ))}
+                <td class="number">
+                  {runs < about.repetitions
+                    ? `${count(runs)} of ${count(about.repetitions)}`
+                    : count(runs)}
+                  {outcomes.is_late > 0 && `, ${Math.round(outcomes.is_late * runs)} late`}
                 </td>
-              ))}
-              <td class="number">
-                {runs < about.repetitions
-                  ? `${count(runs)} of ${count(about.repetitions)}`
-                  : count(runs)}
-                {outcomes.is_late > 0 && `, ${Math.round(outcomes.is_late * runs)} late`}
-              </td>
-            </tr>
-          ))}
+              </tr>
+            ),
+          )}
         </tbody>
       </table>
     </Scroll>

@@ -1,6 +1,7 @@
+import { formatValue } from '../../../../../analysis/answer/format.ts';
 import type { Recording } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
 import { count } from '../../format.ts';
-import { OUTCOME_WORDS, outcomeText } from './outcomes.ts';
+import { outcomeTitle, TABLE_OUTCOMES } from './outcomes.ts';
 import { timeText } from './words.ts';
 
 /** A value of a menu, and its text. */
@@ -67,8 +68,10 @@ export function itemOptions({ items, item, isRunning }: Recording): Option[] {
 /** The outcomes of the whole runs. */
 export function Outcomes({ sides }: { sides: readonly { label: string; recording: Recording }[] }) {
   const all = sides.map(({ recording }) => recording.outcomes);
-  const names = Object.keys(OUTCOME_WORDS).filter((name) => all.some((one) => name in one));
-  if (names.length === 0) return null;
+  const shown = TABLE_OUTCOMES.filter(({ name, summary }) =>
+    all.some((outcomes) => name in outcomes && outcomes[name] !== summary?.omittedAt),
+  );
+  if (shown.length === 0) return null;
   // A column has room for the first part of a title that the other one lacks.
   const parts = sides.map(({ label }) => label.split(' · '));
   const headOf = (side: number) =>
@@ -91,12 +94,12 @@ export function Outcomes({ sides }: { sides: readonly { label: string; recording
         </thead>
       )}
       <tbody>
-        {names.map((name) => (
-          <tr key={name}>
-            <th scope="row">{OUTCOME_WORDS[name][0]}</th>
+        {shown.map((outcome) => (
+          <tr key={outcome.name}>
+            <th scope="row">{outcomeTitle(outcome)}</th>
             {all.map((outcomes, side) => (
               <td key={side} class="number">
-                {outcomeText(outcomes, name)}
+                {outcome.name in outcomes ? formatValue(outcomes[outcome.name], outcome) : '–'}
               </td>
             ))}
           </tr>

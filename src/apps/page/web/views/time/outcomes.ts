@@ -1,30 +1,24 @@
-/** The outcomes in time that the page names, in the words and units of the terminal's tables. */
-import {
-  measuredText,
-  percentText,
-  rateDigits,
-} from '../../../../../analysis/compare/texts/amounts.ts';
+/** The outcomes of timed runs that the web UI shows, in the words and units of the terminal's tables. */
+import { capitalized } from '../../../../../analysis/answer/format.ts';
+import { SUBJECTS } from '../../../../../simulation/record/outcome-declaration.ts';
+import { OUTCOMES_IN_TIME, type RunOutcome } from '../../../../../simulation/record/outcomes.ts';
 
-const inUnit = (unit: string) => (value: number) => measuredText(value, null, unit);
+const rankOf = ({ subject = 'other' }: RunOutcome) => SUBJECTS.indexOf(subject);
 
-/** By the name of its column: what an outcome is called, and how its value reads. */
-export const OUTCOME_WORDS: Readonly<Record<string, readonly [string, (value: number) => string]>> =
-  {
-    delivered: ['Delivered', percentText],
-    p50_ms: ['Half have it', inUnit('ms')],
-    max_ms: ['Last has it', inUnit('ms')],
-    duplicates: ['Duplicates per node and item', inUnit('')],
-    first_suspect_ms: ['Crash first suspected', inUnit('ms')],
-    first_dead_ms: ['First declared dead', inUnit('ms')],
-    all_dead_ms: ['Dead for all', inUnit('ms')],
-    false_deaths: ['False deaths per node and hour', rateDigits],
-    bytes_per_item: ['Sent per node and item', inUnit('bytes')],
-    bytes_per_s: ['Sent per node', inUnit('bytes per second')],
-    backlog_bytes: ['Still unsent at the end, per node', inUnit('bytes')],
-    newest_delivered: ['Newest update delivered', percentText],
-  };
+/** The outcomes that have a column in tables, ordered by their subjects. */
+export const TABLE_OUTCOMES: readonly RunOutcome[] = OUTCOMES_IN_TIME.filter(
+  ({ priority }) => priority !== undefined,
+).sort((a, b) => rankOf(a) - rankOf(b));
 
-/** Returns an outcome of a run in words; a dash if the run lacks it. */
-export function outcomeText(outcomes: Readonly<Record<string, number>>, name: string): string {
-  return name in outcomes ? OUTCOME_WORDS[name][1](outcomes[name]) : '–';
+const PER: Partial<Record<RunOutcome['dimension'], string>> = {
+  bytes: ' per node',
+  'byte rate': ' per node',
+  'event rate': ' per node and hour',
+};
+
+/** Returns what an outcome is called where no note says its unit. */
+export function outcomeTitle({ heading, label = heading, dimension, subject }: RunOutcome): string {
+  const name = subject === 'delivery time' ? label : heading;
+  // A name such as p99 keeps its letters.
+  return `${/^p\d/.test(name) ? name : capitalized(name)}${PER[dimension] ?? ''}`;
 }

@@ -1,5 +1,5 @@
 /** Times and the steps of paths in words. */
-import { measuredText } from '../../../../../analysis/compare/texts/amounts.ts';
+import { formatValue } from '../../../../../analysis/answer/format.ts';
 import {
   type RecordedHop,
   type RecordedStep,
@@ -8,7 +8,7 @@ import {
 
 /** Returns milliseconds as the terminal's tables do: "412 ms", "1.30 s". A round one has no trailing zeros. */
 export function timeText(time: number, isRound = false): string {
-  if (!isRound) return measuredText(time, null, 'ms');
+  if (!isRound) return formatValue(time, { dimension: 'time' });
   return time >= 1000 ? `${Number((time / 1000).toPrecision(10))} s` : `${time} ms`;
 }
 

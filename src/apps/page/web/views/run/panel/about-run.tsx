@@ -7,7 +7,6 @@ import {
 import { useServer } from '../../../calls/server.ts';
 import { count, timestampText } from '../../../format.ts';
 import { goTo, linkWith, placeLink } from '../../../place.ts';
-import { fieldTexts } from '../../../simulation-titles.ts';
 import type { RunParams } from '../run-params.ts';
 import { commandOf } from '../words.ts';
 
@@ -36,10 +35,7 @@ export function AboutRun({ about, run, params }: AboutRunProps) {
         <Fact term="algorithm" text={simulation?.algorithm ?? ''} />
         {parameters && <Fact term="parameters" text={parameters} />}
         <Fact term="protocol" text={simulation?.fields.protocol ?? ''} />
-        <Fact
-          term="faults"
-          text={fieldTexts('faults', simulation?.fields.faults ?? '').join('; ')}
-        />
+        <Fact term="faults" text={simulation?.faults.join('; ') ?? ''} />
         <Fact term="aggregate" text={wordOf(AGGREGATE_CODES, simulation?.aggregate ?? 0) ?? ''} />
         <Fact term="schedule" text={wordOf(SCHEDULE_CODES, simulation?.schedule ?? 0) ?? ''} />
         <Fact

@@ -12,6 +12,7 @@ function simulation(changes: Partial<Grouped> = {}): Grouped {
     finished: 30,
     timestamp,
     fields: { schedule: 'ascending', factor: '-' },
+    faults: [],
     hasManifest: true,
     ...changes,
   };
@@ -65,6 +66,7 @@ function sweep(all: readonly Grouped['fields'][], timestamp?: string): Grouped[]
       simulation({
         algorithm,
         fields,
+        faults: fields.faults === 'loss 0.1' ? ['10 % loss'] : [],
         folder: `${algorithm}-${at}`,
         timestamp: timestamp ?? `${at}`,
       }),

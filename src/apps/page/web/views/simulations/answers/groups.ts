@@ -7,7 +7,15 @@ import { comparisonOf, MOST_COMPARED, MOST_IN_TREND, parseSelected } from '../se
 /** The fields of a simulation that groups depend on. */
 export type Grouped = Pick<
   Simulation,
-  'folder' | 'algorithm' | 'graphs' | 'seed' | 'finished' | 'timestamp' | 'fields' | 'hasManifest'
+  | 'folder'
+  | 'algorithm'
+  | 'graphs'
+  | 'seed'
+  | 'finished'
+  | 'timestamp'
+  | 'fields'
+  | 'faults'
+  | 'hasManifest'
 >;
 
 /** Simulations on the same graphs with the same seed, so that comparing them shows the effect of what differs. */
@@ -126,11 +134,12 @@ export function conditionsOf<T extends SimulationGroup<Grouped>>(
   groups: readonly T[],
 ): ReadonlyMap<T, string> {
   const conditions = ({ members }: T) => {
-    const [{ fields, seed }] = members;
+    const [{ fields, seed, faults }] = members;
     // What varies within a group is no condition of it.
     const varied = [...OF_STRATEGIES, ...differingFields(members)];
     const fixed = Object.entries(fields).filter(([name]) => !varied.includes(name));
-    return { algorithm: 'default', seed, fields: Object.fromEntries(fixed) };
+    const own = varied.includes('faults') ? [] : faults;
+    return { algorithm: 'default', seed, fields: Object.fromEntries(fixed), faults: own };
   };
   return new Map(
     [...Map.groupBy(groups, ({ graphs }) => graphs.join()).values()].flatMap((some) =>

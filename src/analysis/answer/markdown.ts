@@ -1,0 +1,33 @@
+/** Answers as GitHub-flavored Markdown. */
+import { type Answer, captionOf, headText, notesOf, type Table } from './answer.ts';
+
+/** Returns a whole answer, with its findings and explanations. */
+export function renderMarkdown(answer: Answer): string {
+  const paragraph = (sentences: readonly string[]) => sentences.map(markdownText).join(' ');
+  const blocks = [
+    paragraph(answer.headline),
+    paragraph(notesOf(answer, 'finding')),
+    ...answer.tables.map(markdownTable),
+    notesOf(answer, 'warning')
+      .map((text) => `- ${markdownText(text)}`)
+      .join('\n'),
+    paragraph(captionOf(answer)),
+  ];
+  return `${blocks.filter(Boolean).join('\n\n')}\n`;
+}
+
+/** Returns a table with its title. */
+export function markdownTable({ title, columns, rows }: Table): string {
+  const line = (cells: readonly string[]) => `| ${cells.join(' | ')} |`;
+  return [
+    ...(title === '' ? [] : [`**${markdownText(title)}**`, '']),
+    line(columns.map(headText).map(markdownText)),
+    line(columns.map(({ type }) => (type === 'number' ? '---:' : '---'))),
+    ...rows.map((cells) => line(cells.map(({ text }) => markdownText(text)))),
+  ].join('\n');
+}
+
+/** Escapes characters with a special meaning in Markdown or HTML. */
+export function markdownText(text: string): string {
+  return text.replace(/[\\`*_[\]|<>~#&]/g, '\\$&').replace(/\s+/g, ' ');
+}

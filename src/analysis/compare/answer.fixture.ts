@@ -1,0 +1,50 @@
+/** For tests: the parts of the answers of a comparison, as plain texts. */
+import { captionOf as captionOfAnswer, headText, notesOf } from '../answer/answer.ts';
+import { renderLatex } from '../answer/latex.ts';
+import { renderMarkdown } from '../answer/markdown.ts';
+import { timedAnswer } from './answers/summary.ts';
+import { answersOf } from './index.ts';
+import { timedRows } from './timed-rows.ts';
+
+/** The headline, followed by the further findings. */
+export const conclusionsOf = (comparison) =>
+  answersOf(comparison).flatMap((answer) => [...answer.headline, ...notesOf(answer, 'finding')]);
+
+export const headlineOf = (comparison) => answersOf(comparison).flatMap(({ headline }) => headline);
+
+export const warningsOf = (comparison) =>
+  answersOf(comparison).flatMap((answer) => notesOf(answer, 'warning'));
+
+/** All that is said besides the explanations, as one text. */
+export const saidOf = (comparison) =>
+  [...conclusionsOf(comparison), ...warningsOf(comparison)].join(' ');
+
+export const captionOf = (comparison) =>
+  answersOf(comparison).flatMap((answer) => captionOfAnswer(answer));
+
+export const tablesOf = (comparison) =>
+  answersOf(comparison).flatMap(({ tables }) => tables.map(textTable));
+
+export const latexOf = (comparison) => answersOf(comparison).map(renderLatex).join('\n');
+
+export const markdownOf = (comparison) => answersOf(comparison).map(renderMarkdown).join('\n');
+
+/** The table of `gossip run` for timed samples, and all that it says. */
+export function summaryOf(samples) {
+  const { headline, tables, notes } = timedAnswer(timedRows(samples), false);
+  const text = [
+    ...headline,
+    ...notes.map((note) => note.text),
+    ...captionOfAnswer({ headline, tables, notes }),
+  ].join(' ');
+  return { ...textTable(tables[0]), headline, text };
+}
+
+/** A table with the texts of its heads and cells. */
+function textTable({ title, columns, rows }) {
+  return {
+    title,
+    head: columns.map(headText),
+    rows: rows.map((cells) => cells.map(({ text }) => text)),
+  };
+}

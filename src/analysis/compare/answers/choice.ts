@@ -1,0 +1,460 @@
+/** A choice as a table and conclusions. */
+
+import {
+  type ColumnOf,
+  context,
+  createTable,
+  explanations,
+  findings,
+  type Note,
+  notesOf,
+  type Table,
+  warnings,
+} from '../../answer/answer.ts';
+import {
+  aboutRuns,
+  EMPTY_CELL,
+  formatValue,
+  listText,
+  numberCell,
+  percentText,
+  rangeText,
+  textCell,
+} from '../../answer/format.ts';
+import type { Alternative, Candidate, Choice } from '../choice/choice.ts';
+import { isAssuming, type Verdict } from '../choice/requirement.ts';
+import { nameText, placeText, variableColumn } from '../distinguish/variables.ts';
+import { type Estimate, estimateCell, estimateText } from '../estimate.ts';
+import { isDetection, type Statistic, statisticOf } from '../statistic.ts';
+import { objectionSentences } from '../support/texts.ts';
+import { FEW } from '../trend/findings.ts';
+import type { Parts } from './rows.ts';
+import { definitionsOf } from './trend.ts';
+
+/** With more candidates, the table has only those that the answer rests on. */
+const MAX_ROWS = 24;
+
+/** Returns what a choice contributes to an answer: what the runs did not test, the choice for all cases, and that for each. */
+export function choiceParts(choice: Choice): Parts {
+  return {
+    objections: choiceObjections(choice),
+    conclusions: [...decisions(choice), ...warnings('proviso', ...provisoTexts(choice))],
+    tables: [choiceTable(choice)],
+    statistics: statisticsOf(choice),
+    notes: choiceNotes(choice),
+  };
+}
+
+function statisticsOf({ cost, outcome, requirements }: Choice): Statistic[] {
+  return [cost, outcome, ...requirements.map(({ statistic }) => statistic)];
+}
+
+function choiceObjections({ cases, ofCandidates, ofCases }: Choice): string[] {
+  const named = (wanted: Verdict) =>
+    cases.flatMap(({ levels, candidates }) =>
+      candidates
+        .filter(({ verdict }) => verdict === wanted)
+        .map(({ levels: own, objection }) => ({
+          name: nameText({ ...levels, ...own }, [...ofCandidates, ...ofCases]),
+          objection,
+        })),
+    );
+  return [
+    ...objectionSentences('No verdict', named('undecided')),
+    ...objectionSentences('No comparable cost', named('meets')),
+  ];
+}
+
+function provisoTexts(choice: Choice): string[] {
+  const provisos = choice.cases
+    .flatMap(({ candidates }) => candidates.filter(({ verdict }) => verdict === 'meets'))
+    .flatMap((candidate) =>
+      candidate.checks.flatMap((check) =>
+        (check.provisos ?? []).map((text) => ({ text, name: nameOf(choice, candidate) })),
+      ),
+    );
+  // Those that differ only in their numbers are said once.
+  return [...Map.groupBy(provisos, ({ text }) => text.replace(/\d+/g, '')).values()].map(
+    (similar) => {
+      const [{ text }] = similar;
+      const names = new Set(
+        similar.filter((proviso) => proviso.text === text).map(({ name }) => name),
+      );
+      return `But for ${listText([...names])}${choice.cases.length > 1 ? ' in at least one case' : ''}, ${text}.`;
+    },
+  );
+}
+
+function decisions(choice: Choice): Note[] {
+  const { cases, overall, ofCases } = choice;
+  if (cases.length === 1) return decide(choice, cases[0].candidates, '');
+  const kinds = `${ofCases.length > 1 ? 'cases' : 'values'} of ${listText(ofCases.map(({ label }) => label))}`;
+  const all = ` in ${cases.length === 2 ? 'both' : `all ${cases.length}`} ${kinds}`;
+  return [
+    ...(overall.length === 0
+      ? findings('choice', `No combination ran${all}.`)
+      : decide(choice, overall, all)),
+    ...eachCase(choice),
+  ];
+}
+
+function nameOf({ ofCandidates }: Choice, { levels }: Alternative): string {
+  return nameText(levels, ofCandidates) || 'this combination';
+}
+
+/** Returns the combination that misses the limits least; of several, the one that the fewest runs would decide. */
+function nearestOf<One extends Alternative>(all: readonly One[]): One | undefined {
+  const runs = ({ runsToDecide }: One) => runsToDecide ?? Number.MAX_VALUE;
+  return all
+    .filter(({ shortfall }) => shortfall !== null)
+    .sort((a, b) => a.shortfall! - b.shortfall! || runs(a) - runs(b))[0];
+}
+
+/** Returns the undecided combinations that cost less than the chosen one, or all if none is chosen. */
+function openOf<One extends Alternative>(all: readonly One[]): One[] {
+  const chosen = all.findIndex(({ isChosen }) => isChosen);
+  return (chosen < 0 ? all : all.slice(0, chosen)).filter(
+    ({ verdict, objection }) => verdict === 'undecided' && !objection,
+  );
+}
+
+function limitsText({ requirements }: Choice): string {
+  return requirements.map(({ text }) => text).join(' and ');
+}
+
+function decide(choice: Choice, all: readonly (Alternative | Candidate)[], where: string): Note[] {
+  const { requirements, cost } = choice;
+  const chosen = all.find(({ isChosen }) => isChosen);
+  if (chosen === undefined) return chooseNone(choice, all, where);
+  const name = (alternative: Alternative) => nameOf(choice, alternative);
+  const { value } = chosen.cost;
+  if (value === null && requirements.length === 0)
+    return findings('choice', `No combination has a known ${cost.label}${where}.`);
+  const amount = () =>
+    'checks' in chosen ? bareText(chosen.cost, cost) : `${formatValue(value!, cost)} on average`;
+  const rivals = all.filter((other) => 'isRival' in other && other.isRival).map(name);
+  const isDisputed = ({ objection }: Alternative) => objection !== undefined;
+  const lowest = `the lowest ${all.some((other) => other.verdict === 'meets' && isDisputed(other)) ? 'comparable ' : ''}${cost.label}`;
+  const price =
+    value === null
+      ? 'at an unknown cost'
+      : `with ${all.length === 1 ? `${cost.label} of` : `${lowest} of those shown to:`} ${amount()}`;
+  const cheaper = all.slice(0, all.indexOf(chosen));
+  const open = openOf(all);
+  const lead = open.some((other) => other.cost.value === null)
+    ? 'Undecided'
+    : 'Cheaper, but undecided';
+  return [
+    ...findings(
+      'choice',
+      requirements.length === 0
+        ? `Without requirements, ${name(chosen)} has ${lowest}${where.replace(' in ', ' over ')}: ${amount()}.`
+        : `With 95 % confidence, ${name(chosen)} meets ${limitsText(choice)}${where}, ${price}.`,
+    ),
+    ...warnings(
+      'shortfall',
+      incompleteText(choice, chosen),
+      ...timedTexts(choice, chosen),
+      ...membershipTexts(choice, chosen),
+    ),
+    ...warnings(
+      'undecided',
+      open.length > 0 && `${lead}: ${listText(open.map(name))}; ${effortText(open)}.`,
+    ),
+    ...warnings(
+      'rivals',
+      rivals.length > 0 && `The cost of ${listText(rivals)} is not significantly higher.`,
+    ),
+    ...findings(
+      'choice',
+      open.length === 0 &&
+        cheaper.length > 0 &&
+        !cheaper.some(isDisputed) &&
+        'All cheaper ones fail.',
+    ),
+  ];
+}
+
+/** States that no combination qualifies, and which one may with more runs, or else comes nearest. */
+function chooseNone(choice: Choice, given: readonly Alternative[], where: string): Note[] {
+  if (choice.requirements.length === 0) return findings('choice', `Nothing is chosen${where}.`);
+  const meeting = given
+    .filter(({ verdict }) => verdict === 'meets')
+    .map((candidate) => nameOf(choice, candidate));
+  if (meeting.length > 0) {
+    return findings(
+      'choice',
+      `With 95 % confidence, ${listText(meeting)} ${meeting.length === 1 ? 'meets' : 'meet'} ${limitsText(choice)}${where}, but nothing is chosen without comparable costs.`,
+    );
+  }
+  const all = given.filter(({ objection }) => !objection);
+  if (all.length === 0) return [];
+  const open = openOf(all);
+  const more = open.some(({ runsToDecide }) => runsToDecide !== null)
+    ? ': more runs are needed'
+    : '';
+  const none = `No ${all.length < given.length ? 'other ' : ''}combination ${open.length === 0 ? 'meets' : 'is shown to meet'} ${limitsText(choice)}${where}${more}.`;
+  return [
+    ...findings('choice', none),
+    ...warnings('nearest', nearestText(choice, all, given.length === 1)),
+  ];
+}
+
+function nearestText(choice: Choice, all: readonly Alternative[], isAlone: boolean): string {
+  const hope = openOf(all).find(({ shortfall }) => shortfall === 0);
+  if (hope !== undefined) {
+    const which = isAlone ? 'the' : `${nameOf(choice, hope)} is the cheapest whose`;
+    return `So far, ${which} estimates meet the limits; ${effortText([hope])}.`;
+  }
+  const nearest = nearestOf(all);
+  if (nearest === undefined) return 'The table says which values are unknown.';
+  const which = isAlone ? 'The runs have' : `Nearest is ${nameOf(choice, nearest)}, with`;
+  const effort = nearest.verdict === 'undecided' ? `; ${effortText([nearest])}` : '';
+  return `${which} ${missedText(choice, nearest)}${effort}.`;
+}
+
+/** Warns if a combination may be cheap or fast only because it does not reach all nodes, and no requirement limits this. */
+function incompleteText({ cases, requirements }: Choice, { name }: Alternative): string {
+  if (requirements.some(({ statistic }) => statistic.subject === 'reach')) return '';
+  const own = cases.flatMap(({ candidates }) => candidates.filter((one) => one.name === name));
+  const incomplete = own.reduce((sum, one) => sum + one.incomplete, 0);
+  return incomplete === 0
+    ? ''
+    : `${incomplete} of the choice's runs ended before all nodes held the final value; --require 'reached>=0.9' would limit this.`;
+}
+
+/** States what a combination in time leaves undelivered, and what its bytes leave out. */
+function timedTexts({ cases, requirements, cost }: Choice, { name }: Alternative): string[] {
+  const own = cases.flatMap(({ candidates }) => candidates.filter((one) => one.name === name));
+  const least = Math.min(...own.map(({ delivered = 1 }) => delivered));
+  const isLimited = requirements.some(({ statistic }) => statistic.subject === 'delivery share');
+  const share = `${percentText(least)}${own.length > 1 ? ' in its worst case' : ''}`;
+  return [
+    least < 1 &&
+      (isLimited
+        ? `The choice delivered ${share}.`
+        : `But the choice delivered only ${share}; --require 'delivered>=${least < 0.999 ? 0.999 : 0.99999}' would limit this.`),
+    own[0].isExchange === true &&
+      cost.outcome === 'bytes_per_item' &&
+      'The bytes per item of the choice end when the nodes agree, but real nodes go on sending: see --minimize bytes_per_s.',
+  ].filter((text) => text !== false);
+}
+
+/** States which crashes a combination missed and which nodes it wrongly declared dead, unless requirements limit that. */
+function membershipTexts({ cases, requirements, cost }: Choice, { name }: Alternative): string[] {
+  const own = cases.flatMap(({ candidates }) => candidates.filter((one) => one.name === name));
+  const limited = requirements.map(({ statistic }) => statistic.outcome);
+  const where = own.length > 1 ? ' in its worst case' : '';
+  const least = Math.min(...own.map(({ detected = 1 }) => detected));
+  const [deaths] = own
+    .flatMap(({ falseDeaths }) => (falseDeaths?.value ? falseDeaths : []))
+    .sort((a, b) => b.value! - a.value!);
+  return [
+    least < 1 &&
+      `${limited.includes('detected') ? 'The choice detected' : 'But the choice detected only'} ${percentText(least)} of the crashes${where}.`,
+    deaths !== undefined &&
+      ![cost.outcome, ...limited].some((outcome) => outcome.endsWith('_deaths')) &&
+      `But the choice declared nodes dead that were up, at a rate of ${bareText(deaths, statisticOf('false_deaths'))} per node and hour${where}; --require 'false_deaths<${10 ** Math.floor(Math.log10(deaths.value!) - 1)}' would limit this.`,
+  ].filter((text) => text !== false);
+}
+
+/** Returns an estimate without the share delivered, where another sentence or column has it. */
+function bareText(estimate: Estimate, statistic: Statistic): string {
+  return estimateText({ ...estimate, delivered: undefined }, statistic);
+}
+
+/** States how many runs would decide about undecided combinations. */
+function effortText(open: readonly Alternative[]): string {
+  const counts = open.flatMap(({ runsToDecide }) => runsToDecide ?? []);
+  if (counts.length === 0)
+    return 'the estimates are on a limit or unknown, so more runs may not decide';
+  const which = counts.length < open.length ? ` ${counts.length} of them` : '';
+  const most = Math.max(...counts);
+  const effort = `${aboutRuns(most)} repetitions would decide${which}, if their runs are like these`;
+  const { exposure } = open.find(({ runsToDecide }) => runsToDecide === most)!;
+  if (exposure === undefined) return effort;
+  const { nodeHours, nodeHoursToDecide, duration } = exposure;
+  const longer =
+    duration !== null && open.every((one) => one.exposure)
+      ? `, and so would as many as now with --duration ${roundDuration(duration)}`
+      : '';
+  const had = Number(nodeHours.toPrecision(3)).toLocaleString('en-US', {
+    maximumFractionDigits: 9,
+  });
+  return `${had} node-hours are too few to tell, since that takes ${aboutRuns(nodeHoursToDecide)}: ${effort}${longer}`;
+}
+
+/** Rounds milliseconds up to whole minutes, or from two hours on to hours. */
+function roundDuration(duration: number): string {
+  const minutes = Math.ceil(duration / 60_000);
+  return minutes > 120 ? `${Math.ceil(minutes / 60)}h` : `${minutes}min`;
+}
+
+/** States the estimates of a combination that miss a limit, in the case where they miss it most. */
+function missedText({ cases, requirements, ofCases }: Choice, nearest: Alternative): string {
+  const isWorst = (one: Candidate) =>
+    one.name === nearest.name && one.shortfall === nearest.shortfall;
+  const { levels, candidates } = cases.find((one) => one.candidates.some(isWorst))!;
+  const { checks } = candidates.find(isWorst)!;
+  const texts = requirements.flatMap(({ statistic }, at) =>
+    checks[at].isPromising && nearest.shortfall! > 0
+      ? []
+      : `${statistic.name} ${estimateText(checks[at], statistic)}`,
+  );
+  return `${listText(texts)} ${placeText(levels, ofCases)}`.trim();
+}
+
+/** States what is chosen in each case. */
+function eachCase(choice: Choice): Note[] {
+  const { cases, overall, ofCases } = choice;
+  if (cases.every(({ candidates }) => candidates.every(({ objection }) => objection))) return [];
+  const nameIn = (all: readonly Alternative[]) => {
+    const chosen = all.find(({ isChosen }) => isChosen);
+    const isGuess = choice.requirements.length === 0 && chosen?.cost.value === null;
+    return chosen === undefined || isGuess ? 'none' : nameOf(choice, chosen);
+  };
+  const groups = [...Map.groupBy(cases, ({ candidates }) => nameIn(candidates))].sort(
+    (a, b) => b[1].length - a[1].length,
+  );
+  const open = cases.filter(({ candidates }) => openOf(candidates).length > 0).length;
+  const doubt = warnings(
+    'undecided',
+    open > 0 && `More runs may change the choice in ${open} of the ${cases.length} cases.`,
+  );
+  if (groups.length === 1 && overall.length > 0 && groups[0][0] === nameIn(overall)) {
+    return groups[0][0] === 'none'
+      ? [...findings('each-case', 'Nor is any chosen in a single case.'), ...doubt]
+      : findings('each-case', 'It is also the choice in each single case.');
+  }
+  const texts = groups.slice(0, FEW).map(([name, some]) => {
+    return `${name} ${some.length === 1 ? placeText(some[0].levels, ofCases) : `in ${some.length} cases`}`;
+  });
+  const rest = groups.slice(FEW).flatMap(([, some]) => some).length;
+  if (rest > 0) texts.push(`see the table for ${rest} more`);
+  return [
+    ...findings('each-case', `The choice for each case alone: ${texts.join('; ')}.`),
+    ...doubt,
+  ];
+}
+
+function isShortened({ cases, isDetailed }: Choice): boolean {
+  return !isDetailed && cases.flatMap(({ candidates }) => candidates).length > MAX_ROWS;
+}
+
+/** Returns the table of a choice: the candidates of each case, from the cheapest. */
+function choiceTable(choice: Choice): Table {
+  const { requirements, cost, outcome, ofCases, ofCandidates, cases, overall } = choice;
+  const hasOutcome = requirements.every(({ statistic }) => statistic.name !== outcome.name);
+  const hasDelivered =
+    [outcome, ...requirements.map(({ statistic }) => statistic)].every(
+      ({ name }) => name !== 'delivered',
+    ) && cases.some(({ candidates }) => candidates.some(({ delivered = 1 }) => delivered < 1));
+  const everywhere = overall.find(({ isChosen }) => isChosen)?.name;
+  const shown = (all: readonly Candidate[]) => {
+    const named = all.find(({ isChosen }) => isChosen) ?? nearestOf(all) ?? all[0];
+    const open = openOf(all).slice(0, FEW);
+    return all.filter((one) => one === named || one.name === everywhere || open.includes(one));
+  };
+  const rows = cases.flatMap(({ levels, candidates }) =>
+    (isShortened(choice) ? shown(candidates) : candidates).map((candidate) => ({
+      ...candidate,
+      levels: { ...levels, ...candidate.levels },
+    })),
+  );
+  const values = (
+    statistic: Statistic,
+    label: string,
+    of: (row: Candidate) => Estimate,
+  ): ColumnOf<Candidate> => ({
+    id: statistic.name,
+    label,
+    unit: statistic.unit,
+    type: 'number',
+    priority: 1,
+    cell: (row) => estimateCell({ ...of(row), delivered: undefined }, statistic),
+  });
+  const columns: ColumnOf<Candidate>[] = [
+    ...[...ofCases, ...ofCandidates].map(variableColumn),
+    ...(hasDelivered ? [DELIVERED] : []),
+    values(cost, cost.label, (row) => row.cost),
+    ...(hasOutcome ? [values(outcome, outcome.label, (row) => row.outcome)] : []),
+    ...requirements.map(({ statistic, text }, at) => ({
+      ...values(statistic, text, (row) => row.checks[at]),
+      id: text,
+    })),
+    ...(requirements.length === 0 ? [] : [VERDICT]),
+  ];
+  return createTable(`Combinations by ${cost.label} (95 % CI)`, columns, rows);
+}
+
+const DELIVERED: ColumnOf<Candidate> = {
+  id: 'delivered',
+  label: 'delivered',
+  type: 'number',
+  priority: 1,
+  cell: ({ delivered }) =>
+    delivered === undefined ? EMPTY_CELL : numberCell(delivered, { dimension: 'share' }),
+};
+
+const VERDICT: ColumnOf<Candidate> = {
+  id: 'verdict',
+  label: 'verdict',
+  type: 'text',
+  priority: 1,
+  cell({ isChosen, verdict, runsToDecide, objection }) {
+    if (isChosen) return textCell('chosen');
+    if (objection && verdict === 'undecided') return textCell('no verdict');
+    const effort = runsToDecide === null ? [] : [`needs ${aboutRuns(runsToDecide)} runs`];
+    return { ...textCell(verdict, effort), value: verdict };
+  },
+};
+
+/** Says what the numbers and verdicts of a choice are, and what they assume. */
+function choiceNotes(choice: Choice): Note[] {
+  const { requirements, cases } = choice;
+  const candidates = cases.flatMap((own) => own.candidates);
+  const counts = candidates.map(({ cost }) => cost.runs);
+  const [runs, fewest] = [rangeText(counts), Math.min(...new Set(counts))];
+  const assuming = requirements.filter(isAssuming);
+  const hasRates = requirements.some(({ statistic }) => statistic.kind === 'rate');
+  return [
+    ...warnings(
+      'assumption',
+      assuming.length > 0 &&
+        `Verdicts on ${listText(assuming.map(({ text }) => text))} assume that no rare runs lie far beyond those seen.`,
+      assuming.some(({ statistic }) => statistic.outcome === 'delivered') &&
+        `Verdicts do not cover rare failures to deliver: if 1 run in ${10 * fewest} delivered nothing, ${fewest} run${fewest === 1 ? '' : 's'} would miss it 9 times in 10. A limit on converged covers them.`,
+    ),
+    ...warnings(
+      'partial',
+      statisticsOf(choice).some(isDetection) &&
+        candidates.some(({ detected = 1 }) => detected < 1) &&
+        'For verdicts and costs, a run that missed a crash counts as infinitely slow.',
+    ),
+    ...explanations(
+      'statistic',
+      ...definitionsOf(...statisticsOf(choice)),
+      `Each value is from ${runs} run${runs === '1' ? '' : 's'}. Its 95 % confidence interval, if it has one, is for further runs on the same graphs.`,
+    ),
+    ...explanations(
+      'verdict',
+      requirements.length > 0 &&
+        `Verdicts are from one-sided tests${candidates.length > 1 ? `, adjusted for all ${candidates.length} candidates (Bonferroni)` : ''}. The probability of accepting any that fails a requirement is at most 5 %.`,
+      assuming.length > 0 &&
+        `A limit on a quantile over runs, such as ${assuming[0].statistic.outcome}:p90, needs no assumption on rare runs.`,
+      hasRates &&
+        'A rate meets a limit if its one-sided Poisson bound does. That is widened if events come in clusters, but runs without events cannot show whether they do.',
+    ),
+    ...context(
+      'shortened',
+      isShortened(choice) &&
+        'The table has the choice of each case, or else the nearest, and the cheapest undecided ones; --details shows all.',
+    ),
+  ];
+}
+
+/** Says what the numbers and verdicts of a choice are, for the caption of its figure. */
+export function choiceCaption(choice: Choice): string[] {
+  const notes = choiceNotes(choice);
+  return [...choiceObjections(choice), ...notesOf({ notes }, 'explanation', 'warning')];
+}

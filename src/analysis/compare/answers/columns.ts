@@ -1,0 +1,157 @@
+/** The columns of outcomes in the tables of `run` and of rankings. They follow from the declarations of the outcomes. */
+import type { Interval } from '../../../base/statistics/index.ts';
+import { SUBJECTS } from '../../../simulation/record/outcome-declaration.ts';
+import type { OutcomeName, RunOutcome } from '../../../simulation/record/outcomes.ts';
+import {
+  type Cell,
+  type ColumnOf,
+  explanations,
+  type Note,
+  warnings,
+} from '../../answer/answer.ts';
+import { EMPTY_CELL, listText, rangeCell } from '../../answer/format.ts';
+import { isMeaningful } from '../described.ts';
+import { type Estimate, estimateCell, measuredPart } from '../estimate.ts';
+import type { Sample } from '../samples.ts';
+import { meanOf, type Statistic, statisticName } from '../statistic.ts';
+import { estimateIn, type RunsSummary } from '../summarize.ts';
+
+/** A row of a table of outcomes: the summary of a sample, or of several, with what was run. */
+export interface OutcomeRow extends RunsSummary, Omit<Sample, 'runs'> {
+  /** In a row over graphs of several sizes, the lowest and highest means of some outcomes. */
+  readonly outcomeRanges?: Partial<Record<OutcomeName, Interval | null>>;
+}
+
+/** The column of an outcome. */
+export interface OutcomeColumn extends ColumnOf<OutcomeRow> {
+  readonly statistic: Statistic;
+}
+
+/** By outcome: whether a table of these rows needs its column, where having a value does not decide that. */
+export type ColumnRules = Partial<Record<OutcomeName, (rows: readonly OutcomeRow[]) => boolean>>;
+
+/** An interval is wide if it reaches further than this share of its value. */
+const WIDE = 0.05;
+
+/** Returns the estimate that a row has in the column of an outcome. */
+function shownEstimate(row: OutcomeRow, name: OutcomeName): Estimate | undefined {
+  return isMeaningful(row, name) ? estimateIn(row, name) : undefined;
+}
+
+/** Returns the columns that a table of these rows has of some outcomes, ordered by their subjects. */
+export function outcomeColumns(
+  outcomes: readonly RunOutcome[],
+  rows: readonly OutcomeRow[],
+  rules: ColumnRules,
+): OutcomeColumn[] {
+  const saysSomething = (row: OutcomeRow, { name, summary, priority }: RunOutcome) => {
+    const estimate = shownEstimate(row, name);
+    const { value } = measuredPart(estimate);
+    return value === null
+      ? priority === 1 && Boolean(estimate?.unfinished)
+      : value !== summary!.omittedAt;
+  };
+  const rank = ({ subject = 'other', dimension }: RunOutcome) =>
+    2 * SUBJECTS.indexOf(subject) + Number(dimension === 'share' || dimension === 'number');
+  return outcomes
+    .filter(({ priority, summary }) => priority !== undefined && summary !== undefined)
+    .filter((outcome) => rows.some((row) => saysSomething(row, outcome)))
+    .filter(({ name }) => rules[name]?.(rows) ?? true)
+    .sort((a, b) => rank(a) - rank(b))
+    .map(outcomeColumn);
+}
+
+/** Returns the column of an outcome that has a summary. */
+export function outcomeColumn(outcome: RunOutcome): OutcomeColumn {
+  const { name, priority = 1, unit, definition, dimension } = outcome;
+  const { kind, decimals, isPerNode, heading = outcome.heading } = outcome.summary!;
+  const statistic = { ...meanOf(outcome), decimals };
+  // Further intervals would hide the few that readers look for.
+  const isMain = kind === 'rate' || (priority === 1 && MAIN_SUBJECTS.includes(statistic.subject));
+
+  function cell(row: OutcomeRow): Cell {
+    const given = shownEstimate(row, name);
+    const range = row.outcomeRanges?.[name];
+    if (given === undefined) return range ? rangeCell(range, statistic) : EMPTY_CELL;
+    const { nodes } = row.conditions;
+    if (isPerNode && nodes === null) return EMPTY_CELL;
+    // The shares delivered and detected have columns of their own.
+    const { delivered: _, detected: __, ...own } = isPerNode ? divided(given, nodes!) : given;
+    const whole = estimateCell(own, statistic);
+    const { value, interval } = measuredPart(own);
+    const isWide = interval !== null && interval.high - interval.low > 2 * WIDE * value!;
+    if (kind !== 'mean' && (isMain || isWide)) return whole;
+    const bare = { interval: null, isAlike: false };
+    const partial = own.partial && { ...own.partial, ...bare };
+    const { text, lines } = estimateCell({ ...own, ...bare, partial }, statistic);
+    // The rounds' details have no interval at all, and a narrow one is only not printed.
+    return kind === 'mean' ? { value: whole.value, text, lines } : { ...whole, text, lines };
+  }
+
+  const per = dimension === 'event rate' ? `, ${unit}` : '';
+  return {
+    id: isPerNode ? `${name}_per_node` : statisticName(outcome),
+    label: heading,
+    unit: isPerNode ? `${unit} per node` : unit,
+    type: 'number',
+    priority,
+    definition: `${heading}${per}: ${definition}.`,
+    statistic,
+    cell,
+  };
+}
+
+const MAIN_SUBJECTS: readonly Statistic['subject'][] = [
+  'speed',
+  'reach',
+  'delivery time',
+  'detection',
+  'agreement',
+];
+
+function divided(estimate: Estimate, nodes: number): Estimate {
+  const { value, partial } = estimate;
+  return {
+    ...estimate,
+    value: value === null ? null : value / nodes,
+    interval: null,
+    ...(partial && { partial: { ...partial, value: partial.value / nodes, interval: null } }),
+  };
+}
+
+/** Returns the rows in which some runs ended without a value for a column. */
+export function rowsWithGaps(
+  rows: readonly OutcomeRow[],
+  { statistic }: OutcomeColumn,
+): OutcomeRow[] {
+  return rows.filter((row) => {
+    const estimate = shownEstimate(row, statistic.outcome as OutcomeName);
+    return Boolean(estimate?.unfinished) && measuredPart(estimate).runs < row.runs;
+  });
+}
+
+/** Says what the values in these columns leave out, and which have intervals. */
+export function columnNotes(
+  rows: readonly OutcomeRow[],
+  columns: readonly OutcomeColumn[],
+): Note[] {
+  const partial = columns.filter(
+    (column) =>
+      column.statistic.missing?.policy === 'partial' && rowsWithGaps(rows, column).length > 0,
+  );
+  const reasons = Map.groupBy(partial, ({ statistic }) => statistic.missing!.reason);
+  return [
+    ...warnings(
+      'partial',
+      ...Array.from(
+        reasons,
+        ([reason, same]) =>
+          `The values of ${listText(same.map(({ label }) => `"${label}"`))} leave out the runs that ${reason}.`,
+      ),
+    ),
+    ...explanations(
+      'intervals',
+      `Values are means over runs. Those of the main outcomes have their 95 % confidence interval, and others only if it exceeds ±${100 * WIDE} %.`,
+    ),
+  ];
+}

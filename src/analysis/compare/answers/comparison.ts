@@ -1,0 +1,162 @@
+/** The answer of `gossip compare`, of studies, of the library and of the web UI: a choice, a trend, a ranking, or several. */
+import { type Answer, type Note, warnings } from '../../answer/answer.ts';
+import { listText } from '../../answer/format.ts';
+import type { ComparedGraph } from '../compared-graph.ts';
+import { type Comparison, partsOf } from '../comparison.ts';
+import { distinguish, distinguishRows } from '../distinguish/distinguish.ts';
+import { createNames, type Names, samplesInTables } from '../distinguish/names.ts';
+import { byLevels } from '../distinguish/variables.ts';
+import { EXCESS_LOAD } from '../support/scope.ts';
+import { objectionSentences } from '../support/texts.ts';
+import { choiceParts } from './choice.ts';
+import { columnNotes, type OutcomeColumn } from './columns.ts';
+import {
+  namedRows,
+  rankedStatistic,
+  rankingConclusions,
+  rankingNotes,
+  rankingObjections,
+  rankingTables,
+  rowsIn,
+} from './ranking.ts';
+import { answerAbout, describeRange, type Parts, variablesTable, wordingOf } from './rows.ts';
+import { trendParts } from './trend.ts';
+
+/** Returns the answers of a comparison: that of its runs in rounds, and that of its timed ones. */
+export function answersOf(comparison: Comparison | null): Answer[] {
+  return partsOf(comparison).map(answerOf);
+}
+
+/** Returns the answer of a comparison whose runs are all of one kind. */
+export function answerOf(comparison: Comparison): Answer {
+  const { graphs, choice, trend, isRanked, excluded = [] } = comparison;
+  const names = createNames(comparison);
+  const questions = [
+    choice && choiceParts(choice),
+    trend && trendParts(trend),
+    isRanked
+      ? rankingParts(comparison, names)
+      : trend?.isAsked === false && !choice && alarmParts(graphs),
+  ].filter((parts) => typeof parts === 'object');
+  const overloaded = namedRows(comparison, names, (row) => row.exceedsUplink && !row.objection);
+  return answerAbout(graphs.flatMap(rowsIn), distinguish(samplesInTables(graphs)), {
+    objections: [
+      ...objectionSentences('No conclusion', excluded),
+      ...questions.flatMap((parts) => parts.objections),
+    ],
+    conclusions: [
+      ...questions.flatMap((parts) => parts.conclusions),
+      // A choice says it of the requirements that it concerns.
+      ...warnings(
+        'excess-load',
+        !choice &&
+          overloaded.length > 0 &&
+          `For ${listText(overloaded.map(({ name }) => name))}, ${EXCESS_LOAD}.`,
+      ),
+    ],
+    tables: questions.flatMap((parts) => parts.tables),
+    statistics: questions.flatMap((parts) => parts.statistics),
+    notes: [
+      ...warnings('left-out', comparison.leftOut),
+      ...warnings('late', comparison.late),
+      ...warnings('parts', ...names.connections),
+      ...questions.flatMap((parts) => parts.notes),
+      ...sourceNotes(graphs, names),
+    ],
+  });
+}
+
+/** Returns the ranking. Tables of one row each are joined into one. */
+function rankingParts(comparison: Comparison, names: Names): Parts {
+  const { graphs } = comparison;
+  const rows = graphs.flatMap(rowsIn);
+  const wording = wordingOf(rows[0]);
+  const columns = wording.columns(rows);
+  const objections = rankingObjections(comparison, names);
+  const joint =
+    graphs.length > 1 &&
+    graphs.length === rows.length &&
+    joinTables('Under each set of conditions', graphs, columns);
+  return {
+    objections,
+    conclusions: [
+      ...(joint && objections.length === 0
+        ? describeRange(joint.rows, joint.design, rankedStatistic(graphs[0]))
+        : []),
+      ...rankingConclusions(comparison, names),
+    ],
+    tables: joint ? [joint.table] : rankingTables(comparison, names),
+    statistics: columns.map(({ statistic }) => statistic),
+    notes: [
+      ...rankingNotes(comparison, names),
+      ...columnNotes(rows, columns),
+      ...wording.tableNotes(rows, columns),
+    ],
+  };
+}
+
+/** Returns the false alarms that go with a trend that nobody asked for, since speed is bought with them. */
+function alarmParts(graphs: readonly ComparedGraph[]): Parts {
+  const rows = graphs.flatMap(rowsIn);
+  const columns = wordingOf(rows[0])
+    .columns(rows)
+    .filter(({ statistic }) => statistic.subject === 'alarms');
+  const title = 'False alarms per node and hour (95 % CI)';
+  return {
+    objections: [],
+    conclusions: [],
+    tables: columns.length === 0 ? [] : [joinTables(title, graphs, columns).table],
+    statistics: columns.map(({ statistic }) => statistic),
+    notes: [],
+  };
+}
+
+/** Returns the rows of all tables as one table, in which the settings that differ have columns. */
+function joinTables(
+  title: string,
+  graphs: readonly ComparedGraph[],
+  columns: readonly OutcomeColumn[],
+) {
+  const design = distinguishRows(samplesInTables(graphs));
+  const rows = graphs
+    .flatMap(rowsIn)
+    .map((row, index) => ({ ...row, levels: design.placed[index].levels }))
+    .sort(byLevels(design.variables));
+  return { design, rows, table: variablesTable(title, design, columns, rows) };
+}
+
+/** Returns what is odd about the results that were read: missing runs, graphs with one name, several versions. */
+function sourceNotes(graphs: readonly ComparedGraph[], { graphName, rowName }: Names): Note[] {
+  const unfinished = graphs.flatMap(({ rows }, index) =>
+    rows.flatMap((row) => {
+      const runs = row.runs + (row.lateRuns ?? 0);
+      return runs < (row.planned ?? 0)
+        ? `${graphName(index)}: ${rowName(row)}: only ${runs} of ${row.planned} runs are finished.`
+        : [];
+    }),
+  );
+  const namesakes = [...Map.groupBy(graphs, ({ conditions }) => conditions.graph)].flatMap(
+    ([name, tables]) => {
+      const hashes = new Set(tables.map(({ conditions }) => conditions.sha256));
+      const isUnknown = hashes.delete(null);
+      return [
+        hashes.size > 1 &&
+          `${hashes.size} different graphs are named ${name}. Their results are not compared with each other.`,
+        isUnknown &&
+          `${name}: some results have no manifest, so their graph, seeds and start values are unknown.`,
+      ];
+    },
+  );
+  const versions = new Set(
+    graphs.flatMap(({ rows }) => rows.flatMap(({ version }) => version ?? [])),
+  );
+  return [
+    ...warnings('unfinished', ...unfinished),
+    ...warnings('graphs', ...namesakes),
+    ...warnings(
+      'versions',
+      versions.size > 1 &&
+        `The results are from Gossip ${listText([...versions])}. Only runs with the same rules version are compared.`,
+    ),
+  ];
+}

@@ -1,0 +1,225 @@
+/** What runs of membership protocols show, in words that an operator knows. */
+import { wordsOf } from '../../../base/errors/index.ts';
+import { OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
+import { findings, type Note } from '../../answer/answer.ts';
+import {
+  capitalized,
+  formatValue,
+  listText,
+  percentText,
+  rateDigits,
+} from '../../answer/format.ts';
+import {
+  endsAtRandom,
+  hasEndingFault,
+  hasFault,
+  hasLastingFault,
+  hasReturns,
+  isSteady,
+  troublesOf,
+} from '../../results/faults.ts';
+import { absenceCaveats, isMeaningful } from '../described.ts';
+import type { Estimate } from '../estimate.ts';
+import { knownMean } from '../summarize.ts';
+import type { OutcomeRow } from './columns.ts';
+
+/** Returns the mean of an outcome over the runs that have it, with its unit; null if none has. */
+function meanText(row: OutcomeRow, name: OutcomeName): string | null {
+  const { value } = knownMean(row, name);
+  return value === null ? null : formatValue(value, OUTCOME[name]);
+}
+
+/** Returns all that one row of a membership protocol says, in the order in which users ask for it. */
+export function describeMembership(row: OutcomeRow): Note[] {
+  const isFull = row.timedKind!.views === 'full';
+  const [main, ...details] = isFull ? alarmsTexts(row) : [overlayText(row)];
+  const [traffic, byKind] = trafficTexts(row);
+  return [
+    ...findings('detection', detectionText(row, isFull)),
+    ...findings('agreement', agreementText(row)),
+    ...findings('delivery', deliveryText(row)),
+    ...findings(isFull ? 'alarms' : 'overlay', main),
+    ...findings('traffic', traffic),
+    ...findings('alarms', ...details),
+    ...findings('traffic', byKind),
+  ];
+}
+
+function detectionText(row: OutcomeRow, isFull: boolean): string | null {
+  const { value: detected } = knownMean(row, 'detected');
+  if (detected === null) return null;
+  const stages: [OutcomeName, string][] = isFull
+    ? [
+        ['first_suspect_ms', 'suspected'],
+        ['first_dead_ms', 'first declared dead'],
+        ['all_dead_ms', 'dead for all'],
+      ]
+    : [
+        ['first_dead_ms', 'dropped by the first of its neighbors'],
+        ['all_dead_ms', 'by all of them'],
+      ];
+  const reached = stages.flatMap(([name, what]) => {
+    const time = meanText(row, name);
+    return time === null || !isMeaningful(row, name) ? [] : `${what} after ${time}`;
+  });
+  const before = `before the run ended${hasReturns(row) ? ' or the node came back' : ''}`;
+  if (reached.length === 0) return `No crash was noticed ${before}.`;
+  const caveat =
+    detected === 1
+      ? ''
+      : `, but ${detected === 0 ? 'no crash' : `only ${percentText(detected)} of the crashes`} became known to all ${before}, and the times leave out those that did not get that far`;
+  return `On average, a crashed node is ${listText(reached)}${caveat}.`;
+}
+
+/**
+ * Says whether longer runs would have the times that some lack.
+ *
+ * @param undetected the rows in which runs lack the time until a crash is known to all
+ * @param unagreed those in which they lack the time until views agree
+ */
+export function remedies(undetected: OutcomeRow[], unagreed: OutcomeRow[]): string[] {
+  const isRestarted = (row: OutcomeRow) =>
+    hasFault(row, 'restart') && !hasFault(row, 'crash', 'churn');
+  const isExplained = (outcome: OutcomeName) => (row: OutcomeRow) =>
+    absenceCaveats([row], outcome).length > 0;
+  const needsTime =
+    !undetected.every((row) => isRestarted(row) || isExplained('all_dead_ms')(row)) ||
+    !unagreed.every(isExplained('agreed_ms'));
+  const texts = [
+    needsTime &&
+      `A longer --duration gives them more time${unagreed.some(hasLastingFault) ? ', but views may never agree while loss or another fault goes on' : ''}.`,
+    undetected.some(isRestarted) && 'A node that restarts soon enough is never marked failed.',
+    unagreed.some(endsAtRandom) &&
+      'A run in which no fault has ended yet has no time for views to agree.',
+    ...absenceCaveats(undetected, 'all_dead_ms'),
+    ...absenceCaveats(unagreed, 'agreed_ms'),
+  ];
+  return texts.filter((text) => text !== false);
+}
+
+function agreementText(row: OutcomeRow): string | null {
+  if (!hasEndingFault(row)) return null;
+  const { runs } = knownMean(row, 'agreed_ms');
+  if (runs === 0)
+    return `In ${runsText(row.runs, row)}, ${endsAtRandom(row) ? 'no fault had ended yet, or ' : ''}views had not agreed by the end.`;
+  const when = hasFault(row, 'join') ? 'join or end of a fault' : 'fault has ended';
+  const part = runs < row.runs ? `, but only in ${runsText(runs, row)}` : '';
+  return `After the last ${when}, all nodes agree on who is alive in a mean time of ${meanText(row, 'agreed_ms')}${part}.`;
+}
+
+function runsText(count: number, { runs }: Pick<OutcomeRow, 'runs'>): string {
+  return runs === 1 ? 'the only run' : `${count} of ${runs} runs`;
+}
+
+function counted(digits: string, noun: string): string {
+  return noun === '' ? digits : `${digits} ${noun}${digits === '1' ? '' : 's'}`;
+}
+
+/** Returns the sentence on false deaths, and then those on healthy nodes and on probes. */
+function alarmsTexts(row: OutcomeRow): (string | false)[] {
+  const { false_deaths: deaths, healthy_deaths: healthy, false_suspicions: probes } = row.estimates;
+  if (!deaths?.interval) return [];
+  const nodes = row.conditions.nodes!;
+  const countOf = ({ events = 0 }: Estimate) =>
+    events === 1 ? 'once' : `${events.toLocaleString('en-US')} times`;
+  function rateOf({ value, interval, events }: Estimate, what = ''): string {
+    const [most, rate] = events ? ['', value!] : ['at most ', interval!.high];
+    // What a passing fault causes does not go on all day.
+    const whole = !isSteady(row)
+      ? `${rateDigits((rate * deaths!.nodeHours!) / row.runs, !events)} in a run`
+      : `${rateDigits(24 * nodes * rate, !events)} a day among ${nodes.toLocaleString('en-US')} nodes`;
+    return `${most}${counted(rateDigits(rate, !events), what)} per node and hour, or ${whole}`;
+  }
+  const hours = `in ${counted(rateDigits(deaths.nodeHours!), 'node-hour')}`;
+  const troubles = troublesOf(row);
+  const hasUnhealthy = healthy!.events !== deaths.events;
+  const including = hasUnhealthy
+    ? `, including nodes that were ${troubles.join(' or ')} at some time`
+    : '';
+  const byWhom = troubles.includes('cut off') ? ', counting the views of those cut off' : '';
+  return [
+    `${deaths.events ? `A running node was marked failed ${countOf(deaths)}` : 'No running node was marked failed'} ${hours}${including}: ${rateOf(deaths, 'false death')}.`,
+    hasUnhealthy &&
+      `Healthy nodes were ${healthy!.events ? `marked failed ${countOf(healthy!)}${byWhom}` : 'never marked failed'}: ${rateOf(healthy!)}.`,
+    isMeaningful(row, 'false_suspicions') &&
+      (probes!.events
+        ? `A running node was suspected after a failed probe ${countOf(probes!)}: ${rateOf(probes!, 'false suspicion')}.`
+        : 'No probe of a running node failed.'),
+  ];
+}
+
+function overlayText(row: OutcomeRow): string {
+  const { value: part } = knownMean(row, 'largest_part');
+  const state =
+    part === 1
+      ? 'the overlay connects all nodes that are up'
+      : `the largest part of the overlay has only ${percentText(part!)} of the nodes that are up, on average`;
+  return `At the end, a node has ${meanText(row, 'view_size')} neighbors, and ${state}.`;
+}
+
+function deliveryText(row: OutcomeRow): string | null {
+  const { value: delivered } = knownMean(row, 'delivered');
+  if (delivered === null) return null;
+  const time = meanText(row, 'mean_ms');
+  const { itemLabel = 'items' } = row.timedKind!.description ?? {};
+  return `${capitalized(itemLabel)} reach ${percentText(delivered)} of the live nodes${time ? `, in a mean time of ${time}` : ''}.`;
+}
+
+function trafficTexts(row: OutcomeRow): [total: string, byKind: string | false] {
+  const bytesOf = (kind: string) => row.estimates[`bytes_per_s_${kind}`]?.value ?? 0;
+  const labels = new Map(Object.entries(row.timedKind!.description?.kindLabels ?? {}));
+  const kinds = [...Map.groupBy(row.timedKind!.kinds, (kind) => labels.get(kind) ?? kind)]
+    .map(([purpose, some]) => ({
+      purpose,
+      bytes: some.reduce((sum, kind) => sum + bytesOf(kind), 0),
+    }))
+    .filter(({ bytes }) => bytes > 0)
+    .sort((a, b) => b.bytes - a.bytes)
+    .map(({ purpose, bytes }) => `${purpose} ${formatValue(bytes, OUTCOME.bytes_per_s)}`);
+  const across = meanText(row, 'cross_region_bytes_per_s');
+  return [
+    `Each node sends ${meanText(row, 'bytes_per_s')}${across ? `, of which ${across} go to other regions` : ''}.`,
+    kinds.length > 1 && `Traffic by kind: ${kinds.join(', ')}.`,
+  ];
+}
+
+/**
+ * Returns the parameters of these rows under their keys in a product's config file, in a sentence for each preset that
+ * stands for one.
+ */
+export function configSentences(rows: readonly OutcomeRow[]): string[] {
+  const withConfig = rows.filter(({ timedKind }) => timedKind?.description?.config);
+  const groups = Map.groupBy(withConfig, ({ timedKind }) =>
+    JSON.stringify(timedKind!.description!.config),
+  );
+  const hasSeveralPresets = new Set(rows.flatMap(({ settings }) => settings.preset ?? [])).size > 1;
+  return [...groups.values()].map((some) => {
+    const { product, block, keys, defaults } = some[0].timedKind!.description!.config!;
+    const [named, others]: string[][] = [[], []];
+    for (const [name, key] of Object.entries(keys)) {
+      const values = [...new Set(some.map(({ parameterValues }) => `${parameterValues[name]}`))];
+      const differs = values.some((value) => value !== `${defaults[name]}`);
+      if (key !== null) named.push(`${key} ${values.join(' or ')}`);
+      else if (differs) others.push(`${wordsOf(name, ' ')} ${values.join(' or ')}`);
+    }
+    const preset = hasSeveralPresets ? `, preset ${some[0].settings.preset}` : '';
+    const fixed = others.length > 0 ? ` That block has no setting for: ${others.join(', ')}.` : '';
+    return `In ${product}'s words${preset} (${block}): ${named.join(', ')}.${fixed}`;
+  });
+}
+
+/** Says in how many runs full views were not right at the end. */
+export function wrongViewsText(rows: readonly OutcomeRow[]): string[] {
+  const full = rows.filter(({ timedKind }) => timedKind?.views === 'full');
+  const open = full.filter((row) => row.converged < row.runs);
+  if (open.length === 0) return [];
+  const count = open.reduce((sum, row) => sum + row.runs - row.converged, 0);
+  const runs = full.reduce((sum, row) => sum + row.runs, 0);
+  // A run that did not converge may have missed an item instead.
+  const item = open.some((row) => (knownMean(row, 'delivered').value ?? 1) < 1)
+    ? ' lacked an item,'
+    : '';
+  return [
+    `At the end of ${runsText(count, { runs })}${full.length < rows.length ? ' with full views' : ''}, some node${item} still listed a node that was down, or lacked one that was up.`,
+  ];
+}

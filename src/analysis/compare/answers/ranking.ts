@@ -1,0 +1,392 @@
+/** The ranking as tables and conclusions: one table for each set of conditions, and one for each series of graphs. */
+import { FEWEST_FOR_INTERVAL } from '../../../base/statistics/index.ts';
+import { OUTCOME } from '../../../simulation/record/outcomes.ts';
+import {
+  type ColumnOf,
+  createTable,
+  explanations,
+  findings,
+  type Note,
+  type Table,
+  warnings,
+} from '../../answer/answer.ts';
+import {
+  aboutRuns,
+  EMPTY_CELL,
+  formatValue,
+  listText,
+  numberCell,
+  PLAIN,
+  percentText,
+  rankText,
+  SAME_RUNS,
+  textCell,
+} from '../../answer/format.ts';
+import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
+import { type ComparedSeries, DIFFERENCE_LEVEL, type SeriesRow } from '../compared-series.ts';
+import type { Comparison } from '../comparison.ts';
+import { createNames, type Names } from '../distinguish/names.ts';
+import { kindOf } from '../kinds/index.ts';
+import { meanOf, type Statistic, statisticName, superlativeOf } from '../statistic.ts';
+import { deliveredOf, hasRumors } from '../summarize.ts';
+import { objectionSentences } from '../support/texts.ts';
+import type { OutcomeRow } from './columns.ts';
+import { probabilityCell, reachText } from './rounds.ts';
+import { RUNS_COLUMN, wordingOf } from './rows.ts';
+
+/** With more tables than this, sentences only cover them together. */
+const MAX_DESCRIBED_TABLES = 3;
+/** More effects of faults than this are only in the JSON output. */
+const MAX_SLOWDOWNS = 6;
+
+type RankedRow = ComparedRow & OutcomeRow;
+
+/** Returns the rows of a table with its conditions. */
+export function rowsIn({ rows, conditions }: ComparedGraph): RankedRow[] {
+  return rows.map((row) => ({ ...row, conditions }));
+}
+
+/** Returns what a table is ranked by. */
+export function rankedStatistic({ rankedBy }: ComparedGraph): Statistic {
+  return meanOf(OUTCOME[rankedBy]);
+}
+
+/** The cell of the baseline in a column of ratios. */
+export const BASELINE_CELL = textCell('1', [], 1);
+
+/** Returns the tables of a ranking: first one per series of graphs, then one per graph. */
+export function rankingTables(comparison: Comparison, names = createNames(comparison)): Table[] {
+  const { graphs, series, baseline } = comparison;
+  const [first] = graphs[0].rows;
+  const wording = wordingOf(first);
+  const { rowSubject } = kindOf(first);
+  const name: ColumnOf<ComparedRow | SeriesRow> = {
+    id: rowSubject,
+    label: rowSubject,
+    type: 'name',
+    priority: 1,
+    cell: names.rowCell,
+  };
+  const rank = (by: Statistic): ColumnOf<ComparedRow | SeriesRow> => ({
+    id: 'rank',
+    label: 'rank',
+    type: 'number',
+    priority: 1,
+    definition: `rank: 95 % confidence set of the true rank by ${by.label}; 1 is the best.`,
+    cell: ({ ranks }) => textCell(rankText(ranks), [], ranks?.first ?? null),
+  });
+  const speedUp = (by: Statistic) =>
+    ({
+      id: 'speed_up',
+      label: 'speed-up',
+      hint: '95 % CI',
+      type: 'number',
+      priority: 1,
+      definition: `speed-up: ${by.label} of ${baseline} / that of the row, with intervals that are adjusted for all rows (Bonferroni).`,
+    }) as const;
+
+  function ofSeries(over: ComparedSeries): Table {
+    const by = rankedStatistic(graphs[over.graphs[0]]);
+    const end = (id: 'min' | 'max', side: 'low' | 'high'): ColumnOf<SeriesRow> => ({
+      id,
+      label: id,
+      type: 'number',
+      priority: 1,
+      definition:
+        'Over several graphs, the speed-up is the geometric mean; min and max are the lowest and highest speed-up on one graph.',
+      cell: ({ range }) => numberCell(range[side]),
+    });
+    const columns: ColumnOf<SeriesRow>[] = [
+      rank(by),
+      name,
+      {
+        ...speedUp(by),
+        cell: ({ isBaseline, ratio, interval }) =>
+          isBaseline ? BASELINE_CELL : numberCell(ratio, PLAIN, interval),
+      },
+      {
+        id: 'p_adjusted',
+        label: 'p',
+        type: 'number',
+        priority: 2,
+        cell: (row) => probabilityCell(row.probability),
+      },
+      end('min', 'low'),
+      end('max', 'high'),
+      {
+        id: 'graphs_differ',
+        label: 'graphs differ',
+        type: 'text',
+        priority: 4,
+        definition: `graphs differ: whether speed-ups differ significantly between graphs (Welch's analysis of variance, ${100 * DIFFERENCE_LEVEL} % level).`,
+        cell: ({ isHeterogeneous }) =>
+          isHeterogeneous === null ? EMPTY_CELL : textCell(isHeterogeneous ? 'yes' : 'no'),
+      },
+      ...wording.needsColumns,
+    ];
+    return createTable(names.seriesName(over), columns, over.rows);
+  }
+
+  function ofGraph(graph: ComparedGraph, index: number): Table {
+    const rows = rowsIn(graph);
+    const by = rankedStatistic(graph);
+    const ratios: ColumnOf<RankedRow> = {
+      ...speedUp(by),
+      cell({ isBaseline, contrast, objection }) {
+        if (isBaseline && !objection) return BASELINE_CELL;
+        if (contrast === null) return EMPTY_CELL;
+        return contrast.isSame
+          ? textCell(SAME_RUNS, [], 1)
+          : numberCell(contrast.ratio, PLAIN, contrast.interval);
+      },
+    };
+    const columns: ColumnOf<RankedRow>[] = [
+      ...(rows.some(({ ranks }) => ranks !== null) ? [rank(by)] : []),
+      name,
+      ...(new Set(graphs.flatMap((table) => table.rows.map(({ runs }) => runs))).size > 1
+        ? [RUNS_COLUMN]
+        : []),
+      ...wording.columns(rows),
+      ...(rows.some(({ contrast }) => contrast !== null) ? [ratios] : []),
+      // Rumors are not ranked by their rounds.
+      ...(hasRumors(graph) ? [] : [...wording.rankingColumns, ...wording.needsColumns]).filter(
+        ({ cell }) => rows.some((row) => cell(row).value !== null),
+      ),
+    ];
+    return createTable(names.graphName(index), columns, rows);
+  }
+
+  return [...series.map(ofSeries), ...graphs.map(ofGraph)];
+}
+
+/** Says which rows of the rankings are not compared, and why. */
+export function rankingObjections(
+  comparison: Pick<Comparison, 'graphs'>,
+  names = createNames(comparison),
+): string[] {
+  return objectionSentences(
+    'No conclusion',
+    namedRows(comparison, names, ({ objection }) => objection),
+  );
+}
+
+/** Returns some rows of all tables, with names that tell them apart. */
+export function namedRows(
+  { graphs }: Pick<Comparison, 'graphs'>,
+  { rowName, graphName }: Names,
+  isWanted: (row: ComparedRow) => unknown,
+) {
+  return graphs.flatMap((graph, index) =>
+    graph.rows.filter(isWanted).map((row) => ({
+      name: `${rowName(row)}${graphs.length > 1 ? ` on ${graphName(index)}` : ''}`,
+      objection: row.objection,
+    })),
+  );
+}
+
+/** Returns the conclusions of a ranking: over each series of graphs, and then for each table if there are few. */
+export function rankingConclusions(comparison: Comparison, names: Names): Note[] {
+  const { graphs, series, trend } = comparison;
+  const over = series.flatMap((one) => seriesConclusions(one, comparison, names));
+  const isFew = graphs.length <= MAX_DESCRIBED_TABLES || series.length === 0;
+  const each = isFew ? graphs.map((_, index) => tableConclusions(comparison, index, names)) : [];
+  const { slowdowns = [] } = trend ? {} : comparison;
+  return [
+    ...over,
+    ...(series.length === 0 ? findings('leader', commonLeader(graphs, names)) : []),
+    // Each table gets its first sentence before any gets its second.
+    ...each.flatMap((notes) => notes.slice(0, 1)),
+    ...each.flatMap((notes, index) =>
+      notes
+        .slice(1)
+        .map((note) =>
+          graphs.length > 1 && graphs[index].rows.length > 1
+            ? { ...note, text: `On ${names.graphName(index)}: ${note.text}` }
+            : note,
+        ),
+    ),
+    ...findings(
+      'slowdown',
+      ...(isFew && slowdowns.length <= MAX_SLOWDOWNS ? slowdowns : []).map(
+        (row) =>
+          `On ${names.graphName(row.graph)}, ${names.rowName({ ...row, graph: undefined })} takes ${formatValue(row.ratio, PLAIN, row.interval)} times as many rounds with ${row.faults} as without faults.`,
+      ),
+    ),
+  ];
+}
+
+/** With more tables than a headline has sentences, states the row that most often is the only best one. */
+function commonLeader(graphs: readonly ComparedGraph[], { rowName }: Names): string | false {
+  const leaders = graphs.flatMap(({ rows, fastest, rankedBy }) =>
+    rows.length > 1 && fastest.length === 1 && rankedBy === graphs[0].rankedBy
+      ? rowName(rows[fastest[0]])
+      : [],
+  );
+  const [wins = []] = [...Map.groupBy(leaders, (name) => name).values()].sort(
+    (a, b) => b.length - a.length,
+  );
+  const share = wins.length === graphs.length ? 'all' : `${wins.length} of the`;
+  return (
+    graphs.length > 2 &&
+    wins.length > 1 &&
+    `In ${share} ${graphs.length} tables, ${wins[0]} ${superlativeOf(rankedStatistic(graphs[0]))[0]} of the rows that are ranked.`
+  );
+}
+
+function tableConclusions({ graphs, baseline }: Comparison, index: number, names: Names): Note[] {
+  const whole = graphs[index];
+  // Rows with an objection come last, so the indices of the others stay valid.
+  const rows = rowsIn(whole).filter(({ objection }) => !objection);
+  if (rows.length === 0) return [];
+  const table = { ...whole, rows };
+  const wording = wordingOf(rows[0]);
+  const isPart = rows.length > 1 && rows.length < whole.rows.length;
+  const place = `${names.graphName(index)}${isPart ? ', of the others' : ''}`;
+  const isAlone = graphs.length === 1 && whole.rows.length === 1;
+  if (rows.length === 1)
+    return wording.describeRow(rows[0], place, names.rowName(rows[0]), isAlone);
+  if (hasRumors(table)) return reachConclusions(rows, place, names);
+
+  const by = rankedStatistic(table);
+  const estimateOf = ({ estimates }: ComparedRow) =>
+    estimates[statisticName({ name: table.rankedBy })];
+  // Runs that missed some crashes have a time, and their rank, but the sentence says what they missed.
+  const meanIn = (row: ComparedRow) => {
+    const { value = null, partial } = estimateOf(row) ?? {};
+    const isWhole = by.missing?.policy !== 'censored' && partial?.runs === row.runs;
+    return partial === undefined ? value : isWhole ? partial.value : null;
+  };
+  if (meanIn(rows[0]) === null)
+    return findings(
+      'leader',
+      `On ${place}, nothing is ranked: in each row, some runs ${by.missing?.reason ?? 'have no value'}.`,
+    );
+  const { fastest, runsForDifference } = table;
+  const leaders = fastest.length === 0 ? [rows[0]] : fastest.map((at) => rows[at]);
+  const [first] = leaders;
+  const runs = Math.min(...leaders.map((row) => row.runs));
+  const isAmong = rows.some((row) =>
+    fastest.length > 0 ? row.ranks === null : meanIn(row) === null,
+  );
+  const among = `among those with a value in each ${fastest.length > 0 ? `of at least ${FEWEST_FOR_INTERVAL} runs` : 'run'}, `;
+  const ends = [...new Set([first, leaders.at(-1)!].map((row) => formatValue(meanIn(row)!, by)))];
+  const per = by.kind === 'rate' ? ` ${by.unit}` : '';
+  const [is, may] = superlativeOf(by);
+  const value =
+    by.dimension === 'rounds'
+      ? `${ends.join(' to ')} rounds`
+      : `${by.name === 'mean_ms' ? 'a mean time of ' : ''}${ends.join(' to ')}${per}`;
+  const ratio = first.contrast && formatValue(first.contrast.ratio, PLAIN, first.contrast.interval);
+  const verdict =
+    leaders.length > 1
+      ? `${listText(leaders.map(names.rowName))} may each ${may}: ${value}, with no significant difference in ${runs} runs`
+      : fastest.length === 0
+        ? `${names.rowName(first)} ${is} in these runs, which are too few for a test: ${value}`
+        : `${names.rowName(first)} ${is}: ${value}${ratio ? `, ${ratio} times as fast as ${baseline}` : ''}`;
+  return [
+    ...findings(
+      'leader',
+      `On ${place}, ${isAmong ? among : ''}${verdict}${wording.qualify(leaders, by, names)}.`,
+    ),
+    ...wording.tradeOffs(table, leaders, names),
+    ...findings(
+      'power',
+      runsForDifference !== null &&
+        (runsForDifference <= runs
+          ? 'These runs are enough to detect a difference of 5 %.'
+          : `Detecting a difference of 5 % takes ${aboutRuns(runsForDifference)} runs of each.`),
+    ),
+  ];
+}
+
+/** States which row reaches most nodes, and which sends the fewest messages. */
+function reachConclusions(rows: readonly RankedRow[], place: string, { rowName }: Names): Note[] {
+  const [first] = rows;
+  const cheapest = rows.reduce((best, row) =>
+    (row.messages ?? Infinity) < (best.messages ?? Infinity) ? row : best,
+  );
+  return findings(
+    'reach',
+    `On ${place}, ${rowName(first)} reaches ${reachText(first)}.`,
+    cheapest === first
+      ? 'No other reaches more, or sends fewer messages.'
+      : `The fewest messages are sent by ${rowName(cheapest)}: it reaches ${reachText(cheapest)}.`,
+  );
+}
+
+function seriesConclusions(series: ComparedSeries, comparison: Comparison, names: Names): Note[] {
+  const {
+    rows: [first],
+    graphs,
+  } = series;
+  const name = names.rowName(first);
+  const tables = graphs.map((index) => comparison.graphs[index]);
+  const least = Math.min(
+    1,
+    ...tables.flatMap(({ rows }) => rows.filter((row) => row.name === name).map(deliveredOf)),
+  );
+  const rivals = (first.ranks?.last ?? 1) - 1;
+  const range = `${formatValue(first.range.low)} to ${formatValue(first.range.high)} times as fast as ${comparison.baseline}`;
+  const further =
+    graphs.length < FEWEST_FOR_INTERVAL
+      ? `; ${graphs.length} graphs are too few for conclusions about other graphs`
+      : first.interval &&
+        `; the estimate for similar graphs is ${formatValue(first.ratio, PLAIN, first.interval)}`;
+  const lead = [
+    `Over ${names.seriesName(series)}, ${name} ${superlativeOf(rankedStatistic(tables[0]))[0]}`,
+    rivals > 0 &&
+      ` (${rivals} ${rivals === 1 ? 'other is' : 'others are'} not significantly slower)`,
+    !first.isBaseline && `: ${range}${further ?? ''}`,
+    least < 1 && `, but on one, it delivered only ${percentText(least)}`,
+  ];
+  return findings(
+    'series',
+    `${lead.filter(Boolean).join('')}.`,
+    !first.isBaseline && first.isHeterogeneous && 'The speed-up depends on the graph.',
+  );
+}
+
+/** Returns what limits the ranks and speed-ups of a ranking. */
+export function rankingNotes({ graphs, series, baseline }: Comparison, names: Names): Note[] {
+  const ofTables = graphs.flatMap(({ rows }, index) => {
+    const place = names.graphName(index);
+    const about = (isMeant: (row: ComparedRow) => unknown, text: string) => {
+      const some = rows.filter(isMeant);
+      return some.length > 0 && `${place}: ${listText(some.map(names.rowName))}: ${text}`;
+    };
+    const isAlone = rows.length === 1 || hasRumors({ rows });
+    return [
+      ...warnings(
+        'unranked',
+        !isAlone &&
+          about(
+            ({ estimates }) => estimates.rounds?.unfinished,
+            'some runs did not converge, so there is no speed-up and no rank.',
+          ),
+        about(
+          ({ contrast }) => contrast?.means && !contrast.isSame && contrast.probability === null,
+          'no confidence interval and no p-value, because the runs vary too little or too much.',
+        ),
+        !isAlone &&
+          !rows.some(({ isBaseline }) => isBaseline) &&
+          `${place}: there are no speed-ups, because ${baseline} has no runs under these conditions.`,
+      ),
+      ...explanations(
+        'pairs',
+        about(
+          ({ contrast }) => contrast?.means && contrast.pairs === null,
+          `runs are not paired with those of ${baseline}, since fewer than ${FEWEST_FOR_INTERVAL} are known to use the same random numbers. Welch's t-test compares them.`,
+        ),
+        about(({ contrast }) => contrast?.isSame, `runs are identical to those of ${baseline}.`),
+      ),
+    ];
+  });
+  return [
+    ...ofTables,
+    ...warnings(
+      'series',
+      series.length > 0 &&
+        `Over several graphs, intervals need at least ${FEWEST_FOR_INTERVAL} graphs, and assume that these are a random sample.`,
+    ),
+  ];
+}

@@ -1,0 +1,277 @@
+/** The columns and sentences of runs in rounds. */
+import { shareInterval } from '../../../base/statistics/index.ts';
+import { findsMean } from '../../../model/protocols/builtin-protocols.ts';
+import { OUTCOME, OUTCOMES } from '../../../simulation/record/outcomes.ts';
+import { context, explanations, findings, type Note, warnings } from '../../answer/answer.ts';
+import {
+  ALIKE,
+  capitalized,
+  EMPTY_CELL,
+  formatValue,
+  listText,
+  numberCell,
+  PLAIN,
+  percentText,
+  probabilityText,
+  shareRangeText,
+  shareText,
+  textCell,
+} from '../../answer/format.ts';
+import { isPlain } from '../combination.ts';
+import type { ComparedRow } from '../compared-graph.ts';
+import {
+  cutOffSentences,
+  endsText,
+  includedClause,
+  limitHints,
+  RUMOR_END,
+  stoppedOf,
+  USUAL_END,
+  unusualEnds,
+} from '../ends.ts';
+import { estimateCell } from '../estimate.ts';
+import { statisticOf, unknownReach } from '../statistic.ts';
+import { hasRumors, residueOf } from '../summarize.ts';
+import {
+  type ColumnRules,
+  type OutcomeColumn,
+  type OutcomeRow,
+  outcomeColumn,
+  outcomeColumns,
+} from './columns.ts';
+import type { Wording } from './wording.ts';
+
+/** With at least this many nodes, about 1/101 of them draw the minimum of the start values 0 to 100. */
+const MANY_NODES = 200;
+
+const RULES: ColumnRules = {
+  // The messages of the plain exchange follow from its rounds.
+  messages: (rows) => !rows.every(({ behavior }) => isPlain(behavior)),
+  // If nodes lose interest, few runs reach 99 % of them, and the residue says how many they reach.
+  t99: (rows) => rows.some(({ rumor }) => rumor === undefined),
+  reached: (rows) => !hasRumors({ rows }),
+};
+
+const endsOf = (rows: readonly OutcomeRow[]) =>
+  rows.map(({ conditions, rumor }) => conditions.fields.end ?? (rumor ? RUMOR_END : USUAL_END));
+
+function roundsColumn(rows: readonly OutcomeRow[]): OutcomeColumn {
+  const column = outcomeColumn(OUTCOME.num_rounds);
+  return {
+    ...column,
+    ...(rows.some(({ interval }) => interval !== null) && { hint: '95 % CI' }),
+    definition: `rounds: mean number of rounds ${endsText(endsOf(rows))}.`,
+    cell(row) {
+      const cell = column.cell(row);
+      const { cutOff, runs } = row;
+      if (!cutOff) return cell;
+      const [value, ...remarks] = cell.lines;
+      const share = `${cutOff} of ${runs} cut off: ${shareRangeText(cutOff, runs)}`;
+      return {
+        ...textCell(value, [...remarks, share]),
+        value: cell.value,
+        interval: cell.interval,
+      };
+    },
+  };
+}
+
+function reachedAllColumn(): OutcomeColumn {
+  const statistic = statisticOf('reached_all');
+  return {
+    id: statistic.name,
+    label: 'reached all',
+    hint: '95 % CI',
+    unit: statistic.unit,
+    type: 'number',
+    priority: 1,
+    definition: 'reached all: share of the runs in which all nodes got the rumor.',
+    statistic,
+    cell: ({ estimates: { reached_all: share } }) =>
+      share === undefined ? EMPTY_CELL : estimateCell(share, statistic),
+  };
+}
+
+const detail = (id: string, label: string, definition: string) =>
+  ({ id, label, type: 'number', priority: 4, definition: `${label}: ${definition}.` }) as const;
+
+/** The column of the median, which runs that did not converge do not take away. */
+export const MEDIAN_COLUMN = {
+  ...detail('median', 'median', 'of the rounds, with runs that did not converge as the slowest'),
+  cell: ({ medianRounds: median }: Pick<ComparedRow, 'medianRounds'>) =>
+    median === null ? EMPTY_CELL : textCell(`${median}`, [], median),
+};
+
+/** The wording of runs in rounds. */
+export const ROUNDS_WORDING: Wording = {
+  columns(rows) {
+    const others = outcomeColumns(OUTCOMES, rows, RULES).filter(({ id }) => id !== 'rounds');
+    const afterResidue = others.findIndex(({ id }) => id === 'residue') + 1;
+    const ofRumors = afterResidue > 0 ? [reachedAllColumn()] : [];
+    return [roundsColumn(rows), ...others.toSpliced(afterResidue, 0, ...ofRumors)];
+  },
+  rankingColumns: [
+    {
+      id: 'p_adjusted',
+      label: 'p',
+      type: 'number',
+      priority: 2,
+      definition:
+        'p: p-value, adjusted for all comparisons in the table (Bonferroni). The intervals of speed-ups are adjusted in the same way: they exclude 1 exactly if p is below 0.05.',
+      cell: ({ contrast }) => probabilityCell(contrast?.probability ?? null),
+    },
+    {
+      ...detail(
+        'wins',
+        'wins',
+        'probability that a run takes fewer rounds than a run of the baseline; ties count half',
+      ),
+      cell: ({ contrast }) =>
+        contrast === null || contrast.isSame
+          ? EMPTY_CELL
+          : textCell(`${(100 * contrast.superiority).toFixed(0)} %`, [], contrast.superiority),
+    },
+    {
+      ...detail('sd', 'SD', 'standard deviation of the rounds'),
+      cell: ({ deviation }) => (deviation === null ? EMPTY_CELL : numberCell(deviation)),
+    },
+    MEDIAN_COLUMN,
+  ],
+  needsColumns: [
+    {
+      id: 'must_know',
+      label: 'must know',
+      type: 'text',
+      priority: 3,
+      definition: 'must know: what a node must know to choose its partners.',
+      cell: ({ knows }) => textCell(knows ?? 'unknown'),
+    },
+  ],
+  describeRow(row, place, name) {
+    const { meanRounds, interval, runs, converged, rumor, estimates } = row;
+    if (rumor !== undefined)
+      return findings('reach', `On ${place}, ${name} reaches ${reachText(row)}.`);
+    const result =
+      meanRounds === null
+        ? shareText(runs - converged, runs, `runs of ${name} did not converge`)
+        : estimates.rounds!.isAlike
+          ? `${name} took ${meanRounds} rounds in all ${runs} runs${includedClause([row])}`
+          : `${name} takes ${formatValue(meanRounds, PLAIN, interval)} rounds${includedClause([row])}`;
+    const share = row.reached ?? 1;
+    const reach =
+      share < 1 ? `, and ${percentText(share)} of the nodes end with the final value` : '';
+    return findings('rounds', `On ${place}, ${result}${reach}.`);
+  },
+  qualify: (leaders) => includedClause(leaders),
+  tradeOffs({ rows, fastest, fastestKnowingNothing: simple }, leaders, { rowName }) {
+    const best = simple.map((index) => rows[index]);
+    const needsNothing = simple.length === 0 || fastest.some((index) => simple.includes(index));
+    return [
+      ...findings('knowledge', leaders.length === 1 && costText(leaders[0])),
+      ...findings(
+        'knowledge',
+        !needsNothing &&
+          `Among algorithms that need no knowledge of the graph, ${listText(best.map(rowName))} ${best.length === 1 ? 'is' : 'may each be the'} fastest, with ${[...new Set([best[0], best.at(-1)!].map((row) => formatValue(row.meanRounds!)))].join(' to ')} rounds.`,
+      ),
+    ];
+  },
+  caveats: (rows) =>
+    warnings(
+      'wrong-mean',
+      ...rows
+        .filter(
+          ({ settings, behavior }) =>
+            settings.aggregate === 'mean' && !findsMean(behavior.protocol),
+        )
+        .map(
+          ({ behavior }) =>
+            `With protocol ${behavior.protocol}, nodes agree on a value that can differ much from the mean.`,
+        ),
+    ),
+  notes: (rows) => [
+    ...warnings('cut-off', ...cutOffSentences(rows)),
+    ...warnings(
+      'cut-off',
+      ...limitHints(rows.map((row) => ({ ...row.conditions.fields, ...row }))),
+    ),
+    ...context('end', ...unusualEnds(endsOf(rows))),
+    ...randomStarts(rows),
+    ...explanations(
+      'tolerance',
+      rows.some(({ settings }) => settings.aggregate === 'mean') &&
+        'With aggregate mean, values within the tolerance count as equal.',
+    ),
+  ],
+  tableNotes(rows) {
+    const alike = rows.filter(
+      ({ estimates: { rounds, residue }, rumor }) => rounds?.isAlike || (rumor && residue?.isAlike),
+    );
+    const runs = Math.min(...new Set(alike.map((row) => row.runs)));
+    const hasShares = rows.some((row) => row.reachedAll !== undefined || row.converged < row.runs);
+    return [
+      ...warnings(
+        'not-converged',
+        rows.some((row) => stoppedOf(row) > 0) &&
+          '≥: a lower bound, since runs stopped at their limit; raise --max-rounds.',
+      ),
+      ...warnings(
+        'reach',
+        rows.some(({ reachedAll }) => reachedAll === null) && `${capitalized(unknownReach())}.`,
+      ),
+      ...warnings(
+        'alike',
+        alike.length > 0 &&
+          `${ALIKE}: all runs had this value, so it has no interval. ${runs} such runs only show that at most ${Math.ceil(1000 * shareInterval(0, runs).high) / 10} % of further runs differ.`,
+      ),
+      ...explanations(
+        'intervals',
+        hasShares &&
+          'A share of runs has its exact 95 % confidence interval, in percent (Clopper and Pearson).',
+      ),
+    ];
+  },
+};
+
+/** Returns a p-value as a cell. */
+export function probabilityCell(probability: number | null) {
+  return textCell(probabilityText(probability), [], probability);
+}
+
+/** States what an algorithm needs: knowledge of the graph, and the load of the busiest node. */
+function costText({ knows, maxLoad }: ComparedRow): string | false {
+  const clauses = [
+    knows === 'nothing' && 'nodes need no knowledge of the graph',
+    knows !== null && knows !== 'nothing' && `each node must know ${knows}`,
+    maxLoad !== null && `the busiest node takes part in ${maxLoad.toFixed(1)} exchanges per round`,
+  ].filter((clause) => clause !== false);
+  return clauses.length > 0 && `${capitalized(clauses.join('; '))}.`;
+}
+
+/** Returns "97.1 % of the nodes with 3.2 messages per node". */
+export function reachText(row: OutcomeRow): string {
+  const { runs, reachedAll = null } = row;
+  const residue = residueOf(row);
+  const reach =
+    residue === null
+      ? 'an unknown share of the nodes'
+      : residue === 0 && reachedAll !== null
+        ? `all nodes in ${shareText(reachedAll, runs, 'runs')}`
+        : `${residue < 0.001 ? 'over 99.9' : (100 * (1 - residue)).toFixed(1)} % of the nodes`;
+  return `${reach} with ${outcomeColumn(OUTCOME.messages).cell(row).lines[0]} messages per node`;
+}
+
+/** With only 101 possible values, many nodes of a large graph start with the one that spreads. */
+function randomStarts(rows: readonly OutcomeRow[]): Note[] {
+  const drawn = rows.filter(
+    ({ settings }) => settings.start === 'random' && settings.aggregate !== 'mean',
+  );
+  const large = drawn.filter(({ conditions }) => conditions.nodes! >= MANY_NODES);
+  const where = large.length < drawn.length ? ` on graphs with at least ${MANY_NODES} nodes` : '';
+  return warnings(
+    'random-start',
+    ...large.map(
+      ({ settings }) =>
+        `start random: values from 0 to 100, so${where} about 1 % of the nodes start with the ${settings.aggregate}.`,
+    ),
+  );
+}

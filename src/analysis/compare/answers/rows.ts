@@ -1,0 +1,149 @@
+/** What all answers say about their rows, whatever the question. */
+import { FEWEST_FOR_INTERVAL } from '../../../base/statistics/index.ts';
+import {
+  type Answer,
+  type ColumnOf,
+  context,
+  createAnswer,
+  createTable,
+  explanations,
+  findings,
+  type Note,
+  type Table,
+  warnings,
+} from '../../answer/answer.ts';
+import { capitalized, formatValue, textCell } from '../../answer/format.ts';
+import { subjectOf } from '../combination.ts';
+import { settingSentences, settingsLine } from '../distinguish/settings.ts';
+import { type Design, type Levels, nameText, variableColumn } from '../distinguish/variables.ts';
+import { kindOf } from '../kinds/index.ts';
+import type { Statistic } from '../statistic.ts';
+import { deliveredOf } from '../summarize.ts';
+import { MISS_TOLERANCE } from '../support/claim.ts';
+import type { OutcomeRow } from './columns.ts';
+import { ROUNDS_WORDING } from './rounds.ts';
+import { TIMED_WORDING } from './timed.ts';
+import type { Wording } from './wording.ts';
+
+const WORDINGS = { rounds: ROUNDS_WORDING, time: TIMED_WORDING };
+
+/** Returns the wording of a row's kind. */
+export function wordingOf(row: Parameters<typeof kindOf>[0]): Wording {
+  return WORDINGS[kindOf(row).name];
+}
+
+/** What a question contributes to its answer. */
+export interface Parts {
+  /** Why some runs support no conclusion, one sentence each. */
+  readonly objections: readonly string[];
+  /** One sentence each. The first answers the question. */
+  readonly conclusions: readonly Note[];
+  readonly tables: readonly Table[];
+  /** The statistics that the tables have. */
+  readonly statistics: readonly Statistic[];
+  readonly notes: readonly Note[];
+}
+
+/**
+ * Returns the answer about some rows. Its headline has the first objection and the first conclusion, and else the warnings
+ * before further conclusions.
+ *
+ * @param design that of the rows
+ */
+export function answerAbout(rows: readonly OutcomeRow[], design: Design, parts: Parts): Answer {
+  const wording = wordingOf(rows[0]);
+  const objections = warnings('objection', ...parts.objections);
+  const further = [...parts.conclusions.slice(1), ...objections.slice(1), ...wording.caveats(rows)];
+  const isWarning = ({ level }: Note) => level === 'warning';
+  const conclusions = [
+    ...objections.slice(0, 1),
+    ...parts.conclusions.slice(0, 1),
+    ...further.filter(isWarning),
+    ...further.filter((note) => !isWarning(note)),
+  ];
+  return createAnswer(conclusions, parts.tables, [
+    ...context(
+      'settings',
+      settingsLine(
+        design,
+        rows.map(({ runs }) => runs),
+      ),
+    ),
+    ...explanations('settings', ...settingSentences(design)),
+    ...parts.notes,
+    ...wording.notes(rows, parts.statistics),
+    ...intervalNotes(rows, parts.tables),
+  ]);
+}
+
+function intervalNotes(rows: readonly OutcomeRow[], tables: readonly Table[]): Note[] {
+  const hasIntervals = tables.some((table) => table.rows.flat().some(({ interval }) => interval));
+  const populations = new Set(rows.map(({ conditions }) => conditions.furtherRuns));
+  const hasRates = rows.some(({ estimates }) => estimates.false_deaths?.events !== undefined);
+  return [
+    ...warnings(
+      'few-runs',
+      rows.some(({ runs }) => runs < FEWEST_FOR_INTERVAL) &&
+        `${hasRates ? 'Except for false alarms, intervals' : 'Intervals'} and tests need at least ${FEWEST_FOR_INTERVAL} repetitions; with fewer, values describe only these runs.`,
+    ),
+    ...context(
+      'intervals',
+      hasIntervals && `95 % intervals apply to ${[...populations].join(', or ')}.`,
+    ),
+  ];
+}
+
+/** A row with its levels of the variables. */
+export type PlacedRow = OutcomeRow & { readonly levels: Levels };
+
+/** Returns a table in which each variable of a design has a column, followed by these. */
+export function variablesTable<Row extends PlacedRow>(
+  title: string,
+  { variables }: Design,
+  columns: readonly ColumnOf<Row>[],
+  rows: readonly Row[],
+): Table {
+  const { rowSubject } = kindOf(rows[0]);
+  const subject: ColumnOf<Row> = {
+    id: rowSubject,
+    label: rowSubject,
+    type: 'name',
+    priority: 1,
+    cell: (row) => textCell(subjectOf(row, rowSubject)),
+  };
+  const runs: ColumnOf<Row>[] = new Set(rows.map((row) => row.runs)).size > 1 ? [RUNS_COLUMN] : [];
+  const names = variables.length > 0 ? variables.map(variableColumn) : [subject];
+  return createTable(title, [...names, ...runs, ...columns], rows);
+}
+
+/** The column of the number of runs, for tables whose rows differ in it. */
+export const RUNS_COLUMN: ColumnOf<Pick<OutcomeRow, 'runs'>> = {
+  id: 'runs',
+  label: 'runs',
+  type: 'number',
+  priority: 2,
+  cell: ({ runs }) => textCell(`${runs}`, [], runs),
+};
+
+/** States the lowest and the highest value of rows that are not ranked; nothing if one lacks it, or reached fewer nodes than another. */
+export function describeRange(
+  rows: readonly PlacedRow[],
+  { variables }: Design,
+  statistic: Statistic,
+): Note[] {
+  const finalValue = ({ estimates }: OutcomeRow) => {
+    const { value = null, isLowerBound } = estimates[statistic.name] ?? {};
+    return isLowerBound ? null : value;
+  };
+  const reach = rows.map((row) => deliveredOf(row) * (row.reached ?? 1)).sort((a, b) => a - b);
+  if (reach.at(-1)! - reach[0] > MISS_TOLERANCE || rows.some((row) => finalValue(row) === null))
+    return [];
+  const sorted = rows.toSorted((a, b) => finalValue(a)! - finalValue(b)!);
+  const [lowest, highest] = [sorted[0], sorted.at(-1)!];
+  const [low, high] = [lowest, highest].map((row) => formatValue(finalValue(row)!, statistic));
+  const range = `from ${low} with ${nameText(lowest.levels, variables)} to ${high} with ${nameText(highest.levels, variables)}`;
+  return findings(
+    'range',
+    `${capitalized(statistic.label)} in these runs: ${low === high ? `${low} in all rows` : range}.`,
+  );
+}

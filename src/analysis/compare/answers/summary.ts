@@ -1,0 +1,257 @@
+/** The answer of `gossip run`: what each row measured. Unlike a ranking, it needs no tests of all pairs. */
+import type { Interval } from '../../../base/statistics/index.ts';
+import { connectionSentences } from '../../../simulation/plan/graphs/connection.ts';
+import { OUTCOME } from '../../../simulation/record/outcomes.ts';
+import {
+  type Answer,
+  type ColumnOf,
+  context,
+  explanations,
+  type Note,
+  warnings,
+} from '../../answer/answer.ts';
+import { anyOf, EMPTY_CELL, numberCell, PLAIN, rangeCell, textCell } from '../../answer/format.ts';
+import { subjectOf } from '../combination.ts';
+import { distinguishRows } from '../distinguish/distinguish.ts';
+import { type Design, nameText } from '../distinguish/variables.ts';
+import { stoppedOf } from '../ends.ts';
+import { kindOf } from '../kinds/index.ts';
+import type { Sample } from '../samples.ts';
+import { meanOf, type Statistic, statisticOf } from '../statistic.ts';
+import { hasRumors } from '../summarize.ts';
+import type { SummaryRow } from '../summary-rows.ts';
+import type { Objection } from '../support/claim.ts';
+import { objectionSentences } from '../support/texts.ts';
+import type { TimedRow } from '../timed-rows.ts';
+import { columnNotes } from './columns.ts';
+import { BASELINE_CELL } from './ranking.ts';
+import { MEDIAN_COLUMN } from './rounds.ts';
+import { answerAbout, describeRange, type PlacedRow, variablesTable, wordingOf } from './rows.ts';
+
+/** A row of the table. */
+interface Line extends PlacedRow {
+  readonly isBaseline: boolean;
+  readonly speedUp: { readonly ratio: number; readonly interval: Interval | null } | null;
+  /** In a row over several graphs: the lowest and highest speed-up on one. */
+  readonly speedUpRange?: Interval | null;
+  readonly objection?: Objection;
+}
+
+/** What a kind of simulation adds to the table. */
+interface Extras<Row> {
+  readonly hasSpeedUps: boolean;
+  /** The rows that are each of one sample (default: all). */
+  readonly ofSamples?: readonly Row[];
+  readonly columns?: readonly ColumnOf<Row>[];
+  readonly notes?: readonly Note[];
+}
+
+function summarize<Row extends Line>(
+  lines: readonly Row[],
+  design: Design,
+  extras: Extras<Row>,
+): Answer {
+  const { hasSpeedUps, ofSamples: rows = lines, columns: further = [], notes = [] } = extras;
+  const samples = design.placed.map(({ sample }) => sample);
+  const kind = kindOf(rows[0]);
+  const wording = wordingOf(rows[0]);
+  const columns = wording.columns(rows);
+  const nameOf = (row: Row) => nameText(row.levels, design.variables);
+  const speed = meanOf(OUTCOME[kind.findMain(samples)?.ranked ?? kind.rankedBy.name]);
+  const objections = objectionSentences(
+    'Warning',
+    rows.map((row) => ({ name: nameOf(row), objection: row.objection })),
+  );
+  const isCompared =
+    hasSpeedUps && lines.some((row) => !row.isBaseline && (row.speedUp ?? row.speedUpRange));
+  const baselines = rows.filter(({ isBaseline }) => isBaseline);
+  const speedUps = isCompared
+    ? [
+        speedUpColumn(
+          speed,
+          baselines.map((row) => baselineText(row, design)),
+        ),
+      ]
+    : [];
+  const [first] = rows;
+  return answerAbout(rows, design, {
+    objections,
+    conclusions:
+      rows.length === 1
+        ? wording.describeRow(
+            first,
+            first.conditions.graph,
+            subjectOf(first, kind.rowSubject),
+            true,
+          )
+        : objections.length > 0
+          ? []
+          : describeRange(rows, design, hasRumors({ rows }) ? statisticOf('residue') : speed),
+    tables: [variablesTable('', design, [...columns, ...further, ...speedUps], lines)],
+    statistics: columns.map(({ statistic }) => statistic),
+    notes: [
+      ...warnings('parts', ...connectionSentences(samples.map(({ conditions }) => conditions))),
+      ...columnNotes(rows, columns),
+      ...wording.tableNotes(rows, columns),
+      ...notes,
+      ...explanations(
+        'speed-up',
+        isCompared &&
+          rows.some(({ speedUp }) => speedUp === null) &&
+          'No speed-up (-): the baseline has no runs under the same conditions, or the runs of one of the two do not support it.',
+      ),
+    ],
+  });
+}
+
+/** Returns what tells a baseline from the rows that are compared with it. */
+function baselineText(row: Line, { variables }: Design): string {
+  const compared = variables.filter(({ role, name }) => role === 'compared' && name !== 'seed');
+  return nameText(row.levels, compared) || subjectOf(row, kindOf(row).rowSubject);
+}
+
+function speedUpColumn({ label }: Statistic, baselines: readonly string[]): ColumnOf<Line> {
+  return {
+    id: 'speed_up',
+    label: 'speed-up',
+    type: 'number',
+    priority: 1,
+    definition: `speed-up: ${label} of ${anyOf([...new Set(baselines)])} / that of the row, under the same conditions and with the same random draws. Its 95 % interval is adjusted for the number of such rows.`,
+    cell({ isBaseline, speedUp, speedUpRange }) {
+      if (isBaseline) return BASELINE_CELL;
+      if (speedUp !== null) return numberCell(speedUp.ratio, PLAIN, speedUp.interval);
+      return speedUpRange ? rangeCell(speedUpRange) : EMPTY_CELL;
+    },
+  };
+}
+
+const withoutRuns = ({ runs: _, ...sample }: Sample) => sample;
+
+/**
+ * Returns the answer for timed runs.
+ *
+ * @param hasSpeedUps whether a baseline was asked for. Otherwise the table compares nothing, and shows what each row delivered.
+ */
+export function timedAnswer(rows: readonly TimedRow[], hasSpeedUps: boolean): Answer {
+  const lines = rows.map(({ sample, summary, levels, isBaseline, speedUp, objection }) => ({
+    ...withoutRuns(sample),
+    ...summary,
+    levels,
+    isBaseline,
+    speedUp,
+    objection: hasSpeedUps || objection?.reason !== 'incomplete' ? objection : undefined,
+  }));
+  return summarize(lines, distinguishRows(rows.map(({ sample }) => sample)), { hasSpeedUps });
+}
+
+type RoundsLine = Line & Pick<SummaryRow, 'population' | 'connection' | 'size'>;
+
+/** Returns the answer for runs in rounds. */
+export function roundsAnswer(rows: readonly SummaryRow[]): Answer {
+  const onGraphs = rows.filter(({ population }) => population === 'runs');
+  const design = distinguishRows(onGraphs.map(({ sample }) => sample));
+  const levelsOf = new Map(design.placed.map(({ sample, levels }) => [sample, levels]));
+  const lines = rows.map((row): RoundsLine => {
+    const { sample, ranges, graph, nodes } = row;
+    return {
+      ...row,
+      ...withoutRuns(sample),
+      conditions: { ...sample.conditions, nodes },
+      levels: { ...levelsOf.get(sample), ...(ranges && { graph }) },
+      speedUpRange: ranges?.speedUp,
+      ...(ranges && {
+        outcomeRanges: { num_rounds: ranges.meanRounds, t99: ranges.t99, max_load: ranges.maxLoad },
+      }),
+    };
+  });
+  return summarize(lines, design, {
+    hasSpeedUps: true,
+    ofSamples: lines.filter(({ population }) => population === 'runs'),
+    columns: [
+      ...(rows.some((row) => stoppedOf(row) > 0)
+        ? [{ ...MEDIAN_COLUMN, priority: 1 } as const]
+        : []),
+      ...(rows.some(({ size }) => size !== undefined) ? [SIZE_COLUMN] : []),
+      ...connectionColumn(lines, 'leftOutNodes', 'left_out_nodes', 'nodes left out'),
+      ...connectionColumn(lines, 'addedEdges', 'added_edges', 'edges added'),
+    ],
+    notes: [
+      ...warnings('late-fault', ...lateFaultSentences(onGraphs)),
+      ...overGraphsNotes(rows.filter(({ population }) => population === 'graphs')),
+      ...explanations(
+        'pairs',
+        rows.some(({ speedUp }) => speedUp?.isPaired === false) &&
+          'Runs with another seed than their baseline are not paired: they are compared as independent samples.',
+      ),
+    ],
+  });
+}
+
+const SIZE_COLUMN: ColumnOf<RoundsLine> = {
+  id: 'size',
+  label: 'size',
+  hint: 'single nodes',
+  type: 'number',
+  priority: 1,
+  definition:
+    'size: estimated number of nodes, the number of sources / the mean; in parentheses, the estimates that single nodes can have with this tolerance.',
+  cell({ size }) {
+    if (!size) return EMPTY_CELL;
+    const range = `${size.low.toFixed(1)} to ${size.high?.toFixed(1) ?? 'any number'}`;
+    return textCell(size.size.toFixed(1), [range], size.size);
+  },
+};
+
+/** Returns a column about graphs in several parts, if a row has something to say in it. */
+function connectionColumn(
+  lines: readonly RoundsLine[],
+  field: 'leftOutNodes' | 'addedEdges',
+  id: string,
+  label: string,
+): ColumnOf<RoundsLine>[] {
+  function cell({ population, connection }: RoundsLine) {
+    const count = connection?.[field] ?? 0;
+    return population === 'runs' ? textCell(`${count}`, [], count) : EMPTY_CELL;
+  }
+  const isNeeded = lines.some(({ connection }) => connection?.[field]);
+  return isNeeded ? [{ id, label, type: 'number', priority: 1, cell }] : [];
+}
+
+/** Names the faults that had no effect on some runs, since these had already ended. */
+function lateFaultSentences(rows: readonly SummaryRow[]): string[] {
+  const all = rows.flatMap((row) => row.lateFaults.map((late) => ({ ...late, of: row.runs })));
+  return Array.from(
+    Map.groupBy(all, ({ fault, round }) => `${fault} in round ${round}`),
+    ([fault, same]) => {
+      const sum = (field: 'runs' | 'of') => same.reduce((total, row) => total + row[field], 0);
+      return `The ${fault} had no effect on ${sum('runs')} of ${sum('of')} runs, which ended earlier.`;
+    },
+  );
+}
+
+function overGraphsNotes(rows: readonly SummaryRow[]): Note[] {
+  const compared = rows.filter(({ isBaseline }) => !isBaseline);
+  return [
+    ...warnings(
+      'series',
+      rows.some(({ interval, speedUp }) => interval || speedUp?.interval) &&
+        'Over all graphs, intervals apply to further graphs if these are a random sample.',
+    ),
+    ...context(
+      'series',
+      rows.some(({ nodes }) => nodes === null) &&
+        'If graphs differ in size, the row for all graphs has ranges instead of means.',
+      compared.some(({ speedUp, ranges }) => speedUp === null && ranges?.speedUp) &&
+        'With fewer than 5 graphs, the row for all graphs has the range of their speed-ups.',
+    ),
+    ...explanations(
+      'series',
+      rows.some(({ meanRounds }) => meanRounds !== null) &&
+        "Over all graphs, rounds are the mean of the graphs' means.",
+      rows.some(({ meanRounds, interval }) => meanRounds !== null && interval === null) &&
+        'Their interval needs at least 5 graphs.',
+      compared.some(({ speedUp }) => speedUp !== null) &&
+        'The speed-up over all graphs is the geometric mean of their speed-ups.',
+    ),
+  ];
+}

@@ -1,0 +1,284 @@
+/** The columns and sentences of timed runs. */
+import {
+  OUTCOME,
+  OUTCOMES_IN_TIME,
+  type OutcomeName,
+} from '../../../simulation/record/outcomes.ts';
+import { context, explanations, findings, type Note, warnings } from '../../answer/answer.ts';
+import {
+  capitalized,
+  EMPTY_CELL,
+  formatValue,
+  listText,
+  numberCell,
+  percentText,
+  textCell,
+} from '../../answer/format.ts';
+import { FAULTS, hasFault, isSteady } from '../../results/faults.ts';
+import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
+import { generalCaveats, outcomeCaveats } from '../described.ts';
+import type { Names } from '../distinguish/names.ts';
+import { estimateText } from '../estimate.ts';
+import { durationSentences } from '../kinds/workloads.ts';
+import { isDetection, meanOf, type Statistic } from '../statistic.ts';
+import { deliveredOf, estimateIn, knownMean } from '../summarize.ts';
+import { caveatSentences } from './caveats.ts';
+import {
+  type ColumnRules,
+  type OutcomeColumn,
+  type OutcomeRow,
+  outcomeColumn,
+  outcomeColumns,
+  rowsWithGaps,
+} from './columns.ts';
+import { configSentences, describeMembership, remedies, wrongViewsText } from './membership.ts';
+import type { Wording } from './wording.ts';
+
+type Rows = readonly OutcomeRow[];
+
+const hasFullViews = ({ timedKind }: Pick<OutcomeRow, 'timedKind'>) => timedKind!.views === 'full';
+/** All nodes get a mean at once, so its quantiles equal the mean time. */
+const isSpread = (rows: Rows) => !rows.every(({ timedKind }) => timedKind!.isMean);
+
+const RULES: ColumnRules = {
+  p50_ms: isSpread,
+  p99_ms: isSpread,
+  max_ms: isSpread,
+  first_dead_ms: (rows) => rows.some(hasFullViews),
+  healthy_deaths: (rows) =>
+    rows.some(
+      ({ estimates }) => estimates.healthy_deaths?.events !== estimates.false_deaths?.events,
+    ),
+  // With full views, most bytes have nothing to do with items.
+  bytes_per_item: (rows) => !rows.every(hasFullViews),
+  cross_region_bytes_per_s: (rows) => rows.every(hasFullViews),
+  backlog_bytes: (rows) => rows.some(({ estimates }) => estimates.bytes_per_s?.isLowerBound),
+};
+
+/** The wording of timed runs. */
+export const TIMED_WORDING: Wording = {
+  columns: (rows) =>
+    outcomeColumns(OUTCOMES_IN_TIME, rows, RULES).flatMap((column) => {
+      if (column.id === 'duplicates') return withFirstItem(column);
+      const isCounted = column.id === 'false_deaths' && rows.length > 1 && !rows.every(isSteady);
+      return isCounted ? [column, deathsPerRun(column)] : column;
+    }),
+  rankingColumns: [],
+  needsColumns: [],
+  describeRow(row, place, name, isAlone) {
+    if (!row.timedKind!.views)
+      return findings('delivery', `On ${place}, ${name} ${deliveryText(row)}.`);
+    return describeMembership(row).map((note) =>
+      isAlone ? note : { ...note, text: `On ${place}, with ${name}: ${note.text}` },
+    );
+  },
+  qualify(leaders, rankedBy, { rowName }) {
+    const name = isDetection(rankedBy) ? 'detected' : 'delivered';
+    const shares = leaders.flatMap((row) => {
+      const share = knownMean(row, name).value ?? 1;
+      return share < 1
+        ? `${leaders.length > 1 ? rowName(row) : 'it'} ${name} only ${percentText(share)}`
+        : [];
+    });
+    return shares.length === 0 ? '' : `, but ${listText(shares)}`;
+  },
+  tradeOffs: (table, leaders, names) => [
+    ...falseDeaths(table, leaders, names),
+    ...warnings('overlay', brokenOverlay(table, names)),
+    ...findings('bytes', table.rankedBy === 'mean_ms' && fewestBytes(table, names)),
+  ],
+  caveats: (rows) => [...warnings('caveat', ...caveatSentences(rows)), ...wrongMeans(rows)],
+  notes(rows, statistics) {
+    const has = (subject: Statistic['subject']) =>
+      statistics.some((own) => own.subject === subject);
+    const outcomes = statistics.map(({ outcome }) => outcome as OutcomeName);
+    const estimates = rows.flatMap((row) =>
+      outcomes.flatMap((name) => estimateIn(row, name) ?? []),
+    );
+    const hasBytes = statistics.some(
+      ({ dimension }) => dimension === 'bytes' || dimension === 'byte rate',
+    );
+    const units = [
+      hasBytes && 'bytes are per node',
+      has('alarms') && 'false alarms are per node and hour',
+    ];
+    const isMixed = new Set(rows.map(({ timedKind }) => timedKind!.isBroadcast)).size > 1;
+    return [
+      ...warnings('protocol', ...generalCaveats(rows), ...outcomeCaveats(rows, outcomes)),
+      ...warnings(
+        'lower-bound',
+        estimates.some(({ isLowerBound }) => isLowerBound) &&
+          '≥: a lower bound, since runs ended too early.',
+      ),
+      ...warnings(
+        'bursts',
+        estimates.some(({ events }) => events === 0) &&
+          '"at most" holds unless false alarms come in rare bursts.',
+      ),
+      ...warnings('duration', ...durationSentences(statistics, rows)),
+      ...warnings(
+        'exchanges',
+        isMixed &&
+          outcomes.includes('bytes_per_item') &&
+          'The bytes per item of exchanges count only until the nodes agree; real nodes go on sending.',
+      ),
+      ...warnings(
+        'edges',
+        rows.some(({ timedKind, conditions }) => timedKind!.views && !conditions.isNetwork) &&
+          'A membership protocol ignores the edges of the graph.',
+      ),
+      ...context(
+        'units',
+        units.some(Boolean) && `${capitalized(units.filter(Boolean).join('; '))}.`,
+      ),
+      ...explanations(
+        'bytes',
+        hasBytes && 'Bytes are what one node sends, without transport headers.',
+      ),
+      ...explanations('config', ...configSentences(rows)),
+    ];
+  },
+  tableNotes(rows, columns) {
+    const isPartial = (name: OutcomeName) =>
+      columns.some(({ id }) => id === name) &&
+      rows.some((row) => (knownMean(row, name).value ?? 1) < 1);
+    const gaps = (subject: Statistic['subject']) =>
+      columns
+        .filter(({ statistic, priority }) => statistic.subject === subject && priority === 1)
+        .flatMap((column) => rowsWithGaps(rows, column));
+    const isIdle = (row: OutcomeRow) =>
+      hasFullViews(row) &&
+      row.timedKind!.isWithoutItems &&
+      !row.settings.loss &&
+      !hasFault(row, ...FAULTS);
+    return [
+      ...warnings(
+        'partial',
+        isPartial('delivered') && 'Times count only the nodes that got an item.',
+      ),
+      ...warnings(
+        'partial',
+        isPartial('detected') && 'Times leave out the crashes that did not get that far.',
+      ),
+      ...warnings('partial', ...remedies(gaps('detection'), gaps('agreement'))),
+      ...warnings('wrong-views', ...wrongViewsText(rows)),
+      ...warnings(
+        'idle',
+        rows.every(isIdle) &&
+          'Nothing fails or spreads in these runs: add --crash 1@10s, --loss 0.2, --slow 4:2s, --partition 0.5@10s-40s or --items 20.',
+      ),
+    ];
+  },
+};
+
+/** Shows the first item apart if it has so many more or fewer duplicates that a mean over all items would describe none. */
+function withFirstItem(column: OutcomeColumn): OutcomeColumn {
+  return {
+    ...column,
+    definition: `${column.definition} With "first item", the value is that of the later ones.`,
+    cell(row) {
+      const [first, later] = [
+        row.estimates.first_duplicates?.value,
+        row.estimates.later_duplicates?.value,
+      ];
+      const cell = column.cell(row);
+      if (typeof first !== 'number' || typeof later !== 'number') return cell;
+      if (Math.abs(first - later) <= Math.max(1, Math.min(first, later))) return cell;
+      const { text, lines } = textCell(formatValue(later), [`first item ${formatValue(first)}`]);
+      return { ...cell, text, lines };
+    },
+  };
+}
+
+/** What a passing fault causes is a number. As a rate, it would favor the rows with the longest runs. */
+function deathsPerRun({ statistic }: OutcomeColumn): OutcomeColumn {
+  return {
+    id: 'false_deaths_per_run',
+    label: 'deaths/run',
+    type: 'number',
+    priority: 1,
+    definition:
+      'deaths/run: the mean number of false deaths. Compare rows by this: a fault lasts only for a part of a run, so rates fall with its length.',
+    statistic,
+    cell(row) {
+      const events = estimateIn(row, 'false_deaths')?.events;
+      return events === undefined ? EMPTY_CELL : numberCell(events / row.runs, statistic);
+    },
+  };
+}
+
+function deliveryText(row: OutcomeRow): string {
+  const { delivered: _, ...time } = estimateIn(row, 'mean_ms')!;
+  if (knownMean(row, 'mean_ms').value === null) return 'delivered nothing';
+  const bytes = outcomeColumn(OUTCOME.bytes_per_item).cell(row).lines[0];
+  return `delivers ${row.estimates.delivered!.isLowerBound ? 'at least ' : ''}${percentText(deliveredOf(row))} in a mean time of ${estimateText(time, meanOf(OUTCOME.mean_ms))}, with ${bytes} per node and item`;
+}
+
+/** States the false deaths of the best rows, and of the row with the fewest, since speed is bought with them. */
+function falseDeaths(
+  table: ComparedGraph,
+  leaders: readonly ComparedRow[],
+  { rowName }: Names,
+): Note[] {
+  const rows = table.rows.filter((row) => estimateIn(row, 'false_deaths'));
+  if (rows.length === 0 || table.rankedBy === 'false_deaths') return [];
+  if (rows.every(({ estimates }) => estimates.false_deaths!.events === 0)) {
+    const subject =
+      rows.length < table.rows.length ? `With ${listText(rows.map(rowName))}, no` : 'No';
+    return findings('alarms', `${subject} running node was marked failed in any run.`);
+  }
+  const outcome =
+    OUTCOME[table.main!.shown.includes('healthy_deaths') ? 'healthy_deaths' : 'false_deaths'];
+  const rateOf = (row: ComparedRow) => row.estimates[outcome.name]!;
+  const fewest = rows.reduce((best, row) =>
+    rateOf(row).value! < rateOf(best).value! ? row : best,
+  );
+  const named = new Set([...leaders.filter((row) => rows.includes(row)).slice(0, 3), fewest]);
+  const rates = Array.from(
+    named,
+    (row) =>
+      `${formatValue(rateOf(row).value!, outcome, rateOf(row).interval)} with ${rowName(row)}`,
+  );
+  return warnings(
+    'alarms',
+    `Per node and hour, ${outcome.label ?? outcome.heading} are ${listText(rates)}.`,
+  );
+}
+
+/** States the overlay that fell apart most, which neither times nor bytes show. */
+function brokenOverlay({ rows }: ComparedGraph, { rowName }: Names): string | null {
+  const partOf = (row: ComparedRow) => knownMean(row, 'largest_part').value ?? 1;
+  const [worst, ...others] = rows
+    .filter((row) => partOf(row) < 1)
+    .sort((a, b) => partOf(a) - partOf(b));
+  if (worst === undefined) return null;
+  return `The overlay did not always stay connected${others.length > 0 ? ` in ${others.length + 1} rows` : ''}: with ${rowName(worst)}, its largest part ends with ${percentText(partOf(worst))} of the nodes that are up, on average.`;
+}
+
+function fewestBytes({ rows }: ComparedGraph, { rowName }: Names): string | null {
+  const timed = rows.filter(({ estimates }) => typeof estimates.mean_ms?.value === 'number');
+  // The bytes of an exchange end with its run, so they do not compete with those of a broadcast.
+  const broadcasts = timed.filter(({ timedKind }) => timedKind!.isBroadcast);
+  const rivals = broadcasts.length > 0 ? broadcasts : timed;
+  if (rivals.length < 2) return null;
+  const bytesOf = ({ estimates }: ComparedRow) => estimates.bytes_per_item!;
+  const cheapest = rivals.reduce((best, row) =>
+    bytesOf(row).value! < bytesOf(best).value! ? row : best,
+  );
+  if (bytesOf(cheapest).isLowerBound) return null;
+  const share = deliveredOf(cheapest);
+  return `In these runs, ${rowName(cheapest)} sends the fewest bytes${rivals.length < timed.length ? ' of the broadcast protocols' : ''}: ${formatValue(bytesOf(cheapest).value!, OUTCOME.bytes_per_item)} per node and item${share < 1 ? `, with ${percentText(share)} delivered` : ''}.`;
+}
+
+/** Nodes that agree on a wrong mean count as having got it, and may even be the fastest. */
+function wrongMeans(rows: Rows): Note[] {
+  const errorOf = ({ estimates }: OutcomeRow) => estimates.mean_error?.value ?? 0;
+  const wrong = rows.filter(
+    (row) => deliveredOf(row) > 0 && errorOf(row) > Number(row.conditions.fields.tolerance),
+  );
+  return warnings(
+    'wrong-mean',
+    wrong.length > 0 &&
+      `With ${listText([...new Set(wrong.map(({ name }) => name!))])}, nodes can agree on a wrong mean, which counts as delivered: mean_error is up to ${percentText(Math.max(...wrong.map(errorOf)))} of the range of the start values.`,
+  );
+}

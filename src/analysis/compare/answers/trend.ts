@@ -1,0 +1,188 @@
+/** A trend as a table and conclusions. */
+import {
+  type Cell,
+  type ColumnOf,
+  createTable,
+  explanations,
+  findings,
+  type Table,
+  warnings,
+} from '../../answer/answer.ts';
+import { capitalized, EMPTY_CELL, numberCell, PLAIN, rangeText } from '../../answer/format.ts';
+import { endsOf, type Levels, levelText, variableColumn } from '../distinguish/variables.ts';
+import { estimateCell } from '../estimate.ts';
+import type { Ratio } from '../significance.ts';
+import type { Statistic } from '../statistic.ts';
+import type { Degradation } from '../trend/robustness.ts';
+import { pointsIn, type Trend, type TrendPoint } from '../trend/trend.ts';
+import { BASELINE_CELL } from './ranking.ts';
+import type { Parts } from './rows.ts';
+
+/** With more levels of `by` than this, a table has a row for each. */
+const MAX_COLUMNS = 5;
+
+/** Returns "Mean rounds by loss". */
+export function trendTitle({ statistic: { label }, by }: Trend): string {
+  return `${capitalized(label)}${by === null ? '' : ` by ${by.label}`}`;
+}
+
+/** Returns what a trend contributes to an answer. */
+export function trendParts(trend: Trend): Parts {
+  const { disputes = [], statistic } = trend;
+  return {
+    objections: disputes,
+    conclusions: findings('trend', ...trend.findings.slice(disputes.length)),
+    tables: [trendTable(trend)],
+    statistics: [statistic],
+    notes: [
+      ...warnings('trend', ...trend.problems),
+      ...explanations('statistic', ...definitionsOf(statistic), sampleText(trend)),
+    ],
+  };
+}
+
+/** Returns sentences that define the outcomes of statistics. Rounds need none, since captions say when runs end. */
+export function definitionsOf(...statistics: readonly Statistic[]): string[] {
+  const definitions = statistics
+    .filter(({ outcome }) => outcome !== 'rounds')
+    .map(
+      ({ outcome, definition, unit, kind }) =>
+        `${outcome}${kind === 'rate' ? `, ${unit}` : ''}: ${definition}.`,
+    );
+  return [...new Set([...definitions, ...statistics.flatMap(({ caveats = [] }) => caveats)])];
+}
+
+const INTERVALS = {
+  mean: "Student's t",
+  share: 'exact, by Clopper and Pearson',
+  quantile: 'exact, from order statistics',
+  rate: "Poisson's, widened if events come in clusters",
+};
+
+/** Says what the numbers of a trend are, and from which runs, for the caption of its figure. */
+export function trendCaption(trend: Trend): string[] {
+  return [...definitionsOf(trend.statistic), sampleText(trend), ...trend.setting];
+}
+
+function sampleText(trend: Trend): string {
+  const points = pointsIn(trend);
+  const graphs = rangeText(points.map((point) => point.graphs));
+  const runs = rangeText(points.map((point) => point.runs));
+  const isBare = points.some(
+    ({ value, interval, isAlike }) => value !== null && !interval && !isAlike,
+  );
+  return [
+    `Each value is from ${runs} run${runs === '1' ? '' : 's'}${graphs === '1' ? '' : ` on ${graphs} graphs`}`,
+    points.some(({ interval }) => interval !== null)
+      ? `, with its 95 % confidence interval (${INTERVALS[trend.statistic.kind]}) for further runs on the same graph${graphs === '1' ? '' : 's'}.`
+      : '.',
+    isBare ? ' Values without an interval have too few runs for one.' : '',
+  ].join('');
+}
+
+/** A row of the table of a trend: a line, or one of its points. */
+interface TrendRow {
+  readonly levels: Levels;
+  readonly points: readonly TrendPoint[];
+  readonly isBaseline: boolean;
+  readonly ratio?: Ratio;
+}
+
+/** Returns the table of a trend: a row for each line, and a column for each level of `by` if there are few. */
+function trendTable(trend: Trend): Table {
+  const { statistic, by, ofPanels, ofLines, degradations } = trend;
+  const isWide = by !== null && by.levels.length <= MAX_COLUMNS;
+  const rows = trend.panels.flatMap((panel) =>
+    ranked(panel.lines, trend).flatMap(({ name, levels: own, points, versus }): TrendRow[] => {
+      const levels = { ...panel.levels, ...own };
+      const isOwn = (ratio: Degradation) =>
+        ratio.fault === by?.name &&
+        Object.entries(ratio.levels).every(([key, level]) => levels[key] === level);
+      const line = {
+        levels,
+        points,
+        isBaseline: name === trend.baseline,
+        ratio: versus ?? degradations.find(isOwn),
+      };
+      if (isWide || by === null) return [line];
+      return points.map((point) => ({
+        ...line,
+        levels: { ...levels, [by.name]: point.at! },
+        points: [point],
+      }));
+    }),
+  );
+  const values = (
+    id: string,
+    label: string,
+    find: (row: TrendRow) => TrendPoint | undefined,
+  ): ColumnOf<TrendRow> => ({
+    id,
+    label,
+    unit: statistic.unit,
+    type: 'number',
+    priority: 1,
+    cell: (row) => pointCell(find(row), statistic),
+  });
+  const columns: ColumnOf<TrendRow>[] = [
+    ...[...ofPanels, ...ofLines, ...(by === null || isWide ? [] : [by])].map(variableColumn),
+    ...(isWide
+      ? by.levels.map((level) =>
+          values(`${by.name}=${level}`, levelText(by, level), ({ points }) =>
+            points.find(({ at }) => at === level),
+          ),
+        )
+      : [values(statistic.name, statistic.label, ({ points }) => points[0])]),
+    ...ratioColumn(trend),
+  ];
+  const hasIntervals = pointsIn(trend).some(({ interval }) => interval);
+  return createTable(`${trendTitle(trend)}${hasIntervals ? ' (95 % CI)' : ''}`, columns, rows);
+}
+
+function pointCell(point: TrendPoint | undefined, statistic: Statistic): Cell {
+  if (point === undefined) return EMPTY_CELL;
+  const cell = estimateCell(point, statistic);
+  if (point.objection?.reason !== 'missed-fault') return cell;
+  return { ...cell, text: `${cell.text}, fault not met`, lines: [...cell.lines, 'fault not met'] };
+}
+
+/** Returns the column of ratios, if the table has one. */
+function ratioColumn({ by, statistic, baseline, degradations }: Trend): ColumnOf<TrendRow>[] {
+  const isOwn = (ratio: Degradation) =>
+    ratio.fault === by?.name && ratio.statistic === statistic.name;
+  const hasRatios =
+    by === null
+      ? baseline !== undefined
+      : by.levels.length <= MAX_COLUMNS && degradations.some(isOwn);
+  if (!hasRatios) return [];
+  const [below, above] =
+    by === null ? [baseline, 'the row'] : endsOf(by).map((level) => levelText(by, level));
+  const adjusted = " Its interval is Fieller's, adjusted for the number of ratios (Bonferroni).";
+  return [
+    {
+      id: 'ratio',
+      label: 'ratio',
+      ...(by !== null && { hint: `${above} / ${below}` }),
+      type: 'number',
+      priority: 2,
+      definition: `ratio: ${statistic.label} with ${above} / that with ${below}.${statistic.kind === 'mean' ? adjusted : ''}`,
+      cell: ({ isBaseline, ratio }) =>
+        isBaseline
+          ? BASELINE_CELL
+          : ratio
+            ? numberCell(ratio.ratio, PLAIN, ratio.interval)
+            : EMPTY_CELL,
+    },
+  ];
+}
+
+/** Without `by`, orders lines from the best to the worst. */
+export function ranked<Line extends { readonly points: readonly TrendPoint[] }>(
+  lines: readonly Line[],
+  { by, statistic }: Trend,
+): readonly Line[] {
+  const sign = statistic.lessIsBetter === false ? -1 : 1;
+  const rank = ({ points: [{ value, objection }] }: Line) =>
+    value === null || objection ? Number.MAX_VALUE : sign * value;
+  return by === null ? lines.toSorted((a, b) => rank(a) - rank(b)) : lines;
+}

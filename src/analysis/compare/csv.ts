@@ -1,0 +1,255 @@
+/** A comparison as one CSV table with unrounded numbers. */
+
+import { wordsOf } from '../../base/errors/index.ts';
+import { describeEnd } from '../../simulation/plan/model/until-of.ts';
+import { absentCell, originCells, valueCells } from '../../simulation/record/tidy-runs.ts';
+import { type Cell, guardedField } from '../../simulation/storage/index.ts';
+import type { Choice } from './choice/choice.ts';
+import { isPlain } from './combination.ts';
+import type { ComparedGraph, ComparedRow } from './compared-graph.ts';
+import { type Comparison, partsOf } from './comparison.ts';
+import type { Levels, Variable } from './distinguish/variables.ts';
+import type { Estimate } from './estimate.ts';
+import type { Statistic } from './statistic.ts';
+import { type OutcomeMean, residueOf } from './summarize.ts';
+import type { Objection } from './support/claim.ts';
+import { pointsIn, type Trend } from './trend/trend.ts';
+
+type Cells = Readonly<Record<string, Cell>>;
+
+/**
+ * Returns the candidates of a choice, the points of a trend that was asked for, or else the rows of the ranking. Rows in
+ * time follow those in rounds, and leave their columns empty.
+ *
+ * @param further tables whose rows follow in the same way, each with its head
+ */
+export function csvOf(comparison: Comparison | null, further: readonly Cell[][][] = []): string {
+  const tables = [...partsOf(comparison).map(tableOf), ...further];
+  if (tables.length === 1) return linesOf(tables[0]);
+  const columns = [...new Set(tables.flatMap(([head]) => head))];
+  const lines = tables.flatMap(([head, ...rows]) =>
+    rows.map((cells) => columns.map((name) => cells[head.indexOf(name)] ?? null)),
+  );
+  return linesOf([columns, ...lines]);
+}
+
+/** Returns the head and the rows. */
+function tableOf(comparison: Comparison): Cell[][] {
+  const { choice, trend, isRanked, graphs } = comparison;
+  if (isRanked || !(choice || trend?.isAsked)) return rankingTable(comparison);
+  const rows = choice ? choiceRows(choice) : trendRows(trend!, graphs[0].conditions.isTimed);
+  return withObjections(
+    [rows[0].map(([name]) => name), ...rows.map((row) => row.map(([, cell]) => cell))],
+    choice ? choice.cases.flatMap(({ candidates }) => candidates) : pointsIn(trend!),
+  );
+}
+
+/** Appends the column `objection` to a table if one of its rows has any. */
+function withObjections(
+  table: Cell[][],
+  rows: readonly { readonly objection?: Objection }[],
+): Cell[][] {
+  if (rows.every(({ objection }) => !objection)) return table;
+  const cells = ['objection', ...rows.map(({ objection }) => objection?.reason ?? 'none')];
+  return table.map((line, index) => [...line, cells[index]]);
+}
+
+function linesOf(lines: readonly (readonly Cell[])[]): string {
+  return lines
+    .map((cells) => `${cells.map((cell) => guardedField(`${cell ?? ''}`)).join(',')}\n`)
+    .join('');
+}
+
+type NamedCell = readonly [column: string, cell: Cell];
+
+function levelCells(levels: Levels, variables: readonly Variable[]): NamedCell[] {
+  return variables.map(({ name, isNumeric }) => [
+    name,
+    levels[name] ?? absentCell({ name, type: isNumeric ? 'number' : 'text' }),
+  ]);
+}
+
+function estimateCells({ name }: Statistic, { value, interval }: Estimate): NamedCell[] {
+  return [
+    [name, value],
+    [`${name}_low`, interval?.low ?? null],
+    [`${name}_high`, interval?.high ?? null],
+  ];
+}
+
+function trendRows(
+  { statistic, by, ofPanels, ofLines, panels }: Trend,
+  isTimed = false,
+): NamedCell[][] {
+  const hasDelivered = isTimed && statistic.name !== 'delivered';
+  return panels.flatMap((panel) =>
+    panel.lines.flatMap((line) =>
+      line.points.map((point): NamedCell[] => [
+        ...levelCells({ ...panel.levels, ...line.levels }, [...ofPanels, ...ofLines]),
+        ...(by === null ? [] : [[by.name, point.at] as const]),
+        ['runs', point.runs],
+        ['unfinished', point.unfinished],
+        ...(hasDelivered
+          ? [['delivered', point.value === null ? null : (point.delivered ?? 1)] as const]
+          : []),
+        ...estimateCells(statistic, point),
+      ]),
+    ),
+  );
+}
+
+function choiceRows({
+  cost,
+  outcome,
+  requirements,
+  ofCases,
+  ofCandidates,
+  cases,
+}: Choice): NamedCell[][] {
+  return cases.flatMap(({ levels, candidates }) =>
+    candidates.map((one): NamedCell[] => [
+      ...levelCells({ ...levels, ...one.levels }, [...ofCases, ...ofCandidates]),
+      ['runs', one.cost.runs],
+      // A statistic may be both limited and drawn.
+      ...new Map([
+        ...(one.delivered === undefined ? [] : [['delivered', one.delivered] as NamedCell]),
+        ...estimateCells(cost, one.cost),
+        ...estimateCells(outcome, one.outcome),
+        ...requirements.flatMap(({ statistic }, at) => estimateCells(statistic, one.checks[at])),
+      ]),
+      ['verdict', one.verdict],
+      ['chosen', one.isChosen],
+    ]),
+  );
+}
+
+/** Returns the tables of all graphs as one. Every setting has a value, as in exported runs; unknown outcomes are empty. */
+function rankingTable({ graphs, baseline }: Comparison): Cell[][] {
+  const all = graphs.flatMap((graph) => graph.rows.map((row) => ({ graph, row })));
+  const own = all.map(({ graph, row }) => cellsOf(graph, row, baseline));
+  const taken = new Set(own.flatMap(Object.keys));
+  const further = all.map(({ graph, row }) => settingsOf(graph, row, taken));
+  const types = new Map<string, 'text' | 'number'>();
+  for (const [name, cell] of further.flatMap(Object.entries)) {
+    types.set(name, typeof cell === 'number' ? (types.get(name) ?? 'number') : 'text');
+  }
+  const { isTimed } = graphs[0].conditions;
+  const columns = [
+    ...new Set([...taken, 'messages', 'residue', 'reached', ...types.keys()]),
+  ].filter((name) => !(isTimed && OF_ROUNDS.test(name)));
+  const lines = all.map(({ row }, index) => {
+    // Nodes that agree on another value than the mean have no t99.
+    const isUnknown =
+      row.t99 === null && row.messages !== null && (row.rumor ?? row.reached) === undefined;
+    const residue = isUnknown ? null : residueOf(row);
+    const implied: Cells = {
+      messages: row.messages,
+      residue,
+      reached: residue === null ? null : 1 - residue,
+    };
+    return columns.map((name) => {
+      const cell = [own[index], further[index], implied]
+        .map((cells) => cells[name] ?? '')
+        .find((one) => one !== '');
+      const type = types.get(name);
+      return cell ?? (type && absentCell({ name, type })) ?? null;
+    });
+  });
+  return withObjections(
+    [columns, ...lines],
+    all.map(({ row }) => row),
+  );
+}
+
+/** The columns that have no meaning in time. */
+const OF_ROUNDS =
+  /^(mean_(rounds|low|high)|sd|median|must_know|busiest_node|t99|messages|residue|reached|traffic|t_last|interest)$/;
+
+/** Returns all settings of a row by column; null stands for an absent text. `taken` has the names of the other columns. */
+function settingsOf(
+  { conditions }: ComparedGraph,
+  row: ComparedRow,
+  taken: ReadonlySet<string>,
+): Cells {
+  const settings = {
+    ...{
+      graph_hash: null,
+      parameters: null,
+      seed: -1,
+      interest: row.behavior.interest,
+      faults: null,
+    },
+    ...valueCells(row.settings),
+    ...(taken.has('end') && { end: describeEnd({}) }),
+    ...(taken.has('seed_of_the_start') && { seed_of_the_start: -1 }),
+    ...(taken.has('left_out_nodes') && { left_out_nodes: 0, added_edges: 0 }),
+  };
+  const isTaken = (name: string) => taken.has(name) || name in settings;
+  const parameters = Object.entries(row.parameterValues).map(([key, value]) => {
+    const name = wordsOf(key, '_');
+    return [isTaken(name) ? `parameter_${name}` : name, value];
+  });
+  return {
+    ...settings,
+    ...Object.fromEntries(parameters),
+    ...originCells(conditions.origin, isTaken),
+  };
+}
+
+function meanCells(name: string, { mean, interval, events, partial }: OutcomeMean): NamedCell[] {
+  const cells: NamedCell[] = [[name, mean]];
+  if (interval) cells.push([`${name}_low`, interval.low], [`${name}_high`, interval.high]);
+  if (events !== undefined) cells.push([`${name}_events`, events]);
+  if (partial)
+    cells.push(...meanCells(`${name}_partial`, partial), [`${name}_partial_runs`, partial.runs]);
+  return cells;
+}
+
+function cellsOf({ conditions, main }: ComparedGraph, row: ComparedRow, baseline: string): Cells {
+  const { interval, ranks, contrast } = row;
+  const { connection } = conditions;
+  return {
+    graph: conditions.graph,
+    graph_hash: conditions.isNetwork ? null : conditions.sha256,
+    algorithm: row.algorithm,
+    parameters: row.parameters,
+    seed: row.seed,
+    runs: row.runs,
+    converged: row.converged,
+    ...(main && { ranked_by: main.ranked }),
+    rank_first: ranks?.first ?? null,
+    rank_last: ranks?.last ?? null,
+    mean_rounds: row.meanRounds,
+    mean_low: interval?.low ?? null,
+    mean_high: interval?.high ?? null,
+    sd: row.deviation,
+    median: row.medianRounds,
+    baseline,
+    speed_up: row.isBaseline ? 1 : (contrast?.ratio ?? null),
+    speed_up_low: contrast?.interval?.low ?? null,
+    speed_up_high: contrast?.interval?.high ?? null,
+    p_adjusted: contrast?.probability ?? null,
+    wins: contrast?.superiority ?? null,
+    pairs: contrast?.pairs ?? null,
+    must_know: row.knows,
+    busiest_node: row.maxLoad,
+    t99: row.t99,
+    ...(row.reached !== undefined && { reached: row.reached }),
+    ...(!isPlain(row.behavior) && {
+      ...{ messages: row.messages, residue: row.rumor?.residue ?? null },
+      ...{ traffic: row.rumor?.traffic ?? null, t_last: row.rumor?.tLast ?? null },
+      ...Object.fromEntries(
+        Object.entries(row.behavior).map(([name, value]) => [name.replaceAll('-', '_'), value]),
+      ),
+    }),
+    ...Object.fromEntries(Object.entries(row.outcomes ?? {}).flatMap((one) => meanCells(...one))),
+    folder: row.folder,
+    ...(connection && {
+      left_out_nodes: connection.leftOutNodes,
+      added_edges: connection.addedEdges,
+    }),
+    ...Object.fromEntries(
+      Object.entries(conditions.fields).map(([name, value]) => [name.replaceAll(' ', '_'), value]),
+    ),
+  };
+}

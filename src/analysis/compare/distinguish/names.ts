@@ -1,0 +1,143 @@
+/** The names of the rows and tables of a ranking, from the variables in which they differ. */
+import { connectionSentences } from '../../../simulation/plan/graphs/connection.ts';
+import type { Cell } from '../../answer/answer.ts';
+import { textCell } from '../../answer/format.ts';
+import { type Combination, combinationOf, subjectOf } from '../combination.ts';
+import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
+import type { ComparedSeries } from '../compared-series.ts';
+import { kindOf } from '../kinds/index.ts';
+import { isOfNetwork } from '../kinds/timed-levels.ts';
+import type { Sample } from '../samples.ts';
+import { distinguish, distinguishRows, withoutContained } from './distinguish.ts';
+import { type Levels, levelsText, levelTexts, levelValue, type Variable } from './variables.ts';
+
+/** A row of one table, or without its folder a combination that ran in several. */
+export type Named = Combination & Partial<Pick<ComparedRow, 'folder' | 'execution' | 'graph'>>;
+
+/** Names of rows and tables in a comparison. */
+export interface Names {
+  /** Returns the algorithm or protocol, followed by what distinguishes it from others: "weighted_factor (factor 1.5)". */
+  rowName(row: Named): string;
+  /** Returns the same as a cell. */
+  rowCell(row: Named): Cell;
+  /** Returns the graph, followed by what distinguishes its table from others: "karate (schedule random)". */
+  graphName(index: number): string;
+  /** Returns the number of graphs, followed by what distinguishes their table from others: "5 graphs (schedule random)". */
+  seriesName(series: Pick<ComparedSeries, 'graphs'>): string;
+  /** Returns the name of a table as the files of its figures have it. */
+  fileName(index: number): string;
+  /** Sentences about what was played of graphs in several parts. */
+  readonly connections: readonly string[];
+}
+
+/** Returns the rows of some tables as samples without runs. */
+export function samplesInTables(tables: readonly ComparedGraph[]): Sample[] {
+  return tables.flatMap(({ rows, conditions }) =>
+    rows.map((row) => ({ ...row, conditions, runs: [] })),
+  );
+}
+
+/** The variables that only tell repeats of one combination apart. */
+const OF_REPEATS = /^(simulation_)?(seed|folder|execution)$/;
+
+/** Creates names that are consistent over all tables of a comparison. */
+export function createNames({ graphs }: { readonly graphs: readonly ComparedGraph[] }): Names {
+  const design = distinguishRows(samplesInTables(graphs));
+  const kind = kindOf(graphs[0].rows[0]);
+  const tables = graphs.map(({ conditions }) =>
+    design.placed.filter(({ sample }) => sample.conditions === conditions),
+  );
+  const variesInTable = ({ name }: Variable) =>
+    tables.some((table) => new Set(table.flatMap(({ levels }) => levels[name] ?? [])).size > 1);
+  const given = kind.tableVariables(design);
+  const ofRows = design.variables.filter(
+    (variable) =>
+      variable.name !== kind.rowSubject &&
+      (variesInTable(variable) || !(given.includes(variable) || OF_REPEATS.test(variable.name))),
+  );
+  const ofTables = given.filter(
+    (variable) => variable.role !== 'graph' && !ofRows.includes(variable),
+  );
+  const keyOf = (row: Named) => `${row.folder} ${row.execution} ${row.graph}`;
+  const byRow = new Map(design.placed.map(({ sample, levels }) => [keyOf(sample), levels]));
+  const byCombination = new Map(
+    design.placed.map(({ sample, levels }) => [combinationOf(sample), levels]),
+  );
+
+  function rowCell(row: Named): Cell {
+    const own = byRow.get(keyOf(row));
+    const details = levelTexts(
+      own ?? byCombination.get(combinationOf(row)) ?? {},
+      ofRows.filter(({ name }) => own !== undefined || !OF_REPEATS.test(name)),
+    );
+    const cell = textCell(subjectOf(row, kind.rowSubject), details);
+    // A name that was given among more rows than these has to stay.
+    return row.name === undefined || row.name === cell.text ? cell : textCell(row.name);
+  }
+
+  const namesakes = Map.groupBy(graphs, ({ conditions: { graph } }) => graph);
+  /** Returns the beginning of a graph's hash if another graph has the same name. */
+  const hashOf = ({ graph, sha256 }: ComparedGraph['conditions']): string[] =>
+    namesakes.get(graph)!.some((other) => other.conditions.sha256 !== sha256)
+      ? [sha256?.slice(0, 8) ?? 'no hash']
+      : [];
+  const isShared = (name: string, value: string) =>
+    graphs.every(({ conditions }) => conditions.fields[name] === value);
+  const conditionsApart = (index: number) =>
+    Object.entries(graphs[index].conditions.fields)
+      .filter(([name, value]) => !isShared(name, value))
+      .map(([name, value]) =>
+        name === 'live' ? name : `${name === 'end' ? 'runs' : name} ${value}`,
+      );
+  const levelsApart = tables.map(([{ levels }]) => levelTexts(levels, ofTables));
+  const titles = graphs.map(
+    ({ conditions }, index) => `${conditions.sha256} ${levelsApart[index]}`,
+  );
+  // Tables can also differ in what no variable has, such as the seed that drew their start values.
+  const apartOf =
+    new Set(titles).size < titles.length ? conditionsApart : (index: number) => levelsApart[index];
+  const titled = (index: number, apart: readonly string[]) =>
+    textCell(graphs[index].conditions.graph, [...hashOf(graphs[index].conditions), ...apart]).text;
+  return {
+    rowName: (row) => rowCell(row).text,
+    rowCell,
+    graphName: (index) => titled(index, apartOf(index)),
+    // All graphs of a series have the same conditions.
+    seriesName: ({ graphs: [first, ...others] }) =>
+      textCell(`${others.length + 1} graphs`, apartOf(first)).text,
+    fileName: (index) => titled(index, conditionsApart(index)),
+    connections: connectionSentences(
+      graphs.map(({ conditions }, index) => ({ ...conditions, graph: titled(index, []) })),
+    ),
+  };
+}
+
+/**
+ * Returns timed samples with their names and all their conditions. Those whose runs another one has too are left out. Rows in
+ * rounds have no name in JSON, and their conditions are complete.
+ */
+export function withNames(samples: readonly Sample[]): readonly Sample[] {
+  const kind = kindOf(samples[0]);
+  if (kind.name === 'rounds') return samples;
+  const design = distinguish(withoutContained(samples));
+  const given = kind.tableVariables(design);
+  const naming = design.variables.filter(
+    (variable) => !given.includes(variable) && variable.name !== kind.rowSubject,
+  );
+  const workload = given.filter((variable) => !isOfNetwork(variable));
+  return design.placed.map(({ sample, levels, allLevels }) => {
+    const fields = { ...sample.conditions.fields };
+    if ('rules' in fields) fields.rules = String(allLevels.rules);
+    for (const variable of workload) fields[variable.label] = fieldValue(levels, variable);
+    const apart = levelsText(levels, naming);
+    return {
+      ...sample,
+      conditions: { ...sample.conditions, fields },
+      name: `${sample.behavior.protocol}${apart && ` (${apart})`}`,
+    };
+  });
+}
+
+function fieldValue(levels: Levels, variable: Variable): string {
+  return variable.name in levels ? levelValue(levels[variable.name], variable) : '-';
+}

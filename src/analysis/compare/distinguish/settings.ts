@@ -1,0 +1,145 @@
+/** What samples have in common, in words: in one line, or in sentences that let a caption stand alone. */
+import { wordsOf } from '../../../base/errors/index.ts';
+import { defaultValues } from '../../../model/setting-values.ts';
+import { anyOf, listText, rangeText } from '../../answer/format.ts';
+import { FAULTS } from '../../results/faults.ts';
+import type { Conditions } from '../conditions.ts';
+import { kindOf } from '../kinds/index.ts';
+import { OF_WORKLOAD } from '../kinds/workloads.ts';
+import { type Design, levelText, levelValue, type Variable } from './variables.ts';
+
+/** More kinds of graphs than this are only counted, and so are more levels. */
+const MAX_DESCRIBED_GRAPHS = 6;
+const MAX_LISTED_LEVELS = 8;
+
+/** The settings that have fields. */
+const NESTED = [...FAULTS, 'interest', 'until'];
+
+/** Returns the variables that do not have their default in some sample. */
+function withoutDefaults({ placed }: Design, variables: readonly Variable[]): Variable[] {
+  const general = defaultValues();
+  const kind = kindOf(placed[0].sample);
+  const given = placed.map(({ sample, allLevels }) => {
+    const defaults = { ...general, ...kind.defaultsOf(sample) };
+    // The flags of a fault are off by default.
+    return ({ name, role }: Variable) =>
+      Object.hasOwn(allLevels, name) &&
+      allLevels[name] !== defaults[name] &&
+      !(role !== 'compared' && allLevels[name] === 'false');
+  });
+  return variables.filter(
+    (variable) =>
+      variable.role !== 'graph' &&
+      variable.name !== 'rules' &&
+      given.some((isGiven) => isGiven(variable)),
+  );
+}
+
+/**
+ * Returns one line with the graphs, the settings that differ from their defaults and have no column, the runs and the seed:
+ * "karate; start source; crash (count 1, at 2); 30 runs each; seed 1."
+ *
+ * @param runs the number of runs of each sample
+ */
+export function settingsLine(design: Design, runs: readonly number[]): string {
+  const { shared, following, placed } = design;
+  const graphs = distinctGraphs(placed.map(({ sample }) => sample.conditions));
+  const settings = withoutDefaults(design, [...shared, ...following]).filter(
+    ({ name }) => name !== 'measurement',
+  );
+  const groupOf = ({ name }: Variable) =>
+    NESTED.find(
+      (group) =>
+        placed.some(({ sample }) => name in sample.settings) && name.startsWith(`${group}_`),
+    );
+  const parts = Array.from(
+    Map.groupBy(settings, (variable) => groupOf(variable) ?? variable),
+    ([group, fields]) => {
+      if (typeof group !== 'string') return levelsOf(group, anyOf);
+      const texts = fields.map((field) =>
+        levelsOf({ ...field, label: field.label.slice(group.length + 1) }, anyOf),
+      );
+      return `${group} (${texts.join(', ')})`;
+    },
+  );
+  const count = rangeText(runs);
+  const seeds = [...new Set(placed.flatMap(({ sample }) => sample.seed ?? []))];
+  return `${[
+    graphs.length > 3 ? `${graphs.length} graphs` : listText(graphs.map(({ graph }) => graph)),
+    ...parts,
+    `${count} run${count === '1' ? '' : 's'}${runs.length > 1 ? ' each' : ''}`,
+    ...(seeds.length === 0 ? [] : [`seed ${listText(seeds.map(String))}`]),
+  ].join('; ')}.`;
+}
+
+/** Returns sentences on the graphs, all settings that matter and the runs of a design. */
+export function settingSentences(design: Design): string[] {
+  const { variables, shared, placed } = design;
+  const kind = kindOf(placed[0].sample);
+  const stated = kind.statedVariables(placed.map(({ sample }) => sample));
+  const changed = withoutDefaults(design, shared);
+  const isParameter = ({ name }: Variable) =>
+    placed.some(({ sample, allLevels }) => name in allLevels && !(name in sample.settings));
+  const fixed = shared.filter(
+    (variable) =>
+      variable.role !== 'graph' &&
+      !OF_WORKLOAD.test(variable.name) &&
+      !variable.name.startsWith('until_') &&
+      (changed.includes(variable) ||
+        stated.includes(variable.name) ||
+        (variable.role === 'compared' && variable.name !== 'algorithm' && isParameter(variable))),
+  );
+  const varied = variables.filter(({ role }) => role !== 'graph');
+  const seeds = new Set(placed.map(({ sample }) => sample.seed));
+  const seed = seeds.size === 1 && !seeds.has(null) ? [`seed ${[...seeds][0]}`] : [];
+  const listed = (some: readonly Variable[]) => some.map((variable) => levelsOf(variable));
+  return [
+    describeGraphs(placed.map(({ sample }) => sample.conditions)),
+    ...(varied.length > 0 ? [`Varied: ${listed(varied).join('; ')}.`] : []),
+    `Fixed: ${[...listed(fixed), ...seed].join('; ')}.`,
+    ...kind.describeRuns(design),
+  ];
+}
+
+/** Returns a variable with all its levels: "loss 0, 0.1". */
+function levelsOf(variable: Variable, join = (texts: string[]) => texts.join(', ')): string {
+  const { label, levels, isNumeric } = variable;
+  if (levels.includes('yes')) return anyOf(levels.map((level) => levelText(variable, level)));
+  const texts = levels.map((level) => (variable.unit ? levelValue(level, variable) : `${level}`));
+  if (texts.length <= MAX_LISTED_LEVELS) return `${label} ${join(texts)}`;
+  return `${label} ${isNumeric ? `${texts[0]} to ${texts.at(-1)} ` : ''}(${texts.length} values)`;
+}
+
+function distinctGraphs(all: readonly Conditions[]): Conditions[] {
+  return [...new Map(all.map((one) => [one.sha256 ?? one.graph, one])).values()];
+}
+
+/** Returns "Graphs: 10 of the family barabasi-albert (new edges 3, node count 1000); karate (34 nodes, 78 edges)." */
+function describeGraphs(all: readonly Conditions[]): string {
+  const graphs = distinctGraphs(all);
+  const sizes = graphs.map(({ nodes }) => nodes!).sort((a, b) => a - b);
+  if (graphs.every(({ isNetwork }) => isNetwork)) return `Network: ${anyOf(sizes)} nodes.`;
+  const kinds = [...Map.groupBy(graphs, (one) => one.origin?.family ?? one).values()];
+  const texts = kinds.slice(0, MAX_DESCRIBED_GRAPHS).map((kind) => {
+    const [{ graph, nodes, edges, origin }] = kind;
+    if (origin === undefined)
+      return edges === null ? graph : `${graph} (${nodes} nodes, ${edges} edges)`;
+    const parameters = Map.groupBy(
+      kind.flatMap((one) => Object.entries(one.origin!.parameters)),
+      ([name]) => wordsOf(name, ' '),
+    );
+    const parts = [...parameters].map(([name, entries]) => {
+      const values = [...new Set(entries.map(([, value]) => value))].sort(
+        (a, b) => Number(a) - Number(b) || 0,
+      );
+      const numbers = values.map(Number);
+      const isRange = values.length > 4 && !numbers.some(Number.isNaN);
+      return `${name} ${isRange ? `${Math.min(...numbers)} to ${Math.max(...numbers)}` : listText(values.map(String))}`;
+    });
+    const what = kind.length === 1 ? `${graph}, one graph` : `${kind.length} graphs`;
+    return `${what} of the family ${origin.family} (${parts.join(', ')})`;
+  });
+  if (kinds.length > MAX_DESCRIBED_GRAPHS)
+    texts.push(`${kinds.slice(MAX_DESCRIBED_GRAPHS).flat().length} more`);
+  return `Graph${graphs.length === 1 ? '' : 's'}: ${texts.join('; ')}.`;
+}

@@ -1,0 +1,73 @@
+/** Sentences on when runs ended, and why some did not converge. */
+import { cutOffText } from '../../simulation/record/outcomes.ts';
+import { cutOffRuleOf, type EndFields } from './conditions.ts';
+
+/** When runs end if their conditions do not say it, without and with nodes that lose interest. */
+export const USUAL_END = 'until all nodes agree';
+export const RUMOR_END = 'until no node spreads the rumor';
+
+/** Returns the different ends. The usual one goes without saying beside that of faults: without them, all nodes are up. */
+export function distinctEnds(ends: readonly string[]): string[] {
+  const all = new Set(ends);
+  if (ends.some((end) => /^until all nodes that are up agree(,|$)/.test(end)))
+    all.delete(USUAL_END);
+  return [...all];
+}
+
+/** Checks whether runs with this end stop when nodes agree, as a reader expects. */
+function isAgreement(end: string): boolean {
+  return /^until all nodes (that are up )?agree$/.test(end);
+}
+
+/** Returns a sentence on when runs end, unless all end by agreement. */
+export function unusualEnds(ends: readonly string[]): string[] {
+  return ends.every(isAgreement) ? [] : [`Runs last ${endsText(ends)}.`];
+}
+
+/** Describes the ends of all rows as one sentence part, such as "until all nodes agree". */
+export function endsText(ends: readonly string[]): string {
+  const all = distinctEnds(ends);
+  if (all.length === 1) return all[0];
+  return all.every((end) => end === USUAL_END || end === RUMOR_END)
+    ? `${USUAL_END}, or ${RUMOR_END} if nodes can lose interest`
+    : `until a run ends, by the rule of its simulation: ${all.join('; ')}`;
+}
+
+/** How many runs of a row there are, and how they ended. */
+interface Ended {
+  readonly runs: number;
+  readonly converged: number;
+  readonly cutOff?: number;
+}
+
+/** Returns the number of runs that stopped at their limit of rounds. */
+export function stoppedOf({ runs, converged, cutOff = 0 }: Ended): number {
+  return runs - converged - cutOff;
+}
+
+function totalOf(rows: readonly Ended[]) {
+  const sum = (field: keyof Ended) => rows.reduce((all, row) => all + (row[field] ?? 0), 0);
+  return { runs: sum('runs'), cutOff: sum('cutOff') };
+}
+
+/** Returns a clause to follow a statement on the rounds of these rows, if some of their runs were cut off. */
+export function includedClause(rows: readonly Ended[]): string {
+  const { runs, cutOff } = totalOf(rows);
+  return cutOff === 0
+    ? ''
+    : `, including ${cutOff} of ${runs} runs that were cut off and did not converge`;
+}
+
+/** Returns sentences that explain the cut-off runs of these rows, if there are any. */
+export function cutOffSentences(rows: readonly Ended[]): string[] {
+  const { runs, cutOff } = totalOf(rows);
+  return cutOff === 0 ? [] : [`${cutOffText(cutOff, runs)}. The rounds include these runs.`];
+}
+
+/** Returns why runs with crashes may have reached their limit of rounds, if they were played without the rule for that. */
+export function limitHints(rows: readonly (Ended & EndFields)[]): string[] {
+  if (!rows.some((row) => stoppedOf(row) > 0 && cutOffRuleOf(row) === 'go on')) return [];
+  return [
+    'Crashes may have cut nodes off from each other in the runs that did not converge: the earlier version that started them let such runs go on to the maximum number of rounds. Simulations in a new folder of results end them once no value can change.',
+  ];
+}

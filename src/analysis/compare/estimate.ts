@@ -1,0 +1,202 @@
+/** The one estimator: a statistic of some runs, with its interval and what it lacks. It runs in browsers. */
+import {
+  FEWEST_FOR_INTERVAL,
+  type Interval,
+  mean,
+  meanInterval,
+  quantile,
+  quantileInterval,
+  rateInterval,
+  shareInterval,
+} from '../../base/statistics/index.ts';
+import { hasOutcome, type OutcomeName } from '../../simulation/record/outcomes.ts';
+import type { Cell } from '../answer/answer.ts';
+import {
+  ALIKE,
+  formatValue,
+  numberCell,
+  percentText,
+  shareRangeText,
+  textCell,
+} from '../answer/format.ts';
+import { boundsOf, isDetection, measuredIn, type Statistic, valuesIn } from './statistic.ts';
+import type { Experiment } from './support/claim.ts';
+import { isLowerBound } from './support/cut-short.ts';
+
+/** A value with its 95 % confidence interval. */
+interface Mean {
+  readonly value: number;
+  /** Null with too few runs, and if `isAlike`, except for a share and a rate. */
+  readonly interval: Interval | null;
+  readonly runs: number;
+  /** Whether there are several runs, and all have the same value. */
+  readonly isAlike: boolean;
+}
+
+/** The value of a statistic in some runs. Plain JSON. */
+export interface Estimate extends Omit<Mean, 'value'> {
+  /** Null if it is unknown or infinite, since runs did not get that far or lack the outcome. */
+  readonly value: number | null;
+  /** Number of runs that did not get far enough to have the outcome. */
+  readonly unfinished: number;
+  /** If some runs have no final value: the mean of what the others, or all, have measured. No conclusion rests on it. */
+  readonly partial?: Mean & { readonly allRuns: number };
+  /** Whether runs ended too early for the outcome to have its final value. */
+  readonly isLowerBound?: true;
+  /** The mean share of pairs that timed runs delivered, if it is below 1 and the statistic is of another outcome. */
+  readonly delivered?: number;
+  /** Only of a time until a crash is noticed: the mean share of crashes that were detected, if it is below 1. */
+  readonly detected?: number;
+  /** Only of a rate: what it is computed from. */
+  readonly events?: number;
+  readonly nodeHours?: number;
+}
+
+/**
+ * Estimates a statistic from all runs of some experiments. The interval is Student's for a mean, exact for a share and a
+ * quantile, and Poisson's for a rate. With several graphs, it applies to further runs on these graphs.
+ */
+export function estimate(
+  experiments: readonly Experiment[],
+  statistic: Statistic,
+  level = 0.95,
+): Estimate {
+  const values = valuesIn(experiments, statistic);
+  const allRuns = experiments.reduce((sum, { runs }) => sum + runs.length, 0);
+  const whole = summarizeValues(values, statistic, level);
+  const measured =
+    statistic.kind === 'mean' && (whole === null || values.length < allRuns)
+      ? summarizeValues(measuredIn(experiments, statistic), statistic, level)
+      : null;
+  const detected = isDetection(statistic) ? detectedIn(experiments) : 1;
+  const delivered = statistic.outcome === 'delivered' ? 1 : deliveredIn(experiments);
+  return {
+    ...(whole ?? { value: null, interval: null, runs: values.length, isAlike: false }),
+    unfinished: values.filter((value) => value === Infinity).length,
+    ...(measured && { partial: { ...measured, allRuns } }),
+    ...(isLowerBound(experiments, statistic) && { isLowerBound: true }),
+    ...(delivered < 1 && { delivered }),
+    ...(detected < 1 && { detected }),
+    ...(whole && statistic.kind === 'rate' && estimateRate(experiments, statistic, level)),
+  };
+}
+
+/** Returns null if the result is unknown or infinite. */
+function summarizeValues(values: number[], statistic: Statistic, level: number): Mean | null {
+  const { kind, probability } = statistic;
+  const runs = values.length;
+  if (runs === 0 || values.some(Number.isNaN)) return null;
+  const value = probability === null ? mean(values) : quantile(values, probability);
+  if (!Number.isFinite(value)) return null;
+  const isAlike = runs > 1 && values.every((other) => other === values[0]);
+  if (kind === 'share')
+    return { value, interval: shareInterval(Math.round(value * runs), runs, level), runs, isAlike };
+  const interval =
+    probability === null
+      ? meanInterval(values, level)
+      : quantileInterval(values, probability, level);
+  if (isAlike || interval === null || !Number.isFinite(interval.high - interval.low))
+    return { value, interval: null, runs, isAlike };
+  const { min, max } = boundsOf(statistic);
+  const [low, high] = [Math.max(min, interval.low), Math.min(max, interval.high)];
+  return { value, interval: { low, high }, runs, isAlike };
+}
+
+function estimateRate(experiments: readonly Experiment[], statistic: Statistic, level: number) {
+  const { rate, low, high, events, exposure } = rateInterval(
+    eventsIn(experiments, statistic),
+    level,
+  );
+  // JSON has no infinity.
+  const interval = exposure > 0 ? { low, high } : null;
+  return { value: rate, interval, events, nodeHours: exposure };
+}
+
+/** Returns the number of events of a rate in each run, and the node-hours in which they could happen. */
+export function eventsIn(
+  experiments: readonly Experiment[],
+  { outcome }: Statistic,
+): { readonly events: number; readonly exposure: number }[] {
+  return experiments.flatMap(({ runs }) =>
+    runs.map((run) => ({
+      events: Math.round(run[outcome as OutcomeName]! * run.node_hours!),
+      exposure: run.node_hours!,
+    })),
+  );
+}
+
+/** Returns the mean share of pairs that runs delivered; 1 in rounds. */
+export function deliveredIn(experiments: readonly Experiment[]): number {
+  return meanShare(experiments, 'delivered', 1);
+}
+
+/** Returns the mean share of crashes that runs detected; 1 without any. */
+export function detectedIn(experiments: readonly Experiment[]): number {
+  return meanShare(experiments, 'detected');
+}
+
+/** @param absent what a run without the outcome counts as (default: it is left out) */
+function meanShare(experiments: readonly Experiment[], name: OutcomeName, absent?: number): number {
+  let [sum, count] = [0, 0];
+  for (const { runs } of experiments.filter((experiment) => hasOutcome(experiment, name))) {
+    for (const run of runs) {
+      const share = run[name] ?? absent;
+      if (share === undefined) continue;
+      sum += share;
+      count++;
+    }
+  }
+  return count === 0 ? 1 : sum / count;
+}
+
+/** Returns the number that stands for an estimate in tables: its value, or else what its runs have measured. */
+export function measuredPart(estimate: Estimate | undefined): Pick<Estimate, keyof Mean> {
+  return estimate?.partial ?? (estimate?.value == null ? NOTHING : estimate);
+}
+
+const NOTHING = { value: null, interval: null, runs: 0, isAlike: false };
+
+/**
+ * Returns an estimate as a cell: "5.40 (5.20 to 5.61)", "7.43 s (4 of 10 runs)" or "412 ±7 ms (97 % delivered)". Only a value
+ * that is final in all runs is the value of the cell.
+ *
+ * @param unknown stands for a value that is missing
+ */
+export function estimateCell(estimate: Estimate, statistic: Statistic, unknown = '-'): Cell {
+  const { runs, unfinished, partial, detected, delivered } = estimate;
+  const { value, interval, isAlike } = measuredPart(estimate);
+  const { policy, reason } = statistic.missing ?? {};
+  if (value === null) {
+    if (unfinished > 0) {
+      const isNone = unfinished === runs && unknown === '-' && statistic.kind === 'mean';
+      return textCell(
+        unknown,
+        [isNone ? `0 of ${runs} runs` : `${unfinished} of ${runs} runs ${reason}`],
+        null,
+      );
+    }
+    if (statistic.subject === 'detection') return textCell('no crash', [], null);
+    return textCell(statistic.kind === 'share' ? 'unknown' : unknown, [], null);
+  }
+  const isCensored = partial !== undefined && policy === 'censored' && unfinished > 0;
+  const share = partial === undefined ? 1 : partial.runs / partial.allRuns;
+  const remarks = [
+    isCensored && `${unfinished} of ${runs} ${reason}: ${shareRangeText(unfinished, runs)}`,
+    share < 1 && `${partial!.runs} of ${partial!.allRuns} runs`,
+    // With one crash in each run, the share of runs says it.
+    detected !== undefined &&
+      Math.abs(detected - share) > 1e-9 &&
+      `${percentText(detected)} detected`,
+    delivered !== undefined && `${percentText(delivered)} delivered`,
+  ].filter((remark) => remark !== false);
+  if (isCensored || estimate.isLowerBound)
+    return textCell(`≥${formatValue(value, statistic)}`, remarks, null);
+  if (isAlike && interval === null && runs >= FEWEST_FOR_INTERVAL) remarks.unshift(ALIKE);
+  const cell = numberCell(value, statistic, interval, remarks);
+  return estimate.value === null ? { value: null, text: cell.text, lines: cell.lines } : cell;
+}
+
+/** Returns an estimate as a part of a sentence. */
+export function estimateText(estimate: Estimate, statistic: Statistic): string {
+  return estimateCell(estimate, statistic, 'unknown').text;
+}

@@ -1,0 +1,52 @@
+import { ratioProbability } from '../../../base/statistics/index.ts';
+import { OUTCOME, OUTCOMES } from '../../../simulation/record/outcomes.ts';
+import { type Design, namedLevels } from '../distinguish/variables.ts';
+import { distinctEnds, USUAL_END } from '../ends.ts';
+import type { Kind } from './kind.ts';
+
+const SUMMARIZED = OUTCOMES.filter(({ summary }) => summary !== undefined);
+
+/** Simulations in rounds. */
+export const ROUNDS: Kind = {
+  name: 'rounds',
+  rowSubject: 'algorithm',
+  baselineVariables: ['algorithm'],
+  summarized: () => SUMMARIZED,
+  rankedBy: OUTCOME.num_rounds,
+  findMain: () => undefined,
+  speedOf: () => 'rounds',
+  typicalOutcomes: () => ['rounds', 'messages'],
+  testDifference: ratioProbability,
+  describeCandidate: () => ({}),
+  readLevels: (samples) => ({
+    settings: samples.map(({ algorithm, settings }) => ({ algorithm, ...settings })),
+    parameters: samples.map(({ parameterValues }) => namedLevels(parameterValues)),
+  }),
+  describeVariable: () => null,
+  findFollowing: () => [],
+  tableVariables: ({ variables }) => variables.filter(({ role }) => role !== 'compared'),
+  defaultsOf: () => ({}),
+  statedVariables: () => [
+    'algorithm',
+    'protocol',
+    'fan_out',
+    'schedule',
+    'aggregate',
+    'tolerance',
+    'start',
+    'source',
+  ],
+  describeRuns,
+};
+
+function describeRuns({ placed }: Design): string[] {
+  const fields = placed.map(({ sample }) => sample.conditions.fields);
+  const ends = distinctEnds(fields.map(({ end }) => end ?? USUAL_END));
+  const widest = ends.filter((end) => !ends.some((other) => other.startsWith(`${end}, or`)));
+  return [
+    ...(fields.some((own) => 'seed of the start' in own)
+      ? ['The start is drawn once per graph and seed, and is the same in all its runs.']
+      : []),
+    `Runs last ${widest.join('; or ')}.`,
+  ];
+}

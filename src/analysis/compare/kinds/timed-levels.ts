@@ -1,0 +1,203 @@
+/** The settings and parameters of timed samples as variables: their values, their defaults, and which follow from others. */
+import { numberOf } from '../../../model/settings.ts';
+import { DEFAULT_PERIODS, DEFAULT_TAIL_MS } from '../../../model/time/settings.ts';
+import { ADDED_PARAMETERS } from '../../../simulation/plan/rules.ts';
+import { settingAmount } from '../../answer/format.ts';
+import { FAULTS } from '../../results/faults.ts';
+import {
+  type Design,
+  isCalled,
+  type Level,
+  type Levels,
+  namedLevels,
+  pick,
+  type Variable,
+} from '../distinguish/variables.ts';
+import { measurementOf } from '../late-runs.ts';
+import type { Sample } from '../samples.ts';
+import { columnName } from '../statistic.ts';
+import type { Kind } from './kind.ts';
+
+/** Implements Kind.readLevels. */
+export const readLevels: Kind['readLevels'] = (samples, asked) => ({
+  settings: withCounts(settingsInTime(samples), samples, asked),
+  parameters: withAddedParameters(samples).map(parametersInTime),
+});
+
+/** Implements Kind.defaultsOf. Of a protocol that does not describe itself, only the general defaults are known. */
+export function defaultsOf({ timedKind, settings, conditions }: Sample): Levels {
+  const { isBroadcast, description: { defaults, defaultItemBytes } = {} } = timedKind!;
+  const { items, item_interval_ms: interval, period_ms: period, peers } = settings;
+  const all = {
+    ...parametersInTime(defaults?.parameters ?? {}),
+    preset: 'default',
+    ...((isBroadcast || conditions.isNetwork) && { start: 'source', redraw: 'run' }),
+    // A few nodes are all peers of each other.
+    peers: peers === conditions.nodes! - 1 && peers < 20 ? peers : undefined,
+    items: defaults?.items,
+    item_bytes: defaultItemBytes,
+    stream_timeout_ms: defaults?.streamTimeout,
+    warm_up_ms: defaults?.warmUp ?? 0,
+    max_duration_ms: isBroadcast
+      ? Number(items) * Number(interval) + DEFAULT_TAIL_MS
+      : DEFAULT_PERIODS * Number(period),
+  };
+  return Object.fromEntries(
+    Object.entries(all).flatMap(([name, level]) => (level === undefined ? [] : [[name, level]])),
+  );
+}
+
+/** Returns the settings of samples in time, with a value wherever an absent one means something. */
+function settingsInTime(samples: readonly Sample[]): Record<string, Level>[] {
+  const has = (name: string) => samples.some(({ settings }) => name in settings);
+  const [hasTexts, hasUpload, hasUplink, hasPreset] = [
+    'latency',
+    'upload_mbit',
+    'uplink',
+    'preset',
+  ].map(has);
+  const [hasRates, hasTable] = ['upload', 'node_table'].map(has);
+  const hasLive = samples.some(({ timedKind }) => timedKind?.isLive);
+  const latest = Math.max(...new Set(samples.map(({ settings }) => Number(settings.rules))));
+  return samples.map(({ algorithm, settings, timedKind, correctedIn = Infinity }) => {
+    const { latency, latency_ms, live: _, measurement: __, upload, ...others } = settings;
+    return {
+      ...{ protocol: settings.protocol, algorithm },
+      ...(hasPreset && timedKind?.isBroadcast && { preset: settings.preset ?? 'default' }),
+      ...(hasTexts
+        ? { latency: latency ?? settingAmount(Number(latency_ms), 'ms') }
+        : { latency_ms }),
+      ...((hasUpload || hasRates) && { upload_mbit: upload ?? 'unlimited' }),
+      ...(hasTable && { node_table: 'none' }),
+      ...(hasUplink && { uplink: 'fair' }),
+      ...others,
+      // Runs are also those of each later revision that corrected nothing of theirs.
+      ...(latest > 1 && { rules: Math.min(latest, correctedIn - 1) }),
+      ...(hasLive && { measurement: timedKind?.isLive ? measurementOf({ settings }) : 'none' }),
+    };
+  });
+}
+
+const haveViews = (samples: readonly Sample[]) => samples.some(({ timedKind }) => timedKind?.views);
+
+/**
+ * With membership, replaces the shares of a fault with counts if other samples have counts, so that its amount is one variable. Shares stay
+ * if they were asked for, if the numbers of nodes differ, or if they alone tell samples apart.
+ */
+function withCounts(
+  all: Record<string, Level>[],
+  samples: readonly Sample[],
+  asked: readonly string[],
+): Record<string, Level>[] {
+  const [nodes, ...others] = new Set(samples.map(({ conditions }) => conditions.nodes));
+  // Programs read the columns that other protocols have always had.
+  if (!haveViews(samples) || !nodes || others.length > 0) return all;
+  const countOf = (share: Level) => Math.round(Number(share) * nodes);
+  for (const [count, share] of FAULTS.map((fault) => [`${fault}_count`, `${fault}_share`])) {
+    const [counts, shares] = [count, share].map((name) => [
+      ...new Set(all.flatMap((levels) => levels[name] ?? [])),
+    ]);
+    const amounts = [...counts, ...shares.map(countOf)];
+    const isAsked = asked.some((name) => columnName(name).endsWith(share));
+    if (counts.length === 0 || isAsked || new Set(amounts).size < amounts.length) continue;
+    for (const levels of all.filter((one) => share in one)) {
+      levels[count] = countOf(levels[share]);
+      delete levels[share];
+    }
+  }
+  return all;
+}
+
+/** Returns the parameters of samples. One from before its protocol gained a parameter must not seem to share a later value. */
+function withAddedParameters(samples: readonly Sample[]): Sample['parameterValues'][] {
+  const all = samples.map(({ parameterValues }) => ({ ...parameterValues }));
+  for (const [name, value] of Object.entries(ADDED_PARAMETERS)) {
+    const later = samples.filter(({ parameterValues }) => name in parameterValues);
+    const protocols = new Set(later.map(({ settings }) => settings.protocol));
+    for (const [index, { settings }] of samples.entries())
+      if (protocols.has(settings.protocol)) all[index][name] ??= value;
+  }
+  return all;
+}
+
+/** Returns parameters like `namedLevels`, and durations as numbers: `heartbeat_ms`. */
+function parametersInTime(parameters: Sample['parameterValues']): Levels {
+  return Object.fromEntries(
+    Object.entries(namedLevels(parameters)).map(
+      ([name, value]) => numberOf(name, { dimension: 'duration' }, value) ?? [name, value],
+    ),
+  );
+}
+
+/** Implements Kind.describeVariable. */
+export function describeVariable(name: string): Partial<Variable> | null {
+  if (name === 'nodes') return { isNetworkSize: true };
+  if (name === 'item_bytes') return { label: 'item size', unit: 'bytes' };
+  if (name === 'max_duration_ms') return { label: 'duration', unit: 'ms' };
+  const [, stem, unit] = /^(.+)_(ms|mbit)$/.exec(name) ?? [];
+  return stem ? { label: stem.replaceAll('_', ' '), unit: unit === 'ms' ? 'ms' : 'Mbit' } : null;
+}
+
+/** Checks whether a variable in time is one of the conditions that all rows of a table share. */
+export function isOfNetwork({ name, role }: Variable): boolean {
+  // A parameter of a custom protocol may have this name too.
+  if (name === 'uplink') return role === 'condition';
+  return role === 'graph' || role === 'fault' || OF_NETWORK.test(name);
+}
+
+/** Implements Kind.tableVariables. Each workload has its own table, unless exchanges are compared too, which have none. */
+export function tableVariables({ variables, placed }: Design): Variable[] {
+  const hasWorkloads = placed.every(({ sample }) => sample.timedKind!.isBroadcast);
+  return variables.filter(
+    (one) => isOfNetwork(one) || (hasWorkloads && /^(items|item_interval_ms)$/.test(one.name)),
+  );
+}
+
+const OF_NETWORK =
+  /^(latency(_ms)?|latency_unit|round_trip|node_table|jitter_ms|upload_mbit|item_bytes|aggregate|tolerance|rules|measurement)$/;
+
+/**
+ * Returns the variables whose levels follow from those of earlier ones. Specs in time have all their defaults filled in,
+ * and these depend on the protocol, its preset and each other.
+ */
+export function findFollowing(
+  varying: readonly Variable[],
+  cells: readonly Levels[],
+  asked: readonly string[],
+  samples: readonly Sample[],
+): Variable[] {
+  const hasViews = haveViews(samples);
+  const isFree = (one: Variable) =>
+    /^(protocol|algorithm|preset|streams)$/.test(one.name) ||
+    asked.some((name) => isCalled(one, name));
+  const leading = varying.filter((one) => isFree(one) && !isOfNetwork(one));
+  const following: Variable[] = [];
+  const isDuration = ({ name }: Variable) => name === 'max_duration_ms';
+  const hasFaults = cells.some((levels) =>
+    Object.keys(levels).some((name) => /_(at|from)_ms$/.test(name)),
+  );
+  // The default duration follows from most other settings, also from those after it. So do the warm-up of
+  // membership, and the items that span a fault.
+  const turnOf = (one: Variable) =>
+    isDuration(one)
+      ? 2
+      : +((hasViews && one.name === 'warm_up_ms') || (hasFaults && one.name === 'items'));
+  for (const one of varying.toSorted((a, b) => turnOf(a) - turnOf(b))) {
+    if (isFree(one) || isOfNetwork(one) || /^(seed|folder|execution)$/.test(one.name)) continue;
+    // Durations and items reach beyond the latest fault, and few nodes have fewer peers.
+    const given = varying.filter(({ role }) =>
+      isDuration(one) || (hasFaults && one.name === 'items')
+        ? role === 'fault'
+        : role === 'graph' && one.name === 'peers',
+    );
+    const groups = Map.groupBy(
+      cells.filter((levels) => one.name in levels),
+      (levels) => JSON.stringify(pick(levels, [...leading, ...given])),
+    );
+    const follows = [...groups.values()].every((same) =>
+      same.every((levels) => levels[one.name] === same[0][one.name]),
+    );
+    (follows ? following : leading).push(one);
+  }
+  return following;
+}

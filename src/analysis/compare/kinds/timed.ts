@@ -1,0 +1,57 @@
+import { SEGMENT_BYTES } from '../../../model/time/congestion.ts';
+import { hasOutcome, OUTCOME, OUTCOMES_IN_TIME } from '../../../simulation/record/outcomes.ts';
+import { differenceProbability } from '../contrast.ts';
+import { deliveredIn, detectedIn, estimate } from '../estimate.ts';
+import { meanOf, ownOutcomes } from '../statistic.ts';
+import type { Kind } from './kind.ts';
+import { mainOutcomes, typicalOutcomes } from './main-outcomes.ts';
+import {
+  defaultsOf,
+  describeVariable,
+  findFollowing,
+  readLevels,
+  tableVariables,
+} from './timed-levels.ts';
+import { describeWorkloads } from './workloads.ts';
+
+/** Timed simulations: exchanges, broadcasts and membership, simulated or live. */
+export const TIMED: Kind = {
+  name: 'time',
+  rowSubject: 'protocol',
+  baselineVariables: ['protocol', 'algorithm'],
+  summarized: (samples) => [
+    ...OUTCOMES_IN_TIME.filter(({ name }) => hasOutcome(samples[0], name)),
+    ...ownOutcomes(samples),
+  ],
+  rankedBy: OUTCOME.mean_ms,
+  findMain: (samples) =>
+    samples.some(({ timedKind }) => timedKind!.views) ? mainOutcomes(samples) : undefined,
+  speedOf: (samples) => mainOutcomes(samples).ranked,
+  typicalOutcomes,
+  // With a constant latency, runs are often all alike.
+  testDifference: differenceProbability,
+  describeCandidate(samples) {
+    const { isWithoutItems, isBroadcast, views } = samples[0].timedKind!;
+    return {
+      ...(!isWithoutItems && { delivered: deliveredIn(samples) }),
+      isExchange: !isBroadcast,
+      ...(views && { detected: detectedIn(samples) }),
+      ...(views === 'full' && { falseDeaths: estimate(samples, meanOf(OUTCOME.false_deaths)) }),
+    };
+  },
+  readLevels,
+  describeVariable,
+  findFollowing,
+  tableVariables,
+  defaultsOf,
+  statedVariables: (samples) => [
+    'protocol',
+    'stream_timeout_ms',
+    ...(samples.some(({ timedKind }) => !timedKind!.isWithoutItems) ? ['item_bytes'] : []),
+    // Smaller items meet no congestion window.
+    ...(samples.some(({ settings }) => Number(settings.item_bytes) > SEGMENT_BYTES)
+      ? ['streams']
+      : []),
+  ],
+  describeRuns: describeWorkloads,
+};

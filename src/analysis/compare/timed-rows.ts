@@ -1,0 +1,82 @@
+/** The rows of `gossip run` for timed runs. */
+
+import type { Interval } from '../../base/statistics/index.ts';
+import { OUTCOME } from '../../simulation/record/outcomes.ts';
+import { distinguishRows } from './distinguish/distinguish.ts';
+import { withNames } from './distinguish/names.ts';
+import type { Levels } from './distinguish/variables.ts';
+import { baselineOf, groupSamples } from './groups.ts';
+import { isLive, withoutLate } from './late-runs.ts';
+import type { Sample } from './samples.ts';
+import { meanOf } from './statistic.ts';
+import type { RunsSummary } from './summarize.ts';
+import type { Objection } from './support/claim.ts';
+import { findObjection } from './support/support.ts';
+
+/** The results of one execution in time on one graph. Plain JSON. */
+export interface TimedRow
+  extends Pick<RunsSummary, 'runs' | 'converged' | 'outcomes'>,
+    Pick<Sample, 'folder' | 'algorithm' | 'parameterValues' | 'settings' | 'seed'> {
+  /** The protocol, and what tells the row from others under the same conditions: "gossipsub (d 8)". */
+  readonly name: string;
+  readonly protocol: string;
+  readonly graph: string;
+  readonly nodes: number | null;
+  /** Its values of all that differs between the rows. */
+  readonly levels: Levels;
+  /** Only of live runs: how many of `runs` were late. `outcomes` leaves them out, unless all were. */
+  readonly lateRuns?: number;
+  readonly isBaseline: boolean;
+  /** Time of the baseline / time of this, in the outcome that `compare` ranks by, with its 95 % interval; null without a baseline under the same conditions, or if either has an objection. */
+  readonly speedUp: { readonly ratio: number; readonly interval: Interval | null } | null;
+  /** Why its runs do not support a comparison of its time or its bytes; absent: they do. */
+  readonly objection?: Objection;
+  /** JSON output leaves out these two. */
+  readonly sample: Sample;
+  readonly summary: RunsSummary;
+}
+
+function countsOf({ runs }: Sample): Pick<TimedRow, 'runs' | 'converged' | 'lateRuns'> {
+  const count = (name: 'converged' | 'is_late') => runs.filter((run) => run[name]).length;
+  return { runs: runs.length, converged: count('converged'), lateRuns: count('is_late') };
+}
+
+/**
+ * Summarizes timed samples, in the order given.
+ *
+ * @param baseline the algorithm or protocol that the others are compared with (default: as in `baselineOf`)
+ */
+export function timedRows(given: readonly Sample[], baseline?: string): TimedRow[] {
+  const samples = withNames(given.map((sample) => withoutLate(sample).at(0) ?? sample));
+  const first = baselineOf(samples.map(({ algorithm: name }) => ({ algorithm: { name } })));
+  const groups = groupSamples(samples, { baseline: baseline ?? first });
+  const members = new Map(
+    groups.flatMap((group) => group.members.map((member) => [member.sample, member])),
+  );
+  return distinguishRows(samples).placed.map(({ sample, levels }): TimedRow => {
+    const { summary, contrast, baseline: control, objection: ofRank } = members.get(sample)!;
+    const objection = findObjection([sample], meanOf(OUTCOME.bytes_per_item)) ?? ofRank;
+    const { folder, algorithm, parameterValues, settings, seed, conditions } = sample;
+    return {
+      name: sample.name!,
+      protocol: sample.behavior.protocol,
+      algorithm,
+      folder,
+      graph: sample.graph ?? conditions.graph,
+      nodes: conditions.nodes,
+      levels,
+      settings,
+      parameterValues,
+      seed,
+      runs: summary.runs,
+      converged: summary.converged,
+      outcomes: summary.outcomes,
+      ...(isLive(sample) && countsOf(given.find(({ runs }) => runs.includes(sample.runs[0]))!)),
+      isBaseline: control === sample,
+      speedUp: contrast && { ratio: contrast.ratio, interval: contrast.interval },
+      ...(objection && { objection }),
+      sample,
+      summary,
+    };
+  });
+}

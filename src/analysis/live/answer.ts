@@ -1,0 +1,327 @@
+/** Predicted beside measured, as an answer and as CSV. */
+import { MOST_LATENESS } from '../../engine/events/measurements.ts';
+import { OUTCOME, type OutcomeName } from '../../simulation/record/outcomes.ts';
+import type { Cell as CsvCell } from '../../simulation/storage/index.ts';
+import {
+  type Answer,
+  type Cell,
+  type ColumnOf,
+  context,
+  createAnswer,
+  createTable,
+  explanations,
+  findings,
+  type Note,
+  type Table,
+  warnings,
+} from '../answer/answer.ts';
+import {
+  EMPTY_CELL,
+  formatValue,
+  notationOf,
+  numberCell,
+  rangeText,
+  rateDigits,
+  textCell,
+} from '../answer/format.ts';
+import { wordingOf } from '../compare/answers/rows.ts';
+import { mainOutcomes } from '../compare/kinds/main-outcomes.ts';
+import { lateText } from '../compare/late-runs.ts';
+import { meanOf } from '../compare/statistic.ts';
+import { summarizeSamples } from '../compare/summarize.ts';
+import {
+  FEWEST_LIVE_RUNS,
+  type LiveOutcome,
+  type LivePart,
+  type LiveRow,
+  type LiveSummary,
+} from './summary.ts';
+
+/** For the caption of a table or figure with differences of late runs. */
+export const LATE_DIFFERENCE = "The difference of late runs includes the hosts' lateness.";
+
+/** Returns "flood: 4 runs", or "flood: 1 late run". */
+export function rowTitle({ name, runs, isLate }: LiveRow): string {
+  return `${name}: ${runs} ${isLate ? 'late ' : ''}run${runs === 1 ? '' : 's'}`;
+}
+
+/** Checks whether the runs of a row have predictions. */
+export function isPredicted({ sample }: LivePart): boolean {
+  return sample.runs[0].predicted !== null;
+}
+
+/** Returns the answer about some live runs: a table for each row, with a line for each main outcome. */
+export function liveAnswer(summary: LiveSummary): Answer {
+  const { parts } = summary;
+  const [late, ...advice] = lateSentences(summary);
+  const names = [...new Set(parts.flatMap(({ shown }) => shown))];
+  const rows = parts.map(({ sample }) => ({ ...sample, ...summarizeSamples([sample]) }));
+  return createAnswer(
+    [
+      ...findings(
+        'prediction',
+        ...parts
+          .filter(({ row }) => !row.isLate)
+          .slice(0, 1)
+          .map(conclusionOf),
+      ),
+      ...warnings('late', late),
+    ],
+    parts.map(tableOf),
+    [
+      ...context('settings', summary.settingsLine),
+      ...context('hosts', ...hostSentences(summary, false)),
+      ...explanations('settings', ...summary.setting, ...hostSentences(summary)),
+      ...explanations('late', advice[0]),
+      ...warnings('late', advice[1]),
+      ...tableNotes(parts),
+      ...wordingOf(rows[0]).notes(
+        rows,
+        names.map((name) => meanOf(OUTCOME[name])),
+      ),
+      ...explanations(
+        'statistic',
+        ...names.map((name) => `${OUTCOME[name].heading}: ${OUTCOME[name].definition}.`),
+      ),
+    ],
+  );
+}
+
+/** States the main outcome of a row beside its prediction; nothing unless all its runs have one. */
+function conclusionOf({ row, sample }: LivePart): string | false {
+  const statistic = meanOf(OUTCOME[mainOutcomes([sample]).ranked]);
+  const { measured, measuredRuns, predicted, difference } =
+    row.outcomes[statistic.name as OutcomeName]!;
+  const beside =
+    difference === null ? '' : `, against a prediction of ${formatValue(predicted!, statistic)}`;
+  const runs = `${row.runs} run${row.runs === 1 ? '' : 's'} that kept time`;
+  return (
+    measuredRuns === row.runs &&
+    `In ${runs}, ${row.name} has a ${statistic.label} of ${formatValue(measured!, statistic)}${beside}.`
+  );
+}
+
+function tableOf(part: LivePart): Table {
+  const { row, shown } = part;
+  const column = (
+    id: string,
+    cell: (outcome: LiveOutcome, name: OutcomeName) => Cell,
+    definition?: string,
+  ) =>
+    ({
+      id,
+      label: id,
+      type: 'number',
+      priority: 1,
+      ...(definition && { definition: `${id}: ${definition}.` }),
+      cell: (name: OutcomeName) => cell(row.outcomes[name]!, name),
+    }) as const;
+  const meanCell = (mean: number | null, runs: number, name: OutcomeName) =>
+    mean === null
+      ? EMPTY_CELL
+      : numberCell(
+          mean,
+          OUTCOME[name],
+          null,
+          runs < row.runs ? [`${runs} of ${row.runs} runs`] : [],
+        );
+  const columns: ColumnOf<OutcomeName>[] = [
+    {
+      id: 'outcome',
+      label: 'outcome',
+      type: 'name',
+      priority: 1,
+      cell: (name) => textCell(OUTCOME[name].heading, [], name),
+    },
+    {
+      ...column(
+        'measured',
+        (own, name) => meanCell(own.measured, own.measuredRuns, name),
+        'the mean over the runs',
+      ),
+      ...(row.isLate && { hint: 'late' }),
+    },
+    column(
+      'predicted',
+      (own, name) => meanCell(own.predicted, own.predictedRuns, name),
+      'the same runs in the event engine, with the latencies that each measured',
+    ),
+    {
+      ...column(
+        'difference',
+        (own, name) => differenceCell(own, name, row.runs),
+        "measured - predicted, with its 95 % confidence interval (Welch's) for further runs on the same hosts",
+      ),
+      hint: '95 % CI',
+    },
+    {
+      ...column('relative', relativeCell, 'the difference as a share of the prediction'),
+      priority: 2,
+    },
+  ];
+  return createTable(rowTitle(row), columns.slice(0, isPredicted(part) ? undefined : 2), shown);
+}
+
+/** Returns "+3.31 ms (+1.20 to +5.42)". Shares differ by percentage points. */
+function differenceCell(
+  { difference, interval }: LiveOutcome,
+  name: OutcomeName,
+  runs: number,
+): Cell {
+  if (difference === null) return EMPTY_CELL;
+  const ends = interval === null ? [] : [interval.low, interval.high];
+  const { digits, symbol } =
+    OUTCOME[name].dimension === 'share'
+      ? { digits: (share: number) => rateDigits(100 * share), symbol: ' points' }
+      : notationOf(Math.max(...[difference, ...ends].map(Math.abs)), OUTCOME[name]);
+  const range = ends.map((end) => signed(end, digits)).join(' to ');
+  const remarks = range ? [range] : runs < FEWEST_LIVE_RUNS ? [] : ['no variation'];
+  return {
+    ...textCell(`${signed(difference, digits)}${symbol}`, remarks, difference),
+    ...(interval && { interval }),
+  };
+}
+
+function relativeCell({ difference, predicted }: LiveOutcome): Cell {
+  if (difference === null || !predicted) return EMPTY_CELL;
+  const share = difference / predicted;
+  return textCell(`${signed(100 * share, (percent) => percent.toFixed(1))} %`, [], share);
+}
+
+function signed(value: number, digits: (value: number) => string): string {
+  const text = digits(Math.abs(value));
+  return /[1-9]/.test(text) ? `${value < 0 ? '-' : '+'}${text}` : text;
+}
+
+/** Says how many runs were late, what follows from that, and what to change. Empty if none was. */
+export function lateSentences({ parts }: LiveSummary): string[] {
+  const all = parts.map(({ row }) => row);
+  const late = all.filter(({ isLate }) => isLate);
+  if (late.length === 0) return [];
+  const runsOf = (rows: readonly LiveRow[]) => rows.reduce((sum, { runs }) => sum + runs, 0);
+  return [
+    `${lateText(runsOf(late), runsOf(all))}: hosts were too busy to keep time.`,
+    `Late runs describe the hosts as well as the protocol, so they enter no ranking, trend or choice. In them, ${latenessText(late)}; the limits are ${MOST_LATENESS.p99} ms and ${MOST_LATENESS.max} ms.`,
+    'To keep time, stop other programs, use more cores or machines, leave each host a core of its own, give it fewer nodes, or send fewer or smaller items.',
+  ];
+}
+
+const msText = (ms: number) => `${Number(ms.toPrecision(3))} ms`;
+
+function mostOf(
+  rows: readonly LiveRow[],
+  name: `${string}Ms` & Exclude<keyof LiveRow, 'latenciesMs'>,
+) {
+  return msText(Math.max(...rows.map((row) => row[name])));
+}
+
+function latenessText(rows: readonly LiveRow[]): string {
+  return `99 % of a host's timers fired at most ${mostOf(rows, 'latenessP99Ms')} late, and all at most ${mostOf(rows, 'latenessMaxMs')}`;
+}
+
+/** Clocks that differ by more, in milliseconds, blur times more than the resolution of timers does. */
+const NOTABLE_CLOCKS_MS = 1;
+
+/**
+ * Says for each measurement where it ran, what was emulated and how well its hosts kept time.
+ *
+ * @param explains false: says nothing of clocks and timers that were good enough
+ */
+export function hostSentences({ parts }: LiveSummary, explains = true): string[] {
+  const all = parts.map(({ row }) => row);
+  const measurements = Map.groupBy(all, ({ measurement }) => measurement);
+  const described = [...measurements].map(([measurement, rows]) => {
+    const processes = rangeText(rows.map((row) => row.processes));
+    const onTime = rows.filter(({ isLate }) => !isLate);
+    const latencies = [false, true].flatMap((isInside) => {
+      const values = (onTime.length > 0 ? onTime : rows)
+        .flatMap(({ latenciesMs }) =>
+          latenciesMs.flatMap((line, from) => line.filter((_, to) => (from === to) === isInside)),
+        )
+        .sort((a, b) => a - b);
+      if (values.length === 0) return [];
+      const range = [...new Set([values[0], values.at(-1)!].map(msText))].join(' to ');
+      return `${range.replace(' ms to', ' to')} ${isInside ? 'within one' : 'between them'}`;
+    });
+    const emulated = [
+      ...Map.groupBy(
+        rows.flatMap((row) => Object.entries(row.emulated)),
+        ([name]) => name,
+      ),
+    ].map(
+      ([name, entries]) =>
+        `${name === 'faults' ? '' : `${name} `}${[...new Set(entries.map(([, value]) => value))].join(' or ')}${entries.length < rows.length ? ' (not in all runs)' : ''}`,
+    );
+    return [
+      `${measurements.size > 1 ? `Measurement ${measurement} ran` : 'Measured'} on ${processes} host${processes === '1' ? '' : 's'}, with median one-way latencies of ${latencies.join(' and ')}.`,
+      emulated.length > 0 ? `Emulated on top: ${emulated.join('; ')}.` : 'Nothing was emulated.',
+      ...(explains || rows.some((row) => row.clockUncertaintyMs > NOTABLE_CLOCKS_MS)
+        ? [
+            `Clocks differed by at most ${mostOf(rows, 'clockUncertaintyMs')} after their correction.`,
+          ]
+        : []),
+      ...(!explains || onTime.length === 0
+        ? []
+        : [`In the runs that kept time, ${latenessText(onTime)}.`]),
+    ].join(' ');
+  });
+  const hasDatagrams = all.some(({ outcomes }) => outcomes.datagrams_per_s?.measured);
+  return [
+    ...described,
+    ...(hasDatagrams
+      ? ['Datagrams traveled over TCP, so the real network neither lost nor reordered them.']
+      : []),
+  ];
+}
+
+/** Below this predicted mean time, in milliseconds, the work of hosts is a large part of what is measured. */
+const SHORT_MS = 10;
+
+function tableNotes(parts: readonly LivePart[]): Note[] {
+  const rows = parts.filter(isPredicted).map(({ row }) => row);
+  const shown = parts.flatMap(({ row, shown: names }) =>
+    names.map((name) => ({ name, row, ...row.outcomes[name]! })),
+  );
+  const isPartial = (share: OutcomeName) =>
+    shown.some(
+      ({ name, measured, predicted }) =>
+        name === share && Math.min(measured ?? 1, predicted ?? 1) < 1,
+    );
+  return [
+    ...warnings(
+      'prediction',
+      rows.some(({ outcomes }) => (outcomes.mean_ms?.predicted ?? SHORT_MS) < SHORT_MS) &&
+        'The prediction leaves out the time that hosts take to handle messages, which can be most of a time of a few milliseconds.',
+    ),
+    ...warnings('late', rows.some(({ isLate }) => isLate) && LATE_DIFFERENCE),
+    ...warnings(
+      'few-runs',
+      rows.some(({ runs }) => runs < FEWEST_LIVE_RUNS) &&
+        `Intervals need at least ${FEWEST_LIVE_RUNS} runs in a table; without one, a difference may be chance.`,
+    ),
+    ...warnings(
+      'partial',
+      isPartial('delivered') && 'Times count only the nodes that got an item.',
+      isPartial('detected') && 'Times leave out the crashes that did not get that far.',
+      shown.some(({ row, measuredRuns, predictedRuns }) =>
+        [measuredRuns, predictedRuns].some((runs) => runs > 0 && runs < row.runs),
+      ) && 'Where only some runs have a value, there is no difference.',
+    ),
+  ];
+}
+
+/** Returns the head and the lines of a CSV table with a line for each outcome of each row. */
+export function liveCells({ parts }: LiveSummary): CsvCell[][] {
+  const head = [
+    ...['folder', 'graph', 'execution', 'protocol', 'measurement', 'runs', 'is_late', 'outcome'],
+    ...['measured', 'predicted', 'difference', 'difference_low', 'difference_high'],
+  ];
+  const lines = parts.flatMap(({ row }) =>
+    Object.entries(row.outcomes).map(([name, { measured, predicted, difference, interval }]) => [
+      ...[row.folder, row.graph, row.execution, row.protocol, row.measurement, row.runs],
+      ...[Number(row.isLate), name, measured, predicted, difference],
+      ...[interval?.low ?? null, interval?.high ?? null],
+    ]),
+  );
+  return [head, ...lines];
+}

@@ -1,0 +1,78 @@
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import {
+  createAnswer,
+  createTable,
+  explanations,
+  findings,
+  warnings,
+} from '../../../analysis/answer/answer.ts';
+import { numberCell, textCell } from '../../../analysis/answer/format.ts';
+import { answersOf, compare } from '../../../analysis/compare/index.ts';
+import { sampleOf } from '../../../analysis/compare/sample.fixture.ts';
+import { renderAnswers } from './answer.ts';
+
+const times = (id, priority) => ({
+  id,
+  label: `${id} time`,
+  type: 'number',
+  priority,
+  definition: `${id}: its definition.`,
+  cell: (ms) => numberCell(ms, { dimension: 'time' }, { low: ms - 11, high: ms + 11 }),
+});
+const name = {
+  id: 'name',
+  label: 'name',
+  type: 'name',
+  priority: 1,
+  cell: (ms) => textCell('swim', [`preset ${ms}`]),
+};
+const ANSWER = createAnswer(
+  findings('lead', 'First.', 'Second.', 'Third.'),
+  [createTable('', [name, times('a', 1), times('b', 4), times('c', 2), times('d', 1)], [100, 200])],
+  [...warnings('late', 'A warning.'), ...explanations('method', 'A method.')],
+);
+
+const widest = (text) => Math.max(...text.split('\n').map(({ length }) => length));
+const headsOf = (text) => text.match(/\b[a-d](?= time)/g).join('');
+
+test('prints two sentences and the warnings, and the rest only with --explain', () => {
+  const short = renderAnswers([ANSWER]);
+  assert.match(short, /^First\.\nSecond\.\n\nname .*\n\nA warning\.\n--explain says more\.$/s);
+  assert.match(short, /^swim \(preset 100\)( +100 ±11 ms){4}$/m);
+  const long = renderAnswers([ANSWER], { explain: true });
+  assert.match(long, /Second\.\nThird\.\n\n.*A warning\.\nA method\.\na: its definition/s);
+});
+
+test('a narrow table first stacks its cells, then drops columns by priority, and then is split', () => {
+  const at = (width) => renderAnswers([ANSWER], { width, explain: true });
+  for (const width of [24, 30, 38, 46, 70]) assert.ok(widest(at(width)) <= width, at(width));
+  assert.equal([70, 46, 38, 30, 24].map(at).map(headsOf), ['abcd', 'abcd', 'acd', 'ad', 'ad']);
+  assert.match(at(46), /^swim( +100 ms){4}\n {2}preset 100( +±11 ms){4}$/m);
+  assert.not.match(at(46), 'wider terminal');
+  assert.match(at(38), 'A wider terminal shows more columns.');
+  assert.not.match(at(38), 'b: its definition');
+  assert.is(at(24).match(/^name/gm).length, 2);
+});
+
+test('a ranking fits the usual widths of terminals', () => {
+  const names = ['default', 'community_probabilities_complex_memory', 'betweenness_weighted'];
+  const samples = names.map((algorithm, at) =>
+    sampleOf(
+      algorithm,
+      [9, 12, 10, 14, 11].map((rounds) => rounds + at),
+    ),
+  );
+  const answers = answersOf(compare(samples));
+  for (const width of [80, 100, 120]) {
+    const text = renderAnswers(answers, { width });
+    assert.ok(widest(text) <= width, text);
+    assert.is(text.match(/^ *rank /gm).length, 1, text);
+  }
+});
+
+test('a second answer does not repeat the sentences of the first', () => {
+  assert.is(renderAnswers([ANSWER, ANSWER]).split('A warning.').length, 2);
+});
+
+test.run();

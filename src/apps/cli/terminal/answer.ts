@@ -1,0 +1,132 @@
+/** Answers for a terminal. */
+import {
+  type Answer,
+  type Column,
+  captionOf,
+  headText,
+  notesOf,
+  selectColumns,
+  type Table,
+} from '../../../analysis/answer/answer.ts';
+import { wrap } from '../../../analysis/answer/format.ts';
+import { fits, plainTable } from './table.ts';
+
+/** How to print answers. */
+export interface TerminalOptions {
+  /** The maximum length of a line in characters (default: none, so that each row is one line). */
+  readonly width?: number;
+  /** Whether to print all findings, settings and definitions too. */
+  readonly explain?: boolean;
+}
+
+/** Returns answers one after the other. What one has said, the next does not repeat. */
+export function renderAnswers(
+  answers: readonly Answer[],
+  { width = Number.POSITIVE_INFINITY, explain = false }: TerminalOptions = {},
+): string {
+  const said = new Set<string>();
+  const paragraph = (sentences: readonly string[]) =>
+    sentences
+      .filter((sentence) => !said.has(sentence) && said.add(sentence))
+      .flatMap((sentence) => wrap(sentence, width))
+      .join('\n');
+  let isCut = false;
+  const blocks = answers.flatMap((answer) => {
+    const fitted = answer.tables.map((table) => fitTable(table, width));
+    isCut ||= fitted.some(
+      ({ table }, index) => table.columns.length < answer.tables[index].columns.length,
+    );
+    return [
+      paragraph([...answer.headline, ...(explain ? notesOf(answer, 'finding') : [])]),
+      ...fitted.map(({ table: { title }, text }) =>
+        title === '' ? text : `${wrap(title, width).join('\n')}\n\n${text}`,
+      ),
+      paragraph([
+        ...notesOf(answer, 'warning'),
+        ...(explain
+          ? captionOf(
+              answer,
+              fitted.map(({ table }) => table),
+            )
+          : notesOf(answer, 'context')),
+      ]),
+    ];
+  });
+  const pointers = [
+    isCut && 'A wider terminal shows more columns.',
+    !explain && '--explain says more.',
+  ];
+  const last = paragraph([pointers.filter(Boolean).join(' ')]);
+  return `${blocks.filter(Boolean).join('\n\n')}${last && `\n${last}`}`;
+}
+
+/**
+ * Fits a table into a width. First its cells and heads take several lines, then it loses the columns that matter least, and
+ * then its remaining ones are spread over several tables.
+ */
+function fitTable(whole: Table, width: number): { table: Table; text: string } {
+  const wide = layOut(whole, false);
+  if (fits(wide, width)) return { table: whole, text: wide };
+  let table = whole;
+  const dispensable = whole.columns
+    .filter(({ priority }) => priority > 1)
+    .sort((a, b) => a.priority - b.priority);
+  while (!fits(layOut(table, true), width) && dispensable.length > 0) {
+    const dropped = dispensable.pop();
+    table = selectColumns(table, (column) => column !== dropped);
+  }
+  return { table, text: split(table, width).join('\n\n') };
+}
+
+/** Returns a narrow table, or several that each repeat the names of the rows. */
+function split(table: Table, width: number): string[] {
+  const text = layOut(table, true);
+  const values = table.columns.filter(({ type }) => type !== 'name');
+  if (fits(text, width) || values.length < 2) return [text];
+  const half = Math.ceil(values.length / 2);
+  return [values.slice(0, half), values.slice(half)].flatMap((some) =>
+    split(
+      selectColumns(table, (column) => column.type === 'name' || some.includes(column)),
+      width,
+    ),
+  );
+}
+
+function layOut({ columns, rows }: Table, isNarrow: boolean): string {
+  const cells = rows.map((row) =>
+    row.map(({ text, lines }, index) => (isNarrow ? stack(lines, columns[index]) : text)),
+  );
+  const heads = columns.map((column, index) => {
+    if (!isNarrow) return headText(column);
+    const longest = (most: number, row: readonly string[]) =>
+      Math.max(most, ...row[index].split('\n').map(({ length }) => length));
+    const room = cells.reduce(longest, 0);
+    return [column.label, ...(column.hint ? [`(${column.hint})`] : [])]
+      .flatMap((text) => wrap(text, Math.max(room, MIN_HEAD_WIDTH)))
+      .join('\n');
+  });
+  const isNumeric = ({ type }: Column, index: number) =>
+    type === 'number' ||
+    (type === 'name' && rows.every((row) => typeof row[index].value !== 'string'));
+  return plainTable(
+    heads,
+    cells,
+    columns.map((column, index) => (isNumeric(column, index) ? 'right' : 'left')),
+  );
+}
+
+/** Keeps "(95 % CI)" on one line. */
+const MIN_HEAD_WIDTH = 9;
+/** Longer names and remarks are broken in narrow tables. */
+const MAX_LINE_LENGTH = 22;
+
+function stack([first, ...details]: readonly string[], { type }: Column): string {
+  const broken = details.flatMap((detail) => wrap(detail, MAX_LINE_LENGTH));
+  if (type !== 'name') return [first, ...broken].join('\n');
+  const lines = [''];
+  for (const word of first.split(/(?<=_)/)) {
+    if (lines.at(-1) !== '' && lines.at(-1)!.length + word.length > MAX_LINE_LENGTH) lines.push('');
+    lines[lines.length - 1] += word;
+  }
+  return [...lines, ...broken].join('\n  ');
+}

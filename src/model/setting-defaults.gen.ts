@@ -1,0 +1,32 @@
+// Generated from src/model/settings.ts by `npm run generate`. Do not edit.
+
+/** The defaults of settings as texts, by the names of their columns. */
+export const SETTING_DEFAULTS: Readonly<Record<string, string>> = {
+  algorithm: 'default',
+  factor: '1.5',
+  prior_partner_factor: '0.5',
+  weighting_param_a: '0.5',
+  favor: 'inside',
+  aggregate: 'minimum',
+  protocol: 'push-pull',
+  fan_out: '1',
+  tolerance: '0.001',
+  schedule: 'ascending',
+  start: 'random',
+  source: 'random',
+  sources: '1',
+  clock_rate: '1',
+  redraw: 'graph',
+  communities: 'louvain',
+  max_rounds: '10000',
+  peers: '20',
+  jitter_ms: '0',
+  uplink: 'fair',
+  streams: 'tcp',
+  stream_timeout_ms: '10000',
+  items: '20',
+  item_bytes: '200',
+  item_interval_ms: '3000',
+  period_ms: '200',
+  loss: '0',
+};
