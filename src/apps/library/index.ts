@@ -1,4 +1,5 @@
 /** The package `gossip` for other programs. It runs on Node, on Deno and in browsers, and imports no Node modules. */
+export type { Answer, Cell, Column, Note, Table } from '../../analysis/answer/answer.ts';
 export { GossipError } from '../../base/errors/index.ts';
 export type { Reading } from '../../graph/formats/reading.ts';
 export type { GraphSource } from '../../graph/index.ts';
@@ -10,6 +11,7 @@ export type {
   TimedProtocol,
 } from '../../model/protocols/protocol.ts';
 export type { Strategy } from '../../model/strategies/strategy.ts';
+export { type CompareOptions, type ComparisonResult, compare } from './compare.ts';
 export type { SimulateOptions, Sweep, TimedOptions } from './options.ts';
 export type { GraphologyGraph } from './read-graph.ts';
 export { type GraphInput, readGraph } from './read-graph.ts';
