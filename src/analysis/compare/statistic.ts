@@ -18,7 +18,7 @@ import {
   type RunOutcome,
   UNRESERVED,
 } from '../../simulation/record/outcomes.ts';
-import { outcomesOfProtocol, TIMED_OUTCOMES } from '../../simulation/record/timed-outcomes.ts';
+import { outcomesOfProtocol } from '../../simulation/record/timed-outcomes.ts';
 import { hasEndingFault, hasFault } from '../results/faults.ts';
 import { type DescribedRow, outcomeCaveats } from './described.ts';
 import type { ComparedRun, Sample } from './samples.ts';
@@ -357,8 +357,11 @@ export function lackText(statistic: Statistic, kinds: Kinds): string {
       ? 'these runs are in rounds, but this outcome needs time: play them with --latency, or use an outcome such as rounds'
       : `these runs are in time, but this is an outcome of rounds: use one such as ${hasItems ? 'mean_ms, delivered or bytes_per_item' : 'false_deaths or bytes_per_s'}`;
   }
-  const { exists } = TIMED_OUTCOMES[outcome as 'detected'] ?? {};
-  if (kinds.some(({ timedKind }) => timedKind && exists?.(timedKind))) {
+  const { exists, isAdded } = OUTCOMES_IN_TIME.find(({ name }) => name === outcome) ?? {};
+  const applicable = kinds.filter(({ timedKind }) => timedKind && (exists?.(timedKind) ?? isAdded));
+  if (applicable.length > 0) {
+    if (!applicable.some((kind) => hasOutcome(kind, outcome)))
+      return 'these runs are older than this outcome: run them again with another --results';
     if (statistic.dimension === 'hops')
       return 'hops are undefined in these runs, since nodes got items from relays that lacked them';
     return statistic.subject === 'detection'

@@ -334,6 +334,23 @@ export const OUTCOMES: readonly (RunOutcome & RoundsOutcomeDeclaration)[] =
 export const OUTCOMES_IN_TIME: readonly (RunOutcome & TimedOutcomeDeclaration)[] =
   namedOutcomes<TimedOutcomeDeclaration>(TIMED_OUTCOMES);
 
+const ADDED = OUTCOMES_IN_TIME.filter(({ isAdded }) => isAdded);
+
+/** Returns the kind of a new simulation with the added outcomes that it can record. */
+export function withAddedOutcomes(kind: TimedKind): TimedKind {
+  const addedOutcomes = ADDED.filter(
+    ({ name, exists }) => (exists?.(kind) ?? true) && !Object.hasOwn(kind.counters, name),
+  ).map(({ name }) => name);
+  return addedOutcomes.length === 0 ? kind : { ...kind, addedOutcomes };
+}
+
+/** Returns the outcomes in time that the runs of a simulation record, without those that its protocol declares. */
+export function recordedOutcomes(kind: TimedKind): (RunOutcome & TimedOutcomeDeclaration)[] {
+  return OUTCOMES_IN_TIME.filter(({ name, isAdded, exists }) =>
+    isAdded ? kind.addedOutcomes?.includes(name) : (exists?.(kind) ?? true),
+  );
+}
+
 /** The outcomes in rounds and in time, by name. */
 export const OUTCOME = Object.fromEntries(
   [...OUTCOMES, ...OUTCOMES_IN_TIME].map((outcome): [string, RunOutcome] => [
@@ -345,9 +362,9 @@ export const OUTCOME = Object.fromEntries(
 /** Returns the names of the outcomes that some simulations in time of this sort have. */
 function namesWith(sort: Partial<TimedKind> = {}): string[] {
   const kind = { hasRegions: true, kinds: [], counters: {}, ...sort };
-  return OUTCOMES_IN_TIME.filter(({ exists }) =>
-    [true, false].some((is) => exists?.({ ...kind, isBroadcast: is, isMean: !is }) ?? true),
-  ).map(({ name }) => name);
+  return [true, false]
+    .flatMap((isBroadcast) => recordedOutcomes({ ...kind, isBroadcast, isMean: !isBroadcast }))
+    .map(({ name }) => name);
 }
 
 const OF_ALL = namesWith();
@@ -373,6 +390,9 @@ export function hasOutcome(
   name: string,
 ): boolean {
   if (!UNRESERVED.includes(name)) return true;
+  if (ADDED.some((added) => added.name === name)) {
+    return timedKind?.addedOutcomes?.includes(name) ?? false;
+  }
   return timedKind?.[RESERVED_BY.get(name) ?? 'views'] !== undefined;
 }
 

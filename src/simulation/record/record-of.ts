@@ -7,7 +7,7 @@ import type { Parameters } from '../../model/strategies/index.ts';
 import { CORRECTIONS } from '../plan/rules.ts';
 import type { RunResult } from '../run/players/tally.ts';
 import type { RunPlace, RunRecord, Summary } from '../storage/index.ts';
-import { namedOutcomes, OUTCOMES, OUTCOMES_IN_TIME, type RunOutcome } from './outcomes.ts';
+import { namedOutcomes, OUTCOMES, type RunOutcome, recordedOutcomes } from './outcomes.ts';
 import { outcomesOfProtocol, type TimedKind } from './timed-outcomes.ts';
 
 /** The values that all rows of an execution share. */
@@ -42,7 +42,7 @@ export interface OutcomesOrigin {
 export function outcomesOf({ spec, endsCutOff = false, timedKind }: OutcomesOrigin): RunOutcome[] {
   if (timedKind !== undefined) {
     return [
-      ...OUTCOMES_IN_TIME.filter(({ exists }) => exists?.(timedKind) ?? true),
+      ...recordedOutcomes(timedKind),
       ...namedOutcomes(outcomesOfProtocol(timedKind.kinds, timedKind.counters)),
     ];
   }

@@ -25,6 +25,8 @@ export interface TimedKind {
   readonly hasBacklog?: true;
   /** Whether runs record which items were superseded by newer ones of their source. */
   readonly hasUpdates?: true;
+  /** The outcomes with `isAdded` that its runs record. */
+  readonly addedOutcomes?: readonly string[];
   /** The kinds of messages and the counters that a timed protocol declares. */
   readonly kinds: readonly string[];
   readonly counters: Readonly<Record<string, string>>;
@@ -36,6 +38,11 @@ export interface TimedKind {
 export interface TimedOutcomeDeclaration extends OutcomeDeclaration {
   /** Checks whether the runs of a simulation have it; absent: all in time do. */
   exists?(kind: TimedKind): boolean;
+  /**
+   * Every new outcome needs this, because stored results lack it and a custom protocol may have a counter of its name.
+   * A simulation then has it only if its manifest lists it.
+   */
+  readonly isAdded?: true;
   of(run: TimedMeasurements): number | null;
 }
 
@@ -188,7 +195,7 @@ const HOPS = {
   missing: { ...IF_DELIVERED, isMoot: (run: EndedRun) => run.mean_ms !== null },
 } as const;
 
-/** By the name of the column, in the order of runs.csv. A new outcome goes at the end. */
+/** By the name of the column, in the order of runs.csv. A new outcome goes at the end, with `isAdded`. */
 export const TIMED_OUTCOMES = {
   duration_ms: {
     ...TIME,

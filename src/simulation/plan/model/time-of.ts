@@ -31,6 +31,7 @@ import {
   type TimeSettings,
 } from '../../../model/time/settings.ts';
 import { isReservedColumn } from '../../record/describe-runs.ts';
+import { withAddedOutcomes } from '../../record/outcomes.ts';
 import type { TimedKind } from '../../record/timed-outcomes.ts';
 import { ADDED_PARAMETERS, hasUplinks } from '../rules.ts';
 import { originOf } from './behavior-of.ts';
@@ -292,8 +293,10 @@ export function kindOf(
   const hasRegions = spec.regions !== undefined;
   // Results of built-in protocols get the current wording when they are read.
   const description = isBroadcast && sha256 !== null && storeDescription(protocol, spec.preset);
-  return {
-    ...{ isBroadcast, isMean: spec.aggregate === 'mean', hasRegions },
+  return withAddedOutcomes({
+    isBroadcast,
+    isMean: spec.aggregate === 'mean',
+    hasRegions,
     ...(membership && { views: membership.views }),
     ...(spec.items === 0 && { isWithoutItems: true }),
     ...(spec.live && { isLive: true }),
@@ -305,5 +308,5 @@ export function kindOf(
     kinds,
     counters,
     ...(description && { description }),
-  };
+  });
 }
