@@ -5,7 +5,7 @@ import type { Comparison } from '../../src/analysis/compare/index.ts';
 import { svgText } from '../../src/analysis/report/charts/canvas.ts';
 import { PAPER } from '../../src/analysis/report/charts/palette.ts';
 import { drawOverGraphs, drawSpeedUps } from '../../src/analysis/report/charts/speed-ups.ts';
-import { figuresOf } from '../../src/analysis/report/figures.ts';
+import { answerFigures } from '../../src/analysis/report/figures.ts';
 
 /** A comparison as `gossip study --format json` prints it. */
 export type Answered = Comparison & { readonly answer: Answer };
@@ -14,11 +14,6 @@ const SVG = 'http://www.w3.org/2000/svg';
 /** Pixels around what is drawn. */
 const MARGIN = 16;
 const TITLE = 24;
-
-/** Returns the figures that answer the question of a study, if it has one. */
-export function answersOf(comparison: Comparison) {
-  return figuresOf(comparison, { spreads: [], measures: [] }).answers;
-}
 
 /**
  * Draws a comparison as one SVG file: the figures of its choice and its trend, or else its speed-ups over all graphs for each set
@@ -29,7 +24,7 @@ export function studyFigure(comparison: Comparison): string {
   const canvas = { document, palette: PAPER, isNarrow: false };
   const { series, graphs, baseline } = comparison;
   const names = createNames(comparison);
-  const answers = answersOf(comparison).map(({ draw }) => ({ title: '', drawn: draw(canvas) }));
+  const answers = answerFigures(comparison).map(({ draw }) => ({ title: '', drawn: draw(canvas) }));
   const figures =
     answers.length > 0
       ? answers

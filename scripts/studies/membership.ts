@@ -8,7 +8,8 @@ import { markdownTable } from '../../src/analysis/answer/markdown.ts';
 import type { Candidate } from '../../src/analysis/compare/choice/choice.ts';
 import type { Levels } from '../../src/analysis/compare/distinguish/variables.ts';
 import type { Estimate } from '../../src/analysis/compare/estimate.ts';
-import { type Answered, answersOf } from './figure.ts';
+import { answerFigures } from '../../src/analysis/report/figures.ts';
+import type { Answered } from './figure.ts';
 
 /** The page. What stands between the comments NAME and /NAME is written by `withAnswer`. */
 export const QUESTIONS_PAGE = 'docs/membership-questions.md';
@@ -41,7 +42,7 @@ export function withAnswer(
   const parts = [
     marks[0],
     sentences.join('\n'),
-    `![${answersOf(comparison)[0].title}, with 95 % intervals](studies/${name}.svg)`,
+    `![${answerFigures(comparison)[0].title}, with 95 % intervals](studies/${name}.svg)`,
     ...[comparison, ...further].map((one) => markdownTable(one.answer.tables[0])),
   ];
   return `${page.slice(0, from)}${parts.join('\n\n')}\n\n${page.slice(to)}`;

@@ -1,7 +1,8 @@
 import { captionOf, notesOf } from '../../src/analysis/answer/answer.ts';
 import { markdownTable, markdownText } from '../../src/analysis/answer/markdown.ts';
+import { answerFigures } from '../../src/analysis/report/figures.ts';
 import { type Claim, testClaims } from './claims.ts';
-import { type Answered, answersOf } from './figure.ts';
+import type { Answered } from './figure.ts';
 
 /** What a page is made of. */
 export interface RenderedStudy {
@@ -21,7 +22,7 @@ export function pageOf({ name, yaml, comparison, claims }: RenderedStudy): strin
   const whole = comparison.answer;
   const tables = whole.tables.slice(0, series.length || undefined);
   const tested = testClaims(claims, comparison);
-  const [answer] = answersOf(comparison);
+  const [answer] = answerFigures(comparison);
   const shown = answer?.title ?? `Speed-ups over ${comparison.baseline}`;
   const file = `examples/studies/${name}.yaml`;
   return `${[

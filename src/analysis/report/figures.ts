@@ -85,16 +85,19 @@ export function hasOverviews({ graphs }: Comparison): boolean {
   return kindOf(graphs[0].rows[0]).name === 'time';
 }
 
+/** Returns the figures of a comparison's choice and trend. */
+export function answerFigures({ choice, trend }: Comparison): Figure[] {
+  return [choice && choiceFigure(choice), trend && trendFigure(trend)].flatMap((one) => one ?? []);
+}
+
 /** Returns the figures of a comparison. Figures without data are omitted. */
 export function figuresOf(compared: Comparison, { spreads, measures }: FigureData): Figures {
   // SVG files must not contain control characters.
   const comparison = { ...compared, baseline: visibleLine(compared.baseline) };
-  const { choice, trend, isRanked } = comparison;
+  const { isRanked } = comparison;
   const given = createNames(comparison);
   const names = { ...given, rowName: (row: Named) => visibleLine(given.rowName(row)) };
-  const answers = [choice && choiceFigure(choice), trend && trendFigure(trend)].flatMap(
-    (one) => one ?? [],
-  );
+  const answers = answerFigures(comparison);
   const series = comparison.series.map((_, index) => ofSeries(comparison, index, measures, names));
   const isTimed = hasOverviews(comparison);
   const all = [...comparison.graphs.keys()];

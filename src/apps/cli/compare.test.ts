@@ -12,7 +12,7 @@ test('gives the same comparison for new and stored runs, in every format', () =>
     const played = await gossip('compare', KARATE, ...PLAYED, '--results', results);
     assert.is(played.code, 0, played.stderr);
     assert.match(played.stdout, /^On karate, betweenness_weighted is fastest: /);
-    assert.match(played.stdout, 'Each node must know the whole graph');
+    assert.match(played.stdout, 'each node must know the whole graph');
     const stored = await gossip('compare', results);
     // Stored simulations are sorted by the names of their folders, so the lines have another order.
     assert.equal(stored.stdout.split('\n').sort(), played.stdout.split('\n').sort());

@@ -196,15 +196,7 @@ export function rankingConclusions(comparison: Comparison, names: Names): Note[]
     ...(series.length === 0 ? findings('leader', commonLeader(graphs, names)) : []),
     // Each table gets its first sentence before any gets its second.
     ...each.flatMap((notes) => notes.slice(0, 1)),
-    ...each.flatMap((notes, index) =>
-      notes
-        .slice(1)
-        .map((note) =>
-          graphs.length > 1 && graphs[index].rows.length > 1
-            ? { ...note, text: `On ${names.graphName(index)}: ${note.text}` }
-            : note,
-        ),
-    ),
+    ...each.flatMap((notes) => notes.slice(1)),
     ...findings(
       'slowdown',
       ...(isFew && slowdowns.length <= MAX_SLOWDOWNS ? slowdowns : []).map(
@@ -245,7 +237,14 @@ function tableConclusions({ graphs, baseline }: Comparison, index: number, names
   const isAlone = graphs.length === 1 && whole.rows.length === 1;
   if (rows.length === 1)
     return wording.describeRow(rows[0], place, names.rowName(rows[0]), isAlone);
-  if (hasRumors(table)) return reachConclusions(rows, place, names);
+  // Beside other tables, each further sentence must name its own.
+  const placed = (notes: readonly Note[]) =>
+    notes.map((note, at) =>
+      at === 0 || graphs.length === 1
+        ? note
+        : { ...note, text: `On ${place}, ${note.text[0].toLowerCase()}${note.text.slice(1)}` },
+    );
+  if (hasRumors(table)) return placed(reachConclusions(rows, place, names));
 
   const by = rankedStatistic(table);
   const estimateOf = ({ estimates }: ComparedRow) =>
@@ -283,7 +282,7 @@ function tableConclusions({ graphs, baseline }: Comparison, index: number, names
       : fastest.length === 0
         ? `${names.rowName(first)} ${is} in these runs, which are too few for a test: ${value}`
         : `${names.rowName(first)} ${is}: ${value}${ratio ? `, ${ratio} times as fast as ${baseline}` : ''}`;
-  return [
+  return placed([
     ...findings(
       'leader',
       `On ${place}, ${isAmong ? among : ''}${verdict}${wording.qualify(leaders, by, names)}.`,
@@ -296,7 +295,7 @@ function tableConclusions({ graphs, baseline }: Comparison, index: number, names
           ? 'These runs are enough to detect a difference of 5 %.'
           : `Detecting a difference of 5 % takes ${aboutRuns(runsForDifference)} runs of each.`),
     ),
-  ];
+  ]);
 }
 
 /** States which row reaches most nodes, and which sends the fewest messages. */

@@ -167,7 +167,7 @@ export const ROUNDS_WORDING: Wording = {
     const best = simple.map((index) => rows[index]);
     const needsNothing = simple.length === 0 || fastest.some((index) => simple.includes(index));
     return [
-      ...findings('knowledge', leaders.length === 1 && costText(leaders[0])),
+      ...findings('knowledge', leaders.length === 1 && costText(leaders[0], rowName(leaders[0]))),
       ...findings(
         'knowledge',
         !needsNothing &&
@@ -238,13 +238,13 @@ export function probabilityCell(probability: number | null) {
 }
 
 /** States what an algorithm needs: knowledge of the graph, and the load of the busiest node. */
-function costText({ knows, maxLoad }: ComparedRow): string | false {
+function costText({ knows, maxLoad }: ComparedRow, name: string): string | false {
   const clauses = [
     knows === 'nothing' && 'nodes need no knowledge of the graph',
     knows !== null && knows !== 'nothing' && `each node must know ${knows}`,
     maxLoad !== null && `the busiest node takes part in ${maxLoad.toFixed(1)} exchanges per round`,
   ].filter((clause) => clause !== false);
-  return clauses.length > 0 && `${capitalized(clauses.join('; '))}.`;
+  return clauses.length > 0 && `With ${name}, ${clauses.join('; ')}.`;
 }
 
 /** Returns "97.1 % of the nodes with 3.2 messages per node". */

@@ -5,7 +5,6 @@ import { leadersOf, levelOf } from '../contrast.ts';
 import {
   type Design,
   type Levels,
-  levelsText,
   nameText,
   placeText,
   type Split,
@@ -211,7 +210,7 @@ export function trendCaveats(design: Design, statistic: Statistic, by: Variable 
     const why =
       (isFailure && statistic.missing?.reason) ||
       `do not have the outcome ${statistic.outcome}, or did not get that far`;
-    const names = lacking.map(({ levels }) => `(${levelsText(levels, variables)})`);
+    const names = lacking.map(({ levels }) => nameText(levels, variables) || 'these settings');
     texts.push(`There is no final value for ${listText(names)}: some of these runs ${why}.`);
     if (isDetection(statistic) && detectedIn(samples) < 1) {
       texts.push(

@@ -208,7 +208,7 @@ test('has no mean if a run did not converge, but a median', () => {
     tablesOf(comparison)[0].rows[0][1],
     '≥20.00 (1 of 11 did not converge: 0.2 to 41.3 %)',
   );
-  assert.match(warningsOf(comparison)[0], 'no final value for (loss 0.5)');
+  assert.match(warningsOf(comparison)[0], 'no final value for loss 0.5');
   assert.equal(pointsOf(compare(samples, { outcome: 'rounds:median' })), [
     ['', '', '0: 12', '0.5: 12'],
   ]);

@@ -31,7 +31,7 @@ export function questionOptions(command: Command): Command {
   return command
     .option(
       '--outcome <name>',
-      'what to compare, such as rounds, messages, residue or reached_all, or in time p99_ms, delivered or bytes_per_item; add :median or :p90 for a quantile over runs (default: rounds, residue with --interest; in time mean_ms, or for membership what fits the faults, such as all_dead_ms)',
+      'what to compare, such as rounds, messages, residue or reached_all, or in time p99_ms, delivered or bytes_per_item; add :median or :p90 for a quantile over runs (default: rounds, residue with --interest; in time mean_ms, or for membership what fits the faults)',
     )
     .option(
       '--by <setting>',

@@ -31,10 +31,10 @@ export interface RunFlags extends SettingFlags, Reading {
   readonly saveLatency?: string;
 }
 
-/** The flag of all commands whose tables have captions. Formats for papers have the definitions anyway. */
+/** The flag of all commands that print an answer. Formats for papers have the definitions anyway. */
 export const EXPLAIN_FLAG = [
   '--explain',
-  'with --format table, also define the columns and name the methods',
+  'with --format table, also print further findings, all settings, the definitions of the columns and the methods',
 ] as const;
 
 /** Adds the options of RunFlags: the simulation, its preparation, and its results. */
