@@ -91,8 +91,11 @@ export function createAnswer(
   tables: readonly Table[],
   notes: readonly Note[],
 ): Answer {
-  const headline = conclusions.slice(0, MAX_HEADLINE_SENTENCES).map(({ text }) => text);
-  const rest = [...conclusions.slice(MAX_HEADLINE_SENTENCES), ...notes];
+  const headline = conclusions
+    .filter(({ level }) => level !== 'explanation')
+    .slice(0, MAX_HEADLINE_SENTENCES)
+    .map(({ text }) => text);
+  const rest = [...conclusions, ...notes];
   // A sentence that is both a warning and an explanation must not be hidden as the latter.
   const distinct = [...Map.groupBy(rest, ({ text }) => text).values()].map(
     (same) => same.find(({ level }) => level !== 'explanation') ?? same[0],
@@ -112,8 +115,11 @@ export function captionOf(answer: Answer, tables = answer.tables): string[] {
   const definitions = tables.flatMap(({ columns }) =>
     columns.flatMap(({ definition }) => definition ?? []),
   );
-  // The explanations have all settings, so the line of those that differ would repeat them.
-  const notes = answer.notes.filter(({ id, level }) => id !== 'settings' || level !== 'context');
+  // Context is the short form of the explanations with its id, if there are any.
+  const explained = answer.notes.flatMap(({ id, level }) => (level === 'explanation' ? id : []));
+  const notes = answer.notes.filter(
+    ({ id, level }) => level !== 'context' || !explained.includes(id),
+  );
   return [...new Set([...notesOf({ notes }, 'context', 'explanation'), ...definitions])];
 }
 

@@ -116,7 +116,7 @@ test('runs that deliver nothing are not called unfinished, and have no rounds', 
   const mute = timed('mute', { time: null, delivered: 0 });
   const trend = compare([THOROUGH, mute], { outcome: 'p99_ms' });
   assert.is(tablesOf(trend)[0].rows[1][1], '- (0 of 12 runs)');
-  assert.match(warningsOf(trend)[0], '(mute): some of these runs delivered nothing.');
+  assert.match(warningsOf(trend)[0], 'for mute: some of these runs delivered nothing.');
   assert.is(trend.graphs[0].rows[0].lowerBound, null);
 });
 

@@ -324,7 +324,7 @@ function eachCase(choice: Choice): Note[] {
   if (groups.length === 1 && overall.length > 0 && groups[0][0] === nameIn(overall)) {
     return groups[0][0] === 'none'
       ? [...findings('each-case', 'Nor is any chosen in a single case.'), ...doubt]
-      : findings('each-case', 'It is also the choice in each single case.');
+      : explanations('each-case', 'It is also the choice in each single case.');
   }
   const texts = groups.slice(0, FEW).map(([name, some]) => {
     return `${name} ${some.length === 1 ? placeText(some[0].levels, ofCases) : `in ${some.length} cases`}`;

@@ -17,6 +17,7 @@ import { subjectOf } from '../combination.ts';
 import { settingSentences, settingsLine } from '../distinguish/settings.ts';
 import { type Design, type Levels, nameText, variableColumn } from '../distinguish/variables.ts';
 import { kindOf } from '../kinds/index.ts';
+import { isLive } from '../late-runs.ts';
 import type { Statistic } from '../statistic.ts';
 import { deliveredOf } from '../summarize.ts';
 import { MISS_TOLERANCE } from '../support/claim.ts';
@@ -80,16 +81,17 @@ function intervalNotes(rows: readonly OutcomeRow[], tables: readonly Table[]): N
   const hasIntervals = tables.some((table) => table.rows.flat().some(({ interval }) => interval));
   const populations = new Set(rows.map(({ conditions }) => conditions.furtherRuns));
   const hasRates = rows.some(({ estimates }) => estimates.false_deaths?.events !== undefined);
+  const scope = hasIntervals && `95 % intervals apply to ${[...populations].join(', or ')}.`;
+  // Readers may take the result on one graph, or from one start, for that of others. A network is all that was asked about.
+  const isObvious = rows.every((row) => row.conditions.isNetwork && !isLive(row));
   return [
     ...warnings(
       'few-runs',
       rows.some(({ runs }) => runs < FEWEST_FOR_INTERVAL) &&
         `${hasRates ? 'Except for false alarms, intervals' : 'Intervals'} and tests need at least ${FEWEST_FOR_INTERVAL} repetitions; with fewer, values describe only these runs.`,
     ),
-    ...context(
-      'intervals',
-      hasIntervals && `95 % intervals apply to ${[...populations].join(', or ')}.`,
-    ),
+    ...context('confidence', scope && (isObvious ? 'Intervals have 95 % confidence.' : scope)),
+    ...explanations('confidence', isObvious && scope),
   ];
 }
 

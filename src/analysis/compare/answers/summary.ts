@@ -238,7 +238,7 @@ function overGraphsNotes(rows: readonly SummaryRow[]): Note[] {
         'Over all graphs, intervals apply to further graphs if these are a random sample.',
     ),
     ...context(
-      'series',
+      'ranges',
       rows.some(({ nodes }) => nodes === null) &&
         'If graphs differ in size, the row for all graphs has ranges instead of means.',
       compared.some(({ speedUp, ranges }) => speedUp === null && ranges?.speedUp) &&

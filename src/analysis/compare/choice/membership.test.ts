@@ -91,7 +91,7 @@ test('views that never agreed are told from runs in which no fault ends', () => 
   ];
   const trend = compare(samples, { outcome: 'agreed_ms' });
   assert.is(tablesOf(trend)[0].rows[1][1], '10.0 ms (all alike, 11 of 12 runs)');
-  assert.match(warningsOf(trend).join(), '(lost): some of these runs ended before views agreed');
+  assert.match(warningsOf(trend).join(), 'for lost: some of these runs ended before views agreed');
   assert.throws(() => compare([members('swim')], { outcome: 'agreed_ms' }), /no fault ends/);
 });
 

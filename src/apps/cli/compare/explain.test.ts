@@ -23,7 +23,7 @@ const CASES = [
   ['compare KARATE --fan-out 1,2 --require rounds<=9', /no rare runs/, /Bonferroni/],
   [`compare ${FLOOD} --partition 0.5@0s-60s`, /Times count only the nodes/, /^delivered: /m],
   [`run ${FLOOD} --partition 0.5@0s-60s`, /Times count only the nodes/, /^delivered: /m],
-  [`run ${FLOOD}`, /^Bytes are per node\.\n95 % intervals apply/m, /transport headers/],
+  [`run ${FLOOD}`, /^Bytes are per node\.\nIntervals have 95 % confidence/m, /transport headers/],
 ] as const;
 
 for (const [line, kept, defined] of CASES) {
