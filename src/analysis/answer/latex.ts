@@ -108,5 +108,6 @@ const SIGNS: Readonly<Record<string, string>> = {
 function escaped(text: string): string {
   return text
     .replace(/\s+/g, ' ')
+    .replace(/(?<=^|[ (])"/g, '``')
     .replace(/[\\~^<>"±≥#$%&_{}]/g, (sign) => SIGNS[sign] ?? `\\${sign}`);
 }
