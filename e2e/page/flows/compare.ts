@@ -12,14 +12,14 @@ import { ALGORITHMS, CLUBS, gossip, inTab, type Stage } from '../stage.ts';
 import { distinctOf, folderOf, holdingOf, leastOf, type StoredRun, storedRun } from '../stored.ts';
 import { reportFile } from './form.ts';
 
-/** A row of `gossip run --format json`, with the fields that `gossip compare` does not print. */
+/** A row of `gossip run --format json`, with the field that `gossip compare` has no column for. */
 interface Row {
   readonly algorithm: string;
-  readonly t99: number;
+  readonly runs: number;
 }
 
 /** Columns of `gossip compare` that the page also has, in the order of the page. */
-const SHARED = [0, 1, 2, 3, 5, 6, 7, 9, 10];
+const SHARED = [0, 1, 2, 9, 5, 6, 10, 3, 4];
 
 const TITLES = { default: 'default', default_complex_memory: 'default with complex memory' };
 
@@ -93,7 +93,9 @@ async function saysTheSame(
 ): Promise<string[]> {
   const folders = await Promise.all(CLUBS.map((name) => folderOf(stage.results, name)));
   const paths = folders.map((folder) => join(stage.results, folder));
-  const printed = (await gossip('compare', ...paths, '--baseline', baseline)).split('\n');
+  const printed = (await gossip('compare', ...paths, '--baseline', baseline, '--explain')).split(
+    '\n',
+  );
   const { rows }: { rows: Row[] } = JSON.parse(await readFile(reportFile(stage), 'utf8'));
   const table = page.getByRole('region', { name: 'Comparison table' });
   await table.getByRole('columnheader', { name: `Speed-up over ${TITLES[baseline]} (` }).waitFor();
@@ -107,7 +109,7 @@ async function saysTheSame(
   const expected = lines.flatMap((cells) => {
     const row = rows.find(({ algorithm }) => cells[1]?.split(' ')[0] === algorithm);
     if (row === undefined) return [];
-    return [SHARED.map((column) => cells[column]).toSpliced(-1, 0, row.t99.toFixed(1))];
+    return [SHARED.map((column) => cells[column]).toSpliced(2, 0, `${row.runs}`)];
   });
   for (const [index, cells] of expected.entries()) {
     const row = table.locator('tbody tr').nth(index).locator('th, td.number, td.knows');

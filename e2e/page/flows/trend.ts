@@ -37,7 +37,7 @@ export async function trend(stage: Stage): Promise<string[]> {
     return [
       ...(await inTab(stage, served.url, async (tab) => {
         const { page } = tab;
-        await page.getByText(/degrades? least/).waitFor();
+        await page.getByText(/The estimate of its mean rounds/).waitFor();
         const wrong = await lookAt(tab, 'sweep');
         wrong.push(...(await opens(page, results)));
         await page.getByRole('img', { name: 'Mean rounds by loss' }).waitFor();
@@ -62,7 +62,7 @@ export async function trend(stage: Stage): Promise<string[]> {
 
 async function opens(page: Page, results: string): Promise<string[]> {
   await page.getByRole('link', { name: 'Outcome by setting' }).click();
-  return saysTheSame(page, 'Mean rounds by loss', await gossip('compare', results));
+  return saysTheSame(page, 'Mean rounds by loss', await gossip('compare', results, '--explain'));
 }
 
 const CHOSEN = ['--outcome', 'messages:median', '--by', 'fan_out'];
@@ -71,7 +71,7 @@ async function chooses(page: Page, results: string): Promise<string[]> {
   await page.getByRole('combobox', { name: 'Outcome' }).selectOption('messages');
   await page.getByRole('combobox', { name: 'Over runs' }).selectOption('median');
   await page.getByRole('combobox', { name: 'Against' }).selectOption('fan-out');
-  const printed = await gossip('compare', results, ...CHOSEN);
+  const printed = await gossip('compare', results, ...CHOSEN, '--explain');
   return saysTheSame(page, 'Median messages by fan-out', printed);
 }
 
@@ -100,7 +100,8 @@ async function reports(page: Page, results: string): Promise<string[]> {
   const command = document.querySelector('pre')!.textContent!;
   if (!command.endsWith(`${CHOSEN.join(' ')} --report report.html`))
     return [`the command of the report is ${command}`];
-  const printed = await gossip(...command.replaceAll('RESULTS', results).split(' ').slice(1, -2));
+  const args = command.replaceAll('RESULTS', results).split(' ').slice(1, -2);
+  const printed = await gossip(...args, '--explain');
   const [answer] = printed.split('\n');
   const wrong = await saysTheSame(page, 'Median messages by fan-out', printed);
   const text = gist(document.querySelector('.answer')!.textContent!);

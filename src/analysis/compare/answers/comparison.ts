@@ -77,14 +77,17 @@ function rankingParts(comparison: Comparison, names: Names): Parts {
     graphs.length > 1 &&
     graphs.length === rows.length &&
     joinTables('Under each set of conditions', graphs, columns);
+  const range =
+    joint && objections.length === 0
+      ? describeRange(joint.rows, joint.design, rankedStatistic(graphs[0]))
+      : [];
+  const conclusions = [...range, ...rankingConclusions(comparison, names)];
+  // Of the same runs with and without faults, readers ask what the faults cost.
+  const cost =
+    graphs.length === 2 && joint ? conclusions.filter(({ id }) => id === 'slowdown') : [];
   return {
     objections,
-    conclusions: [
-      ...(joint && objections.length === 0
-        ? describeRange(joint.rows, joint.design, rankedStatistic(graphs[0]))
-        : []),
-      ...rankingConclusions(comparison, names),
-    ],
+    conclusions: [...new Set([...cost, ...conclusions])],
     tables: joint ? [joint.table] : rankingTables(comparison, names),
     statistics: columns.map(({ statistic }) => statistic),
     notes: [

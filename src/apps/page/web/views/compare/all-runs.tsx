@@ -27,7 +27,6 @@ interface AllRunsProps {
   /** Sentences that explain the numbers. */
   readonly caption: readonly string[];
   /** Whether the aggregate is `mean`: nodes then approach the final value instead of reaching it. */
-  readonly isMean: boolean;
   readonly params: URLSearchParams;
   /** The common beginning of the names of downloaded files. */
   readonly title: string;
@@ -57,7 +56,7 @@ export const AllRuns = memo((props: AllRunsProps) => {
 
 const NUMBERS = ['Runs', 'Rounds (95 % CI)', 'Median'];
 
-function StatisticsTable({ all, baseline, caption, isMean, params }: AllRunsProps) {
+function StatisticsTable({ all, baseline, caption, params }: AllRunsProps) {
   const list = listOf(params);
   const remove = (key: string) => goTo(linkWith('compare', params, { with: without(list, key) }));
   const makeBaseline = (key: string) =>
@@ -162,13 +161,7 @@ function StatisticsTable({ all, baseline, caption, isMean, params }: AllRunsProp
         </table>
       </Scroll>
       <p class="quiet small">
-        {[
-          ...caption,
-          ...captionOf(
-            all.map(({ compared }) => compared),
-            isMean,
-          ),
-        ].join(' ')}
+        {[...caption, ...captionOf(all.map(({ compared }) => compared))].join(' ')}
       </p>
     </>
   );

@@ -88,7 +88,7 @@ export function Comparison({
         />
       </section>
       {children}
-      <AllRuns {...{ all, baseline, caption, isMean, params, title }} />
+      <AllRuns {...{ all, baseline, caption, params, title }} />
     </>
   );
 }

@@ -111,17 +111,13 @@ test('returns a speed-up with its interval, or the reason why it is missing', ()
   assert.is(speedUpText({ unpaired: 'its start is source' }), 'not compared: its start is source');
 });
 
-test('the caption explains only columns that have values', () => {
+test('the caption explains an empty t99', () => {
   const told = (figures: MessageInitShape<typeof SummarySchema>) => [
     { summary: create(SummarySchema, { runs: 30, converged: 30, ...figures }) },
   ];
-  assert.equal(captionOf(told({}), false), []);
-  assert.equal(captionOf(told({ t99: 3, maxLoad: 2 }), false), [
-    't99: first round in which 99 % of the nodes hold the final value.',
-    'Busiest node: its exchanges per round.',
-  ]);
-  assert.match(captionOf(told({ maxLoad: 2 }), false)[0], 't99 has no mean if a run never');
-  assert.match(captionOf(told({ t99: 3 }), true)[0], 'final value, within the tolerance.');
+  assert.equal(captionOf(told({})), []);
+  assert.equal(captionOf(told({ t99: 3, maxLoad: 2 })), []);
+  assert.match(captionOf(told({ maxLoad: 2 }))[0], 't99 has no mean if a run never');
 });
 
 test('warns about several graphs and about executions that cannot be compared', () => {

@@ -50,20 +50,11 @@ export function speedUpText({ speedUp, unpaired }: Pick<Compared, 'speedUp' | 'u
   return speedUp.sameRuns ? SAME_RUNS : formatValue(speedUp.ratio, PLAIN, speedUp.interval ?? null);
 }
 
-/** Explains the columns that `gossip compare` does not explain, one sentence per column that has values. */
-export function captionOf(all: readonly Pick<Compared, 'summary'>[], isMean: boolean): string[] {
-  const texts: string[] = [];
-  if (all.some(({ summary }) => summary?.t99 !== undefined)) {
-    const near = isMean ? ', within the tolerance' : '';
-    texts.push(`t99: first round in which 99 % of the nodes hold the final value${near}.`);
-  }
-  if (all.some(({ summary }) => summary?.maxLoad !== undefined && summary.t99 === undefined)) {
-    texts.push('t99 has no mean if a run never gets the final value to 99 % of the nodes.');
-  }
-  if (all.some(({ summary }) => summary?.maxLoad !== undefined)) {
-    texts.push('Busiest node: its exchanges per round.');
-  }
-  return texts;
+/** Explains empty cells of the column t99, if there are any. */
+export function captionOf(all: readonly Pick<Compared, 'summary'>[]): string[] {
+  return all.some(({ summary }) => summary?.maxLoad !== undefined && summary.t99 === undefined)
+    ? ['t99 has no mean if a run never gets the final value to 99 % of the nodes.']
+    : [];
 }
 
 /** Returns the number of runs, and how many of them stopped at their limit or were cut off. */
