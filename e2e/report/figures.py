@@ -193,12 +193,20 @@ def bounded(runs, statistic):
 
 def statistic_of(label):
     """Returns "rounds:p90" for the label of an axis."""
+    label = label.removesuffix(" (%)")
     shares = {"share of runs that reach all nodes": "reached_all", "share of runs that converge": "converged"}
     if label in shares:
         return shares[label]
     kind, percent, words = re.fullmatch(r"(mean|median|(\d+) % quantile of) (.+)", label).groups()
     name = {"load of the busiest node": "max_load", "share of nodes reached": "reached"}.get(words, words)
     return name if kind == "mean" else f"{name}:{f'p{percent}' if percent else kind}"
+
+
+def axis_of(ticks, label, caption):
+    """Returns the function from a value to its pixels. Axes show shares in percent."""
+    name = label.removesuffix(" (%)")
+    axis = Axis(ticks, f"axis of {name} is logarithmic" in caption)
+    return axis if name == label else lambda share: axis(100 * share)
 
 
 class Reading:
@@ -237,12 +245,11 @@ class Reading:
         panels, legend, y_label = read_grid(file)
         statistic = statistic_of(y_label or panels[0].x_label)
         by = column_of(title.partition(" by ")[2])
-        is_log = lambda label: f"axis of {label} is logarithmic" in caption
         shown = []
         for panel in panels:
             runs = having(self.all, parts_of(self.all, joined(panel.title)))
-            x = Axis(panel.x_ticks, is_log(panel.x_label))
-            y = y_label and Axis(panel.y_ticks, is_log(y_label))
+            x = axis_of(panel.x_ticks, panel.x_label, caption)
+            y = y_label and axis_of(panel.y_ticks, y_label, caption)
             dots, ends, segments = [], [], []
             for name, line in self.lines(runs, legend or [""]).items():
                 only = [next((mark[0] for mark in marks), "-") for marks in (panel.dots, panel.segments)]
@@ -283,10 +290,7 @@ class Reading:
         shown = []
         for panel in panels:
             case, verdict = re.fullmatch(r"(.*?) ?(none chosen|chosen: .*)?", joined(panel.title)).groups("")
-            x, y = (
-                Axis(ticks, f"axis of {label} is logarithmic" in caption)
-                for ticks, label in ((panel.x_ticks, panel.x_label), (panel.y_ticks, y_label))
-            )
+            x, y = axis_of(panel.x_ticks, panel.x_label, caption), axis_of(panel.y_ticks, y_label, caption)
             names = [name for name in legend if name not in ("frontier", "chosen", limit)]
             dots, ends, points = [], [], []
             for name, own in self.lines(having(self.all, parts_of(self.all, case)), names).items():

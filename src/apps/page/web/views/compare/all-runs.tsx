@@ -26,7 +26,6 @@ interface AllRunsProps {
   readonly baseline: number;
   /** Sentences that explain the numbers. */
   readonly caption: readonly string[];
-  /** Whether the aggregate is `mean`: nodes then approach the final value instead of reaching it. */
   readonly params: URLSearchParams;
   /** The common beginning of the names of downloaded files. */
   readonly title: string;
