@@ -103,7 +103,7 @@ async function sameAsInMemory(
   const first = await gossip([...command, '--results', there]).ended;
   if (first.code !== 0) return [`exit code ${first.code}`, ...first.stderr.split('\n')];
   const wrong: string[] = [];
-  const seed = /^Seed (\d+);/m.exec(first.stdout)?.[1];
+  const seed = /; seed (\d+)\.$/m.exec(first.stdout)?.[1];
   if (seed === undefined) return [`no single seed in ${first.stdout}`];
   const local = await gossip([...args, ...named, '--seed', seed, '--results', here]).ended;
   if (local.stdout !== first.stdout) wrong.push('the answer in memory differs', local.stdout);

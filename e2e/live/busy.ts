@@ -20,8 +20,7 @@ process.exit(exitCode());
 async function play(isBusy: boolean): Promise<string[]> {
   const measurement = await measure(COMMAND);
   const { stdout, runs } = measurement;
-  const withoutCaption = stdout.replace(/^Network:(.+\n)+\n?/m, '');
-  console.log(withoutCaption.trimEnd().replace(/^(?=.)/gm, '  '));
+  console.log(stdout.trimEnd().replace(/^(?=.)/gm, '  '));
   const late = tellLateness(measurement);
   const isMarked = /^gossipsub: \d+ late runs?$/m.test(stdout);
   return [
