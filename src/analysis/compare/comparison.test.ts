@@ -4,7 +4,7 @@ import { settingValues } from '../../model/setting-values.ts';
 import { OUTCOME } from '../../simulation/record/outcomes.ts';
 import { captionOf, conclusionsOf, headlineOf, tablesOf, warningsOf } from './answer.fixture.ts';
 import { behaviorTexts } from './combination.ts';
-import { compare } from './comparison.ts';
+import { compare, compareByRounds } from './comparison.ts';
 import { sampleOf } from './sample.fixture.ts';
 
 const SLOW = [20, 22, 19, 21, 18, 23, 20, 21];
@@ -236,6 +236,18 @@ test('compares rumors in which nodes lose interest by what they reach, not by ro
   assert.not.ok(head.some((text) => /rank|speed-up/.test(text)));
   assert.match(lines[1].join(' '), '7.0 0.2500 (all alike) 0 % (0 to 36.9) 10.0 3.00');
   assert.match(captionOf(comparison).join(' '), 'or until no node spreads the rumor');
+});
+
+test('the headline of runs with and without a fault is what it costs', () => {
+  const { conditions, runs, settings, ...rest } = sampleOf('default', SLOW, { folder: 'lossy' });
+  const lossy = {
+    ...rest,
+    settings: { ...settings, loss: 0.2 },
+    conditions: { ...conditions, fields: { ...conditions.fields, faults: 'loss 0.2' } },
+    runs: runs.map((run) => ({ ...run, reached: 1 })),
+  };
+  const comparison = compareByRounds([lossy, sampleOf('default', FAST)], { baseline: 'default' });
+  assert.match(conclusionsOf(comparison)[0], /^On ring, default takes 1\.98 .* with loss 0\.2 as/);
 });
 
 test('states the effect of faults only if nothing else differs and all nodes are reached', () => {

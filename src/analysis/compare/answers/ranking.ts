@@ -190,21 +190,28 @@ export function rankingConclusions(comparison: Comparison, names: Names): Note[]
   const over = series.flatMap((one) => seriesConclusions(one, comparison, names));
   const isFew = graphs.length <= MAX_DESCRIBED_TABLES || series.length === 0;
   const each = isFew ? graphs.map((_, index) => tableConclusions(comparison, index, names)) : [];
-  const { slowdowns = [] } = trend ? {} : comparison;
   return [
     ...over,
     ...(series.length === 0 ? findings('leader', commonLeader(graphs, names)) : []),
     // Each table gets its first sentence before any gets its second.
     ...each.flatMap((notes) => notes.slice(0, 1)),
     ...each.flatMap((notes) => notes.slice(1)),
-    ...findings(
-      'slowdown',
-      ...(isFew && slowdowns.length <= MAX_SLOWDOWNS ? slowdowns : []).map(
-        (row) =>
-          `On ${names.graphName(row.graph)}, ${names.rowName({ ...row, graph: undefined })} takes ${formatValue(row.ratio, PLAIN, row.interval)} times as many rounds with ${row.faults} as without faults.`,
-      ),
-    ),
+    ...(isFew && !trend ? slowdownConclusions(comparison, names) : []),
   ];
+}
+
+function slowdownConclusions({ graphs, slowdowns = [] }: Comparison, { rowName }: Names): Note[] {
+  if (slowdowns.length === 0 || slowdowns.length > MAX_SLOWDOWNS) return [];
+  // Among all tables, the name of one without faults would have "loss 0", which the sentence contradicts.
+  const controls = graphs.filter(({ conditions }) => conditions.fields.faults === undefined);
+  const { graphName } = createNames({ graphs: controls });
+  return findings(
+    'slowdown',
+    ...slowdowns.map(
+      (row) =>
+        `On ${graphName(controls.indexOf(graphs[row.graph]))}, ${rowName({ ...row, graph: undefined })} takes ${formatValue(row.ratio, PLAIN, row.interval)} times as many rounds with ${row.faults} as without faults.`,
+    ),
+  );
 }
 
 /** With more tables than a headline has sentences, states the row that most often is the only best one. */
