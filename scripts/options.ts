@@ -8,6 +8,7 @@ import { z } from 'zod';
 import { FIELDS } from '../src/apps/library/check-options.ts';
 import { defaultValues } from '../src/model/setting-values.ts';
 import { helpOf, SETTINGS, valuesOf } from '../src/model/settings.ts';
+import { LISTED } from '../src/simulation/plan/combinations.ts';
 
 type Schema = z.core.JSONSchema.JSONSchema;
 
@@ -43,6 +44,10 @@ const defaults = Object.entries(defaultValues())
 const FILES = {
   'apps/library/settings.gen.ts': `/** The options of \`simulate\` that are settings of a Simulation. */
 export interface SettingOptions ${typeOf({ type: 'object', properties: Object.fromEntries(fields) }, '')}
+
+/** The settings of which a comparison can have several values. */
+export type ListedSetting =
+${LISTED.map((name) => `  | '${name}'`).join('\n')};
 `,
   'model/setting-defaults.gen.ts': `/** The defaults of settings as texts, by the names of their columns. */
 export const SETTING_DEFAULTS: Readonly<Record<string, string>> = {

@@ -2,7 +2,7 @@
  * What every question is answered with: a headline, tables and notes. The terminal, Markdown, LaTeX, reports and the web UI
  * render it, and the library returns it. It is plain JSON.
  */
-import type { Interval } from '../../base/statistics/index.ts';
+import type { Interval } from '../../base/statistics/summary.ts';
 import type { Priority } from '../../simulation/record/outcome-declaration.ts';
 
 /** The answer to one question about some runs. */

@@ -24,7 +24,7 @@ import type { Experiment } from './support/claim.ts';
 import { isLowerBound } from './support/cut-short.ts';
 
 /** A value with its 95 % confidence interval. */
-interface Mean {
+export interface Mean {
   readonly value: number;
   /** Null with too few runs, and if `isAlike`, except for a share and a rate. */
   readonly interval: Interval | null;

@@ -11,16 +11,14 @@ import { LISTED, planCombinations } from '../../simulation/plan/combinations.ts'
 import { checkOptions } from './check-options.ts';
 import type { Sweep, TimedOptions } from './options.ts';
 import type { GraphInput } from './read-graph.ts';
+import type { ListedSetting } from './settings.gen.ts';
 import { graphsOf, planRequestOf, playPlanning, splitArguments } from './simulate-with.ts';
 import type { Row, Simulation, TimedRow } from './simulation.ts';
 
 /** In `simulate`, a list for one of these is one value: several sources, or the rows of a table. */
 const SINGLE = ['source', 'nodeTable', 'communities'] as const;
 
-type Listed = Exclude<
-  (typeof LISTED)[number] & keyof TimedOptions,
-  (typeof SINGLE)[number] | 'faults'
->;
+type Listed = Exclude<ListedSetting & keyof TimedOptions, (typeof SINGLE)[number] | 'faults'>;
 type Lists<Fields> = { readonly [Name in keyof Fields]?: Sweep<NonNullable<Fields[Name]>> };
 
 /** What `compare` runs, and what it is asked. Every option has the meaning of the flag of `gossip compare`. */

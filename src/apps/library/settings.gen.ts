@@ -265,3 +265,42 @@ export interface SettingOptions {
   /** named values for the parameters of a broadcast protocol; gossip protocols lists them (default: none) */
   readonly preset?: string;
 }
+
+/** The settings of which a comparison can have several values. */
+export type ListedSetting =
+  | 'schedule'
+  | 'aggregate'
+  | 'start'
+  | 'source'
+  | 'redraw'
+  | 'communities'
+  | 'seed'
+  | 'randomInitialization'
+  | 'protocol'
+  | 'fanOut'
+  | 'interest'
+  | 'tolerance'
+  | 'orderNodes'
+  | 'connect'
+  | 'sources'
+  | 'clock'
+  | 'faults'
+  | 'until'
+  | 'maxRounds'
+  | 'measureDecimals'
+  | 'nodes'
+  | 'nodeTable'
+  | 'peers'
+  | 'latency'
+  | 'jitter'
+  | 'upload'
+  | 'uplink'
+  | 'streams'
+  | 'streamTimeout'
+  | 'items'
+  | 'itemSize'
+  | 'itemInterval'
+  | 'warmUp'
+  | 'duration'
+  | 'period'
+  | 'preset';
