@@ -62,7 +62,8 @@ function settingsInTime(samples: readonly Sample[]): Record<string, Level>[] {
   return samples.map(({ algorithm, settings, timedKind, correctedIn = Infinity }) => {
     const { latency, latency_ms, live: _, measurement: __, upload, ...others } = settings;
     return {
-      ...{ protocol: settings.protocol, algorithm },
+      protocol: settings.protocol,
+      algorithm,
       ...(hasPreset && timedKind?.isBroadcast && { preset: settings.preset ?? 'default' }),
       ...(hasTexts
         ? { latency: latency ?? settingAmount(Number(latency_ms), 'ms') }
