@@ -18,6 +18,7 @@ import { AGGREGATES } from './node/aggregate.ts';
 import { SCHEDULES } from './schedule/schedule.ts';
 import { regionsSpec, SHIPPED_REGIONS } from './time/regions.ts';
 import {
+  DEFAULT_ITEM_BYTES,
   DEFAULT_STREAMS,
   LONGEST_TIME,
   MAX_UPLOAD,
@@ -48,7 +49,7 @@ export interface Setting {
   readonly dimension?: Dimension;
   /** The value that means the same as none. Ids, manifests and rows leave it out. */
   readonly default?: unknown;
-  /** The value that new simulations get, if it is one and not `default`. Answers name only other values. */
+  /** The value that the planner gives new simulations, if it is one and not `default`. Answers name only other values. */
   readonly assumed?: number | string;
   /** The default in words, if it is not one value. */
   readonly defaultText?: string;
@@ -471,7 +472,7 @@ export const SETTINGS = {
   itemSize: {
     schema: amountIn('size', { least: 1, most: 2 ** 30 }),
     help: 'the payload of an item, or the size of a message of an exchange',
-    assumed: '200B',
+    assumed: amountText(DEFAULT_ITEM_BYTES, 'size'),
     defaultText: '200B; 8B with swim',
     role: 'condition',
     modes: TIME,

@@ -72,7 +72,7 @@ export interface SimulationPlan {
   readonly warnings: readonly string[];
 }
 
-const DEFAULT_MAX_ROUNDS = 10_000;
+const DEFAULT_MAX_ROUNDS = SETTINGS.maxRounds.assumed;
 /** Maximum length of a simulation's name. File systems allow 255 bytes per name, and suffixes take up to 24. */
 export const LONGEST_NAME = 230;
 /** Maximum length of a graph's name with `visualize`, whose files have suffixes such as -round-1000.gexf. */

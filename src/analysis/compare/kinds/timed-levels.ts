@@ -1,5 +1,5 @@
 /** The settings and parameters of timed samples as variables: their values, their defaults, and which follow from others. */
-import { numberOf } from '../../../model/settings.ts';
+import { numberOf, SETTINGS } from '../../../model/settings.ts';
 import { DEFAULT_PERIODS, DEFAULT_TAIL_MS } from '../../../model/time/settings.ts';
 import { ADDED_PARAMETERS } from '../../../simulation/plan/rules.ts';
 import { settingAmount } from '../../answer/format.ts';
@@ -33,7 +33,7 @@ export function defaultsOf({ timedKind, settings, conditions }: Sample): Levels 
     preset: 'default',
     ...((isBroadcast || conditions.isNetwork) && { start: 'source', redraw: 'run' }),
     // A few nodes are all peers of each other.
-    peers: peers === conditions.nodes! - 1 && peers < 20 ? peers : undefined,
+    peers: peers === conditions.nodes! - 1 && peers < SETTINGS.peers.assumed ? peers : undefined,
     items: defaults?.items,
     item_bytes: defaultItemBytes,
     stream_timeout_ms: defaults?.streamTimeout,

@@ -22,7 +22,6 @@ export interface NodesShape {
   readonly nodeTable?: string;
 }
 
-const DEFAULT_PEERS = 20;
 /** Maximum of nodes times neighbors in a graph that lists its edges. Each takes 4 bytes. */
 const MOST_NEIGHBORS = 100_000_000;
 const MOST_COMPLETE = Math.sqrt(MOST_NEIGHBORS);
@@ -106,7 +105,7 @@ function isDrawn({ source = 'random' }: SimulationSpec): boolean {
   return source === 'random';
 }
 
-function peersOf(nodes: number, peers = Math.min(DEFAULT_PEERS, nodes - 1)): number {
+function peersOf(nodes: number, peers = Math.min(SETTINGS.peers.assumed, nodes - 1)): number {
   const refuse = (problem: string) =>
     inputError(`${nodes} nodes cannot have ${peers} peers each: ${problem}`, {
       field: 'spec.peers',

@@ -209,7 +209,7 @@ function refuseEdges(spec: SimulationSpec, protocol: string): void {
 }
 
 function ofExchanges(spec: SimulationSpec): Partial<SimulationSpec> {
-  const { schedule, latency = '0ms', period = '200ms', warmUp = '0ms' } = spec;
+  const { schedule, latency = '0ms', period = SETTINGS.period.assumed, warmUp = '0ms' } = spec;
   if (schedule !== 'ascending' && schedule !== 'asynchronous') {
     throw specError(
       'schedule',

@@ -1,6 +1,6 @@
 import type { Graph } from '../../../graph/index.ts';
 import type { Until } from '../../../model/index.ts';
-import type { SimulationSpec } from '../../../model/settings.ts';
+import { SETTINGS, type SimulationSpec } from '../../../model/settings.ts';
 import { componentsOf } from '../graphs/parts.ts';
 import { refusal } from './faults-of.ts';
 
@@ -12,7 +12,7 @@ import { refusal } from './faults-of.ts';
 export function untilOf({
   until = {},
   interest,
-  maxRounds = 10_000,
+  maxRounds = SETTINGS.maxRounds.assumed,
 }: Pick<SimulationSpec, 'until' | 'interest' | 'maxRounds'>): Until | null {
   const { among = 'up', rounds = 1, coverage, fixed } = until;
   const given = Object.entries(until).filter(([, value]) => value !== undefined);

@@ -7,7 +7,7 @@ import type { LoadedProtocol, TimedProtocol } from '../../../model/protocols/ind
 import { TYPICAL_PROTOCOLS } from '../../../model/protocols/protocols.ts';
 import { timedExecutions, timedValuesOf } from '../../../model/protocols/timed-parameters.ts';
 import { isMembership, type TimedDefaults } from '../../../model/protocols/timed-protocol.ts';
-import type { SimulationSpec } from '../../../model/settings.ts';
+import { SETTINGS, type SimulationSpec } from '../../../model/settings.ts';
 import { MOST_EXECUTIONS } from '../../../model/strategies/parameters.ts';
 import {
   DEFAULT_ITEM_BYTES,
@@ -18,7 +18,11 @@ import {
 import { withoutAliases } from './executions-of.ts';
 import { faultTimes } from './faults-of.ts';
 
-const USUAL = { items: 20, itemBytes: DEFAULT_ITEM_BYTES, streamTimeout: 10_000 };
+const DEFAULTS: Required<Pick<TimedDefaults, 'items' | 'itemBytes' | 'streamTimeout'>> = {
+  items: SETTINGS.items.assumed,
+  itemBytes: DEFAULT_ITEM_BYTES,
+  streamTimeout: microseconds(SETTINGS.streamTimeout.assumed) / 1000,
+};
 /** After this many times the mean, 95 % of the crashed nodes are back. */
 const RECOVERIES = 3;
 /** The default workload grows to span a fault only if at most this many items precede it. */
@@ -51,7 +55,7 @@ export function largestOf(all: readonly TimedDefaults[]): TimedDefaults {
   const fields = ['items', 'itemBytes', 'streamTimeout', 'warmUp', 'afterFaults'] as const;
   return Object.fromEntries(
     fields.flatMap((field) => {
-      const values = all.flatMap((one) => one[field] ?? Object(USUAL)[field] ?? []);
+      const values = all.flatMap((one) => one[field] ?? Object(DEFAULTS)[field] ?? []);
       return values.length === 0 ? [] : [[field, values.reduce((a, b) => Math.max(a, b))]];
     }),
   );
@@ -69,12 +73,12 @@ export function defaultsOf(
   const protocol = loaded.protocol as TimedProtocol;
   if (!isMembership(protocol))
     return {
-      ...USUAL,
-      streamTimeout: protocol.libraryLimits?.streamTimeout ?? USUAL.streamTimeout,
+      ...DEFAULTS,
+      streamTimeout: protocol.libraryLimits?.streamTimeout ?? DEFAULTS.streamTimeout,
     };
   const { file } = loaded;
   const least = { afterFaults: DEFAULT_TAIL_MS };
-  if (protocol.defaults === undefined) return { ...USUAL, ...least };
+  if (protocol.defaults === undefined) return { ...DEFAULTS, ...least };
   const given = withoutAliases(parameters, loaded);
   const executions = timedExecutions({ ...loaded, protocol }, preset, given, MOST_EXECUTIONS);
   const all = executions.map((execution) => {
@@ -106,12 +110,15 @@ export function workloadOf(
   { name, protocol }: LoadedProtocol,
   defaults: TimedDefaults,
 ): Partial<SimulationSpec> {
-  const own = { ...USUAL, ...defaults };
-  const { itemInterval = '3s', itemSize = amountText(own.itemBytes, 'size') } = spec;
+  const own = { ...DEFAULTS, ...defaults };
+  const {
+    itemInterval = SETTINGS.itemInterval.assumed,
+    itemSize = amountText(own.itemBytes, 'size'),
+  } = spec;
   const interval = microseconds(itemInterval);
   const given = spec.duration === undefined ? null : microseconds(spec.duration);
   const areWanted = (spec.source ?? spec.itemInterval) !== undefined;
-  const count = own.items || (areWanted ? USUAL.items : 0);
+  const count = own.items || (areWanted ? DEFAULTS.items : 0);
   const items = spec.items ?? spanFaults(spec, count, interval, given ?? Infinity);
   if (items === 0 && !isMembership(protocol)) {
     throw specError(
