@@ -151,6 +151,15 @@ export function selectColumns(table: Table, isKept: (column: Column) => boolean)
   };
 }
 
+/** Returns for each column whether it is aligned and sorted as numbers. That includes settings whose levels are all numbers. */
+export function numericColumns({ columns, rows }: Table): boolean[] {
+  return columns.map(
+    ({ type }, index) =>
+      type === 'number' ||
+      (type === 'name' && rows.every((cells) => typeof cells[index].value !== 'string')),
+  );
+}
+
 /** Returns the head of a column on one line: "rounds (95 % CI)". */
 export function headText({ label, hint }: Column): string {
   return hint === undefined ? label : `${label} (${hint})`;

@@ -1,5 +1,5 @@
 /** Answers as GitHub-flavored Markdown. */
-import { type Answer, captionOf, headText, notesOf, type Table } from './answer.ts';
+import { type Answer, captionOf, headText, notesOf, numericColumns, type Table } from './answer.ts';
 
 /** Returns a whole answer, with its findings and explanations. */
 export function renderMarkdown(answer: Answer): string {
@@ -17,12 +17,13 @@ export function renderMarkdown(answer: Answer): string {
 }
 
 /** Returns a table with its title. */
-export function markdownTable({ title, columns, rows }: Table): string {
+export function markdownTable(table: Table): string {
+  const { title, columns, rows } = table;
   const line = (cells: readonly string[]) => `| ${cells.join(' | ')} |`;
   return [
     ...(title === '' ? [] : [`**${markdownText(title)}**`, '']),
     line(columns.map(headText).map(markdownText)),
-    line(columns.map(({ type }) => (type === 'number' ? '---:' : '---'))),
+    line(numericColumns(table).map((isNumeric) => (isNumeric ? '---:' : '---'))),
     ...rows.map((cells) => line(cells.map(({ text }) => markdownText(text)))),
   ].join('\n');
 }

@@ -5,6 +5,7 @@ import {
   captionOf,
   headText,
   notesOf,
+  numericColumns,
   selectColumns,
   type Table,
 } from '../../../analysis/answer/answer.ts';
@@ -92,7 +93,8 @@ function split(table: Table, width: number): string[] {
   );
 }
 
-function layOut({ columns, rows }: Table, isNarrow: boolean): string {
+function layOut(table: Table, isNarrow: boolean): string {
+  const { columns, rows } = table;
   const cells = rows.map((row) =>
     row.map(({ text, lines }, index) => (isNarrow ? stack(lines, columns[index]) : text)),
   );
@@ -105,13 +107,10 @@ function layOut({ columns, rows }: Table, isNarrow: boolean): string {
       .flatMap((text) => wrap(text, Math.max(room, MIN_HEAD_WIDTH)))
       .join('\n');
   });
-  const isNumeric = ({ type }: Column, index: number) =>
-    type === 'number' ||
-    (type === 'name' && rows.every((row) => typeof row[index].value !== 'string'));
   return plainTable(
     heads,
     cells,
-    columns.map((column, index) => (isNumeric(column, index) ? 'right' : 'left')),
+    numericColumns(table).map((isNumeric) => (isNumeric ? 'right' : 'left')),
   );
 }
 
