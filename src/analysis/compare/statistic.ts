@@ -319,9 +319,9 @@ export function measuredIn(experiments: readonly Experiment[], statistic: Statis
 /** Returns an outcome of a run for a contrast; null: the run did not get that far, or it is unknown; undefined: it has no such outcome. */
 export function outcomeIn(
   run: Pick<ComparedRun, 'converged' | 'exchanges'> & Partial<ComparedRun>,
-  { name, summary, implied }: RunOutcome,
+  { name, summary, missing, implied }: RunOutcome,
 ): number | null | undefined {
-  if (summary?.kind === 'censored' && !run.converged && !run.cut_off) return null;
+  if (summary?.kind === 'censored' && missing?.isUnfinished?.(run)) return null;
   return run[name] === undefined && summary?.isImplied ? implied?.(run) : run[name];
 }
 

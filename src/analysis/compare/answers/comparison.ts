@@ -81,13 +81,9 @@ function rankingParts(comparison: Comparison, names: Names): Parts {
     joint && objections.length === 0
       ? describeRange(joint.rows, joint.design, rankedStatistic(graphs[0]))
       : [];
-  const conclusions = [...range, ...rankingConclusions(comparison, names)];
-  // Of the same runs with and without faults, readers ask what the faults cost.
-  const cost =
-    graphs.length === 2 && joint ? conclusions.filter(({ id }) => id === 'slowdown') : [];
   return {
     objections,
-    conclusions: [...new Set([...cost, ...conclusions])],
+    conclusions: rankingConclusions(comparison, names, range),
     tables: joint ? [joint.table] : rankingTables(comparison, names),
     statistics: columns.map(({ statistic }) => statistic),
     notes: [

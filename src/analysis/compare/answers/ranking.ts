@@ -184,20 +184,32 @@ export function namedRows(
   );
 }
 
-/** Returns the conclusions of a ranking: over each series of graphs, and then for each table if there are few. */
-export function rankingConclusions(comparison: Comparison, names: Names): Note[] {
+/**
+ * Returns the conclusions of a ranking: over each series of graphs, and then for each table if there are few.
+ *
+ * @param range what a table that joins tables of one row each says about all of them
+ */
+export function rankingConclusions(
+  comparison: Comparison,
+  names: Names,
+  range: readonly Note[],
+): Note[] {
   const { graphs, series, trend } = comparison;
   const over = series.flatMap((one) => seriesConclusions(one, comparison, names));
   const isFew = graphs.length <= MAX_DESCRIBED_TABLES || series.length === 0;
   const each = isFew ? graphs.map((_, index) => tableConclusions(comparison, index, names)) : [];
-  return [
+  const slowdowns = isFew && !trend ? slowdownConclusions(comparison, names) : [];
+  const others = [
+    ...range,
     ...over,
     ...(series.length === 0 ? findings('leader', commonLeader(graphs, names)) : []),
     // Each table gets its first sentence before any gets its second.
     ...each.flatMap((notes) => notes.slice(0, 1)),
     ...each.flatMap((notes) => notes.slice(1)),
-    ...(isFew && !trend ? slowdownConclusions(comparison, names) : []),
   ];
+  // Of the same runs with and without faults, readers ask what the faults cost.
+  const isPair = graphs.length === 2 && graphs.every(({ rows }) => rows.length === 1);
+  return isPair ? [...slowdowns, ...others] : [...others, ...slowdowns];
 }
 
 function slowdownConclusions({ graphs, slowdowns = [] }: Comparison, { rowName }: Names): Note[] {

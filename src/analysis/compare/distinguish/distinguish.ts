@@ -17,7 +17,8 @@ import {
   type Variable,
 } from './variables.ts';
 
-const FAULTS = Object.keys(faultSpec.shape);
+/** The fields of `faults` in a spec, with `loss`. */
+const FAULT_FIELDS = Object.keys(faultSpec.shape);
 const CONDITIONS = settingsWhere(({ role }) => role === 'condition').map(([name]) =>
   columnName(name),
 );
@@ -47,10 +48,14 @@ export function distinguish(
     }
   }
   const { settings, parameters } = kind.readLevels(samples, asked);
-  const markers = [...FAULTS, 'interest', 'until'].map((group) => [group, mark(settings, group)]);
+  const markers = [...FAULT_FIELDS, 'interest', 'until'].map((group) => [
+    group,
+    mark(settings, group),
+  ]);
   add(settings, roleOfSetting);
   for (const [group, name] of markers)
-    if (name !== null && FAULTS.includes(group!)) found.set(name, { role: 'fault', fault: group! });
+    if (name !== null && FAULT_FIELDS.includes(group!))
+      found.set(name, { role: 'fault', fault: group! });
   add(parameters, () => 'compared', 'parameter');
   add(graphLevels(samples, graphs), () => 'graph', 'graph');
   // Simulations of earlier versions have the same settings, but other rounds.
@@ -128,7 +133,7 @@ export function withoutContained(samples: readonly Sample[]): Sample[] {
 
 function roleOfSetting(name: string): Variable['role'] {
   const isOf = (setting: string) => name === setting || name.startsWith(`${setting}_`);
-  if (FAULTS.some(isOf)) return 'fault';
+  if (FAULT_FIELDS.some(isOf)) return 'fault';
   const others = ['item_bytes', 'item_interval', 'items', 'max_rounds', 'rules', 'measurement'];
   return [...CONDITIONS, ...others].some(isOf) ? 'condition' : 'compared';
 }
