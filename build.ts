@@ -138,7 +138,7 @@ await writeFile(
   { mode: 0o755 },
 );
 modules.push(...(await buildLibrary(BUNDLE)));
-await cp('docs/library.md', `${BUNDLE}/README.md`);
+await cp('docs/reference/library.md', `${BUNDLE}/README.md`);
 const { name, version, description, license, type, engines, bin, dependencies } = manifest;
 const own = {
   ...{ name, version, description, license, type, engines, bin, dependencies },

@@ -75,7 +75,7 @@ suite long-theory long 30 '' 'intervals from a million runs, figures of the theo
 suite_long-theory() {
   measure 'coverage of intervals, errors of tests and estimated numbers of runs, from a million runs' node e2e/statistics/coverage.ts 1000000
   measure 'coverage of intervals in 4,000 studies with `until`' node e2e/statistics/until.ts 4000
-  measure 'all studies in docs/studies, compared with the program' node scripts/studies/write.ts --check
+  measure 'all studies in docs/appendix/studies, compared with the program' node scripts/studies/write.ts --check
   measure 'published figures of rumors, clocks and averages, from thousands of runs each' env GOSSIP_RUNS=full uvu src '(schedule/clocks|engine/rumors)\.test\.ts$'
   measure 'numbers of the theory under faults, within 1 to 5 %' env GOSSIP_RUNS=full uvu src 'library/fault-theory\.test\.ts$'
 }
@@ -84,7 +84,7 @@ suite long-published long 30 shared 'published runs with three seeds and four wr
 suite_long-published() {
   local seed wrong
   measure 'averaging on 100 community networks, compared with published rates' node e2e/published/averaging.ts ../shared/sirocchi/open.csv
-  measure 'published speed-ups in docs/studies, computed again' bash -c 'node scripts/studies/published.ts ../shared && git diff --exit-code scripts/studies/published.json'
+  measure 'published speed-ups in docs/appendix/studies, computed again' bash -c 'node scripts/studies/published.ts ../shared && git diff --exit-code scripts/studies/published.json'
   for seed in 1 2 3; do
     measure "published runs, seed $seed" published_ends_in 0 --seed "$seed"
   done

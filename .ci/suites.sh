@@ -74,7 +74,7 @@ suite_files() {
 
 suite theory all 5 python 'statistics: coverage of intervals, the numbers of SciPy and statsmodels, figures read back, and many runs in time'
 suite_theory() {
-  check 'intervals of `until` have the coverage that docs/studies.md states' node e2e/statistics/until.ts 400
+  check 'intervals of `until` have the coverage that docs/guides/studies.md states' node e2e/statistics/until.ts 400
   check 'confidence intervals have the stated coverage' node e2e/statistics/coverage.ts 12000
   check 'intervals of rates cover events that come alone and in clusters' node e2e/statistics/rates.ts
   check 'shares of runs, quantiles and --require keep their guarantees' node e2e/statistics/guarantees.ts
@@ -101,7 +101,7 @@ suite_published() {
 
 suite libraries all 10 '' 'streams and the timed protocols, compared with Linux TCP and real libraries'
 suite_libraries() {
-  check 'the measured cases are within their tolerances, and docs/real-libraries.md has their numbers' node e2e/real-libraries/check.ts
+  check 'the measured cases are within their tolerances, and docs/appendix/real-libraries.md has their numbers' node e2e/real-libraries/check.ts
 }
 
 suite fuzz all 1 page 'servers under random and hostile input'
@@ -130,8 +130,8 @@ suite_page() {
 
 suite docs all 4 python 'every command in the README and in docs/ prints what they show'
 suite_docs() {
-  check 'every command in the README and in docs/' node e2e/readme.ts README.md docs/*.md docs/kubernetes/*.md
-  check 'docs/studies/karate.md has the current output' node scripts/studies/write.ts --check karate
+  check 'every command in the README and in docs/' node e2e/readme.ts README.md $(git ls-files "docs/*.md" ":!docs/appendix")
+  check 'docs/appendix/studies/karate.md has the current output' node scripts/studies/write.ts --check karate
 }
 
 suite questions all 6 '' 'the five studies of membership give the answers, tables and figures of their page'

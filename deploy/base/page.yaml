@@ -41,7 +41,7 @@ spec:
           envFrom:
             - secretRef:
                 name: gossip-storage
-            # If this Secret exists, it overrides the storage's user with a read-only one. See docs/kubernetes/operate.md.
+            # If this Secret exists, it overrides the storage's user with a read-only one. See docs/operate/kubernetes/operate.md.
             - secretRef:
                 name: gossip-storage-reader
                 optional: true

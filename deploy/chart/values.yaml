@@ -1,6 +1,6 @@
 # Helm refuses unknown and invalid values, and names them.
 
-# There is no published image. See docs/kubernetes/install.md for how to build and push one.
+# There is no published image. See docs/operate/kubernetes/install.md for how to build and push one.
 image: localhost/gossip:dev
 imagePullPolicy: IfNotPresent
 # Secrets with the credentials of the registry, such as [{name: registry}]. The pods of Simulations use them too.
@@ -23,7 +23,7 @@ storage:
   addressingStyle: ""
   # The PEM certificate of your own certificate authority: --set-file storage.ca=ca.pem
   ca: ""
-  # The name of your own Secret, instead of the values from endpoint to ca. Its keys are the variables of docs/results.md,
+  # The name of your own Secret, instead of the values from endpoint to ca. Its keys are the variables of docs/reference/results.md,
   # MINIO_… or AWS_…. It must exist in each namespace with Simulations. Restart the page yourself when you change it.
   existingSecret: ""
 

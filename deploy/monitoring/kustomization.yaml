@@ -1,5 +1,5 @@
 # Monitoring of Gossip with the Prometheus operator and Grafana. Install it with `kubectl apply -k deploy/monitoring`, or add
-# it to the resources of your overlay. See Monitoring in docs/kubernetes/operate.md.
+# it to the resources of your overlay. See Monitoring in docs/operate/kubernetes/operate.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: gossip

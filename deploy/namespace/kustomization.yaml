@@ -1,6 +1,6 @@
 # Prepares an additional namespace for Simulations. The operator runs in the namespace `gossip`. Copy this folder for each
 # namespace, and set the name in `namespace` and in namespace.yaml. The namespace also needs the Secret gossip-storage; see
-# docs/kubernetes/install.md.
+# docs/operate/kubernetes/install.md.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: simulations

@@ -6,7 +6,7 @@ namespace: gossip
 resources:
   - ../base
   - available.yaml
-# There is no published image. See docs/kubernetes/install.md for how to build and push one.
+# There is no published image. See docs/operate/kubernetes/install.md for how to build and push one.
 images:
   - name: gossip
     newName: localhost/gossip

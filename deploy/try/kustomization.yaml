@@ -5,7 +5,7 @@ namespace: gossip
 resources:
   - ../base
   - minio.yaml
-# The images in your registry. There are no published images. See docs/kubernetes/install.md for how to build and push them.
+# The images in your registry. There are no published images. See docs/operate/kubernetes/install.md for how to build and push them.
 images:
   - name: gossip
     newName: localhost/gossip

@@ -1,6 +1,6 @@
 // node e2e/kubernetes/access.ts: checks the permissions on the cluster that KUBECONFIG names, after deploy/try is
 // installed there. Also checks that its pods are restricted, that a second installation changes nothing, and that
-// nothing is left after it is removed as docs/kubernetes/install.md says. The check removes the installation, so do not run it
+// nothing is left after it is removed as docs/operate/kubernetes/install.md says. The check removes the installation, so do not run it
 // where you need it.
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -102,7 +102,7 @@ await check(
     const wrong = (await Promise.all(names.map((name) => ended(name, 1)))).flatMap(notComplete);
     const kinds = ['host', 'minio', 'operator', 'page', 'runner', 'worker'];
     wrong.push(...kinds.filter((kind) => !seen.has(kind)).map((kind) => `no ${kind} was seen`));
-    const listed = documented('docs/kubernetes/install.md', 'Machines without a registry').trim();
+    const listed = documented('docs/operate/kubernetes/install.md', 'Machines without a registry').trim();
     if ([...images].sort().join('\n') !== listed)
       wrong.push(`images: ${[...images]}, not ${listed}`);
     return wrong;
@@ -147,7 +147,7 @@ await check(
 await check('nothing is left after the documented removal', async () => {
   const others = elsewhere();
   if (others.length > 0) return ['it would remove what is not ours:', ...others];
-  documented('docs/kubernetes/install.md', 'Removal');
+  documented('docs/operate/kubernetes/install.md', 'Removal');
   const ours = ['app.kubernetes.io/part-of=gossip', 'app.kubernetes.io/managed-by=gossip-operator'];
   const left = () =>
     ours.flatMap((label) =>

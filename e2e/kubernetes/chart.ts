@@ -1,6 +1,6 @@
 // node e2e/kubernetes/chart.ts: tests the Helm chart on the cluster that KUBECONFIG names. It takes over the
 // installation of deploy/try, is upgraded while a Simulation is played, plays in labeled namespaces, and leaves only
-// what docs/kubernetes/install.md names. The operator is removed at the end.
+// what docs/operate/kubernetes/install.md names. The operator is removed at the end.
 import { execFileSync } from 'node:child_process';
 import { helm } from '../../testing/helm.ts';
 import {

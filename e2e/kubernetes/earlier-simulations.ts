@@ -1,6 +1,6 @@
 // node e2e/kubernetes/earlier-simulations.ts: tests Simulations that existed before the operator of deploy/try, with
 // finalizers of another operator, on the cluster that KUBECONFIG names. They must not be played without permission, and
-// the commands of docs/kubernetes/install.md must allow to play and delete them.
+// the commands of docs/operate/kubernetes/install.md must allow to play and delete them.
 import { setTimeout as sleep } from 'node:timers/promises';
 import {
   apply,
@@ -60,7 +60,7 @@ await check(
   'the documented commands remove the finalizers, and the deletion completes',
   async () => {
     kubectl(['-n', NAMESPACE, 'delete', 'simulation', 'kept', '--wait=false']);
-    documented('docs/kubernetes/install.md', 'Finalizers that are left');
+    documented('docs/operate/kubernetes/install.md', 'Finalizers that are left');
     const wrong = kubectl(['get', 'simulations', '-A', '-o', 'jsonpath={..finalizers}']);
     await until('the deletion ends', PATIENCE, () => {
       const args = [

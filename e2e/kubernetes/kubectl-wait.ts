@@ -1,4 +1,4 @@
-// node e2e/kubernetes/kubectl-wait.ts: checks that the `kubectl wait` commands of docs/kubernetes/use.md return for each
+// node e2e/kubernetes/kubectl-wait.ts: checks that the `kubectl wait` commands of docs/operate/kubernetes/use.md return for each
 // final state of a Simulation, on the cluster that KUBECONFIG names.
 import { execFile } from 'node:child_process';
 import { setTimeout as sleep } from 'node:timers/promises';

@@ -26,7 +26,7 @@ import { check, exitCode } from '../../testing/report.ts';
 const runs = Number(process.argv[2] ?? 0);
 const KARATE = 'examples/karate.yaml';
 const club = { name: 'karate' };
-const DOCS = readFileSync('docs/kubernetes/operate.md', 'utf8');
+const DOCS = readFileSync('docs/operate/kubernetes/operate.md', 'utf8');
 /** Time limit of a sweep, in seconds. */
 const PLAYED = 1200;
 const INTERVAL = 5;

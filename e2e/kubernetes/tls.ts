@@ -37,7 +37,7 @@ import { check, exitCode } from '../../testing/report.ts';
 import type { Answered, Attempts } from './tls/stranger.ts';
 
 const KARATE = 'examples/karate.yaml';
-const DOCS = 'docs/kubernetes/operate.md';
+const DOCS = 'docs/operate/kubernetes/operate.md';
 /** Credentials of the Simulation that the documentation inspects. */
 const NAME = 'villages';
 const DRIVE = ['Describe', 'Configure', 'Stop'].map((name) => `/gossip.v1.HostService/${name}`);

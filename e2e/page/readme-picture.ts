@@ -1,4 +1,4 @@
-// node e2e/page/readme-picture.ts: films two runs in time on the page, and writes docs/time.gif. Needs Chromium.
+// node e2e/page/readme-picture.ts: films two runs in time on the page, and writes docs/images/time.gif. Needs Chromium.
 /// <reference path="../../src/simulation/pictures/gifenc.d.ts" />
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -32,7 +32,7 @@ try {
   const frames: Frame[] = [];
   for (let frame = 0; frame < FRAMES; frame++)
     frames.push(await frameAt(page, (0.75 * length * frame) / (FRAMES - 1)));
-  writeFileSync('docs/time.gif', encode(frames));
+  writeFileSync('docs/images/time.gif', encode(frames));
 } finally {
   await browser.close();
   await served.stop();

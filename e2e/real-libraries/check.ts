@@ -1,5 +1,5 @@
 // node e2e/real-libraries/check.ts: plays what was measured of real libraries. Fails if a number misses its tolerance, or
-// if docs/real-libraries.md has other numbers. With --update, writes that page.
+// if docs/appendix/real-libraries.md has other numbers. With --update, writes that page.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { compareGossipsub } from './gossipsub.ts';
@@ -9,7 +9,7 @@ import { compareLifeguard } from './lifeguard.ts';
 import { compareSwim } from './swim.ts';
 import { compareTcp } from './tcp.ts';
 
-const PAGE = 'docs/real-libraries.md';
+const PAGE = 'docs/appendix/real-libraries.md';
 const COMMAND = 'node e2e/real-libraries/check.ts';
 
 const sections = [
@@ -23,7 +23,7 @@ const sections = [
 ];
 const page = `# How close to the real libraries
 
-The [timed protocols](protocols.md#timed-protocols) are written from specifications and from the sources of libraries. Nothing in
+The [timed protocols](../reference/plugin-api.md#timed-protocols) are written from specifications and from the sources of libraries. Nothing in
 them is fitted to the numbers below. \`${COMMAND}\` plays all cases in about ten minutes, and fails if they miss
 their tolerances. With \`--update\`, it writes this page.
 

@@ -114,7 +114,7 @@ The library delivered every item to every live node. ${least === 1 ? 'So does Go
 
 The unmodified library ran under virtual time on a random graph of 100 nodes with 20 neighbors each: one topic, ids of 20 bytes,
 no signatures, no scoring. Meshes formed for 90 s. Then random live nodes published 20 items of 200 bytes, 3 s apart, and the run
-ended 10 s after the last interval. [\`e2e/real-libraries\`](../e2e/real-libraries) has the numbers and the graph.
+ended 10 s after the last interval. [\`e2e/real-libraries\`](../../e2e/real-libraries) has the numbers and the graph.
 
 Gossip plays each case ${RUNS} times through \`gossip run\`, on the same graph with the same latencies. The sources, the silent
 nodes, and which end of a connection dialed are drawn anew for each run. The library's mean is that of three runs, so a part of

@@ -1,4 +1,4 @@
-# Can a dead node be noticed in 3 s instead of 15, and how many false alarms does that cost? docs/membership-questions.md has the answer.
+# Can a dead node be noticed in 3 s instead of 15, and how many false alarms does that cost? docs/appendix/membership-questions.md has the answer.
 # Each candidate needs over 4,000 node-hours to show a rate below 0.001, so this takes about 6 minutes of CPU.
 nodes: 16
 protocol: swim

@@ -1,4 +1,4 @@
-# Which retransmit multiplier reaches everybody? docs/membership-questions.md has the answer.
+# Which retransmit multiplier reaches everybody? docs/appendix/membership-questions.md has the answer.
 # Without push-pull, what is delivered is what gossip alone achieves.
 nodes: [4, 9, 32]
 protocol: swim

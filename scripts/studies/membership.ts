@@ -12,7 +12,7 @@ import { answerFigures } from '../../src/analysis/report/figures.ts';
 import type { Answered } from './figure.ts';
 
 /** The page. What stands between the comments NAME and /NAME is written by `withAnswer`. */
-export const QUESTIONS_PAGE = 'docs/membership-questions.md';
+export const QUESTIONS_PAGE = 'docs/appendix/membership-questions.md';
 
 interface Answer {
   readonly sentences: readonly string[];

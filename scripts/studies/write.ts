@@ -15,7 +15,7 @@ import { ANSWERS, QUESTIONS_PAGE, withAnswer } from './membership.ts';
 import { pageOf } from './page.ts';
 
 const STUDIES = 'examples/studies';
-const PAGES = 'docs/studies';
+const PAGES = 'docs/appendix/studies';
 const CLAIMS = 'scripts/studies/published.json';
 /** Bytes of a comparison as JSON. */
 const LARGEST = 2 ** 28;

@@ -1,4 +1,4 @@
-# Rights for users who run Simulations. Bind this Role to them, as docs/kubernetes/use.md describes. Note that anyone who can
+# Rights for users who run Simulations. Bind this Role to them, as docs/operate/kubernetes/use.md describes. Note that anyone who can
 # create pods can also use the Secrets of the namespace, including the storage's.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role

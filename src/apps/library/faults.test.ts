@@ -1,4 +1,4 @@
-/** The meaning of each field of `faults` and `until`, as docs/faults.md describes it. */
+/** The meaning of each field of `faults` and `until`, as docs/concepts/faults.md describes it. */
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { type SimulateOptions, simulate } from './index.ts';

@@ -12,7 +12,7 @@ export function exposed(scrape: string): Map<string, Set<string>> {
 }
 
 /**
- * Returns the documented metrics of a program by name, with their labels, from docs/kubernetes/operate.md. Programs are operator,
+ * Returns the documented metrics of a program by name, with their labels, from docs/operate/kubernetes/operate.md. Programs are operator,
  * page, runner, host and published node.
  */
 export function documented(markdown: string, program: string): Map<string, Set<string>> {

@@ -1,4 +1,4 @@
-/** Small runs whose numbers follow by hand from the rules in docs/time.md. */
+/** Small runs whose numbers follow by hand from the rules in docs/concepts/time.md. */
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GossipError } from '../../base/errors/index.ts';

@@ -1,6 +1,6 @@
 import { shellWord, wordsOf } from '../../base/errors/index.ts';
 
-/** The formats of graph files. docs/files.md describes them. */
+/** The formats of graph files. docs/guides/graph-files.md describes them. */
 export const INPUT_FORMATS = [
   ...['edgelist', 'bipartite', 'adjlist', 'matrix', 'edge-index', 'metis', 'dimacs', 'sif'],
   ...['mtx', 'pajek', 'gml', 'graphml', 'gexf', 'json', 'dot'],

@@ -21,8 +21,8 @@ test('gives every family an example, a summary and descriptions', () => {
   }
 });
 
-test('lists every family and its summary in docs/graphs.md', () => {
-  const text = readFileSync(new URL('../../../docs/graphs.md', import.meta.url), 'utf8');
+test('lists every family and its summary in docs/guides/graphs.md', () => {
+  const text = readFileSync(new URL('../../../docs/guides/graphs.md', import.meta.url), 'utf8');
   for (const [name, { summary }] of Object.entries(FAMILIES))
     assert.ok(text.includes(`| \`${name}\` | ${summary} |`), name);
 });

@@ -1,4 +1,4 @@
-/** Slow nodes, repeated pauses and joins, in small runs whose numbers follow by hand from docs/faults.md. */
+/** Slow nodes, repeated pauses and joins, in small runs whose numbers follow by hand from docs/concepts/faults.md. */
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { broadcastOf, exchangesOf, playTraced } from '../../engine/events/run.fixture.ts';

@@ -4,7 +4,7 @@ import * as assert from 'uvu/assert';
 import { COMMON_OUTCOMES, OUTCOMES, OUTCOMES_IN_TIME } from './outcomes.ts';
 import { outcomesOf } from './record-of.ts';
 
-const DOCS = new URL('../../../docs/statistics.md', import.meta.url);
+const DOCS = new URL('../../../docs/concepts/statistics.md', import.meta.url);
 const TABLES = { outcome: OUTCOMES, 'outcome in time': OUTCOMES_IN_TIME };
 const SUMMARIES = {
   mean: 'mean',
@@ -26,7 +26,7 @@ function markdownTable(title: keyof typeof TABLES): string {
   return [first, `${'|---'.repeat(head.length)}|\n`, ...rest].join('');
 }
 
-test('docs/statistics.md has the tables of outcomes; npm run generate writes them', () => {
+test('docs/concepts/statistics.md has the tables of outcomes; npm run generate writes them', () => {
   for (const title of Object.keys(TABLES)) {
     const table = new RegExp(`^\\| ${title} \\|.*\\n(\\|.*\\n)*`, 'm');
     if (process.argv.includes('--update')) {

@@ -5,11 +5,11 @@ import { documented, exposed } from '../../../cluster/telemetry/exposed.fixture.
 import { scrapes } from './endpoints.fixture.ts';
 
 const DOCS = readFileSync(
-  new URL('../../../../docs/kubernetes/operate.md', import.meta.url),
+  new URL('../../../../docs/operate/kubernetes/operate.md', import.meta.url),
   'utf8',
 );
 
-test('docs/kubernetes/operate.md lists exactly our metrics, with their labels', async () => {
+test('docs/operate/kubernetes/operate.md lists exactly our metrics, with their labels', async () => {
   for (const [program, scrape] of Object.entries(await scrapes())) {
     const own = [...exposed(scrape)].filter(([name]) => name.startsWith('gossip_'));
     assert.equal(

@@ -1,4 +1,4 @@
-/** Runs whose nodes are cut off for good, as docs/faults.md describes them. */
+/** Runs whose nodes are cut off for good, as docs/concepts/faults.md describes them. */
 import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';

@@ -162,7 +162,7 @@ export async function templateOf(
   const source = operator ?? runner;
   if (source === undefined) {
     throw inputError(
-      `cannot find the gossip image to download the results with: there is neither a Job in ${namespace} nor a Deployment of the operator that you may list; read them from the storage with gossip results export (docs/kubernetes/use.md)`,
+      `cannot find the gossip image to download the results with: there is neither a Job in ${namespace} nor a Deployment of the operator that you may list; read them from the storage with gossip results export (docs/operate/kubernetes/use.md)`,
     );
   }
   const { storageSecret } = runner ?? source;

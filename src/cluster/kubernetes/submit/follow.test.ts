@@ -131,7 +131,7 @@ test('warns if no operator processes a Simulation, and then fails with advice', 
       assert.match(said.join(), /no operator has processed it yet; .*the namespace n /);
       assert.match(
         message,
-        /^no operator has processed path-default; .*docs\/kubernetes\/install\.md/,
+        /^no operator has processed path-default; .*docs\/operate\/kubernetes\/install\.md/,
       );
     },
     { told: 1, longest: 50 },

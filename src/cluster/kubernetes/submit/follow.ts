@@ -121,7 +121,7 @@ function noOperator(name: string, cluster: Cluster, namespace: string): Error {
 }
 
 function remedy(namespace: string): string {
-  return `check that one is installed and runs Simulations of the namespace ${namespace} (see "Several namespaces" in docs/kubernetes/install.md)`;
+  return `check that one is installed and runs Simulations of the namespace ${namespace} (see "Several namespaces" in docs/operate/kubernetes/install.md)`;
 }
 
 /** Number of reports until all hosts are ready. */

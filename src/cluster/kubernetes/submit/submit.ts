@@ -185,7 +185,7 @@ async function simulationsIn({ cluster, namespace, signal }: SubmitOptions) {
   } catch (error) {
     if (!(error instanceof KubernetesError) || error.status !== 404) throw error;
     throw inputError(
-      `${cluster.server} does not support Simulations: install gossip in the cluster first (kubectl apply -k deploy/try; see docs/kubernetes/install.md)`,
+      `${cluster.server} does not support Simulations: install gossip in the cluster first (kubectl apply -k deploy/try; see docs/operate/kubernetes/install.md)`,
       { cause: error },
     );
   }
