@@ -1,25 +1,7 @@
 /** `gossip strategies` and `gossip protocols`, which list what can be named and check a custom file. */
 import { Command } from 'commander';
 import { CHECK_LIMIT } from '../../base/plugins/index.ts';
-import { amountText, durationText } from '../../base/schema/units.ts';
-import type { LoadedProtocol } from '../../model/protocols/index.ts';
-import type { Protocol } from '../../model/protocols/protocol.ts';
-import { writtenValue } from '../../model/protocols/timed-parameters.ts';
-import {
-  isMembership,
-  isTimedProtocol,
-  type TimedDefaults,
-  type TimedParameter,
-  type TimedProtocol,
-} from '../../model/protocols/timed-protocol.ts';
-import { describeStrategy, type ParameterSchema } from '../../model/strategies/index.ts';
-import { defaultsOf } from '../../simulation/plan/model/workload-of.ts';
-import {
-  checkProtocolFile,
-  checkStrategyFile,
-  openProtocols,
-  openStrategies,
-} from '../../simulation/plugins/index.ts';
+import { checkProtocolFile, checkStrategyFile } from '../../simulation/plugins/index.ts';
 import {
   type CodeFlags,
   codeFolders,
@@ -27,6 +9,14 @@ import {
   STRATEGIES_FLAG,
 } from './flags/code-folders.ts';
 import { createChoiceOption, formatExamples } from './flags/flags.ts';
+import {
+  describeFeatures,
+  describeSettings,
+  describeStrategyParameter,
+  listProtocols,
+  listStrategies,
+  type ProtocolRow,
+} from './plugins/catalog.ts';
 import { boxedTable, wrap } from './terminal/table.ts';
 
 /** What differs between the commands. A Row is an entry of the list, as it is printed in JSON. */
@@ -34,7 +24,7 @@ interface PluginCommand<Row> {
   readonly name: string;
   readonly help: Readonly<Record<'command' | 'list' | 'check' | 'file' | 'exampleFile', string>>;
   readonly folderFlag: readonly [flags: string, description: string];
-  list(flags: CodeFlags): Promise<Row>[];
+  list(flags: CodeFlags): Promise<Row[]>;
   readonly tables: readonly {
     /** The width of each column in characters, by its heading. */
     readonly columns: Readonly<Record<string, number>>;
@@ -60,13 +50,7 @@ export function strategiesCommand(done: (code: number) => void): Command {
       exampleFile: 'strategies/low_degree.ts',
     },
     folderFlag: STRATEGIES_FLAG,
-    list(flags) {
-      const strategies = openStrategies(codeFolders(flags).strategies);
-      return strategies.names().map(async (name) => {
-        const { memory: _, ...row } = await describeStrategy(strategies, name);
-        return row;
-      });
-    },
+    list: (flags) => listStrategies(codeFolders(flags).strategies),
     tables: [
       {
         columns: {
@@ -79,7 +63,7 @@ export function strategiesCommand(done: (code: number) => void): Command {
           name,
           summary,
           knows,
-          Object.entries(parameters).map(describe).join('\n'),
+          Object.entries(parameters).map(describeStrategyParameter).join('\n'),
         ],
       },
     ],
@@ -89,23 +73,6 @@ export function strategiesCommand(done: (code: number) => void): Command {
       })),
   });
 }
-
-function describe([name, schema]: [string, ParameterSchema]): string {
-  if (schema.type === 'string') return `${name} ${schema.enum.join('|')} (${schema.default})`;
-  const low =
-    schema.exclusiveMinimum !== undefined ? `> ${schema.exclusiveMinimum}` : schema.minimum;
-  const bounds = schema.maximum === undefined ? low : `${low}..${schema.maximum}`;
-  return bounds === undefined
-    ? `${name} (${schema.default})`
-    : `${name} ${bounds} (${schema.default})`;
-}
-
-/** What a protocol can support, as on the command line. */
-const FEATURES = {
-  synchronous: '--schedule synchronous',
-  fanOut: '--fan-out',
-  interest: '--interest',
-} as const;
 
 /** The characters in a line about a timed protocol. */
 const TIMED_WIDTH = 96;
@@ -122,28 +89,14 @@ export function protocolsCommand(done: (code: number) => void): Command {
       exampleFile: 'protocols/hear-twice.ts',
     },
     folderFlag: PROTOCOLS_FLAG,
-    list(flags) {
-      const protocols = openProtocols(codeFolders(flags).protocols);
-      return protocols.names().map(async (name): Promise<ProtocolRow> => {
-        const loaded = await protocols.load(name);
-        const { protocol } = loaded;
-        if (isTimedProtocol(protocol)) return timedRow(loaded, protocol);
-        const { summary, speakers, aggregates, keepsMean = false, supports } = protocol;
-        return { name, summary, speakers, aggregates, keepsMean, supports };
-      });
-    },
+    list: (flags) => listProtocols(codeFolders(flags).protocols),
     tables: [
       {
         columns: { protocol: 24, 'what it does': 50, computes: 20, supports: 26 },
-        cellsOf({ name, summary, aggregates, keepsMean, supports, timed }) {
-          if (timed) return null;
-          const computed = aggregates.map((aggregate) =>
-            aggregate === 'mean' && !keepsMean ? 'mean (about)' : aggregate,
-          );
-          const features = (['synchronous', 'fanOut', 'interest'] as const)
-            .filter((feature) => supports[feature])
-            .map((feature) => FEATURES[feature]);
-          return [name, summary, computed.join('\n'), features.join('\n')];
+        cellsOf(row) {
+          if (row.timed) return null;
+          const { computed, features } = describeFeatures(row);
+          return [row.name, row.summary, computed.join('\n'), features.join('\n')];
         },
       },
       {
@@ -173,100 +126,16 @@ export function protocolsCommand(done: (code: number) => void): Command {
   });
 }
 
-/** An entry of `gossip protocols`. A timed protocol has no speakers, and computes and supports nothing of exchanges. */
-interface ProtocolRow extends Pick<Protocol, 'summary' | 'aggregates' | 'keepsMean' | 'supports'> {
-  readonly name: string;
-  readonly speakers: Protocol['speakers'] | null;
-  /** Durations are in milliseconds. */
-  readonly timed?: Required<
-    Pick<TimedProtocol, 'parameters' | 'presets' | 'warmUp' | 'kinds' | 'counters'>
-  > & {
-    /** Only for a membership protocol: its views, and its defaults without a preset and with each. */
-    readonly membership?: {
-      readonly views: 'full' | 'partial';
-      readonly defaults: TimedDefaults;
-      readonly presetDefaults: Readonly<Record<string, TimedDefaults>>;
-    };
-  };
-}
-
-function timedRow(loaded: LoadedProtocol, protocol: TimedProtocol): ProtocolRow {
-  const {
-    summary,
-    parameters = {},
-    presets = {},
-    warmUp = 0,
-    kinds = [],
-    counters = {},
-  } = protocol;
-  const defaults = (preset?: string) => defaultsOf(loaded, { preset, parameters: {} });
-  const membership = !isMembership(protocol)
-    ? undefined
-    : {
-        views: protocol.membership.views,
-        defaults: defaults(),
-        presetDefaults: Object.fromEntries(Object.keys(presets).map((one) => [one, defaults(one)])),
-      };
-  return {
-    ...{ name: loaded.name, summary, speakers: null, aggregates: [], keepsMean: false },
-    supports: { synchronous: false, fanOut: false, interest: false },
-    timed: { parameters, presets, warmUp, kinds, counters, membership },
-  };
-}
-
-/** Returns the description of a parameter, with the aliases that it does not mention itself. */
-function describeParameter({ description, aliases = [] }: TimedParameter): string {
-  const words = description.split(/\W+/);
-  const others = aliases.filter((alias) => !words.includes(alias));
-  return others.length === 0 ? description : `${description}; also called ${others.join(', ')}`;
-}
-
-/** Returns a line for each parameter and each preset, with values as `--parameter` and the flags take them. */
+/** Returns a line for each parameter and each preset. */
 function timedLines(timed: NonNullable<ProtocolRow['timed']>): string[] {
-  const { parameters, presets, warmUp, membership } = timed;
-  const setting = (name: string, value: number | boolean) =>
-    `${name}=${writtenValue(parameters[name], value)}`;
-  const usual = defaultTexts(warmUp, membership?.defaults);
-  const pairs = [
-    ...Object.entries(parameters).map(([name, one]) => [
-      setting(name, one.default),
-      describeParameter(one),
-    ]),
-    ...Object.entries(presets).map(([preset, values]) => [
-      `--preset ${preset}`,
-      [
-        Object.entries(values)
-          .map(([name, value]) => setting(name, value!))
-          .join(' '),
-        ...defaultTexts(warmUp, membership?.presetDefaults[preset]).filter(
-          (one) => !usual.includes(one),
-        ),
-      ]
-        .filter(Boolean)
-        .join(', ') || 'the defaults',
-    ]),
-    ...(membership ? [['flags', usual.join(', ')]] : []),
-  ];
+  const { parameters, presets, flags } = describeSettings(timed);
+  const pairs = [...parameters, ...presets, ...(flags ? [['flags', flags]] : [])];
   const width = Math.max(...pairs.map(([left]) => left.length));
   return pairs.flatMap(([left, right]) =>
     wrap(right, TIMED_WIDTH - width - 4)
       .split('\n')
       .map((line, index) => `  ${(index === 0 ? left : '').padEnd(width)}  ${line}`),
   );
-}
-
-const timeText = (milliseconds: number) => durationText(milliseconds * 1000);
-
-function defaultTexts(warmUp: number, defaults?: TimedDefaults): string[] {
-  if (defaults === undefined) return [];
-  const { items, itemBytes, streamTimeout, afterFaults } = defaults as Required<TimedDefaults>;
-  return [
-    `--warm-up ${timeText(defaults.warmUp ?? warmUp)}`,
-    `--items ${items}`,
-    `--item-size ${amountText(itemBytes, 'size')}`,
-    `--stream-timeout ${timeText(streamTimeout)}`,
-    `a run lasts at least ${timeText(afterFaults)} after its last fault`,
-  ];
 }
 
 function createCommand<Row>(
@@ -287,7 +156,7 @@ function createCommand<Row>(
       createChoiceOption('--format <format>', 'output format', ['table', 'json']).default('table'),
     )
     .action(async (flags: CodeFlags & { readonly format: string }) => {
-      const rows = await Promise.all(list(flags));
+      const rows = await list(flags);
       if (flags.format === 'json') return console.log(JSON.stringify(rows, null, 2));
       for (const { columns, cellsOf, note } of tables) {
         const body = rows.map(cellsOf).filter((cells) => cells !== null);

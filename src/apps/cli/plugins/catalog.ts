@@ -1,0 +1,175 @@
+/** The available strategies and protocols, as `gossip strategies`, `gossip protocols` and the manual list them. */
+import { amountText, durationText } from '../../../base/schema/units.ts';
+import type { LoadedProtocol } from '../../../model/protocols/index.ts';
+import type { Protocol } from '../../../model/protocols/protocol.ts';
+import { writtenValue } from '../../../model/protocols/timed-parameters.ts';
+import {
+  isMembership,
+  isTimedProtocol,
+  type TimedDefaults,
+  type TimedParameter,
+  type TimedProtocol,
+} from '../../../model/protocols/timed-protocol.ts';
+import {
+  type DescribedStrategy,
+  describeStrategy,
+  type ParameterSchema,
+} from '../../../model/strategies/index.ts';
+import { defaultsOf } from '../../../simulation/plan/model/workload-of.ts';
+import { openProtocols, openStrategies } from '../../../simulation/plugins/index.ts';
+
+/** Returns the built-in algorithms and those of the custom strategies in these folders. */
+export function listStrategies(
+  folders: readonly string[],
+): Promise<Omit<DescribedStrategy, 'memory'>[]> {
+  const strategies = openStrategies(folders);
+  return Promise.all(
+    strategies.names().map(async (name) => {
+      const { memory: _, ...row } = await describeStrategy(strategies, name);
+      return row;
+    }),
+  );
+}
+
+/** Returns a parameter of a strategy with its bounds and its default: "factor > 0 (1.5)". */
+export function describeStrategyParameter([name, schema]: [string, ParameterSchema]): string {
+  if (schema.type === 'string') return `${name} ${schema.enum.join('|')} (${schema.default})`;
+  const low =
+    schema.exclusiveMinimum !== undefined ? `> ${schema.exclusiveMinimum}` : schema.minimum;
+  const bounds = schema.maximum === undefined ? low : `${low}..${schema.maximum}`;
+  return bounds === undefined
+    ? `${name} (${schema.default})`
+    : `${name} ${bounds} (${schema.default})`;
+}
+
+/** What a protocol can support, as on the command line. */
+const FEATURES = {
+  synchronous: '--schedule synchronous',
+  fanOut: '--fan-out',
+  interest: '--interest',
+} as const;
+
+/** Returns the built-in protocols and the custom ones in these folders. */
+export function listProtocols(folders: readonly string[]): Promise<ProtocolRow[]> {
+  const protocols = openProtocols(folders);
+  return Promise.all(
+    protocols.names().map(async (name): Promise<ProtocolRow> => {
+      const loaded = await protocols.load(name);
+      const { protocol } = loaded;
+      if (isTimedProtocol(protocol)) return timedRow(loaded, protocol);
+      const { summary, speakers, aggregates, keepsMean = false, supports } = protocol;
+      return { name, summary, speakers, aggregates, keepsMean, supports };
+    }),
+  );
+}
+
+/** Returns the aggregates that an exchange protocol computes, and the flags that it supports. */
+export function describeFeatures({ aggregates, keepsMean, supports }: ProtocolRow): {
+  computed: string[];
+  features: string[];
+} {
+  return {
+    computed: aggregates.map((aggregate) =>
+      aggregate === 'mean' && !keepsMean ? 'mean (about)' : aggregate,
+    ),
+    features: (['synchronous', 'fanOut', 'interest'] as const)
+      .filter((feature) => supports[feature])
+      .map((feature) => FEATURES[feature]),
+  };
+}
+
+/** An entry of `gossip protocols`. A timed protocol has no speakers, and computes and supports nothing of exchanges. */
+export interface ProtocolRow
+  extends Pick<Protocol, 'summary' | 'aggregates' | 'keepsMean' | 'supports'> {
+  readonly name: string;
+  readonly speakers: Protocol['speakers'] | null;
+  /** Durations are in milliseconds. */
+  readonly timed?: Required<
+    Pick<TimedProtocol, 'parameters' | 'presets' | 'warmUp' | 'kinds' | 'counters'>
+  > & {
+    /** Only for a membership protocol: its views, and its defaults without a preset and with each. */
+    readonly membership?: {
+      readonly views: 'full' | 'partial';
+      readonly defaults: TimedDefaults;
+      readonly presetDefaults: Readonly<Record<string, TimedDefaults>>;
+    };
+  };
+}
+
+function timedRow(loaded: LoadedProtocol, protocol: TimedProtocol): ProtocolRow {
+  const {
+    summary,
+    parameters = {},
+    presets = {},
+    warmUp = 0,
+    kinds = [],
+    counters = {},
+  } = protocol;
+  const defaults = (preset?: string) => defaultsOf(loaded, { preset, parameters: {} });
+  const membership = !isMembership(protocol)
+    ? undefined
+    : {
+        views: protocol.membership.views,
+        defaults: defaults(),
+        presetDefaults: Object.fromEntries(Object.keys(presets).map((one) => [one, defaults(one)])),
+      };
+  return {
+    name: loaded.name,
+    summary,
+    speakers: null,
+    aggregates: [],
+    keepsMean: false,
+    supports: { synchronous: false, fanOut: false, interest: false },
+    timed: { parameters, presets, warmUp, kinds, counters, membership },
+  };
+}
+
+/** Returns the description of a parameter, with the aliases that it does not mention itself. */
+function describeParameter({ description, aliases = [] }: TimedParameter): string {
+  const words = description.split(/\W+/);
+  const others = aliases.filter((alias) => !words.includes(alias));
+  return others.length === 0 ? description : `${description}; also called ${others.join(', ')}`;
+}
+
+/** What can be set of a timed protocol, with values as `--parameter` and the flags take them. */
+export interface DescribedSettings {
+  readonly parameters: readonly (readonly [setting: string, meaning: string])[];
+  readonly presets: readonly (readonly [flag: string, values: string])[];
+  /** The defaults that a membership protocol gives to flags; empty for other protocols. */
+  readonly flags: string;
+}
+
+/** Describes the parameters, the presets and the defaults of a timed protocol. */
+export function describeSettings(timed: NonNullable<ProtocolRow['timed']>): DescribedSettings {
+  const { parameters, presets, warmUp, membership } = timed;
+  const setting = (name: string, value: number | boolean) =>
+    `${name}=${writtenValue(parameters[name], value)}`;
+  const defaults = defaultTexts(warmUp, membership?.defaults);
+  return {
+    parameters: Object.entries(parameters).map(([name, parameter]) => [
+      setting(name, parameter.default),
+      describeParameter(parameter),
+    ]),
+    presets: Object.entries(presets).map(([preset, values]) => {
+      const settings = Object.entries(values).map(([name, value]) => setting(name, value!));
+      const flags = defaultTexts(warmUp, membership?.presetDefaults[preset]);
+      const changes = [settings.join(' '), ...flags.filter((flag) => !defaults.includes(flag))];
+      return [`--preset ${preset}`, changes.filter(Boolean).join(', ') || 'the defaults'];
+    }),
+    flags: defaults.join(', '),
+  };
+}
+
+const timeText = (milliseconds: number) => durationText(milliseconds * 1000);
+
+function defaultTexts(warmUp: number, defaults?: TimedDefaults): string[] {
+  if (defaults === undefined) return [];
+  const { items, itemBytes, streamTimeout, afterFaults } = defaults as Required<TimedDefaults>;
+  return [
+    `--warm-up ${timeText(defaults.warmUp ?? warmUp)}`,
+    `--items ${items}`,
+    `--item-size ${amountText(itemBytes, 'size')}`,
+    `--stream-timeout ${timeText(streamTimeout)}`,
+    `a run lasts at least ${timeText(afterFaults)} after its last fault`,
+  ];
+}
