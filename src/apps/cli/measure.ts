@@ -1,4 +1,3 @@
-import { availableParallelism } from 'node:os';
 import { basename } from 'node:path';
 import { Command, Option } from 'commander';
 import { type TypedColumn, writeParquetRows } from '../../analysis/results/parquet.ts';
@@ -28,6 +27,7 @@ import {
 } from '../../simulation/plan/index.ts';
 import { guardedField, pythonFloat, writeWhole } from '../../simulation/storage/index.ts';
 import { createChoiceOption, formatExamples, integerFlag, listFlag } from './flags/flags.ts';
+import { createJobsOption } from './flags/jobs-flag.ts';
 import { MEASURES_FLAG, measureNames } from './flags/measure-names.ts';
 import { readingOptions } from './flags/reading-flags.ts';
 import { notice, printRead } from './terminal/print.ts';
@@ -94,7 +94,7 @@ export function measureCommand(): Command {
     )
     .option('--exact', 'compute exact values for graphs of any size')
     .option('--sample <k>', 'estimate distances and betweenness from k nodes', integerFlag(2, 1e9))
-    .option('--jobs <n>', 'number of worker threads', integerFlag(1, 1024), availableParallelism());
+    .addOption(createJobsOption());
   return readingOptions(command)
     .addHelpText(
       'after',

@@ -1,4 +1,3 @@
-import { availableParallelism } from 'node:os';
 import { Command } from 'commander';
 import {
   type Difference,
@@ -16,6 +15,7 @@ import type { GraphSource } from '../../graph/index.ts';
 import { readLines } from '../../simulation/plan/index.ts';
 import { type CodeFlags, PROTOCOLS_FLAG, STRATEGIES_FLAG } from './flags/code-folders.ts';
 import { formatExamples, integerFlag } from './flags/flags.ts';
+import { createJobsOption } from './flags/jobs-flag.ts';
 import { openNamedCode } from './flags/named-code.ts';
 import { readingOptions } from './flags/reading-flags.ts';
 import {
@@ -53,7 +53,7 @@ export function verifyCommand(done: (code: number) => void): Command {
     )
     .option(...STRATEGIES_FLAG)
     .option(...PROTOCOLS_FLAG)
-    .option('--jobs <n>', 'number of worker threads', integerFlag(1, 1024), availableParallelism());
+    .addOption(createJobsOption());
   return readingOptions(command)
     .addHelpText('after', formatExamples('gossip verify results --sample 100'))
     .action((where: string, paths: string[], flags: VerifyFlags) =>

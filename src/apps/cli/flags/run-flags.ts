@@ -1,10 +1,10 @@
-import { availableParallelism } from 'node:os';
 import type { Command } from 'commander';
 import { flagOf, inputError } from '../../../base/errors/index.ts';
 import { nameProblem, type Reading } from '../../../graph/formats/index.ts';
 import type { HistoryKind } from '../../../simulation/plan/index.ts';
 import { PROTOCOLS_FLAG, STRATEGIES_FLAG } from './code-folders.ts';
 import { createChoiceOption, integerFlag, listFlag, RESULTS_FLAG } from './flags.ts';
+import { createJobsOption } from './jobs-flag.ts';
 import { readingOptions } from './reading-flags.ts';
 import { SETTING_FLAGS, type SettingFlags, settingOptions } from './setting-flags.ts';
 
@@ -91,7 +91,7 @@ export function preparingOptions(command: Command): Command {
     .option(...PROTOCOLS_FLAG)
     .option('--exact', 'compute exact betweenness, even if it takes over 10 minutes')
     .option('--sample <k>', 'estimate betweenness from k nodes', integerFlag(1, 2 ** 32))
-    .option('--jobs <n>', 'number of worker threads', integerFlag(1, 1024), availableParallelism());
+    .addOption(createJobsOption());
 }
 
 /** Returns the given flags that define a simulation, as written on the command line ("--max-rounds"). */
