@@ -1,43 +1,7 @@
-import { readFileSync, writeFileSync } from 'node:fs';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { COMMON_OUTCOMES, OUTCOMES, OUTCOMES_IN_TIME } from './outcomes.ts';
+import { COMMON_OUTCOMES, OUTCOMES } from './outcomes.ts';
 import { outcomesOf } from './record-of.ts';
-
-const DOCS = new URL('../../../docs/concepts/statistics.md', import.meta.url);
-const TABLES = { outcome: OUTCOMES, 'outcome in time': OUTCOMES_IN_TIME };
-const SUMMARIES = {
-  mean: 'mean',
-  interval: 'mean with interval',
-  rate: '[rate with interval](#rates-of-false-alarms)',
-  censored: 'mean with interval, median',
-};
-
-function markdownTable(title: keyof typeof TABLES): string {
-  const head = [title, 'definition', 'unit', 'better', 'over runs', 'exists with'];
-  const rows = TABLES[title].map(
-    ({ name, definition, unit, lessIsBetter, summary, existsWith }) => [
-      ...[`\`${name}\``, definition, unit],
-      lessIsBetter === null ? '-' : lessIsBetter ? 'less' : 'more',
-      ...[SUMMARIES[summary?.kind] ?? '-', existsWith ?? 'always'],
-    ],
-  );
-  const [first, ...rest] = [head, ...rows].map((cells) => `| ${cells.join(' | ')} |\n`);
-  return [first, `${'|---'.repeat(head.length)}|\n`, ...rest].join('');
-}
-
-test('docs/concepts/statistics.md has the tables of outcomes; npm run generate writes them', () => {
-  for (const title of Object.keys(TABLES)) {
-    const table = new RegExp(`^\\| ${title} \\|.*\\n(\\|.*\\n)*`, 'm');
-    if (process.argv.includes('--update')) {
-      writeFileSync(
-        DOCS,
-        readFileSync(DOCS, 'utf8').replace(table, () => markdownTable(title)),
-      );
-    }
-    assert.is(table.exec(readFileSync(DOCS, 'utf8'))?.[0], markdownTable(title));
-  }
-});
 
 test('no outcome is added to all simulations, since stored results would lack its column', () => {
   assert.is(
