@@ -6,12 +6,15 @@ import { cutOffRuleOf, type EndFields } from './conditions.ts';
 export const USUAL_END = 'until all nodes agree';
 export const RUMOR_END = 'until no node spreads the rumor';
 
-/** Returns the different ends. The usual one goes without saying beside that of faults: without them, all nodes are up. */
-export function distinctEnds(ends: readonly string[]): string[] {
+/**
+ * Returns the different ends, without those that another one includes. The end with faults includes the default end: without
+ * faults, all nodes are up.
+ */
+function distinctEnds(ends: readonly string[]): string[] {
   const all = new Set(ends);
   if (ends.some((end) => /^until all nodes that are up agree(,|$)/.test(end)))
     all.delete(USUAL_END);
-  return [...all];
+  return [...all].filter((end) => !ends.some((other) => other.startsWith(`${end}, or`)));
 }
 
 /** Checks whether runs with this end stop when nodes agree, as a reader expects. */
@@ -30,7 +33,7 @@ export function endsText(ends: readonly string[]): string {
   if (all.length === 1) return all[0];
   return all.every((end) => end === USUAL_END || end === RUMOR_END)
     ? `${USUAL_END}, or ${RUMOR_END} if nodes can lose interest`
-    : `until a run ends, by the rule of its simulation: ${all.join('; ')}`;
+    : `${all.join('; or ')}, depending on the row`;
 }
 
 /** How many runs of a row there are, and how they ended. */

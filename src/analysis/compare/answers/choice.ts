@@ -138,7 +138,7 @@ function decide(choice: Choice, all: readonly (Alternative | Candidate)[], where
   const price =
     value === null
       ? 'at an unknown cost'
-      : `with ${all.length === 1 ? `${cost.label} of` : `${lowest} of those shown to:`} ${amount()}`;
+      : `with ${all.length === 1 ? `${cost.label} of` : `${lowest} among those shown to do so:`} ${amount()}`;
   const cheaper = all.slice(0, all.indexOf(chosen));
   const open = openOf(all);
   const lead = open.some((other) => other.cost.value === null)

@@ -155,7 +155,7 @@ export const ROUNDS_WORDING: Wording = {
       meanRounds === null
         ? shareText(runs - converged, runs, `runs of ${name} did not converge`)
         : estimates.rounds!.isAlike
-          ? `${name} took ${meanRounds} rounds in all ${runs} runs${includedClause([row])}`
+          ? `${name} took ${meanRounds} ${meanRounds === 1 ? 'round' : 'rounds'} in all ${runs} runs${includedClause([row])}`
           : `${name} takes ${formatValue(meanRounds, PLAIN, interval)} rounds${includedClause([row])}`;
     const share = row.reached ?? 1;
     const reach =

@@ -33,7 +33,7 @@ test('names the cheapest combination that meets the requirements, and nothing el
   const samples = [sample(3, around(10)), sample(1, around(30)), sample(2, around(15))];
   const comparison = compare(samples, { require: ['rounds <= 20'], minimize: 'messages' });
   assert.equal(conclusionsOf(comparison), [
-    'With 95 % confidence, fan-out 2 meets rounds<=20, with the lowest mean messages of those shown to: 60.00 (58.76 to 61.24).',
+    'With 95 % confidence, fan-out 2 meets rounds<=20, with the lowest mean messages among those shown to do so: 60.00 (58.76 to 61.24).',
     'All cheaper ones fail.',
   ]);
   const [table, ...more] = tablesOf(comparison);
@@ -125,7 +125,7 @@ test('chooses for each fault, and for all of them', () => {
   );
   assert.is(
     answer(samples, 'rounds<=20'),
-    'With 95 % confidence, fan-out 2 meets rounds<=20 in both values of loss, with the lowest mean messages of those shown to: 46.00 on average.\nAll cheaper ones fail.\nThe choice for each case alone: fan-out 1 with loss 0; fan-out 2 with loss 0.3.',
+    'With 95 % confidence, fan-out 2 meets rounds<=20 in both values of loss, with the lowest mean messages among those shown to do so: 46.00 on average.\nAll cheaper ones fail.\nThe choice for each case alone: fan-out 1 with loss 0; fan-out 2 with loss 0.3.',
   );
 });
 

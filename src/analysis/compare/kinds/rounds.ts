@@ -1,7 +1,7 @@
 import { ratioProbability } from '../../../base/statistics/index.ts';
 import { OUTCOME, OUTCOMES } from '../../../simulation/record/outcomes.ts';
 import { type Design, namedLevels } from '../distinguish/variables.ts';
-import { distinctEnds, USUAL_END } from '../ends.ts';
+import { endsText, USUAL_END } from '../ends.ts';
 import type { Kind } from './kind.ts';
 
 const SUMMARIZED = OUTCOMES.filter(({ summary }) => summary !== undefined);
@@ -41,12 +41,11 @@ export const ROUNDS: Kind = {
 
 function describeRuns({ placed }: Design): string[] {
   const fields = placed.map(({ sample }) => sample.conditions.fields);
-  const ends = distinctEnds(fields.map(({ end }) => end ?? USUAL_END));
-  const widest = ends.filter((end) => !ends.some((other) => other.startsWith(`${end}, or`)));
+  const ends = fields.map(({ end }) => end ?? USUAL_END);
   return [
     ...(fields.some((own) => 'seed of the start' in own)
       ? ['The start is drawn once per graph and seed, and is the same in all its runs.']
       : []),
-    `Runs last ${widest.join('; or ')}.`,
+    `Runs last ${endsText(ends)}.`,
   ];
 }

@@ -19,6 +19,16 @@ const tablesIn = (text: string) => text.split('\n\n').filter((part) => part.incl
 const CASES = [
   ['compare KARATE --algorithm default,default_memory', /same start values/, /^p: p-value/m],
   ['compare KARATE --until fixed=3', /^Runs last until the fixed end/m, /^rounds: mean/m],
+  [
+    'run KARATE --crash 0,0.15@2 --loss 0,0.1',
+    /^Runs last until all nodes that are up agree, or until no value can change\.$/m,
+    /^rounds: mean/m,
+  ],
+  [
+    'run KARATE --start source --sources 33 --fan-out 5',
+    /took 1 round in all 5 runs/,
+    /^rounds: mean/m,
+  ],
   ['compare KARATE --loss 0,0.2', /5 runs each; seed 1\./, /Student's t/],
   ['compare KARATE --fan-out 1,2 --require rounds<=9', /no rare runs/, /Bonferroni/],
   [`compare ${FLOOD} --partition 0.5@0s-60s`, /Times count only the nodes/, /^delivered: /m],

@@ -58,7 +58,7 @@ const SYNTAX: Readonly<Partial<Record<SettingName, readonly Flag[]>>> = {
   parameters: [
     [
       '--parameter <name=x,…>',
-      'parameter of a custom strategy or a broadcast protocol',
+      'parameter of a custom strategy, or of a broadcast or membership protocol',
       parameterFlag,
     ],
   ],
