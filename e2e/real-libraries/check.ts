@@ -23,8 +23,8 @@ const sections = [
 ];
 const page = `# How close to the real libraries
 
-The [timed protocols](../reference/plugin-api.md#timed-protocols) are written from specifications and from the sources of libraries. Nothing in
-them is fitted to the numbers below. \`${COMMAND}\` plays all cases in about ten minutes, and fails if they miss
+The [timed protocols](../reference/protocols.md#timed-protocols) are written from specifications and from the sources of libraries. Nothing in
+them is fitted to the numbers below. \`${COMMAND}\` runs all cases in about ten minutes, and fails if they miss
 their tolerances. With \`--update\`, it writes this page.
 
 ${sections.map(({ text }) => text).join('\n')}`;

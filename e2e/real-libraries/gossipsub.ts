@@ -108,16 +108,16 @@ The differences to go-libp2p-pubsub 0.19.0, over the ${repeated.length} cases th
 
 ${table(['outcome', 'median difference', 'largest difference', 'tolerance'], summary)}
 
-The library delivered every item to every live node. ${least === 1 ? 'So does Gossip' : `In the worst case here, Gossip misses ${(100 * (1 - least)).toPrecision(1)} %`}.
+The library delivered every item to every surviving node. ${least === 1 ? 'So does Gossip' : `In the worst case here, Gossip misses ${(100 * (1 - least)).toPrecision(1)} %`}.
 
 ### Method
 
 The unmodified library ran under virtual time on a random graph of 100 nodes with 20 neighbors each: one topic, ids of 20 bytes,
-no signatures, no scoring. Meshes formed for 90 s. Then random live nodes published 20 items of 200 bytes, 3 s apart, and the run
+no signatures, no scoring. Meshes formed for 90 s. Then random surviving nodes published 20 items of 200 bytes, 3 s apart, and the run
 ended 10 s after the last interval. [\`e2e/real-libraries\`](../../e2e/real-libraries) has the numbers and the graph.
 
-Gossip plays each case ${RUNS} times through \`gossip run\`, on the same graph with the same latencies. The sources, the silent
-nodes, and which end of a connection dialed are drawn anew for each run. The library's mean is that of three runs, so a part of
+Gossip simulates each case ${RUNS} times through \`gossip run\`, on the same graph with the same latencies. The sources, the silent
+nodes, and which end of a connection dialed are drawn again for each run. The library's mean is that of three runs, so a part of
 each difference is its chance.
 
 | in the tables | meaning |

@@ -80,7 +80,7 @@ function overlay(judge: Judge): string {
   return `### The overlay of 10,000 nodes
 
 Leitão, Pereira and Rodrigues ("HyParView" and "Epidemic Broadcast Trees", both 2007) simulate 10,000 nodes with active views of 5
-and passive views of 30. Gossip plays one run of 5 items from one sender, with the default parameters and warm-up, and gives its
+and passive views of 30. Gossip simulates one run of 5 items from one sender, with the default parameters and warm-up, and gives its
 \`--overlay\` to \`gossip measure\`. Its clustering is the measure \`transitivity\`.
 
 ${table(['', 'the papers', 'Gossip', 'must be'], rows)}
@@ -122,7 +122,7 @@ ${table(['settings', '`delivered`', '`largest_part` at the end'], [first, ...oth
 
 So this number says how long the repair takes, compared with the time over which items are published. The paper counts cycles instead.
 Here a crashed node is silent: a survivor that gets no item finds its dead neighbors only by its shuffles, one each minute, and the
-repair takes some minutes. The nodes that are missing at the end are in [islands](../reference/plugin-api.md#hyparview).`;
+repair takes some minutes. The nodes that are missing at the end are in [islands](../guides/failure-detection.md#hyparview).`;
 }
 
 function iroh(judge: Judge): string {

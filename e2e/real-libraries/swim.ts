@@ -160,7 +160,7 @@ so the check allows ${MOST_MISSES} misses. ${missed.length === 0 ? 'There is non
 
 The unmodified library ran under virtual time, on a network that delivers after exactly one latency and loses each datagram with the
 same probability. Clusters were fully joined and quiet. Names have 9 bytes, and metadata 8. Bytes are payload, without headers.
-[\`e2e/real-libraries\`](../../e2e/real-libraries) has the numbers. Gossip plays each case through [\`simulate\`](../reference/library.md) with the
+[\`e2e/real-libraries\`](../../e2e/real-libraries) has the numbers. Gossip simulates each case through [\`simulate\`](../reference/library.md) with the
 seed 1, and with \`reconnectInterval=0\`, since memberlist ran without Serf.
 
 | scenario | what happens | the library | Gossip |
@@ -198,7 +198,7 @@ ${tableOf(verdicts, 'update')}
 ### A steady cluster
 
 Traffic is for each node and second, and false alarms are for each node and hour. With reliable streams and the TCP fallback, a
-probe of a live node cannot fail. So the zeros in those rows are a property of that network.
+probe of a running node cannot fail. So the zeros in those rows are a property of that network.
 
 ${tableOf(verdicts, 'steady')}
 
