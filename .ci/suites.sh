@@ -17,6 +17,7 @@ suite_lint() {
   check 'workflows' workflows_are_valid
   check 'every test file runs its tests' every_test_runs
   tests 'suites and their paths' node scripts/suites.test.ts
+  tests 'commands in the docs, and pointers to the docs' node scripts/docs.test.ts
 }
 
 suite released 'plain all' 1 '' 'exports, flags, routes and protocols of released commits still exist'
@@ -130,7 +131,7 @@ suite_page() {
 
 suite docs all 4 python 'every command in the README and in docs/ prints what they show'
 suite_docs() {
-  check 'every command in the README and in docs/' node e2e/readme.ts README.md $(git ls-files "docs/*.md" ":!docs/appendix")
+  check 'every command in the README and in docs/' node e2e/readme.ts
   check 'docs/appendix/studies/karate.md has the current output' node scripts/studies/write.ts --check karate
 }
 
@@ -183,7 +184,8 @@ every_test_runs() {
 generated_is_fresh() {
   # Uses another folder, because other checks import the code in src/base/gen at the same time.
   buf generate --output "$work/generated" && node scripts/kernel.ts "$work/generated/src/base/gen" &&
-    diff -r "$work/generated/src/base/gen" src/base/gen && node scripts/options.ts --check
+    diff -r "$work/generated/src/base/gen" src/base/gen && node scripts/options.ts --check &&
+    node scripts/reference/write.ts --check
 }
 
 workflows_are_valid() {

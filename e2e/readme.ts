@@ -1,7 +1,15 @@
-// node e2e/readme.ts FILE…: runs every `sh` block of Markdown files in a copy of the checkout. If a `text` block
-// follows, compares it with the output. With --update, writes the output into the files instead.
+// node e2e/readme.ts [FILE…]: runs every `sh` block of Markdown files in a copy of the checkout, by default of the README and
+// the manual. If a `text` block follows, compares it with the output. With --update, writes the output into the files instead.
 import { spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  globSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 
@@ -10,7 +18,13 @@ const BLOCKS = /(```sh\n([\s\S]*?)```)(?:(\n+```text\n)([\s\S]*?)```)?/g;
 const INSTALLS = /npm (ci|cit)\b/;
 
 const update = process.argv.includes('--update');
-const files = process.argv.slice(2).filter((argument) => argument !== '--update');
+const named = process.argv.slice(2).filter((argument) => argument !== '--update');
+// The studies of the appendix take minutes each. scripts/studies/write.ts runs them.
+const manual = globSync('docs/**/*.md').filter((file) => !file.startsWith('docs/appendix/'));
+const files =
+  named.length > 0
+    ? named
+    : ['README.md', ...manual].filter((file) => readFileSync(file, 'utf8').includes('```sh\n'));
 let failures = 0;
 for (const file of files) {
   const folder = mkdtempSync(join(tmpdir(), 'gossip-readme-'));

@@ -19,7 +19,11 @@ function run(...lines) {
 
 test('a change calls for the suites of all rows that its files begin with', () => {
   assert.equal(suitesFor(['src/apps/page/web/app.tsx']), ['deno', 'page']);
-  assert.equal(suitesFor(['docs/reference/library.md', 'Dockerfile']), ['docs', 'kubernetes', 'package']);
+  assert.equal(suitesFor(['docs/reference/library.md', 'Dockerfile']), [
+    'docs',
+    'kubernetes',
+    'package',
+  ]);
   assert.equal(suitesFor(['CHANGELOG.md']), []);
   assert.equal(suitesFor(['docs/guides/web-ui.md', 'package-lock.json']), ['all']);
 });

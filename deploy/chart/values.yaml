@@ -23,7 +23,7 @@ storage:
   addressingStyle: ""
   # The PEM certificate of your own certificate authority: --set-file storage.ca=ca.pem
   ca: ""
-  # The name of your own Secret, instead of the values from endpoint to ca. Its keys are the variables of docs/reference/results.md,
+  # The name of your own Secret, instead of the values from endpoint to ca. Its keys are the variables of docs/operate/storage.md,
   # MINIO_… or AWS_…. It must exist in each namespace with Simulations. Restart the page yourself when you change it.
   existingSecret: ""
 

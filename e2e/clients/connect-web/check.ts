@@ -1,7 +1,7 @@
 // node e2e/clients/connect-web/check.ts [COMMAND…]: pages in a headless Chromium read the values and rounds of a
 // `gossip node` with a token, started by COMMAND (default: node bin/gossip.js), while a runner drives it. They must see the
 // same as in memory. A page without the token must see the refusal, and a page of an origin that is not allowed nothing.
-// It also runs the example of docs/operate/hosts.md, and has the pages watch a live run. Needs Chromium on PATH.
+// It also runs the example of docs/reference/grpc.md, and has the pages watch a live run. Needs Chromium on PATH.
 import * as assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -125,7 +125,7 @@ try {
   assert.deepEqual(granted.said[0], { call: 'Values', nodes: played[ROUNDS] });
   console.log(`a website reads the host only with the user's permission: ${denied.errors[0]}`);
 
-  const [, code] = /```js\n(.*?)```/s.exec(readFileSync('docs/operate/hosts.md', 'utf8'))!;
+  const [, code] = /```js\n(.*?)```/s.exec(readFileSync('docs/reference/grpc.md', 'utf8'))!;
   example = code.replace('localhost:50051', address);
   const reader = await openPage(browser, documented.origin, {});
   await reader.until((said) => said.length > 0);

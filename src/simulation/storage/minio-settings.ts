@@ -71,7 +71,7 @@ const schema = z.object({
 });
 
 /**
- * Reads the variables that docs/reference/results.md lists. Those of Amazon's tools count only if the credentials are theirs: a shell
+ * Reads the variables that docs/operate/storage.md lists. Those of Amazon's tools count only if the credentials are theirs: a shell
  * often has them for another server, whose token or region would break ours.
  *
  * @param what needs the variables; messages start with it
