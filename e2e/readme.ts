@@ -16,6 +16,8 @@ import { join, resolve } from 'node:path';
 const BLOCKS = /(```sh\n([\s\S]*?)```)(?:(\n+```text\n)([\s\S]*?)```)?/g;
 /** What a machine that has a checkout has done already. */
 const INSTALLS = /npm (ci|cit)\b/;
+/** A block that fails must not leave the servers running that it started in the background. */
+const STOP_SERVERS = `trap '[ $? = 0 ] || jobs -p | xargs -r kill' EXIT`;
 
 const update = process.argv.includes('--update');
 const named = process.argv.slice(2).filter((argument) => argument !== '--update');
@@ -55,7 +57,7 @@ function run(folder: string, file: string, commands: string, expected?: string):
   const lines = commands.split('\n').filter((line) => !INSTALLS.test(line));
   const { status, stdout, stderr } = spawnSync(
     'bash',
-    ['-euo', 'pipefail', '-c', lines.join('\n')],
+    ['-euo', 'pipefail', '-c', [STOP_SERVERS, ...lines].join('\n')],
     {
       cwd: folder,
       encoding: 'utf8',

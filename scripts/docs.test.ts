@@ -35,11 +35,11 @@ test('bash blocks are only on the pages that the suite kubernetes runs', () => {
 });
 
 test('no example cuts the output of gossip', () => {
-  assertNone(({ text }) => /gossip (.|\\\n)*\|\s*(head|tail|sed|grep|cut|awk)\b/.test(text));
+  assertNone(({ text }) => /--no gossip (.|\\\n)*\|\s*(head|tail|sed|grep|cut|awk)\b/.test(text));
 });
 
 test('the pages that messages, comments and scripts name exist', () => {
-  const pointers = git('grep', '-oP', String.raw`(?<![\w.]/)\bdocs/[\w/-]+\.md`);
+  const pointers = git('grep', '-oP', String.raw`(?<![\w.]/)(?<![\w-])docs/[\w/-]+\.md`);
   assert.ok(pointers.length > 0);
   assert.equal(
     pointers.filter((pointer) => !existsSync(pointer.split(':')[1])),

@@ -102,7 +102,10 @@ await check(
     const wrong = (await Promise.all(names.map((name) => ended(name, 1)))).flatMap(notComplete);
     const kinds = ['host', 'minio', 'operator', 'page', 'runner', 'worker'];
     wrong.push(...kinds.filter((kind) => !seen.has(kind)).map((kind) => `no ${kind} was seen`));
-    const listed = documented('docs/operate/kubernetes/install.md', 'Machines without a registry').trim();
+    const listed = documented(
+      'docs/operate/kubernetes/install.md',
+      'Machines without a registry',
+    ).trim();
     if ([...images].sort().join('\n') !== listed)
       wrong.push(`images: ${[...images]}, not ${listed}`);
     return wrong;
