@@ -175,7 +175,7 @@ test('the caption names each rule for the end', () =>
     },
     async (folder) => {
       const text = await printed('run', folder, '--results', join(folder, 'results'));
-      assert.match(text, 'until the fixed end after round 3; until 50 % of the nodes hold');
+      assert.match(text, 'until the fixed end after round 3; or until 50 % of the nodes hold');
       assert.not.match(text, 'all nodes agree');
     },
   ));
