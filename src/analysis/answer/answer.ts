@@ -151,7 +151,7 @@ export function selectColumns(table: Table, isKept: (column: Column) => boolean)
   };
 }
 
-/** Returns for each column whether it is aligned and sorted as numbers. That includes settings whose levels are all numbers. */
+/** Returns for each column whether it is aligned as numbers. That includes settings whose levels are all numbers. */
 export function numericColumns({ columns, rows }: Table): boolean[] {
   return columns.map(
     ({ type }, index) =>

@@ -1,6 +1,6 @@
 import { visible } from '../../../base/errors/index.ts';
 import { xmlText } from '../../../simulation/pictures/xml.ts';
-import { type Cell, headText, numericColumns, type Table } from '../../answer/answer.ts';
+import { type Cell, type Column, headText, type Table } from '../../answer/answer.ts';
 import { type Figure, svgText } from '../charts/canvas.ts';
 import { VARIABLES } from '../charts/palette.ts';
 
@@ -32,10 +32,10 @@ export function breakable(text: string): Html {
 const FEW_COLUMNS = 8;
 
 /** Returns a sortable table. */
-export function tableOf(table: Table): Html {
-  const { title, columns, rows } = table;
-  const kinds = numericColumns(table).map((isNumeric, index) =>
-    isNumeric ? 'number' : columns[index].type,
+export function tableOf({ title, columns, rows }: Table): Html {
+  // The class also decides how a column sorts, so ranks and levels beside "unlimited" count as numbers.
+  const kinds = columns.map(({ type }, index): Column['type'] =>
+    rows.some((cells) => typeof cells[index].value === 'number') ? 'number' : type,
   );
   const content = ({ text, lines }: Cell) =>
     columns.length > FEW_COLUMNS && lines.length > 1
