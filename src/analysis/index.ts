@@ -1,9 +1,9 @@
 /**
- * Answers from stored runs.
+ * Analysis of stored runs.
  *
- * results/ lists, reads, verifies and packs simulations. compare/ summarizes their rows and contrasts them with a
- * baseline. report/ draws a comparison as figures, and as a document with its methods.
+ * results/ lists, reads, verifies and packs simulations. compare/ summarizes their rows and compares them with a
+ * baseline. report/ renders a comparison as figures, and as a document that includes the methods.
  *
- * Import a part by its own index.ts, so that a command loads only what it uses.
+ * Import each subfolder through its index.ts, so that a command loads only what it uses.
  */
 export {};

@@ -1,10 +1,10 @@
 /**
- * What people and programs use.
+ * The entry points for users and for other programs.
  *
- * cli/ is the command `gossip`, with one file for each command; bin/gossip.js starts it. library/ is the package
- * `gossip`, and deprecated/ keeps the exports of earlier releases working. In page/, server/ serves the page in web/,
- * and replay/ plays stored runs again on both sides.
+ * cli/ is the `gossip` command, with one file per subcommand; bin/gossip.js starts it. library/ is the `gossip`
+ * package, and deprecated/ keeps the exports of earlier releases working. page/ is the web UI: server/ serves the
+ * browser code in web/, and replay/ replays stored runs, both on the server and in the browser.
  *
- * Each app has its own entry point, which package.json or build.ts names.
+ * Each app has a separate entry point, which is listed in package.json or build.ts.
  */
 export {};

@@ -1,14 +1,15 @@
 /**
- * What every wing needs, and what knows nothing of gossip.
+ * The base layer: utilities that all other layers use and that are not specific to gossip.
  *
- * - errors/: the one error class, with a code and a message for people.
- * - random/: counter-based draws. A draw is a function of the seed and of its name, so it has no state to share.
- * - schema/: zod schemas for what people write, and their messages.
- * - statistics/: summaries, intervals and tests.
- * - runtime/: threads, caches, the program's own files, and the loader of WebAssembly.
- * - plugins/: the registry of strategies, protocols and measures; finds, loads and checks those that users bring.
+ * - errors/: the single error class, with a code and a human-readable message.
+ * - random/: counter-based random numbers. A draw depends only on the seed and on what it is drawn for, so there is no
+ *   shared state.
+ * - schema/: zod schemas for user input, and their error messages.
+ * - statistics/: summary statistics, confidence intervals and hypothesis tests.
+ * - runtime/: threads, caches, the paths of the program's files, and the WebAssembly loader.
+ * - plugins/: the registry of strategies, protocols and measures. It finds, loads and checks custom code.
  * - gen/: generated from proto/ and kernel/ by `npm run proto`.
  *
- * Import a part by its own index.ts, so that a command loads only what it uses.
+ * Import each folder through its index.ts, so that a command loads only what it uses.
  */
 export {};

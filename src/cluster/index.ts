@@ -1,12 +1,15 @@
 /**
- * Nodes in other processes and on other machines.
+ * The cluster layer: runs nodes in other processes and on other machines.
  *
- * host/ serves shards of the engine behind a port, and has their client. Hosts exchange over transport/. http/ serves
- * gRPC, gRPC-web and Connect on one port, tls/ encrypts both, and telemetry/ has metrics and traces. processes/ is the
- * player that drives such hosts; the runner gets it through on-processes.ts.
- *
- * In kubernetes/, submit/ creates a Simulation, operator/ makes pods for it, and assignment/ is what the runner's pod
- * does. All three call the API server through api/. published/ speaks the protocol of the published system.
+ * - host/: the server that exposes shards of the engine on a port, and its client.
+ * - transport/: carries the exchanges between hosts.
+ * - http/: serves gRPC, gRPC-web and Connect on one port.
+ * - tls/: encrypts the connections of transport/ and http/.
+ * - telemetry/: metrics and traces.
+ * - processes/: the executor that drives hosts. The runner obtains it through on-processes.ts.
+ * - kubernetes/: submit/ creates a Simulation, operator/ creates its pods, and assignment/ is the code that the
+ *   runner's pod executes. All three call the API server through api/.
+ * - published/: implements the protocol of the original Python implementation.
  */
 export { createLookup, readClusterDomain } from './kubernetes/assignment/dns.ts';
 export { type PlayedAssignment, playAssignment } from './kubernetes/assignment/play-assignment.ts';

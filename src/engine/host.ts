@@ -6,25 +6,25 @@ import { createFast } from './rounds/fast.ts';
 import { createGeneral } from './rounds/general.ts';
 import { chooseLoop } from './rounds/loops.ts';
 
-/** A host with nodes. This is the one interface through which runs are played. */
+/** A host that holds nodes. This is the common interface through which runs in rounds are executed. */
 export interface Host {
   configure(configuration: HostConfiguration): Promise<void>;
   /** Begins a run (repetition counts from 1): sets the start values and clears participations and memory. */
   reset(repetition: number): Promise<Progress>;
-  /** Plays one round (counted from 1). */
+  /** Executes one round (counted from 1). */
   play(round: number): Promise<Played & Progress>;
   /** Returns the current values by node, valid until the next call. */
   values(): Promise<Float64Array>;
   /** Returns the number of exchanges of this run in which each node took part, valid until the next call. */
   participations(): Promise<Uint32Array>;
   /**
-   * Returns the time of an exchange by its place in the order of a round, in rounds since the start of the run. Only
-   * valid with the schedule asynchronous. Hosts that do not support it have no such method.
+   * Returns the time of the exchange at position `place` in a round's order, in rounds since the start of the run. Only
+   * valid with the asynchronous schedule. Hosts that do not support that schedule omit this method.
    */
   timeOf?(round: number, place: number): Promise<number>;
   /**
-   * Returns what simulated faults have done to the nodes, valid until the next call. Hosts that do not support faults
-   * have no such method.
+   * Returns the effects of simulated faults on the nodes, valid until the next call. Hosts that do not support faults
+   * omit this method.
    */
   damage?(): Promise<Damage>;
   stop(): Promise<void>;

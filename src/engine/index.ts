@@ -1,20 +1,22 @@
 /**
- * What plays the model. A browser runs this wing. host.ts is the interface through which runs are played.
+ * The engine layer, which simulates the model and also runs in browsers. host.ts is the interface through which runs in
+ * rounds are executed.
  *
- * rounds/ has four loops with the same results, draw by draw:
- * - general.ts plays everything, exchange by exchange. Read the rule of gossip there.
- * - fast.ts plays one run in WebAssembly, compiled for the settings of its simulation.
- * - lanes/ plays the plain exchange in WebAssembly, several repetitions at a time.
- * - shards/ plays a part of the nodes, and exchanges messages with the other parts.
+ * rounds/ has four loops that produce identical results, down to each random draw:
+ * - general.ts supports all settings and simulates one exchange at a time. Read it first to understand the gossip rule.
+ * - fast.ts simulates one run in WebAssembly that is compiled for the settings of its simulation.
+ * - lanes/ simulates the plain exchange in WebAssembly, several repetitions at a time.
+ * - shards/ simulates a subset of the nodes, and exchanges messages with the other shards.
  *
- * rounds/loops.ts lists the settings that each fast one supports, and chooses.
- * rounds/steps.ts and rounds/explain.ts show single exchanges. testing/ has the naive implementation that checks all loops.
+ * rounds/loops.ts lists the settings that each fast loop supports, and chooses a loop. rounds/steps.ts and
+ * rounds/explain.ts expose individual exchanges. testing/ has the naive implementation against which all loops are
+ * tested.
  *
- * events/ plays simulations in time. run.ts joins a workload, such as broadcast.ts, with driver.ts, which calls the
- * handlers of nodes. post.ts carries their messages, and scheduler.ts and queue.ts keep the order of events.
+ * events/ runs timed simulations. run.ts connects a workload, such as broadcast.ts, to driver.ts, which calls the
+ * nodes' handlers. post.ts carries their messages, and scheduler.ts and queue.ts keep events in order.
  *
- * live/ plays the same driver by a clock: hosted-run.ts plays the nodes of one host and records facts (trace.ts), from
- * which judge.ts computes the outcomes.
+ * live/ runs the same driver by a real clock. hosted-run.ts runs the nodes of one host and records what they do as
+ * facts (trace.ts), from which judge.ts computes the outcomes.
  */
 export type { TimedMeasurements } from './events/measurements.ts';
 export { createTimedRun } from './events/run.ts';

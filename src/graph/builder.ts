@@ -6,7 +6,10 @@ import { firstFrom } from './search.ts';
 
 export { type BuiltGraph, graphFromEdges } from './csr.ts';
 
-/** The name of a node in a file. A number must be a non-negative safe integer; it is the same label as its digits. */
+/**
+ * The name of a node in a file. A number must be a non-negative safe integer, and is the same label as its decimal
+ * string.
+ */
 export type Label = string | number;
 
 /** Collects the nodes and edges of a file, in the file's order. */
@@ -16,31 +19,33 @@ export interface GraphBuilder {
   addEdge(a: Label, b: Label): void;
   /** Builds the graph. The builder is empty afterwards. */
   build(): BuiltGraph;
-  /** Numbers the nodes, and returns the edges in the order in which they were added. The builder is empty afterwards. */
+  /** Assigns node indices, and returns the edges in the order in which they were added. The builder is empty afterwards. */
   list(): NumberedEdges;
 }
 
-/** Nodes, and edges with their loops and repeats. */
+/** Nodes with their indices assigned, and edges that still include self-loops and duplicates. */
 interface NumberedEdges {
   readonly nodes: Pick<Graph, 'nodeCount' | 'numbers' | 'labels'>;
   readonly sources: Uint32Array;
   readonly targets: Uint32Array;
 }
 
-/** Replaces the second node if a node was added alone. */
+/** Placeholder for the second node of a pair, for a node that was added without an edge. */
 const nobody = -1;
 
 /** Maximum size of a JavaScript Map. */
 const mostTexts = 2 ** 24 - 1;
 
 /**
- * Creates a builder of graphs. If all labels are non-negative integers in their usual form (no sign, no leading zero,
- * at most 2^53 - 1), they are the nodes' numbers, in ascending order. This takes 8 to 16 bytes per edge until `build`,
- * which is enough for tens of millions of edges. If any other label occurs, all labels are texts. Nodes are then numbered
- * from 0 in the order in which they first occur, and there may be at most 16,777,215 of them.
+ * Creates a graph builder. If all labels are non-negative integers in canonical form (no sign, no leading zero, at most
+ * 2^53 - 1), they become the numeric node ids, and nodes are indexed in ascending order of id. The builder then needs 8
+ * to 16 bytes per edge until `build`, so it can handle tens of millions of edges. If any other label occurs, all labels
+ * are treated as strings. Nodes are then indexed from 0 in order of first occurrence, and there may be at most
+ * 16,777,215 of them.
  */
 export function createGraphBuilder(): GraphBuilder {
-  // Pairs hold the integers themselves while `texts` is null, later indices of texts.
+  // While `texts` is null, pairs hold the integer labels themselves. After that, they hold the indices that `texts`
+  // assigns to labels.
   let pairs = createCompactPairs();
   let texts: Map<string, number> | null = null;
   let largest = -1;
@@ -103,7 +108,7 @@ function indexOf(texts: Map<string, number>, text: string): number {
       `the graph has more than ${mostTexts} nodes with text labels: use integers as labels`,
     );
   }
-  // A copy, because a slice of a text would keep the whole text in memory.
+  // Copy the string, because a slice would keep its whole source string in memory.
   texts.set(` ${text}`.slice(1), texts.size);
   return texts.size - 1;
 }
@@ -131,7 +136,7 @@ function edgesOf(
   return { sources: sources.subarray(0, edges), targets: targets.subarray(0, edges) };
 }
 
-/** The distinct ids of a file in ascending order, and the node of each. */
+/** The distinct ids of a file in ascending order, and the mapping from id to node index. */
 interface NodeNumbers {
   readonly nodeCount: number;
   /** Null if the ids are 0..nodeCount-1. */
@@ -140,9 +145,9 @@ interface NodeNumbers {
 }
 
 /**
- * Sorts the non-negative integers in a list of pairs; negative entries are ignored. If a table of all possible ids
- * needs no more memory than sorting, ids are looked up in it, otherwise by binary search. A Map cannot be used, because
- * it holds at most 2^24 entries.
+ * Assigns node indices to the ids in a list of pairs, in ascending order; negative entries are ignored. Ids are looked
+ * up in a table of all possible ids if that needs no more memory than sorting, and otherwise by binary search. A Map
+ * cannot be used, because it holds at most 2^24 entries.
  */
 function orderNumbers(pairs: CompactPairs, largest: number): NodeNumbers {
   return largest < 4 * pairs.length + 1024 && largest < 2 ** 32 - 1

@@ -5,7 +5,7 @@ export interface Components {
   readonly count: number;
   /** Number of nodes in each component, in descending order. */
   readonly sizes: readonly number[];
-  /** The component of each node, as an index of `sizes`. */
+  /** The component of each node, as an index into `sizes`. */
   readonly partOf: Uint32Array;
 }
 

@@ -5,31 +5,37 @@ import type { Graph } from './graph.ts';
 import type { GraphSource } from './source.ts';
 import { usedEdgeValues, usedTexts } from './source.ts';
 
-/** Versions of the two hashes. Each increases whenever the meaning of the hashed bytes changes. */
+/**
+ * The format versions of `contentHash` and `sourceHash`. Increase a version whenever the meaning of the hashed bytes
+ * changes.
+ */
 const version = 1;
 const sourceVersion = 2;
 
-/** How nodes are identified: by index, by number, or by text label. */
+/** How nodes are identified: by index, by numeric id, or by text label. */
 const byIndex = 0;
 const byNumber = 1;
 const byText = 2;
 
-/** A hash accepts less than 2 GiB at once. */
+/** Data is hashed in chunks, because one update must be smaller than 2 GiB. */
 const chunkBytes = 1 << 26;
 
 const isLittleEndian = new Uint8Array(Uint16Array.of(1).buffer)[0] === 1;
 
-/** Returns the four words of a graph's content hash that every draw depends on: its first 16 bytes, little-endian. */
+/**
+ * Returns the first 16 bytes of a graph's content hash as four little-endian words. Every random draw depends on these
+ * words.
+ */
 export function wordsOfHash(hash: Uint8Array): number[] {
   const view = new DataView(hash.buffer, hash.byteOffset);
   return [0, 4, 8, 12].map((offset) => view.getUint32(offset, true));
 }
 
 /**
- * Computes the SHA-256 (32 bytes) of a graph's edges and labels only, so that the same graph has the same hash in every
- * format and file. The bytes are: version, how nodes are identified, node and edge count (float64), offsets and
- * neighbors (uint32), then numbers (float64) or labels (each its UTF-8 length as float64, then its UTF-8). All are
- * little-endian.
+ * Computes the SHA-256 (32 bytes) of only a graph's edges and labels, so that the same graph has the same hash in every
+ * format and file. The hashed bytes are: the version, how nodes are identified, the node and edge counts (float64),
+ * offsets and neighbors (uint32), and then either the numeric ids (float64) or the labels (for each, its UTF-8 length
+ * as float64, then its UTF-8 bytes). All numbers are little-endian.
  */
 export function contentHash(graph: Graph): Uint8Array {
   const { nodeCount, edgeCount, offsets, neighbors, numbers, labels } = graph;
@@ -51,10 +57,10 @@ export function contentHash(graph: Graph): Uint8Array {
 }
 
 /**
- * Computes the SHA-256, in hex, of everything in a source that results depend on: all except its labels, file and
- * warnings. The order of properties matters, because results repeat them in that order. An adjacency list in the form
- * of `adjacencyText` does not count, because results then have the same list. So a graph has the same hash in a file
- * and as a resource.
+ * Computes the SHA-256, in hex, of everything in a source that results depend on, which excludes its labels, file and
+ * warnings. The order of properties matters, because results list them in that order. The source's adjacency list is
+ * hashed only if it differs from the canonical form of `adjacencyText`, since only then does it change the results. A
+ * graph therefore has the same hash as a file and as a resource.
  */
 export function sourceHash(source: GraphSource): string {
   const { name, graph, graphType, valueList, communities, properties, adjacencyText } = source;

@@ -10,11 +10,11 @@ export interface BuiltGraph {
   readonly doubles: number;
 }
 
-/** Rows up to this length are sorted by insertion, which is faster than a call of the built-in sort. */
+/** Rows up to this length use insertion sort, which is faster than calling the built-in sort. */
 const shortRow = 32;
 
 /**
- * Creates the graph of nodes 0..nodeCount-1 with the edges sources[i]–targets[i]. Loops and duplicate edges are
+ * Creates a graph with nodes 0..nodeCount-1 and the edges sources[i]–targets[i]. Self-loops and duplicate edges are
  * removed.
  */
 export function graphFromEdges(
@@ -26,18 +26,19 @@ export function graphFromEdges(
 }
 
 /**
- * Creates the same graph and counts the removed edges. Besides its arguments and the graph's arrays (8 bytes per edge
- * and 4 per node), it briefly needs 4 bytes per edge, and a second copy of the neighbors if there are duplicate edges.
+ * Like `graphFromEdges`, but also counts the removed edges. In addition to its arguments and the graph's arrays (8
+ * bytes per edge and 4 per node), it temporarily needs 4 bytes per edge, plus a second copy of the neighbors if there
+ * are duplicate edges.
  *
- * @throws GossipError if an edge has a node that is not below nodeCount
+ * @throws GossipError if an edge has a node index of `nodeCount` or more
  */
 export function buildFromEdges(
   nodeCount: number,
   sources: Uint32Array,
   targets: Uint32Array,
 ): BuiltGraph {
-  // Writing each neighbor straight to its row would miss the cache every time. So neighbors first go to the block of
-  // rows that they belong to, and from there to their rows.
+  // Writing each neighbor directly to its row would miss the cache every time. Instead, neighbors are first grouped by
+  // block of rows, and then distributed to the rows within each block.
   const shift = Math.min(16, Math.max(10, Math.ceil(Math.log2(nodeCount / 256))));
   const ends = new Uint32Array((nodeCount >>> shift) + 2);
   const loops = countByBlock(ends, shift, nodeCount, sources, targets);
@@ -79,7 +80,7 @@ export function buildFromEdges(
   };
 }
 
-/** Adds the degrees of block i to counts[i + 1]. A block has 2^shift nodes. Returns the number of loops. */
+/** Adds the total degree of block i to counts[i + 1]. A block has 2^shift nodes. Returns the number of self-loops. */
 function countByBlock(
   counts: Uint32Array,
   shift: number,
@@ -105,7 +106,10 @@ function countByBlock(
   return loops;
 }
 
-/** Writes each neighbor to its block, and its row within the block beside it. Moves `next` from their starts to their ends. */
+/**
+ * Writes each neighbor to its block in `neighbors`, and its row within the block to the same index of `rows`. Advances
+ * each entry of `next` from the start of its block to the end.
+ */
 function fillBlocks(
   neighbors: Uint32Array,
   rows: Uint16Array,
@@ -128,7 +132,7 @@ function fillBlocks(
   }
 }
 
-/** Writes the neighbors of a block that begins at `start` to their rows, and sets the offsets of these. */
+/** Distributes the neighbors of the block that begins at `start` to their rows, and sets the offsets of those rows. */
 function fillRows(
   neighbors: Uint32Array,
   offsets: Uint32Array,
@@ -138,7 +142,8 @@ function fillRows(
 ): void {
   for (let i = 0; i < rows.length; i++) offsets[rows[i]]++;
   for (let row = 0; row < offsets.length; row++) offsets[row] = start += offsets[row];
-  // Rows are filled from their ends. Edges are mostly sorted already, so going backward leaves little to sort.
+  // Rows are filled back to front. Edges are usually sorted already, so iterating backward keeps that order and leaves
+  // little to sort.
   for (let i = rows.length - 1; i >= 0; i--) neighbors[--offsets[rows[i]]] = ofBlock[i];
 }
 

@@ -4,11 +4,11 @@ import type { Graph } from './graph.ts';
 /** A list of edges in the order in which they were added. Takes 8 bytes per edge. */
 export interface EdgeList {
   readonly length: number;
-  /** The nodes of edge i, for i below length. The arrays are replaced when the list grows. */
+  /** The endpoints of edge i, for i below `length`. The arrays are replaced when the list grows. */
   readonly sources: Uint32Array;
   readonly targets: Uint32Array;
   add(source: number, target: number): void;
-  /** Creates the graph with these edges, without loops and duplicates. */
+  /** Creates the graph with these edges, without self-loops and duplicates. */
   toGraph(nodeCount: number): Graph;
 }
 
@@ -54,14 +54,14 @@ export function edgeListOf({ nodeCount, edgeCount, offsets, neighbors }: Graph):
   return edges;
 }
 
-/** Returns the index in `nodes` of each node of a graph; nodeCount if it is not among them. */
+/** Returns, for each node of a graph, its position in `nodes`, or `nodeCount` if `nodes` does not contain it. */
 export function placesOf(nodeCount: number, nodes: Uint32Array): Uint32Array {
   const places = new Uint32Array(nodeCount).fill(nodeCount);
   for (let place = 0; place < nodes.length; place++) places[nodes[place]] = place;
   return places;
 }
 
-/** Returns the graph whose node i is node nodes[i] of the given one, with the edges among them and without labels. */
+/** Returns the subgraph induced by `nodes`, without labels. Its node i is node `nodes[i]` of `graph`. */
 export function subgraph(graph: Graph, nodes: Uint32Array): Graph {
   const { nodeCount, edgeCount, offsets, neighbors } = graph;
   const places = placesOf(nodeCount, nodes);

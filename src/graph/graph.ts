@@ -1,8 +1,8 @@
 import { firstFrom } from './search.ts';
 
 /**
- * An undirected graph without self-loops and duplicate edges, in compressed sparse rows. Nodes are 0..nodeCount-1, in
- * ascending order of their numbers. They take their turns in this order.
+ * An undirected graph without self-loops and duplicate edges, in compressed sparse row (CSR) format. Nodes have the
+ * indices 0..nodeCount-1, in ascending order of their numeric ids, and take their turns in this order.
  */
 export interface Graph {
   readonly nodeCount: number;
@@ -12,18 +12,21 @@ export interface Graph {
   readonly offsets: Uint32Array;
   /** An array of 2 * edgeCount entries, ascending within each node. */
   readonly neighbors: Uint32Array;
-  /** The original number of each node, ascending but not necessarily contiguous. Null if node i has the number i. */
+  /**
+   * The numeric id of each node in the original file, ascending but not necessarily contiguous. Null if every id equals
+   * the node's index.
+   */
   readonly numbers: Float64Array | null;
-  /** The label of each node if the file has labels that are not integers. Null if the numbers are the labels. */
+  /** The label of each node, if the file has labels that are not integers. Null if the numeric ids are the labels. */
   readonly labels: readonly string[] | null;
 }
 
-/** Returns the number of a node in results. */
+/** Returns a node's numeric id, which identifies the node in results. */
 export function numberOf(graph: Graph, node: number): number {
   return graph.numbers === null ? node : graph.numbers[node];
 }
 
-/** Returns the label of a node in its file, or its number. */
+/** Returns a node's label from its file, or its numeric id as a string. */
 export function labelOf(graph: Graph, node: number): string {
   return graph.labels?.[node] ?? String(numberOf(graph, node));
 }
@@ -33,15 +36,15 @@ export function degreeOf(graph: Graph, node: number): number {
   return graph.offsets[node + 1] - graph.offsets[node];
 }
 
-/** Returns the slot (position in `neighbors`) of the edge from a node to another; -1 if they are no neighbors. */
+/** Returns the slot (index in `neighbors`) of the edge between two nodes, or -1 if they are not neighbors. */
 export function slotOf({ offsets, neighbors }: Graph, from: number, to: number): number {
   const slot = firstFrom(neighbors, to, offsets[from], offsets[from + 1]);
   return slot < offsets[from + 1] && neighbors[slot] === to ? slot : -1;
 }
 
 /**
- * Returns, for each entry e of graph.neighbors (the edge from i to j), the index of the opposite entry (from j to i).
- * Takes O(m): rows are ascending and visited in ascending order, so the opposite entries of each row are found in its
+ * Returns, for each entry of `graph.neighbors` (the edge from i to j), the index of the reverse entry (from j to i).
+ * Takes O(m): rows are sorted and visited in ascending order, so the reverse entries within each row are reached in
  * order.
  */
 export function reverseEdges(graph: Graph): Uint32Array {
@@ -72,7 +75,7 @@ export function shareGraph(graph: Graph): Graph {
   return copy;
 }
 
-/** Returns an array in shared memory: a copy, unless it is there already. */
+/** Copies an array to shared memory. Returns the array itself if it is already shared. */
 export function inSharedMemory<T extends Uint32Array | Float64Array>(array: T): T {
   if (array.buffer instanceof SharedArrayBuffer) return array;
   const copy = new (array.constructor as new (buffer: SharedArrayBuffer) => T)(

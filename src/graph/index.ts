@@ -1,9 +1,9 @@
 /**
- * Undirected graphs in typed arrays (compressed sparse rows), which is what the engine's loops read.
+ * Undirected graphs stored in typed arrays (compressed sparse rows), which the engine's loops read directly.
  *
- * formats/ reads files and generators/ makes graphs of a family; both end in builder.ts. writers.ts writes graphs, and
- * node-data/ adds node tables, communities and start values. measures/ computes what strategies and reports need to know
- * of a graph. content-hash.ts identifies a graph by its edges and labels; the hash enters every draw.
+ * formats/ reads files, through builder.ts, and generators/ generates graphs of a family. writers.ts writes graphs, and
+ * node-data/ adds node tables, communities and start values. measures/ computes the graph properties that strategies
+ * and reports need. content-hash.ts identifies a graph by its edges and labels; every random draw depends on that hash.
  */
 export { adjacencyLines, adjacencyText } from './adjacency-text.ts';
 export { components } from './components.ts';

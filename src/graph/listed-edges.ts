@@ -2,16 +2,19 @@ import { type Graph, reverseEdges } from './graph.ts';
 import { firstFrom } from './search.ts';
 
 /**
- * The edges of a file in its order and direction, with loops and repeats. Their numbers stay in this form until a
- * simulation uses them, because most simulations do not.
+ * The edges of a file as listed, in their original order and direction, including self-loops and duplicates. Edge
+ * attributes stay in this form until a simulation uses them, because most simulations do not.
  */
 export interface ListedEdges {
   /** Edge i leads from the node sources[i] to the node targets[i]. */
   readonly sources: Uint32Array;
   readonly targets: Uint32Array;
-  /** Numeric attributes by name, then by edge; NaN if an edge has none. */
+  /** Numeric attributes by name, then by edge; NaN if an edge has no value. */
   readonly attributes: ReadonlyMap<string, Float64Array>;
-  /** If these are the edges of a part: the whole graph, which decides whether edges are listed in both directions. */
+  /**
+   * Set if these are the edges of a subgraph. The whole graph determines whether the file lists edges in both
+   * directions.
+   */
   readonly whole?: { readonly graph: Graph; readonly edges: ListedEdges };
 }
 
@@ -37,15 +40,15 @@ export function entryOf({ offsets, neighbors }: Graph, from: number, to: number)
 
 /** A numeric attribute of the edges of a graph. */
 export interface EdgeValues {
-  /** A number for each entry of `graph.neighbors`, the same for both directions of an edge; NaN if it has none. */
+  /** One value per entry of `graph.neighbors`, the same for both directions of an edge; NaN if the edge has no value. */
   readonly values: Float64Array;
-  /** Number of edges whose value is the sum of several listed ones. */
+  /** Number of edges whose value is the sum of several listed values. */
   readonly summed: number;
 }
 
 /**
- * Returns an attribute in the order of `graph.neighbors`. The numbers of a repeated edge are added. If the file lists
- * every edge in both directions with the same number, it counts once.
+ * Returns an edge attribute in the order of `graph.neighbors`. The values of a repeated edge are summed. If the file
+ * lists every edge in both directions with the same value, that value counts only once.
  */
 export function valuesByEntry(graph: Graph, edges: ListedEdges, name: string): EdgeValues {
   const own = sumsOf(graph, edges, name);
@@ -62,7 +65,7 @@ export function valuesByEntry(graph: Graph, edges: ListedEdges, name: string): E
   return { values, summed };
 }
 
-/** Adds up the listed numbers of each direction of each edge. */
+/** Sums the listed values separately for each direction of each edge. */
 function sumsOf(graph: Graph, { sources, targets, attributes }: ListedEdges, name: string) {
   const values = attributes.get(name) ?? new Float64Array(0);
   const sums = new Float64Array(graph.neighbors.length);
@@ -80,14 +83,15 @@ function sumsOf(graph: Graph, { sources, targets, attributes }: ListedEdges, nam
   return { sums, counts, reverse, isMirrored };
 }
 
-/** Begins the name of a used edge attribute that has the latencies which the attribute in the rest of its name gives. */
+/** The prefix that marks a used edge attribute as latencies: "latency:x" holds the latencies derived from attribute x. */
 export const LATENCY_OF = 'latency:';
 
 /**
- * Returns an attribute as latencies, in the order of `graph.neighbors`: a repeated edge has the smallest of its numbers, and NaN
- * if one is missing. Null if the edges have no such attribute.
+ * Returns an edge attribute as latencies, in the order of `graph.neighbors`. A repeated edge gets the smallest of its
+ * values, or NaN if any of them is missing.
  *
- * @returns also an entry whose edge is listed with different numbers; -1 if there is none
+ * @returns the `values`, and in `differing` the first entry whose edge is listed with different values, or -1 if there
+ * is none; null if the edges have no such attribute
  */
 export function latenciesByEntry(graph: Graph, edges: ListedEdges, name: string) {
   const { sources, targets, attributes } = edges;
@@ -106,7 +110,10 @@ export function latenciesByEntry(graph: Graph, edges: ListedEdges, name: string)
   return { values: values.map((value) => (value === Infinity ? Number.NaN : value)), differing };
 }
 
-/** Returns each edge once, from its smaller node, in ascending order, with its index in `graph.neighbors`. */
+/**
+ * Lists each edge once, from its lower to its higher node index, in ascending order, with its index in
+ * `graph.neighbors`.
+ */
 export function ascendingEdges({ nodeCount, edgeCount, offsets, neighbors }: Graph) {
   const sources = new Uint32Array(edgeCount);
   const entries = new Uint32Array(edgeCount);

@@ -4,36 +4,42 @@ import { labelOf, numberOf } from './graph.ts';
 import { firstFrom } from './search.ts';
 import type { GraphSource } from './source.ts';
 
-/** Finds the nodes of a graph by the texts that users write for them. */
+/** Resolves the names that users write for nodes to node indices. */
 export interface NodeNames {
   /**
-   * Returns the nodes that a text names, by the first rule that gives any: their label; their attribute `name`, `label`
-   * or `alias`; their attribute `id`; a label that is the same number, as 1.0e+00 is for 1.
+   * Returns the nodes that a string names, using the first of these rules that matches any node: the label; the
+   * attribute `name`, `label` or `alias`; the attribute `id`; a numerically equal label, as 1.0e+00 is for 1.
    */
   find(text: string): readonly number[];
-  /** Splits a text such as "ann,bob" at its commas, except at those within the name of a node. */
+  /** Splits a list such as "ann,bob" at its commas, except for commas within a node's name. */
   split(text: string): string[];
-  /** Says why a text does not name exactly one node, and what to write, as the rest of a sentence about that text. */
+  /**
+   * Explains why a string does not name exactly one node, and what to write instead. The result is a phrase to append
+   * to the string.
+   */
   problemOf(text: string): string;
-  /** Says which names are nearest to a text that names no node. */
+  /** Returns a hint for a string that names no node: the most similar names, or else examples of valid names. */
   hintFor(text: string): string;
-  /** Returns the label of a node in quotes, with its name if it has another one. */
+  /** Returns a node's quoted label, followed by its name attribute if that differs. */
   describe(node: number): string;
 }
 
 const NAME = /^(name|label|alias)$/i;
 /** Maximum number of nodes in a message. */
 const MOST_SHOWN = 3;
-/** Longer names are shortened in messages. */
+/** Names longer than this are truncated in messages. */
 const LONGEST_SHOWN = 200;
-/** Number of searches that scan all nodes. An index costs as much as many scans, and only tables need it. */
+/**
+ * Number of lookups that scan all nodes before an index is built. Building the index costs as much as many scans, and
+ * only tables need that many lookups.
+ */
 const SCANS = 16;
-/** Number of batches in which names are compared with a text. */
+/** Number of batches into which names are divided when searching for similar names. */
 const BATCHES = 10_000;
-/** Maximum number of pieces between commas in one name of a list. */
+/** Maximum number of comma-separated pieces that a single name in a list may span. */
 const MOST_PIECES = 8;
 
-/** Creates the lookup for a graph. It does no work until it is asked. */
+/** Creates the node name lookup for a graph. All work is deferred until a name is looked up. */
 export function nodeNamesOf({
   name,
   graph,
@@ -75,7 +81,8 @@ export function nodeNamesOf({
   function find(text: string): readonly number[] {
     const nodes = byRules(text);
     if (nodes.length > 0) return nodes;
-    // An accent may be one character with its letter, or two; both look the same.
+    // An accented letter may be encoded as one character or as two, which look the same, so also try the other Unicode
+    // normalization.
     const other = [text.normalize('NFC'), text.normalize('NFD')].find((one) => one !== text);
     return other === undefined ? nodes : byRules(other);
   }
@@ -83,7 +90,7 @@ export function nodeNamesOf({
   function byRules(text: string): readonly number[] {
     for (const rule of rules) {
       const nodes = rule(text);
-      // An empty attribute is no name.
+      // Match an empty string only against labels, because an empty attribute is not a name.
       if (nodes.length > 0 || text === '') return nodes;
     }
     return [];
@@ -138,14 +145,20 @@ export function nodeNamesOf({
   return { find, split, problemOf, hintFor, describe };
 }
 
-/** Returns the number of a text, unless it is so large that other integers would be rounded to it. */
+/**
+ * Parses a number. Returns undefined if the string is not numeric, or is too large for integers to be distinguished
+ * exactly.
+ */
 function exactNumber(text: string): number | undefined {
   return isNumeric(text) && Math.abs(Number(text)) <= Number.MAX_SAFE_INTEGER
     ? Number(text)
     : undefined;
 }
 
-/** Creates a search for the nodes that have a key, in ascending order. Each function gives one key of a node. */
+/**
+ * Creates a function that returns the nodes with a given key, in ascending order. Each function in `keysOf` returns one
+ * key of a node.
+ */
 function createSearch<Key>(
   nodeCount: number,
   keysOf: readonly ((node: number) => Key | undefined)[],
@@ -182,11 +195,11 @@ function createSearch<Key>(
   };
 }
 
-/** Returns the names that are spelled most like a text in any case, and then those that contain it. */
+/** Returns the names most similar to `text`, ignoring case, followed by names that contain `text`. */
 function nearestNames(text: string, known: readonly string[]): string[] {
   const word = text.trim().toLowerCase();
   const found = new Set<string>();
-  // Only the best of each batch is kept, so that millions of names are compared once, not once for each name shown.
+  // Keep only the best match of each batch, so that millions of names are compared once instead of once per suggestion.
   const best: string[] = [];
   const size = Math.ceil(known.length / BATCHES);
   const closestIn = (names: readonly string[]) => {
@@ -206,7 +219,10 @@ function nearestNames(text: string, known: readonly string[]): string[] {
   return [...found];
 }
 
-/** Names are whole, so that users can copy them: a key of a Lightning node has 66 characters. */
+/**
+ * Formats names as a quoted list. Names are shown in full where possible, so that users can copy them; the public key
+ * of a Lightning node has 66 characters.
+ */
 function listed(names: readonly string[]): string {
   return names
     .map((name) => JSON.stringify(name.length > LONGEST_SHOWN ? excerpt(name) : name))

@@ -4,13 +4,13 @@ import { type Graph, labelOf, numberOf } from './graph.ts';
 import { filterEdges, type ListedEdges } from './listed-edges.ts';
 import type { GraphSource, NodeAttributes } from './source.ts';
 
-/** The orders of nodes with text labels. They determine the order in which nodes take their turns. */
+/** The ways to order nodes that have text labels. The order determines when each node takes its turn. */
 export const NODE_ORDERS = ['file', 'name'] as const;
 
 /**
- * Sorts the nodes of a source. `file` keeps the order in which the file first names them; `name` sorts by the UTF-16
- * code units of their labels. Start values and communities stay with their nodes. Nodes with integer labels always stay
- * in ascending order.
+ * Sorts the nodes of a source. `file` keeps the order in which they first appear in the file; `name` sorts by the
+ * UTF-16 code units of their labels. Start values and communities move with their nodes. Nodes with integer labels
+ * always stay in ascending order.
  */
 export function orderNodes(
   source: GraphSource,
@@ -23,10 +23,10 @@ export function orderNodes(
 }
 
 /**
- * Returns the source whose node i is node nodes[i] of the given one, with the edges among these nodes. Labels or
- * numbers, start values, communities and attributes stay with their nodes.
+ * Returns the source for the subgraph induced by `nodes`. Its node i is node `nodes[i]` of the given source. Each node
+ * keeps its label or numeric id, start value, community and attributes.
  *
- * @param nodes distinct nodes; in ascending order unless they have text labels
+ * @param nodes distinct node indices; must be in ascending order unless the nodes have text labels
  */
 export function pickNodes(source: GraphSource, nodes: Uint32Array): GraphSource {
   const { graph: whole, valueList, communities, numericAttributes, listedEdges } = source;
@@ -36,13 +36,13 @@ export function pickNodes(source: GraphSource, nodes: Uint32Array): GraphSource 
     source.attributes && (isAll ? source.attributes : textsOf(graph, source.attributes));
   const pickedList = (list: string): string => {
     const values = list.replace(/,\s*$/, '').split(',');
-    // A list of another length stays as it is, because it is refused when it is read.
+    // Leave a list of the wrong length unchanged, because it is rejected later when it is parsed.
     if (values.length !== whole.nodeCount) return list;
     return Array.from(nodes, (node) => values[node].trim()).join(',');
   };
   const pickedNumbers = (name: string, values: Float64Array | string) => {
     if (typeof values !== 'string') return Float64Array.from(nodes, (node) => values[node]);
-    // The nodes without a number may be gone.
+    // The nodes without a numeric value may have been removed, so parse the attribute again.
     const texts = isAll ? undefined : attributes?.get(name);
     if (texts === undefined) return values;
     return numericAttributesOf(graph, new Map([[name, texts]])).get(name) ?? labelOf(graph, 0);
@@ -59,12 +59,13 @@ export function pickNodes(source: GraphSource, nodes: Uint32Array): GraphSource 
       ),
     }),
     ...(listedEdges && { listedEdges: pickedEdges(listedEdges, whole, nodes) }),
-    // The text has other nodes, or refers to them by numbers that have changed.
+    // The original adjacency list no longer applies: it has other nodes, or refers to nodes by indices that have
+    // changed.
     adjacencyText: null,
   };
 }
 
-/** Returns the labels or numbers of some nodes, in the form that a file with only these nodes gives. */
+/** Returns the labels or numeric ids of the given nodes, in the form that a file with only those nodes would produce. */
 function namesOf(graph: Graph, nodes: Uint32Array): Pick<Graph, 'labels' | 'numbers'> {
   const { labels } = graph;
   if (labels !== null) return { labels: Array.from(nodes, (node) => labels[node]), numbers: null };
@@ -72,7 +73,7 @@ function namesOf(graph: Graph, nodes: Uint32Array): Pick<Graph, 'labels' | 'numb
   return { labels, numbers: numbers.every((number, node) => number === node) ? null : numbers };
 }
 
-/** Returns the attributes of the nodes that a graph has. */
+/** Restricts node attributes to the nodes of the given graph. */
 function textsOf(graph: Graph, attributes: NodeAttributes): NodeAttributes {
   const labels = new Set(Array.from({ length: graph.nodeCount }, (_, n) => labelOf(graph, n)));
   return new Map(

@@ -1,19 +1,19 @@
-/** A growing list of pairs of numbers. It never copies its entries to grow. */
+/** A growable list of number pairs. It grows by adding chunks, so existing entries are never copied. */
 export interface PairList<Chunk = Float64Array> {
   readonly length: number;
   push(a: number, b: number): void;
-  /** Replaces both numbers of every pair, a before b, in order. */
+  /** Replaces every number in place with the result of `change`, in order: a, then b, of each pair. */
   map(change: (value: number) => number): void;
   /** Returns the pairs in order, in chunks of [a, b, a, b, …], and removes them from the list. */
   drain(): Generator<Chunk>;
-  /** Returns the same chunks, but keeps the pairs. */
+  /** Like `drain`, but leaves the pairs in the list. */
   chunks(): Generator<Chunk>;
 }
 
 const smallest = 1 << 10;
 const largest = 1 << 21;
 
-/** Pairs in 8 bytes each as long as their numbers are integers of 32 bits, and from then on in 16. */
+/** A pair list that uses 8 bytes per pair until a number is not a 32-bit integer, and 16 bytes per pair from then on. */
 export type CompactPairs = PairList<Int32Array | Float64Array>;
 
 /** Creates an empty list that takes 16 bytes per pair. */

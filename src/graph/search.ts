@@ -1,7 +1,8 @@
 /**
- * Returns the first index from start to end - 1 whose value is above the given one, or end if there is none.
+ * Binary search: returns the first index from `start` to `end` - 1 whose value is greater than `value`, or `end` if
+ * there is none.
  *
- * @param ascending sorted between start and end
+ * @param ascending must be sorted between `start` and `end`
  */
 export function firstAbove(
   ascending: ArrayLike<number>,
@@ -17,7 +18,7 @@ export function firstAbove(
   return start;
 }
 
-/** Returns the first index whose value is at least the given one, in an array of integers. */
+/** Like `firstAbove`, but returns the first index whose value is at least `value`. All values must be integers. */
 export function firstFrom(
   ascending: Uint32Array | Float64Array,
   value: number,

@@ -9,15 +9,18 @@ import {
   valuesByEntry,
 } from './listed-edges.ts';
 
-/** How a graph was generated, so that it can be generated again. The graph itself is defined by its edges. */
+/**
+ * Records how a graph was generated, so that it can be regenerated. The graph itself is still defined by its edges, not
+ * by this record.
+ */
 export interface Origin {
   readonly family: string;
   readonly parameters: Readonly<Record<string, number | string | boolean>>;
   readonly seed: number;
   readonly connect: 'edges' | 'largest' | 'none';
-  /** The version of the generators. Another version may give another graph. */
+  /** The version of the generators. A different version may produce a different graph. */
   readonly generator: number;
-  /** The measure and target value that chose this graph among others. */
+  /** The measure and target value by which this graph was selected among candidates. */
   readonly near?: {
     readonly measure: string;
     readonly value: number;
@@ -26,19 +29,19 @@ export interface Origin {
   };
 }
 
-/** Texts by attribute name, then by node label. */
+/** String values by attribute name, then by node label. */
 export type NodeAttributes = ReadonlyMap<string, ReadonlyMap<string, string>>;
 
 /**
- * Numbers by attribute name, in the order of the nodes. If some nodes have no number, the label of the first of them
- * instead.
+ * Numeric values by attribute name, in node order. If some nodes have no numeric value, the entry is instead the label
+ * of the first such node.
  */
 export type NumericAttributes = ReadonlyMap<string, Float64Array | string>;
 
-/** The `read.format` of a graph that a resource lists. */
+/** The `read.format` of a graph that was read from a resource's adjacency list. */
 export const RESOURCE_FORMAT = 'Graph resource';
 
-/** A graph and its description in a Graph resource or in a file of another format. */
+/** A graph with its metadata, read from a Graph resource or from a file in another format. */
 export interface GraphSource {
   /**
    * metadata.name, or the file's name without extension. It must be a DNS-1123 subdomain, because it becomes a folder
@@ -48,28 +51,31 @@ export interface GraphSource {
   /** metadata.labels. Simulations select graphs by the label `series`. */
   readonly labels: Readonly<Record<string, string>>;
   readonly graph: Graph;
-  /** Set if all nodes are neighbors of each other, although `graph` lists no edge. */
+  /** Set if the graph is complete but its edges are implicit: `graph` then stores no edges. */
   readonly isComplete?: true;
-  /** The resource's graphType; the text `undefined` if there is none. */
+  /** The resource's `graphType`, or the string `undefined` if it has none. */
   readonly graphType: string;
   /** Start values in the order of the nodes, as written ("51,14,98"); null if there are none. */
   readonly valueList: string | null;
-  /** Set if the start values are from a table or a node attribute, so that the file alone does not give them. */
+  /**
+   * Set if the start values come from a table or a node attribute, so that reading the graph's file alone would not
+   * restore them.
+   */
   readonly hasAddedValues?: true;
   /** The community of each node, in the order of the nodes, as written ("0,0,1"). Missing if the file has none. */
   readonly communities?: string;
   /**
-   * The attributes of nodes in the file, such as names and communities. If nodes are named by their labels, their ids
-   * are the attribute `id`. An empty text means no value. They are not part of any hash.
+   * The node attributes in the file, such as names and communities. If nodes are named by their labels, their ids are
+   * in the attribute `id`. An empty string means no value. These attributes are not part of any hash.
    */
   readonly attributes?: NodeAttributes;
-  /** Numeric node attributes. Only those in `usedAttributes` are part of hashes and resources. */
+  /** Numeric node attributes. Only the attributes in `usedAttributes` are included in hashes and resources. */
   readonly numericAttributes?: NumericAttributes;
-  /** The numeric node attributes that a Simulation uses, in alphabetical order; absent: none. */
+  /** The numeric node attributes that a Simulation uses, in alphabetical order; absent if it uses none. */
   readonly usedAttributes?: readonly string[];
   /**
-   * Set if a node table has added attributes: its text, which names nodes by their labels, and these attributes. They are
-   * never used ones, since the spec has the table.
+   * Set if a node table has added attributes. `text` is the table, with nodes identified by label, and `columns` lists
+   * the added attributes. These never appear in `usedAttributes`, because the spec already contains the table.
    */
   readonly nodeTable?: { readonly text: string; readonly columns: readonly string[] };
   /** The edges with their numeric attributes, such as `weight`; absent if they have none. */
@@ -87,27 +93,27 @@ export interface GraphSource {
   readonly adjacencyText: string | null;
   /** The file that the source was read from, as the caller named it. */
   readonly file: string;
-  /** How the user asked to read the file; absent if all was found from its content. */
+  /** The user's options for reading the file; absent if everything was inferred from its content. */
   readonly reading?: Reading;
-  /** What was read: the format with its columns, and phrases such as "dropped 2 self-loops". */
+  /** A summary of how the file was read: the format and its columns, and phrases such as "dropped 2 self-loops". */
   readonly read?: { readonly format: string; readonly details: readonly string[] };
-  /** The titles and comments above an edge list with numbers, which may say what these are. */
+  /** The titles and comments above an edge list with numeric attributes, which may describe what the values mean. */
   readonly title?: string;
-  /** The edge attributes that the file has as durations, such as "30 ms". */
+  /** The units of the edge attributes that the file writes as durations, such as "30 ms". */
   readonly cellUnits?: ReadonlyMap<string, CellUnit>;
-  /** Warnings that the graph may differ from what the user means, one sentence each. */
+  /** Warnings that the graph may differ from what the user intended, one sentence each. */
   readonly warnings: readonly string[];
 }
 
-/** How the durations of an edge attribute became numbers. */
+/** Describes how the durations in an edge attribute were converted to numbers. */
 export interface CellUnit {
-  /** The unit of the numbers. */
+  /** The unit of the converted values. */
   readonly unit: LatencyUnit;
-  /** Whether other edges have the attribute without a unit. */
+  /** Whether some edges have a value without a unit for this attribute. */
   readonly hasPlainNumbers: boolean;
 }
 
-/** Returns the number of edges, including those that are not listed. */
+/** Returns the number of edges, including the implicit edges of a complete graph. */
 export function edgeCountOf({ graph, isComplete }: GraphSource): number {
   return isComplete ? (graph.nodeCount * (graph.nodeCount - 1)) / 2 : graph.edgeCount;
 }
@@ -115,7 +121,10 @@ export function edgeCountOf({ graph, isComplete }: GraphSource): number {
 /** The names of the numeric attributes of nodes and of edges that a Simulation uses. */
 export type UsedAttributes = Pick<GraphSource, 'usedAttributes' | 'usedEdgeAttributes'>;
 
-/** Returns a source of which just the attributes that any of `uses` names are used; the same one if possible. */
+/**
+ * Returns a source in which exactly the attributes named in `uses` are marked as used. Returns `source` itself if
+ * nothing changes.
+ */
 export function useAttributes(source: GraphSource, ...uses: UsedAttributes[]): GraphSource {
   let result = source;
   for (const kind of ['usedAttributes', 'usedEdgeAttributes'] as const) {
@@ -130,13 +139,14 @@ export function useAttributes(source: GraphSource, ...uses: UsedAttributes[]): G
   return result;
 }
 
-/** Returns the values of the used node attributes as texts such as 0.5,1,0.25, by name. */
+/** Returns the values of each used node attribute as a comma-separated string such as 0.5,1,0.25, by name. */
 export function usedTexts(source: GraphSource) {
   const { graph, usedAttributes = [], numericAttributes, attributes } = source;
   const listOf = (name: string): string => {
     const values = numericAttributes?.get(name) ?? '';
     if (typeof values !== 'string') return String(values);
-    // The nodes without a number may be outside the part that is played.
+    // Keep incomplete attributes, because the nodes without a numeric value may be outside the subgraph that is
+    // simulated.
     const textOf = (node: number) => attributes?.get(name)?.get(labelOf(graph, node)) ?? '';
     return Array.from({ length: graph.nodeCount }, (_, node) =>
       textOf(node).replaceAll(',', ';'),
@@ -145,7 +155,10 @@ export function usedTexts(source: GraphSource) {
   return Object.fromEntries(usedAttributes.map((name) => [name, listOf(name)]));
 }
 
-/** Returns the used edge attributes, each with a number per edge in the order of `ascendingEdges`; NaN for none. */
+/**
+ * Returns the used edge attributes, each with one value per edge in the order of `ascendingEdges`; NaN for a missing
+ * value.
+ */
 export function usedEdgeValues(source: GraphSource): [name: string, values: Float64Array][] {
   const { graph, listedEdges, usedEdgeAttributes = [] } = source;
   if (listedEdges === undefined || usedEdgeAttributes.length === 0) return [];

@@ -6,8 +6,9 @@ import { degreeOf, type Graph, numberOf } from './graph.ts';
 import type { GraphSource } from './source.ts';
 
 /**
- * Writes a graph in one format, in pieces, because a graph may be larger than a string. Nodes are written by their
- * numbers. Communities are written as an attribute if the format has attributes.
+ * Serializes a graph in one format. It yields chunks because the output can exceed the maximum length of a string.
+ * Nodes are identified by their numeric ids. Communities are written as a node attribute if the format supports
+ * attributes.
  */
 type Writer = (source: GraphSource) => Iterable<string>;
 
@@ -36,9 +37,9 @@ function* writeResource(source: GraphSource): Generator<string> {
 }
 
 /**
- * Writes an edge list: one line per edge, with its two nodes separated by a blank.
+ * Writes an edge list: one line per edge, with its two nodes separated by a space.
  *
- * @throws GossipError `input` if a node has no neighbor, because an edge list cannot contain it
+ * @throws GossipError `input` if a node has no neighbor, because an edge list cannot represent isolated nodes
  */
 function* writeEdgeList({ graph }: GraphSource): Generator<string> {
   for (let node = 0; node < graph.nodeCount; node++) {
@@ -51,14 +52,14 @@ function* writeEdgeList({ graph }: GraphSource): Generator<string> {
 }
 
 /**
- * Writes networkx's adjacency list: one line per node, with its number and those of its neighbors with higher numbers,
- * separated by blanks.
+ * Writes networkx's adjacency list format: one line per node, with the node's id followed by the ids of its
+ * higher-numbered neighbors, separated by spaces.
  */
 function* writeAdjacencyList({ graph }: GraphSource): Generator<string> {
   for (let node = 0; node < graph.nodeCount; node++) yield `${adjacencyLine(graph, node)}\n`;
 }
 
-/** Writes GEXF 1.2 for networkx and Gephi. A node's community is its attribute `community`. */
+/** Writes GEXF 1.2 for networkx and Gephi. Communities are stored in the node attribute `community`. */
 function* writeGexf({ graph, communities }: GraphSource): Generator<string> {
   const planted = communities?.split(',');
   yield `<?xml version="1.0" encoding="UTF-8"?>
@@ -85,7 +86,7 @@ function* writeGexf({ graph, communities }: GraphSource): Generator<string> {
   yield '    </edges>\n  </graph>\n</gexf>\n';
 }
 
-/** Writes GraphML for networkx, igraph and Gephi. A node's community is its data `community`. */
+/** Writes GraphML for networkx, igraph and Gephi. Communities are stored under the data key `community`. */
 function* writeGraphml({ graph, communities }: GraphSource): Generator<string> {
   const planted = communities?.split(',');
   yield `<?xml version="1.0" encoding="UTF-8"?>
@@ -106,8 +107,8 @@ function* writeGraphml({ graph, communities }: GraphSource): Generator<string> {
 }
 
 /**
- * Writes the node-link JSON of networkx 3.6 and later, which names the edges `edges`. A node's community is its
- * attribute `community`.
+ * Writes the node-link JSON of networkx 3.6 and later, which lists the edges under the key `edges`. Communities are
+ * stored in the node attribute `community`.
  */
 function* writeNodeLink({ graph, communities }: GraphSource): Generator<string> {
   const planted = communities?.split(',');
@@ -125,7 +126,7 @@ function* writeNodeLink({ graph, communities }: GraphSource): Generator<string> 
   yield '\n]\n}\n';
 }
 
-/** Returns each edge once, as the numbers of its nodes. */
+/** Yields each edge once, as a pair of numeric node ids. */
 export function* edgesOf(graph: Graph): Generator<[source: number, target: number]> {
   const { nodeCount, offsets, neighbors } = graph;
   for (let node = 0; node < nodeCount; node++) {

@@ -8,49 +8,52 @@ import type { TimedProtocol } from './protocols/timed-protocol.ts';
 import type { Schedule } from './schedule/schedule.ts';
 import type { TimeSettings } from './time/settings.ts';
 
-/** How nodes weigh their neighbors: their start weights (null: all 1), and how contacts change them. */
+/** How nodes weight their neighbors: the initial weights (null means all 1), and how exchanges change those weights. */
 export interface ChoiceSettings {
   readonly weights: Float64Array | null;
   readonly memory: MemoryKind;
-  /** The factor by which a contact multiplies a weight, in [0, 1]; not used without memory. */
+  /** The factor, in [0, 1], by which an exchange multiplies the partner's weight. Ignored without memory. */
   readonly priorPartnerFactor: number;
 }
 
 /** The configuration of a host for a simulation. It stays the same for all runs. */
 export interface HostConfiguration extends ChoiceSettings {
   readonly graph: Graph;
-  /** Words of the hash of the graph's content, which enter every draw. */
+  /** The graph's content hash, as 32-bit words. They are mixed into the key of every random draw. */
   readonly graphWords: readonly number[];
-  /** An integer 0..2^53-1. */
+  /** An integer from 0 to 2^53 - 1. */
   readonly seed: number;
   readonly aggregate: Aggregate;
   readonly schedule: Schedule;
   readonly start: Start;
   /** `graph` draws start values once for all runs, `run` draws new ones for each repetition. */
   readonly redraw: 'graph' | 'run';
-  /** For mean: a run has converged when max - min is at most this share of max - min at the start. */
+  /**
+   * For the mean: a run has converged when the spread of the values (max - min) is at most this fraction of the initial
+   * spread.
+   */
   readonly tolerance: number;
-  /** With the schedule asynchronous, the mean number of turns per round of each node; by default 1. */
+  /** For the `asynchronous` schedule: each node's mean number of turns per round. Defaults to 1. */
   readonly rates?: Float64Array;
-  /** What nodes do beyond the plain exchange; by default nothing. */
+  /** The protocol and node settings. Defaults to plain push-pull (`PLAIN`). */
   readonly behavior?: BehaviorSettings;
   /** Simulated faults; by default none. */
   readonly faults?: FaultSettings;
-  /** When a run ends; by default when all nodes that are up agree. */
+  /** The stopping rule. By default, a run ends when all running nodes agree. */
   readonly until?: Until;
-  /** Whether a run also ends when its nodes are cut off from each other for good, and no value can change any more. */
+  /** Whether a run also ends when its nodes are permanently cut off from each other and no value can change anymore. */
   readonly endsCutOff?: true;
-  /** Present if runs are played in time, by the event engine, and not in rounds. */
+  /** Set for a timed simulation, which runs on the event engine instead of in rounds. */
   readonly time?: TimeSettings;
-  /** The code of the protocol that `time` names, if its workload is a broadcast. */
+  /** The implementation of the protocol named in `time`, if the workload is a broadcast. */
   readonly timedProtocol?: TimedProtocol;
 }
 
-/** When a run ends, unless all nodes that are up agree once. */
+/** A stopping rule that replaces the default, which ends a run as soon as all running nodes agree. */
 export type Until =
-  /** When nodes agree for this many rounds in a row: those that are up, or all. */
+  /** Stop when the nodes (running nodes only, or all nodes) have agreed for `rounds` consecutive rounds. */
   | { readonly kind: 'agreement'; readonly among: 'up' | 'all'; readonly rounds: number }
-  /** When this share of all nodes holds the final value; for mean, a value within the tolerance. */
+  /** Stop when this share of all nodes holds the final value or, for the mean, a value within the tolerance. */
   | { readonly kind: 'coverage'; readonly share: number }
-  /** After this number of rounds. */
+  /** Stop after a fixed number of rounds. */
   | { readonly kind: 'rounds'; readonly rounds: number };

@@ -1,12 +1,13 @@
 /**
- * What nodes do, apart from what plays it. A browser runs this wing.
+ * The model layer: what nodes do, independent of the engine that runs them. This layer also runs in the browser.
  *
- * In a round, schedule/ says whose turn it is. That node picks its partners in partners/, by the weights that one of the
- * strategies/ gave its neighbors. What the two say and do is one of the protocols/. faults/ draws which messages are
- * lost and which nodes are down. node/ holds the state of nodes: start values, interest in a rumor, and when a run ends.
+ * In each round, schedule/ determines whose turn it is. That node picks its partners (partners/) using the weights that
+ * a strategy (strategies/) assigned to its neighbors. A protocol (protocols/) defines what the two nodes send and how
+ * they react. faults/ draws which messages are lost and which nodes are down. node/ holds node state: start values,
+ * interest in a rumor, and the rules for ending a run.
  *
- * settings.ts is the table of all that users can set. configuration.ts is what a host must know to play a simulation,
- * and setup.ts is the same as data, for threads, other processes and exported pages.
+ * settings.ts is the table of all user settings. configuration.ts defines what a host needs to run a simulation, and
+ * setup.ts is its serializable form, for threads, other processes and exported pages.
  */
 export type { HostConfiguration, Until } from './configuration.ts';
 export {

@@ -10,24 +10,27 @@ import {
   settingsWhere,
 } from './settings.ts';
 
-/** Settings and their fields as single values, by the names of their columns: `fan_out`, `loss`, `crash_share`. */
+/** Settings flattened to scalar values, keyed by column name: `fan_out`, `loss`, `crash_share`. */
 export type SettingValues = Readonly<Record<string, number | string>>;
 
-/** Settings that are part of the graph or of its start values, choose the runs, or do not affect them. */
+/**
+ * The settings to omit, because they are part of the graph or its start values, only select which runs are made, or do
+ * not affect the runs.
+ */
 const LEFT_OUT: readonly SettingName[] = [
   ...(['orderNodes', 'connect', 'randomInitialization', 'seed', 'repetitions'] as const),
   ...(['visualize', 'simulationProperties', 'nodes', 'regions'] as const),
 ];
-/** Parameters belong to executions. */
+/** The settings to include. Parameters are excluded because they belong to individual executions. */
 const PLAYED = settingsWhere(({ role }) => role !== 'parameter').filter(
   ([name]) => !LEFT_OUT.includes(name),
 );
 
 /**
- * Returns the settings of a spec with their defaults, and nested ones field by field. Leaves out what does not apply,
- * such as `source` without a rumor, and the fields of a fault that the spec does not have; `loss` is always there.
- * An amount is a number whose name has the unit: `jitter_ms`, `crash_at_ms`. So is a constant latency; any other is the
- * text `latency`.
+ * Flattens the settings of a spec, filling in defaults and listing nested settings field by field. Omits settings that
+ * do not apply, such as `source` without a rumor, and the fields of faults that the spec does not have. `loss` is
+ * always included. A quantity with a unit becomes a number, with the unit in its name: `jitter_ms`, `crash_at_ms`. That
+ * includes a constant latency; any other latency is a string named `latency`.
  */
 export function settingValues(spec: Partial<SimulationSpec>): SettingValues {
   const isSource = spec.start === 'source' && spec.items !== 0;
@@ -39,7 +42,7 @@ export function settingValues(spec: Partial<SimulationSpec>): SettingValues {
   const filled: Record<string, unknown> = {
     ...Object.fromEntries(values),
     source: isSource ? String(spec.source ?? 'random') : undefined,
-    // One uplink for all is the number upload_mbit, and absent if it is unlimited.
+    // A rate shared by all nodes is already listed as the number upload_mbit, and an unlimited rate is omitted.
     upload: spec.upload === 'nodes' ? spec.upload : undefined,
     nodeTable: spec.nodeTable && SETTINGS.nodeTable.text(spec.nodeTable),
     uplink: spec.uplink,
@@ -54,7 +57,7 @@ export function settingValues(spec: Partial<SimulationSpec>): SettingValues {
   );
 }
 
-/** Returns the defaults of all settings that have one, like `settingValues`. */
+/** Returns the default of every setting that has one, in the format of `settingValues`. */
 export function defaultValues(): SettingValues {
   const values = settingsWhere(() => true)
     .filter(([name]) => !LEFT_OUT.includes(name))
@@ -65,7 +68,7 @@ export function defaultValues(): SettingValues {
   return Object.fromEntries(fieldsOf({ ...Object.fromEntries(values), loss: 0 }, ''));
 }
 
-/** The fields of faults that are rounds, or durations. */
+/** The fault fields that hold either a number of rounds or a duration. */
 const TIMES = ['at', 'from', 'until', 'recover', 'mean', 'length', 'every', 'delay', 'over'];
 
 function fieldsOf(fields: object, prefix: string): [string, number | string][] {

@@ -1,6 +1,7 @@
 /**
- * The table of settings: the fields of a Simulation's spec. The schema of YAML files, the CRD, flags, the fields of
- * studies, the library's options, the page's form, columns and the conditions of comparisons all follow from it.
+ * The table of settings, which are the fields of a Simulation's spec. It is the single source for the YAML schema, the
+ * CRD, the command-line flags, the fields of studies, the library's options, the web UI's form, the result columns, and
+ * the conditions under which runs can be compared.
  */
 
 import { bytesToHex } from '@noble/hashes/utils.js';
@@ -27,63 +28,93 @@ import {
   UPLINKS,
 } from './time/settings.ts';
 
-/** How a simulation is played: in rounds, or in time with an exchange protocol or with a timed one. */
+/**
+ * How a simulation runs: in rounds (`rounds`), timed with an exchange protocol (`exchanges`), or timed with a timed
+ * protocol (`broadcasts`).
+ */
 export type Mode = 'rounds' | 'exchanges' | 'broadcasts';
 
-/** All that is known of a setting. Only `schema`, `help` and `role` are needed for it to work everywhere. */
+/** The declaration of a setting. Only `schema`, `help` and `role` are required for a setting to work in every interface. */
 export interface Setting {
-  /** Its values. It may be absent. A `.default()` would be part of every id, so new settings have `default` instead. */
+  /**
+   * The schema of the setting's values. The setting itself is optional. A zod `.default()` would become part of every
+   * simulation id, so new settings must use `default` instead.
+   */
   readonly schema: z.ZodType;
   readonly help: string;
   /**
-   * What it means for comparisons.
-   * - `condition`: runs that differ in it are not compared.
-   * - `compared`: runs that differ in it are rows of one table.
-   * - `parameter`: it chooses the strategy or its parameters, which rows name anyway.
-   * - `other`: it is none of these.
+   * How comparisons treat the setting:
+   * - `condition`: runs that differ in this setting are not compared with each other.
+   * - `compared`: runs that differ in this setting become rows of the same table.
+   * - `parameter`: it selects the strategy or one of its parameters, which every row already shows.
+   * - `other`: none of the above.
    */
   readonly role: 'condition' | 'compared' | 'parameter' | 'other';
-  /** Where it has a meaning. Elsewhere, any value but its default is refused. Default: everywhere. */
+  /**
+   * The modes in which the setting applies. In other modes, any value except the default is rejected. Default: all
+   * modes.
+   */
   readonly modes?: readonly Mode[];
-  /** What it measures, if its values are numbers with a unit. Tables then have it as a number: see `numberOf`. */
+  /**
+   * The dimension (duration, size or rate) of a setting whose values have a unit. Tables store such values as plain
+   * numbers; see `numberOf`.
+   */
   readonly dimension?: Dimension;
-  /** The value that means the same as none. Ids, manifests and rows leave it out. */
+  /** The value that is equivalent to omitting the setting. Ids, manifests and rows leave this value out. */
   readonly default?: unknown;
-  /** The value that the planner gives new simulations, if it is one and not `default`. Answers name only other values. */
+  /**
+   * The value that the planner fills in for new simulations, if that is a constant and differs from `default`. Analysis
+   * answers only mention the setting if it has another value.
+   */
   readonly assumed?: number | string;
-  /** The default in words, if it is not one value. */
+  /** Describes the default in the help, if the default is not a single value. */
   readonly defaultText?: string;
-  /** Whether nodes receive it in their behavior. Unless it has its default, they then play in the general loop. */
+  /**
+   * Whether the setting is passed to the nodes as part of their behavior. With a non-default value, they then run in
+   * the general loop.
+   */
   readonly isOfNodes?: true;
-  /** False if the graphs or the executions in an id already contain it. */
+  /** False if a simulation's id already covers the setting through its graphs or executions. */
   readonly isInId?: false;
-  /** The name of its flag's value in the help; null: it has no flag. The flag is its name with hyphens. */
+  /**
+   * The placeholder for the flag's value in the help, or null if the setting has no flag. The flag itself is the
+   * setting's name in kebab case.
+   */
   readonly flag?: string | null;
-  /** Its column in simulations that set it; null: none. Default: its name with underscores, and its unit. */
+  /**
+   * The name of the result column in simulations that use the setting, or null for no column. Default: the setting's
+   * name in snake case, followed by its unit.
+   */
   readonly column?: string | null;
-  /** Returns a value as text for columns and comparisons. Default: its fields with their names. */
+  /** Formats a value for columns and comparisons. Default: a list of its field names and values. */
   text?(value: never): string;
-  /** Why flags and studies can give it only one value. Default: they take a list, whose values are all played. */
+  /**
+   * If set, flags and studies accept only one value, and error messages give this reason. Default: they accept a list,
+   * and every value is simulated.
+   */
   readonly whyOne?: string;
-  /** False if studies have no such field. */
+  /** False if studies do not have this field. */
   readonly isInStudy?: false;
-  /** False if `simulate` has no such option. */
+  /** False if the library's `simulate` does not have this option. */
   readonly isInLibrary?: false;
 }
 
 const text = z.string().max(1000);
 const list = <T extends z.ZodType>(item: T) => z.array(item).min(1).max(1000);
 const parameter = z.union([z.number(), text, z.boolean().transform(String)]);
-/** Maximum length of a label's key: a prefix, a slash and a name. */
+/** The maximum length of a label key: a prefix, a slash and a name. */
 const LONGEST_KEY = 317;
 
-/** Maximum length of the text that names the sources. */
+/** The maximum length of the `source` string. */
 export const LONGEST_SOURCE = 10_000;
 
-/** Matches the name of a file with a table. */
+/** Matches the file name of a table. */
 export const TABLE_FILE = /\.(csv|tsv|txt|md|xlsx|gz)$/i;
 
-/** Returns what rows and comparisons call a table of nodes or latencies: the beginning of its hash, such as table:3fa9c1d2. */
+/**
+ * Returns the label that rows and comparisons use for a node table or latency table: a prefix of its hash, such as
+ * table:3fa9c1d2.
+ */
 export function tableName(content: string): string {
   const hash = createSha256();
   hash.update(content);
@@ -94,7 +125,10 @@ const node = z.union(
   [z.int().min(0), z.string().max(LONGEST_SOURCE)],
   `it must be a node or a list of nodes, with at most ${LONGEST_SOURCE} characters`,
 );
-/** A list becomes a text in JSON, so that the field has one type in manifests, rows and clusters. */
+/**
+ * A list of nodes is converted to a JSON string, so that the field has the same type in manifests, rows and cluster
+ * resources.
+ */
 const source = z.preprocess((value) => {
   const { data: nodes } = list(node).safeParse(value);
   return nodes === undefined ? value : nodes.length === 1 ? nodes[0] : JSON.stringify(nodes);
@@ -136,7 +170,10 @@ const TIMES = { least: 0, most: LONGEST_TIME };
 const time = { schema: amountIn('duration', TIMES), dimension: 'duration', modes: TIME } as const;
 const positiveTime = { ...time, schema: amountIn('duration', { ...TIMES, least: 1 }) } as const;
 
-/** A duration or a range of two gets its one text. The planner reads all other texts. */
+/**
+ * A duration or a range of durations is normalized to its canonical string. Any other string is left for the planner to
+ * interpret.
+ */
 const latency = withUnit((text, refuse) => {
   if (text.trim() === '') return refuse('it is empty: give a duration, such as 50ms');
   if (!/^-?\.?\d/.test(text.trim()) || TABLE_FILE.test(text) || /[/\\]/.test(text)) return text;
@@ -151,10 +188,16 @@ const latency = withUnit((text, refuse) => {
   return [...new Set([low, high])].map((end) => amountText(end, 'duration')).join('..');
 });
 
-/** The default number of repetitions of a live simulation. Runs take real time, and intervals need this many. */
+/**
+ * The default number of repetitions of a live simulation. It is low because live runs take real time, but confidence
+ * intervals need at least this many runs.
+ */
 export const LIVE_REPETITIONS = 5;
 
-/** All settings. Manifests have them in this order, so it must not change; new ones can go anywhere. */
+/**
+ * All settings. Manifests list them in this order, so do not reorder existing settings. New settings can be inserted
+ * anywhere.
+ */
 export const SETTINGS = {
   algorithm: {
     schema: text.default('default'),
@@ -446,7 +489,7 @@ export const SETTINGS = {
   streams: {
     schema: z.enum(STREAMS),
     help: 'tcp and quic have a congestion window and lose segments; without a window, a lost message is retransmitted, or streams are reliable',
-    // What a stored spec without it means. The planner records a value for each new simulation.
+    // The meaning of a stored spec that lacks this setting. For new simulations, the planner always records a value.
     default: 'retransmitted',
     assumed: DEFAULT_STREAMS,
     role: 'other',
@@ -498,7 +541,7 @@ export const SETTINGS = {
     defaultText:
       'items times their interval, plus 10s; for a membership protocol, also time to react to the latest fault; for an exchange protocol, 1000 periods after the latest fault',
     role: 'other',
-    // The outcome duration_ms says how long a run took.
+    // The name duration_ms is taken by the outcome that reports how long a run actually took.
     column: 'max_duration_ms',
   },
   period: {
@@ -554,47 +597,48 @@ type Table = typeof SETTINGS;
 /** The name of a setting. */
 export type SettingName = keyof Table;
 
-/** The names of the settings whose declaration has these fields. */
+/** The names of the settings whose declarations match `Fields`. */
 export type NamesWith<Fields> = {
   [Name in SettingName]: Table[Name] extends Fields ? Name : never;
 }[SettingName];
-/** A value of a setting. */
+/** The type of a setting's value. */
 export type SettingValue<Name extends SettingName> = z.output<Table[Name]['schema']>;
 
-/** Returns the settings that pass a test, with their names, in the order of the table. */
+/** Returns the name and declaration of each setting that satisfies `test`, in table order. */
 export function settingsWhere(test: (setting: Setting) => unknown): [SettingName, Setting][] {
   return (Object.entries(SETTINGS) as [SettingName, Setting][]).filter(([, one]) => test(one));
 }
 
-/** Returns the names of the settings that pass a test, in the order of the table. */
+/** Returns the names of the settings that satisfy `test`, in table order. */
 export function namesWhere(test: (setting: Setting) => unknown): SettingName[] {
   return settingsWhere(test).map(([name]) => name);
 }
 
-/** The settings whose values are lists of a strategy's parameter. Each value is played. */
+/** The strategy parameters that accept a list of values to sweep. Each value is simulated. */
 export const SWEEPS = namesWhere(({ role, schema }) => role === 'parameter' && isList(schema));
 
-/** Checks whether a planned spec is played in time. The planner gives each such spec a latency. */
+/** Returns whether a planned spec is a timed simulation. The planner sets a latency on every timed spec. */
 export function isTimed(spec: Partial<SimulationSpec>): boolean {
   return spec.latency !== undefined;
 }
 
-/** Returns how a planned spec is played. */
+/** Returns the mode in which a planned spec runs. */
 export function modeOf(spec: Partial<SimulationSpec>): Mode {
   if (!isTimed(spec)) return 'rounds';
   return spec.period === undefined ? 'broadcasts' : 'exchanges';
 }
 
-/** Checks whether a setting has a meaning in a mode. */
+/** Returns whether a setting applies in a mode. */
 export function appliesIn({ modes }: Setting, mode: Mode): boolean {
   return modes?.includes(mode) ?? true;
 }
 
-/** The unit of each dimension in tables, and how many microseconds, bytes or bits per second it has. */
+/** The unit that tables use for each dimension, and the size of that unit in microseconds, bytes or bits per second. */
 const IN_TABLES = { duration: ['ms', 1e3], size: ['bytes', 1], rate: ['mbit', 1e6] } as const;
 
 /**
- * Returns an amount as tables have it, such as `['jitter_ms', 5]`; null if the value is no amount.
+ * Converts a quantity with a unit to a column name and a number, such as `['jitter_ms', 5]`. Returns null if the value
+ * is not such a quantity.
  *
  * @param name the name of the setting or field
  */
@@ -609,34 +653,40 @@ export function numberOf(
   return [column ?? `${wordsOf(name, '_')}_${unit}`, amount / factor];
 }
 
-/** Returns the schema of a setting's values, without a default. */
+/** Returns a setting's schema without its zod default. */
 export function valuesOf({ schema }: Setting): z.ZodType {
   return schema instanceof z.ZodDefault ? (schema.unwrap() as z.ZodType) : schema;
 }
 
-/** Checks whether all values of a setting are integers. */
+/** Returns whether a setting only accepts integers. */
 export function isInteger(setting: Setting): boolean {
   const values = valuesOf(setting);
   return values instanceof z.ZodNumber && values.isInt;
 }
 
-/** Returns the value of a setting that is not given; undefined if it has none, or if that depends on others. */
+/**
+ * Returns the value that a setting has when it is omitted. Returns undefined if there is no default, or if the default
+ * depends on other settings.
+ */
 export function defaultOf({ schema, assumed, default: value }: Setting): unknown {
   return assumed ?? value ?? schema.safeParse(undefined).data;
 }
 
-/** Returns the help of a setting with its default. */
+/** Returns a setting's help text, followed by its default. */
 export function helpOf(setting: Setting): string {
   const shown = setting.defaultText ?? describeValue(defaultOf(setting) ?? 'none');
   return `${setting.help} (default: ${shown || 'none'})`;
 }
 
-/** Returns a value of a setting as text; that of its default if it is absent. */
+/** Formats a setting's value, or the setting's default if the value is undefined. */
 export function settingText(setting: Setting, value: unknown = setting.default): string {
   return setting.text?.(value as never) ?? describeValue(value ?? 'none');
 }
 
-/** Returns the fields of a spec as text, such as "loss 0.05, crash (share 0.1, at 5)". Leaves out false and absent ones. */
+/**
+ * Formats the fields of a spec, as in "loss 0.05, crash (share 0.1, at 5)". Fields that are false or undefined are
+ * omitted.
+ */
 export function describeFields(fields: object): string {
   return Object.entries(fields)
     .filter(([, value]) => value !== undefined && value !== false)
@@ -653,7 +703,7 @@ function describeValue(value: unknown): string {
 
 type Field<Schema extends z.ZodType> = Schema extends z.ZodDefault ? Schema : z.ZodOptional<Schema>;
 
-/** The spec of a Simulation (gossip.io/v1), as in YAML files: its graphs and all settings. */
+/** The schema of a Simulation's spec (gossip.io/v1), as written in YAML files: the graph selector and all settings. */
 export const simulationSpec = z.strictObject({
   graphSelector: z
     .strictObject({
@@ -672,17 +722,17 @@ export const simulationSpec = z.strictObject({
   ) as { -readonly [Name in SettingName]: Field<Table[Name]['schema']> }),
 });
 
-/** The parsed spec of a Simulation. Only defaults that are part of ids are filled in. */
+/** The parsed spec of a Simulation. Only the defaults that are part of simulation ids are filled in. */
 export type SimulationSpec = z.infer<typeof simulationSpec>;
 
-/** The settings that nodes receive. An absent one has its default, or else null. */
+/** The settings that are passed to nodes. An omitted setting has its default, or null if it has no default. */
 export type NodeSettings = {
   readonly [Name in NamesWith<{ isOfNodes: true }>]:
     | SettingValue<Name>
     | (Table[Name] extends { default: unknown } ? never : null);
 };
 
-/** Returns the settings of a spec that nodes receive. */
+/** Extracts the settings that are passed to nodes from a spec. */
 export function nodeSettingsOf(spec: Partial<SimulationSpec>): NodeSettings {
   const settings = settingsWhere(({ isOfNodes }) => isOfNodes);
   return Object.fromEntries(
@@ -690,7 +740,7 @@ export function nodeSettingsOf(spec: Partial<SimulationSpec>): NodeSettings {
   ) as NodeSettings;
 }
 
-/** Returns a spec without the settings that have their `default`. */
+/** Returns a copy of a spec without the settings that equal their `default`. */
 export function withoutDefaults(spec: SimulationSpec): SimulationSpec {
   const shorter: Record<string, unknown> = { ...spec };
   for (const [name, setting] of settingsWhere((one) => one.default !== undefined)) {
@@ -699,7 +749,10 @@ export function withoutDefaults(spec: SimulationSpec): SimulationSpec {
   return shorter as SimulationSpec;
 }
 
-/** Checks whether a spec without defaults has a protocol or a setting of nodes that goes beyond the plain exchange. */
+/**
+ * Returns whether a spec sets a protocol or node setting that differs from the plain push-pull exchange. The spec's
+ * defaults must already have been removed with `withoutDefaults`.
+ */
 export function isBeyondPlain(spec: Partial<SimulationSpec>): boolean {
   const names = ['protocol' as const, ...namesWhere(({ isOfNodes }) => isOfNodes)];
   return names.some((name) => spec[name] !== undefined);

@@ -1,6 +1,7 @@
 /**
- * The setup: a host's configuration as data. Threads, hosts in other processes and exported pages receive it, and check
- * it with the one schema here. The schema refuses fields that it does not know, so none can be lost on the way.
+ * A setup is the serializable form of a host's configuration. Threads, hosts in other processes and exported pages
+ * receive it, and all validate it with the schema in this file. The schema rejects unknown fields, so that no field can
+ * be silently dropped in transit.
  */
 import { z } from 'zod';
 import { inputError } from '../base/errors/index.ts';
@@ -20,17 +21,18 @@ import { createLearnerOf } from './strategies/learner.ts';
 import { LONGEST_TIME, MOST_ITEMS, STREAMS, UPLINKS } from './time/settings.ts';
 
 /**
- * Loads the code that nodes run. Each place where nodes live has one: createCodeOfPlan for the thread that planned the
- * simulation, codeOfFiles for its other threads, and openCode for other processes.
+ * Loads the protocol and strategy code that nodes run. Each environment has its own implementation: `createCodeOfPlan`
+ * for the thread that planned the simulation, `codeOfFiles` for the other threads of that process, and `openCode` for
+ * other processes.
  */
 export interface NodeCode {
-  /** Throws GossipError `input` if the protocol is missing or its file has another SHA-256. */
+  /** Throws GossipError `input` if the protocol is missing or the SHA-256 of its file does not match. */
   loadProtocol(origin: CodeOrigin): Promise<Protocol | TimedProtocol>;
-  /** Throws GossipError `input` if the strategy is missing or its file has another SHA-256. */
+  /** Throws GossipError `input` if the strategy is missing or the SHA-256 of its file does not match. */
   loadStrategy(origin: CodeOrigin): Promise<Strategy>;
 }
 
-/** Loads the code of a behavior. Throws the errors of `code`. */
+/** Loads the protocol and strategy of a behavior. Errors from `code` propagate. */
 async function loadBehavior(origin: BehaviorOrigin, code: NodeCode): Promise<BehaviorSettings> {
   const { learning, ...settings } = origin;
   const protocol = await code.loadProtocol(origin.protocol);
@@ -43,7 +45,7 @@ async function loadBehavior(origin: BehaviorOrigin, code: NodeCode): Promise<Beh
   return { ...settings, origin, protocol, createLearner };
 }
 
-/** Returns the code that a plan has already loaded. */
+/** Creates a `NodeCode` that returns the code that a plan has already loaded. */
 export function createCodeOfPlan(plan: {
   readonly protocol: { readonly protocol: Protocol | TimedProtocol };
   readonly algorithm: { readonly strategy: Strategy };
@@ -54,17 +56,17 @@ export function createCodeOfPlan(plan: {
   };
 }
 
-/** A configuration that names the code of its nodes, since functions cannot be sent. */
+/** A configuration that refers to its protocol and strategy by name, because functions cannot be serialized. */
 export interface Setup extends Omit<HostConfiguration, 'behavior' | 'timedProtocol'> {
   readonly behavior?: BehaviorOrigin;
 }
 
-/** Returns the setup of a configuration. It shares the arrays. */
+/** Converts a configuration to a setup. The arrays are shared, not copied. */
 export function toSetup({ behavior, timedProtocol: _, ...data }: HostConfiguration): Setup {
   return behavior === undefined ? data : { ...data, behavior: behavior.origin };
 }
 
-/** Loads the code of a setup. Throws the errors of `code`. */
+/** Converts a setup to a configuration by loading its code. Errors from `code` propagate. */
 export async function loadSetup<Given extends Setup>(
   { behavior, ...data }: Given,
   code: NodeCode,
@@ -84,27 +86,34 @@ export async function loadSetup<Given extends Setup>(
 }
 
 /**
- * Checks a setup that was received. The graph is left to the code that built it.
+ * Validates a received setup. The graph itself is not validated here; the code that built it is responsible for that.
  *
- * @param nameOf returns the name that the sender has for a field
+ * @param nameOf returns the sender's name for a field, for error messages
  * @throws GossipError `input`, naming the invalid field
  */
 export function parseSetup(
   given: unknown,
   nameOf = (path: readonly PropertyKey[]): string => path.join('.'),
 ): Setup {
-  // Compiling the schema would take longer than this one check, at the start of every host.
+  // Skip zod's JIT: every host runs this check once at startup, and compiling the schema would take longer than the
+  // check.
   const { data, error } = setup.safeParse(given, { jitless: true });
   const [path, problem] =
     data === undefined ? [error.issues[0].path, error.issues[0].message] : (mismatchOf(data) ?? []);
   if (problem === undefined) return data!;
-  // The messages of zod are sentences of their own.
+  // zod's built-in messages are capitalized sentences, so separate them from the field name with a colon.
   throw inputError(`${nameOf(path!) || 'setup'}${/^[A-Z]/.test(problem) ? ':' : ''} ${problem}`);
 }
 
-/** Maximum number of outages, and of partitions. Hosts compute each of them for each node in each round. */
+/**
+ * The maximum number of outages, and the maximum number of partitions. Hosts evaluate each fault for every node in
+ * every round.
+ */
 const MOST_FAULTS = 16;
-/** Minimum scale of the durations that follow each other, in rounds. Shorter ones would take many draws per round. */
+/**
+ * The minimum scale of an outage's alternating up and down durations, in rounds. Shorter durations would need many
+ * random draws per round.
+ */
 const SHORTEST = 0.001;
 
 const count = z.int().min(0);
@@ -114,7 +123,7 @@ const atLeast = (least: number) =>
 const numbers = z.instanceof(Float64Array);
 const amounts = numbers.refine(areAmounts, 'must be finite and not negative');
 const degrees = numbers.refine((all) => all.every(Number.isFinite), 'must be finite');
-/** Checked as a whole, since zod would write a message for each item of a long list. */
+/** Validates the list as a whole, because zod would otherwise create one error message per item of a long list. */
 const counts = z.custom<number[]>(
   (all) => Array.isArray(all) && all.every((one) => Number.isSafeInteger(one) && one >= 0),
   'must be a list of whole numbers from 0',
@@ -123,7 +132,7 @@ const word = <const Word extends string>(words: readonly Word[]) =>
   z.enum(words, 'is missing or unknown');
 const kind = <Kind extends string, Shape extends z.ZodRawShape>(name: Kind, shape: Shape) =>
   z.strictObject({ kind: z.literal(name), ...shape });
-/** The length is checked first, since zod would write a message for each item of a long list. */
+/** Checks the length first, because zod would otherwise create one error message per item of a long list. */
 const few = <Item extends z.ZodType>(item: Item) =>
   z
     .array(z.unknown())
@@ -294,7 +303,7 @@ function areAmounts(values: Float64Array): boolean {
   return true;
 }
 
-/** Returns the first field of a setup that does not fit its graph, and the problem. */
+/** Returns the path of the first setup field that is inconsistent with the graph, and a description of the problem. */
 function mismatchOf(given: Setup): [path: string[], problem: string] | undefined {
   const { graph, weights, rates, start, faults, behavior } = given;
   const { nodeCount, neighbors } = graph;

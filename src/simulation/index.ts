@@ -1,10 +1,11 @@
 /**
- * From what a user asks for to stored results.
+ * The simulation layer: turns a user's request into stored results.
  *
- * plan/ checks Simulation resources and graphs, and turns them into plans; plugins/ loads the code that they name.
- * estimate/ predicts the time, memory and disk that a plan needs. run/ splits a plan into runs and gives them to players:
- * in this thread, in worker threads, or in hosts that the caller passes in. record/ turns each finished run into objects
- * and a row, and writes them to storage/: a folder or S3. pictures/ draws the rounds of a run.
+ * plan/ validates Simulation resources and graphs, and turns them into plans; plugins/ loads the code that they refer
+ * to. estimate/ predicts the time, memory and disk space that a plan needs. run/ splits a plan into runs and hands them
+ * to executors, which work in this thread, in worker threads, or on hosts that the caller provides. record/ turns each
+ * finished run into objects and a row, and writes them to storage/ (a folder or S3). pictures/ draws the rounds of a
+ * run.
  */
 export {
   type Column,

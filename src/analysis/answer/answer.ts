@@ -1,13 +1,13 @@
 /**
- * What every question is answered with: a headline, tables and notes. The terminal, Markdown, LaTeX, reports and the web UI
- * render it, and the library returns it. It is plain JSON.
+ * Defines `Answer`, the common result format of all analyses: a headline, tables and notes, as plain JSON. The
+ * terminal, Markdown, LaTeX, reports and the web UI render it, and the library returns it.
  */
 import type { Interval } from '../../base/statistics/summary.ts';
 import type { Priority } from '../../simulation/record/outcome-declaration.ts';
 
-/** The answer to one question about some runs. */
+/** The answer to one question about a set of runs. */
 export interface Answer {
-  /** At most two sentences; none if the tables say all. */
+  /** At most two sentences. Empty if the tables need no summary. */
   readonly headline: readonly string[];
   readonly tables: readonly Table[];
   readonly notes: readonly Note[];
@@ -15,7 +15,7 @@ export interface Answer {
 
 /** A table of an answer. */
 export interface Table {
-  /** Empty if it needs none. */
+  /** Empty if the table needs no title. */
   readonly title: string;
   readonly columns: readonly Column[];
   /** Each row has a cell for each column. */
@@ -24,48 +24,57 @@ export interface Table {
 
 /** A column of a table. */
 export interface Column {
-  /** The name of an outcome or a setting as in CSV files, or another name such as `rank` or `speed_up`. */
+  /** The name of an outcome or a setting as it appears in CSV files, or another name such as `rank` or `speed_up`. */
   readonly id: string;
   readonly label: string;
-  /** What follows the label in parentheses, such as "95 % CI". */
+  /** Text shown in parentheses after the label, such as "95 % CI". */
   readonly hint?: string;
-  /** The unit of the values of its cells, such as "ms". Their texts may have another, such as seconds. */
+  /** The unit of `Cell.value` in this column, such as "ms". `Cell.text` may use another unit, such as seconds. */
   readonly unit?: string;
-  /** `name` columns say what a row is about. */
+  /** Columns of type `name` identify the row. */
   readonly type: 'name' | 'text' | 'number';
-  /** Where room is short, the columns with the highest number go first, and those with 1 never. */
+  /**
+   * When space is limited, columns with the highest number are dropped first. Columns with priority 1 are never
+   * dropped.
+   */
   readonly priority: Priority;
-  /** A sentence that says what its values are. */
+  /** A sentence that defines the column's values. */
   readonly definition?: string;
 }
 
 /** A cell of a table. */
 export interface Cell {
-  /** Unrounded; null: it has none, or only one that its runs do not support, which `text` then qualifies. */
+  /**
+   * The unrounded value. Null if there is no value, or if the runs do not support the value; in that case `text` shows
+   * it with a qualifier.
+   */
   readonly value: number | string | null;
   /** The 95 % confidence interval of the value, if it has one. */
   readonly interval?: Interval;
   /** The cell on one line: "144 ±4 ms". */
   readonly text: string;
-  /** The same on several lines, for narrow tables: the value, and then its interval and remarks. */
+  /** The cell on several lines, for narrow tables: first the value, then its interval and remarks. */
   readonly lines: readonly string[];
 }
 
-/** Something that an answer says besides its headline. */
+/** A remark that accompanies the headline and the tables of an answer. */
 export interface Note {
-  /** What it is about, such as `late` or `settings`. Several notes can have one id. Its text may change in any release. */
+  /**
+   * The note's topic, such as `late` or `settings`. Several notes can share an id. The text of a note may change in any
+   * release.
+   */
   readonly id: string;
   /**
-   * - warning: the headline or the tables would mislead without it
-   * - context: the settings that differ from their defaults, units, and what intervals apply to
-   * - finding: a further conclusion
+   * - warning: the headline or the tables would be misleading without this note
+   * - context: the settings that differ from their defaults, the units, and the population that intervals apply to
+   * - finding: an additional conclusion
    * - explanation: all settings, definitions and methods
    */
   readonly level: 'warning' | 'context' | 'finding' | 'explanation';
   readonly text: string;
 }
 
-/** A sentence, or something false in its place if it does not apply. */
+/** A sentence, or a falsy value if the sentence does not apply. */
 type Text = string | false | null | undefined;
 
 function notesAt(level: Note['level']) {
@@ -73,7 +82,7 @@ function notesAt(level: Note['level']) {
     texts.flatMap((text) => (text ? [{ id, level, text }] : []));
 }
 
-/** Each of these returns a note of its level for each text that applies. */
+/** Note factories, one per level. Each returns a note for every text that is not falsy. */
 export const warnings = notesAt('warning');
 export const context = notesAt('context');
 export const findings = notesAt('finding');
@@ -96,26 +105,26 @@ export function createAnswer(
     .slice(0, MAX_HEADLINE_SENTENCES)
     .map(({ text }) => text);
   const rest = [...conclusions, ...notes];
-  // A sentence that is both a warning and an explanation must not be hidden as the latter.
+  // If the same sentence is both a warning and an explanation, keep the warning, because explanations can be hidden.
   const distinct = [...Map.groupBy(rest, ({ text }) => text).values()].map(
     (same) => same.find(({ level }) => level !== 'explanation') ?? same[0],
   );
   return { headline, tables, notes: distinct.filter(({ text }) => !headline.includes(text)) };
 }
 
-/** Returns the texts of the notes at these levels, level by level. */
+/** Returns the texts of the notes with the given levels, grouped in the order of `levels`. */
 export function notesOf({ notes }: Pick<Answer, 'notes'>, ...levels: Note['level'][]): string[] {
   return levels.flatMap((wanted) =>
     notes.filter(({ level }) => level === wanted).map(({ text }) => text),
   );
 }
 
-/** Returns all that explains an answer with these tables: its context, what their columns are, and its methods. */
+/** Returns the caption sentences for the given tables of an answer: context notes, explanations and column definitions. */
 export function captionOf(answer: Answer, tables = answer.tables): string[] {
   const definitions = tables.flatMap(({ columns }) =>
     columns.flatMap(({ definition }) => definition ?? []),
   );
-  // Context is the short form of the explanations with its id, if there are any.
+  // A context note is the short form of the explanations with the same id, so omit it if such explanations exist.
   const explained = answer.notes.flatMap(({ id, level }) => (level === 'explanation' ? id : []));
   const notes = answer.notes.filter(
     ({ id, level }) => level !== 'context' || !explained.includes(id),
@@ -123,7 +132,7 @@ export function captionOf(answer: Answer, tables = answer.tables): string[] {
   return [...new Set([...notesOf({ notes }, 'context', 'explanation'), ...definitions])];
 }
 
-/** A column with the function that returns its cells. */
+/** A column together with the function that computes its cell for a row. */
 export interface ColumnOf<Row> extends Column {
   cell(row: Row): Cell;
 }
@@ -141,7 +150,7 @@ export function createTable<Row>(
   };
 }
 
-/** Returns a table with only some of its columns. */
+/** Returns a copy of the table with only the columns that pass `isKept`. */
 export function selectColumns(table: Table, isKept: (column: Column) => boolean): Table {
   const kept = table.columns.map(isKept);
   return {
@@ -151,7 +160,10 @@ export function selectColumns(table: Table, isKept: (column: Column) => boolean)
   };
 }
 
-/** Returns for each column whether it is aligned as numbers. That includes settings whose levels are all numbers. */
+/**
+ * Returns, for each column, whether to align it as numbers. This includes the columns of settings whose values are all
+ * numeric.
+ */
 export function numericColumns({ columns, rows }: Table): boolean[] {
   return columns.map(
     ({ type }, index) =>
@@ -160,7 +172,7 @@ export function numericColumns({ columns, rows }: Table): boolean[] {
   );
 }
 
-/** Returns the head of a column on one line: "rounds (95 % CI)". */
+/** Returns the header of a column on one line: "rounds (95 % CI)". */
 export function headText({ label, hint }: Column): string {
   return hint === undefined ? label : `${label} (${hint})`;
 }

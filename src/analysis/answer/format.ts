@@ -1,36 +1,36 @@
-/** The one formatter of numbers, for tables, sentences, figures and the web UI. */
+/** Number formatting, shared by tables, sentences, figures and the web UI. */
 import { amountText } from '../../base/schema/units.ts';
 import { shareInterval } from '../../base/statistics/binomial.ts';
 import type { Interval } from '../../base/statistics/index.ts';
 import type { OutcomeDimension } from '../../simulation/record/outcome-declaration.ts';
 import type { Cell } from './answer.ts';
 
-/** What decides how a number is written. */
+/** The properties of a quantity that determine how its numbers are formatted. */
 export interface Quantity {
   readonly dimension: OutcomeDimension;
-  /** For the dimensions without units (default: 2). */
+  /** The number of decimal places, for dimensions without a unit (default: 2). */
   readonly decimals?: number;
 }
 
 /** A ratio, or another number without a unit. */
 export const PLAIN: Quantity = { dimension: 'number' };
 
-/** The units of the dimensions that have several. Each is 1,000 times the one before. */
+/** The unit symbols of each dimension that has several units. Each unit is 1,000 times the previous one. */
 export const SYMBOLS: Partial<Record<OutcomeDimension, readonly string[]>> = {
   time: ['ms', 's'],
   bytes: ['B', 'kB', 'MB', 'GB'],
   'byte rate': ['B/s', 'kB/s', 'MB/s', 'GB/s'],
 };
 
-/** How a value is written, and with it the numbers of its interval. */
+/** The unit and precision used to format a value and the bounds of its interval. */
 export interface Notation {
-  /** Returns a number in the unit of the symbol. */
+  /** Formats a number in the unit of `symbol`, without the symbol. */
   digits(value: number): string;
-  /** With its leading space: " kB"; empty if there is none. */
+  /** The unit symbol with a leading space, such as " kB". Empty if there is no unit. */
   readonly symbol: string;
 }
 
-/** Returns the notation for a value. With a unit, it has three digits. */
+/** Chooses the unit and precision for a value. Values with a unit get three digits. */
 export function notationOf(value: number, { dimension, decimals = 2 }: Quantity): Notation {
   if (dimension === 'share') return { digits: percentDigits, symbol: ' %' };
   if (dimension === 'event rate') return { digits: (rate) => rateDigits(rate), symbol: '' };
@@ -51,7 +51,10 @@ export function notationOf(value: number, { dimension, decimals = 2 }: Quantity)
   };
 }
 
-/** Has two digits of the distance from the nearer end, so that only 0 is 0 % and only 1 is 100 %. */
+/**
+ * Formats a share as a percentage, with enough decimals to show two digits of its distance from 0 % or 100 %, whichever
+ * is nearer. Thus only exactly 0 prints as 0 %, and only exactly 1 as 100 %.
+ */
 function percentDigits(share: number): string {
   if (share === 0 || share === 1) return `${100 * share}`;
   const distance = 100 * Math.abs(Math.min(share, 1 - share));
@@ -59,7 +62,7 @@ function percentDigits(share: number): string {
   return `${Number((100 * share).toFixed(Math.min(decimals, 13)))}`;
 }
 
-/** Returns a rate or a number of events with two or three digits. A bound is rounded up. */
+/** Formats a rate or an event count with two or three significant digits. Rounds up if the value is an upper bound. */
 export function rateDigits(value: number, isBound = false): string {
   return value.toLocaleString('en-US', {
     maximumSignificantDigits: value >= 10 && value < 1000 ? 3 : 2,
@@ -81,7 +84,7 @@ export function percentText(share: number): string {
   return formatValue(share, { dimension: 'share' });
 }
 
-/** Returns a cell with a text, and with remarks in parentheses: "swim (preset lan)". */
+/** Returns a text cell, with any remarks in parentheses: "swim (preset lan)". */
 export function textCell(
   text: string,
   remarks: readonly string[] = [],
@@ -91,10 +94,13 @@ export function textCell(
   return { value: value === text ? line : value, text: line, lines: [text, ...remarks] };
 }
 
-/** The cell of something that has no value. */
+/** The cell for a missing value. */
 export const EMPTY_CELL: Cell = textCell('-', [], null);
 
-/** Returns a cell with a number. A symmetric interval of a number with a unit is written with ±, and others by their ends. */
+/**
+ * Returns a number cell. The interval is written with ± if it is symmetric and the number has a unit, and as "low to
+ * high" otherwise.
+ */
 export function numberCell(
   value: number,
   quantity: Quantity = PLAIN,
@@ -124,13 +130,13 @@ export function rangeCell({ low, high }: Interval, quantity: Quantity = PLAIN): 
   return textCell(`${formatValue(low, quantity)} to ${formatValue(high, quantity)}`, [], null);
 }
 
-/** Text in place of a speed-up if all runs are identical to those of the baseline. */
+/** Shown instead of a speed-up if all runs are identical to the baseline's runs. */
 export const SAME_RUNS = 'identical runs';
 
-/** Text in place of an interval if all values are the same. */
+/** Shown instead of an interval if all values are equal. */
 export const ALIKE = 'all alike';
 
-/** Checks whether an interval has the width 0, up to errors of rounding: it is from values that are all the same. */
+/** Checks whether an interval has zero width, up to rounding errors, which means that all underlying values are equal. */
 export function isAlike(interval?: Interval | null): boolean {
   return !!interval && interval.high - interval.low <= 1e-12 * Math.abs(interval.high);
 }
@@ -160,7 +166,7 @@ export function probabilityText(probability: number | null): string {
   return text === '0.050' && probability < 0.05 ? '< 0.05' : text;
 }
 
-/** Returns "about 210": the number is an estimate, so it is rounded up to two digits. */
+/** Formats an estimated number of runs, rounded up to two significant digits: "about 210". */
 export function aboutRuns(runs: number): string {
   const step = 10 ** Math.max(0, Math.floor(Math.log10(runs)) - 1);
   return `about ${(Math.ceil(runs / step) * step).toLocaleString('en-US')}`;
@@ -177,13 +183,13 @@ export type Unit = 'ms' | 'bytes' | 'Mbit';
 
 const OF_SETTINGS = { ms: [1e3, 'duration'], bytes: [1, 'size'], Mbit: [1e6, 'rate'] } as const;
 
-/** Returns the value of a setting as users write it: "700ms", "128KiB". */
+/** Formats the value of a setting as users write it: "700ms", "128KiB". */
 export function settingAmount(value: number, unit: Unit): string {
   const [factor, dimension] = OF_SETTINGS[unit];
   return amountText(Math.round(value * factor), dimension);
 }
 
-/** Returns "a, b and c"; of 5 and more names, the first three and the number of others. */
+/** Returns "a, b and c". With 5 or more names, lists the first three and counts the rest. */
 export function listText(names: readonly string[]): string {
   if (names.length < 2) return names.join('');
   const few = names.length < 5 ? names.slice(0, -1) : names.slice(0, 3);
@@ -196,7 +202,7 @@ export function anyOf(values: readonly (string | number)[]): string {
   return [values.slice(0, -1).join(', '), values.at(-1)].filter(Boolean).join(' or ');
 }
 
-/** Returns a text for the beginning of a sentence. */
+/** Capitalizes the first letter, for the start of a sentence. */
 export function capitalized(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);
 }

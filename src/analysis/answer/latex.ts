@@ -1,4 +1,4 @@
-/** Answers as LaTeX, which a paper can include unchanged. */
+/** Renders answers as LaTeX that a paper can include unchanged. */
 import {
   type Answer,
   type Cell,
@@ -10,14 +10,17 @@ import {
 } from './answer.ts';
 import { wrap } from './format.ts';
 
-/** Columns of a lower priority do not fit on a page. */
+/** Columns with a higher `priority` number are omitted, because they would not fit on the page. */
 const LOWEST_PRIORITY = 2;
 /** Number of lines that fit on a page below a long caption. */
 const MAX_LINES = 36;
-/** Longer labels of columns take several lines. */
+/** Longer column labels are wrapped. */
 const MAX_LABEL_LENGTH = 14;
 
-/** Returns the tables of an answer, as wide as the text around them and with captions that can stand alone. Conclusions are comments. */
+/**
+ * Renders the tables of an answer at the width of the surrounding text, with self-contained captions. Conclusions
+ * become LaTeX comments.
+ */
 export function renderLatex(answer: Answer): string {
   const conclusions = [...answer.headline, ...notesOf(answer, 'finding')];
   const floats = answer.tables.flatMap((whole) => {
@@ -32,7 +35,7 @@ export function renderLatex(answer: Answer): string {
   return `${blocks.filter(Boolean).join('\n\n')}\n`;
 }
 
-/** Returns the caption of a table or a figure. Lists of tables and figures get only its title. */
+/** Returns the caption of a table or a figure. Only the title appears in the list of tables or figures. */
 export function latexCaption(title: string, sentences?: readonly string[]): string {
   const short = escaped(title);
   if (sentences === undefined) return `\\caption{${short}}`;
@@ -40,7 +43,7 @@ export function latexCaption(title: string, sentences?: readonly string[]): stri
   return `\\caption[{${short}}]{${short}. ${text}}`;
 }
 
-/** Returns a table as floats, one for each page. */
+/** Renders a table as LaTeX floats, one per page. */
 function floatsOf({ title, columns, rows }: Table, caption: readonly string[]): string[] {
   const pages = Math.ceil((2 * rows.length) / MAX_LINES);
   const each = Math.ceil(rows.length / pages);
@@ -54,13 +57,13 @@ function floatsOf({ title, columns, rows }: Table, caption: readonly string[]): 
 }
 
 function floatText(columns: readonly Column[], rows: Table['rows'], caption: string): string {
-  // A bracket after the end of a line would begin its argument.
+  // LaTeX would parse a leading `[` or `*` as an argument of the previous row's line break, so wrap it in braces.
   const line = (cells: readonly string[]) =>
     `  ${cells.join(' & ').replace(/^[[*]/, '{$&}')} ${'\\\\'}`;
   const kinds = columns.map(({ type }) =>
     type === 'number' ? 'r' : String.raw`>{\raggedright\arraybackslash}X`,
   );
-  // A table of numbers has no column that could fill the line.
+  // tabularx needs an X column to fill the line, and a table with only number columns would have none.
   if (columns.every(({ type }) => type === 'number'))
     kinds[0] = String.raw`>{\raggedleft\arraybackslash}X`;
   return [
@@ -84,7 +87,7 @@ function headText({ label, hint, type }: Column): string {
   return lines.length === 1 ? lines[0] : `\\shortstack[r]{${lines.join('\\\\{}')}}`;
 }
 
-/** Puts intervals and remarks below their values. Names are broken by LaTeX. */
+/** Renders a cell with its interval and remarks below the value. LaTeX wraps name cells itself. */
 function cellText({ text, lines: [value, ...details] }: Cell, { type }: Column): string {
   if (type === 'name' || details.length === 0) return escaped(text);
   const below = details.map((detail) => `\\\\[-2pt]\\scriptsize ${escaped(detail)}`).join('');
@@ -100,7 +103,7 @@ const SIGNS: Readonly<Record<string, string>> = {
   '"': "''",
   '±': String.raw`$\pm$`,
   '≥': String.raw`$\geq$`,
-  // Long names can break only here.
+  // Allow a line break after an underscore, the only place where long names can break.
   _: String.raw`\_\allowbreak{}`,
 };
 

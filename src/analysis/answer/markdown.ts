@@ -1,4 +1,4 @@
-/** Answers as GitHub-flavored Markdown. */
+/** Renders answers as GitHub-flavored Markdown. */
 import { type Answer, captionOf, headText, notesOf, numericColumns, type Table } from './answer.ts';
 
 /** Returns a whole answer, with its findings and explanations. */

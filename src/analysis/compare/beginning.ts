@@ -2,9 +2,9 @@ import { excerpt } from '../../base/errors/index.ts';
 import type { Start } from '../../model/index.ts';
 import type { SimulationSpec } from '../../simulation/plan/index.ts';
 
-/** How the runs of a simulation start on one graph, in words. */
+/** Descriptions of how the runs of a simulation start on one graph. */
 export interface StartTexts {
-  /** "random", "source" …; "random each run" if each run draws new values. */
+  /** For example "random" or "source", or "random each run" if each run draws new values. */
   readonly start: string;
   /** The population that intervals apply to: "further runs on the same graph with the same start values". */
   readonly furtherRuns: string;
@@ -15,7 +15,7 @@ const RUNS = 'further runs on the same graph';
 /**
  * Describes how runs start. `redraw: run` only affects random starts, not a named source.
  *
- * @param named the ids of several sources, as the spec has them
+ * @param named the node ids of the sources as given in the spec, if there are several
  */
 export function beginningOf(
   start: Start,

@@ -1,4 +1,4 @@
-/** What a row of a comparison is, apart from its graph, its conditions and its seed. */
+/** The identity of a comparison row, apart from its graph, its conditions and its seed. */
 import { wordsOf } from '../../base/errors/index.ts';
 import type { SettingValues } from '../../model/setting-values.ts';
 import {
@@ -8,7 +8,7 @@ import {
   settingText,
 } from '../../model/settings.ts';
 
-/** The settings that comparisons compare, such as the protocol, as texts by readable name. */
+/** The values of the settings under comparison, such as the protocol, as strings keyed by readable name. */
 export type BehaviorTexts = Readonly<Record<string, string>>;
 
 /** An algorithm with its parameters and settings. */
@@ -18,9 +18,12 @@ export interface Combination {
   readonly parameters: string;
   /** What nodes do in an exchange. */
   readonly behavior: BehaviorTexts;
-  /** All settings that apply to its runs, and the version of the rules. */
+  /** All settings that apply to the runs, plus the version of the simulation rules. */
   readonly settings: SettingValues;
-  /** Only in a comparison in time: the protocol, and what tells the row from others: "gossipsub (d 8)". */
+  /**
+   * Set only in timed comparisons: the protocol, followed by what distinguishes this row from the others, as in
+   * "gossipsub (d 8)".
+   */
   readonly name?: string;
 }
 
@@ -49,7 +52,7 @@ function otherSettings({ settings }: Combination): [name: string, value: string]
   });
 }
 
-/** Returns the compared settings of a spec, with the defaults. */
+/** Returns the compared settings of a spec, with defaults filled in. */
 export function behaviorTexts(spec: Partial<SimulationSpec>): BehaviorTexts {
   const shown = COMPARED.filter(
     ([name, one]) => appliesIn(one, 'rounds') || spec[name] !== undefined,
@@ -59,10 +62,13 @@ export function behaviorTexts(spec: Partial<SimulationSpec>): BehaviorTexts {
   );
 }
 
-/** What nodes do by default. */
+/** The default values of the compared settings, which define the plain exchange. */
 export const PLAIN_TEXTS = behaviorTexts({});
 
-/** Checks whether nodes only do the plain exchange, so that their messages follow from the rounds. */
+/**
+ * Checks whether all compared settings have their defaults (the plain exchange). The number of messages then follows
+ * from the number of rounds.
+ */
 export function isPlain(behavior: BehaviorTexts): boolean {
   return Object.entries(PLAIN_TEXTS).every(([name, usual]) => behavior[name] === usual);
 }

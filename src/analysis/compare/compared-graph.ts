@@ -10,22 +10,28 @@ import { byReach, type RunsSummary, roundsOf } from './summarize.ts';
 import type { Objection } from './support/claim.ts';
 import { exceedsUplink } from './support/scope.ts';
 
-/** The results of one algorithm with its parameters on one graph, compared with those of the others. */
+/** The results of one algorithm and its parameters on one graph, compared with the other rows of the table. */
 export interface ComparedRow extends RunsSummary, Omit<Sample, 'runs' | 'conditions'> {
-  /** The name of the graph in the row's own simulation. */
+  /** The name of the graph in the simulation that this row comes from. */
   readonly graph: string;
-  /** Rounds of each run, ordered by run number; null: the run did not converge. Empty in time. */
+  /** The rounds of each run, ordered by run number; null for a run that did not converge. Empty for timed runs. */
   readonly rounds: readonly (number | null)[];
-  /** Standard deviation of the rounds (n - 1); null if a run did not converge or there is only one. */
+  /** Sample standard deviation of the rounds (divisor n - 1). Null if a run did not converge or there is only one run. */
   readonly deviation: number | null;
-  /** Null if a run did not converge, with fewer than 5 runs, and if no other row can be ranked. */
+  /** Null if a run did not converge, if there are fewer than 5 runs, or if no other row can be ranked. */
   readonly ranks: Ranks | null;
   readonly isBaseline: boolean;
-  /** Null for the baseline, if there is no baseline, and if a run did not converge. */
+  /**
+   * The comparison with the baseline. Null for the baseline itself, if there is no baseline, or if a run did not
+   * converge.
+   */
   readonly contrast: Contrast | null;
-  /** Why the row has no rank and no contrast; absent: its runs support them. */
+  /** Why the row has no rank and no contrast. Absent if the runs support both. */
   readonly objection?: Objection;
-  /** Whether items came faster than an uplink could send them, so that times depend on their number. */
+  /**
+   * Whether items were published faster than an uplink could send them, so that delivery times depend on the number of
+   * items.
+   */
   readonly exceedsUplink?: true;
 }
 
@@ -34,24 +40,30 @@ export interface ComparedGraph {
   readonly conditions: Conditions;
   /** The outcome that the rows are ranked by, unless nodes can lose interest. */
   readonly rankedBy: OutcomeName;
-  /** What the rows are ranked by, and what else matters; only if one has a membership protocol. */
+  /** The ranked outcome and the other relevant outcomes. Set only if a row has a membership protocol. */
   readonly main?: MainOutcomes;
-  /** From the best mean of the compared outcome to the worst; rows without a mean or with an objection are last. */
+  /** Ordered from best to worst mean of the compared outcome. Rows without a mean or with an objection come last. */
   readonly rows: readonly ComparedRow[];
-  /** Indices in `rows` of the 95 % confidence set for the best: by rounds, the fastest. */
+  /**
+   * The indices in `rows` of the 95 % confidence set for the best row. When ranking by rounds, these are the fastest
+   * rows.
+   */
   readonly fastest: readonly number[];
-  /** The same among rows whose nodes need no knowledge of the graph. */
+  /** Like `fastest`, but only among rows whose nodes need no knowledge of the graph. */
   readonly fastestKnowingNothing: readonly number[];
-  /** Comparisons per row, for which p-values, intervals and ranks are adjusted. */
+  /** The number of comparisons per row, for which p-values, intervals and ranks are adjusted. */
   readonly comparisons: number;
-  /** Runs per row needed to detect a difference of 5 % among the fastest; null: there is only one, or no estimate. */
+  /**
+   * The number of runs per row needed to detect a 5 % difference among the fastest rows. Null if only one row is
+   * fastest, or if there is no estimate.
+   */
   readonly runsForDifference: number | null;
 }
 
 /** The relative difference for `runsForDifference`. */
 const NOTABLE_DIFFERENCE = 0.05;
 
-/** Returns the table of a group: its members with their contrasts, ranked by tests of all pairs. */
+/** Builds the table for a group: its members with their contrasts, ranked by pairwise tests. */
 export function compareOnGraph(group: SampleGroup): ComparedGraph {
   const { conditions, outcome, main, members, isComparable, comparisons } = group;
   const tested = members.filter(
@@ -104,7 +116,7 @@ export function compareOnGraph(group: SampleGroup): ComparedGraph {
   };
 }
 
-/** Computes the answer for every pair once, since each takes a while. */
+/** Precomputes `answer` for every pair of indices, because each call is expensive. Returns a lookup function. */
 function tableOf(count: number, answer: (one: number, other: number) => boolean) {
   const rows = Array.from({ length: count }, (_, one) =>
     Array.from({ length: count }, (_, other) => one < other && answer(one, other)),

@@ -11,12 +11,12 @@ import type { GroupMember, SampleGroup } from './groups.ts';
 import { kindOf } from './kinds/index.ts';
 import type { Sample } from './samples.ts';
 
-/** The results of one algorithm with its parameters over several graphs, which are a sample of similar graphs. */
+/** The results of one algorithm and its parameters over several graphs, which are treated as a sample of similar graphs. */
 export interface SeriesRow extends Combination, Pick<Sample, 'knows'> {
   /** Null with fewer than 5 graphs. */
   readonly ranks: Ranks | null;
   readonly isBaseline: boolean;
-  /** Geometric mean over graphs of the ratios to the baseline; above 1, this is better. */
+  /** The geometric mean of the per-graph ratios to the baseline. Above 1, this row is better than the baseline. */
   readonly ratio: number;
   /** Student's t interval over the log ratios, adjusted for all rows; null with fewer than 5 graphs. */
   readonly interval: Interval | null;
@@ -27,11 +27,14 @@ export interface SeriesRow extends Combination, Pick<Sample, 'knows'> {
   readonly means: readonly { readonly value: number | null; readonly interval: Interval | null }[];
   /** The lowest and the highest ratio on one graph. */
   readonly range: Interval;
-  /** Whether the ratios differ significantly between graphs, at DIFFERENCE_LEVEL; null: this cannot be tested. */
+  /** Whether the ratios differ significantly between graphs, at `DIFFERENCE_LEVEL`. Null if this cannot be tested. */
   readonly isHeterogeneous: boolean | null;
 }
 
-/** All graphs with the same conditions. Each contributes one log ratio of means, so the graphs are the sample. */
+/**
+ * A comparison over all graphs with the same conditions. Each graph contributes one log ratio of means, so graphs are
+ * the sampling unit.
+ */
 export interface ComparedSeries {
   /** Indices of the graphs in the comparison. */
   readonly graphs: readonly number[];
@@ -41,12 +44,15 @@ export interface ComparedSeries {
 }
 
 /**
- * Significance level of the test whether speed-ups differ between graphs. 10 % is usual for tests of heterogeneity,
+ * Significance level for testing whether speed-ups differ between graphs. 10 % is customary for heterogeneity tests,
  * which have little power with few graphs (Cochrane Handbook, 10.10.2).
  */
 export const DIFFERENCE_LEVEL = 0.1;
 
-/** Compares the algorithms that have runs in all groups with these indices; null if there are fewer than two. */
+/**
+ * Compares the algorithms that have runs in every group listed in `graphs`. Returns null if there are fewer than two
+ * such algorithms.
+ */
 export function compareOverGraphs(
   groups: readonly SampleGroup[],
   graphs: readonly number[],
@@ -93,7 +99,7 @@ export function compareOverGraphs(
   return { graphs, rows, comparisons };
 }
 
-/** Returns the indices of the groups, by the conditions other than the graph. */
+/** Partitions the group indices into series. The groups of a series have the same conditions, except for the graph. */
 export function seriesOf(groups: readonly SampleGroup[]): number[][] {
   return [
     ...Map.groupBy(groups.keys(), (index) =>
@@ -102,7 +108,7 @@ export function seriesOf(groups: readonly SampleGroup[]): number[][] {
   ];
 }
 
-/** Counts the comparisons that results over the groups of a series are adjusted for. */
+/** Returns the number of comparisons for which the results of a series are adjusted. */
 export function comparisonsOver(groups: readonly SampleGroup[]): number {
   return new Set(groups.flatMap(({ members }) => members.map(keyOf))).size - 1;
 }
@@ -111,7 +117,10 @@ function isOwnBaseline({ sample, baseline }: GroupMember): boolean {
   return sample === baseline;
 }
 
-/** Returns one member per combination: a baseline, and of several seeds the lowest, since the best would flatter it. */
+/**
+ * Returns one member per combination. Prefers a baseline, and then the lowest seed, because picking the best result
+ * would bias the comparison.
+ */
 function distinct({ members }: SampleGroup): GroupMember[] {
   const order = (a: GroupMember, b: GroupMember) =>
     Number(isOwnBaseline(b)) - Number(isOwnBaseline(a)) ||

@@ -15,55 +15,65 @@ import { findObjection } from './support/support.ts';
 import type { Disputed } from './support/texts.ts';
 import { isAsked, type Question, type Trend, trendOf } from './trend/trend.ts';
 
-/** Maximum of samples² × runs per graph. It takes a few seconds to compare. */
+/** The maximum of samples² × runs for one graph. A comparison of this size takes a few seconds. */
 const MOST_WORK = 1e9;
 
-/** The comparison of algorithms with its statistics, which all texts, figures and reports show. Plain JSON. */
+/** A comparison of algorithms, with all the statistics that texts, figures and reports show. Plain JSON. */
 export interface Comparison {
   /**
-   * Name of the algorithm that the others are compared with, and what nodes do if this differs: "default (push)".
+   * The name of the algorithm that the others are compared with, followed by its behavior if that varies between rows:
+   * "default (push)".
    */
   readonly baseline: string;
   /** One table for each graph and each set of conditions, in the order given. */
   readonly graphs: readonly ComparedGraph[];
   /** One table for each set of conditions that several graphs share. */
   readonly series: readonly ComparedSeries[];
-  /** The effects of faults on algorithms that also ran without them; absent: none. */
+  /** The effects of faults on the algorithms that also ran without faults. Absent if there are none. */
   readonly slowdowns?: readonly Slowdown[];
-  /** The cheapest combination that meets the requirements; absent if none was asked for. */
+  /** The cheapest combination that meets the requirements. Absent if no choice was requested. */
   readonly choice?: Choice;
-  /** The outcome against a variable; absent if the choice or the ranking by rounds is the answer. */
+  /** The outcome as a function of a variable. Absent if the choice or the ranking by rounds answers the question. */
   readonly trend?: Trend;
-  /** Whether texts show the ranking by rounds, or by the mean time: the tables of `graphs` and `series`, and their sentences. */
+  /**
+   * Whether to show the ranking (by rounds or by mean time), which consists of the tables of `graphs` and `series` and
+   * their sentences.
+   */
   readonly isRanked: boolean;
-  /** Of samples in rounds and in time, the comparison of those in time. All other fields are then of those in rounds. */
+  /**
+   * If the samples mix round-based and timed runs: the comparison of the timed runs. All other fields then cover only
+   * the round-based runs.
+   */
   readonly inTime?: Comparison;
-  /** Of samples in rounds and in time, why one kind has no answer. */
+  /** If the samples mix round-based and timed runs and only one kind could be compared: why the other kind was excluded. */
   readonly leftOut?: string;
-  /** Says how many live runs are left out, since they were late; absent: none. */
+  /** A sentence that says how many live runs were excluded because they were late. Absent if none were. */
   readonly late?: string;
-  /** The combinations that are in no table, since all their runs were late; absent: none. */
+  /** The combinations that appear in no table because all their runs were late. Absent if there are none. */
   readonly excluded?: readonly Disputed[];
 }
 
-/** What a comparison is asked for. */
+/** The options of a comparison. */
 export interface ComparisonRequest
   extends Question,
     ChoiceRequest,
     Partial<Omit<ComparedBy, 'outcome'>> {
-  /** Whether to show the ranking by rounds also beside a trend. */
+  /** Whether to show the ranking in addition to a trend. */
   readonly details?: boolean;
-  /** The outcome of `graphs` and `series` (default: rounds, or in time that of `mainOutcomes`, the only ones that their texts speak of). */
+  /**
+   * The outcome that `graphs` and `series` are ranked by. Defaults to rounds, or for timed runs to the outcome that
+   * `mainOutcomes` selects. The generated texts support only these defaults.
+   */
   readonly rankedBy?: ComparedBy['outcome'];
 }
 
 /**
- * Compares samples. Only samples of the same graph and the same conditions are compared with each other, and
- * rounds never with time. Late runs are left out.
+ * Compares samples. Only samples with the same graph and the same conditions are compared with each other, and
+ * round-based runs are never compared with timed runs. Late runs are excluded.
  *
- * @param by the default baseline is `default`, or else the first algorithm
- * @throws GossipError `input` if there is no sample, none of the baseline, or too many, or if they cannot answer the
- *   question
+ * @param by the options; the baseline defaults to the algorithm `default`, or else to the first algorithm
+ * @throws GossipError `input` if there are no samples, no samples of the baseline, or too many samples, or if the
+ * samples cannot answer the question
  */
 export function compare(samples: readonly Sample[], by: ComparisonRequest = {}): Comparison {
   const { rounds, time } = Object.groupBy(samples, (sample) => kindOf(sample).name);
@@ -90,7 +100,7 @@ export function compare(samples: readonly Sample[], by: ComparisonRequest = {}):
   };
 }
 
-/** Makes errors name the fields of a request or the options of the library instead of the flags of the command. */
+/** Runs `work`, and rewrites its errors to name request fields or library options instead of command-line flags. */
 export function withoutFlags<T>(work: () => T): T {
   try {
     return work();
@@ -104,14 +114,14 @@ export function withoutFlags<T>(work: () => T): T {
   }
 }
 
-/** Returns the comparisons that stand each for itself: that in rounds, and that in time. Null has none. */
+/** Splits a comparison into its independent round-based and timed comparisons. Returns an empty list for null. */
 export function partsOf(comparison: Comparison | null): Comparison[] {
   if (comparison === null) return [];
   const { inTime, ...first } = comparison;
   return inTime === undefined ? [first] : [first, inTime];
 }
 
-/** Compares samples that are all in rounds, or all in time. */
+/** Compares samples that are either all round-based or all timed. */
 function compareAlike(samples: readonly Sample[], by: ComparisonRequest): Comparison {
   const comparison = leavingOutLate(samples, (onTime) => compareOnTime(onTime, by));
   const excluded = (comparison.late === undefined ? [] : withNames(samples))
@@ -128,7 +138,8 @@ function compareOnTime(given: readonly Sample[], by: ComparisonRequest): Compari
   const { ranking, control } = rank(samples, by);
   const choice = choiceOf(samples, by);
   const trend = choice && (by.by ?? by.panels) === undefined ? null : trendOf(samples, by, control);
-  // One ranking of all combinations answers best, unless something else was asked. Two answers might seem to disagree.
+  // If everything fits in one ranking and the user asked nothing else, that ranking is the answer. The findings of a
+  // trend might seem to contradict it.
   const isAnswered = ranking.graphs.length === 1 && !choice && !isAsked(by);
   return {
     ...ranking,
@@ -138,7 +149,7 @@ function compareOnTime(given: readonly Sample[], by: ComparisonRequest): Compari
   };
 }
 
-/** Like `compare`, for callers that show only the ranking, whatever varies. */
+/** Like `compare`, for callers that show only the ranking, regardless of which variables vary. */
 export function compareByRounds(
   samples: readonly Sample[],
   by: Pick<ComparisonRequest, 'baseline' | 'preferred'>,
@@ -146,7 +157,7 @@ export function compareByRounds(
   return leavingOutLate(samples, (onTime) => ({ ...rank(onTime, by).ranking, isRanked: true }));
 }
 
-/** Returns the ranking, and its first baseline. */
+/** Returns the ranking and its first baseline sample. */
 function rank(samples: readonly Sample[], by: ComparisonRequest) {
   if (samples.length === 0) throw inputError('there are no finished runs to compare');
   const outcome = by.rankedBy;
@@ -173,7 +184,10 @@ function rank(samples: readonly Sample[], by: ComparisonRequest) {
   return { ranking, control };
 }
 
-/** Returns the baselines as JSON and CSV name them: in rounds, with what their nodes do if that tells them from other rows. */
+/**
+ * Returns the baseline's name for JSON and CSV output. For round-based runs, the name includes the behavior settings
+ * that distinguish the baseline from other rows.
+ */
 function baselineName(graphs: readonly ComparedGraph[], algorithm: string): string {
   const rows = graphs.flatMap((graph) => graph.rows);
   const baselines = rows.filter(({ isBaseline }) => isBaseline);

@@ -8,22 +8,22 @@ import type { Connection } from '../../simulation/plan/graphs/connection.ts';
 export interface Conditions {
   /** The graph's name; for a network, its size: "200 nodes". */
   readonly graph: string;
-  /** Hash of everything in the graph that results depend on, except edge attributes; null: unknown. */
+  /** A hash of all graph data that results depend on, except edge attributes. Null if unknown. */
   readonly sha256: string | null;
   readonly nodes: number | null;
   readonly edges: number | null;
-  /** How the graph was made of one in several parts; absent if it was not. */
+  /** How a disconnected input graph was made connected. Absent if that was not done. */
   readonly connection?: Connection;
-  /** The family and parameters that the graph was generated from; absent: none are known. */
+  /** The family and parameters that the graph was generated from. Absent if unknown. */
   readonly origin?: Origin;
-  /** Absent in rounds. */
+  /** Absent for round-based runs. */
   readonly isTimed?: true;
   /**
-   * Whether the runs are in time on a number of nodes, where each protocol has the graph that suits it. That number then
-   * stands for the hash, so that they are compared with each other.
+   * Whether these are timed runs that specify only a node count, so that each protocol uses the graph that suits it.
+   * The node count then replaces the hash in `sha256`, which makes such runs comparable with each other.
    */
   readonly isNetwork?: true;
-  /** Values by readable name: schedule, aggregate, start … Empty: unknown. */
+  /** The condition values, keyed by readable name: schedule, aggregate, start and so on. Empty if unknown. */
   readonly fields: Readonly<Record<string, string>>;
   /** The population that intervals apply to: "further runs on the same graph with the same start values". */
   readonly furtherRuns: string;
@@ -34,13 +34,16 @@ export function conditionsKey({ graph, sha256, fields }: Conditions): string {
   return JSON.stringify([sha256 ?? `name ${graph}`, fields]);
 }
 
-/** The fields of conditions that describe the faults of runs, and their end. */
+/** The condition fields that describe the faults of runs and when runs end. */
 export interface EndFields {
   readonly faults?: string;
   readonly end?: string;
 }
 
-/** Returns what runs do whose nodes are cut off for good; null if no crash can do that to them. */
+/**
+ * Returns whether runs end or continue once nodes are permanently cut off. Returns null if no crash can cut nodes off
+ * permanently.
+ */
 export function cutOffRuleOf({ faults = '', end = '' }: EndFields): 'end' | 'go on' | null {
   if (end.includes(', or until')) return 'end';
   return /crash \((?![^)]*recover)/.test(faults) && !end.includes('fixed end') ? 'go on' : null;

@@ -18,15 +18,21 @@ import { outcomeIn } from './statistic.ts';
 
 /** The difference in an outcome between two samples. P-value and interval are adjusted for all comparisons of the table. */
 export interface Contrast {
-  /** Mean of the baseline / mean of this sample, or the inverse if more is better: above 1, this sample is better. */
+  /**
+   * The baseline's mean divided by this sample's mean, or the inverse if higher values are better. Above 1, this sample
+   * is better.
+   */
   readonly ratio: number;
-  /** 95 % confidence interval of the ratio. It contains 1 exactly if the p-value is at least 0.05. */
+  /** 95 % confidence interval of the ratio. It contains 1 if and only if the p-value is at least 0.05. */
   readonly interval: Interval | null;
   /** P-value of the difference of means, times the number of comparisons (Bonferroni), at most 1. */
   readonly probability: number | null;
   /** Probability that a run of this sample is better than a run of the baseline; ties count half. */
   readonly superiority: number;
-  /** Number of pairs of runs with the same random draws; null: fewer than 5, so Welch's t-test compares the samples. */
+  /**
+   * The number of run pairs with the same random draws. Null if there are fewer than 5 pairs; Welch's t-test then
+   * compares the samples.
+   */
   readonly pairs: number | null;
   /** The means that the ratio, interval and p-value are computed from; null with fewer than 5 runs. */
   readonly means: TwoMeans | null;
@@ -43,9 +49,10 @@ export function meansOf(baseline: Sample, sample: Sample, outcome: RunOutcome): 
 }
 
 /**
- * Compares a sample with the baseline; null if a run lacks the outcome, as rounds do if it did not converge.
+ * Compares a sample with the baseline. Returns null if a run lacks the outcome; for example, a run that did not
+ * converge has no rounds.
  *
- * @param comparisons the number of comparisons in the table, for the adjustment
+ * @param comparisons the number of comparisons in the table, for the Bonferroni adjustment
  */
 export function contrastOf(
   baseline: Sample,
@@ -55,7 +62,7 @@ export function contrastOf(
 ): Contrast | null {
   const values = valuesOf([baseline.runs, sample.runs], outcome);
   if (values === null) return null;
-  // Without latency, items can take no time at all, to which there is no ratio.
+  // Without latency, the mean delivery time can be 0, and the ratio is then undefined.
   if (values.some((some) => mean(some) === 0)) return null;
   const pairs = pairsOf(baseline, sample);
   const means = meansOf(baseline, sample, outcome);
@@ -75,8 +82,8 @@ export function contrastOf(
 type TwoRunLists = readonly [baseline: readonly ComparedRun[], sample: readonly ComparedRun[]];
 
 /**
- * Returns the values above and below the line of a ratio that exceeds 1 if the sample is better than the baseline; null
- * if a run has no value.
+ * Returns the numerator and denominator values, ordered so that the ratio exceeds 1 if the sample is better than the
+ * baseline. Returns null if a run has no value.
  */
 function valuesOf(lists: TwoRunLists, outcome: RunOutcome): [number[], number[]] | null {
   const [baseline, sample] = lists.map((runs) =>
@@ -86,17 +93,21 @@ function valuesOf(lists: TwoRunLists, outcome: RunOutcome): [number[], number[]]
   return outcome.lessIsBetter ? [baseline, sample] : [sample, baseline];
 }
 
-/** Checks whether runs with the same number follow from the same random draws. Live runs do not follow from theirs. */
+/**
+ * Checks whether runs with the same run number use the same random draws. Always false for live runs, because the seed
+ * does not determine their results.
+ */
 export function haveSameDraws(one: Sample, other: Sample): boolean {
   return !isLive(one) && !isLive(other) && one.seed !== null && one.seed === other.seed;
 }
 
 /**
- * Pairs runs with the same number, which use the same random draws; null if draws differ or fewer than 5 runs match.
+ * Pairs runs by run number, since such runs use the same random draws. Returns null if the draws differ or fewer than 5
+ * runs match.
  */
 function pairsOf(one: Sample, other: Sample): TwoRunLists | null {
   if (!haveSameDraws(one, other)) return null;
-  // The usual case needs no lookup, which is slow with many runs.
+  // Fast path for the common case: avoids the map lookup, which is slow with many runs.
   const isAligned =
     one.runs.length === other.runs.length &&
     one.runs.every(({ run }, i) => run === other.runs[i].run);
@@ -121,7 +132,10 @@ const FINGERPRINT = [
   'busiest_bytes_per_s',
 ] as const;
 
-/** Checks whether two runs almost certainly had the same exchanges. They must also agree in the outcome, if one is given. */
+/**
+ * Checks whether two runs almost certainly had the same exchanges. If `outcome` is given, the runs must also have the
+ * same value for it.
+ */
 export function isSameRun(one: ComparedRun, other: ComparedRun, outcome?: RunOutcome): boolean {
   return ([...FINGERPRINT, outcome?.name ?? 'run'] as const).every(
     (field) => one[field] === other[field],
@@ -129,9 +143,10 @@ export function isSameRun(one: ComparedRun, other: ComparedRun, outcome?: RunOut
 }
 
 /**
- * Returns the confidence interval of a ratio of means and the p-value of the ratio 1, both adjusted for the number of
- * comparisons (Bonferroni). In 95 % of studies, all intervals contain the true ratios. An interval contains 1 exactly
- * if its p-value is at least 0.05. Null if runs have no variation, or too much for an interval.
+ * Returns the confidence interval of a ratio of means, and the p-value for the hypothesis that the ratio is 1. Both are
+ * adjusted for the number of comparisons (Bonferroni), so in 95 % of studies, all intervals contain their true ratios.
+ * An interval contains 1 if and only if its p-value is at least 0.05. Returns null if the runs do not vary, or vary too
+ * much for an interval.
  */
 function testOf(
   means: TwoMeans,
@@ -143,7 +158,10 @@ function testOf(
   return { interval, probability: Math.min(1, comparisons * probability) };
 }
 
-/** Returns the p-value of equal means. Without any spread, all runs differ in one direction, so the sign test applies. */
+/**
+ * Returns the p-value for the hypothesis of equal means. If the variance is zero, all runs differ in the same
+ * direction, so the sign test applies.
+ */
 export function differenceProbability(means: TwoMeans): number {
   if (means.numerator === means.denominator) return 1;
   return ratioProbability(means) ?? 0.5 ** Math.min(...means.freedoms);
@@ -154,7 +172,7 @@ export function levelOf(comparisons: number): number {
   return 0.05 / Math.max(1, comparisons);
 }
 
-/** An estimate for all similar graphs from the ratios of a sample of graphs. */
+/** An estimate for the population of similar graphs, based on the ratios on a sample of graphs. */
 interface RatioOverGraphs {
   /** Geometric mean of the ratios. */
   readonly ratio: number;
@@ -162,7 +180,7 @@ interface RatioOverGraphs {
    * Student's t interval over the logarithms, one per graph; null with fewer than 5 graphs or if all ratios are equal.
    */
   readonly interval: Interval | null;
-  /** P-value of the ratio 1, by the same test as the interval. */
+  /** The p-value for the hypothesis that the ratio is 1, from the same test as the interval. */
   readonly probability: number | null;
 }
 
@@ -188,11 +206,12 @@ export interface Ranks {
 }
 
 /**
- * Returns the possible ranks of each item: after all that are significantly better, before all that are significantly
- * worse. Each is a 95 % confidence set if `isBetter` tests at the level 0.05 / (count - 1) (M. Mogstad, J. Romano,
- * A. Shaikh and D. Wilhelm, Inference for ranks, Review of Economic Studies 91, 2024).
+ * Returns the range of possible ranks for each item. An item ranks behind all significantly better items and ahead of
+ * all significantly worse items. Each range is a 95 % confidence set if `isBetter` tests at the level 0.05 / (count -
+ * 1) (M. Mogstad, J. Romano, A. Shaikh and D. Wilhelm, Inference for ranks, Review of Economic Studies 91, 2024).
  *
- * @param isBetter whether `one` is significantly better than `other`; `one` always has the better mean
+ * @param isBetter whether the first item is significantly better than the second; the first item always has the better
+ * mean
  */
 export function ranksOf(count: number, isBetter: (one: number, other: number) => boolean): Ranks[] {
   const ranks = Array.from({ length: count }, () => ({ first: 1, last: count }));
@@ -206,7 +225,7 @@ export function ranksOf(count: number, isBetter: (one: number, other: number) =>
   return ranks;
 }
 
-/** Returns the items, given from the best mean to the worst, for which no other item is significantly better. */
+/** Returns the items that no other item beats significantly. Items are indices, ordered from the best mean to the worst. */
 export function leadersOf(
   some: readonly number[],
   isBetter: (one: number, other: number) => boolean,

@@ -1,4 +1,4 @@
-/** A comparison as one CSV table with unrounded numbers. */
+/** Formats a comparison as a single CSV table with unrounded numbers. */
 
 import { wordsOf } from '../../base/errors/index.ts';
 import { describeEnd } from '../../simulation/plan/model/until-of.ts';
@@ -18,10 +18,10 @@ import { pointsIn, type Trend } from './trend/trend.ts';
 type Cells = Readonly<Record<string, Cell>>;
 
 /**
- * Returns the candidates of a choice, the points of a trend that was asked for, or else the rows of the ranking. Rows in
- * time follow those in rounds, and leave their columns empty.
+ * Returns CSV with the candidates of a choice, the points of a requested trend, or else the rows of the ranking. Timed
+ * rows follow round-based rows, and each row leaves the columns of the other kind empty.
  *
- * @param further tables whose rows follow in the same way, each with its head
+ * @param further additional tables to append in the same way, each starting with its header row
  */
 export function csvOf(comparison: Comparison | null, further: readonly Cell[][][] = []): string {
   const tables = [...partsOf(comparison).map(tableOf), ...further];
@@ -33,7 +33,7 @@ export function csvOf(comparison: Comparison | null, further: readonly Cell[][][
   return linesOf([columns, ...lines]);
 }
 
-/** Returns the head and the rows. */
+/** Returns the header row followed by the data rows. */
 function tableOf(comparison: Comparison): Cell[][] {
   const { choice, trend, isRanked, graphs } = comparison;
   if (isRanked || !(choice || trend?.isAsked)) return rankingTable(comparison);
@@ -44,7 +44,7 @@ function tableOf(comparison: Comparison): Cell[][] {
   );
 }
 
-/** Appends the column `objection` to a table if one of its rows has any. */
+/** Appends the column `objection` to a table if at least one row has an objection. */
 function withObjections(
   table: Cell[][],
   rows: readonly { readonly objection?: Objection }[],
@@ -110,7 +110,7 @@ function choiceRows({
     candidates.map((one): NamedCell[] => [
       ...levelCells({ ...levels, ...one.levels }, [...ofCases, ...ofCandidates]),
       ['runs', one.cost.runs],
-      // A statistic may be both limited and drawn.
+      // The map removes duplicate columns: the same statistic may be both a requirement and the cost or outcome.
       ...new Map([
         ...(one.delivered === undefined ? [] : [['delivered', one.delivered] as NamedCell]),
         ...estimateCells(cost, one.cost),
@@ -123,7 +123,7 @@ function choiceRows({
   );
 }
 
-/** Returns the tables of all graphs as one. Every setting has a value, as in exported runs; unknown outcomes are empty. */
+/** Merges the tables of all graphs into one. As in exported runs, every setting has a value. Unknown outcomes are empty. */
 function rankingTable({ graphs, baseline }: Comparison): Cell[][] {
   const all = graphs.flatMap((graph) => graph.rows.map((row) => ({ graph, row })));
   const own = all.map(({ graph, row }) => cellsOf(graph, row, baseline));
@@ -138,7 +138,7 @@ function rankingTable({ graphs, baseline }: Comparison): Cell[][] {
     ...new Set([...taken, 'messages', 'residue', 'reached', ...types.keys()]),
   ].filter((name) => !(isTimed && OF_ROUNDS.test(name)));
   const lines = all.map(({ row }, index) => {
-    // Nodes that agree on another value than the mean have no t99.
+    // If nodes agree on a value other than the true mean, t99 is null, and the residue is unknown.
     const isUnknown =
       row.t99 === null && row.messages !== null && (row.rumor ?? row.reached) === undefined;
     const residue = isUnknown ? null : residueOf(row);
@@ -161,11 +161,14 @@ function rankingTable({ graphs, baseline }: Comparison): Cell[][] {
   );
 }
 
-/** The columns that have no meaning in time. */
+/** Matches the columns that do not apply to timed runs. */
 const OF_ROUNDS =
   /^(mean_(rounds|low|high)|sd|median|must_know|busiest_node|t99|messages|residue|reached|traffic|t_last|interest)$/;
 
-/** Returns all settings of a row by column; null stands for an absent text. `taken` has the names of the other columns. */
+/**
+ * Returns all settings of a row, keyed by column name. Null represents an absent string. `taken` holds the names of the
+ * other columns.
+ */
 function settingsOf(
   { conditions }: ComparedGraph,
   row: ComparedRow,

@@ -1,4 +1,7 @@
-/** Applies what timed protocols say about themselves to the rows in which they ran. */
+/**
+ * Applies the self-descriptions of timed protocols (methods, caveats and features) to the rows in which those protocols
+ * ran.
+ */
 import { amountOf } from '../../base/schema/units.ts';
 import type { Caveat, ConditionalText } from '../../model/protocols/description.ts';
 import type { StoredDescription } from '../../model/protocols/stored-description.ts';
@@ -6,7 +9,7 @@ import type { TimedKind } from '../../simulation/record/timed-outcomes.ts';
 import { listText } from '../answer/format.ts';
 import { FAULTS, hasFault } from '../results/faults.ts';
 
-/** What decides which statements of a description are true of some runs. */
+/** The row fields that determine which statements in a protocol's description apply. */
 export interface DescribedRow {
   readonly timedKind?: TimedKind;
   readonly settings: Readonly<Record<string, number | string>>;
@@ -33,7 +36,7 @@ function holds(row: DescribedRow, { when = {} }: ConditionalText): boolean {
   });
 }
 
-/** Returns the sentences about the methods of these rows' protocols, each once. */
+/** Returns the methods sentences of the protocols in these rows, without duplicates. */
 export function methodSentences(rows: readonly DescribedRow[]): string[] {
   const all = rows.flatMap((row) => row.timedKind?.description?.methods ?? []);
   const textOf = (method: string | ConditionalText) =>
@@ -45,7 +48,7 @@ export function methodSentences(rows: readonly DescribedRow[]): string[] {
         .map(textOf),
     ),
   );
-  // The order is that of the descriptions, whichever row comes first.
+  // Keep the order of the descriptions, regardless of which row comes first.
   return [...new Set(all.map(textOf))].filter((text) => applicable.has(text));
 }
 
@@ -55,7 +58,7 @@ function findCaveats(row: DescribedRow, isWanted: (caveat: Caveat) => boolean): 
   return caveats.filter((caveat) => isWanted(caveat) && holds(row, caveat));
 }
 
-/** Returns a sentence for each caveat, with the protocols that it is about. */
+/** Returns one sentence per caveat, naming the protocols that it applies to. */
 function stateCaveats(rows: readonly DescribedRow[], isWanted: (caveat: Caveat) => boolean) {
   const found = rows.flatMap((row) =>
     findCaveats(row, isWanted).map(({ text }) => ({ text, protocol: `${row.settings.protocol}` })),
@@ -69,12 +72,12 @@ function stateCaveats(rows: readonly DescribedRow[], isWanted: (caveat: Caveat) 
   );
 }
 
-/** Returns the caveats of these rows that concern all their outcomes. */
+/** Returns the caveats of these rows that apply to all outcomes. */
 export function generalCaveats(rows: readonly DescribedRow[]): string[] {
   return stateCaveats(rows, ({ about }) => about === undefined);
 }
 
-/** Returns the caveats of these rows about the values of some outcomes. */
+/** Returns the caveats of these rows that concern the values of the given outcomes. */
 export function outcomeCaveats(
   rows: readonly DescribedRow[],
   outcomes: readonly string[],
@@ -86,7 +89,7 @@ export function outcomeCaveats(
   );
 }
 
-/** Returns why longer runs of these rows would lack an outcome too, as far as their protocols say. */
+/** Returns the reasons, as declared by the protocols, why even longer runs would lack the given outcome. */
 export function absenceCaveats(rows: readonly DescribedRow[], outcome: string): string[] {
   return stateCaveats(
     rows,
@@ -94,20 +97,26 @@ export function absenceCaveats(rows: readonly DescribedRow[], outcome: string): 
   );
 }
 
-/** The outcomes of full views that only some protocols have, with the field of the description that says so. */
+/**
+ * Maps each full-view outcome that only some protocols have to the description field that declares the required
+ * feature.
+ */
 const FEATURES: ReadonlyMap<string, 'probes' | 'suspects'> = new Map([
   ['false_suspicions', 'probes'],
   ['first_suspect_ms', 'suspects'],
 ]);
 
-/** The outcomes of a run that show whether nodes probe and suspect. */
+/** The outcomes of a run that reveal whether nodes send probes and raise suspicions. */
 interface ObservedRun {
   readonly false_suspicions?: number;
   readonly first_suspect_ms?: number | null;
   readonly first_dead_ms?: number | null;
 }
 
-/** Adds to a description what its runs show: a protocol that has failed probes does probe, whatever it declares. */
+/**
+ * Adds the features observed in runs to a protocol's description. For example, a protocol with failed probes evidently
+ * probes, regardless of what it declares.
+ */
 export function withObserved(kind: TimedKind, runs: readonly ObservedRun[]): TimedKind {
   if (kind.views !== 'full') return kind;
   const description: StoredDescription = {
@@ -119,8 +128,8 @@ export function withObserved(kind: TimedKind, runs: readonly ObservedRun[]): Tim
 }
 
 /**
- * Checks whether an outcome of full views says something about a row's protocol. Without probes, there are no false
- * suspicions; without suspicions, the first suspicion is the first death.
+ * Checks whether a full-view outcome is meaningful for a row's protocol. Without probes, there are no false suspicions.
+ * Without a suspect state, the time of the first suspicion equals the time of the first death.
  */
 export function isMeaningful(
   { timedKind }: Pick<DescribedRow, 'timedKind'>,
@@ -134,7 +143,7 @@ export function isMeaningful(
   );
 }
 
-/** Returns what a protocol declares that its nodes never do, if that leaves an outcome without meaning. */
+/** Returns the feature that an outcome requires, if the protocol explicitly declares that it lacks that feature. */
 export function findMissingFeature(
   timedKind: Partial<TimedKind> | undefined,
   outcome: string,

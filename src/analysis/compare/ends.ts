@@ -1,14 +1,14 @@
-/** Sentences on when runs ended, and why some did not converge. */
+/** Sentences that say when runs ended, and why some runs did not converge. */
 import { cutOffText } from '../../simulation/record/outcomes.ts';
 import { cutOffRuleOf, type EndFields } from './conditions.ts';
 
-/** When runs end if their conditions do not say it, without and with nodes that lose interest. */
+/** The default end rules, used if the conditions specify none. `RUMOR_END` applies if nodes can lose interest. */
 export const USUAL_END = 'until all nodes agree';
 export const RUMOR_END = 'until no node spreads the rumor';
 
 /**
- * Returns the different ends, without those that another one includes. The end with faults includes the default end: without
- * faults, all nodes are up.
+ * Returns the distinct end rules, omitting any rule that another rule subsumes. The rule for runs with faults subsumes
+ * the default rule, because without faults all nodes are up.
  */
 function distinctEnds(ends: readonly string[]): string[] {
   const all = new Set(ends);
@@ -17,17 +17,17 @@ function distinctEnds(ends: readonly string[]): string[] {
   return [...all].filter((end) => !ends.some((other) => other.startsWith(`${end}, or`)));
 }
 
-/** Checks whether runs with this end stop when nodes agree, as a reader expects. */
+/** Checks whether an end rule stops runs when nodes agree, which is what readers expect. */
 function isAgreement(end: string): boolean {
   return /^until all nodes (that are up )?agree$/.test(end);
 }
 
-/** Returns a sentence on when runs end, unless all end by agreement. */
+/** Returns a sentence that says when runs end, unless all runs end on agreement. */
 export function unusualEnds(ends: readonly string[]): string[] {
   return ends.every(isAgreement) ? [] : [`Runs last ${endsText(ends)}.`];
 }
 
-/** Describes the ends of all rows as one sentence part, such as "until all nodes agree". */
+/** Describes the end rules of all rows as one clause, such as "until all nodes agree". */
 export function endsText(ends: readonly string[]): string {
   const all = distinctEnds(ends);
   if (all.length === 1) return all[0];
@@ -36,14 +36,14 @@ export function endsText(ends: readonly string[]): string {
     : `${all.join('; or ')}, depending on the row`;
 }
 
-/** How many runs of a row there are, and how they ended. */
+/** The number of runs in a row, and how they ended. */
 interface Ended {
   readonly runs: number;
   readonly converged: number;
   readonly cutOff?: number;
 }
 
-/** Returns the number of runs that stopped at their limit of rounds. */
+/** Returns the number of runs that stopped at the round limit. */
 export function stoppedOf({ runs, converged, cutOff = 0 }: Ended): number {
   return runs - converged - cutOff;
 }
@@ -53,7 +53,7 @@ function totalOf(rows: readonly Ended[]) {
   return { runs: sum('runs'), cutOff: sum('cutOff') };
 }
 
-/** Returns a clause to follow a statement on the rounds of these rows, if some of their runs were cut off. */
+/** Returns a clause to append to a statement about the rounds of these rows. Empty unless some runs were cut off. */
 export function includedClause(rows: readonly Ended[]): string {
   const { runs, cutOff } = totalOf(rows);
   return cutOff === 0
@@ -67,7 +67,10 @@ export function cutOffSentences(rows: readonly Ended[]): string[] {
   return cutOff === 0 ? [] : [`${cutOffText(cutOff, runs)}. The rounds include these runs.`];
 }
 
-/** Returns why runs with crashes may have reached their limit of rounds, if they were played without the rule for that. */
+/**
+ * Explains why runs with crashes may have hit the round limit, if they come from an earlier version that did not end
+ * cut-off runs.
+ */
 export function limitHints(rows: readonly (Ended & EndFields)[]): string[] {
   if (!rows.some((row) => stoppedOf(row) > 0 && cutOffRuleOf(row) === 'go on')) return [];
   return [

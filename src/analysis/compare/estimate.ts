@@ -1,4 +1,7 @@
-/** The one estimator: a statistic of some runs, with its interval and what it lacks. It runs in browsers. */
+/**
+ * The single estimator used by all analyses. Computes a statistic over runs, with its confidence interval and
+ * information on missing data. This module also runs in browsers.
+ */
 import {
   FEWEST_FOR_INTERVAL,
   type Interval,
@@ -26,35 +29,42 @@ import { isLowerBound } from './support/cut-short.ts';
 /** A value with its 95 % confidence interval. */
 export interface Mean {
   readonly value: number;
-  /** Null with too few runs, and if `isAlike`, except for a share and a rate. */
+  /** Null if there are too few runs. Also null if `isAlike` is true, unless the statistic is a share or a rate. */
   readonly interval: Interval | null;
   readonly runs: number;
   /** Whether there are several runs, and all have the same value. */
   readonly isAlike: boolean;
 }
 
-/** The value of a statistic in some runs. Plain JSON. */
+/** The estimated value of a statistic over a set of runs. Plain JSON. */
 export interface Estimate extends Omit<Mean, 'value'> {
-  /** Null if it is unknown or infinite, since runs did not get that far or lack the outcome. */
+  /** Null if the value is unknown or infinite, because runs ended too early or lack the outcome. */
   readonly value: number | null;
-  /** Number of runs that did not get far enough to have the outcome. */
+  /** The number of runs that ended before the outcome was reached. */
   readonly unfinished: number;
-  /** If some runs have no final value: the mean of what the others, or all, have measured. No conclusion rests on it. */
+  /**
+   * Set if some runs have no final value: the mean of all values that were measured, final or not. No conclusion is
+   * based on it.
+   */
   readonly partial?: Mean & { readonly allRuns: number };
   /** Whether runs ended too early for the outcome to have its final value. */
   readonly isLowerBound?: true;
-  /** The mean share of pairs that timed runs delivered, if it is below 1 and the statistic is of another outcome. */
+  /**
+   * The mean share of (item, node) pairs that timed runs delivered. Set only if it is below 1 and the statistic is not
+   * `delivered` itself.
+   */
   readonly delivered?: number;
-  /** Only of a time until a crash is noticed: the mean share of crashes that were detected, if it is below 1. */
+  /** The mean share of crashes that were detected. Set only for detection times, and only if it is below 1. */
   readonly detected?: number;
-  /** Only of a rate: what it is computed from. */
+  /** Set only for a rate: the event count and the node-hours that it is computed from. */
   readonly events?: number;
   readonly nodeHours?: number;
 }
 
 /**
- * Estimates a statistic from all runs of some experiments. The interval is Student's for a mean, exact for a share and a
- * quantile, and Poisson's for a rate. With several graphs, it applies to further runs on these graphs.
+ * Estimates a statistic from all runs of the given experiments. Uses Student's t interval for a mean, an exact interval
+ * for a share or a quantile, and a Poisson interval for a rate. With several graphs, the interval applies to further
+ * runs on the same graphs.
  */
 export function estimate(
   experiments: readonly Experiment[],
@@ -107,12 +117,12 @@ function estimateRate(experiments: readonly Experiment[], statistic: Statistic, 
     eventsIn(experiments, statistic),
     level,
   );
-  // JSON has no infinity.
+  // With zero exposure, the upper bound is infinite, which JSON cannot represent.
   const interval = exposure > 0 ? { low, high } : null;
   return { value: rate, interval, events, nodeHours: exposure };
 }
 
-/** Returns the number of events of a rate in each run, and the node-hours in which they could happen. */
+/** Returns each run's event count for a rate, and the node-hours during which those events could occur. */
 export function eventsIn(
   experiments: readonly Experiment[],
   { outcome }: Statistic,
@@ -125,17 +135,21 @@ export function eventsIn(
   );
 }
 
-/** Returns the mean share of pairs that runs delivered; 1 in rounds. */
+/** Returns the mean share of (item, node) pairs that runs delivered. Returns 1 for round-based runs. */
 export function deliveredIn(experiments: readonly Experiment[]): number {
   return meanShare(experiments, 'delivered', 1);
 }
 
-/** Returns the mean share of crashes that runs detected; 1 without any. */
+/** Returns the mean share of crashes that runs detected. Returns 1 if there were no crashes. */
 export function detectedIn(experiments: readonly Experiment[]): number {
   return meanShare(experiments, 'detected');
 }
 
-/** @param absent what a run without the outcome counts as (default: it is left out) */
+/**
+ * Returns the mean of a share over all runs, or 1 if no run has it.
+ *
+ * @param absent the value to use for a run without the outcome (default: skip the run)
+ */
 function meanShare(experiments: readonly Experiment[], name: OutcomeName, absent?: number): number {
   let [sum, count] = [0, 0];
   for (const { runs } of experiments.filter((experiment) => hasOutcome(experiment, name))) {
@@ -149,7 +163,7 @@ function meanShare(experiments: readonly Experiment[], name: OutcomeName, absent
   return count === 0 ? 1 : sum / count;
 }
 
-/** Returns the number that stands for an estimate in tables: its value, or else what its runs have measured. */
+/** Returns the value that tables show for an estimate: the partial mean if there is one, and otherwise the final value. */
 export function measuredPart(estimate: Estimate | undefined): Pick<Estimate, keyof Mean> {
   return estimate?.partial ?? (estimate?.value == null ? NOTHING : estimate);
 }
@@ -157,10 +171,10 @@ export function measuredPart(estimate: Estimate | undefined): Pick<Estimate, key
 const NOTHING = { value: null, interval: null, runs: 0, isAlike: false };
 
 /**
- * Returns an estimate as a cell: "5.40 (5.20 to 5.61)", "7.43 s (4 of 10 runs)" or "412 ±7 ms (97 % delivered)". Only a value
- * that is final in all runs is the value of the cell.
+ * Formats an estimate as a cell: "5.40 (5.20 to 5.61)", "7.43 s (4 of 10 runs)" or "412 ±7 ms (97 % delivered)". The
+ * cell's `value` is null unless the value is final in all runs.
  *
- * @param unknown stands for a value that is missing
+ * @param unknown the text to show for a missing value
  */
 export function estimateCell(estimate: Estimate, statistic: Statistic, unknown = '-'): Cell {
   const { runs, unfinished, partial, detected, delivered } = estimate;
@@ -183,7 +197,7 @@ export function estimateCell(estimate: Estimate, statistic: Statistic, unknown =
   const remarks = [
     isCensored && `${unfinished} of ${runs} ${reason}: ${shareRangeText(unfinished, runs)}`,
     share < 1 && `${partial!.runs} of ${partial!.allRuns} runs`,
-    // With one crash in each run, the share of runs says it.
+    // With one crash per run, the detected share equals the share of runs shown above, so omit it.
     detected !== undefined &&
       Math.abs(detected - share) > 1e-9 &&
       `${percentText(detected)} detected`,
@@ -196,7 +210,7 @@ export function estimateCell(estimate: Estimate, statistic: Statistic, unknown =
   return estimate.value === null ? { value: null, text: cell.text, lines: cell.lines } : cell;
 }
 
-/** Returns an estimate as a part of a sentence. */
+/** Formats an estimate for use in a sentence. */
 export function estimateText(estimate: Estimate, statistic: Statistic): string {
   return estimateCell(estimate, statistic, 'unknown').text;
 }

@@ -12,18 +12,21 @@ import { hasRumors, type RunsSummary, summarizeSamples } from './summarize.ts';
 import type { Objection } from './support/claim.ts';
 import { findObjections } from './support/support.ts';
 
-/** The samples of one graph and the same conditions. Only these are compared with each other. */
+/** The samples that share a graph and conditions. Samples are compared only within a group. */
 export interface SampleGroup {
   readonly conditions: Conditions;
   /** The outcome that is compared. */
   readonly outcome: RunOutcome;
-  /** Only if a member has a membership protocol. */
+  /** Set only if a member has a membership protocol. */
   readonly main?: MainOutcomes;
-  /** From the best mean to the worst. Those without a mean follow, by the share of their runs that have the outcome, and then those with an objection. */
+  /**
+   * Ordered from best to worst mean. Members without a mean follow, ordered by the share of their runs that have the
+   * outcome. Members with an objection come last.
+   */
   readonly members: readonly GroupMember[];
-  /** Whether the outcome says which member is better. Rounds do not if runs can end before all nodes have the value. */
+  /** Whether the outcome shows which member is better. False for rounds if runs can end before all nodes have the value. */
   readonly isComparable: boolean;
-  /** Comparisons per member, for which p-values, intervals and ranks are adjusted. */
+  /** The number of comparisons per member, for which p-values, intervals and ranks are adjusted. */
   readonly comparisons: number;
 }
 
@@ -33,28 +36,40 @@ export interface GroupMember {
   readonly summary: RunsSummary;
   /** Mean of the compared outcome; null if a run lacks it. */
   readonly mean: number | null;
-  /** The sample that it is compared with, which can be itself; null: the group has no runs of the baseline. */
+  /**
+   * The sample that this member is compared with, which can be its own sample. Null if the group has no runs of the
+   * baseline.
+   */
   readonly baseline: Sample | null;
-  /** Why its value cannot be compared with those of the others; null: it can. */
+  /** Why this member's value is not comparable with the other members' values. Null if it is comparable. */
   readonly objection: Objection | null;
-  /** Null without a baseline, if either has an objection or a run without the outcome, and if the group is not comparable. */
+  /**
+   * Null if there is no baseline, if the group is not comparable, or if the member or its baseline has an objection or
+   * a run without the outcome.
+   */
   readonly contrast: Contrast | null;
 }
 
-/** What samples are compared by, and with. */
+/** The outcome and the baseline to use in a comparison. */
 export interface ComparedBy {
-  /** Default: rounds, or in time what `mainOutcomes` chooses for the samples with the same conditions. */
+  /**
+   * Defaults to rounds or, for timed runs, to the outcome that `mainOutcomes` selects for the samples with the same
+   * conditions.
+   */
   readonly outcome?: RunOutcome;
-  /** The algorithm that the others are compared with; in time, also a protocol. */
+  /** The algorithm that the others are compared with. For timed runs, this can also be a protocol. */
   readonly baseline: string;
-  /** The sample of this algorithm to use in its group (default: the first with the plain exchange, or else the first). */
+  /**
+   * The sample of the baseline algorithm to use in its group (default: the first sample with the plain exchange, or
+   * else the first sample).
+   */
   readonly preferred?: Sample;
 }
 
 /**
- * Groups samples by graph and conditions, in the order given, and contrasts each with the baseline of its group.
+ * Groups samples by graph and conditions, in the order given, and compares each sample with the baseline of its group.
  *
- * @throws GossipError `input` if neither less nor more of the outcome is better
+ * @throws GossipError `input` if neither lower nor higher values of the outcome are better
  */
 export function groupSamples(samples: readonly Sample[], by: ComparedBy): SampleGroup[] {
   if (by.outcome?.lessIsBetter === null) {
@@ -63,7 +78,7 @@ export function groupSamples(samples: readonly Sample[], by: ComparedBy): Sample
     );
   }
   const groups = Map.groupBy(samples, ({ conditions }) => conditionsKey(conditions));
-  // The graphs of a series need the same outcome.
+  // All graphs of a series must be ranked by the same outcome.
   const seriesKey = ({ conditions }: Sample) => JSON.stringify(conditions.fields);
   const kind = kindOf(samples[0]);
   const mains = new Map(
@@ -75,7 +90,7 @@ export function groupSamples(samples: readonly Sample[], by: ComparedBy): Sample
 function groupOf(samples: readonly Sample[], by: ComparedBy, main?: MainOutcomes): SampleGroup {
   const [{ conditions }] = samples;
   const outcome = by.outcome ?? (main ? OUTCOME[main.ranked] : kindOf(samples[0]).rankedBy);
-  // A ratio of bytes or of false alarms is no speed-up.
+  // A ratio of bytes or of false alarms is not a speed-up.
   const hasRatios = !main || by.outcome !== undefined || outcome.dimension === 'time';
   const summaries = samples.map((sample) => summarizeSamples([sample], samples));
   const isComparable = outcome.summary?.kind !== 'censored' || !hasRumors({ rows: summaries });
@@ -112,7 +127,10 @@ function groupOf(samples: readonly Sample[], by: ComparedBy, main?: MainOutcomes
   return { conditions, outcome, main, members, isComparable, comparisons };
 }
 
-/** Returns the samples that can be a baseline: those of its algorithm with one behavior. The first of each seed is one. */
+/**
+ * Returns the samples that can serve as the baseline: those with the baseline algorithm and one common behavior. For
+ * each seed, the first such sample is used.
+ */
 function baselinesOf(samples: readonly Sample[], { baseline, preferred }: ComparedBy): Sample[] {
   const { baselineVariables } = kindOf(samples[0]);
   const own = samples.filter((sample) =>
@@ -131,9 +149,10 @@ export function defaultBaseline(algorithms: readonly string[]): number {
 }
 
 /**
- * Returns the algorithm that the others are compared with: the given one, or else `default`, or else the first.
- * In time, the given one can also be a protocol.
- * @throws GossipError `input` if no plan has the given algorithm
+ * Returns the algorithm that the others are compared with: `named` if given, or else `default`, or else the first
+ * algorithm. For timed runs, `named` can also be a protocol.
+ *
+ * @throws GossipError `input` if no plan has the named algorithm
  */
 export function baselineOf(
   plans: readonly (Kinds[number] & {

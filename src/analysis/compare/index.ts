@@ -1,15 +1,16 @@
 /**
- * One analysis behind `gossip run`, `compare`, `study`, the library and the web UI:
+ * The analysis pipeline behind `gossip run`, `compare`, `study`, the library and the web UI:
  *
  *     samples -> distinguish -> estimate -> question -> Answer
  *
- * samples.ts collects the runs of one algorithm with one set of parameters on one graph. distinguish/ finds the variables in
- * which samples differ, and estimate.ts the value of a statistic in their runs. kinds/ declares what differs between
- * simulations in rounds and timed ones.
+ * samples.ts collects the runs of one algorithm with one set of parameters on one graph. distinguish/ finds the
+ * variables in which samples differ. estimate.ts computes a statistic from their runs. kinds/ declares the differences
+ * between round-based and timed simulations.
  *
- * The questions are the summary (summary-rows.ts, timed-rows.ts), the ranking (groups.ts, comparison.ts), trend/ and choice/.
- * support/ says which of their conclusions the runs do not support. answers/ turns each into an Answer, and json.ts, csv.ts
- * and message.ts into what programs read.
+ * There are four kinds of question: the summary (summary-rows.ts, timed-rows.ts), the ranking (groups.ts,
+ * comparison.ts), the trend (trend/) and the choice (choice/). support/ raises an objection to any conclusion that the
+ * runs do not support. answers/ turns each result into an `Answer`, and json.ts, csv.ts and message.ts turn it into
+ * machine-readable output.
  */
 
 export { answerOf, answersOf } from './answers/comparison.ts';

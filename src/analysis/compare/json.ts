@@ -1,19 +1,19 @@
-/** Results as the commands print them for programs. */
+/** Formats results as the JSON that commands print. */
 
-/** The fields that answers are built from. They are not released, so they can change. */
+/** The fields that answers are built from. They are not part of the public output, so they can change. */
 const INTERNAL = new Set(['estimates', 'sample', 'summary']);
 
-/** Returns a comparison or the rows of `gossip run` as indented JSON, with their released fields. */
+/** Formats a comparison, or the rows of `gossip run`, as indented JSON with only the public fields. */
 export function jsonOf(result: object): string {
   return JSON.stringify(result, releasedField, 2);
 }
 
 function releasedField(field: string, value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
-  // Each row would repeat the paragraphs that its protocol has about itself.
+  // Omit the protocol's description, which every row would otherwise repeat.
   if (field === 'timedKind') return { ...value, description: undefined };
   if (field !== 'rows' || !Array.isArray(value)) return value;
-  // The rows of an answer's tables are lists of cells.
+  // The rows of an answer's tables are arrays of cells and have no fields to remove.
   if (Array.isArray(value[0])) return value;
   return value.map((row) =>
     Object.fromEntries(Object.entries(row).filter(([name]) => !INTERNAL.has(name))),

@@ -1,19 +1,22 @@
-/** The one rule for live runs whose hosts were too busy to keep time: they take part in no comparison. */
+/** Excludes late runs from all comparisons. A live run is late if a host was too busy to keep up with its clock. */
 import { GossipError, inputError } from '../../base/errors/index.ts';
 import type { Sample } from './samples.ts';
 import type { Experiment } from './support/claim.ts';
 
-/** Returns the name that tells the runs of a live sample from those of other commands, which may have had other hosts. */
+/**
+ * Returns the name of a live sample's measurement. It distinguishes the sample's runs from those of other commands,
+ * which may have used different hosts.
+ */
 export function measurementOf({ settings }: Pick<Sample, 'settings'>): string {
   return String(settings.measurement ?? 'unnamed');
 }
 
-/** Checks whether the runs of a sample were measured on hosts. */
+/** Checks whether a sample's runs were measured live, on real clocks and sockets. */
 export function isLive({ timedKind }: Pick<Experiment, 'timedKind'>): boolean {
   return timedKind?.isLive === true;
 }
 
-/** Returns a sample without its late runs, in a list that is empty if it has no others. */
+/** Returns a one-element list with the sample minus its late runs, or an empty list if all its runs were late. */
 export function withoutLate(sample: Sample): Sample[] {
   if (!isLive(sample)) return [sample];
   const runs = sample.runs.filter((run) => !run.is_late);
@@ -28,7 +31,8 @@ export function lateText(late: number, runs: number): string {
 }
 
 /**
- * Compares samples without their late runs, and adds a sentence on these to the result or the error.
+ * Calls `compare` on the samples without their late runs, and adds a sentence about the excluded runs to the result or
+ * the error.
  *
  * @throws GossipError `input` if all runs were late
  */

@@ -28,18 +28,20 @@ import { type Question, statisticFor } from './trend/trend.ts';
 export type { DescribedSample, Sample };
 
 /**
- * Ranks samples by rounds for a response of SimulationService, with the same texts and numbers as `gossip compare`. Used by
- * the server, and by exported pages, which have no server.
+ * Ranks samples by rounds for a SimulationService response, with the same texts and numbers as `gossip compare`. Used
+ * by the server, and by exported pages, which have no server.
  *
- * @param samples at least one
- * @param asked number of the baseline sample, from 1; 0: `default`, or else the first
+ * @param samples at least one sample
+ * @param asked the 1-based position of the baseline sample, or 0 to use the algorithm `default`, or else the first
+ * sample
  * @returns the fields of the response that depend on the comparison, and the comparison itself
  */
 export function comparisonMessage(samples: readonly Sample[], asked: number) {
   const baseline =
     asked === 0 ? defaultBaseline(samples.map(({ algorithm }) => algorithm)) : asked - 1;
   const chosen = samples[baseline];
-  // If several samples have the baseline's algorithm, the first one is the baseline.
+  // If several samples have the baseline's algorithm, the first is the baseline, so move the chosen sample to the
+  // front.
   const ordered =
     asked === 0 ? samples : [chosen, ...samples.filter((sample) => sample !== chosen)];
   const comparison = compareByRounds(ordered, {
@@ -76,7 +78,7 @@ export function comparisonMessage(samples: readonly Sample[], asked: number) {
     };
   });
   const answer = answerOf(comparison);
-  // The web UI has no table over several graphs, and no columns of details.
+  // The web UI shows neither the tables over several graphs nor the detail columns.
   const tables = answer.tables
     .slice(comparison.series.length)
     .map((table) => selectColumns(table, ({ priority }) => priority <= 3));
@@ -89,9 +91,9 @@ export function comparisonMessage(samples: readonly Sample[], asked: number) {
 }
 
 /**
- * Answers a question for a response of SimulationService, like `gossip compare --outcome`.
+ * Answers a question for a SimulationService response, like `gossip compare --outcome`.
  *
- * @param measured the values of `by`, if it is a measure of graphs
+ * @param measured the values of `by`, if it is a graph measure
  * @returns the fields of GetTrendResponse except the figure, and the comparison itself
  * @throws GossipError `input` if the runs cannot answer the question
  */
@@ -102,7 +104,7 @@ export function trendMessage(
 ) {
   const comparison = withoutFlags(() =>
     compare(samples, {
-      // With an outcome, there always is a trend.
+      // Naming an outcome guarantees that the comparison has a trend.
       outcome: asked?.outcome || statisticFor(samples).name,
       by: asked?.by || undefined,
       panels: asked?.panels.length ? asked.panels : undefined,

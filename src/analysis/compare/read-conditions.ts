@@ -26,14 +26,18 @@ interface Played extends Pick<Manifest, 'spec' | 'schedule' | 'seed'> {
 export function conditionsOf(manifest: Manifest, index: number): Conditions {
   const graph = manifest.graphs[index];
   const start = startOn(manifest, index);
-  // Weights matter only to the algorithms that read them, so these are compared with all others on the graph.
+  // Use the hash without edge weights. Weights affect only the algorithms that read them, so those algorithms stay
+  // comparable with all others on the graph.
   const sha256 = ('unweightedSha256' in graph && graph.unweightedSha256) || graph.sha256;
   if (isTimed(manifest.spec)) return inTime(manifest, { ...graph, sha256 });
   const rules = { rules: rulesOf(manifest), isCutOffEnded: endsCutOff(manifest) };
   return read({ ...manifest, ...rules, graph: { ...graph, sha256 }, start });
 }
 
-/** The conditions that exchanges and broadcasts have alike. Others must not keep the two out of one table. */
+/**
+ * The conditions that exchange and broadcast protocols have in common. Other conditions must not split the two kinds
+ * into separate tables.
+ */
 const OF_TIME = settingsWhere(
   (setting) =>
     setting === SETTINGS.nodeTable ||
@@ -53,7 +57,7 @@ function inTime(manifest: Manifest, graph: Played['graph']): Conditions {
     isTimed: true,
     fields: {
       ...textsOf(spec, OF_TIME),
-      // Another measurement may have had other hosts.
+      // A different measurement may have used different hosts.
       ...(spec.measurement !== undefined && { measurement: spec.measurement }),
       ...(faults !== undefined && { faults: describeFields(faults) }),
       ...(aggregate === 'mean' && { aggregate, tolerance: String(tolerance) }),
@@ -66,12 +70,12 @@ function inTime(manifest: Manifest, graph: Played['graph']): Conditions {
 /** Returns the kind of start values on a graph of a stored simulation. */
 export function startOn({ spec, graphs }: Manifest, index: number): Start['kind'] {
   const graph = graphs[index];
-  // Manifests of format 1 do not say whether a graph has its own values, so they count as drawn.
+  // Format 1 manifests do not record whether a graph provides start values, so assume that they were drawn at random.
   const guess = spec.randomInitialization === false ? 'numbers' : 'random';
   return 'start' in graph ? graph.start : (spec.start ?? guess);
 }
 
-/** Returns the conditions of runs without a manifest, such as those of the published system. */
+/** Returns the conditions of runs without a manifest, such as runs of the original Python implementation. */
 export function unknownConditions(graph: string): Conditions {
   return {
     ...{ graph, sha256: null, nodes: null, edges: null, fields: {} },
@@ -79,7 +83,7 @@ export function unknownConditions(graph: string): Conditions {
   };
 }
 
-/** The conditions that `read` has words of its own for, since their meaning depends on other settings. */
+/** The conditions that `read` formats specially, because their meaning depends on other settings. */
 const WORDED: readonly SettingName[] = [
   ...(['schedule', 'aggregate', 'clock', 'tolerance', 'faults', 'until'] as const),
   ...(['randomInitialization', 'start', 'source', 'sources', 'redraw'] as const),
@@ -88,7 +92,7 @@ const OTHERS = settingsWhere(({ role }) => role === 'condition').filter(
   ([name]) => !WORDED.includes(name),
 );
 
-/** Returns the conditions of a spec that need no words of their own, as texts by readable name. */
+/** Returns the conditions of a spec that need no special formatting, as strings keyed by readable name. */
 export function otherConditions(spec: Manifest['spec']): Record<string, string> {
   return textsOf(spec, OTHERS);
 }
@@ -120,7 +124,7 @@ function read({ spec, schedule, seed, rules, isCutOffEnded, graph, start }: Play
         end: describeEnd(spec, isCutOffEnded),
       }),
       ...otherConditions(spec),
-      // Another seed draws other start values, which alone can make runs slower or faster.
+      // A different seed draws different start values, which alone can make runs slower or faster.
       ...(isDrawn && redraw === 'graph' && { 'seed of the start': String(seed) }),
       rules: String(rules),
     },
@@ -128,7 +132,7 @@ function read({ spec, schedule, seed, rules, isCutOffEnded, graph, start }: Play
   };
 }
 
-/** Returns a start of this kind without its data, which its description does not need. */
+/** Returns a placeholder `Start` of the given kind. It omits the data, which is not needed to describe the start. */
 function beginning(kind: Start['kind'], isDrawn: boolean, count: number): Start {
   if (kind === 'source') return { kind, source: isDrawn ? 'random' : 'max-degree', count };
   return kind === 'values' ? { kind, values: new Float64Array() } : { kind };

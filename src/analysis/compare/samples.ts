@@ -20,27 +20,30 @@ export type ComparedRun = Pick<PartialRunRow, 'run' | 'converged' | 'value' | Ou
 /** The runs of one algorithm with one combination of parameters on one graph. */
 export interface Sample extends Combination {
   readonly conditions: Conditions;
-  /** What decides the outcomes of runs in time; absent in rounds. */
+  /** The properties that determine which outcomes timed runs have. Absent for round-based runs. */
   readonly timedKind?: TimedKind;
-  /** Only on a network: the name of its graph in its own simulation. */
+  /** Set only if `conditions.isNetwork`: the name of the graph in the sample's simulation. */
   readonly graph?: string;
   /** Folder of the simulation. */
   readonly folder: string;
-  /** Number of the combination of parameters in its simulation, from 1. */
+  /** The 1-based index of the parameter combination within its simulation. */
   readonly execution: number;
-  /** Its parameters by name. */
+  /** The parameter values, keyed by name. */
   readonly parameterValues: Parameters;
-  /** What each node must know; null: unknown. */
+  /** What each node must know about the graph. Null if unknown. */
   readonly knows: Knowledge | null;
-  /** Seed of all runs; null: unknown, so the runs are not paired with others. */
+  /** The seed of all runs. Null if unknown, in which case the runs are not paired with other runs. */
   readonly seed: number | null;
-  /** Version of the program that played the runs; null: unknown. */
+  /** The Gossip version that produced the runs. Null if unknown. */
   readonly version: string | null;
-  /** The first revision of the rules that corrected what these runs recorded; absent: they are current. */
+  /**
+   * The first revision of the simulation rules that corrected something these runs recorded. Absent if the runs are
+   * current.
+   */
   readonly correctedIn?: number;
-  /** Planned number of runs; null: unknown. */
+  /** The planned number of runs. Null if unknown. */
   readonly planned: number | null;
-  /** Number of live runs that are not among `runs`, since they were late. */
+  /** The number of live runs excluded from `runs` because they were late. */
   readonly lateRuns?: number;
   /** Runs ordered by their number. */
   readonly runs: readonly ComparedRun[];
@@ -49,7 +52,7 @@ export interface Sample extends Combination {
 /** A sample without its runs. */
 export type DescribedSample = Omit<Sample, 'runs'>;
 
-/** The data of a stored or played simulation that samples need. */
+/** The data needed to build samples from a stored or just completed simulation. */
 export interface SampledSimulation {
   readonly folder: string;
   readonly algorithm: string;
@@ -73,14 +76,17 @@ export function samplesOf<Run extends PartialRunRow>(
   });
 }
 
-/** Under rules 1, nodes of a timed exchange that agreed on the wrong value were stored as converged. */
+/**
+ * Marks a timed run with incomplete delivery as not converged. Version 1 of the rules stored a timed exchange as
+ * converged even if its nodes agreed on the wrong value.
+ */
 function requireDelivery<Run extends PartialRunRow>(run: Run): Run {
   return run.converged && isTimedRow(run) && run.delivered! < 1
     ? { ...run, converged: false }
     : run;
 }
 
-/** Returns the samples of a simulation that was just played. */
+/** Returns the samples of a simulation that has just completed. */
 export function samplesPlayed<Run extends PartialRunRow>({
   plan,
   manifest,
@@ -90,7 +96,7 @@ export function samplesPlayed<Run extends PartialRunRow>({
   return samplesOf({ folder: plan.folder, algorithm: name, manifest }, knowledge(strategy), rows);
 }
 
-/** Returns the samples that a plan will have, without runs. */
+/** Returns the samples that a plan will produce, without runs. */
 export function samplesPlanned(plan: SimulationPlan): Sample[] {
   const unmeasured = plan.graphs.map(() => ({ communities: null, betweennessSample: null }));
   const manifest = manifestOf(plan, unmeasured, 'none', '');
@@ -132,7 +138,7 @@ export function describeSample(
           rules: rulesOf(manifest),
         }
       : { ...settingValues({}), schedule: 'unknown', aggregate: 'unknown', start: 'unknown' },
-    // The published system only has the plain exchange.
+    // Runs without a manifest come from the original Python implementation, which only has the plain exchange.
     behavior: manifest === null ? PLAIN_TEXTS : behaviorTexts(manifest.spec),
     seed: manifest?.seed ?? null,
     version: manifest?.versions.gossip ?? null,

@@ -1,4 +1,4 @@
-/** Whether a statistic differs between samples, and by what ratio. */
+/** Tests whether a statistic differs between samples, and computes the ratio. */
 import {
   FEWEST_FOR_INTERVAL,
   type Interval,
@@ -14,16 +14,22 @@ import { estimate } from './estimate.ts';
 import type { Sample } from './samples.ts';
 import { type Statistic, valuesIn } from './statistic.ts';
 
-/** The ratio of a statistic in two lists of samples. */
+/** The ratio of a statistic between two lists of samples. */
 export interface Ratio {
   readonly ratio: number;
-  /** 95 % confidence interval (Fieller), adjusted for the ratios that it stands with; null unless it is a ratio of means whose runs vary. */
+  /**
+   * 95 % confidence interval (Fieller), adjusted for the number of ratios computed together. Null unless this is a
+   * ratio of means and the runs vary.
+   */
   readonly interval: Interval | null;
   /** The means that the interval is computed from. */
   readonly means: TwoMeans | null;
 }
 
-/** Returns the ratio of each pair of lists; null if one has no value, or the second is not above 0. */
+/**
+ * Returns the ratio for each pair of sample lists. An entry is null if either list has no value, or if the denominator
+ * is not positive.
+ */
 export function ratiosOf(
   pairs: readonly (readonly (readonly Sample[])[])[],
   statistic: Statistic,
@@ -33,15 +39,15 @@ export function ratiosOf(
     if (above === null || below === null || !(below > 0)) return null;
     const ratio = above / below;
     const found = meansIn(one, other, statistic);
-    // Runs without any spread give no interval and no test.
+    // Runs with zero variance allow neither an interval nor a test.
     const means = found && ratioProbability(found, ratio) !== null ? found : null;
     return { ratio, interval: means && ratioInterval(means, levelOf(pairs.length)), means };
   });
 }
 
 /**
- * Returns the means of two lists of samples for a test, paired if their runs have the same random numbers; null if the
- * statistic is no mean, or with too few runs.
+ * Returns the means of two lists of samples for a test, paired if their runs use the same random numbers. Returns null
+ * if the statistic is not a mean, or if there are too few runs.
  */
 function meansIn(
   one: readonly Sample[],
@@ -72,11 +78,11 @@ function arePaired(one: Sample, other: Sample): boolean {
 export type TestName = 'paired' | 'welch' | 'sign' | 'overlap';
 
 /**
- * Tests whether a statistic differs between two lists of samples that both have a value: means by a t-test, shares,
- * rates and quantiles by whether their intervals overlap.
+ * Tests whether a statistic differs between two lists of samples, both of which must have a value. Means are compared
+ * with a t-test. Shares, rates and quantiles differ if their intervals do not overlap.
  *
  * @param level the significance level, such as 0.05
- * @param used gets the test that was made
+ * @param used receives the name of the test that was applied
  */
 export function differs(
   one: readonly Sample[],
@@ -101,11 +107,11 @@ export function differs(
   return differenceProbability(means) < level;
 }
 
-/** Returns the number of runs from which `differs` can find a difference at a significance level. */
+/** Returns the minimum number of runs that `differs` needs to find a difference at the given significance level. */
 export function fewestToTest({ kind, probability }: Statistic, level: number): number {
   if (kind === 'mean') return FEWEST_FOR_INTERVAL;
   if (kind === 'rate') return 1;
-  // Both intervals must have ends, and leave room for each other.
+  // There must be enough runs for both intervals to be bounded and narrow enough not to overlap.
   const likelier = Math.max(probability ?? 0.5, 1 - (probability ?? 0.5));
   return Math.ceil(Math.log(level / 2) / Math.log(likelier));
 }

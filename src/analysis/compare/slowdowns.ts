@@ -7,7 +7,10 @@ import type { Sample } from './samples.ts';
 import { meanOf } from './statistic.ts';
 import { findObjection } from './support/support.ts';
 
-/** The effect of simulated faults on an algorithm. `ratio` is how many times worse it is with them than without. */
+/**
+ * The effect of simulated faults on an algorithm. `ratio` is how many times worse the outcome is with the faults than
+ * without them.
+ */
 export interface Slowdown
   extends Combination,
     Pick<Sample, 'seed' | 'folder'>,
@@ -17,7 +20,7 @@ export interface Slowdown
   readonly faults: string;
 }
 
-/** The default rules for the end of runs. They mean the same if the value reaches all nodes. */
+/** The default end rules. They are equivalent if the value reaches all nodes. */
 const USUAL_ENDS = [
   undefined,
   describeEnd({}),
@@ -26,8 +29,9 @@ const USUAL_ENDS = [
 ];
 
 /**
- * Compares samples that differ only in whether they have faults. Intervals are adjusted for all of these comparisons. A
- * sample is left out unless all its runs bring the final value to all nodes, since a run that loses the value ends early.
+ * Compares samples that differ only in whether they have faults. Intervals are adjusted for the number of these
+ * comparisons. A sample is skipped unless all its runs deliver the final value to all nodes, because a run that loses
+ * the value ends early.
  *
  * @param tables the samples by table, in the order given
  */

@@ -1,4 +1,7 @@
-/** What `--outcome` names: an outcome of runs, and how several runs are summarized in one number. It runs in browsers. */
+/**
+ * Statistics, as named by `--outcome`: a run outcome plus the way to summarize it over several runs. This module also
+ * runs in browsers.
+ */
 
 import { inputError, nearest, quoted, wordsOf } from '../../base/errors/index.ts';
 import type {
@@ -24,19 +27,19 @@ import { type DescribedRow, outcomeCaveats } from './described.ts';
 import type { ComparedRun, Sample } from './samples.ts';
 import type { Experiment } from './support/claim.ts';
 
-/** An outcome with its summary over runs. Plain JSON. */
+/** An outcome together with the way it is summarized over runs. Plain JSON. */
 export interface Statistic {
-  /** As users write it: "rounds", "rounds:p90", "reached_all". */
+  /** The name as users write it: "rounds", "rounds:p90", "reached_all". */
   readonly name: string;
   /** The part of the name before the colon. */
   readonly outcome: string;
-  /** A rate is all events / all node-hours. */
+  /** A rate is the total number of events divided by the total node-hours. */
   readonly kind: 'mean' | 'quantile' | 'share' | 'rate';
-  /** The probability of a quantile; else null. */
+  /** The probability of a quantile, such as 0.9 for p90. Null for other kinds. */
   readonly probability: number | null;
-  /** Its name on an axis: "mean rounds". */
+  /** The axis label: "mean rounds". */
   readonly label: string;
-  /** What the outcome is in one run. */
+  /** The definition of the outcome for a single run. */
   readonly definition: string;
   readonly dimension: OutcomeDimension;
   readonly unit: string;
@@ -45,15 +48,18 @@ export interface Statistic {
   /** Number of decimals in texts. */
   readonly decimals: number;
   readonly missing?: Pick<MissingValues, 'policy' | 'reason'>;
-  /** What the protocols say about the outcome, as sentences; absent: nothing. */
+  /** Sentences with the protocols' caveats about the outcome. Absent if there are none. */
   readonly caveats?: readonly string[];
 }
 
-/** An outcome that rows have, or one that follows from them. */
+/** An outcome that is stored in the rows of runs, or derived from them. */
 interface Source extends Omit<OutcomeDeclaration, 'type'> {
-  /** Whether it is 1 or 0, so that its mean is a share of runs. */
+  /** Whether each run's value is 1 or 0, so that the mean is a share of runs. */
   readonly isShare?: true;
-  /** Returns what a run measured; null: its row has no value; undefined: it does not have the outcome. */
+  /**
+   * Returns a run's measured value. Returns null if the run's row has no value, and undefined if the outcome does not
+   * exist for the run.
+   */
   read(run: ComparedRun, experiment: Experiment): number | null | undefined;
 }
 
@@ -70,7 +76,7 @@ function sourceOf(outcome: RunOutcome): Source {
   };
 }
 
-/** Returns the name of an outcome's statistics. */
+/** Returns the name that statistics use for an outcome. */
 export function statisticName({ name }: Pick<RunOutcome, 'name'>): string {
   return name === 'num_rounds' ? 'rounds' : name;
 }
@@ -78,10 +84,13 @@ export function statisticName({ name }: Pick<RunOutcome, 'name'>): string {
 const namedSources = (outcomes: readonly RunOutcome[]) =>
   outcomes.map((outcome): [string, Source] => [statisticName(outcome), sourceOf(outcome)]);
 
-/** From this number of nodes on, the share of one node is rounded to 0 in rows. */
+/** From this node count on, the share of a single node rounds to 0 in stored rows. */
 export const UNSEEN_NODE = 2 * 10 ** OUTCOME.reached.storedDecimals!;
 
-/** Checks whether all nodes hold the final value at the end of a run; null: its row does not tell. */
+/**
+ * Checks whether all nodes hold the final value at the end of a run. Returns null if the stored row cannot determine
+ * this.
+ */
 function reachesAll(run: ComparedRun, { conditions, settings }: Experiment): boolean | null {
   const { reached = OUTCOME.reached.implied!(run), converged, time100, useful } = run;
   const { nodes } = conditions;
@@ -93,13 +102,16 @@ function reachesAll(run: ComparedRun, { conditions, settings }: Experiment): boo
   if (time100 !== undefined) return true;
   if (!has(/^(interest_|until_(coverage|fixed))/)) return converged;
   const { source, sources, schedule, aggregate } = settings;
-  // If a rumor takes effect at once, each node is informed by one useful exchange.
+  // If a received rumor takes effect immediately, each informed node accounts for exactly one useful exchange.
   const isCounted = schedule !== 'synchronous' && aggregate !== 'mean' && useful !== null;
   if (!isCounted || source === undefined || `${source}`.includes(',')) return null;
   return useful === nodes! - Number(sources);
 }
 
-/** Says why it may be unknown whether runs reached all nodes. It can follow a colon. */
+/**
+ * Explains why it can be unknown whether runs reached all nodes. The text starts in lowercase, so it can follow a
+ * colon.
+ */
 export const unknownReach = (): string =>
   `from ${UNSEEN_NODE.toLocaleString('en-US')} nodes on, the stored share of nodes does not show one missed node, so it can be unknown whether a run reached all`;
 
@@ -168,19 +180,22 @@ const IN_TIME: ReadonlyMap<string, Source> = new Map([
 
 const SOURCES = new Map([...IN_TIME, ...IN_ROUNDS]);
 
-/** Returns the source of a statistic. What a protocol declares is a plain column, and may have the name of another outcome. */
+/**
+ * Returns the source of a statistic. A counter declared by a protocol is read directly from its column, because it may
+ * share its name with a built-in outcome.
+ */
 function findSource({ outcome, subject }: Statistic): Pick<Source, 'read'> & Partial<Source> {
   const source = subject === 'counter' ? undefined : SOURCES.get(outcome);
   return source ?? { read: (run) => run[outcome as OutcomeName] };
 }
 
-/** The names of the outcomes in rounds that statistics summarize. */
+/** The names of the round-based outcomes that statistics can summarize. */
 export const STATISTIC_OUTCOMES: readonly string[] = [...IN_ROUNDS.keys()];
 
-/** Samples or plans, as far as they decide which outcomes there are. */
+/** Samples or plans, reduced to the field that determines which outcomes exist. */
 export type Kinds = readonly Pick<Sample, 'timedKind'>[];
 
-/** Returns the outcomes that the timed protocols of samples or plans declare. */
+/** Returns the custom outcomes declared by the timed protocols of samples or plans. */
 export function ownOutcomes(kinds: Kinds): RunOutcome[] {
   const tables = kinds.map(({ timedKind: kind }) =>
     outcomesOfProtocol(kind?.kinds, kind?.counters, kind?.description?.outcomes),
@@ -188,7 +203,7 @@ export function ownOutcomes(kinds: Kinds): RunOutcome[] {
   return namedOutcomes(Object.fromEntries(tables.flatMap((table) => Object.entries(table))));
 }
 
-/** Returns the outcomes that runs of these kinds can have; in rounds, if there are none. */
+/** Returns the outcomes that runs of these kinds can have. If `kinds` is empty, returns the round-based outcomes. */
 function sourcesOf(kinds: Kinds): Map<string, Source> {
   return new Map([
     ...(kinds.some(({ timedKind }) => timedKind) ? IN_TIME : []),
@@ -204,7 +219,7 @@ function sourcesOf(kinds: Kinds): Map<string, Source> {
   ]);
 }
 
-/** Returns the statistic that summarizes an outcome unless another is asked for: its mean, or its rate. */
+/** Returns the default statistic of an outcome: its mean, or its rate. */
 export function meanOf(outcome: RunOutcome): Statistic {
   return createMean(statisticName(outcome), outcome);
 }
@@ -230,11 +245,11 @@ function createMean(name: string, source: Omit<Source, 'read'>): Statistic {
 }
 
 /**
- * Parses an outcome, optionally followed by `:mean`, `:median` or a percentile such as `:p90`.
+ * Parses an outcome name, optionally followed by `:mean`, `:median` or a percentile such as `:p90`.
  *
- * @param field the flag or field that has the text, for messages
- * @param kinds what it is asked of, since timed protocols have outcomes of their own
- * @throws GossipError `input` if the text is not of this form
+ * @param field the flag or field that the text came from, for error messages
+ * @param kinds the samples or plans that the statistic applies to, since timed protocols can declare custom outcomes
+ * @throws GossipError `input` if the text does not have this form
  */
 export function statisticOf(text: string, field = '--outcome', kinds: Kinds = []): Statistic {
   const [written, summary = 'mean', ...more] = text.trim().split(':');
@@ -267,12 +282,15 @@ export function statisticOf(text: string, field = '--outcome', kinds: Kinds = []
   };
 }
 
-/** Returns a flag or a field as the name of its column: "fan_out" for "fan-out" and "fanOut". */
+/** Converts a flag or field name to its column name: "fan_out" for "fan-out" and "fanOut". */
 export function columnName(name: string): string {
   return wordsOf(name, '_').replace(/[-.]/g, '_');
 }
 
-/** Says of a row that it is the best in a statistic, and of several that each may be: "is fastest" and "be the fastest". */
+/**
+ * Returns the phrases for being best in a statistic: one for a single winner ("is fastest"), and one to follow "may
+ * each" ("be the fastest").
+ */
 export function superlativeOf(statistic: Statistic): [is: string, may: string] {
   const { dimension, lessIsBetter, label } = statistic;
   if (dimension === 'rounds' || statistic.name === 'mean_ms')
@@ -281,19 +299,19 @@ export function superlativeOf(statistic: Statistic): [is: string, may: string] {
   return [`has ${best}`, `have ${best}`];
 }
 
-/** Checks whether a statistic is of a time from a crash until it is noticed. */
+/** Checks whether a statistic measures the time from a crash until its detection. */
 export function isDetection({ subject, dimension }: Statistic): boolean {
   return subject === 'detection' && dimension === 'time';
 }
 
 /**
- * Returns the outcome in each run; Infinity: the run ended before it had its final value; NaN: unknown. If chance gave only
- * some runs a crash, its outcomes are those of these runs.
+ * Returns the outcome's value in each run: Infinity if the run ended before the value was final, and NaN if it is
+ * unknown. If only some runs happened to have a crash, detection outcomes include only those runs.
  */
 export function valuesIn(experiments: readonly Experiment[], statistic: Statistic): number[] {
   const { read, missing, isNullable } = findSource(statistic);
   const values = experiments.flatMap((experiment) => {
-    // Views can only fail to agree after a fault that ends.
+    // A missing agreement time means that views failed to agree only if the experiment has a fault that ends.
     const isAwaited =
       isNullable && missing && (statistic.subject !== 'agreement' || hasEndingFault(experiment));
     return experiment.runs.map((run) => {
@@ -308,7 +326,7 @@ export function valuesIn(experiments: readonly Experiment[], statistic: Statisti
   return known.length > 0 ? known : values;
 }
 
-/** Returns what runs measured of an outcome, final or not. It leaves out those that have no value. */
+/** Returns the values that runs measured for an outcome, final or not. Skips runs without a value. */
 export function measuredIn(experiments: readonly Experiment[], statistic: Statistic): number[] {
   const { read } = findSource(statistic);
   return experiments.flatMap((experiment) =>
@@ -316,7 +334,10 @@ export function measuredIn(experiments: readonly Experiment[], statistic: Statis
   );
 }
 
-/** Returns an outcome of a run for a contrast; null: the run did not get that far, or it is unknown; undefined: it has no such outcome. */
+/**
+ * Returns a run's value of an outcome, for use in a contrast. Returns null if the run ended too early or the value is
+ * unknown, and undefined if the outcome does not exist for the run.
+ */
 export function outcomeIn(
   run: Pick<ComparedRun, 'converged' | 'exchanges'> & Partial<ComparedRun>,
   { name, summary, missing, implied }: RunOutcome,
@@ -327,13 +348,17 @@ export function outcomeIn(
 
 /** Returns the lowest and the highest value that the outcome can have in a run. */
 export function boundsOf(statistic: Statistic): { min: number; max: number } {
-  // Rates of traffic are never negative, also those that a protocol declares.
+  // Traffic rates are never negative, including the rates that a protocol declares.
   const lowest = statistic.subject === 'traffic rate' ? 0 : -Infinity;
   const { min = lowest, max = Infinity } = findSource(statistic);
   return { min, max };
 }
 
-/** Throws GossipError `input`, which names the flag, if no run of the samples has the outcome. */
+/**
+ * Checks that at least one run of the samples has the outcome.
+ *
+ * @throws GossipError `input`, naming the flag, if no run has the outcome
+ */
 export function checkOutcome(samples: readonly Sample[], statistic: Statistic, flag: string): void {
   if (!valuesIn(samples, statistic).every(Number.isNaN)) return;
   const isUnseen = statistic.outcome === 'reached_all' && sourcesOf(samples).has('reached_all');
@@ -341,14 +366,14 @@ export function checkOutcome(samples: readonly Sample[], statistic: Statistic, f
   throw inputError(`${flag} ${statistic.name}: ${why}`);
 }
 
-/** Checks before any run whether one of the samples has the faults that the outcome of a statistic needs. */
+/** Checks, before anything is simulated, whether at least one sample has the faults that a statistic's outcome requires. */
 export function hasFaultsFor({ subject }: Statistic, samples: () => readonly Sample[]): boolean {
   if (subject === 'agreement') return samples().some(hasEndingFault);
   const crashes = (sample: Sample) => hasFault(sample, 'crash', 'churn', 'restart');
   return subject !== 'detection' || samples().some(crashes);
 }
 
-/** Says what runs need to have the outcome of a statistic. */
+/** Explains why the runs lack a statistic's outcome, and how to obtain it. */
 export function lackText(statistic: Statistic, kinds: Kinds): string {
   const { outcome } = statistic;
   const hasItems = kinds.some(({ timedKind }) => !timedKind?.isWithoutItems);

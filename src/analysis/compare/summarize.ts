@@ -1,4 +1,4 @@
-/** The estimates of all outcomes of some runs, and the fields in which JSON output has them. */
+/** Estimates all outcomes of a set of runs, and maps the estimates to the fields of the JSON output. */
 import { FEWEST_FOR_INTERVAL, type Interval, median } from '../../base/statistics/index.ts';
 import {
   hasOutcome,
@@ -21,46 +21,56 @@ const SUMMARIZED = kindOf().summarized([]);
 
 /** The summary of one outcome over several runs, in its unit. */
 export interface OutcomeMean {
-  /** Null if a run has no value. Of a rate of events, all events / all node-hours. */
+  /** Null if a run has no value. For an event rate, the total number of events divided by the total node-hours. */
   readonly mean: number | null;
   /**
-   * 95 % confidence interval (Student's t), within the outcome's bounds; null with fewer than 5 runs, or none is declared.
-   * A rate of events always has that of `rateInterval`.
+   * 95 % confidence interval (Student's t), clamped to the outcome's bounds. Null with fewer than 5 runs, or if the
+   * outcome declares no interval. An event rate always has the interval from `rateInterval`.
    */
   readonly interval: Interval | null;
-  /** Only of a rate of events: their number in all runs, and the node-hours of these. */
+  /** Set only for an event rate: the total number of events and the total node-hours of all runs. */
   readonly events?: number;
   readonly nodeHours?: number;
   /** Whether runs ended too early for the outcome to have its final value. */
   readonly isLowerBound?: true;
-  /** Only in time, if some runs have a value and others none: the number of those that have one, and their summary. */
+  /** Set only for timed runs, if only some of them have a value: the number of runs with a value, and their summary. */
   readonly partial?: { readonly runs: number } & Pick<OutcomeMean, 'mean' | 'interval'>;
 }
 
-/** The estimates of some runs, by the names of their statistics. */
+/** The estimates for a set of runs, keyed by statistic name. */
 export type Estimates = Readonly<Partial<Record<string, Estimate>>>;
 
 /**
- * The summary of several runs. All fields but `estimates` are those of JSON output, and follow from it: some outcomes have
- * keys of their own, and all others are in `outcomes`. Timed runs have null for those of rounds.
+ * The summary of several runs. All fields except `estimates` appear in the JSON output and are derived from
+ * `estimates`. Some outcomes have dedicated fields, and the rest are in `outcomes`. For timed runs, the round-based
+ * fields are null.
  */
 export interface RunsSummary {
-  /** The mean of each outcome that has a summary and that all runs have. JSON output leaves it out. */
+  /** The mean of each outcome that declares a summary and exists in all runs. Omitted from the JSON output. */
   readonly estimates: Estimates;
   readonly runs: number;
   /** Number of runs that converged. */
   readonly converged: number;
-  /** Number of runs that ended without converging because they were cut off; absent: none. Their rounds count like others. */
+  /**
+   * The number of runs that ended without converging because nodes were cut off. Absent if there are none. Their rounds
+   * count like those of other runs.
+   */
   readonly cutOff?: number;
-  /** Only in tables in which nodes can lose interest: number of runs in which all nodes got the rumor; null: unknown. */
+  /**
+   * The number of runs in which all nodes received the rumor, or null if unknown. Set only in tables in which nodes can
+   * lose interest.
+   */
   readonly reachedAll?: number | null;
-  /** Mean rounds; null if a run stopped at its limit of rounds. */
+  /** Mean rounds. Null if a run stopped at the round limit. */
   readonly meanRounds: number | null;
   /** 95 % confidence interval of the mean (Student's t); null with fewer than 5 runs. */
   readonly interval: Interval | null;
-  /** Median rounds. Runs that stopped at their limit count as infinite; null if the median is infinite. */
+  /** Median rounds. Runs that stopped at the round limit count as infinite. Null if the median is infinite. */
   readonly medianRounds: number | null;
-  /** Lower bound of the mean: a run that did not converge counts with its last round. Null in time. */
+  /**
+   * A lower bound of the mean rounds, in which a run that did not converge counts with its last round. Null for timed
+   * runs.
+   */
   readonly lowerBound: number | null;
   /** Mean of the first round in which 99 % of the nodes hold the final value; null if a run has no such round. */
   readonly t99: number | null;
@@ -68,13 +78,16 @@ export interface RunsSummary {
   readonly maxLoad: number | null;
   /** Mean number of messages; null if unknown for a run. */
   readonly messages: number | null;
-  /** What a rumor reached; absent if nodes cannot lose interest. */
+  /** The reach and traffic of a rumor. Absent if nodes cannot lose interest. */
   readonly rumor?: RumorSummary;
-  /** With clocks, mean time until all nodes hold the final value, in rounds; null if a run never reached this. */
+  /**
+   * With node clocks: the mean time, in rounds, until all nodes hold the final value. Null if a run never reached that
+   * state.
+   */
   readonly time?: number | null;
-  /** With simulated faults or an earlier end, mean share of all nodes that hold the final value at the end. */
+  /** With simulated faults or an early end rule: the mean share of all nodes that hold the final value at the end. */
   readonly reached?: number;
-  /** The further outcomes that all runs have; absent: none. */
+  /** The remaining outcomes that all runs have. Absent if there are none. */
   readonly outcomes?: Means;
 }
 
@@ -92,7 +105,7 @@ interface RumorSummary {
   readonly tLast: number;
 }
 
-/** Summarizes at least one run in rounds, without what only settings and graphs tell. */
+/** Summarizes one or more round-based runs. Omits the results that can only be derived with the settings or the graph. */
 export function summarize(runs: readonly SummarizedRun[]): RunsSummary {
   const experiment = { runs: runs as ComparedRun[], settings: {}, conditions: { nodes: null } };
   return summarizeOutcomes([experiment], SUMMARIZED);
@@ -101,14 +114,15 @@ export function summarize(runs: readonly SummarizedRun[]): RunsSummary {
 /**
  * Summarizes the runs of samples.
  *
- * @param table the samples that they are shown with
+ * @param table all samples of the table in which the summary is shown
  */
 export function summarizeSamples(samples: readonly Sample[], table = samples): RunsSummary {
   const summary = summarizeOutcomes(samples, kindOf(samples[0]).summarized(samples));
-  // A timed protocol may have counters of these names.
+  // Only round-based runs count here (`lowerBound` is not null), because a timed protocol may have counters with the
+  // same names.
   const has = (name: OutcomeName) =>
     summary.lowerBound !== null && table.some(({ runs }) => runs[0][name] !== undefined);
-  // Beside rumors, a row whose nodes never lose interest also has a residue.
+  // If the table has rumors, rows whose nodes never lose interest also get a residue.
   const implied = has('residue') ? ['residue', 'reached_all'] : has('reached') ? ['reached'] : [];
   const further = implied.map((name) => [name, estimate(samples, statisticOf(name))]);
   const estimates: Estimates = { ...Object.fromEntries(further), ...summary.estimates };
@@ -116,7 +130,8 @@ export function summarizeSamples(samples: readonly Sample[], table = samples): R
   const { rumor, runs } = summary;
   const share = estimates.reached_all!.value;
   const reachedAll = share === null ? null : Math.round(share * runs);
-  // Residues that are only rounded to 0 are not all alike.
+  // The mean residue can be 0 through rounding although some runs missed a node. Do not report such residues as all
+  // equal.
   if (rumor?.residue !== 0 || reachedAll === runs) return { ...summary, estimates, reachedAll };
   return {
     ...summary,
@@ -172,7 +187,7 @@ function summarizeOutcomes(
   };
 }
 
-/** The outcomes that have keys of their own in RunsSummary. */
+/** The outcomes that have dedicated fields in `RunsSummary`. */
 const WITH_KEYS: readonly OutcomeName[] = [
   'num_rounds',
   't99',
@@ -185,7 +200,7 @@ const WITH_KEYS: readonly OutcomeName[] = [
   'time100',
 ];
 
-/** Returns an estimate as JSON output has it. There, runs that are all alike have an interval of the width 0. */
+/** Converts an estimate to its JSON output form, in which runs that all have the same value get a zero-width interval. */
 function releasedMean(estimate: Estimate, { summary }: RunOutcome): OutcomeMean {
   const { partial, events, nodeHours, isLowerBound } = estimate;
   const { value, interval, runs, isAlike } = measuredPart(estimate);
@@ -208,7 +223,10 @@ function releasedMean(estimate: Estimate, { summary }: RunOutcome): OutcomeMean 
     : { ...measured, ...bound };
 }
 
-/** Returns the estimate of an outcome in a summary; undefined if its runs lack the outcome, or have a counter of that name. */
+/**
+ * Returns a summary's estimate of a built-in outcome. Returns undefined if the runs lack the outcome, even if they have
+ * a protocol counter with the same name.
+ */
 export function estimateIn(
   row: Pick<RunsSummary, 'estimates'> & Pick<Sample, 'timedKind'>,
   name: OutcomeName,
@@ -216,12 +234,12 @@ export function estimateIn(
   return hasOutcome(row, name) ? row.estimates[statisticName({ name })] : undefined;
 }
 
-/** Returns the mean of an outcome over the runs that have a value, and their number, which may be 0. */
+/** Returns the mean of an outcome over the runs that have a value, and the number of those runs, which may be 0. */
 export function knownMean(...[row, name]: Parameters<typeof estimateIn>) {
   return measuredPart(estimateIn(row, name));
 }
 
-/** Returns the mean share of pairs that timed runs delivered; 1 for runs in rounds. */
+/** Returns the mean share of (item, node) pairs that timed runs delivered. Returns 1 for round-based runs. */
 export function deliveredOf({ estimates }: Pick<RunsSummary, 'estimates'>): number {
   return estimates.delivered?.value ?? 1;
 }
@@ -234,12 +252,15 @@ export function summarizedRun(run: SummarizedRun): SummarizedRun {
   return { num_rounds, converged, exchanges, cut_off, ...outcomes };
 }
 
-/** Returns a run's rounds, or Infinity if it stopped at its limit. */
+/** Returns a run's rounds, or Infinity if it stopped at the round limit. */
 export function roundsOf(run: SummarizedRun): number {
   return outcomeIn(run, OUTCOME.num_rounds) ?? Number.POSITIVE_INFINITY;
 }
 
-/** Checks whether nodes lose interest in some runs of a table, so that its rows are compared by what they reach. */
+/**
+ * Checks whether nodes lose interest in any run of a table. If so, the table's rows are compared by how many nodes they
+ * reach.
+ */
 export function hasRumors({
   rows,
 }: {
@@ -249,7 +270,8 @@ export function hasRumors({
 }
 
 /**
- * Returns the mean share of nodes that never got the value: 0 if all runs ended with all nodes agreeing; null: unknown.
+ * Returns the mean share of nodes that never received the value: 0 if all runs ended with all nodes agreeing, and null
+ * if unknown.
  */
 export function residueOf({
   rumor,
@@ -262,7 +284,7 @@ export function residueOf({
   return reached === undefined ? (converged === runs ? 0 : null) : 1 - reached;
 }
 
-/** Orders rows by the share of nodes that they reach, and then by their messages. */
+/** Orders rows by the share of nodes that they reach, highest first, and then by their number of messages. */
 export function byReach(one: RunsSummary, other: RunsSummary): number {
   const missed = (row: RunsSummary) => residueOf(row) ?? 1;
   return missed(one) - missed(other) || (one.messages ?? 0) - (other.messages ?? 0);

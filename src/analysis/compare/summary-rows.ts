@@ -22,11 +22,14 @@ import type { Objection } from './support/claim.ts';
 
 /** The results of one algorithm and execution, on one graph or over all graphs of a simulation. */
 export interface SummaryRow extends RunsSummary, StartTexts {
-  /** The graph's name; for a row over several graphs, their number in words. */
+  /** The graph's name or, for a row over several graphs, a text such as "all 5 graphs". */
   readonly graph: string;
-  /** Number of nodes; null for graphs of different sizes, which have no mean, median or lower bound of rounds. */
+  /**
+   * The number of nodes. Null for a row over graphs of different sizes; such a row has no mean, median or lower bound
+   * of rounds.
+   */
   readonly nodes: number | null;
-  /** How the graph was made of one in several parts; absent if it was not, and over several graphs. */
+  /** How a disconnected input graph was made connected. Absent if that was not done, and in a row over several graphs. */
   readonly connection?: Connection;
   /** The population that `interval` applies to: further runs on this graph, or further graphs similar to these. */
   readonly population: 'runs' | 'graphs';
@@ -42,7 +45,7 @@ export interface SummaryRow extends RunsSummary, StartTexts {
   readonly aggregate: string;
   /** Simulated faults, such as "loss 0.05"; "none" without any. */
   readonly faults: string;
-  /** The other conditions that the simulation sets, by readable name; absent: none. */
+  /** The other conditions that the simulation sets, keyed by readable name. Absent if there are none. */
   readonly conditions?: Readonly<Record<string, string>>;
   /** Faults that began after some runs had ended. */
   readonly lateFaults: readonly LateFault[];
@@ -54,21 +57,21 @@ export interface SummaryRow extends RunsSummary, StartTexts {
   /** Whether the other rows are compared with this one. */
   readonly isBaseline: boolean;
   /**
-   * Mean rounds of the baseline / mean rounds of this. Null without a baseline on this graph under the same conditions,
-   * if a run did not converge, if nodes can lose interest, and over fewer than 5 graphs.
+   * The baseline's mean rounds divided by this row's mean rounds. Null if there is no baseline on this graph under the
+   * same conditions, if a run did not converge, if nodes can lose interest, or in a row over fewer than 5 graphs.
    */
   readonly speedUp: SpeedUp | null;
-  /** Why the runs support no comparison; absent: they do. */
+  /** Why the runs do not support a comparison. Absent if they do. */
   readonly objection?: Objection;
-  /** The number of nodes as the values tell it; absent unless nodes find the mean of a rumor. */
+  /** The number of nodes, as estimated from the final values. Absent unless nodes compute the mean of a rumor. */
   readonly size?: SizeEstimate | null;
-  /** Lowest and highest numbers over several graphs; null for one graph. */
+  /** The lowest and highest per-graph values, in a row over several graphs. Null in a row for one graph. */
   readonly ranges: Ranges | null;
-  /** Its sample; over several graphs, the first. JSON output leaves it out. */
+  /** The row's sample, or the first sample in a row over several graphs. Omitted from the JSON output. */
   readonly sample: Sample;
 }
 
-/** The lowest and the highest value over several graphs; null if the value is missing for one of them. */
+/** The lowest and the highest value over several graphs. A field is null if any graph lacks the value. */
 interface Ranges {
   readonly meanRounds: Interval | null;
   readonly t99: Interval | null;
@@ -80,13 +83,14 @@ interface Ranges {
 interface SpeedUp {
   readonly ratio: number;
   readonly interval: Interval | null;
-  /** Only present if the baseline has another seed, so that the runs are compared as independent samples. */
+  /** Present only if the baseline has a different seed, so that the runs are compared as independent samples. */
   readonly isPaired?: false;
 }
 
 /**
- * Returns what `gossip run` shows: for each simulation and execution, one row per graph, and one over all graphs if there
- * are several. The speed-ups are those of `compare`, without its ranks, which need tests of all pairs of samples.
+ * Returns the rows that `gossip run` shows. Each execution of each simulation gets one row per graph, plus a row over
+ * all graphs if there are several. The speed-ups are the same as in `compare`. Ranks are omitted, because they need
+ * pairwise tests of all samples.
  *
  * @param baseline the algorithm that the others are compared with
  */
@@ -163,9 +167,9 @@ function rowOf(
 }
 
 /**
- * Returns the row over all graphs of one execution. Graphs of the same size may be a sample of such graphs, so the row
- * has their means. Graphs of different sizes were chosen, and a mean of their rounds has no meaning. Speed-ups are
- * ratios, so they can be averaged over any graphs.
+ * Returns the row over all graphs of one execution. Graphs of the same size may be a sample of a population of graphs,
+ * so the row shows means over them. Graphs of different sizes were chosen deliberately, so a mean of their rounds is
+ * meaningless. Speed-ups are ratios and can be averaged over any graphs.
  */
 function overGraphs(
   rows: readonly SummaryRow[],
@@ -203,7 +207,10 @@ function overGraphs(
   };
 }
 
-/** The intervals of all runs together would apply to these graphs only, so only the rounds get one, which is over graphs. */
+/**
+ * Replaces the intervals of the pooled runs, which would apply only to these particular graphs. Only the rounds get an
+ * interval, which is computed over graphs.
+ */
 function overGraphEstimates({ estimates }: RunsSummary, interval: Interval | null): Estimates {
   return Object.fromEntries(
     Object.entries(estimates).map(([name, estimate]) => [
@@ -227,7 +234,10 @@ const NO_MEANS = {
   outcomes: undefined,
 } as const;
 
-/** Null with fewer than 5 graphs, which only have a range. */
+/**
+ * Returns the geometric mean of the per-graph speed-ups. Returns null with fewer than 5 graphs, where only the range is
+ * shown.
+ */
 function commonSpeedUp(rows: readonly SummaryRow[], comparisons: number): SpeedUp | null {
   const ratios = rows.flatMap(({ speedUp }) => speedUp?.ratio ?? []);
   if (ratios.length < Math.max(FEWEST_FOR_INTERVAL, rows.length)) return null;
@@ -242,22 +252,22 @@ function rangeOf(values: readonly (number | null)[]): Interval | null {
 }
 
 /**
- * The number of nodes as nodes can compute it: if some start with 1 and all others with 0, their mean is the number of
- * sources / the number of nodes.
+ * The network size as nodes can estimate it. If the sources start with 1 and all other nodes with 0, the mean value
+ * equals the number of sources divided by the number of nodes.
  */
 interface SizeEstimate {
-  /** From the mean of all values at the end. */
+  /** The size computed from the mean of all values at the end. */
   readonly size: number;
-  /** The lowest and highest estimate that a single node can have at the end; null: no upper limit. */
+  /** The lowest and highest estimate that a single node can have at the end. `high` is null if there is no upper limit. */
   readonly low: number;
   readonly high: number | null;
 }
 
 /**
- * Returns the estimate over several runs; null if a run did not converge, or ended at 0.
+ * Estimates the network size from several runs. Returns null if a run did not converge, or ended with the value 0.
  *
  * @param sources the number of nodes that start with 1
- * @param tolerance the largest difference of two values at the end
+ * @param tolerance the maximum difference between two values at the end
  */
 export function sizeEstimateOf(
   runs: readonly Pick<ComparedRun, 'value'>[],
@@ -274,9 +284,9 @@ export function sizeEstimateOf(
   };
 }
 
-/** A fault that began after some runs had ended, so that it had no effect on them. */
+/** A fault that began after some runs had ended, and so had no effect on those runs. */
 interface LateFault {
-  /** Its field in `faults`. */
+  /** The fault's field name in `faults`. */
   readonly fault: 'crash' | 'partition' | 'pause';
   /** The round in which it begins. */
   readonly round: number;

@@ -13,25 +13,28 @@ import type { RunsSummary } from './summarize.ts';
 import type { Objection } from './support/claim.ts';
 import { findObjection } from './support/support.ts';
 
-/** The results of one execution in time on one graph. Plain JSON. */
+/** The results of one timed execution on one graph. Plain JSON. */
 export interface TimedRow
   extends Pick<RunsSummary, 'runs' | 'converged' | 'outcomes'>,
     Pick<Sample, 'folder' | 'algorithm' | 'parameterValues' | 'settings' | 'seed'> {
-  /** The protocol, and what tells the row from others under the same conditions: "gossipsub (d 8)". */
+  /** The protocol, followed by what distinguishes this row from others under the same conditions: "gossipsub (d 8)". */
   readonly name: string;
   readonly protocol: string;
   readonly graph: string;
   readonly nodes: number | null;
-  /** Its values of all that differs between the rows. */
+  /** This row's value of each variable that differs between rows. */
   readonly levels: Levels;
-  /** Only of live runs: how many of `runs` were late. `outcomes` leaves them out, unless all were. */
+  /** Set only for live runs: how many of `runs` were late. `outcomes` excludes late runs, unless all runs were late. */
   readonly lateRuns?: number;
   readonly isBaseline: boolean;
-  /** Time of the baseline / time of this, in the outcome that `compare` ranks by, with its 95 % interval; null without a baseline under the same conditions, or if either has an objection. */
+  /**
+   * The baseline's time divided by this row's time, for the outcome that `compare` ranks by, with its 95 % interval.
+   * Null if there is no baseline under the same conditions, or if the row or the baseline has an objection.
+   */
   readonly speedUp: { readonly ratio: number; readonly interval: Interval | null } | null;
-  /** Why its runs do not support a comparison of its time or its bytes; absent: they do. */
+  /** Why the runs do not support a comparison of times or bytes. Absent if they do. */
   readonly objection?: Objection;
-  /** JSON output leaves out these two. */
+  /** `sample` and `summary` are omitted from the JSON output. */
   readonly sample: Sample;
   readonly summary: RunsSummary;
 }

@@ -1,4 +1,4 @@
-/** Predicted beside measured, as an answer and as CSV. */
+/** Presents live measurements next to their predictions, as an `Answer` and as CSV. */
 import { MOST_LATENESS } from '../../engine/events/measurements.ts';
 import { OUTCOME, type OutcomeName } from '../../simulation/record/outcomes.ts';
 import type { Cell as CsvCell } from '../../simulation/storage/index.ts';
@@ -37,7 +37,7 @@ import {
   type LiveSummary,
 } from './summary.ts';
 
-/** For the caption of a table or figure with differences of late runs. */
+/** A caption sentence for tables and figures that show differences for late runs. */
 export const LATE_DIFFERENCE = "The difference of late runs includes the hosts' lateness.";
 
 /** Returns "flood: 4 runs", or "flood: 1 late run". */
@@ -50,7 +50,7 @@ export function isPredicted({ sample }: LivePart): boolean {
   return sample.runs[0].predicted !== null;
 }
 
-/** Returns the answer about some live runs: a table for each row, with a line for each main outcome. */
+/** Returns the answer for a set of live runs: one table per `LiveRow`, with a line for each main outcome. */
 export function liveAnswer(summary: LiveSummary): Answer {
   const { parts } = summary;
   const [late, ...advice] = lateSentences(summary);
@@ -87,7 +87,7 @@ export function liveAnswer(summary: LiveSummary): Answer {
   );
 }
 
-/** States the main outcome of a row beside its prediction; nothing unless all its runs have one. */
+/** States a row's main outcome next to its prediction. Returns false unless all runs of the row have that outcome. */
 function conclusionOf({ row, sample }: LivePart): string | false {
   const statistic = meanOf(OUTCOME[mainOutcomes([sample]).ranked]);
   const { measured, measuredRuns, predicted, difference } =
@@ -162,7 +162,7 @@ function tableOf(part: LivePart): Table {
   return createTable(rowTitle(row), columns.slice(0, isPredicted(part) ? undefined : 2), shown);
 }
 
-/** Returns "+3.31 ms (+1.20 to +5.42)". Shares differ by percentage points. */
+/** Returns "+3.31 ms (+1.20 to +5.42)". Differences between shares are in percentage points. */
 function differenceCell(
   { difference, interval }: LiveOutcome,
   name: OutcomeName,
@@ -193,7 +193,7 @@ function signed(value: number, digits: (value: number) => string): string {
   return /[1-9]/.test(text) ? `${value < 0 ? '-' : '+'}${text}` : text;
 }
 
-/** Says how many runs were late, what follows from that, and what to change. Empty if none was. */
+/** Returns three sentences: how many runs were late, the consequences, and what to change. Empty if no run was late. */
 export function lateSentences({ parts }: LiveSummary): string[] {
   const all = parts.map(({ row }) => row);
   const late = all.filter(({ isLate }) => isLate);
@@ -219,13 +219,13 @@ function latenessText(rows: readonly LiveRow[]): string {
   return `99 % of a host's timers fired at most ${mostOf(rows, 'latenessP99Ms')} late, and all at most ${mostOf(rows, 'latenessMaxMs')}`;
 }
 
-/** Clocks that differ by more, in milliseconds, blur times more than the resolution of timers does. */
+/** A clock uncertainty above this many milliseconds distorts measured times more than the timer resolution does. */
 const NOTABLE_CLOCKS_MS = 1;
 
 /**
- * Says for each measurement where it ran, what was emulated and how well its hosts kept time.
+ * Describes each measurement: where it ran, what was emulated, and how well its hosts kept time.
  *
- * @param explains false: says nothing of clocks and timers that were good enough
+ * @param explains whether to mention clock and timer accuracy even if it was good enough
  */
 export function hostSentences({ parts }: LiveSummary, explains = true): string[] {
   const all = parts.map(({ row }) => row);
@@ -274,7 +274,7 @@ export function hostSentences({ parts }: LiveSummary, explains = true): string[]
   ];
 }
 
-/** Below this predicted mean time, in milliseconds, the work of hosts is a large part of what is measured. */
+/** Below this predicted mean time, in milliseconds, the hosts' processing time is a large part of the measured time. */
 const SHORT_MS = 10;
 
 function tableNotes(parts: readonly LivePart[]): Note[] {
@@ -310,7 +310,7 @@ function tableNotes(parts: readonly LivePart[]): Note[] {
   ];
 }
 
-/** Returns the head and the lines of a CSV table with a line for each outcome of each row. */
+/** Returns the header row and the data rows of a CSV table, with one line for each outcome of each `LiveRow`. */
 export function liveCells({ parts }: LiveSummary): CsvCell[][] {
   const head = [
     ...['folder', 'graph', 'execution', 'protocol', 'measurement', 'runs', 'is_late', 'outcome'],

@@ -1,6 +1,7 @@
 /**
- * Predicted beside measured. predict.ts plays each live run again in the event engine, summary.ts sets the two side by
- * side, and answer.ts turns that into an Answer. latencies.ts writes what the hosts measured for `--latency`.
+ * Compares live measurements with their predictions. predict.ts simulates each live run in the event engine, summary.ts
+ * pairs the measured and predicted values, and answer.ts turns the result into an `Answer`. latencies.ts exports the
+ * measured latencies for use with `--latency`.
  */
 
 export { lateSentences, liveAnswer, liveCells } from './answer.ts';

@@ -3,7 +3,10 @@ import { listText } from '../answer/format.ts';
 import { measurementOf } from '../compare/late-runs.ts';
 import type { LiveRun, LiveSample } from './predict.ts';
 
-/** Returns the one-way latencies from each host to each, in milliseconds: the medians over runs with equally many hosts. */
+/**
+ * Returns the matrix of one-way latencies between hosts, in milliseconds, as medians over the runs. All runs must have
+ * the same number of hosts.
+ */
 export function latenciesOf(runs: readonly Pick<LiveRun, 'hosts'>[]): number[][] {
   const all = [...runs[0].hosts.keys()];
   return all.map((from) =>
@@ -12,10 +15,11 @@ export function latenciesOf(runs: readonly Pick<LiveRun, 'hosts'>[]): number[][]
 }
 
 /**
- * Returns the latencies between the hosts of live runs as a table of regions for `--latency`. If the runs had different
- * hosts, it describes those of the latest measurement among those with the most. Late runs count only if there are no others.
+ * Returns the latencies between the hosts of live runs as a region table for `--latency`. If the runs used different
+ * hosts, the table describes the measurement with the most hosts, and the latest of those in case of a tie. Late runs
+ * are used only if there are no other runs.
  *
- * @param notice is told what the table leaves out or rests on
+ * @param notice receives a message if the table omits runs or is based on late runs
  */
 export function latencyTable(
   samples: readonly LiveSample[],

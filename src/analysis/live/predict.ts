@@ -13,12 +13,12 @@ import type {
 } from '../../simulation/storage/index.ts';
 import type { Sample } from '../compare/index.ts';
 
-/** The row of a live run, with what its trace adds. */
+/** The stored row of a live run, plus the data derived from its trace. */
 export type LiveRun = PartialRunRow &
   RunCurve & {
-    /** Its processes, with the one-way latencies between them in microseconds. */
+    /** The run's host processes, with the one-way latencies between them in microseconds. */
     readonly hosts: readonly TracedHost[];
-    /** The same repetition in the event engine, with these latencies; null without a plan. */
+    /** The same repetition, simulated in the event engine with the measured latencies. Null if there is no plan. */
     readonly predicted: RunRecord | null;
   };
 
@@ -31,20 +31,21 @@ export interface LiveSample extends Sample {
 interface MeasuredSimulation {
   readonly folder: string;
   readonly manifest: Manifest;
-  /** Null if it cannot be played here. */
+  /** Null if the simulation cannot be run here. */
   readonly plan: SimulationPlan | null;
   readonly rows: readonly (PartialRunRow & RunCurve)[];
 }
 
 interface PredictOptions {
-  /** Number of threads for betweenness. */
+  /** The number of threads for computing betweenness. */
   readonly jobs: number;
   readonly signal?: AbortSignal;
   readonly notice: (text: string) => void;
 }
 
 /**
- * Reads the latencies of each run from its trace, and plays its prediction with them. Stores nothing.
+ * Reads each run's latencies from its trace, and simulates the run with those latencies to get its prediction. Stores
+ * nothing.
  *
  * @throws GossipError `input` if a trace is missing or invalid; the signal's reason if it aborts
  */

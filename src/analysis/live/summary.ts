@@ -10,72 +10,81 @@ import { ownOutcomes } from '../compare/statistic.ts';
 import { latenciesOf } from './latencies.ts';
 import type { LiveRun, LiveSample } from './predict.ts';
 
-/** The fewest runs whose difference has an interval: of the default 5, one or two are often late. */
+/**
+ * The minimum number of runs for a confidence interval of the difference. It is low because one or two of the default 5
+ * runs are often late.
+ */
 export const FEWEST_LIVE_RUNS = 3;
 
-/** An outcome over some live runs and over their predictions, in its unit. */
+/** The measured and predicted values of one outcome over a set of live runs, in the outcome's unit. */
 export interface LiveOutcome {
-  /** The means over the runs that have a value; null if none has. */
+  /** The means over the runs that have a value. Null if no run has a value. */
   readonly measured: number | null;
   readonly predicted: number | null;
-  /** The numbers of these runs. */
+  /** The number of runs behind each of the two means. */
   readonly measuredRuns: number;
   readonly predictedRuns: number;
-  /** Measured - predicted; null if a run or its prediction has no value. That of late runs includes their lateness. */
+  /**
+   * Measured minus predicted. Null if a run or its prediction has no value. For late runs, the difference includes
+   * their lateness.
+   */
   readonly difference: number | null;
-  /** Its 95 % confidence interval (Welch); null with fewer than 3 runs, or if neither side varies. */
+  /**
+   * 95 % confidence interval of the difference (Welch). Null with fewer than 3 runs, or if neither the measurements nor
+   * the predictions vary.
+   */
   readonly interval: Interval | null;
 }
 
-/** The runs of one execution on one graph that kept time, or those that were late. Plain JSON. */
+/** Either the on-time runs or the late runs of one execution on one graph. Plain JSON. */
 export interface LiveRow
   extends Pick<
     Sample,
     'folder' | 'execution' | 'algorithm' | 'settings' | 'parameterValues' | 'seed'
   > {
-  /** The protocol, and what tells the execution from the others: "gossipsub (d 8, loss 0.1)". */
+  /** The protocol, followed by what distinguishes this execution from the others: "gossipsub (d 8, loss 0.1)". */
   readonly name: string;
   readonly protocol: string;
   readonly graph: string;
   readonly measurement: string;
   readonly isLate: boolean;
   readonly runs: number;
-  /** The most processes that a run had. */
+  /** The highest number of host processes in any run. */
   readonly processes: number;
-  /** One-way latencies from each of them to each, without the emulated part: the medians over the runs. */
+  /** The matrix of one-way latencies between processes, as medians over the runs. Excludes emulated latency. */
   readonly latenciesMs: readonly (readonly number[])[];
-  /** What the senders emulated, by readable name. */
+  /** The network conditions that the senders emulated, keyed by readable name. */
   readonly emulated: Readonly<Record<string, string>>;
-  /** The highest values of these outcomes in a run. */
+  /** The next three fields are each the maximum over all runs. */
   readonly clockUncertaintyMs: number;
   readonly latenessP99Ms: number;
   readonly latenessMaxMs: number;
   readonly outcomes: Partial<Record<OutcomeName, LiveOutcome>>;
 }
 
-/** A row with what tables and figures need beyond its numbers. */
+/** A row, plus the additional data that tables and figures need. */
 export interface LivePart {
   readonly row: LiveRow;
-  /** Has the runs of the row. */
+  /** The sample that holds the row's runs. */
   readonly sample: LiveSample;
-  /** The main outcomes, in the order of a table. */
+  /** The main outcomes, in table order. */
   readonly shown: readonly OutcomeName[];
 }
 
-/** Live runs beside their predictions. */
+/** Live runs together with their predictions. */
 export interface LiveSummary {
-  /** The late runs of each sample follow its others. */
+  /** For each sample, the on-time runs come first, then the late runs. */
   readonly parts: readonly LivePart[];
-  /** Sentences on what was played. */
+  /** Sentences that describe the graphs and settings of the runs. */
   readonly setting: readonly string[];
   /** The settings that differ from their defaults, in one line. */
   readonly settingsLine: string;
 }
 
 /**
- * Sets the runs of samples beside their predictions.
+ * Summarizes the runs of live samples together with their predictions.
  *
- * @param isSorted whether to order them by their settings, and not as given
+ * @param isSorted whether to sort the samples by their settings instead of keeping the given order
  */
 export function liveSummary(samples: readonly LiveSample[], isSorted = false): LiveSummary {
   if (samples.length === 0) return { parts: [], setting: [], settingsLine: '' };
@@ -102,9 +111,9 @@ function shownOf(sample: LiveSample): OutcomeName[] {
   const runs = sample.runs.flatMap((run) => [run, ...(run.predicted ? [run.predicted] : [])]);
   const { isMean, views } = sample.timedKind!;
   const further: Partial<Record<OutcomeName, OutcomeName[]>> = {
-    // Nodes agree on a mean at one moment.
+    // All nodes agree on a mean at the same moment, so time quantiles would add nothing.
     mean_ms: isMean ? ['mean_error'] : ['p50_ms', 'p99_ms', 'max_ms'],
-    // With full views, most bytes have nothing to do with items.
+    // With full views, most traffic is unrelated to items.
     bytes_per_s: views === 'full' ? [] : ['bytes_per_item', 'duplicates'],
   };
   return mainOutcomes([{ ...sample, runs }])
@@ -112,7 +121,7 @@ function shownOf(sample: LiveSample): OutcomeName[] {
     .filter((name) => runs[0][name] !== undefined);
 }
 
-/** The conditions that senders emulate, and their values that stand for nothing. */
+/** `EMULATED` matches the conditions that senders emulate. `NOTHING` matches the values that mean no emulation. */
 const EMULATED = /^(latency|jitter|upload|faults)$/;
 const NOTHING = /^(0[a-z]*|unlimited|none|)$/;
 
@@ -145,7 +154,7 @@ function rowOf(sample: LiveSample, name: string, isLate: boolean): LiveRow {
 function outcomeOf(runs: readonly LiveRun[], name: OutcomeName): LiveOutcome {
   const measured = runs.flatMap((run) => run[name] ?? []);
   const predicted = runs.flatMap((run) => run.predicted?.[name] ?? []);
-  // Runs without a time are the slowest, so a difference of the others would mislead.
+  // Runs without a time are the slowest runs, so a difference computed from only the other runs would be misleading.
   const isCompared = measured.length + predicted.length === 2 * runs.length;
   return {
     measured: measured.length === 0 ? null : mean(measured),

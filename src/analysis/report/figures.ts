@@ -39,9 +39,9 @@ import type { Spread } from './spread.ts';
 export interface FigureData {
   readonly spreads: readonly Spread[];
   readonly measures: readonly ComparedMeasure[];
-  /** The data of the comparison's `inTime`. */
+  /** The figure data for `Comparison.inTime`. */
   readonly inTime?: FigureData;
-  /** Live runs beside their predictions; absent: there are none. */
+  /** Live runs with their predictions. Absent if there are no live runs. */
   readonly live?: LiveSummary;
 }
 
@@ -49,27 +49,30 @@ export interface FigureData {
 export interface Figures {
   /** The figures of the choice and the trend. */
   readonly answers: readonly Figure[];
-  /** In time, the figures with a panel for each table; none if there is too much for one figure. */
+  /**
+   * For timed runs: the figures with one panel per table. Empty if there are too many tables or combinations for one
+   * figure.
+   */
   readonly overviews: readonly Figure[];
   /** The figures of each table of the ranking: first by series of graphs, then by graph. */
   readonly rankings: readonly (readonly Figure[])[];
-  /** The few that a paper needs most. */
+  /** The few figures that are most important for a paper. */
   readonly main: readonly Figure[];
 }
 
-/** Maximum number of main figures. With two formats and two files of captions, these are 12 files. */
+/** The maximum number of main figures. With two formats each and two caption files, this makes 12 files. */
 const MOST_MAIN = 5;
 /** Maximum number of tables that share a figure. */
 const MOST_PANELS = 9;
 
-/** Returns a comparison with its figures; of runs in rounds and in time, one for each kind. */
+/** Returns the round-based and timed parts of a comparison, each with its figures. */
 export function partsWithFigures(comparison: Comparison | null, figureData: FigureData) {
   return partsOf(comparison).map((part, index) => {
     const { answers, overviews, rankings, main } = figuresOf(
       part,
       index === 0 ? figureData : (figureData.inTime ?? { ...figureData, measures: [] }),
     );
-    // Both kinds can have figures of the same name.
+    // Prefix the names of the timed figures, because the round-based figures can have the same names.
     const named = (some: readonly Figure[]) =>
       some.map((one) => (index === 0 ? one : { ...one, name: `in-time-${one.name}` }));
     const figures: Figures = {
@@ -80,7 +83,7 @@ export function partsWithFigures(comparison: Comparison | null, figureData: Figu
   });
 }
 
-/** Checks whether a comparison has figures with a panel for each table, which need the curves of its runs. */
+/** Checks whether a comparison has overview figures (one panel per table). These figures need the curves of the runs. */
 export function hasOverviews({ graphs }: Comparison): boolean {
   return kindOf(graphs[0].rows[0]).name === 'time';
 }
@@ -109,7 +112,7 @@ export function figuresOf(compared: Comparison, { spreads, measures }: FigureDat
     ...(isTimed && !isShared ? inTime(comparison, [index], spreads, names) : []),
     ...ofGraph(comparison, index, spreads, names),
   ]);
-  // Each table gets its first figure before any gets its second.
+  // Put the first figure of every table before the second figure of any table.
   const ranked = (series.length > 0 ? series : graphs)
     .flatMap((figures) => [...figures.entries()])
     .sort(([one], [other]) => one - other)
@@ -118,7 +121,7 @@ export function figuresOf(compared: Comparison, { spreads, measures }: FigureDat
   return { answers, overviews, rankings: [...series, ...graphs], main };
 }
 
-/** Returns sentences on the runs, the graphs and the settings of some tables. */
+/** Returns sentences that describe the runs, graphs and settings of the given tables. */
 export function settingOf(graphs: readonly ComparedGraph[]): string[] {
   return [
     ...settingSentences(distinguish(samplesInTables(graphs))),
@@ -126,7 +129,7 @@ export function settingOf(graphs: readonly ComparedGraph[]): string[] {
   ];
 }
 
-/** Completes the captions of the figures of some tables. */
+/** Appends the objections, run counts and settings of the given tables to each figure's caption. */
 function captioned(
   graphs: readonly ComparedGraph[],
   figures: readonly (Figure | false)[],
@@ -139,7 +142,10 @@ function captioned(
     .map((figure) => ({ ...figure, caption: visibleLine(`${figure.caption} ${setting}`) }));
 }
 
-/** Names the baseline as its row is named, since other rows may have the same algorithm. Each seed can have its own. */
+/**
+ * Returns the baseline's full row name, because other rows may have the same algorithm. The name omits the seed,
+ * because each seed can have a separate baseline.
+ */
 function baselineIn(
   rows: readonly (Named & { readonly isBaseline: boolean })[],
   { baseline }: Comparison,
@@ -149,19 +155,22 @@ function baselineIn(
   return row ? rowName({ ...row, folder: undefined }) : baseline;
 }
 
-/** Checks whether a table is ranked by rounds or by a time. A ratio of traffic or of false deaths is no speed-up. */
+/** Checks whether a table is ranked by rounds or by a time. A ratio of traffic or of false deaths is not a speed-up. */
 function hasSpeedUps(table: ComparedGraph): boolean {
   return ['rounds', 'time'].includes(rankedStatistic(table).dimension);
 }
 
-/** Says what the speed-ups of some tables divide. */
+/** Returns a caption sentence that defines the speed-ups of the given tables. */
 function ratioText([table]: readonly ComparedGraph[], baseline: string): string {
   const { subject, label } = rankedStatistic(table);
   const caveat = subject === 'delivery time' ? ' Times leave out what was never delivered.' : '';
   return `The ${label} of ${baseline} / that of the row.${caveat}`;
 }
 
-/** Returns names that say if a row in time delivered less than everything in one of these tables, or detected not all crashes. */
+/**
+ * Returns a row naming function that appends a timed row's lowest delivered or detected share in these tables, if that
+ * share is below 100 %.
+ */
 function withShare(tables: readonly ComparedGraph[], { rowName }: Names): Names['rowName'] {
   const isOfCrashes = isDetection(rankedStatistic(tables[0]));
   const shareOf = (row: ComparedRow) => (isOfCrashes ? (detectedOf(row) ?? 1) : deliveredOf(row));
@@ -173,12 +182,12 @@ function withShare(tables: readonly ComparedGraph[], { rowName }: Names): Names[
   };
 }
 
-/** Returns the name of a figure of one table. */
+/** Returns the file name for a figure of one table. */
 function fileOf(index: number, place: string, what: string): string {
   return [index + 1, fileName(visibleLine(place)), what].filter(Boolean).join('-');
 }
 
-/** Returns the figures of items and those of membership, with a panel for each of these tables. */
+/** Returns the delivery and membership figures for timed runs, with one panel for each of the given tables. */
 function inTime(
   { graphs }: Comparison,
   indices: readonly number[],
@@ -316,7 +325,7 @@ function ofGraph(
   );
 }
 
-/** A figure that is part of a page. Its colors follow the page's color scheme. */
+/** A figure for embedding in the web UI. Its colors follow the page's color scheme. */
 export interface PageFigure {
   readonly title: string;
   readonly caption: string;

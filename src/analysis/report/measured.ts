@@ -15,12 +15,13 @@ const MEASURED = [
 export interface ComparedMeasure {
   /** Name of the measure, such as "modularity". */
   readonly name: string;
-  /** Values parallel to the comparison's graphs; null: unknown. */
+  /** The value for each graph of the comparison, in the same order. Null if unknown. */
   readonly values: readonly (number | null)[];
 }
 
 /**
- * Measures the graphs of a comparison, if it has a series of them: only figures over several graphs need measures.
+ * Measures the graphs of a comparison, but only if it has a series of graphs, because only figures over several graphs
+ * need measures.
  *
  * @param measure returns the named measures of a graph, or null if it cannot be measured; called once per graph
  */
@@ -32,11 +33,11 @@ export async function measureCompared(
   ) => Promise<GraphMeasures['findings'] | null>,
 ): Promise<ComparedMeasure[]> {
   if (series.length === 0) return [];
-  // A graph without a hash is not known.
+  // A graph without a hash cannot be identified, so it has no measures.
   const known = new Map<string | null, GraphMeasures['findings'] | null>([[null, null]]);
   for (const graph of graphs) {
     const { sha256, isNetwork } = graph.conditions;
-    // On a network, each protocol has its own graph.
+    // On a network, each protocol uses a different graph, so there is no single graph to measure.
     if (isNetwork) known.set(sha256, null);
     if (!known.has(sha256)) known.set(sha256, await measure(graph, MEASURED));
   }

@@ -7,12 +7,12 @@ import { createSpreadCollector, type Spread, type SpreadCollector } from './spre
 import { type Found, findFolders, measureStored } from './stored-measures.ts';
 
 /**
- * Reads the data that figures need in addition to the comparison: the curves of runs, and the measures of graphs if
- * there are several.
+ * Reads the data that figures need in addition to the comparison: the curves of the runs and, if there are several
+ * graphs, their measures.
  *
  * @param storages the storages that contain the runs
- * @param notice is called with notes on missing data and estimates
- * @throws GossipError `input` if a run does not match its key
+ * @param notice receives notes about missing data and estimated values
+ * @throws GossipError `input` if a stored run does not match its storage key
  */
 export async function readFigureData(
   comparison: Comparison,

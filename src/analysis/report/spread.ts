@@ -1,7 +1,7 @@
 import { mean, quantile } from '../../base/statistics/index.ts';
 import type { PartialRunRow, RunCurve } from '../../simulation/storage/index.ts';
 
-/** The curves of one sample, over its runs. All lists are parallel. */
+/** The progress curves of a sample's runs, summarized as a center line and a percentile band. All arrays are parallel. */
 type Band = {
   /** 10th percentile of the runs. */
   readonly low: readonly number[];
@@ -9,22 +9,25 @@ type Band = {
   readonly high: readonly number[];
 } & (
   | {
-      /** `holding`: number of nodes with the final value; `spread`: maximum - minimum of the values. */
+      /**
+       * What the curve shows. `holding`: the number of nodes that have the final value. `spread`: the largest node
+       * value minus the smallest.
+       */
       readonly kind: 'holding' | 'spread';
       readonly rounds: readonly number[];
       readonly median: readonly number[];
     }
-  /** Entry k is the share of pairs that were delivered within `curveTime(k)`. */
+  /** Entry k of `mean` is the fraction of (item, node) pairs that were delivered within `curveTime(k)`. */
   | { readonly kind: 'delivery'; readonly mean: readonly number[] }
 );
 
-/** Folder, graph and parameters identify a sample, as in the rows of a comparison. */
+/** Identifies a sample by folder, graph and parameters, as the rows of a comparison do. */
 type Whose = Readonly<Record<'folder' | 'graph' | 'parameters', string>>;
 
-/** The spread of a value by round, or of items in time, over the runs of one sample. */
+/** How a value spreads by round, or how items spread over time, summarized over the runs of one sample. */
 export type Spread = Band & Whose;
 
-/** Returns the spread of a row. */
+/** Finds the `Spread` that belongs to a row of a comparison. */
 export function spreadOf(row: Whose, spreads: readonly Spread[]): Spread | undefined {
   return spreads.find(
     ({ folder, graph, parameters }) =>
@@ -32,15 +35,18 @@ export function spreadOf(row: Whose, spreads: readonly Spread[]): Spread | undef
   );
 }
 
-/** Collects the curves of one sample. Samples only some of the rounds of long runs, to save memory. */
+/** Collects the curves of one sample. To save memory, it keeps only a subset of the rounds of long runs. */
 export interface SpreadCollector {
-  /** Ignores a late run, as comparisons do. */
+  /** Adds the curve of a run. Like comparisons, it ignores late runs (live runs in which a host fell behind its clock). */
   add(run: RunCurve & Pick<PartialRunRow, 'is_late'>): void;
-  /** Returns null if a run has no curve, as in results of format 1 and of the published system. */
+  /**
+   * Summarizes the collected curves. Returns null if a run has no curve, as in results of format 1 or of the original
+   * Python implementation.
+   */
   spread(): Band | null;
 }
 
-/** Every round up to EACH is sampled. After that, each sampled round is STEP times the previous one. */
+/** Every round up to `EACH` is sampled. After that, each sampled round number is `STEP` times the previous one. */
 const EACH = 50;
 const STEP = 1.04;
 
@@ -62,7 +68,7 @@ export function createSpreadCollector(): SpreadCollector {
     spread() {
       const [kind] = kinds;
       if (kinds.size !== 1 || kind === null) return null;
-      // Math.max fails with very many arguments.
+      // Spreading the lengths into Math.max would fail if there are very many curves.
       const count = curves.reduce((most, { length }) => Math.max(most, length), 0);
       const over = (summary: (values: number[]) => number) =>
         Array.from({ length: count }, (_, place) =>
@@ -77,7 +83,7 @@ export function createSpreadCollector(): SpreadCollector {
   };
 }
 
-/** Returns the value at a position. After the end of a curve, the last value stays. */
+/** Returns the value at an index, or the last value if the index is past the end of the curve. */
 function valueAt(values: ArrayLike<number>, place: number): number {
   return values[Math.min(place, values.length - 1)];
 }

@@ -14,13 +14,13 @@ import { conditionsOf } from '../compare/read-conditions.ts';
 import { columnName } from '../compare/statistic.ts';
 import { findSimulations, graphOf, type StoredSimulation } from '../results/index.ts';
 
-/** A simulation and its storage. */
+/** A stored simulation and the storage that contains it. */
 export interface Found {
   readonly storage: Storage;
   readonly simulation: StoredSimulation;
 }
 
-/** Finds each folder in the first storage that has it. */
+/** Finds the simulation of each folder, in the first storage that contains the folder. */
 export async function findFolders(
   folders: Iterable<string>,
   storages: readonly Storage[],
@@ -37,7 +37,7 @@ export async function findFolders(
   return found;
 }
 
-/** Measures a graph of a simulation that has a manifest; null if the graph no longer exists. */
+/** Computes measures of a graph of a simulation, which must have a manifest. Returns null if the graph no longer exists. */
 export async function measureStored(
   { storage, simulation: { folder, manifest } }: Found,
   conditions: Sample['conditions'],
@@ -60,16 +60,16 @@ export async function measureStored(
   }
 }
 
-/** Returns the measure that a flag names, in any spelling; undefined if it names none. */
+/** Returns the measure that a flag value refers to, in any accepted spelling, or undefined if there is no such measure. */
 export function measureNamed(name: string): MeasureName | undefined {
-  // Tables of runs have these two under other names.
+  // Run tables use different column names for these two measures.
   if (name === 'nodes' || name === 'edges') return name === 'nodes' ? 'nodeCount' : 'numEdges';
   return (Object.keys(MEASURES) as MeasureName[]).find(
     (measure) => columnName(measure) === columnName(name),
   );
 }
 
-/** Returns a measure of the samples' graphs by their hashes; undefined if there is no measure of this name. */
+/** Computes a measure for the graphs of the samples, keyed by graph hash. Returns undefined if no measure has this name. */
 export async function storedMeasure(
   samples: readonly Sample[],
   name: string,

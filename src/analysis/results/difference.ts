@@ -1,13 +1,13 @@
-/** The first difference between a stored object and the object of the repeated run. */
+/** The first difference between a stored object and the same object from repeating the run. */
 export interface Difference {
   readonly key: string;
-  /** Position in words, such as "round 3, node 17"; '' for the whole object. */
+  /** A human-readable position, such as "round 3, node 17". Empty if the difference concerns the whole object. */
   readonly where: string;
   readonly stored: string;
   readonly played: string;
 }
 
-/** All values or all changed values, by round and node. */
+/** Node values by round: either all values (a history) or only the changed values. */
 type Rounds = readonly {
   readonly round: number;
   readonly nodes: Readonly<Record<string, unknown>>;
@@ -35,10 +35,10 @@ export function firstDifference(
 }
 
 /**
- * Returns the first different field between two versions of a line of runs.csv. Line 1 is the header.
+ * Returns the first field that differs between two versions of a line of runs.csv. Line 1 is the header.
  *
  * @param header the header of the stored table
- * @param stored null: the line is missing
+ * @param stored the stored fields, or null if the line is missing
  */
 export function lineDifference(
   key: string,
@@ -69,7 +69,7 @@ export function lineDifference(
   };
 }
 
-/** Returns the rounds of a history or of changes, or null for other objects. */
+/** Parses the rounds of a history file or a changes file. Returns null for other objects. */
 export function roundsOf(key: string, text: string): Rounds | null {
   try {
     if (key.endsWith('_node_value_history.json')) {
@@ -123,7 +123,7 @@ function inLines(stored: readonly string[], played: readonly string[]): Found {
   return { where: `line ${line + 1}`, stored: quoted(stored[line]), played: quoted(played[line]) };
 }
 
-/** Finds the first different byte. Bytes can differ although the decoded texts are equal. */
+/** Finds the first byte that differs. Bytes can differ even if they decode to equal strings. */
 function inBytes(stored: Uint8Array, played: Uint8Array): Found {
   let index = 0;
   while (stored[index] === played[index]) index++;
@@ -139,7 +139,7 @@ function objectOf(text: string): object | null {
   }
 }
 
-/** Returns a short text with escaped control characters. */
+/** Quotes a string, escapes its control characters, and truncates it. */
 function quoted(text: string | undefined): string {
   return shortly(text === undefined ? undefined : JSON.stringify(text));
 }

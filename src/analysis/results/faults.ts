@@ -1,11 +1,11 @@
-/** What the settings of a simulation in time imply about its faults. Settings have the names of their columns. */
+/** The settings of a timed simulation, keyed by column name. The functions in this file infer its faults from them. */
 import type { TimedKind } from '../../simulation/record/timed-outcomes.ts';
 
 interface Played {
   readonly settings: Readonly<Record<string, unknown>>;
 }
 
-/** The faults other than loss, by their field in `faults`. */
+/** The faults other than message loss, named as in the `faults` field of a spec. */
 export const FAULTS = ['crash', 'churn', 'partition', 'pause', 'restart', 'slow', 'join'] as const;
 
 type Fault = (typeof FAULTS)[number];
@@ -15,7 +15,7 @@ export function hasFault({ settings }: Played, ...faults: Fault[]): boolean {
   return Object.keys(settings).some((name) => faults.some((fault) => name.startsWith(`${fault}_`)));
 }
 
-/** Returns what happens to nodes that are not healthy, such as "slow" and "cut off". */
+/** Lists the unhealthy states that the faults can put nodes in, such as "slow" and "cut off". */
 export function troublesOf(played: Played): string[] {
   return [
     hasFault(played, 'slow') && 'slow',
@@ -25,14 +25,14 @@ export function troublesOf(played: Played): string[] {
   ].filter((word) => word !== false);
 }
 
-/** Checks whether crashed nodes come back. */
+/** Checks whether crashed nodes recover. */
 export function hasReturns({ settings }: Played): boolean {
   return ['crash_recover_ms', 'churn_pause_mean_ms', 'restart_until_ms'].some(
     (name) => name in settings,
   );
 }
 
-/** Checks whether a fault ends at random times, so that in some runs it has not. */
+/** Checks whether a fault ends at a random time, so that it may still be active at the end of some runs. */
 export function endsAtRandom({ settings }: Played): boolean {
   return ['crash_recover_ms', 'churn_pause_mean_ms', 'pause_length_ms'].some(
     (name) => name in settings,
@@ -44,8 +44,9 @@ function isBeforeEnd({ settings }: Played, moment: string): boolean {
 }
 
 /**
- * Checks whether views are full and a fault ends, or nodes join, before the runs do. Only then can a missing `agreed_ms`
- * mean that views had not agreed yet. Nodes that come back at random may do so in only some of the runs.
+ * Checks whether the protocol keeps full views and, before the runs end, a fault ends or nodes join. Only then can a
+ * missing `agreed_ms` mean that the views had not agreed yet. Nodes that recover at random times may recover in only
+ * some of the runs.
  */
 export function hasEndingFault(
   played: Played & { readonly timedKind?: Partial<TimedKind> },
@@ -63,7 +64,10 @@ export function hasLastingFault(played: Played): boolean {
   return Number(played.settings.loss) > 0 || hasFault(played, 'churn') || faults.some(isLasting);
 }
 
-/** Checks whether the faults that cause false alarms last as long as the runs, so that longer runs have the same rates. */
+/**
+ * Checks whether the faults that cause false alarms last for the whole run, so that longer runs would have the same
+ * false alarm rates.
+ */
 export function isSteady({ settings }: Played): boolean {
   const isMoment = (name: string) =>
     /^((partition|pause|restart|slow)_(from|until)|join_at)_ms$/.test(name) ||

@@ -18,28 +18,28 @@ import { rebuiltGraph } from './rebuilt-graph.ts';
 type WantedGraph = Manifest['graphs'][number];
 type Spec = Manifest['spec'];
 
-/** Where else than in the results to look for the graphs of a manifest. */
+/** Where to look for the graphs of a manifest, in addition to the stored results. */
 export interface GivenGraphs {
   /** Files and folders. */
   readonly paths: readonly string[];
-  /** How to read them. Default: as the manifest says. */
+  /** How to parse the files. Defaults to the options recorded in the manifest. */
   readonly reading?: Reading;
-  /** Called with the whole graphs that were taken from files. */
+  /** Receives the graphs that were read from files, as they were before any nodes were dropped or edges added. */
   readonly onRead?: (graphs: readonly GraphSource[]) => void;
   readonly notice?: (text: string) => void;
 }
 
-/** A graph of a manifest, and the graph of the file that it is made of. */
+/** A graph of a manifest (`source`), and the unmodified graph in the file that it was derived from (`whole`). */
 interface Match {
   readonly source: GraphSource;
   readonly whole: GraphSource;
 }
 
 /**
- * Returns the graphs of a manifest in its order: from the given paths, or else from the results, or else from the files
- * in the manifest. Graphs are identified by their hash, not by their file name.
+ * Loads the graphs of a manifest, in manifest order. Looks for each graph in the given paths, then in the results, then
+ * in the file that the manifest names. Graphs are identified by their hash, not by their file name.
  *
- * @throws GossipError `input` with the first missing graph, or with a given graph that has the same name but differs
+ * @throws GossipError `input` if a graph is missing, or if a given graph has the right name but different content
  */
 export async function graphsOf(
   storage: Storage,
@@ -77,7 +77,10 @@ export async function graphsOf(
   return graphs;
 }
 
-/** Creates a search for graphs of a manifest in files. It reads each file once with each reading. */
+/**
+ * Creates an object that searches files for the graphs of a manifest. It reads each file only once per set of parsing
+ * options.
+ */
 function createSearch(files: readonly string[], spec: Spec, asked: Reading = {}) {
   const results = new Map<string, readonly GraphSource[]>();
   const errors = new Map<string, GossipError>();
@@ -99,7 +102,10 @@ function createSearch(files: readonly string[], spec: Spec, asked: Reading = {})
     return results.set(key, graphs.flat()).get(key)!;
   }
 
-  /** Finds a graph that an earlier version has misread, in the file of its name or in the only one. */
+  /**
+   * Finds a graph that an earlier version of Gossip parsed incorrectly. Looks in the files that have the recorded name,
+   * or in the only file if just one is given.
+   */
   async function findMisread(wanted: WantedGraph): Promise<Match | null> {
     const isNamed = (file: string) =>
       files.length === 1 || basename(file) === basename(wanted.file);
@@ -124,10 +130,10 @@ function createSearch(files: readonly string[], spec: Spec, asked: Reading = {})
       const reading = readingFlags(asked) === '' ? recorded : asked;
       const match = sameGraph(await read(reading), wanted, spec);
       if (match !== null || readingFlags(asked) !== '') return match;
-      // The graph may be given in another form than the one that the recorded reading is for.
+      // The given file may be in a different format than the one that the recorded parsing options apply to.
       return 'reading' in wanted ? sameGraph(await read({}), wanted, spec) : findMisread(wanted);
     },
-    /** Returns all graphs that were read. Throws the error of a file that could not be read in any way. */
+    /** Returns all graphs that were read. If a file could not be parsed with any options, throws that file's error. */
     finish(): GraphSource[] {
       for (const [file, error] of errors) if (!readable.has(file)) throw error;
       return [...results.values()].flat();
@@ -135,7 +141,7 @@ function createSearch(files: readonly string[], spec: Spec, asked: Reading = {})
   };
 }
 
-/** Returns the readings that give the graphs that earlier versions made of lists which they misread. */
+/** Returns the parsing options that reproduce how earlier versions of Gossip misread edge lists and adjacency lists. */
 function earlierReadings(file: string): Reading[] {
   const missing = ['none'];
   if (/\.adj(list)?(\.gz)?$/i.test(file)) return [{ inputFormat: 'adjlist', missing }];
@@ -151,8 +157,8 @@ function earlierReadings(file: string): Reading[] {
 }
 
 /**
- * Returns a graph of a manifest from the results, or else from its file. Throws GossipError `input` if both are
- * missing.
+ * Loads a graph of a manifest from the results, or else from its file. Throws GossipError `input` if the graph is in
+ * neither place.
  */
 export async function graphOf(
   storage: Storage,
@@ -174,8 +180,8 @@ function refuseMissing(wanted: WantedGraph, folder: string): never {
 }
 
 /**
- * Returns the graph that matches an entry of a manifest, with the name, communities and start values of the manifest. Null if no
- * graph matches.
+ * Finds the graph that matches an entry of a manifest, and gives it the name, communities and start values from the
+ * manifest. Returns null if no graph matches.
  */
 function sameGraph(graphs: readonly GraphSource[], wanted: WantedGraph, spec: Spec): Match | null {
   const { name, sha256, nodes, edges } = wanted;
@@ -185,7 +191,7 @@ function sameGraph(graphs: readonly GraphSource[], wanted: WantedGraph, spec: Sp
       : {};
   const communities = spec.communities === 'planted' ? wanted.communities : null;
   const values = 'values' in wanted ? wanted.values?.replaceAll(' ', ',') : undefined;
-  // Hashing many graphs takes long, but comparing their sizes is fast.
+  // Hashing many graphs is slow, so filter them by size first.
   const { leftOutNodes = 0, addedEdges = 0 } = connectionOf(wanted) ?? {};
   const alike = graphs.filter(({ graph: { nodeCount, edgeCount } }) =>
     nodeCount === nodes
@@ -206,10 +212,13 @@ function sameGraph(graphs: readonly GraphSource[], wanted: WantedGraph, spec: Sp
   return null;
 }
 
-/** Returns what a spec plays of a graph; null if the graph does not fit it, as when it lacks the source. */
+/**
+ * Returns the graph as a spec would simulate it. Returns null if the spec does not apply to the graph, for example
+ * because the source node is missing.
+ */
 function playedOf(source: GraphSource, spec: Spec): GraphSource | null {
   try {
-    // A planned spec has `connect` only if that has changed a graph.
+    // A planned spec keeps `connect` only if that setting changed a graph.
     return playedGraph(source, { ...spec, connect: spec.connect ?? 'none' }).source;
   } catch (error) {
     if (error instanceof GossipError) return null;
@@ -231,7 +240,8 @@ export async function fromFile(wanted: WantedGraph, spec: Spec): Promise<GraphSo
 }
 
 async function matchOfFile(wanted: WantedGraph, spec: Spec): Promise<Match | null> {
-  // An untrusted manifest may name a large folder or a pipe. Results can be moved without their input files.
+  // Require a regular file: an untrusted manifest may name a large folder or a pipe, and results may have been moved
+  // without their input files.
   const found = await stat(wanted.file).catch(() => null);
   return found?.isFile() ? createSearch([wanted.file], spec).find(wanted) : null;
 }

@@ -1,6 +1,7 @@
 /**
- * Reads stored results. location.ts opens them, simulations.ts finds the simulations in them, and rows.ts reads their
- * runs, which runs-table.ts joins into one table. play-again.ts verifies runs, and archive/ packs and unpacks them.
+ * Reads stored results. location.ts opens a storage, simulations.ts finds the simulations in it, rows.ts reads their
+ * runs, and runs-table.ts joins the runs into one table. `playAgain` verifies runs by repeating them, and archive/
+ * packs and unpacks simulations.
  */
 export { type Difference, roundsOf } from './difference.ts';
 export { graphOf, graphsOf } from './graphs.ts';

@@ -5,7 +5,7 @@ import { runOfKey } from './stored-run.ts';
 /** A storage, or the folder of one simulation in it. */
 export interface ResultsLocation {
   readonly storage: Storage;
-  /** Folder of the simulation; null: the whole storage. */
+  /** The folder of the simulation, or null for the whole storage. */
   readonly folder: string | null;
 }
 
@@ -22,7 +22,7 @@ export async function openResults(
   return { storage: await open(split.parent), folder: split.folder };
 }
 
-/** Splits a location into its parent and its last part; null if there is only one part. */
+/** Splits a location into its parent and its last path segment. Returns null if there is only one segment. */
 function splitWhere(where: string): { parent: string; folder: string } | null {
   const bucket = /^(s3:\/\/[^/]+(?:\/.+)?)\/([^/]+)\/*$/.exec(where);
   if (bucket !== null) return { parent: bucket[1], folder: bucket[2] };
@@ -31,7 +31,7 @@ function splitWhere(where: string): { parent: string; folder: string } | null {
   return basename(path) === '' ? null : { parent: dirname(path), folder: basename(path) };
 }
 
-/** Checks whether a storage contains the objects of one simulation whose folder has this name. */
+/** Checks whether the root of a storage is itself the folder of a single simulation, with the given folder name. */
 async function isSimulation(storage: Storage, folder: string): Promise<boolean> {
   const file = manifestKey(folder).slice(folder.length + 1);
   if ((await storage.get(file)) !== null) return true;

@@ -32,7 +32,7 @@ export interface TypedColumn {
   readonly type: Type;
 }
 
-/** Number of rows per group, which are kept in memory until they are written. */
+/** Number of rows per Parquet row group. A group is kept in memory until it is written. */
 const ROW_GROUP = 10_000;
 
 /** Writes a table as a Parquet file with the columns of runs.csv; unknown values are null. */

@@ -40,9 +40,10 @@ import { type RebuildOptions, rebuildSimulation } from './rebuilt-simulation.ts'
 import { objectOf, type StoredRun } from './stored-run.ts';
 
 /**
- * Repeats finished runs in memory from the manifests of their simulations. Yields for each run the first difference
- * between the stored results and the new ones, or null if all bytes are equal, including its line of runs.csv. A live
- * run cannot be repeated: its results are recomputed from its trace, and an error is yielded if that is missing or invalid.
+ * Repeats finished runs in memory, using the manifests of their simulations. For each run, yields the first difference
+ * between the stored and the new results, or null if they are byte-identical. The run's line of runs.csv is compared
+ * too. A live run cannot be repeated, so its results are recomputed from its trace; if the trace is missing or invalid,
+ * an error is yielded.
  *
  * @throws GossipError `input` if a simulation cannot be repeated, because its manifest, graph or strategy is missing
  */
@@ -78,7 +79,7 @@ export async function* playAgain(
 
 type Compare = (run: StoredRun) => Promise<Difference | GossipError | null>;
 
-/** Creates a function that compares the runs of one simulation. */
+/** Creates a function that repeats a run of one simulation and compares it with the stored results. */
 async function comparer(
   storage: Storage,
   folder: string,
@@ -127,7 +128,7 @@ function unplanned({ key }: StoredRun): Difference {
   return { key, where: '', stored: 'a run', played: 'nothing: its manifest has no such run' };
 }
 
-/** Compares the stored results of a run with those of its repetition; null: they are equal. */
+/** Compares the stored results of a run with the results of repeating it. Resolves to null if they are equal. */
 type CompareRun = (
   run: StoredRun,
   /** The graph's index in the plan. */
@@ -143,7 +144,7 @@ interface Comparison {
   readonly notice: (text: string) => void;
 }
 
-/** Creates a function that compares the separate objects of each run. */
+/** Creates the comparison function for runs that are stored as separate objects. */
 function compareObjects(
   storage: Storage,
   { plan, manifest, signal, notice }: Comparison,
@@ -160,7 +161,8 @@ function compareObjects(
     if (!objects.has(run.key)) {
       return { key: run.key, where: '', stored: 'a run', played: 'nothing: it has another key' };
     }
-    // Histories are first, because a difference in a round is more informative than one in the result.
+    // Compare histories first, because a difference in a specific round is more informative than a difference in the
+    // final result.
     for (const [key, played] of [...objects].sort(([a], [b]) => rank(a) - rank(b))) {
       const difference = firstDifference(key, await storage.get(key), played);
       if (difference !== null) return difference;
@@ -173,7 +175,7 @@ function rank(key: string): number {
   return /_(node_value_history\.json|changes\.jsonl)$/.test(key) ? 0 : 1;
 }
 
-/** Creates a function that compares the lines of blocks. It keeps the last block in memory. */
+/** Creates the comparison function for runs that are stored as lines of blocks. It caches the most recently read block. */
 function compareLines(storage: Storage, { manifest }: Comparison): CompareRun {
   let held: { readonly key: string; readonly lines: readonly string[] } | null = null;
   return async (run, _graph, recorded, outcome) => {
@@ -191,7 +193,10 @@ function compareLines(storage: Storage, { manifest }: Comparison): CompareRun {
   };
 }
 
-/** Creates a function that compares a run's record in runs.csv (from 1; 0 is the header), if the file exists. */
+/**
+ * Creates a function that compares a run with its record in runs.csv, if that file exists. Records are numbered from 1;
+ * record 0 is the header.
+ */
 async function createCompareRow(
   storage: Storage,
   manifest: Manifest,

@@ -9,17 +9,21 @@ import { roundsOf } from './difference.ts';
 import { objectOf, publishedFolder, runOfKey, type StoredRun } from './stored-run.ts';
 import { parseSummary, type StoredSummary } from './summary.ts';
 
-/** Maximum size of a graph in bytes, since strings cannot be much longer. */
+/** Maximum size of a stored graph in bytes, since JavaScript strings cannot be much longer. */
 const LARGEST_GRAPH = 2 ** 28;
-/** Maximum size of a generated graph in bytes, unless the user has asked for work on it. */
+/**
+ * Default memory limit for regenerating a graph, in bytes. It is lifted when the user explicitly requests work on the
+ * graph.
+ */
 const MOST_GENERATED = 2 ** 26;
 
 /**
- * Returns a graph of a manifest from its results, or null if no graph there has the SHA-256 of the manifest. Results of
- * format 1 do not store the graph itself. It is rebuilt from the adjacency list and properties in a summary, the node
- * names in nodes.csv, and the start values in round 0. The graph of `nodes` is generated again unless it is stored.
+ * Rebuilds a graph of a manifest from the stored results. Returns null if no graph there has the SHA-256 in the
+ * manifest. Results of format 1 do not store the graph itself, so it is rebuilt from the adjacency list and properties
+ * in a summary, the node names in nodes.csv, and the start values in round 0. A graph that was generated from
+ * `spec.nodes` is generated again unless it is stored.
  *
- * @param mostBytes the memory that a generated graph may take
+ * @param mostBytes the maximum memory that a generated graph may use, in bytes
  */
 export async function rebuiltGraph(
   storage: Storage,
@@ -53,8 +57,8 @@ export async function rebuiltGraph(
 }
 
 /**
- * Returns the graph from the summary of the first run on it, without start values and node names. Null if the summary
- * has no graph.
+ * Returns a graph as the summary of its first run records it, without start values and node names. Returns null if the
+ * summary has no graph.
  */
 export async function summarizedGraph(
   storage: Storage,
@@ -66,7 +70,10 @@ export async function summarizedGraph(
   return summary && resource(name, summary, null, run!.key);
 }
 
-/** Returns the graph of a simulation with `nodes`; null for any other, or if it is too large or impossible. */
+/**
+ * Regenerates the graph of a simulation that has `spec.nodes`. Returns null for other simulations, and if the graph is
+ * too large or cannot be generated.
+ */
 function generatedGraph({ spec, seed, graphs }: Manifest, index: number, mostBytes: number) {
   const { nodes, peers, nodeTable } = spec;
   const graph = graphs[index];
@@ -85,7 +92,7 @@ function generatedGraph({ spec, seed, graphs }: Manifest, index: number, mostByt
   }
 }
 
-/** Returns the graph from its own object, or null if the object is missing or invalid. */
+/** Reads a graph that is stored as a separate object. Returns null if the object is missing or invalid. */
 async function storedGraph(
   storage: Storage,
   folder: string,
@@ -96,8 +103,8 @@ async function storedGraph(
   if (bytes === null || bytes.length > LARGEST_GRAPH) return null;
   try {
     const value: unknown = JSON.parse(new TextDecoder().decode(bytes));
-    // Results always list the edges of their graphs. Generating a graph from untrusted input could use any amount of
-    // memory.
+    // Allow no memory for generating: stored graphs always list their edges, and generating a graph from untrusted
+    // input could use any amount of memory.
     const room = { bytes: 0 };
     return parseGraphResource(value, `${storage.describe()}/${key}`, () => undefined, room);
   } catch (error) {
@@ -123,7 +130,7 @@ async function summaryOf(storage: Storage, run: StoredRun): Promise<StoredSummar
   }
 }
 
-/** Converts a summary to the Graph resource that it may have been created from. */
+/** Reconstructs, from a summary, a candidate for the Graph resource that the run used. */
 function resource(
   name: string,
   { adj_list, graph_metadata = {} }: StoredSummary,

@@ -19,22 +19,22 @@ import { type GivenGraphs, graphsOf } from './graphs.ts';
 
 /** Options for rebuilding a simulation. */
 export interface RebuildOptions extends GivenGraphs {
-  /** The custom code that the user has named. Code that is stored with results is never run. */
+  /** The custom code that the user has specified. Code that is stored with results is never run. */
   readonly strategies: Strategies;
-  /** Number of threads for betweenness. */
+  /** Number of threads for computing betweenness. */
   readonly jobs: number;
   readonly signal: AbortSignal;
   readonly notice: (text: string) => void;
 }
 
-/** A stored simulation, ready to be played. */
+/** A stored simulation, ready to be run again. */
 export interface RebuiltSimulation {
   readonly plan: SimulationPlan;
-  /** Returns an execution (from 1) on a graph (by its index in the plan). The last one stays in memory. */
+  /** Rebuilds an execution (numbered from 1) on a graph (by its index in the plan). The most recent setup is cached. */
   executionOf(graph: number, execution: number): Promise<RebuiltExecution>;
 }
 
-/** What plays the runs of an execution on a graph, and what turns them into rows. */
+/** An execution on one graph: the setup for executing its runs, and the description for converting them to rows. */
 export interface RebuiltExecution {
   readonly setup: RecordingSetup;
   readonly recorded: RecordedExecution;
@@ -43,7 +43,7 @@ export interface RebuiltExecution {
 /**
  * Rebuilds the simulation in a folder from its manifest.
  *
- * @throws GossipError `input` if its graph or custom code is missing, or it is too large for this machine
+ * @throws GossipError `input` if a graph or custom code is missing, or if the simulation is too large for this machine
  */
 export async function rebuildSimulation(
   storage: Storage,

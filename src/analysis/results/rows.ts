@@ -24,16 +24,16 @@ import { parseSummary, rowOfSummary } from './summary.ts';
 
 /** Number of objects to read concurrently, which helps with a remote storage. */
 const AT_ONCE = 16;
-/** Number of blocks to read concurrently. It is low, because blocks have many runs. */
+/** Number of blocks to read concurrently. It is low, because each block contains many runs. */
 const BLOCKS_AT_ONCE = 2;
 
 /**
- * Yields the rows of a simulation's finished runs in the order of runs.csv: graph, execution, run. They are read from
- * its runs.csv, or else from the objects of its runs. Keeps the keys of one graph and a few objects in memory at a
- * time.
+ * Yields the rows of a simulation's finished runs in the order of runs.csv: by graph, execution and run. Reads runs.csv
+ * if it is complete, and the stored objects of the runs otherwise. Keeps only the keys of one graph and a few objects
+ * in memory at a time.
  *
- * @param graphs names of the graphs to read; null: all
- * @throws GossipError `input` with the line and the field if an object does not match its key
+ * @param graphs names of the graphs to read, or null for all graphs
+ * @throws GossipError `input` that names the line and the field if an object does not match its key
  */
 export async function* readRows(
   storage: Storage,
@@ -51,8 +51,8 @@ export async function* readRows(
 }
 
 /**
- * Yields the row and, if it exists, the curve of each finished run on a graph, ordered by execution and run. They are
- * read from the objects of the runs. Errors are those of readRows.
+ * Yields the row of each finished run on a graph, with the run's curve if it has one, ordered by execution and run.
+ * Always reads the stored objects of the runs, not runs.csv. Throws the same errors as `readRows`.
  */
 export async function* readRecords(
   storage: Storage,
@@ -119,7 +119,10 @@ function* runsOfManifest({ graphs, executions, spec }: Manifest): Generator<RunN
   }
 }
 
-/** Returns the stored runs of a simulation on one graph: separate objects, ordered by execution and run, or blocks. */
+/**
+ * Lists the stored runs of a simulation on one graph, ordered by execution and run. Runs are stored either as separate
+ * objects or in blocks.
+ */
 async function runsOn(
   storage: Storage,
   { folder, kind, manifest }: StoredSimulation,

@@ -22,26 +22,29 @@ import { differingFields, fieldsOf } from './tell-apart.ts';
 
 /** The runs of several simulations as one table. */
 export interface RunsTable {
-  /** The first columns: those of RUN_COLUMNS that the simulations have. */
+  /** The leading columns: the subset of `RUN_COLUMNS` that the simulations have. */
   readonly first: readonly string[];
-  /** The columns after them, from all of the simulations. */
+  /** The remaining columns, merged from all the simulations. */
   readonly columns: readonly Column[];
-  /** The main outcomes in time, the columns in which the runs differ, and those that say which are live and what was played of graphs in several parts. */
+  /**
+   * The additional columns to show in a human-readable table: the main timed outcomes, the columns in which the runs
+   * differ, the columns that identify live runs, and the columns that show how disconnected graphs were modified.
+   */
   readonly telling: readonly Column[];
   readonly rows: AsyncIterable<DescribedRow>;
 }
 
-/** The outcomes in time that a table for people has. */
+/** The timed outcomes that a human-readable table shows. */
 const SHOWN_IN_TIME = OUTCOMES_IN_TIME.filter(
   ({ name, priority = 4 }) => priority <= 2 || name === 'is_late',
 ).map(({ name }) => name);
 
 /**
- * Returns the finished runs of several simulations, in their order. Without `tidy`, settings that a simulation lacks
- * are empty.
+ * Returns the finished runs of several simulations, in the order of the simulations. Without `tidy`, the cells of
+ * settings that a simulation lacks are empty.
  *
- * @param graphs names of the graphs to read; null: all
- * @param tidy fills the cells of these simulations; the caller adds its appended columns
+ * @param graphs names of the graphs to read, or null for all graphs
+ * @param tidy supplies the cells of the rows; the caller must add the columns that `tidy` appends
  */
 export function runsTable(
   storage: Storage,
@@ -81,7 +84,10 @@ export function runsTable(
   return { first, columns, telling, rows: rows() };
 }
 
-/** Returns the columns in which the runs of these simulations differ, except for differences that graph names show. */
+/**
+ * Returns the columns in which the runs of these simulations differ, omitting differences that the graph names already
+ * show.
+ */
 function tellingColumns(
   columns: readonly Column[],
   simulations: readonly StoredSimulation[],
@@ -99,11 +105,12 @@ function tellingColumns(
 }
 
 /**
- * Adds a column for each measure of the run's graph to a table. Graphs are read from the results, or else from the
- * files in the manifest. Runs of the published system have no measures.
+ * Adds one column per graph measure to a table. Graphs are read from the results, or else from the files in the
+ * manifest. Runs of the original Python implementation get no measures.
  *
- * @param notice is called once per graph with remarks on its measures, for example that they are estimates
- * @throws GossipError `input` if a column already has the name of a measure; the rows throw it if a graph is missing
+ * @param notice receives remarks about the measures of each graph once, for example that they are estimates
+ * @throws GossipError `input` if a column already has the name of a measure. Iterating over the rows throws it if a
+ * graph is missing.
  */
 export function withMeasures(
   table: RunsTable,
@@ -155,12 +162,16 @@ export function withMeasures(
   };
 }
 
-/** Yields a table as the lines of a runs.csv, for people: texts cannot be taken for formulas. */
+/**
+ * Yields a table as lines in the format of runs.csv. Strings are escaped so that spreadsheets do not interpret them as
+ * formulas.
+ */
 export async function* csvLines({ first, columns, rows }: RunsTable): AsyncGenerator<string> {
   const names = [...first, ...columns.map(({ name }) => name)];
   let header = runsCsvHeader(names, guardedField);
   for await (const row of rows) {
-    // The header is not printed before the first row, so that an error in this row is the only output.
+    // The header is emitted together with the first row, so that if reading that row fails, the error is the only
+    // output.
     yield header + runsCsvLine(row, names, guardedField);
     header = '';
   }

@@ -1,4 +1,4 @@
-/** A sample of items in their original order, and the total number of items. */
+/** A random sample of items in their original order, and the total number of items that it was drawn from. */
 export interface Reservoir<T> {
   readonly items: readonly T[];
   readonly of: number;

@@ -19,27 +19,34 @@ export interface StoredSimulation {
   /** The part of the folder's name after the simulation's name. */
   readonly id: string;
   readonly algorithm: string;
-  /** Null: unknown, as in results of the published system. */
+  /** Null if the seed is unknown, as in results of the original Python implementation. */
   readonly seed: number | null;
   /** Start time, or the end of the first run if the start is unknown: YYYY-MM-DD-HH-MM-SS. */
   readonly timestamp: string;
   readonly graphs: readonly string[];
   /** Number of finished runs. */
   readonly finished: number;
-  /** Total number of runs; null: unknown. */
+  /** Total number of runs, or null if unknown. */
   readonly runs: number | null;
-  /** Null for results of the published system, and of a runner with nodes that use the published protocol. */
+  /**
+   * Null for results of the original Python implementation, and of a runner whose nodes use that implementation's
+   * protocol.
+   */
   readonly manifest: Manifest | null;
-  /** The objects that identify its runs: our records, or summaries of the published system. */
+  /**
+   * The kind of object that identifies its runs: Gossip's run records, or summaries of the original Python
+   * implementation.
+   */
   readonly kind: StoredRun['kind'];
   /**
-   * Whether its runs.csv exists and has all runs. Without a manifest, this is unknown and false: several runners may
-   * write the file, one per graph, and the last one may not have seen all runs of the others.
+   * Whether runs.csv exists and contains all runs. Always false without a manifest, because completeness is then
+   * unknown: several runners, one per graph, may write the file, and the last writer may not have seen all runs of the
+   * other runners.
    */
   readonly hasRunsCsv: boolean;
 }
 
-/** A filter for simulations; null: all. */
+/** A filter for simulations. A null field matches all simulations. */
 export interface SimulationFilter {
   /** The only folder to search. */
   readonly folder: string | null;
@@ -53,8 +60,8 @@ const AT_ONCE = 8;
 
 /**
  * Yields the simulations in a storage, in the order of their folders. For a finished simulation, only the manifest is
- * read. For others, the keys are listed to find the finished runs. Invalid simulations are reported to `onProblem` and
- * skipped.
+ * read. For an unfinished simulation, the keys are listed to find the finished runs. Invalid simulations are reported
+ * to `onProblem` and skipped.
  */
 export async function* findSimulations(
   storage: Storage,
@@ -159,7 +166,7 @@ async function exists(storage: Storage, key: string): Promise<boolean> {
   return false;
 }
 
-/** Checks whether the name of a folder can be that of a wanted simulation. */
+/** Checks, from its name alone, whether a folder could contain a simulation that matches the filter. */
 function mayBeWanted(folder: string, { simulations }: SimulationFilter): boolean {
   return (
     simulations === null ||

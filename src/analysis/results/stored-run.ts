@@ -11,15 +11,18 @@ import {
 export interface StoredRun {
   /** Folder of the simulation. */
   readonly folder: string;
-  /** The simulation's name, with which its file names start. */
+  /** The name of the simulation, which is the prefix of its file names. */
   readonly simulation: string;
   readonly graph: string;
-  /** Numbers of the combination of parameters and of the repetition, from 1. */
+  /** The number of the execution (the combination of parameters) and of the repetition, both starting at 1. */
   readonly execution: number;
   readonly run: number;
   /** Key of the object. */
   readonly key: string;
-  /** `finished`: our record of a finished run. `summary`: the summary, which the published system writes too. */
+  /**
+   * The kind of object. `finished` is Gossip's record of a finished run. `summary` is the run's summary, which the
+   * original Python implementation also writes.
+   */
   readonly kind: 'finished' | 'summary';
 }
 
@@ -46,15 +49,18 @@ export function runOfKey(key: string): StoredRun | null {
   };
 }
 
-/** Returns the published folder of a run's objects, with '/' at the end. */
+/**
+ * Returns the folder of a run in the layout of the original Python implementation (outside `_gossip/`), with a trailing
+ * '/'.
+ */
 export function publishedFolder({ folder, key, kind }: StoredRun): string {
   const inside = key.slice(folder.length + 1, key.lastIndexOf('/') + 1);
   return `${folder}/${kind === 'finished' ? inside.slice('_gossip/'.length) : inside}`;
 }
 
 /**
- * Checks whether a key belongs to the layout that the manifest defines for finished runs. Blocks of another size, or
- * separate runs besides blocks, are duplicates of the same runs from an earlier manifest.
+ * Checks whether a key belongs to the layout that the manifest defines for finished runs. Blocks of a different size,
+ * and separate run objects next to blocks, are left over from an earlier manifest and duplicate the same runs.
  */
 export function isInLayout(manifest: Manifest | null, key: string): boolean {
   if (manifest === null) return true;
@@ -65,7 +71,10 @@ export function isInLayout(manifest: Manifest | null, key: string): boolean {
   return size !== null && blockKey(blockOfPlace(block, block.first, size, runs)) === key;
 }
 
-/** Returns an object from a listing. Throws GossipError `failed` if it was removed in the meantime. */
+/**
+ * Reads an object that is expected to exist, because its key was listed. Throws GossipError `failed` if it has since
+ * been removed.
+ */
 export async function objectOf(storage: Storage, key: string): Promise<Uint8Array> {
   const bytes = await storage.get(key);
   if (bytes !== null) return bytes;

@@ -3,7 +3,10 @@ import { inputError } from '../../base/errors/index.ts';
 import type { PartialRunRow } from '../../simulation/storage/index.ts';
 import type { StoredRun } from './stored-run.ts';
 
-/** The published system writes two of the parameters as text and one as a number. All may have either form. */
+/**
+ * The original Python implementation writes two of the parameters as strings and one as a number. Both forms are
+ * accepted for every parameter.
+ */
 const parameter = z
   .union([z.number(), z.string().regex(/^[-+.\deE]{1,40}$/)])
   .transform((value, context) => {
@@ -13,7 +16,7 @@ const parameter = z
   })
   .optional();
 
-/** The fields that are read from a `<simulation>_summary.json`, which may have more. */
+/** The fields that are read from a `<simulation>_summary.json`. Additional fields are allowed. */
 const summary = z.looseObject({
   timestamp: z.string().max(100),
   num_rounds: z.int().min(0),
@@ -25,12 +28,12 @@ const summary = z.looseObject({
   graph_metadata: z.record(z.string(), z.unknown()).optional(),
 });
 
-/** The summary of a run, from our results or those of the published system. */
+/** The summary of a run, written by Gossip or by the original Python implementation. */
 export type StoredSummary = Readonly<z.infer<typeof summary>>;
 
 /**
- * Reads a `<simulation>_summary.json`; `place` is its name in messages.
- * @throws GossipError `input` with the field if the summary is invalid
+ * Parses a `<simulation>_summary.json`. `place` names the file in messages.
+ * @throws GossipError `input` that names the invalid field
  */
 export function parseSummary(bytes: Uint8Array, place: string): StoredSummary {
   let json: unknown;
@@ -46,7 +49,8 @@ export function parseSummary(bytes: Uint8Array, place: string): StoredSummary {
 }
 
 /**
- * Returns the row of a run that only has a summary. It converged, since the published system has no limit of rounds.
+ * Returns the row of a run that only has a summary. The run counts as converged, because the original Python
+ * implementation has no round limit.
  */
 export function rowOfSummary(run: StoredRun, summary: StoredSummary): PartialRunRow {
   return {

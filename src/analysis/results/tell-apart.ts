@@ -3,15 +3,15 @@ import { CONNECTION_COLUMNS } from '../../simulation/record/describe-runs.ts';
 import type { Cell } from '../../simulation/storage/index.ts';
 import type { StoredSimulation } from './simulations.ts';
 
-/** The fields of a simulation, with all values in the column of its runs. */
+/** Maps each field of a simulation to the distinct values that the field has across the simulation's runs. */
 export type Fields = ReadonlyMap<string, readonly Cell[]>;
 
-/** Fields that only differ together with another one, or that the list of simulations already shows. */
+/** Fields to omit: they differ only when another field does, or the list of simulations already shows them. */
 const IMPLIED = ['id', 'version', 'nodes', 'edges'];
 /** Maximum number of executions to read, since sweeps may be long. */
 const MOST_EXECUTIONS = 1000;
 
-/** Returns the fields of a simulation, or none if it has no manifest. */
+/** Collects the fields of a simulation. The result is empty if the simulation has no manifest. */
 export function fieldsOf({ manifest }: Pick<StoredSimulation, 'manifest'>): Fields {
   const fields = new Map<string, Cell[]>();
   if (manifest === null) return fields;
@@ -32,7 +32,7 @@ export function fieldsOf({ manifest }: Pick<StoredSimulation, 'manifest'>): Fiel
       if (!IMPLIED.includes(name) && name !== 'graph_hash') add(name, cells[name]);
     }
   }
-  // These differ between graphs, so the simulation has their sum.
+  // These counts differ between graphs, so use their sum for the simulation.
   for (const column of CONNECTION_COLUMNS.filter((name) => fields.has(name))) {
     const counts = manifest.graphs.map(({ name }) => Number(cellsOf(name, 1)[column]));
     fields.set(column, [counts.reduce((sum, count) => sum + count, 0)]);
@@ -52,7 +52,7 @@ export function differingFields(simulations: readonly Fields[]): string[] {
   });
 }
 
-/** Returns the values of a field as text: "1.5, 3". */
+/** Formats the values of a field, such as "1.5, 3". */
 export function textOf(values: readonly Cell[] | undefined): string {
   return (values ?? []).map((value) => value ?? '-').join(', ') || '-';
 }

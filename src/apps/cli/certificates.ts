@@ -13,7 +13,7 @@ interface CertificatesFlags {
 
 const DAY = 86_400_000;
 
-/** Creates `gossip certificates FOLDER`, which writes the certificates with which a runner and its hosts use TLS. */
+/** Creates `gossip certificates FOLDER`, which writes the TLS certificates for a runner and its hosts. */
 export function certificatesCommand(): Command {
   return new Command('certificates')
     .description('create TLS certificates for a runner and its hosts')
@@ -46,7 +46,8 @@ Start the runner with ca.pem, runner.pem and runner-key.pem:
 }
 
 /**
- * Writes files that only their owner can read. Throws GossipError `input` before it writes any if one already exists.
+ * Writes files that only their owner can read. If any of the files already exists, throws GossipError `input` before
+ * writing anything.
  */
 async function writeNew(folder: string, files: Readonly<Record<string, string>>): Promise<void> {
   const old = Object.keys(files).find((name) => existsSync(join(folder, name)));

@@ -35,7 +35,7 @@ interface CompareFlags extends Omit<RunFlags, 'format'>, QuestionFlags, WrittenF
   readonly graph?: readonly string[];
 }
 
-/** Flags that apply to stored results. All others require new runs. */
+/** The flags that apply to stored results. All other flags require new runs. */
 const OF_RESULTS = [
   ...['algorithm', 'baseline', 'format', 'graph', 'simulation', 'strategies'],
   ...['protocols', 'saveLatency', 'explain'],
@@ -133,7 +133,7 @@ function playAndCompare(
   );
 }
 
-/** Refuses live plans, because this command starts no hosts. */
+/** Rejects live plans, because this command does not start hosts. */
 function requireInMemory(plans: readonly SimulationPlan[], flags: CompareFlags): null {
   const live = plans.find(({ spec }) => spec.live);
   if (live === undefined) return null;

@@ -34,7 +34,7 @@ import {
 import { notice, printRead } from './terminal/print.ts';
 import { writeTexts } from './terminal/write-texts.ts';
 
-/** The flags that all families share. The flags of parameters have the parameters' names. */
+/** The flags that all graph families share. In addition, each parameter of a family has a flag of the same name. */
 interface GenerateFlags extends Destination, NamingFlags {
   readonly seed?: number;
   readonly count?: string;
@@ -57,7 +57,7 @@ export function generateCommand(done: (code: number) => void): Command {
       ),
     )
     .action(async (family: string | undefined, { check }: { check?: string }) => {
-      // Each known family is a subcommand, so this one is unknown and familyNamed throws.
+      // Each known family is a subcommand, so a family that reaches this action is unknown, and `familyNamed` throws.
       if (family !== undefined) familyNamed(family);
       else if (check === undefined) command.help();
       else done(await checkOrigins(check));
@@ -153,19 +153,19 @@ interface Destination {
   readonly output: string | undefined;
   /** A key of WRITERS. Default: from the extension of the file, or else YAML. */
   readonly format: string | undefined;
-  /** Only YAML supports the following two. */
+  /** Only YAML supports `series` and `values`. */
   readonly series?: string;
   readonly values?: boolean;
 }
 
-/** The only format that stores everything about a graph, and several graphs in one file. */
+/** The only format that stores everything about a graph and can hold several graphs in one file. */
 const WHOLE = 'yaml';
 
 /**
  * Writes graphs one after the other, each as soon as it is generated.
  *
  * @param several whether there is more than one graph
- * @throws GossipError `input` before the first graph is generated, if the output does not support the graphs
+ * @throws GossipError `input` before the first graph is generated, if the output format cannot hold the graphs
  */
 async function writeGraphs(
   graphs: Iterable<GraphSource>,
@@ -205,7 +205,7 @@ async function writeGraphs(
 }
 
 /**
- * Generates the graphs of a file again and prints whether each is equal. Returns the exit code, which is 1 if one
+ * Regenerates the graphs of a file and prints whether each matches. Returns the exit code, which is 1 if any graph
  * differs.
  */
 async function checkOrigins(path: string): Promise<number> {
@@ -221,7 +221,10 @@ async function checkOrigins(path: string): Promise<number> {
   return code;
 }
 
-/** Checks a graph against its origin. `said` is the result in words that follow the name of the graph. */
+/**
+ * Regenerates a graph from its recorded origin and compares the two. `said` describes the result, and is printed after
+ * the name of the graph.
+ */
 function checkOrigin({ origin, graph }: GraphSource): { isSame: boolean; said: string } {
   if (origin === undefined)
     return { isSame: false, said: 'has no origin, so it cannot be generated again' };

@@ -144,11 +144,11 @@ async function watch(inspector: Inspector, format: InspectFlags['format']): Prom
   return interrupt.signal.aborted ? INTERRUPTED : 0;
 }
 
-/** Maximum numbers of neighbors and values per line. */
+/** Maximum number of neighbors, and of node values, to print per line. */
 const MOST_NEIGHBORS = 8;
 const MOST_VALUES = 16;
 
-/** Returns the name of the message that simulated faults lost; null: none. */
+/** Returns which message of an exchange was dropped by a simulated fault, or null if neither was. */
 function lostMessage({ fate }: LastExchange): string | null {
   if (fate === Fate.REQUEST_LOST) return 'request';
   return fate === Fate.REPLY_LOST ? 'reply' : null;
@@ -215,7 +215,7 @@ function explanationText(explained: ExplainResponse): string {
 /**
  * Formats a round as one line for `gossip inspect --watch`.
  *
- * @param names the names of the nodes by number
+ * @param names the names of the nodes, by node index
  */
 export function roundText(
   { repetition, round, nodes }: WatchResponse,

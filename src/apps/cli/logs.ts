@@ -80,22 +80,22 @@ async function printLogs(name: string, flags: LogsFlags): Promise<number> {
   }
 }
 
-/** A pod of a Simulation, with what is needed to read its log. */
+/** A pod of a Simulation, with the information needed to read its log. */
 interface LoggedPod {
   readonly name: string;
   readonly namespace: string;
   readonly container: string;
-  /** The index of its graph in the Simulation. */
+  /** The index, within the Simulation, of the graph that the pod works on. */
   readonly graph: number;
   readonly phase: string;
 }
 
-/** Number of pods per request, since their objects are large. */
+/** Number of pods per list request. Pod objects are large, so they are fetched in pages. */
 const PAGE = 200;
 
 /**
- * Finds the runner and worker pods of a Simulation, or with `hosts` its host pods. Includes replaced pods. The order is
- * by graph, index and age.
+ * Finds the runner and worker pods of a Simulation, or its host pods if `hosts` is true. Includes pods that have been
+ * replaced. Sorts by graph, Job index and creation time.
  */
 async function findPods(
   cluster: Cluster,
@@ -138,7 +138,7 @@ function orderOf(pod: Pod): string {
 interface ReadOptions {
   /** Whether this is the only pod. Otherwise each line begins with the name of its pod. */
   readonly isAlone: boolean;
-  /** Whether to wait for new lines until the pod ends. */
+  /** Whether to wait for new lines until the pod terminates. */
   readonly follow?: boolean;
 }
 
@@ -147,18 +147,24 @@ interface LogReader {
   /** Prints the new lines of a pod's log, or a notice if the log cannot be read. */
   read(pod: LoggedPod, options: ReadOptions): Promise<void>;
   hasPrinted(): boolean;
-  /** Whether the last attempt to read some log failed. */
+  /** Whether the most recent read failed for any pod. */
   hasFailed(): boolean;
 }
 
-/** Statuses that would be the same for every pod: no connection, invalid credentials, missing permission. */
+/**
+ * Statuses that would be the same for every pod, so reading stops: no connection, invalid credentials, missing
+ * permission.
+ */
 const HOPELESS = [0, 401, 403];
-/** A line with its time. Messages of the kubelet itself have none. */
+/** Matches a log line with a timestamp. Messages from the kubelet itself have no timestamp. */
 const TIMED = /^(\d{4}-\d\d-\d\dT\S+) (.*)$/s;
 
-/** Creates a reader that prints with this printer, and stops when the output is closed. */
+/** Creates a reader that writes to the given printer, and stops when the output is closed. */
 function createLogReader(cluster: Cluster, { print, gone }: Printer): LogReader {
-  /** The time of each pod's last printed line. Requests have a resolution of one second, so lines can repeat. */
+  /**
+   * The timestamp of each pod's last printed line, used to skip duplicates. Log requests have a resolution of one
+   * second, so they can return a line again.
+   */
   const printed = new Map<string, string>();
   const said = new Set<string>();
   const failed = new Set<string>();
@@ -197,7 +203,7 @@ interface Snapshot {
 }
 
 const POLL_PAUSE = 1000;
-/** Maximum number of logs to follow, since each takes a connection. */
+/** Maximum number of logs to follow, since each needs a connection. */
 const MOST_AT_ONCE = 100;
 
 /**
@@ -218,7 +224,7 @@ async function followLogs(
     reading.add(pod.name);
     try {
       await reader.read(pod, { isAlone, follow: true });
-      // The connection may close before the pod ends. Then the next poll continues its log.
+      // The connection may close before the pod terminates. In that case, the next poll resumes the log.
       if (['Succeeded', 'Failed'].includes(pod.phase)) read.add(pod.name);
     } catch (error) {
       failed.reject(error);
@@ -245,7 +251,7 @@ async function followLogs(
   }
 }
 
-/** Explains in a sentence why logs are missing, or returns null if none are. */
+/** Returns a sentence that explains why logs are missing, or null if no logs are missing. */
 function explainMissingLogs(
   { name, requested, status }: ParsedSimulation,
   pods: readonly LoggedPod[],

@@ -22,7 +22,7 @@ export const COMMANDS: Commands = {
   logs: async () => (await import('./logs.ts')).logsCommand,
 };
 
-/** The headings of `gossip --help`, in the order of COMMANDS. */
+/** The headings of `gossip --help` and the commands under each, in the order of `COMMANDS`. */
 const GROUPS = {
   'Simulations:': ['run', 'compare', 'study', 'plan', 'strategies', 'protocols'],
   'Graphs:': ['generate', 'measure'],

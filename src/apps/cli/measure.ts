@@ -50,7 +50,10 @@ interface MeasureFlags extends Reading {
   readonly jobs: number;
 }
 
-/** Creates `gossip measure PATH…`, which prints measures of graphs under the names of the published graphProperties. */
+/**
+ * Creates `gossip measure PATH…`, which prints measures of graphs. The measures have the same names as in the
+ * graphProperties of the original Python implementation.
+ */
 export function measureCommand(): Command {
   const command = new Command('measure')
     .description('measure graphs: distances, centralities, communities, connectivity and more')
@@ -118,7 +121,7 @@ export function measureCommand(): Command {
     });
 }
 
-/** Returns the graph that `gossip run` plays with the same --connect. */
+/** Returns the graph that `gossip run` would simulate with the same --connect. */
 function connected(whole: GraphSource, { connect = 'none' }: MeasureFlags): GraphSource {
   const { spec } = plainSimulation(whole.name, whole.file);
   const { source, connection } = playedGraph(whole, { ...spec, connect });
@@ -127,13 +130,16 @@ function connected(whole: GraphSource, { connect = 'none' }: MeasureFlags): Grap
   return source;
 }
 
-/** Returns whether exact betweenness must be computed, which can take long. */
+/** Returns whether exact betweenness must be computed, which can be slow. */
 function needsExactBetweenness({ exact, sample, only }: MeasureFlags): boolean {
   const isWanted = only?.some((name) => /^(stdevB|b)etweenness/.test(name)) ?? true;
   return exact === true && sample === undefined && isWanted;
 }
 
-/** Returns the measures that --only names, or all, in the order of `measures`. Throws as measureNames. */
+/**
+ * Returns the measures that --only names (default: all), in the order of `measures`. Throws the same errors as
+ * `measureNames`.
+ */
 function chosenMeasures<Name extends string>(
   { only }: MeasureFlags,
   measures: Readonly<Record<Name, unknown>>,
@@ -191,8 +197,8 @@ async function* tables(graphs: AsyncIterable<MeasuredGraph>, by: Measures): Asyn
 }
 
 /**
- * Writes a JSON object by graph name, with measures, errors of estimates, and remarks. Custom measures add the SHA-256
- * of their files and imports.
+ * Writes a JSON object, keyed by graph name, with the measures, the errors of estimates, and remarks. For custom
+ * measures, it also includes the SHA-256 of their files and imports.
  */
 async function* json(graphs: AsyncIterable<MeasuredGraph>, by: Measures): AsyncGenerator<string> {
   const files = Object.values(by).flatMap(({ file }) => file ?? []);
@@ -229,7 +235,10 @@ async function* csv(graphs: AsyncIterable<MeasuredGraph>): AsyncGenerator<string
   }
 }
 
-/** Writes the graphs as Graph resources with their measures in graphProperties, as the published system does. */
+/**
+ * Writes the graphs as Graph resources with their measures in graphProperties, as the original Python implementation
+ * does.
+ */
 async function writePublished(graphs: readonly GraphSource[], flags: MeasureFlags): Promise<void> {
   const known = knownMeasures(flags.measures);
   const wanted = await loadMeasures(known, chosenMeasures(flags, known));
@@ -247,7 +256,7 @@ async function writePublished(graphs: readonly GraphSource[], flags: MeasureFlag
   await writeTexts(flags.output, texts());
 }
 
-/** Formats measures with 4 decimals, as Python does ("40.0"). Leaves out measures without a value. */
+/** Formats measures in Python's float style ("40.0"), rounded to 4 decimals. Omits measures that have no value. */
 function propertiesOf(
   { findings }: GraphMeasures<string>,
   measures: Measures,
@@ -263,8 +272,8 @@ function propertiesOf(
 type Row = Readonly<Record<string, string | number | null>>;
 
 /**
- * Writes one row per node, with the name of the graph, the number or label of the node, and its measures. The format is
- * Parquet if the output ends in .parquet, or else CSV.
+ * Writes one row per node, with the name of the graph, the index or label of the node, and its measures. The format is
+ * Parquet if the output ends in .parquet, and CSV otherwise.
  */
 async function writeNodes(graphs: readonly GraphSource[], flags: MeasureFlags): Promise<void> {
   const { format = 'csv', output } = flags;

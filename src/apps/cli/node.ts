@@ -18,7 +18,7 @@ import { exitCodeOf, onSignals } from './terminal/interruption.ts';
 
 const HOST_PORT = 50051;
 const HOST_PEER_PORT = 50052;
-/** Maximum time for an orderly exit, in milliseconds. */
+/** Maximum time for a graceful shutdown, in milliseconds. */
 const STOP_DEADLINE = 1500;
 
 interface NodeFlags extends TlsFlags, CodeFlags {
@@ -31,7 +31,10 @@ interface NodeFlags extends TlsFlags, CodeFlags {
   readonly allowOrigin?: string[];
 }
 
-/** Creates `gossip node`, which serves a host for a runner, or one node of the published system. */
+/**
+ * Creates `gossip node`, which serves either a host for a runner, or a single node that is compatible with the original
+ * Python implementation.
+ */
 export function nodeCommand(done: (code: number) => void): Command {
   const port = integerFlag(0, 65535);
   const command = new Command('node')
@@ -76,12 +79,15 @@ async function serve(flags: NodeFlags): Promise<number> {
   } finally {
     stop();
   }
-  // Standard input is still open as long as the parent runs, and would keep this process alive.
+  // Exit explicitly: standard input stays open as long as the parent runs, and would keep this process alive.
   if (flags.withParent) process.exit(code);
   return code;
 }
 
-/** Returns whether the environment describes a published node. Otherwise a runner configures this host. */
+/**
+ * Returns whether the environment configures a node as in the original Python implementation. Otherwise, this process
+ * is a host that a runner configures.
+ */
 function isPublishedNode(): boolean {
   return process.env.ALGORITHM !== undefined || process.env.NEIGHBORS !== undefined;
 }
@@ -124,14 +130,17 @@ async function host(flags: NodeFlags) {
     log: jsonLog,
   });
   if (withParent) {
-    // The parent can wait for this line. This process exits with its parent.
+    // The parent can wait for this line to learn that the host is ready. This process exits when its parent does.
     console.log(JSON.stringify({ port: served.port, peerAddress: served.peerAddress }));
     leaveWithParent();
   }
   return served;
 }
 
-/** Opens the custom code that runners may name; undefined if there is none, so that hosts start fast. */
+/**
+ * Opens the custom code that runners may refer to. Returns undefined if no folder is configured, which skips a slow
+ * import so that hosts start fast.
+ */
 async function codeOf(flags: CodeFlags): Promise<NodeCode | undefined> {
   const folders = codeFolders(flags);
   if (folders.strategies.length + folders.protocols.length === 0) return undefined;

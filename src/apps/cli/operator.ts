@@ -23,7 +23,7 @@ interface OperatorFlags extends Omit<OperatorSettings, InstalledSetting> {
 }
 
 const NAMESPACE = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
-/** A label's name with an optional prefix and an optional value. */
+/** Matches a Kubernetes label: a name with an optional prefix and an optional value. */
 const LABEL =
   /^([a-z0-9][a-z0-9.-]{0,251}[a-z0-9]\/)?[a-z0-9]([\w.-]{0,61}[a-z0-9])?(=([a-z0-9]([\w.-]{0,61}[a-z0-9])?)?)?$/i;
 const MOST_HOSTS = 100_000;

@@ -29,7 +29,7 @@ interface ExportFlags extends CodeFlags {
 /** Maximum size of an exported page, in bytes, so that browsers open it quickly. */
 const LARGEST = 32 * 2 ** 20;
 
-/** Creates `gossip page`, which writes pages that need no server. */
+/** Creates `gossip page`, which writes standalone HTML pages that need no server. */
 export function pageCommand(done: (code: number) => void): Command {
   const command = new Command('page').description(
     'write pages that need no server, each as one file',
@@ -69,7 +69,7 @@ export function pageCommand(done: (code: number) => void): Command {
   return command;
 }
 
-/** Reads the script, the style and the licenses of a page from the folder of built pages. */
+/** Reads the script, the stylesheet and the licenses of a page from the build output folder. */
 async function readParts(folder: URL, name: string): Promise<PageParts> {
   const [script, style, licenses] = await Promise.all(
     ['js', 'css', 'licenses.md'].map((end) => readFile(new URL(`${name}.${end}`, folder), 'utf8')),
@@ -108,7 +108,10 @@ async function exportPage(
   console.log(`${output}: ${count}, ${runs} runs, ${megabytes(bytes)}`);
 }
 
-/** Returns the folders of the named simulations without duplicates, or of all if no name is given. Leaves out those in time. */
+/**
+ * Returns the folders of the named simulations (default: all), without duplicates. Omits timed simulations, which an
+ * exported page cannot show.
+ */
 async function foldersOf(location: ResultsLocation, names: readonly string[]): Promise<string[]> {
   const folders = new Set<string>();
   const inTime = new Set<string>();
@@ -125,7 +128,10 @@ async function foldersOf(location: ResultsLocation, names: readonly string[]): P
   return [...folders];
 }
 
-/** Turns an error of the page's service into a GossipError `input`, since its cause is in the exported results. */
+/**
+ * Rethrows an error from the web UI's service as a GossipError `input`, because the cause lies in the results that are
+ * being exported.
+ */
 function throwInputError(error: unknown): never {
   if (error instanceof ConnectError && error.code !== Code.Internal) {
     throw inputError(error.rawMessage, { cause: error });

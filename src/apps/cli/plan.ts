@@ -26,8 +26,8 @@ const BAD_INPUT = 2;
 const ROOM = ['mostPods', 'machines', 'cpu'] as const;
 
 /**
- * Creates `gossip plan [PATH…]`, which estimates the needs of `gossip run` with the same flags and checks that they
- * fit.
+ * Creates `gossip plan [PATH…]`, which estimates the resources that `gossip run` would need with the same flags, and
+ * checks that they fit the available capacity.
  */
 export function planCommand(done: (code: number) => void): Command {
   const command = new Command('plan')
@@ -88,7 +88,7 @@ async function plan(
   return all.every(({ needs }) => needs.problems.length === 0) ? 0 : BAD_INPUT;
 }
 
-/** Returns the requested simulations and where each will run. Throws GossipError `input` if one cannot run. */
+/** Returns the requested simulations and where each will run. Throws GossipError `input` if any of them cannot run. */
 async function plannedOf(paths: readonly string[], flags: PlanFlags): Promise<Planned[]> {
   if (flags.from !== undefined) {
     const { plan } = await repetitionOf(flags.from, paths, flags);

@@ -1,4 +1,7 @@
-/** `gossip strategies` and `gossip protocols`, which list what can be named and check a custom file. */
+/**
+ * `gossip strategies` and `gossip protocols`, which list the available strategies or protocols, and check a custom
+ * file.
+ */
 import { Command } from 'commander';
 import { CHECK_LIMIT } from '../../base/plugins/index.ts';
 import { checkProtocolFile, checkStrategyFile } from '../../simulation/plugins/index.ts';
@@ -19,21 +22,21 @@ import {
 } from './plugins/catalog.ts';
 import { boxedTable, wrap } from './terminal/table.ts';
 
-/** What differs between the commands. A Row is an entry of the list, as it is printed in JSON. */
+/** The parts that differ between the two commands. `Row` is one entry of the list, in the form that is printed as JSON. */
 interface PluginCommand<Row> {
   readonly name: string;
   readonly help: Readonly<Record<'command' | 'list' | 'check' | 'file' | 'exampleFile', string>>;
   readonly folderFlag: readonly [flags: string, description: string];
   list(flags: CodeFlags): Promise<Row[]>;
   readonly tables: readonly {
-    /** The width of each column in characters, by its heading. */
+    /** The width of each column in characters, keyed by its heading. */
     readonly columns: Readonly<Record<string, number>>;
-    /** Returns null for a row of another table. */
+    /** Returns the cells of a row, or null if the row belongs to another table. */
     cellsOf(row: Row): string[] | null;
-    /** Follows the table. */
+    /** Text to print after the table. */
     readonly note?: string;
   }[];
-  /** Returns a line for each broken rule. */
+  /** Checks a custom file, and returns one line for each rule that it violates. */
   check(file: string): Promise<{ readonly line: string; readonly isHarmless?: boolean }[]>;
 }
 
@@ -74,7 +77,7 @@ export function strategiesCommand(done: (code: number) => void): Command {
   });
 }
 
-/** The characters in a line about a timed protocol. */
+/** The line width for the description of a timed protocol, in characters. */
 const TIMED_WIDTH = 96;
 
 /** Creates `gossip protocols` and `gossip protocols check FILE`. */

@@ -5,7 +5,7 @@ import { watchFlags } from './flags/watch-flags.ts';
 import { notice } from './terminal/print.ts';
 import { makeOutputVisible } from './terminal/visible-output.ts';
 
-/** Exit codes: 0 done, 1 a run or a write failed, 2 bad input, 130 interrupted. */
+/** Exit codes: 0 success, 1 a run or a write failed, 2 invalid input, 130 interrupted. */
 const FAILED = 1;
 const BAD_INPUT = 2;
 
@@ -48,7 +48,7 @@ export async function runProgram(
   }
 }
 
-/** Creates the program with the command that is asked for, or with all commands if there is no such command. */
+/** Creates the program with only the requested command, or with all commands if no command has that name. */
 export async function createProgram(
   commands: Commands,
   asked: string,
@@ -58,7 +58,7 @@ export async function createProgram(
   const program = new Command('gossip')
     .description('Simulates gossip protocols on networks and measures how fast a value spreads.')
     .version(VERSION.gossip)
-    // Without their arguments, all commands fit on one line each.
+    // Omit the arguments, so that each command fits on one line.
     .configureHelp({ subcommandTerm: (command) => command.name() })
     .exitOverride()
     // A command and its subcommands may have options with the same name.
@@ -80,23 +80,23 @@ function complete(command: Command, from: Command): void {
   command.copyInheritedSettings(from).showHelpAfterError(`(see ${pathOf(command)} --help)`);
   watchFlags(command);
   for (const one of [...command.options, ...command.registeredArguments]) {
-    // By default, commander prints texts in quotes.
+    // By default, commander prints string defaults in quotes.
     if (one.defaultValue !== undefined) one.defaultValueDescription ??= `${one.defaultValue}`;
   }
   suggest(command);
   for (const child of command.commands) complete(child, command);
 }
 
-/** Returns the words that call a command, such as "gossip results export". */
+/** Returns the full invocation of a command, such as "gossip results export". */
 function pathOf(command: Command): string {
   return command.parent === null ? command.name() : `${pathOf(command.parent)} ${command.name()}`;
 }
 
-/** Makes errors about unknown flags and commands suggest a similar one, if there is any. */
+/** Makes errors about unknown flags and commands suggest a similar name, if there is one. */
 function suggest(command: Command): void {
   command.configureOutput({
     outputError(text, write) {
-      // The word may be --factr, -factr or --factr=2.
+      // The unknown word may have the form --factr, -factr or --factr=2.
       const [, dashes = '', word = ''] = /^error: unknown \w+ '(-*)([^=']*)/.exec(text) ?? [];
       const known = dashes === '' ? command.commands : command.options;
       const near = nearest(

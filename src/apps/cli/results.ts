@@ -35,12 +35,12 @@ interface ExportFlags {
   readonly withoutGraphs?: boolean;
 }
 
-/** Ignores that the reader of the output closed it. */
+/** Ignores EPIPE, which occurs when the reader of the output closes the pipe early. */
 function ignoreClosedPipe(error: NodeJS.ErrnoException): void {
   if (error.code !== 'EPIPE') throw error;
 }
 
-/** Prints how to run the custom code of an imported simulation, which never runs unless the user asks for it. */
+/** Prints how to run the custom code of an imported simulation. Such code never runs unless the user asks for it. */
 function printCodeAdvice(place: string, manifest: Manifest): void {
   const codes = customCodeOf(manifest);
   const folders = codes.flatMap((code) => [code.flag, dirname(codeKey(place, code))]);
@@ -130,7 +130,8 @@ export function resultsCommand(done: (code: number) => void): Command {
     .option('--results <where>', 'results folder or s3://bucket[/prefix]', DEFAULT_RESULTS)
     .option('--most <gb>', 'maximum unpacked size, in GB', numberFlag, 10)
     .action((file: string, { results, most }: { results: string; most: number }) =>
-      // On some servers, writes hold claims, which the next import would wait for.
+      // Shut down gracefully: on some storage servers, a write holds a claim on its key, and the next import would have
+      // to wait for an abandoned claim.
       runInterruptible(done, async (signal) => {
         const storage = await openStorageToWrite(results, process.env, { notice, signal });
         const unpacked = await unpackSimulation(file, storage, most * 1e9, signal);

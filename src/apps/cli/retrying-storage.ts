@@ -3,14 +3,15 @@ import { retry } from '../../base/runtime/index.ts';
 import type { StorageTrouble } from '../../cluster/index.ts';
 import { delayOf, openStorage, type Storage } from '../../simulation/storage/index.ts';
 
-/** How long to retry an unreachable storage at the start, in milliseconds. */
+/** How long to retry an unreachable storage at startup, in milliseconds. */
 const PATIENCE = 300_000;
 
 /**
- * Opens a storage, and retries as long as its server is unreachable.
+ * Opens a storage, and retries while its server is unreachable.
  *
  * @param onTrouble called with the first error and its time, and with undefined once the storage is open
- * @throws GossipError as openStorage, but `failed` if the server stays unreachable; the signal's reason if it aborts
+ * @throws GossipError the errors of `openStorage`, or `failed` if the server stays unreachable. If the signal aborts,
+ * throws its reason.
  */
 export async function openWithRetries(
   where: string,

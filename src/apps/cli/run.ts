@@ -16,7 +16,7 @@ import { runOptions } from './flags/run-flags.ts';
 import { askedFor } from './run/asked.ts';
 import { play } from './run/play.ts';
 
-/** The flags of `gossip run` for where nodes run, as commander parses them. */
+/** The flags of `gossip run` that select where nodes run, as commander parses them. */
 export interface WhereFlags extends KubernetesFlags, CodeFlags {
   readonly on: 'memory' | 'processes' | 'kubernetes';
   readonly processes?: number;
@@ -24,12 +24,12 @@ export interface WhereFlags extends KubernetesFlags, CodeFlags {
   readonly retries?: number;
 }
 
-/** How often a run that failed on other processes is repeated. */
+/** How many times to retry a run that failed on host processes. */
 export const DEFAULT_RETRIES = 2;
 /** Maximum number of concurrent runs that a host accepts. */
 export const MOST_RUNS_AT_ONCE = 64;
 
-/** Flags of all commands that run simulations on other processes. */
+/** Flags shared by all commands that run simulations on host processes. */
 export const RUNS_AT_ONCE_FLAG = [
   '--runs-at-once <n>',
   'number of concurrent runs (default: chosen for speed)',
@@ -40,8 +40,8 @@ export const RETRIES_FLAG = [
 ] as const;
 
 /**
- * Creates `gossip run [PATH…]`, which runs the Simulations in the files. Without any, it runs one simulation on all
- * graphs, as defined by the flags.
+ * Creates `gossip run [PATH…]`, which runs the Simulations in the files. If the files contain no Simulation, it runs a
+ * single simulation, defined by the flags, on all graphs.
  */
 export function runCommand(done: (code: number) => void): Command {
   const command = new Command('run')
@@ -74,7 +74,7 @@ export function runCommand(done: (code: number) => void): Command {
     refuseElsewhere(flags, (flag) => command.getOptionValueSource(flag) === 'cli');
     if (flags.on === 'kubernetes') {
       const flag = (['trace', 'overlay'] as const).find((name) => flags[name] !== undefined);
-      // With --live, planning says where the trace is.
+      // With --live, the planning step reports a more helpful error, which says where the trace is stored.
       if (flag !== undefined && !flags.live) {
         throw inputError(`--${flag} requires --on memory, where the same seed gives the same runs`);
       }
@@ -113,7 +113,7 @@ export function whereOptions(command: Command): Command {
 }
 
 /**
- * Returns the settings for other processes, or null if the simulation runs in memory.
+ * Returns the settings for host processes, or null if the simulation runs in memory.
  *
  * @throws GossipError `input` for flags and plans that require --on processes
  */
@@ -138,7 +138,8 @@ export function processesOf(
         : '--nodes-per-host requires --on processes or --on kubernetes',
     );
   }
-  // Processes that wait for a core make their timers late, and with one, no message would leave it.
+  // Use one process per core, because timers fire late in a process that waits for a core. Use at least two, because
+  // otherwise no message would travel between processes.
   const perCore = Math.min(MOST_LIVE_HOSTS, Math.max(2, availableParallelism()));
   return {
     nodesPerHost: nodesPerHost ?? 1,

@@ -24,10 +24,10 @@ interface RunnerFlags extends RunFlags, TlsFlags {
   readonly port?: number;
 }
 
-/** The default port of published nodes, and the bucket of their runner. */
+/** The default node port and the results bucket of the original Python implementation. */
 const PUBLISHED_PORT = 50051;
 const PUBLISHED_RESULTS = 's3://simulations';
-/** How long a host that has failed a live run gets to come back before each attempt, in milliseconds. */
+/** How long to wait before each retry of a live run, so that a failed host can restart, in milliseconds. */
 const RESTART = 5000;
 /** Flags that require --hosts. */
 const HOSTS_ONLY = [
@@ -55,8 +55,9 @@ const WITH_ASSIGNMENT = [
 ];
 
 /**
- * Creates `gossip runner`, which runs simulations on hosts that are already running: those of --hosts, those of an
- * operator's --assignment, or, with the environment of the published runner, nodes of the published system.
+ * Creates `gossip runner`, which runs simulations on hosts that are already running. The hosts come from --hosts or
+ * from an operator's --assignment. Without either flag, the command acts as the runner of the original Python
+ * implementation, and reads its nodes from the environment.
  */
 export function runnerCommand(done: (code: number) => void): Command {
   const command = new Command('runner')
@@ -118,7 +119,7 @@ async function onAssignment(
       `${wrong} cannot be combined with --assignment, which defines the whole simulation`,
     );
   }
-  // Loaded on demand, since only runners in a cluster need these modules.
+  // Imported lazily, since only runners in a cluster need these modules.
   const { playAssigned } = await import('./runner/play-assignment.ts');
   return playAssigned(file, flags);
 }
@@ -133,13 +134,14 @@ async function onHosts(paths: readonly string[], flags: RunnerFlags): Promise<nu
   const token = process.env.GOSSIP_TOKEN ?? '';
   const identity: Identity = { token, credentials: await credentialsOf(flags) };
   guardToken({ ...identity, addresses: hosts.map(parseAddress) }, flags, notice);
-  // Checks that all hosts answer before anything is measured or written.
+  // Check that all hosts respond before anything is measured or written.
   await (await openHosts(hosts, identity)).kill();
   const processesOf: ProcessesOf = (plans, notice) => {
     const isLive = plans.some(({ spec }) => spec.live);
     let opened = 0;
     return {
-      // A measurement must cross all hosts, also on its smaller graphs.
+      // Live runs default to `nodesPerHost` 1, so that even the smaller graphs of a measurement are spread over all
+      // addresses in --hosts.
       nodesPerHost: nodesPerHost ?? (isLive ? 1 : Math.ceil(largestOf(plans) / hosts.length)),
       processes: hosts.length,
       runsAtOnce,
@@ -185,7 +187,7 @@ function onPublished(paths: readonly string[], flags: RunnerFlags): Promise<numb
     throw inputError(
       '--max-rounds takes one value without --hosts, since the environment defines one simulation',
     );
-  // The published runner always writes to this bucket.
+  // The runner of the original Python implementation always writes to this bucket.
   const results =
     flags.results ?? (process.env.MINIO_ENDPOINT ? PUBLISHED_RESULTS : DEFAULT_RESULTS);
   return playPublished({ results, maxRounds, port, format });

@@ -34,17 +34,17 @@ interface ServeFlags extends TlsFlags, CodeFlags {
   readonly hosts?: readonly string[];
 }
 
-/** Default limits of simulations that other machines may start. Local users have none. */
+/** Default limits on started simulations, if other machines can reach the server. A local-only server has no limits. */
 const LIMITS = { nodes: 10_000, runs: 1000, waiting: 20 } as const;
 const NO_LIMITS = { nodes: 0, runs: 0, waiting: 0 } as const;
-/** Addresses that mean all interfaces. The printed URL has the loopback address instead. */
+/** The wildcard addresses, which listen on all interfaces. The printed URL uses the loopback address instead. */
 const ALL_ADDRESSES = ['0.0.0.0', '::'];
-/** Minimum length of a token, in characters. Shorter ones could be guessed. */
+/** Minimum length of a token, in characters. Shorter tokens could be guessed. */
 const SHORTEST_TOKEN = 16;
-/** Maximum time for an orderly exit, in milliseconds. */
+/** Maximum time for a graceful shutdown, in milliseconds. */
 const STOP_DEADLINE = 1500;
 
-/** Creates `gossip serve`, which serves a page that shows and starts simulations. */
+/** Creates `gossip serve`, which serves the web UI for viewing and starting simulations. */
 export function serveCommand(done: (code: number) => void): Command {
   const limit = integerFlag(0, 2 ** 32 - 1);
   const command = new Command('serve')
@@ -108,7 +108,7 @@ async function serve(flags: ServeFlags, signal: AbortSignal): Promise<number> {
   const credentials = await pageCredentials(flags);
   guardToken({ token: token ?? '', addresses: [{ host }], credentials }, flags, notice);
   const identity = await hostsIdentity(flags);
-  // The storage may start after this server, for example when a cluster restarts.
+  // Retry, because the storage may start after this server, for example when a cluster restarts.
   const place = await openResults(results, (name) => openWithRetries(name, { notice, signal }));
   if (place.folder !== null) {
     throw inputError(
@@ -142,7 +142,7 @@ async function serve(flags: ServeFlags, signal: AbortSignal): Promise<number> {
   return exitCodeOf(signal);
 }
 
-/** Reads the certificate and key of the page. Without them the page is served over plain HTTP. */
+/** Reads the TLS certificate and key of the web UI. Without them, it is served over plain HTTP. */
 async function pageCredentials({ tlsCert, tlsKey }: ServeFlags): Promise<Credentials | undefined> {
   if (tlsCert === undefined && tlsKey === undefined) return undefined;
   if (tlsCert === undefined || tlsKey === undefined) {
@@ -153,8 +153,8 @@ async function pageCredentials({ tlsCert, tlsKey }: ServeFlags): Promise<Credent
 }
 
 /**
- * Returns the token and credentials for the hosts that the page shows. Their token is separate from GOSSIP_TOKEN, so
- * that users who may start simulations cannot control these hosts.
+ * Returns the token and credentials for the hosts that the web UI shows. The hosts' token is separate from
+ * GOSSIP_TOKEN, so that users who may start simulations cannot control these hosts.
  */
 async function hostsIdentity(flags: ServeFlags): Promise<Identity> {
   const { hosts = [], tlsCa } = flags;
@@ -181,7 +181,7 @@ function limitsOf({ host, publicUrl: publicUrls = [], ...flags }: ServeFlags): J
 }
 
 function tokenOf(token = ''): string {
-  // The token is sent in an HTTP header, which allows no other characters.
+  // The token is sent in an HTTP header, so it must consist of visible ASCII characters.
   if (token.length >= SHORTEST_TOKEN && /^[\x21-\x7e]+$/.test(token)) return token;
   throw inputError(
     `--allow-start requires GOSSIP_TOKEN with at least ${SHORTEST_TOKEN} ASCII characters and no spaces; create one with openssl rand -hex 16`,

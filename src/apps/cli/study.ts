@@ -52,7 +52,7 @@ export function studyCommand(done: (code: number) => void): Command {
         notice(
           `created ${file}; run it with ${studyCommandLine(file)}, or estimate its time with --dry-run`,
         );
-        // Reports invalid answers now instead of at the first run.
+        // Plan the study to report invalid answers now, instead of on the first run.
         await planStudy(file, openNamedCode({}));
       }),
   );

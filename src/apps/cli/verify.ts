@@ -92,7 +92,7 @@ async function verify(
     );
   }
   let [equal, index] = [0, 0];
-  // Many simulations may have the same graph.
+  // Print each message only once, since many simulations may share a graph.
   const said = new Set<string>();
   const isNew = (line: string) => said.size < said.add(line).size;
   const options = {
@@ -114,7 +114,7 @@ async function verify(
   return equal === length && failed.count === 0 ? 0 : 1;
 }
 
-/** Finds the finished runs of simulations with a manifest, and adds the folders of live ones to `live`. */
+/** Yields the finished runs of simulations that have a manifest, and adds the folders of live simulations to `live`. */
 async function* repeatable(
   place: ResultsLocation,
   flags: ChoiceFlags,

@@ -17,54 +17,54 @@ export {
   type GraphResource,
   /** @deprecated Use `gossip generate` to write graphs. */
   generatedResourceOf,
-  /** @deprecated Use `readGraph` of `gossip`. */
+  /** @deprecated Use `readGraph` from `gossip`. */
   graphResource,
   /** @deprecated Use `gossip generate` to write graphs. */
   graphResourceOf,
-  /** @deprecated Use `readGraph` of `gossip`. */
+  /** @deprecated Use `readGraph` from `gossip`. */
   isGraphFile,
-  /** @deprecated Use `readGraph` of `gossip`. */
+  /** @deprecated Use `readGraph` from `gossip`. */
   type Locate,
-  /** @deprecated Use `readGraph` of `gossip`. */
+  /** @deprecated Use `readGraph` from `gossip`. */
   nameFromFile,
-  /** @deprecated Use `readGraph` of `gossip`. */
+  /** @deprecated Use `readGraph` from `gossip`. */
   nameProblem,
   /** @deprecated Internal to gossip; there is no replacement. */
   originSpec,
   /** @deprecated Internal to gossip; there is no replacement. */
   placeOf,
-  /** @deprecated Use `readGraph` of `gossip`. */
+  /** @deprecated Use `readGraph` from `gossip`. */
   type Room,
-  /** @deprecated Use `readGraph` of `gossip`. */
+  /** @deprecated Use `readGraph` from `gossip`. */
   readText,
-  /** @deprecated Use `readGraph` of `gossip`. */
+  /** @deprecated Use `readGraph` from `gossip`. */
   type UnlistedGraph,
-  /** @deprecated Use `readGraph` of `gossip`. */
+  /** @deprecated Use `readGraph` from `gossip`. */
   unlistedGraph,
 } from '../../graph/formats/index.ts';
 export {
-  /** @deprecated Use `readGraph` of `gossip`. */
+  /** @deprecated Use `readGraph` from `gossip`. */
   parseNodeLink,
 } from '../../graph/formats/node-link.ts';
 export {
-  /** @deprecated Use `readGraph` of `gossip`. */
+  /** @deprecated Use `readGraph` from `gossip`. */
   chunksOf,
-  /** @deprecated Use `readGraph` of `gossip`. */
+  /** @deprecated Use `readGraph` from `gossip`. */
   readChunks,
 } from '../../graph/formats/read-chunks.ts';
 export { readGraphFile } from './read-graph-file.ts';
 
 /**
- * A Graph resource whose graph is an object in a storage.
+ * A Graph resource whose graph is stored as an object in a storage.
  *
- * @deprecated Use `readGraph` of `gossip` on the object's content.
+ * @deprecated Use `readGraph` from `gossip` on the object's content.
  */
 export interface GraphObject extends UnlistedGraph {
   readonly object: string;
 }
 
 /**
- * Returns what a Graph resource says about its object in a storage, or null if it has none.
+ * Returns the reference to a storage object in a Graph resource, or null if the resource has no such reference.
  *
  * @deprecated Read `spec.source` of the resource.
  */
@@ -78,9 +78,9 @@ export function graphSourceObject(
 }
 
 /**
- * Converts a Graph resource to a source.
+ * Converts a Graph resource to a `GraphSource`.
  *
- * @deprecated Use `readGraph` of `gossip`.
+ * @deprecated Use `readGraph` from `gossip`.
  */
 export function parseGraphResource(
   value: unknown,
@@ -92,15 +92,18 @@ export function parseGraphResource(
 }
 
 /**
- * Combines a Graph resource with the graph that was read from its object.
+ * Combines a Graph resource with the graph that was read from its storage object.
  *
- * @deprecated Use `readGraph` of `gossip`.
+ * @deprecated Use `readGraph` from `gossip`.
  */
 export function graphFromObject(resource: UnlistedGraph, read: GraphSource): GraphSource {
   return withDetailsAsWarnings(joinObject(resource, read));
 }
 
-/** Earlier programs know no field `read`, and look for dropped edges in the warnings. */
+/**
+ * Moves the details in `read` into the warnings. Older programs do not know the field `read`, and look for dropped
+ * edges in the warnings.
+ */
 function withDetailsAsWarnings({ read, ...source }: GraphSource): GraphSource {
   const details = (read?.details ?? []).map(
     (detail) => `${source.file}: graph ${source.name}: ${detail}.`,

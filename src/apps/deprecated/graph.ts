@@ -7,17 +7,17 @@ export {
   adjacencyText,
 } from '../../graph/adjacency-text.ts';
 export {
-  /** @deprecated Use `readGraph` of `gossip`. */
+  /** @deprecated Use `readGraph` from `gossip`. */
   type BuiltGraph,
-  /** @deprecated Use `readGraph` of `gossip`. */
+  /** @deprecated Use `readGraph` from `gossip`. */
   createGraphBuilder,
-  /** @deprecated Use `readGraph` of `gossip`. */
+  /** @deprecated Use `readGraph` from `gossip`. */
   type GraphBuilder,
-  /** @deprecated Use `readGraph` of `gossip`. */
+  /** @deprecated Use `readGraph` from `gossip`. */
   graphFromEdges,
   /** @deprecated Internal to gossip; there is no replacement. */
   integerOf,
-  /** @deprecated Use `readGraph` of `gossip`. */
+  /** @deprecated Use `readGraph` from `gossip`. */
   type Label,
 } from '../../graph/builder.ts';
 export {
@@ -37,7 +37,7 @@ export {
 export {
   /** @deprecated Use `graph.offsets[node + 1] - graph.offsets[node]`. */
   degreeOf,
-  /** @deprecated Use `Graph` of `gossip/measures`. */
+  /** @deprecated Use `Graph` from `gossip/measures`. */
   type Graph,
   /** @deprecated Read `graph.labels`. */
   labelOf,
@@ -63,12 +63,12 @@ export {
   firstAbove,
 } from '../../graph/search.ts';
 export type {
-  /** @deprecated Use `GraphSource` of `gossip`. */
+  /** @deprecated Use `GraphSource` from `gossip`. */
   GraphSource,
-  /** @deprecated Use `GraphSource` of `gossip`. */
+  /** @deprecated Use `GraphSource` from `gossip`. */
   Origin,
 } from '../../graph/source.ts';
-// These are marked as deprecated where they come from.
+// These exports are already marked as deprecated in graph-formats.ts.
 export {
   type GraphObject,
   type GraphResource,
@@ -83,10 +83,11 @@ export {
 } from './graph-formats.ts';
 
 /**
- * Checks whether a file is an edge list, an adjacency list, GEXF or GraphML, by its extension. Later formats are left
- * out: a program that filters a folder with this must not begin to read its package.json.
+ * Checks by its extension whether a file is an edge list, an adjacency list, GEXF or GraphML. Formats that were added
+ * later are excluded, so that a program that filters a folder with this function does not suddenly read its
+ * package.json.
  *
- * @deprecated Use `readGraph` of `gossip`, which throws for an unknown format.
+ * @deprecated Use `readGraph` from `gossip`, which throws for an unknown format.
  */
 export function isGraphFile(path: string): boolean {
   return /\.(txt|edges|edgelist|el|csv|tsv|adj|adjlist|gexf|graphml)(\.gz)?$/i.test(path);

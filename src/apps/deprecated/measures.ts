@@ -1,4 +1,4 @@
-/** `gossip/measures`: the types of custom measures, and the names that earlier releases also had. */
+/** `gossip/measures`: the types for custom measures, and the deprecated exports of earlier releases. */
 import { UndirectedGraph } from 'graphology';
 import type { Graph } from '../../graph/index.ts';
 

@@ -3,15 +3,15 @@ import { readGraphChunks } from '../../graph/formats/graph-chunks.ts';
 import { chunksOf, readChunks } from '../../graph/formats/read-chunks.ts';
 import type { GraphSource } from '../../graph/index.ts';
 
-/** A name without .gz for chunksOf, because the bytes here are uncompressed already. */
+/** The file name to pass to `chunksOf`. It has no .gz extension, because the bytes are already uncompressed. */
 const UNPACKED = '';
 
 /**
- * Reads a graph from a file in any format except YAML. Unlike `readGraph`, it accepts an edge list whose lines differ in
- * their separators or in their number of columns.
+ * Reads a graph from a file in any format except YAML. Unlike `readGraph`, it accepts an edge list whose lines differ
+ * in their separators or in their number of columns.
  *
  * @param chunks the uncompressed bytes; by default they are read from the file
- * @deprecated Use `readGraph` of `gossip` on the file's content.
+ * @deprecated Use `readGraph` from `gossip` on the file's content.
  */
 export async function readGraphFile(
   path: string,
@@ -19,7 +19,7 @@ export async function readGraphFile(
 ): Promise<GraphSource> {
   const ending = /\.(txt|edges|edgelist|el|csv|tsv)(\.gz)?$/.exec(path.toLowerCase())?.[1];
   if (ending === undefined) return readGraphChunks(path, chunks ?? readChunks(path));
-  // Chunks can be read only once.
+  // Buffer the chunks for a possible second attempt, since they can be read only once.
   const given = chunks && (await buffer(chunks));
   try {
     return await readGraphChunks(path, given ? chunksOf(UNPACKED, given) : readChunks(path));
@@ -31,13 +31,13 @@ export async function readGraphFile(
       const lines = text.split('\n').map((line) => endsOf(line, ending).join('\t'));
       return await readGraphChunks(path, chunksOf(UNPACKED, Buffer.from(lines.join('\n'))));
     } catch {
-      // The first error is about the file as it is written.
+      // Throw the first error, because it refers to the original file instead of the normalized copy.
       throw error;
     }
   }
 }
 
-/** Returns the first two cells of a line before its comment. Only in .csv and .tsv files may a cell have blanks. */
+/** Returns the first two cells of a line, ignoring any comment. Cells may contain spaces only in .csv and .tsv files. */
 function endsOf(line: string, ending: string): string[] {
   const only = { csv: ',', tsv: '\t' }[ending];
   const separator = only === undefined ? /[\t-\r ,]/ : line.includes(only) ? only : /[\t-\r ]/;

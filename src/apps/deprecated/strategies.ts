@@ -1,4 +1,4 @@
-/** `gossip/strategies`: the types of custom strategies, and the names that earlier releases also had. */
+/** `gossip/strategies`: the types for custom strategies, and the deprecated exports of earlier releases. */
 import { loadPluginFile } from '../../base/plugins/index.ts';
 import { type LoadedStrategy, STRATEGY } from '../../model/strategies/algorithms.ts';
 import * as current from '../../model/strategies/index.ts';
@@ -9,7 +9,7 @@ export {
   CHECK_LIMIT,
 } from '../../base/plugins/check.ts';
 export type {
-  /** @deprecated Pass the name to `simulate` of `gossip`. */
+  /** @deprecated Pass the name to `simulate` from `gossip`. */
   LoadedStrategy,
 } from '../../model/strategies/algorithms.ts';
 export {
@@ -27,27 +27,27 @@ export {
   type Knowledge,
 } from '../../model/strategies/index.ts';
 export {
-  /** @deprecated Pass the name to `simulate` of `gossip`. */
+  /** @deprecated Pass the name to `simulate` from `gossip`. */
   type AlgorithmName,
   /** @deprecated Use `gossip strategies`. */
   namesOf,
-  /** @deprecated Pass the name to `simulate` of `gossip`. */
+  /** @deprecated Pass the name to `simulate` from `gossip`. */
   parseAlgorithmName,
 } from '../../model/strategies/name.ts';
 export {
-  /** @deprecated Pass the parameters to `simulate` of `gossip`. */
+  /** @deprecated Pass the parameters to `simulate` from `gossip`. */
   checkParameters,
-  /** @deprecated Pass the parameters to `simulate` of `gossip`. */
+  /** @deprecated Pass the parameters to `simulate` from `gossip`. */
   executions,
-  /** @deprecated Pass the parameters to `simulate` of `gossip`. */
+  /** @deprecated Pass the parameters to `simulate` from `gossip`. */
   type Parameterized,
-  /** @deprecated Pass the parameters to `simulate` of `gossip`. */
+  /** @deprecated Pass the parameters to `simulate` from `gossip`. */
   typedParameters,
-  /** @deprecated Pass the parameters to `simulate` of `gossip`. */
+  /** @deprecated Pass the parameters to `simulate` from `gossip`. */
   unknownParameter,
-  /** @deprecated Pass the parameters to `simulate` of `gossip`. */
+  /** @deprecated Pass the parameters to `simulate` from `gossip`. */
   valueOfText,
-  /** @deprecated Pass the parameters to `simulate` of `gossip`. */
+  /** @deprecated Pass the parameters to `simulate` from `gossip`. */
   zodOfParameter,
 } from '../../model/strategies/parameters.ts';
 export * from '../../model/strategies/strategy.ts';
@@ -56,19 +56,22 @@ export {
   checkStrategyFile,
 } from '../../simulation/plugins/index.ts';
 
-/** Built-in strategies after the first ten. They may learn, so they fail on a view that an earlier program makes. */
+/**
+ * The built-in strategies that were added after the first ten. They are hidden here because they may learn during a
+ * run, and would fail on the views that older programs construct.
+ */
 const LATER: readonly string[] = Object.keys(STRATEGY.builtin).slice(10);
 
-/** The SHA-256 that a file must have. A number is ignored: it is the index that `files.map(load)` passes. */
+/** The SHA-256 that a file must have. A number is ignored, because it is the array index that `files.map(load)` passes. */
 type Wanted = string | number | null;
 
 /**
- * The built-in strategies and those in the user's folders.
+ * The built-in strategies and the custom strategies in the user's folders.
  *
- * @deprecated Pass a name or a strategy to `simulate` of `gossip`.
+ * @deprecated Pass a name or a strategy to `simulate` from `gossip`.
  */
 export interface Strategies {
-  /** Returns the 28 algorithms of the published system, then the user's. */
+  /** Returns the names of the 28 algorithms of the original Python implementation, followed by the custom algorithms. */
   names(): string[];
   /** Loads an algorithm. */
   load(name: string, sha256?: Wanted): Promise<LoadedStrategy>;
@@ -77,7 +80,7 @@ export interface Strategies {
 /**
  * Finds the strategies. A file's code runs only when the strategy is loaded.
  *
- * @deprecated Pass a name or a strategy to `simulate` of `gossip`.
+ * @deprecated Pass a name or a strategy to `simulate` from `gossip`.
  */
 export function openStrategies(
   directories: readonly string[] = [],
@@ -93,7 +96,7 @@ export function openStrategies(
 /**
  * A strategy with the SHA-256 of its file, in hex. The hash does not cover other files that it imports.
  *
- * @deprecated Import the file, and pass its strategy to `simulate` of `gossip`.
+ * @deprecated Import the file, and pass its strategy to `simulate` from `gossip`.
  */
 export interface StrategyFile {
   readonly strategy: current.Strategy;
@@ -103,7 +106,7 @@ export interface StrategyFile {
 /**
  * Loads the strategy in a file (.ts, .js or .mjs) and runs its code.
  *
- * @deprecated Import the file, and pass its strategy to `simulate` of `gossip`.
+ * @deprecated Import the file, and pass its strategy to `simulate` from `gossip`.
  */
 export async function loadStrategyFile(file: string, sha256?: Wanted): Promise<StrategyFile> {
   const loaded = await loadPluginFile(STRATEGY, file, hashOf(sha256));
@@ -122,7 +125,7 @@ export const describeStrategy: (
   current.describeStrategy({ load: (algorithm) => strategies.load(algorithm) }, name);
 
 /**
- * Returns what each node must know for these measures.
+ * Returns the knowledge that each node needs in order to use these measures.
  *
  * @deprecated Use `gossip strategies`.
  */

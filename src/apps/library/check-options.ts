@@ -3,7 +3,10 @@ import { inputError, nearest } from '../../base/errors/index.ts';
 import { nameProblem } from '../../graph/formats/name.ts';
 import { namesWhere } from '../../model/settings.ts';
 
-/** The options that are fields of a Simulation's spec as they are, or as lists. Its schema checks them. */
+/**
+ * The options that map directly to fields of a Simulation's spec, as single values or as lists. The schema of the spec
+ * validates them.
+ */
 export const FIELDS = namesWhere(({ isInLibrary }) => isInLibrary !== false).filter(
   (name) => name !== 'algorithm' && name !== 'parameters',
 );
@@ -35,9 +38,10 @@ const others = z.object(
 );
 
 /**
- * Throws GossipError `input` if an option does not exist, or if one that is no field of a Simulation is invalid.
+ * Throws GossipError `input` for an unknown option, or for an invalid value of an option that is not a Simulation
+ * field.
  *
- * @param further the options that only the caller has
+ * @param further the schemas of additional options that are specific to the caller
  */
 export function checkOptions(options: object, further: z.ZodRawShape = {}): void {
   const schema = others.extend(further);
@@ -59,7 +63,7 @@ export function checkOptions(options: object, further: z.ZodRawShape = {}): void
   throw inputError([...path.slice(0, 1), message].join(': '));
 }
 
-/** Throws GossipError `input` if a simulation or a graph cannot have this name. */
+/** Throws GossipError `input` if the name is not valid for a simulation or a graph. */
 export function refuseName(name: string): void {
   const problem = nameProblem(name);
   if (problem !== null) throw inputError(`name: ${JSON.stringify(name)} ${problem}`);

@@ -15,33 +15,42 @@ import type { ListedSetting } from './settings.gen.ts';
 import { graphsOf, planRequestOf, playPlanning, splitArguments } from './simulate-with.ts';
 import type { Row, Simulation, TimedRow } from './simulation.ts';
 
-/** In `simulate`, a list for one of these is one value: several sources, or the rows of a table. */
+/**
+ * Options that are not swept. As in `simulate`, an array is a single value here, such as several sources or the rows of
+ * a table.
+ */
 const SINGLE = ['source', 'nodeTable', 'communities'] as const;
 
 type Listed = Exclude<ListedSetting & keyof TimedOptions, (typeof SINGLE)[number] | 'faults'>;
 type Lists<Fields> = { readonly [Name in keyof Fields]?: Sweep<NonNullable<Fields[Name]>> };
 
-/** What `compare` runs, and what it is asked. Every option has the meaning of the flag of `gossip compare`. */
+/**
+ * The simulations that `compare` runs, and the question that it answers. Each option has the same meaning as the
+ * corresponding flag of `gossip compare`.
+ */
 export interface CompareOptions
   extends Omit<TimedOptions, Listed | 'faults'>,
     Lists<Pick<TimedOptions, Listed>> {
   /** Each fault may be a list, as in `{ loss: [0, 0.1] }`. */
   readonly faults?: Lists<NonNullable<TimedOptions['faults']>>;
-  /** Asks for the cheapest combination that meets these limits with 95 % confidence, such as `p99_ms<=0.5s`. */
+  /** Finds the cheapest combination that meets these limits with 95 % confidence, such as `p99_ms<=0.5s`. */
   readonly require?: Sweep<string>;
-  /** The outcome that is the cost of a combination. Default: messages, or bytes in timed simulations. */
+  /** The outcome to use as the cost of a combination. Default: messages, or bytes in timed simulations. */
   readonly minimize?: string;
-  /** What to compare, such as `rounds:p90` or `delivered`. Default: what fits the protocols and the faults. */
+  /**
+   * The outcome to compare, such as `rounds:p90` or `delivered`. Default: an outcome that suits the protocols and the
+   * faults.
+   */
   readonly outcome?: string;
-  /** The setting that the outcome is shown against, such as `loss`. Default: a fault or a number that varies. */
+  /** The setting to show the outcome against, such as `loss`. Default: a fault or numeric setting that varies. */
   readonly by?: string;
   /** The algorithm or timed protocol that the others are compared with. Default: `default`, or else the first. */
   readonly baseline?: string;
-  /** Whether the answer also has the ranking beside a trend or a choice. Default: false. */
+  /** Whether the answer includes the ranking even when it reports a trend or the cheapest combination. Default: false. */
   readonly details?: boolean;
 }
 
-/** The answer of `compare`, with the runs that it rests on. */
+/** The answer of `compare`, with the runs that it is based on. */
 export interface ComparisonResult extends Answer, Pick<Simulation, 'warnings'> {
   /** One row per run, as `simulate` returns them. */
   readonly rows: readonly (Row | TimedRow)[];
@@ -67,11 +76,12 @@ const QUESTION = {
 };
 
 /**
- * Runs every combination of some lists of settings in memory, and answers as `gossip compare` does: with a ranking, a trend, or
- * the cheapest combination that meets requirements. The same seed gives the command's numbers.
+ * Runs every combination of the given lists of settings in memory, and answers like `gossip compare`: with a ranking, a
+ * trend, or the cheapest combination that meets the requirements. With the same seed, the numbers equal those of the
+ * command.
  *
- * @throws GossipError that names the option if something is invalid, or if the runs cannot answer the question; the signal's
- * reason if it aborts
+ * @throws GossipError that names the option if an option is invalid, or if the runs cannot answer the question. If the
+ * signal aborts, throws its reason.
  */
 export function compare(graph: GraphInput, options: CompareOptions): Promise<ComparisonResult>;
 export function compare(options: CompareOptions): Promise<ComparisonResult>;
@@ -81,7 +91,7 @@ export async function compare(
 ): Promise<ComparisonResult> {
   const [graph, options] = splitArguments(first, second);
   checkOptions(options, QUESTION);
-  // Planning checks the values of lists, and only the name of a simulation needs one number of nodes.
+  // Use only the first value of `nodes` here, where it just names the simulation. Planning validates the full lists.
   const single = { ...options, nodes: [options.nodes].flat()[0] } as TimedOptions;
   const graphs = await graphsOf(graph, single);
   const { overrides, ...request } = planRequestOf(graphs, single);
@@ -117,7 +127,7 @@ export async function compare(
   };
   const plans = planning.planned.map(({ plan }) => plan);
   if (planning.problems.length > 0) throw planning.problems[0].error;
-  // A typing error must not cost the time of all runs.
+  // Validate the question first, so that a typo is not reported only after all runs.
   withoutFlags(() => {
     criteriaOf(question, plans);
     baselineOf(plans, baseline);

@@ -10,10 +10,10 @@ import { withValueAttribute, withValueTable } from '../../graph/node-data/values
 import type { SimulateOptions } from './options.ts';
 
 /**
- * Adds the communities and start values that the options name to a graph.
+ * Adds to a graph the communities and start values that the options specify.
  *
- * @returns the graph, notices about it, and the options that this implies
- * @throws GossipError `input` if they do not fit its nodes
+ * @returns the graph, notices about it, and the options that the added data implies
+ * @throws GossipError `input` if the communities or values do not match the nodes of the graph
  */
 export function withNodeData(
   graph: GraphSource,
@@ -57,7 +57,10 @@ export function withNodeData(
   return { source, notices, implied };
 }
 
-/** Returns the option `nodeTable` as a text. Throws GossipError `input` if it is a list of anything but objects. */
+/**
+ * Converts the option `nodeTable` to a CSV string. Throws GossipError `input` if it is an array that contains anything
+ * other than objects.
+ */
 export function nodeTableText(table: SimulateOptions['nodeTable']): string | undefined {
   if (!Array.isArray(table)) return table as string | undefined;
   const names = [...new Set(table.flatMap((row) => Object.keys(row ?? {})))];
@@ -73,7 +76,7 @@ export function nodeTableText(table: SimulateOptions['nodeTable']): string | und
   );
 }
 
-/** Returns numbers by node as a table, whose lines count its entries. */
+/** Converts a map from node to number into a table. The line numbers of the table are the positions of the entries. */
 function tableOf(values: object) {
   const entries: [unknown, unknown][] =
     values instanceof Map ? [...values] : Object.entries(values);

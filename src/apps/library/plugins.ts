@@ -5,7 +5,7 @@ import type { Strategy } from '../../model/strategies/strategy.ts';
 import type { TimedOptions } from './options.ts';
 
 /**
- * Returns the built-in strategies and protocols, and those in the options.
+ * Returns the built-in strategies and protocols, together with the custom ones in the options.
  *
  * @throws GossipError `input` if a name or a shape is invalid
  */
@@ -15,7 +15,7 @@ export function strategiesWith(
   const protocols = registryOfValues(
     PROTOCOL,
     'protocols',
-    // A membership protocol gets `publish` when it is loaded.
+    // The cast is safe: loading adds `publish` to a membership protocol.
     Object.entries(options.protocols ?? {}) as [string, LoadedProtocol['protocol']][],
   );
   const own = Object.entries(options.strategies ?? {}).map(

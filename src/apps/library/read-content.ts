@@ -3,7 +3,10 @@ import type { Reading } from '../../graph/formats/reading.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import { type Found, readFound, unusedReading } from '../../simulation/plan/read-file.ts';
 
-/** Reads the one graph in a file's content. Throws GossipError `input` with the file and the line. */
+/**
+ * Parses the content of a file, which must contain exactly one graph. Throws GossipError `input` that names the file
+ * and the line.
+ */
 export async function readContent(
   content: string | Uint8Array,
   file: string,

@@ -10,17 +10,17 @@ import { namingFields, parseReading } from '../../graph/formats/reading-spec.ts'
 import type { GraphSource } from '../../graph/index.ts';
 import { refuseName } from './check-options.ts';
 
-/** A graph in any form that `simulate` takes: from `readGraph`, from graphology, or the text of a file. */
+/** A graph in any form that `simulate` accepts: the result of `readGraph`, a graphology Graph, or the content of a file. */
 export type GraphInput = GraphSource | GraphologyGraph | string | Uint8Array;
 
 /**
  * Reads a graph from graphology or from the content of a file.
  *
- * @param name for content, the name of its file. As on the command line, the content decides the format, and the
- * extension where the content leaves a choice; resources need `.yaml` or `.json`. Default: `graph.txt`. Otherwise the
- * name of the graph
- * @param reading how to read the content, such as `{ columns: [2, 3] }`. Default: found from the content. Only
- * `direction` and `weight` apply to a graphology Graph
+ * @param name for file content, the name of the file (default: `graph.txt`); for other input, the name of the graph. As
+ * on the command line, the format is detected from the content, and from the extension if the content is ambiguous.
+ * Graph resources need `.yaml` or `.json`.
+ * @param reading how to parse the content, such as `{ columns: [2, 3] }`. Default: detected from the content. Only
+ * `direction` and `weight` apply to a graphology Graph.
  * @throws GossipError that names the line if the graph cannot be read
  */
 export async function readGraph(
@@ -31,7 +31,7 @@ export async function readGraph(
   if (name !== undefined && typeof name !== 'string') throw inputError('name: it must be a text');
   const checked = parseReading(reading, 'reading');
   if (typeof input === 'string' || input instanceof Uint8Array) {
-    // Callers that pass a graph do not need the readers of all formats.
+    // Imported lazily, so that callers who pass a graph object do not load the parsers of all formats.
     const { readContent } = await import('./read-content.ts');
     return namingFields(() => readContent(input, name ?? 'graph.txt', checked));
   }
@@ -51,7 +51,7 @@ async function sourceOf(
   if (field !== undefined)
     throw inputError(`reading: ${field}: it applies only to the content of a file`);
   if (isGraphology) return namingFields(async () => readGraphology(input, name, reading));
-  // The node-link objects of networkx have a field `graph`, too.
+  // Check `offsets` too, because networkx node-link objects also have a field `graph`.
   if (isObject(input) && 'graph' in input && 'offsets' in Object(input.graph)) return input;
   throw inputError(
     'the graph must be a text, a Uint8Array, a graphology Graph, or the result of readGraph',

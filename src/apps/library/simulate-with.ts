@@ -33,16 +33,20 @@ import { strategiesWith } from './plugins.ts';
 import { type GraphInput, readGraph } from './read-graph.ts';
 import type { Row, Simulation, SimulationWithRounds } from './simulation.ts';
 
-/** Stands for the graph of a simulation with `nodes`. */
+/** A placeholder for the graph argument, used when a simulation has `nodes` instead of a graph. */
 export const NO_GRAPH = Symbol();
 
-/** Returns the graph and the options among the arguments of a call. The first is the options if there is no graph. */
+/**
+ * Splits the arguments of a call into the graph and the options. If there is no graph, the first argument is the
+ * options.
+ */
 export function splitArguments<Options extends object>(
   first: GraphInput | Options,
   options: Options | undefined,
 ): [graph: GraphInput | typeof NO_GRAPH, options: Options] {
   const { nodes, nodeTable, latency, period, protocol } = Object(first);
-  // The field `nodes` of a graphology Graph is a function, and that of its JSON has objects.
+  // `nodes` indicates options only if it is a number. In a graphology Graph it is a function, and in graphology JSON it
+  // is an array of objects.
   const hasOption =
     typeof [nodes].flat()[0] === 'number' ||
     (nodeTable ?? latency ?? period ?? protocol) !== undefined;
@@ -51,9 +55,10 @@ export function splitArguments<Options extends object>(
 }
 
 /**
- * Does the same as `simulate`.
+ * Implements `simulate`, with an additional callback.
  *
- * @param onSetup called with the settings of each combination of algorithm and parameters, which can replay its runs
+ * @param onSetup receives the configuration of each combination of algorithm and parameters, from which its runs can be
+ * replayed
  */
 export async function simulateWith(
   graph: GraphInput | typeof NO_GRAPH,
@@ -65,7 +70,8 @@ export async function simulateWith(
 }
 
 /**
- * Does the same for a number of `nodes`. A bundle that uses only this contains no readers of graph files.
+ * Like `simulateWith`, but for a number of `nodes` instead of a graph. A bundle that imports only this function
+ * contains no graph file parsers.
  *
  * @param onRows called after each run with the rows so far
  */
@@ -98,7 +104,7 @@ async function simulateOn(
 /** The graph that was given, if any, with notices about it and the options that its data implies. */
 export type Graphs = Awaited<ReturnType<typeof graphsOf>>;
 
-/** Returns what options ask to plan. */
+/** Converts the options to a planning request. */
 export function planRequestOf({ graphs, implied }: Graphs, options: TimedOptions) {
   const {
     name = graphs[0]?.name ??
@@ -113,7 +119,7 @@ export function planRequestOf({ graphs, implied }: Graphs, options: TimedOptions
   };
 }
 
-/** Runs what was planned. `played` has the rows of each plan. */
+/** Runs the planned simulations. In the result, `played` contains the rows of each plan. */
 export async function playPlanning(
   planning: Planning,
   { graphs, notices }: Graphs,
@@ -168,7 +174,7 @@ export async function playPlanning(
   return { ...simulation, nodes, rounds };
 }
 
-/** Returns the given graph with the data that the options name, if there is one. */
+/** Reads the given graph, if there is one, and adds the node data that the options specify. */
 export async function graphsOf(graph: GraphInput | typeof NO_GRAPH, options: TimedOptions) {
   if (graph !== NO_GRAPH) {
     const { source, notices, implied } = withNodeData(await readGraph(graph), options);
@@ -200,19 +206,22 @@ function overridesOf(options: TimedOptions, algorithms: readonly string[]): Over
   };
 }
 
-/** How to play a plan. */
+/** The settings for running a plan. */
 interface PlaySettings extends Pick<SimulateOptions, 'sample' | 'signal'> {
   readonly measurer: Measurer;
   /** Called with each warning. */
   readonly notice: (text: string) => void;
-  /** Called before the runs of each combination of parameters, with what they are played by. */
+  /**
+   * Called before the runs of each combination of parameters, with the host configuration and round limit of those
+   * runs.
+   */
   readonly onSetup: (host: HostConfiguration, maxRounds: number) => void;
   /** Called after each run with its row and, if `keepRounds` is set, the values of all nodes by round. */
   readonly onRun: (row: Row, rounds: readonly Float64Array[]) => void;
   readonly keepRounds: boolean;
 }
 
-/** Warns of executions whose runs missed a fault or were cut short, as `gossip run` does. */
+/** Warns about executions whose runs missed a fault or were cut short, as `gossip run` does. */
 function warnOfObjections(
   plan: SimulationPlan,
   rows: readonly Row[],
@@ -227,7 +236,7 @@ function warnOfObjections(
   }
 }
 
-/** Plays all runs of a plan with a single graph, in this thread. Returns its manifest. */
+/** Executes all runs of a single-graph plan on the current thread. Returns the plan's manifest. */
 async function play(plan: SimulationPlan, settings: PlaySettings): Promise<Manifest> {
   const { sample = null, signal, onRun, keepRounds } = settings;
   const { algorithm, protocol, aggregate, seed } = plan;
@@ -251,13 +260,14 @@ async function play(plan: SimulationPlan, settings: PlaySettings): Promise<Manif
     const execution = index + 1;
     const place = { simulation: plan.name, graph, execution };
     const played = playedAlgorithm(algorithm.name, parameters);
-    // The id of a simulation covers the files of its custom code, and a value has no file.
+    // The id of a simulation includes the hashes of its custom code files. Code that is passed as a value has no file,
+    // so the id is null.
     const described = {
       ...cellsOf(graph, execution),
       ...((algorithm.sha256 ?? protocol.sha256) !== null && { id: null }),
     };
     for (let run = 1; run <= plan.spec.repetitions; run++) {
-      // A short run never looks at the signal.
+      // Check here, because a short run never checks the signal itself.
       signal?.throwIfAborted();
       const rounds: Float64Array[] = [];
       const keep = (_round: number, values: Float64Array) => void rounds.push(values.slice());

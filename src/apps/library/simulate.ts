@@ -3,12 +3,15 @@ import type { GraphInput } from './read-graph.ts';
 import { simulateWith, splitArguments } from './simulate-with.ts';
 import type { Simulation, SimulationWithRounds, TimedSimulation } from './simulation.ts';
 
-/** A graph and options, or options with a number of nodes or a table of them. */
+/** Either a graph and options, or only options that include `nodes` or `nodeTable`. */
 type Arguments<Options> =
   | [graph: GraphInput, options: Options]
   | [options: Options & ({ readonly nodes: number } | { readonly nodeTable: unknown })];
 
-/** Options that are played in time. A custom exchange protocol may have the name of a built-in timed one. */
+/**
+ * Options that make a simulation timed. A built-in protocol name counts only without `protocols`, because a custom
+ * exchange protocol may reuse the name.
+ */
 type InTime =
   | { readonly latency: string }
   | { readonly period: string }
@@ -20,18 +23,19 @@ type InTime =
   | { readonly protocol: `${string}+${string}` };
 
 /**
- * Plays gossip in memory, on a graph or on a number of `nodes`. The same seed gives the rows that `gossip run` writes to
- * `runs.csv`, on Node, on Deno and in browsers. With `latency`, `period` or a timed protocol, it plays in time.
+ * Simulates gossip in memory, on a graph or on a number of `nodes`. With the same seed, it returns the rows that
+ * `gossip run` writes to `runs.csv`, whether on Node, on Deno or in a browser. With `latency`, `period` or a timed
+ * protocol, the simulation is timed.
  *
- * @throws GossipError that names the option, or the line of the graph, if something is invalid; the signal's reason if it
- * aborts
+ * @throws GossipError that names the invalid option, or the invalid line of the graph. If the signal aborts, throws its
+ * reason.
  */
 export function simulate(
   ...given: Arguments<SimulateOptions & { readonly rounds: true }>
 ): Promise<SimulationWithRounds>;
 export function simulate(...given: Arguments<TimedOptions & InTime>): Promise<TimedSimulation>;
 export function simulate(...given: Arguments<SimulateOptions>): Promise<Simulation>;
-/** Only options with a custom timed protocol get this far. */
+/** The overload for options with a custom timed protocol, which match none of the overloads above. */
 export function simulate(...given: Arguments<TimedOptions>): Promise<TimedSimulation>;
 export function simulate(graph: GraphInput, options?: SimulateOptions): Promise<Simulation>;
 export function simulate(

@@ -1,14 +1,14 @@
-/** The outcomes of a run in the message Run, which the server writes and the page reads. */
+/** Converts the outcomes of a run to and from the protobuf message Run, which the server writes and the web UI reads. */
 import { type MessageInitShape, ScalarType } from '@bufbuild/protobuf';
 import { type Run, RunSchema } from '../../base/gen/gossip/v1/simulation_pb.ts';
 import { OUTCOMES, type OutcomeName } from '../../simulation/record/outcomes.ts';
 
-/** The outcomes that have a field of their own. The others are in the map `outcomes`. */
+/** The fields of Run by outcome name. Outcomes without a dedicated field are stored in the map `outcomes`. */
 const FIELDS = new Map(
   RunSchema.fields.map((field) => [field.name === 'rounds' ? 'num_rounds' : field.name, field]),
 );
 
-/** Returns the fields of a run's message for the outcomes in its row. */
+/** Converts the outcomes in a run's row to the fields of a Run message. */
 export function outcomeFields(
   row: { readonly [Name in OutcomeName]?: number | null },
 ): MessageInitShape<typeof RunSchema> {
@@ -27,7 +27,7 @@ export function outcomeFields(
   return Object.assign(fields, { outcomes });
 }
 
-/** Returns an outcome of a run; null if the run lacks it or never got that far. */
+/** Returns an outcome of a run, or null if the run does not have that outcome or ended before reaching it. */
 export function outcomeIn(run: Run, name: OutcomeName): number | null {
   const field = FIELDS.get(name);
   const value = field === undefined ? run.outcomes[name] : run[field.localName as keyof Run];

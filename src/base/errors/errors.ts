@@ -8,23 +8,32 @@ export type ErrorCode = 'input' | 'failed';
 
 /** Additional data of an error. */
 interface GossipErrorOptions extends ErrorOptions {
-  /** The invalid place, which is put in front of the message. A text is the name of a file or another source. */
+  /**
+   * The location of the invalid input, which is prepended to the message. A string is taken as the name of a file or
+   * other source.
+   */
   readonly place?: Place | string;
-  /** The problem as one word for programs, such as NoGraph. */
+  /** A machine-readable identifier of the problem, such as NoGraph. */
   readonly reason?: string;
-  /** Path of the invalid field for forms, such as spec.factor[1] (default: the field of `place`). */
+  /**
+   * The path of the invalid field, such as spec.factor[1], so that forms can highlight it. Defaults to the field of
+   * `place`.
+   */
   readonly field?: string;
   /** Further errors in the same input. */
   readonly others?: readonly GossipError[];
 }
 
-/** The error class for users. Its message has the problem, the place and the fix. */
+/** An error that is meant to be shown to users. Its message states the problem, its location and how to fix it. */
 export class GossipError extends Error {
   readonly code: ErrorCode;
-  /** The problem as one word for programs, which must not parse messages. Null if no program needs it. */
+  /**
+   * A machine-readable identifier of the problem, so that programs do not have to parse messages. Null if no program
+   * needs one.
+   */
   readonly reason: string | null;
   readonly place: Place | null;
-  /** The message without the place. */
+  /** The message without the location prefix. */
   readonly words: string;
   readonly field: string | null;
   readonly others: readonly GossipError[];
@@ -32,7 +41,7 @@ export class GossipError extends Error {
   constructor(code: ErrorCode, words: string, options: GossipErrorOptions = {}) {
     const { place: given, reason = null, field, others = [], ...plain } = options;
     const place = typeof given === 'string' ? { file: given } : (given ?? null);
-    // Messages quote untrusted input, and are shown on terminals, in logs and on web pages.
+    // Escape the message, because it may quote untrusted input and is shown in terminals, logs and web pages.
     super(visible(place === null ? words : `${placeText(place)}: ${words}`), plain);
     this.name = 'GossipError';
     this.code = code;
@@ -52,7 +61,7 @@ export function inputError(words: string, options?: GossipErrorOptions): GossipE
 /** Maximum number of errors to report for one input. */
 export const MOST_ERRORS = 20;
 
-/** Returns an error with another list of `others`. */
+/** Returns a copy of an error with `others` replaced. */
 function withOthers(error: GossipError, others: readonly GossipError[]): GossipError {
   const { code, words, place, field, reason } = error;
   return new GossipError(code, words, {
@@ -61,7 +70,10 @@ function withOthers(error: GossipError, others: readonly GossipError[]): GossipE
   });
 }
 
-/** Returns the result of `make`. If it throws a GossipError, adds each of its problems to `errors` and returns undefined. */
+/**
+ * Returns the result of `make`. If `make` throws a GossipError, appends that error and each of its `others` to
+ * `errors`, and returns undefined.
+ */
 export async function collectErrors<T>(
   errors: GossipError[],
   make: () => T | Promise<T>,
@@ -75,13 +87,16 @@ export async function collectErrors<T>(
   }
 }
 
-/** Returns the first of some errors, with the different ones among the rest in `others`. */
+/**
+ * Combines errors into one: returns the first error with the rest in `others`. Errors with the same message are
+ * deduplicated.
+ */
 export function joinErrors(errors: readonly GossipError[]): GossipError {
   const [first, ...others] = new Map(errors.map((one) => [one.message, one])).values();
   return withOthers(first, others);
 }
 
-/** A place in the input. */
+/** A location in the input. */
 export interface Place {
   /** Path or name of the file or another source. */
   readonly file: string;
@@ -92,7 +107,7 @@ export interface Place {
   readonly field?: string;
 }
 
-/** Returns a place as text for messages: "graphs.yaml, line 12: spec.factor[1]". A text is returned unchanged. */
+/** Formats a location for messages: "graphs.yaml, line 12: spec.factor[1]". A string is returned unchanged. */
 export function placeText(place: Place | string): string {
   if (typeof place === 'string') return place;
   const { file, line, column, field } = place;

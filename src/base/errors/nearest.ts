@@ -1,9 +1,15 @@
 import { closest, distance } from 'fastest-levenshtein';
 
-/** Maximum length of a compared word. Known words are shorter, and long words take long to compare. */
+/**
+ * The maximum length of a word to look up. All known words are shorter, and the edit distance of long words is slow to
+ * compute.
+ */
 const LONGEST = 100;
 
-/** Returns the most similar known word if at most a third of its letters differ, or else null. */
+/**
+ * Returns the known word with the smallest edit distance, or null if that distance exceeds a third of the known word's
+ * length.
+ */
 export function nearest(word: string, known: readonly string[]): string | null {
   if (known.length === 0 || word.length > LONGEST) return null;
   const found = closest(word, known);

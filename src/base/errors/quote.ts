@@ -5,12 +5,15 @@
 const HIDDEN =
   /[[\p{Cc}\p{Cs}\p{Zl}\p{Zp}\p{Default_Ignorable_Code_Point}]--[\n\t\u200c\u200d\ufe0e\ufe0f]]/gv;
 
-/** Escapes such characters in untrusted text like \u001b. JSON uses the same escapes, so its values stay the same. */
+/**
+ * Replaces the `HIDDEN` characters in untrusted text with escapes such as \u001b. JSON uses the same escapes, so
+ * applying this to JSON text does not change its values.
+ */
 export function visible(text: string): string {
   return text.replace(HIDDEN, (hidden) => hidden.split('').map(escaped).join(''));
 }
 
-/** Escapes such characters and line breaks, so that the text has one line. */
+/** Like `visible`, but also escapes line breaks, so that the result is a single line. */
 export function visibleLine(text: string): string {
   return visible(text).replaceAll('\n', '\\n');
 }
@@ -30,11 +33,12 @@ export function quoted(text: string): string {
 }
 
 /**
- * Quotes a word for a shell if necessary. The result has one line and no hidden characters, since messages indent lines and
- * escape such characters: they are written as bytes in $'…', which bash, zsh and POSIX.1-2024 have.
+ * Quotes a word for a shell if necessary. The result never contains line breaks or hidden characters, because messages
+ * indent their lines and escape such characters, which would corrupt the command. These characters are instead written
+ * as octal bytes in $'…', which bash, zsh and POSIX.1-2024 support.
  */
 export function shellWord(word: string): string {
-  // zsh replaces =name by the path of that program.
+  // A leading "=" needs quotes, because zsh expands =name to the path of that program.
   if (/^(?!=)[\w./,:=@%+-]+$/.test(word)) return word;
   if (visibleLine(word) === word && !word.includes('\t'))
     return `'${word.replaceAll("'", `'\\''`)}'`;
@@ -47,17 +51,20 @@ function octal(character: string): string {
   return bytes.map((byte) => `\\${byte.toString(8).padStart(3, '0')}`).join('');
 }
 
-/** Quotes a path for a shell, so that the command does not take it for a flag. */
+/**
+ * Quotes a path for a shell. A leading "-" gets the prefix "./", so that the command does not mistake the path for a
+ * flag.
+ */
 export function shellPath(path: string): string {
   return shellWord(path.startsWith('-') ? `./${path}` : path);
 }
 
-/** Returns the words of a name in camel case, joined by a separator: "fan-out" for fanOut. */
+/** Splits a camelCase name into lowercase words, joined by `separator`: "fan-out" for fanOut. */
 export function wordsOf(name: string, separator: string): string {
   return name.replace(/[A-Z]/g, (letter) => separator + letter.toLowerCase());
 }
 
-/** Returns the flag of a field: "--fan-out" for fanOut. */
+/** Returns the command-line flag for a field: "--fan-out" for fanOut. */
 export function flagOf(field: string): string {
   return `--${wordsOf(field, '-')}`;
 }

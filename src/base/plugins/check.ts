@@ -16,15 +16,15 @@ const MIN_TICK_MS = 5;
 /** Memory limit for the objects of custom code, in megabytes. */
 const MOST_MEGABYTES = 256;
 
-/** What is checked. */
+/** Describes the check for one kind of plugin. */
 export interface PluginCheck {
-  /** PluginKind.noun of what the file contains. */
+  /** The `PluginKind.noun` of the plugin in the file. */
   readonly noun: string;
-  /** The functions that the check calls, for messages: "weigh". */
+  /** The names of the functions that the check calls, for use in messages, such as "weigh". */
   readonly functions: string;
-  /** Path for ownModule; the module calls answerCheck. */
+  /** The module that runs in the worker thread and calls `answerCheck`, as a path for `ownModule`. */
   readonly module: string;
-  /** Replaces CHECK_LIMIT. */
+  /** The time limit in seconds. Defaults to `CHECK_LIMIT`. */
   readonly limit?: number;
 }
 
@@ -79,14 +79,18 @@ export async function checkPluginFile<Finding>(
 }
 
 interface Watchdog {
-  /** Reports that the thread's event loop is free: its code waits by choice, so the current tick counts in full. */
+  /**
+   * Reports that the thread's event loop is responsive. The code is then waiting rather than starved of CPU, so the
+   * current tick counts in full.
+   */
   heartbeat(): void;
   stop(): void;
 }
 
 /**
- * Calls `onTimeout` once the thread has computed or waited for `seconds`. It counts CPU time, because on a busy machine most
- * real time goes to other programs. That is the time of the whole process: not all supported runtimes report a worker's.
+ * Calls `onTimeout` once the thread has computed or waited for `seconds`. Computation is measured in CPU time, because
+ * on a busy machine most wall-clock time goes to other programs. It uses the CPU time of the whole process, since not
+ * all supported runtimes report it per worker.
  */
 function startWatchdog(seconds: number, onTimeout: () => void): Watchdog {
   let remainingMs = seconds * 1000;
@@ -111,12 +115,12 @@ function startWatchdog(seconds: number, onTimeout: () => void): Watchdog {
 const GOES_ON =
   'keeps the process alive after the check: remove timers, servers and other background work';
 
-/** Explains why a thread exits before its check is done. */
+/** Explains why a thread exited before its check finished. */
 function endOf(step: Step, functions: string): string {
   if (step === 'load') return 'exits the process while it loads: remove process.exit';
   return step === 'idle'
     ? 'never finishes loading: remove the top-level await that does not settle'
-    : // Deno reports both cases alike.
+    : // Deno reports process.exit and running out of memory in the same way.
       `exits the process in ${functions}: remove process.exit, or use less than ${MOST_MEGABYTES} MB of memory`;
 }
 
@@ -144,7 +148,8 @@ type CheckMessage<Finding> =
 type Step = 'load' | 'idle' | 'check';
 
 /**
- * Loads and checks the file that checkPluginFile gave to this thread, if it is of this kind, and sends the findings.
+ * Runs in the worker thread. Loads and checks the file that `checkPluginFile` passed to the thread, and posts the
+ * findings. Does nothing if the thread was started for another kind of plugin.
  *
  * @param check may call `onProgress` to restart the time limit
  */

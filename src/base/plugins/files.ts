@@ -16,8 +16,8 @@ import {
 import { PROVIDED_MODULE, readSources, type Sources } from './sources.ts';
 
 /**
- * Opens the registry of a kind with the custom code in these directories. A file runs only when it is loaded.
- * `fileOfBuiltin` is that of createRegistry, and the errors are those of findPluginFiles.
+ * Opens the registry for a kind of plugin, including the custom code in `directories`. A file is not executed until it
+ * is loaded. See `createRegistry` for `fileOfBuiltin`, and `findPluginFiles` for the errors.
  */
 export function openRegistry<Code>(
   kind: PluginKind<Code>,
@@ -32,9 +32,9 @@ export function openRegistry<Code>(
 }
 
 /**
- * Returns the files with code directly in these directories, by base name, ordered by name. Only .ts, .js and .mjs
- * files with a valid name count. Others, such as `Shared.ts`, `x.test.ts` and `x.d.ts`, are ignored, since they may be
- * imported by these files. Duplicate directories count once. No file is run.
+ * Returns the paths of the plugin files in `directories` (not in subdirectories), keyed and sorted by base name. Only
+ * .ts, .js and .mjs files with a valid name count. Other files, such as `Shared.ts`, `x.test.ts` and `x.d.ts`, are
+ * ignored rather than rejected, because plugins may import them. Duplicate directories count once. No file is executed.
  *
  * @throws GossipError if a directory cannot be read, or if the name of a file is taken or reserved
  */
@@ -75,7 +75,7 @@ function entriesOf(directory: string, noun: string): string[] {
   }
 }
 
-/** Checks whether a path is a file or a link to one, since files of a mounted ConfigMap are links. */
+/** Checks whether a path is a file or a symbolic link to one. The files of a mounted ConfigMap are symbolic links. */
 function isFile(file: string): boolean {
   try {
     return statSync(file).isFile();
@@ -85,11 +85,12 @@ function isFile(file: string): boolean {
 }
 
 /**
- * Loads a file with code (.ts, .js or .mjs) and runs it. Its default export is returned unchanged.
+ * Loads and executes a plugin file (.ts, .js or .mjs). Its default export is returned unchanged.
  *
- * @param wanted the required version; another one is not run (default: any)
- * @throws GossipError `input` if the code is another version, cannot be read or run, or has an invalid default export,
- * with the first invalid field
+ * @param wanted the required version of the code; any other version is not executed. By default, any version is
+ * accepted
+ * @throws GossipError `input` if the code has a different version, cannot be read or executed, or has an invalid
+ * default export, in which case the message names the first invalid field
  */
 export async function loadPluginFile<Code>(
   { noun, shape }: PluginKind<Code, unknown>,
@@ -136,7 +137,8 @@ export function describeThrown(thrown: unknown): string {
 }
 
 /**
- * Returns our own message of an issue. For invalid keys, zod stores it elsewhere; for unknown fields, we replace zod's.
+ * Returns this project's message for a zod issue. For an invalid key, zod nests that message in a sub-issue. For
+ * unknown fields, zod's default message is replaced.
  */
 function messageOf(issue: z.core.$ZodIssue): string {
   if (issue.code === 'invalid_key') return issue.issues[0].message;
@@ -145,11 +147,11 @@ function messageOf(issue: z.core.$ZodIssue): string {
 }
 
 /**
- * Imports code as it was read, even if its files have changed since. Each version gets separate modules, imports
- * included, so that a long-lived process never runs a cached earlier one.
+ * Imports code from the bytes that were read earlier, even if the files have changed since. Each version gets separate
+ * module instances, including its imports, so that a long-lived process never runs a cached older version.
  *
- * On Deno, the files are read again, and hooks are used only for imports: with a hook, a program never exits if its module
- * awaits forever.
+ * On Deno, the files are read from disk again, and module hooks are registered only if the code has imports. The reason
+ * is that with a hook registered, Deno never exits if the module awaits forever.
  *
  * @param version the fingerprint of the code
  */
@@ -161,7 +163,7 @@ export async function importCode(
   const isDeno = 'Deno' in globalThis;
   if (isDeno && imports.size === 0 && !needsProvided) return import(entry.url + query);
   const code = new Map([entry, ...imports.values()].map(({ url, bytes }) => [url + query, bytes]));
-  // A package can import itself by its name.
+  // This resolves because a package can import itself by name.
   const provided = needsProvided && import.meta.resolve(PROVIDED_MODULE);
   const hooks = registerHooks({
     resolve(specifier, context, next) {
@@ -170,7 +172,7 @@ export async function importCode(
       const url = resolved.url + query;
       return code.has(context.parentURL ?? '') && code.has(url) ? { ...resolved, url } : resolved;
     },
-    // Without this hook, Deno refuses an unknown package before it asks the other one.
+    // Without a `load` hook, Deno rejects an unknown package before it calls the `resolve` hook.
     load:
       isDeno && !needsProvided
         ? undefined

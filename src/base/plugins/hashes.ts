@@ -1,7 +1,7 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { createSha256 } from '../runtime/sha256.ts';
 
-/** Maximum number of local files that an entry file imports, directly or not. */
+/** The maximum number of local files that an entry file may import, directly or transitively. */
 export const MAX_IMPORTS = 1000;
 
 /** The hashes that identify a version of code. */
@@ -9,19 +9,23 @@ export interface CodeHashes {
   /** SHA-256 of the entry file of custom code, in hex; null for built-in code. */
   readonly sha256: string | null;
   /**
-   * SHA-256 of each local file that it imports, directly or not, by its POSIX path from the entry file's folder, such as
-   * `../lib/k.ts`. A file that is imported by an absolute path has that path. Absent if there are none.
+   * The SHA-256 of each local file that the entry file imports, directly or transitively. The keys are POSIX paths
+   * relative to the entry file's folder, such as `../lib/k.ts`, or absolute paths for files that are imported by
+   * absolute path. Absent if there are no local imports.
    */
   readonly imports?: Readonly<Record<string, string>>;
 }
 
 /**
- * The version of code that may run: its hashes, its fingerprint, or null for built-in code. The hash of the entry file
- * alone accepts any imports, since earlier versions recorded no more.
+ * The version of code that is allowed to run: its hashes, its fingerprint, or null for built-in code. If only the hash
+ * of the entry file is given, any imports are accepted, because earlier releases did not record the hashes of imports.
  */
 export type ExpectedCode = CodeHashes | string | null;
 
-/** Returns one SHA-256 of an entry file and its imports: the file's own if it has none, and null for built-in code. */
+/**
+ * Returns a single SHA-256 that covers an entry file and its imports. Without imports, this is the hash of the file
+ * itself. Returns null for built-in code.
+ */
 export function fingerprint({ sha256, imports }: CodeHashes): string | null {
   if (imports === undefined) return sha256;
   const hash = createSha256();
@@ -29,7 +33,10 @@ export function fingerprint({ sha256, imports }: CodeHashes): string | null {
   return bytesToHex(hash.digest());
 }
 
-/** Returns how custom code differs from the expected version; null if it does not. `noun` is that of its PluginKind. */
+/**
+ * Describes how custom code differs from the expected version, or returns null if it matches. `noun` is the
+ * `PluginKind.noun` of the code.
+ */
 export function findMismatch(
   actual: CodeHashes,
   expected: ExpectedCode,

@@ -1,39 +1,48 @@
 /**
- * The registry of the strategies, protocols or measures that can be named: the built-in ones and the user's. Browsers
- * run this file; files.ts finds and loads custom code in folders.
+ * The registry that resolves the names of strategies, protocols or measures, both built-in and custom. This file also
+ * runs in browsers; files.ts finds and loads custom code on disk.
  */
 import type { z } from 'zod';
 import { inputError, nearest } from '../errors/index.ts';
 import type { CodeHashes, ExpectedCode } from './hashes.ts';
 
-/** A kind of code that users can add. `Code` is what they write; the built-in ones may be of another type. */
+/**
+ * A kind of plugin that users can add. `Code` is the type that users write; built-in plugins may have a different type,
+ * `Builtin`.
+ */
 export interface PluginKind<Code, Builtin = Code> {
-  /** For messages: "strategy". */
+  /** What a plugin of this kind is called in messages, such as "strategy". */
   readonly noun: string;
-  /** The built-in ones by name, in display order. */
+  /** The built-in plugins by name, in display order. */
   readonly builtin: Readonly<Record<string, Builtin>>;
-  /** Built-in names that users' code may have had before they were added. Such code replaces the built-in one. */
+  /**
+   * Built-in names that custom code may already have used before the built-in was added. Custom code with such a name
+   * replaces the built-in plugin.
+   */
   readonly replaceable?: readonly string[];
-  /** Built-in names by other words that users may try for them, in lower case. Only error messages use these. */
+  /** Maps other names that users may try, in lowercase, to built-in names. Used only for suggestions in error messages. */
   readonly meant?: ReadonlyMap<string, string>;
-  /** Schema of a custom one. Its messages begin with "it must". */
+  /** The schema of a custom plugin. Its error messages begin with "it must". */
   readonly shape: z.ZodType;
-  /** Checks whether a custom one may have this name. Files with other names are ignored. */
+  /** Checks whether a name is valid for a custom plugin. Files with invalid names are ignored. */
   isName(name: string): boolean;
-  /** What isName asks for, to follow "a strategy's name" in a message. */
+  /** Describes the rule that `isName` enforces. In messages, it follows words such as "a strategy's name". */
   readonly nameRule: string;
-  /** Returns why a file with this name is an error, although it was probably meant to be used; otherwise null. */
+  /**
+   * Returns an error message if the name is reserved, otherwise null. A file with such a name was probably meant as a
+   * plugin, so it is rejected rather than ignored.
+   */
   whyReserved?(name: string): string | null;
 }
 
 /** Loaded code with its origin. */
 export interface Plugin<Code> extends CodeHashes {
   readonly code: Code;
-  /** Path of its file, or another name for messages. */
+  /** The path of the plugin's file or, if it has none, a name for use in messages. */
   readonly file: string;
 }
 
-/** What identifies a piece of code that nodes run. */
+/** Identifies a piece of code that nodes run. */
 export interface CodeOrigin {
   readonly name: string;
   /** Path of a custom file on the machine that planned the simulation; null for built-in code. */
@@ -42,39 +51,40 @@ export interface CodeOrigin {
   readonly sha256: string | null;
 }
 
-/** Custom code that may not have run yet. */
+/** Custom code that may not have been loaded yet. */
 export interface PluginSource<Code> {
   readonly file: string;
-  /** `wanted` is that of Registry.load. */
+  /** Loads the code. See `Registry.load` for `wanted`. */
   load(wanted?: ExpectedCode): Promise<Plugin<Code>>;
 }
 
-/** What can be named of one kind. */
+/** The plugins of one kind, looked up by name. */
 export interface Registry<Loaded> {
-  /** Returns all names: the built-in ones, then the user's. */
+  /** Returns all names: built-in names first, then custom names. */
   names(): string[];
-  /** Checks whether the user's code has a name, without running it. */
+  /** Checks whether a name refers to custom code, without executing the code. */
   isCustom(name: string): boolean;
   /**
-   * Returns the file of a name without running it.
+   * Returns the file of the named plugin, without executing it.
    *
    * @throws GossipError `input` if the name does not exist
    */
   fileOf(name: string): string;
   /**
-   * Loads the code of a name. Only files that existed when the registry was opened can be loaded, so a name never
-   * becomes a path.
+   * Loads the named plugin. Only files that existed when the registry was opened can be loaded, so a name is never
+   * interpreted as a path.
    *
-   * @param wanted the expected version; another one is not run. Without it, any version is accepted
-   * @throws GossipError `input` if the name does not exist, or its file has another hash or an invalid default export
+   * @param wanted the expected version; any other version is not executed. If omitted, any version is accepted
+   * @throws GossipError `input` if the name does not exist, or its file has a different hash or an invalid default
+   * export
    */
   load(name: string, wanted?: ExpectedCode): Promise<Loaded>;
 }
 
 /**
- * Creates the registry of the built-in code of a kind and this custom code.
+ * Creates a registry with the built-in plugins of a kind and the given custom plugins.
  *
- * @param fileOfBuiltin returns Plugin.file of built-in code (default: its name)
+ * @param fileOfBuiltin returns the `Plugin.file` of a built-in plugin. Defaults to the plugin's name
  */
 export function createRegistry<Code>(
   { noun, builtin, meant }: PluginKind<Code>,
@@ -109,13 +119,13 @@ export function createRegistry<Code>(
   };
 }
 
-/** Replaces the SHA-256 of custom code that has no file. */
+/** The placeholder for the SHA-256 of custom code that has no file. */
 const NO_FILE = '';
 
 /**
- * Creates a registry whose custom code is given as values.
+ * Creates a registry whose custom plugins are passed as objects rather than files.
  *
- * @param option the name of the option that holds them, for messages
+ * @param option the name of the option that holds the plugins, for messages
  * @throws GossipError `input` if a name or a shape is invalid
  */
 export function registryOfValues<Code>(
@@ -140,7 +150,10 @@ export function registryOfValues<Code>(
   return createRegistry(kind, custom);
 }
 
-/** Returns the end of a sentence about an unknown name: the nearest known one, or only a period. */
+/**
+ * Returns the end of an error message about an unknown name: a "did you mean" suggestion if a known name is similar,
+ * otherwise just a period.
+ */
 export function suggestion(name: string, names: readonly string[]): string {
   const near = nearest(name, names);
   return near === null ? '.' : `; did you mean ${near}?`;

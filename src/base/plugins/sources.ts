@@ -8,32 +8,36 @@ import { MAX_IMPORTS } from './hashes.ts';
 
 /** A file of custom code. */
 export interface Source {
-  /** The file URL after following links, which is what runtimes resolve its imports from. */
+  /** The file URL with symbolic links resolved. Runtimes resolve the file's imports relative to this URL. */
   readonly url: string;
   readonly bytes: Uint8Array;
   /** SHA-256 of the bytes, in hex. */
   readonly sha256: string;
 }
 
-/** An entry file with its transitive local imports, by their paths in CodeHashes.imports. */
+/** An entry file and its transitive local imports, keyed by the same paths as `CodeHashes.imports`. */
 export interface Sources {
   readonly entry: Source;
   readonly imports: ReadonlyMap<string, Source>;
-  /** Whether one of them imports PROVIDED_MODULE. */
+  /** Whether any of the files imports `PROVIDED_MODULE`. */
   readonly needsProvided: boolean;
 }
 
-/** The module that custom code gets from the running program, so that it needs no project around it. */
+/**
+ * The module that the running program provides to custom code, so that the code does not need to be part of an npm
+ * project.
+ */
 export const PROVIDED_MODULE = 'gossip/protocols';
 
 const LOCAL_SPECIFIER = /^(\.{0,2}\/|file:)/;
 const SCRIPT = /\.[cm]?[jt]sx?$/;
 
 /**
- * Reads an entry file and its local imports. Missing imports are left out: the runtime reports those that it needs.
+ * Reads an entry file and its local imports. Missing imports are skipped; the runtime reports them if it actually needs
+ * them.
  *
- * @throws GossipError `input` if the entry file cannot be read, has more than MAX_IMPORTS imports, or two of them have the
- * same path
+ * @throws GossipError `input` if the entry file cannot be read, if it has more than MAX_IMPORTS imports, or if two
+ * different imports have the same path
  */
 export async function readSources(file: string): Promise<Sources> {
   const entry = await readSource(file).catch((cause) => {
@@ -42,7 +46,7 @@ export async function readSources(file: string): Promise<Sources> {
   const entryPath = posix.basename(entry.url);
   const sources = new Map([[entryPath, entry]]);
   let needsProvided = false;
-  // The loop also visits the files that it adds.
+  // Iterating over a Map also visits the entries that are added during the loop.
   for (const [importerPath, importer] of sources) {
     for (const specifier of await findSpecifiers(importer)) {
       needsProvided ||= specifier === PROVIDED_MODULE;
@@ -50,7 +54,8 @@ export async function readSources(file: string): Promise<Sources> {
       const url = URL.parse(specifier, importer.url);
       const source = url && (await readSource(url).catch(() => null));
       if (source === null) continue;
-      // Joining specifiers, rather than comparing real paths, keeps the location of the code out of its id.
+      // Derive the path from the import specifiers rather than from real paths, so that the fingerprint does not depend
+      // on where the code is stored.
       const path = specifier.startsWith('.')
         ? posix.join(importerPath, '..', decodeURIComponent(specifier.replace(/[?#].*/s, '')))
         : decodeURIComponent(url!.pathname);
@@ -93,7 +98,8 @@ async function findSpecifiers({ url, bytes }: Source): Promise<string[]> {
       return isSkipped ? [] : (found.specifier ?? []);
     });
   } catch {
-    // The runtime may accept what the lexer does not. One file too many is better than one whose changes go unnoticed.
+    // The runtime may accept code that the lexer rejects, so fall back to a regular expression. Hashing an extra file
+    // is better than missing changes to an imported one.
     return text.match(/(?<=\b(?:from|import)[\s(]{0,99}['"`])[^'"`\n]+/g) ?? [];
   }
 }

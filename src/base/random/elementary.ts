@@ -1,11 +1,12 @@
 /**
- * Logarithm, exponential and power, computed only with sums, products and quotients, which IEEE 754 defines to the last
- * bit. The functions of `Math` may differ between engines, so a random graph would not be the same everywhere.
+ * Logarithm, exponential and power, computed only with sums, products and quotients, which IEEE 754 specifies exactly.
+ * The results of the `Math` functions may differ between JavaScript engines, so a random graph that used them would not
+ * be reproducible.
  */
 
 const number = new Float64Array(1);
 const words = new Uint32Array(number.buffer);
-/** The index of the word with a number's exponent: 1 on little-endian machines. */
+/** The index of the 32-bit word that holds a double's exponent: 1 on little-endian machines. */
 const HIGH = new Uint8Array(Uint32Array.of(1).buffer)[0];
 
 /** ln 2 in two parts. The first ends in 20 zero bits, so its products with exponents are exact. */
@@ -25,7 +26,7 @@ export function log(x: number): number {
     fraction /= 2;
     exponent++;
   }
-  // ln f = 2 artanh((f - 1) / (f + 1)), at most 0.172 here.
+  // ln f = 2 artanh(s), where s = (f - 1) / (f + 1) and |s| is at most 0.172 here.
   const s = (fraction - 1) / (fraction + 1);
   const z = s * s;
   const series =
@@ -41,7 +42,7 @@ export function exp(x: number): number {
   const rest = x - exponent * LN2_HIGH - exponent * LN2_LOW;
   let sum = 1;
   for (let term = MOST_TERMS; term >= 1; term--) sum = 1 + (rest / term) * sum;
-  // Multiplies in two steps, because the whole power may be out of range.
+  // Multiply in two steps, because 2^exponent itself may be out of range.
   const half = exponent >> 1;
   return sum * powerOfTwo(half) * powerOfTwo(exponent - half);
 }
@@ -57,7 +58,7 @@ const LANCZOS = [
   ...[12.507343278686905, -0.13857109526572012, 9.984369578019572e-6, 1.5056327351493116e-7],
 ];
 
-/** Computes the gamma function of a number from 1, with a relative error of about 1e-14 for small ones. */
+/** Computes the gamma function for x ≥ 1, with a relative error of about 1e-14 for small x. */
 export function gamma(x: number): number {
   const base = x + 6.5;
   const sum = LANCZOS.reduce((all, term, index) => all + term / (x + index), 0.9999999999998099);

@@ -1,16 +1,17 @@
 /**
- * Counter-based random numbers: every draw is a pure function of a key and a counter. So there is no state to keep,
- * send or store, and every host makes the same draws. (The idea: Salmon et al., "Parallel random numbers: as easy as 1,
- * 2, 3", 2011. The 32-bit mixer has the shape and constants found by Wellons' search, "hash-prospector".)
+ * Counter-based random numbers: every draw is a pure function of a key and a counter. There is therefore no state to
+ * keep, send or store, and every host makes the same draws. The approach is from Salmon et al., "Parallel random
+ * numbers: as easy as 1, 2, 3", 2011. The structure and constants of the 32-bit mixer are from Wellons'
+ * "hash-prospector".
  */
 
-/** A stream of draws, identified by two 32-bit words. */
+/** The key of a random stream: two 32-bit words. */
 export interface Key {
   readonly k0: number;
   readonly k1: number;
 }
 
-/** The purposes of streams. Streams with different purposes share no draws. */
+/** Tags that separate random streams by what they are used for. Streams with different purposes share no draws. */
 export const Purpose = {
   choice: 1,
   start: 2,
@@ -59,15 +60,15 @@ export function deriveKey(
   return { k0, k1 };
 }
 
-/** Returns the two words of a seed, an integer from 0 to 2^53-1. */
+/** Splits a seed, an integer from 0 to 2^53-1, into two 32-bit words. */
 export function seedWords(seed: number): [low: number, high: number] {
   return [seed >>> 0, Math.floor(seed / 2 ** 32)];
 }
 
 /**
- * Derives the key for a simulation's draws with one purpose.
+ * Derives the key of a simulation's random stream for one purpose.
  *
- * @param words further words for the stream, such as the repetition
+ * @param words additional 32-bit words that identify the stream, such as the repetition
  */
 export function keyOf(
   { seed, graphWords }: { readonly seed: number; readonly graphWords: readonly number[] },
@@ -80,13 +81,14 @@ export function keyOf(
 /** Returns 32 random bits as an unsigned integer, for this counter and attempt. */
 export function word(k0: number, k1: number, counter: number, attempt: number): number {
   const first = mix(counter ^ k0);
-  // Adding the first half again makes this a random function of the counter instead of a permutation.
+  // Adding `first` again (a feed-forward) makes this a random function of the counter instead of a permutation.
   return (mix(first + k1 + Math.imul(attempt, 0x9e3779b9)) + first) >>> 0;
 }
 
 /**
- * Returns the `word` of the smaller and the greater of two numbers below 2^31, so that their order does not matter. It is
- * signed and has no branch, since an unsigned result would be allocated, and a branch mispredicted, every other time.
+ * Returns 32 random bits for an unordered pair of integers below 2^31: the bits of `word(k0, k1, min, max)`. For speed,
+ * the result is signed and the code is branchless. About half of all unsigned results would be allocated on the heap,
+ * and a branch would be mispredicted about half the time.
  */
 export function pairWord(k0: number, k1: number, one: number, other: number): number {
   const swap = (one ^ other) & ((other - one) >> 31);
@@ -94,7 +96,7 @@ export function pairWord(k0: number, k1: number, one: number, other: number): nu
   return (mix(first + k1 + Math.imul(other ^ swap, 0x9e3779b9)) + first) | 0;
 }
 
-/** Returns a number in [0, 1) with 53 random bits. Attempt a uses the words 2a and 2a + 1. */
+/** Returns a number in [0, 1) with 53 random bits. Attempt `a` calls `word` with the attempts 2a and 2a + 1. */
 export function unit(k0: number, k1: number, counter: number, attempt: number): number {
   const high = word(k0, k1, counter, 2 * attempt);
   const low = word(k0, k1, counter, 2 * attempt + 1);

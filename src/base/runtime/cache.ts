@@ -3,8 +3,8 @@ import { LRUCache } from 'lru-cache';
 /** A cache that evicts the least recently used values. */
 export interface Cache<T> {
   /**
-   * Returns the value of a key, and creates it if it is missing. Concurrent calls with the same key share one value.
-   * Errors are not cached.
+   * Returns the value of a key, calling `make` to create it if it is missing. Concurrent calls with the same key share
+   * one call to `make`. Errors are not cached.
    */
   get(key: string, make: () => Promise<T>): Promise<T>;
 }
@@ -24,7 +24,8 @@ export function createCache<T extends NonNullable<unknown>>(options: CacheOption
     sizeCalculation: (thing) => Math.max(1, weigh(thing)),
     ttl: age,
   });
-  // LRUCache.fetch could evict values that are still being created, and create them twice.
+  // Track pending values separately, because LRUCache.fetch could evict a value that is still being created, and then
+  // create it twice.
   const making = new Map<string, Promise<T>>();
   return {
     async get(key, make) {

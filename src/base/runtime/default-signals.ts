@@ -3,11 +3,12 @@ import { setImmediate } from 'node:timers/promises';
 const NAMES = ['SIGINT', 'SIGTERM'] as const;
 
 /**
- * Runs work that may block this thread for long or forever, such as custom code. Listeners for signals could not run in
- * the meantime, so they are removed, and a signal stops the process immediately.
+ * Runs work that may block this thread for a long time or forever, such as custom code. Signal listeners cannot run
+ * while the thread is blocked, so they are removed for the duration, and SIGINT or SIGTERM terminates the process
+ * immediately.
  */
 export async function withDefaultSignals<T>(work: () => T | Promise<T>): Promise<T> {
-  // Handles signals that arrived before this call.
+  // Let the listeners handle any signals that arrived before this call.
   await setImmediate();
   const listeners = NAMES.flatMap((name) =>
     process.listeners(name).map((listener) => ({ name, listener })),

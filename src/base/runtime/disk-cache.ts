@@ -13,23 +13,31 @@ import { join } from 'node:path';
 import { Deserializer, Serializer } from 'node:v8';
 
 /**
- * A cache in a folder that several processes can use, also concurrently. If the folder is not writable, nothing is
- * stored. Damaged files count as missing. Neither method throws.
+ * A cache in a folder, which several processes can use concurrently. If the folder is not writable, nothing is stored.
+ * Corrupted files are treated as missing. Neither method throws.
  */
 export interface DiskCache {
   /** Returns the value of a key, or undefined if it is missing. */
   read(key: string): unknown;
-  /** @param value plain data and typed arrays, as for structuredClone */
+  /**
+   * Stores a value under a key.
+   *
+   * @param value plain data and typed arrays, as for structuredClone
+   */
   write(key: string, value: unknown): void;
 }
 
-/** File name ending of the values. Other files in the folder are ignored. */
+/** The file extension of cache entries. Other files in the folder are ignored. */
 const ENDING = '.kept';
 
-/** Length of the SHA-256 in front of each value. */
+/** The length of the SHA-256 checksum that precedes each value. */
 const HASH_BYTES = 32;
 
-/** @param most maximum total size of the files in bytes; the least recently used ones are removed */
+/**
+ * Creates a cache in `folder`.
+ *
+ * @param most the maximum total size of the files, in bytes. The least recently used files are evicted
+ */
 export function createDiskCache(folder: string, most: number): DiskCache {
   const fileOf = (key: string) => join(folder, sha256(Buffer.from(key)).toString('hex') + ENDING);
 
@@ -71,7 +79,8 @@ export function createDiskCache(folder: string, most: number): DiskCache {
 }
 
 /**
- * Serializes a value. After v8.serialize, the arrays would share one buffer, which cannot be transferred to a thread.
+ * Serializes a value and prepends its checksum. This avoids v8.serialize, because the deserialized typed arrays would
+ * then share one buffer, which cannot be transferred to a thread.
  */
 function pack(value: unknown): Buffer {
   const serializer = new Serializer();

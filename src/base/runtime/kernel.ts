@@ -1,38 +1,46 @@
-/** A WebAssembly module of kernel/ with its own memory. */
+/** An instance of a WebAssembly module from kernel/, with its own memory. */
 export interface Kernel<Functions> {
   readonly functions: Functions;
-  /** Sets exported variables. */
+  /** Sets exported globals. */
   set(variables: Readonly<Record<string, number>>): void;
   /**
-   * Divides the memory into areas of these sizes in bytes, and sets the variable of each area to its address; 0 if it is
-   * empty. The memory is not cleared. Returns null if it cannot grow enough.
+   * Divides the memory into named areas of the given sizes in bytes, and sets the global with each area's name to the
+   * area's address, or to 0 if the area is empty. The memory is not cleared. Returns null if the memory cannot grow
+   * enough.
    */
   divide<Area extends string>(
     sizes: Readonly<Record<Area, number>>,
   ): { readonly buffer: ArrayBuffer; readonly at: Readonly<Record<Area, number>> } | null;
-  /** Divides the memory among copies of these arrays, and returns the copies; null as for `divide`. In a new kernel, zeros follow each. */
+  /**
+   * Allocates an area for each array as `divide` does, copies the arrays into them, and returns the copies. Returns
+   * null if the memory cannot grow enough. Each copy is followed by padding, which is zero in a new kernel.
+   */
   place<Arrays extends Record<string, ArrayBufferView>>(arrays: Arrays): Arrays | null;
 }
 
 const PAGE = 2 ** 16;
-/** The maximum size of the memory in pages: the end of every area has a 32-bit address. */
+/** The maximum size of the memory in pages, chosen so that the end address of every area fits in 32 bits. */
 const MOST_PAGES = 2 ** 16 - 1;
-/** Areas begin at cache lines, so that no small record lies in two of them. */
+/** Areas are aligned to cache lines, so that a small record never straddles two lines. */
 const LINE = 64;
-/** The modules are compiled on the promise that no area begins below this address. */
+/** The modules are compiled on the assumption that no area begins below this address. */
 const UNUSED = 1024;
 
-/** A call of the import `constant`: its argument, which is an index and a tag, and the instruction. */
+/**
+ * Matches the bytecode of a call to the import `constant`: an `i32.const` that holds an index and a tag, followed by
+ * the `call` instruction.
+ */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: it matches the bytes of a module
 const CONSTANT = /\x41([\x80-\xff])\x80\xb4\xf7\x05\x10\0/g;
-/** Instances of the same module share its optimized code. The modules are kept by their source and their constants. */
+/** Compiled modules, cached by source and by constants. Instances of the same module share its optimized code. */
 const modules = new Map<string, Map<string, WebAssembly.Module>>();
 
 /**
- * Loads a module of src/base/gen/kernel.ts. Returns null if GOSSIP_KERNEL is `js`, or if the runtime cannot load it: it may lack
- * WebAssembly, SIMD or address space, or forbid compiling. Callers then compute the same in JavaScript.
+ * Loads a module from src/base/gen/kernel.ts. Returns null if GOSSIP_KERNEL is `js`, or if the runtime cannot load the
+ * module because it lacks WebAssembly, SIMD or address space, or forbids compilation. Callers then fall back to
+ * equivalent JavaScript.
  *
- * @param constants integers from 0 to 2^28 - 1. They replace the module's calls of `constant` before it is compiled.
+ * @param constants integers from 0 to 2^28 - 1, which replace the module's calls to `constant` before it is compiled
  */
 export function loadKernel<Functions>(
   base64: string,
@@ -50,7 +58,8 @@ export function loadKernel<Functions>(
 }
 
 function compile(base64: string, constants: readonly number[]): WebAssembly.Module {
-  // `i32.const` in five bytes and two `nop` are as long as the call, so all sizes in the module stay right.
+  // The replacement, an `i32.const` with a five-byte operand and two `nop`s, is exactly as long as the call, so all
+  // sizes encoded in the module remain valid.
   const text = atob(base64).replace(CONSTANT, (_, index: string) => {
     const number = constants[index.charCodeAt(0) - 0x80];
     const groups = [0, 7, 14, 21].map((shift) => ((number >> shift) & 0x7f) | 0x80);
@@ -112,7 +121,7 @@ function createKernel<Functions>(module: WebAssembly.Module): Kernel<Functions> 
   return { functions: exports as Functions, set, divide, place };
 }
 
-/** Writes the address of each node's entry in an area that begins at `first` and has `stride` bytes for each node. */
+/** Writes the address of each node's entry to `out`, for an area that begins at `first` and has `stride` bytes per node. */
 export function writeAddresses(
   nodes: Uint32Array,
   first: number,

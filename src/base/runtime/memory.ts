@@ -1,16 +1,19 @@
-/** How much memory there is, and how to get some back. Browsers run this file too. */
+/** Queries memory limits and triggers garbage collection. This file also runs in browsers. */
 
-/** The memory that a process may use, in bytes. */
+/** The memory limits of a process, in bytes. */
 export interface MemoryRoom {
-  /** That of the machine or the container. */
+  /** The total memory of the machine or container. */
   readonly memory: number;
-  /** The part that the JavaScript objects of one thread may take. */
+  /** The limit of one thread's JavaScript heap. */
   readonly heap: number;
   /** The part of the heap for long-lived objects. */
   readonly oldSpace: number;
 }
 
-/** Returns the memory limit of JavaScript objects, in bytes. Browsers do not tell theirs, which is mostly higher. */
+/**
+ * Returns the limit of the JavaScript heap, in bytes. Browsers do not report their limit, so 2 GiB is assumed; the real
+ * limit is usually higher.
+ */
 export function heapLimit(): number {
   const v8 = globalThis.process?.getBuiltinModule?.('node:v8');
   return v8?.getHeapStatistics().heap_size_limit ?? 2 ** 31;
@@ -20,23 +23,27 @@ export function heapLimit(): number {
 export const HEAP_VARIABLE = 'Deno' in globalThis ? 'DENO_V8_FLAGS' : 'NODE_OPTIONS';
 
 /**
- * Returns the limit of long-lived objects, in bytes; Infinity in browsers. V8 reports it only together with up to 192 MiB for
- * new objects, which is most of a small heap, so the flag that set it is read where possible.
+ * Returns the limit of V8's old space (long-lived objects) in bytes, or Infinity in browsers. V8 reports only the total
+ * heap limit. That includes up to 192 MiB for new objects, which is most of a small heap, so the --max-old-space-size
+ * flag is read where possible.
  */
 export function oldSpaceLimit(): number {
   const { process } = globalThis;
   if (process?.getBuiltinModule === undefined) return Infinity;
-  // Deno would ask for a permission to read the environment.
+  // Skip this on Deno, which would prompt for permission to read the environment.
   const flags =
     'Deno' in globalThis ? '' : [process.env.NODE_OPTIONS, ...process.execArgv].join(' ');
   const mebibytes = [...flags.matchAll(/--max[-_]old[-_]space[-_]size=(\d+)/g)].at(-1)?.[1];
   return Math.min(heapLimit(), Number(mebibytes) * 2 ** 20 || Infinity);
 }
 
-/** Assumed where the runtime does not tell: about what a browser allows a page. */
+/** The memory to assume if the runtime does not report it: roughly what a browser allows a page. */
 const UNKNOWN_MEMORY = 2 ** 32;
 
-/** Returns the room of this process. Deno asks for a permission, so call it only if much is needed. */
+/**
+ * Returns the memory limits of this process. On Deno this prompts for a permission, so call it only if a lot of memory
+ * is needed.
+ */
 export function memoryRoom(): MemoryRoom {
   const { process } = globalThis;
   let memory = UNKNOWN_MEMORY;
@@ -44,14 +51,17 @@ export function memoryRoom(): MemoryRoom {
     memory = process.getBuiltinModule('node:os').totalmem();
     memory = Math.min(memory, process.constrainedMemory() || Infinity);
   } catch {
-    // What is known so far stands.
+    // Keep the value determined so far.
   }
   return { memory, heap: heapLimit(), oldSpace: oldSpaceLimit() };
 }
 
 let collect: (() => void) | undefined;
 
-/** Frees what this thread no longer uses, where the runtime allows it. V8 alone does so only after much more is taken. */
+/**
+ * Forces a garbage collection in this thread, where the runtime allows it. On its own, V8 would collect only after much
+ * more memory has been allocated.
+ */
 export function collectGarbage(): void {
   const { process } = globalThis;
   if (process?.getBuiltinModule === undefined) return;
@@ -59,7 +69,7 @@ export function collectGarbage(): void {
     process.getBuiltinModule('node:v8').setFlagsFromString('--expose-gc');
     collect = process.getBuiltinModule('node:vm').runInNewContext('globalThis.gc') ?? (() => {});
   }
-  // Arrays are freed in the background, and a second collection waits for that.
+  // Collect twice: array buffers are freed in the background, and the second collection waits for that to finish.
   collect!();
   collect!();
 }

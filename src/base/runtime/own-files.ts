@@ -1,20 +1,20 @@
 import { extname } from 'node:path';
 
 /**
- * Returns the URL of one of the program's own files that is opened, not imported. Files have the same relative paths in
- * the bundle (`npm run build`) and in a checkout.
+ * Returns the URL of a file that ships with the program and is read rather than imported. Such files have the same
+ * relative paths in the bundle (`npm run build`) and in a checkout.
  *
- * @param path relative to the folder of the checkout
+ * @param path relative to the root of the checkout
  */
 export function ownFile(path: string): URL {
   return new URL(`../../../${path}`, import.meta.url);
 }
 
 /**
- * Returns the URL of one of the program's own modules, for example for a thread. Modules are TypeScript in a checkout
- * and JavaScript in the bundle.
+ * Returns the URL of one of the program's modules, for example to start a worker thread. Modules are TypeScript in a
+ * checkout and JavaScript in the bundle.
  *
- * @param path relative to the folder of the checkout, without the file name ending
+ * @param path relative to the root of the checkout, without the file extension
  */
 export function ownModule(path: string): URL {
   return ownFile(path + extname(import.meta.url));

@@ -1,23 +1,29 @@
-// Custom code, because p-retry cannot wait for a delay that a server requests, and drops a successful result after an
-// abort.
+// p-retry is not used here, because it cannot wait for a delay that a server requests, and it drops a successful result
+// after an abort.
 import { setTimeout as sleep } from 'node:timers/promises';
 
 /** Options for retries. */
 export interface RetryOptions {
-  /** Returns the delay that the other side requests, in milliseconds (0: none), or null if the error is permanent. */
+  /**
+   * Returns the retry delay that the server requested, in milliseconds (0 if it requested none), or null if the error
+   * is permanent.
+   */
   readonly delayOf: (error: unknown) => number | null;
-  /** Time limit for retries after the first error, in milliseconds. */
+  /** How long to keep retrying after the first error, in milliseconds. */
   readonly patience: number;
-  /** Pause after the first error, which doubles up to the longest pause; both in milliseconds. */
+  /** The backoff starts at `firstPause` and doubles after each error, up to `longestPause`. Both are in milliseconds. */
   readonly firstPause: number;
   readonly longestPause: number;
-  /** Is called with each error before a retry. */
+  /** Called with each error before a retry. */
   readonly onRetry: (error: unknown) => void;
-  /** Stops the wait; its reason is thrown. */
+  /** Aborts the wait between attempts. The signal's reason is thrown. */
   readonly signal?: AbortSignal;
 }
 
-/** Repeats a call until it succeeds. Throws a permanent error immediately, and the last error at the time limit. */
+/**
+ * Retries a call with exponential backoff until it succeeds. Rethrows a permanent error immediately, and rethrows the
+ * last error once the time limit is reached.
+ */
 export async function retry<T>(call: () => Promise<T>, options: RetryOptions): Promise<T> {
   const { delayOf, patience, firstPause, longestPause, onRetry, signal } = options;
   let end: number | null = null;
@@ -29,7 +35,7 @@ export async function retry<T>(call: () => Promise<T>, options: RetryOptions): P
       if (asked === null) throw error;
       signal?.throwIfAborted();
       end ??= performance.now() + patience;
-      // The random part prevents that many clients retry at the same moment.
+      // Add jitter, so that clients do not all retry at the same moment.
       const wait = Math.min(Math.max(asked, pause * (0.5 + Math.random() / 2)), longestPause);
       if (performance.now() + wait > end) throw error;
       onRetry(error);

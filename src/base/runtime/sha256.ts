@@ -1,16 +1,19 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 
-/** A SHA-256 that is computed piece by piece. */
+/** An incremental SHA-256 hasher. */
 export interface Sha256 {
-  /** Adds bytes, or a text as UTF-8. */
+  /** Adds bytes, or a string encoded as UTF-8. */
   update(data: Uint8Array | string): void;
-  /** Returns the 32 bytes; nothing can be added afterwards. */
+  /** Returns the 32-byte hash. `update` must not be called afterward. */
   digest(): Uint8Array;
 }
 
-/** Creates a SHA-256. Node and Deno compute it natively, in a third of the time that JavaScript takes. */
+/**
+ * Creates a SHA-256 hasher. Node and Deno use their native implementation, which takes a third of the time of the
+ * JavaScript one.
+ */
 export function createSha256(): Sha256 {
-  // No browser could resolve an import.
+  // Use getBuiltinModule, because browsers could not resolve an import of node:crypto.
   const crypto = globalThis.process?.getBuiltinModule?.('node:crypto');
   if (crypto === undefined) return createPortableSha256();
   const hash = crypto.createHash('sha256');
@@ -20,7 +23,7 @@ export function createSha256(): Sha256 {
   };
 }
 
-/** Creates a SHA-256 in JavaScript alone. */
+/** Creates a SHA-256 hasher that is implemented in pure JavaScript. */
 export function createPortableSha256(): Sha256 {
   const hash = sha256.create();
   const utf8 = new TextEncoder();

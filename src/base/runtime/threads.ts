@@ -10,10 +10,10 @@ const SHORT_OF: Readonly<Record<string, string>> = {
 };
 
 /**
- * Starts a worker thread of the program.
+ * Starts one of the program's modules in a worker thread.
  *
- * @param module path for ownModule
- * @param fail is called with the error of the thread, or when it exits; missing memory or threads are a GossipError
+ * @param module the module's path, as for `ownModule`
+ * @param fail called when the thread throws or exits. Running out of memory or threads is reported as a GossipError
  * @throws GossipError `failed` if the thread cannot be started
  */
 export function startThread(
@@ -38,13 +38,13 @@ function inWords(error: unknown): unknown {
   return short === undefined ? error : new GossipError('failed', short, { cause: error });
 }
 
-/** The reply of a thread. Errors are sent as text, because they lose their class between threads. */
+/** The reply of a thread. Errors are sent as strings, because they lose their class when they cross threads. */
 type Reply<Done> = { readonly done: Done } | { readonly refused: string };
 
 /**
- * Runs one task in a new thread of the program, and then terminates the thread.
+ * Runs one task in a new worker thread, and then terminates the thread.
  *
- * @param module path for ownModule; the module calls answerWork
+ * @param module the path of a module that calls `answerWork`, as for `ownModule`
  * @param signal terminates the thread early
  * @throws GossipError `input` from the task; `failed` if the thread cannot start or exits too early
  */
@@ -69,7 +69,7 @@ export async function workInThread<Done>(
   }
 }
 
-/** Runs the task in the thread, and sends its result or its `input` error. */
+/** The worker side of `workInThread`: runs the task, and posts its result or its `input` error. */
 export async function answerWork(work: () => Promise<unknown>): Promise<void> {
   const reply = await work().then(
     (done): Reply<unknown> => ({ done }),

@@ -1,7 +1,7 @@
 import louvain from 'graphology-communities-louvain/package.json' with { type: 'json' };
 import gossip from '../../../package.json' with { type: 'json' };
 
-/** Versions of the program and of the library for communities, as written in manifests. */
+/** The versions of the program and of the community detection library, as recorded in manifests. */
 export const VERSION = {
   gossip: gossip.version,
   louvain: louvain.version,

@@ -1,4 +1,4 @@
-/** Schemas for numbers with a unit. units.ts, which reads them, loads without zod. */
+/** Schemas for numbers with a unit. The parser is separate, in units.ts, so that it can be loaded without zod. */
 import { z } from 'zod';
 import { amountOf, amountText, type Dimension, unitsOf } from './units.ts';
 
@@ -12,7 +12,7 @@ interface AmountRange {
   readonly most: number;
 }
 
-/** Returns why a text is no amount in a range, with the fix; null if it is one. */
+/** Returns why a string is not a valid amount within a range, including how to fix it, or null if it is valid. */
 export function amountProblem(
   text: string,
   dimension: Dimension,
@@ -36,9 +36,10 @@ function boundText(bound: number, dimension: Dimension): string {
 }
 
 /**
- * Returns the schema of a text that has a unit. A number passes as far as `read`, which can then ask for the unit.
+ * Returns the schema of a string with a unit. A bare integer is also passed on to `read`, so that `read` can report the
+ * missing unit.
  *
- * @param read returns the one text of the value, or reports its problem
+ * @param read returns the canonical form of the value, or reports a problem through its callback
  */
 export function withUnit(read: (text: string, refuse: (problem: string) => never) => string) {
   return z.union([z.int(), z.string().max(1000)], NO_UNIT).transform((input, context) =>
@@ -49,7 +50,10 @@ export function withUnit(read: (text: string, refuse: (problem: string) => never
   );
 }
 
-/** Returns the schema of an amount. Its output is the `amountText`, or one of the `words` that may stand in its place. */
+/**
+ * Returns the schema of an amount. Its output is the canonical form from `amountText`, or one of the keywords in
+ * `words`, which are accepted in place of an amount.
+ */
 export function amountIn(dimension: Dimension, range: AmountRange, ...words: string[]) {
   return withUnit((text, refuse) => {
     if (words.includes(text)) return text;

@@ -1,23 +1,21 @@
 import { z } from 'zod';
 import { excerpt } from '../errors/index.ts';
 
-/*
- * Schemas for environment variables. The name of the variable is put in front of their messages.
- */
+/* Schemas for environment variables. Their error messages are written to follow the name of the variable. */
 
 /** Quotes and shortens untrusted text for a message. */
 export function shown(text: string): string {
   return JSON.stringify(excerpt(text));
 }
 
-/** Returns a schema for a required text. */
+/** Returns a schema for a required, non-empty string. `what` describes valid values in messages. */
 export function required(what: string) {
   return z
     .string(`is missing: it must be ${what}`)
     .min(1, { error: `is empty: it must be ${what}`, abort: true });
 }
 
-/** Returns a transform to an integer within bounds. */
+/** Returns a zod transform that parses an integer within bounds. */
 export function integerText(minimum: number, maximum: number) {
   return (text: string, context: z.RefinementCtx): number => {
     const value = Number(text);
@@ -26,7 +24,7 @@ export function integerText(minimum: number, maximum: number) {
   };
 }
 
-/** Parses names of nodes that are separated by commas. Each may occur once; blanks around names are ignored. */
+/** Parses a comma-separated list of node names. Duplicates are rejected, and whitespace around names is ignored. */
 export function nameList(text: string, context: z.RefinementCtx): string[] {
   const names = text.split(',').map((name) => name.trim());
   const wrong = names.find((name) => !isName(name));
@@ -43,13 +41,13 @@ export function nameList(text: string, context: z.RefinementCtx): string[] {
   return names;
 }
 
-/** Checks whether a text is a valid node name: a host name or address of at most 253 characters, without a colon. */
+/** Checks whether a string is a valid node name: a host name or address of at most 253 characters, without a colon. */
 export function isName(text: string): boolean {
   return /^[A-Za-z0-9]([A-Za-z0-9._-]{0,251}[A-Za-z0-9])?$/.test(text);
 }
 
 /**
- * Returns a schema for optional numbers that are separated by commas. An empty text is undefined.
+ * Returns a schema for an optional comma-separated list of numbers. An empty string is parsed as undefined.
  *
  * @param what describes valid numbers in messages
  * @param fits checks whether a number is valid
@@ -76,7 +74,7 @@ function numberOfText(text: string): number {
   return /^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i.test(text.trim()) ? Number(text) : Number.NaN;
 }
 
-/** Adds an issue with the invalid text and a description of valid texts. */
+/** Adds a zod issue that quotes the invalid input and describes the valid values (`what`). */
 export function refuse(context: z.RefinementCtx, text: string, what: string): never {
   context.addIssue(
     text === '' ? `is empty: it must be ${what}` : `is ${shown(text)}: it must be ${what}`,

@@ -1,20 +1,23 @@
 import { z } from 'zod';
 
-/** A rule that JSON Schema cannot express, for this program and for API servers. */
+/**
+ * A validation rule that JSON Schema cannot express. It is defined both for this program and for Kubernetes API
+ * servers.
+ */
 export interface Rule<T> {
-  /** The problem. The name of the field is put in front of it. */
+  /** The error message. The name of the field is prepended to it. */
   readonly message: string;
   holds(value: T): boolean;
   /**
-   * The rule in the Common Expression Language of Kubernetes; null if CEL cannot read the field, because it has any
-   * type.
+   * The rule in Kubernetes' Common Expression Language (CEL), or null if CEL cannot access the field because it has no
+   * fixed type.
    */
   readonly cel: string | null;
   /** Path of the invalid field relative to the schema, such as a.b. */
   readonly field?: string;
 }
 
-/** The JSON Schema key with the rules for API servers. */
+/** The JSON Schema key that holds the CEL rules for API servers. */
 export const VALIDATIONS = 'x-kubernetes-validations';
 
 /** Returns a schema for a map with at most `most` entries, and keys with at most `longestKey` characters. */
@@ -33,8 +36,8 @@ export function mapOf<V extends z.ZodType>(longestKey: number, value: V, most: n
 }
 
 /**
- * Returns a schema for a list that stops at the first invalid item. An untrusted list may have millions of them, and
- * zod would create a message for each.
+ * Returns a schema for a list whose validation stops at the first invalid item. An untrusted list may have millions of
+ * invalid items, and zod would create a message for each.
  */
 export function listOf<T extends z.ZodType>(item: T) {
   return z.array(z.unknown()).transform((items, context): z.output<T>[] => {
@@ -53,8 +56,8 @@ export function listOf<T extends z.ZodType>(item: T) {
 }
 
 /**
- * Returns a schema for a list that also takes one value as a list of one. Its JSON Schema stays that of the list, since
- * an API server cannot check the items of a field that has several types.
+ * Returns a list schema that also accepts a single value, as a list of one. The generated JSON Schema still describes
+ * only the list, because an API server cannot validate the items of a field that has several types.
  */
 export function orOne<List extends z.ZodArray>(list: List) {
   const asList = (value: unknown) =>
@@ -89,5 +92,8 @@ export function byName<T>(record: Readonly<Record<string, T>>): Record<string, T
   return Object.fromEntries(Object.entries(record).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-/** Options for a schema that checks only a few values: compiling it would take longer than all checks. */
+/**
+ * Parse options for a schema that validates only a few values, where compiling it would take longer than the validation
+ * itself.
+ */
 export const UNCOMPILED = { jitless: true } as const;

@@ -1,6 +1,9 @@
-/** Durations, sizes and rates, as people write them: 50ms, 128KiB, 20Mbit. */
+/** Parses and formats human-readable durations, sizes and rates, such as 50ms, 128KiB and 20Mbit. */
 
-/** Factors by unit, ascending within each system. The base units are microseconds, bytes, and bits per second. */
+/**
+ * The multiplier of each unit, in ascending order (decimal units before binary ones). The base units are microseconds,
+ * bytes, and bits per second.
+ */
 const UNITS = {
   duration: { us: 1, ms: 1e3, s: 1e6, min: 6e7, h: 3.6e9 },
   size: { B: 1, kB: 1e3, MB: 1e6, GB: 1e9, KiB: 2 ** 10, MiB: 2 ** 20, GiB: 2 ** 30 },
@@ -10,13 +13,16 @@ const UNITS = {
 /** What a number with a unit measures. */
 export type Dimension = keyof typeof UNITS;
 
-/** Other common spellings. Those that could mean bits or bytes, such as Mb, are missing on purpose. */
+/** Alternative spellings of units. Spellings that could mean bits or bytes, such as Mb, are deliberately not accepted. */
 const SPELLINGS: ReadonlyMap<string, string> = new Map([
   ...Object.entries({ µs: 'us', μs: 'us', m: 'min', KB: 'kB', Kbit: 'kbit' }),
   ...Object.entries({ bps: 'bit', kbps: 'kbit', Kbps: 'kbit', Mbps: 'Mbit', Gbps: 'Gbit' }),
 ]);
 
-/** The factors of all units that are read. Go's `ns` and Shadow's binary rates are never written. */
+/**
+ * The multipliers of all units that are accepted as input. Go's `ns` and Shadow's binary rates are accepted but never
+ * written.
+ */
 const READABLE: Readonly<Record<Dimension, Readonly<Record<string, number>>>> = {
   duration: { ...UNITS.duration, ns: 1e-3 },
   size: UNITS.size,
@@ -29,9 +35,11 @@ export function unitsOf(dimension: Dimension): string[] {
 }
 
 /**
- * Parses a number with a unit. Only 0 needs none. A duration may have several in descending order, as Go writes them: 1m30s.
+ * Parses a number with a unit. The unit may be omitted only for 0. A duration may combine several units in descending
+ * order, as in Go: 1m30s.
  *
- * @returns whole microseconds, bytes or bits per second; null if the text is no such amount, or rounds to 0
+ * @returns an integer number of microseconds, bytes or bits per second; null if the string is invalid, or if a nonzero
+ * amount rounds to 0
  */
 export function amountOf(text: string, dimension: Dimension): number | null {
   const factors = READABLE[dimension];
@@ -50,17 +58,20 @@ export function amountOf(text: string, dimension: Dimension): number | null {
   return Number.isSafeInteger(amount) && (amount > 0 || sum === 0) ? amount : null;
 }
 
-/** Returns the microseconds of a duration that is known to be valid, such as one of a parsed spec. */
+/** Converts a duration that is known to be valid, such as one from a validated spec, to microseconds. */
 export function microseconds(duration: number | string): number {
   return amountOf(String(duration), 'duration')!;
 }
 
-/** Returns the text of a time in microseconds, which is rounded to whole ones. */
+/** Formats a time in microseconds as a duration, rounded to whole microseconds. */
 export function durationText(time: number): string {
   return amountText(Math.round(time), 'duration');
 }
 
-/** Returns the one text of an amount of `amountOf`. Equal amounts have equal texts, which are part of ids. */
+/**
+ * Formats an amount from `amountOf` in its canonical form. Equal amounts must produce equal strings, because these
+ * strings are part of ids.
+ */
 export function amountText(amount: number, dimension: Dimension): string {
   if (dimension === 'duration') {
     return amount >= 1e6 && amount % 1e3 === 0 ? `${amount / 1e6}s` : `${amount / 1e3}ms`;

@@ -1,4 +1,4 @@
-/** Exact intervals from the binomial distribution: of a share, and of a quantile. */
+/** Exact confidence intervals for proportions and quantiles, based on the binomial distribution. */
 import { incompleteBeta } from './student.ts';
 import type { Interval } from './summary.ts';
 
@@ -10,8 +10,8 @@ export function binomialTail(hits: number, trials: number, probability: number):
 }
 
 /**
- * Computes the exact confidence interval of a share (C. J. Clopper and E. S. Pearson, Biometrika 26, 1934). Each end is
- * wrong with a probability of at most (1 - level) / 2.
+ * Computes the exact confidence interval of a proportion (C. J. Clopper and E. S. Pearson, Biometrika 26, 1934). Each
+ * bound is wrong with a probability of at most (1 - level) / 2.
  */
 export function shareInterval(hits: number, trials: number, level = 0.95): Interval {
   const lowest = (count: number) => {
@@ -27,10 +27,11 @@ export function shareInterval(hits: number, trials: number, level = 0.95): Inter
 }
 
 /**
- * Computes the confidence interval of a quantile from order statistics, which holds for any distribution (W. J. Conover,
- * Practical Nonparametric Statistics, 3rd edition, 3.2). An end is infinite if there are too few values for it.
+ * Computes the confidence interval of a quantile from order statistics, which is valid for any distribution (W. J.
+ * Conover, Practical Nonparametric Statistics, 3rd edition, 3.2). A bound is infinite if there are too few values to
+ * determine it.
  *
- * @param probability of the quantile, above 0 and below 1
+ * @param probability the probability of the quantile, strictly between 0 and 1
  */
 export function quantileInterval(
   values: ArrayLike<number>,
@@ -39,7 +40,10 @@ export function quantileInterval(
 ): Interval {
   const sorted = Float64Array.from(values).sort();
   const { length } = sorted;
-  /** Counts the smallest values that all lie below the quantile, except with a probability of (1 - level) / 2. */
+  /**
+   * Returns the largest k such that the k smallest values all lie below the `share` quantile with a probability of at
+   * least (1 + level) / 2.
+   */
   const surelyBelow = (share: number) => {
     let [low, high] = [0, length];
     while (low < high) {

@@ -1,6 +1,7 @@
 /**
- * A histogram of positive numbers. Bucket i counts those up to 2^(i/8) that are in no lower bucket. The last bucket
- * also counts all larger numbers. So quantiles are at most 9 % too large.
+ * A histogram of positive numbers with logarithmic buckets. Bucket i counts the values above the previous bucket's
+ * limit and up to 2^(i/8), so quantiles are overestimated by at most 9 %. The last bucket also counts all larger
+ * values.
  */
 export type Histogram = Uint32Array;
 
@@ -13,7 +14,7 @@ export function createHistogram(): Histogram {
   return new Uint32Array(BUCKETS);
 }
 
-/** Counts a number. Numbers below 1 count as 1. */
+/** Records a value. Values below 1 are recorded as 1. */
 export function countIn(histogram: Histogram, value: number): void {
   const bucket = value <= 1 ? 0 : Math.ceil(Math.log2(value) * PER_DOUBLING);
   histogram[Math.min(bucket, BUCKETS - 1)]++;
@@ -25,7 +26,7 @@ export function addTo(histogram: Histogram, other: ArrayLike<number>): void {
   for (let bucket = 0; bucket < length; bucket++) histogram[bucket] += other[bucket];
 }
 
-/** Returns an upper bound of the quantile for this share (0..1); null if the histogram is empty. */
+/** Returns an upper bound of the `share` quantile (0 to 1), or null if the histogram is empty. */
 export function quantileOf(histogram: Histogram, share: number): number | null {
   const total = histogram.reduce((sum, count) => sum + count, 0);
   if (total === 0) return null;

@@ -1,22 +1,23 @@
-/** The confidence interval of a rate of events that may be few, and may come in clusters. */
+/** Computes the confidence interval of an event rate, where events may be rare and may occur in clusters. */
 import { normalQuantile } from './normal.ts';
 import { logGamma, studentQuantile } from './student.ts';
 import type { Interval } from './summary.ts';
 
-/** What one run saw. */
+/** The events observed in one run. */
 interface EventCount {
   readonly events: number;
-  /** For how long it looked, such as node-hours. */
+  /** The amount of observation, for example in node-hours. */
   readonly exposure: number;
 }
 
 /**
- * Computes all events / all exposure of independent runs, with its confidence interval. This is the exact Poisson
- * interval (F. Garwood, Biometrika 28, 1936) of an effective number of events, as E. L. Korn and B. I. Graubard (Survey
- * Methodology 24, 1998) have it for shares. Without events, the interval reaches from 0 to -ln((1 - level) / 2) / exposure.
- * Without exposure, the rate is 0 and has no upper end.
+ * Computes the pooled rate of independent runs (total events / total exposure), with its confidence interval. This is
+ * the exact Poisson interval (F. Garwood, Biometrika 28, 1936) applied to an effective number of events, as E. L. Korn
+ * and B. I. Graubard (Survey Methodology 24, 1998) do for proportions. If there are no events, the interval is 0 to
+ * -ln((1 - level) / 2) / exposure. If there is no exposure, the rate is 0 and the upper bound is infinite.
  *
- * @param level each end is a one-sided bound at (1 + level) / 2, so a bound that may be wrong in 5 % takes 0.9
+ * @param level the two-sided confidence level. Each end is a one-sided bound at (1 + level) / 2, so pass 0.9 for a
+ * one-sided 95 % bound
  */
 export function rateInterval(
   runs: readonly EventCount[],
@@ -35,9 +36,14 @@ export function rateInterval(
 }
 
 /**
- * Estimates how many events count as one: how many times more the runs vary than Poisson counts would. Few runs tell this
- * poorly, so it is enlarged by (t / z)²; or its excess over 1 is, with only the runs that have events as degrees of freedom,
- * if that gives more. At most, and in a single run, all events are one.
+ * Estimates the cluster size: how many observed events count as one independent event. The basic estimate is the
+ * dispersion, the variance between runs divided by the variance of Poisson counts. It is imprecise with few runs, so
+ * the larger of two conservative corrections is used:
+ * - the dispersion times (t / z)², where t and z are the Student and normal quantiles;
+ * - 1 plus the dispersion's excess over 1 times (t / z)², where only the runs with events count as degrees of freedom.
+ *
+ * The result is capped at the number of events, which treats all events as one cluster. A single run always gets that
+ * value.
  */
 function clusterSize(
   runs: readonly EventCount[],

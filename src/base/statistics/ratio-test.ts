@@ -4,7 +4,10 @@ import { type Interval, mean } from './summary.ts';
 
 /** With more degrees of freedom, Student's distribution equals the normal distribution to all relevant digits. */
 const MOST_FREEDOM = 1e5;
-/** A variance below this share of its terms is a rounding error of 0. */
+/**
+ * A variance that is smaller than this share of the terms it is computed from is treated as 0, since it is only
+ * rounding error.
+ */
 const ROUNDING = 1e-13;
 
 /** Two means of positive values with their variances. */
@@ -19,7 +22,8 @@ export interface TwoMeans {
 }
 
 /**
- * Computes the means of paired values: numerators[i] belongs to denominators[i]. Both arrays must have the same length.
+ * Computes the means of paired values, where `numerators[i]` is paired with `denominators[i]`. Both arrays must have
+ * the same length.
  */
 export function pairedMeans(
   numerators: ArrayLike<number>,
@@ -46,9 +50,9 @@ export function separateMeans(
 }
 
 /**
- * Computes the p-value of these means if `ratio` were the true ratio. This is Student's t test of numerator - ratio *
- * denominator, over pairs or with Welch's degrees of freedom. At a ratio of 1, it equals the paired t test or Welch's
- * test. Returns null if the values have no spread.
+ * Computes the p-value for the hypothesis that `ratio` is the true ratio of the means. This is Student's t test of
+ * numerator - ratio * denominator, either paired or with Welch's degrees of freedom. At a ratio of 1, it equals the
+ * paired t test or Welch's test. Returns null if the variance is 0.
  */
 export function ratioProbability(means: TwoMeans, ratio = 1): number | null {
   const [above, below, both] = means.variances;
@@ -64,10 +68,10 @@ export function ratioProbability(means: TwoMeans, ratio = 1): number | null {
 }
 
 /**
- * Computes the confidence interval of the ratio: all ratios that this test does not reject at a level (0.05 gives a 95
- * % interval). So the interval and the p-value always agree. For pairs it is Fieller's interval (E. C. Fieller, Some
- * problems in interval estimation, Journal of the Royal Statistical Society B 16, 1954). Returns null if the interval
- * is unbounded, because a mean is not significantly different from 0.
+ * Computes the confidence interval of the ratio: all ratios that `ratioProbability` does not reject at the significance
+ * level `level` (0.05 gives a 95 % interval). The interval and the p-value therefore always agree. For pairs, this is
+ * Fieller's interval (E. C. Fieller, Some problems in interval estimation, Journal of the Royal Statistical Society B
+ * 16, 1954). Returns null if the interval is unbounded, because a mean is not significantly different from 0.
  */
 export function ratioInterval(means: TwoMeans, level: number): Interval | null {
   const ratio = means.numerator / means.denominator;
@@ -81,10 +85,10 @@ export function ratioInterval(means: TwoMeans, level: number): Interval | null {
   };
 }
 
-/** Finds the border of the interval by bisection. */
+/** Finds one bound of the interval by bisection. */
 function borderOf(isOutside: (ratio: number) => boolean, outside: number, inside: number): number {
   while (Math.abs(outside - inside) > 1e-12 * inside) {
-    // Uses the geometric mean at first, because the initial bounds are far away.
+    // Bisect at the geometric mean while the bounds are far apart, as they are initially.
     const middle =
       outside > 4 * inside || inside > 4 * outside
         ? Math.sqrt(outside * inside)
@@ -118,12 +122,12 @@ function covarianceOfMeans(one: ArrayLike<number>, other: ArrayLike<number>): nu
 const LEAST_VARIANCE = 1e-12;
 
 /**
- * Computes the p-value of these ratios if all groups (such as graphs) had the same ratio. The standard errors of their
- * logarithms come from the delta method. They are compared by Welch's analysis of variance (B. L. Welch, On the
- * comparison of several mean values, Biometrika 38, 1951). It corresponds to Cochran's Q, but is made for variances
- * estimated from few values, where Q finds differences that do not exist. With 5 pairs in each of 20 groups, Welch's
- * test also finds too many: 20 % at a level of 10 %. Returns null if there are fewer than two groups, or if a ratio is
- * 0 or not finite.
+ * Computes the p-value for the hypothesis that all groups (such as graphs) have the same ratio. The standard errors of
+ * the log ratios come from the delta method, and the log ratios are compared by Welch's analysis of variance (B. L.
+ * Welch, On the comparison of several mean values, Biometrika 38, 1951). That test is analogous to Cochran's Q, but is
+ * designed for variances estimated from few values, where Q gives too many false positives. Even Welch's test gives too
+ * many with 5 pairs in each of 20 groups: 20 % at a level of 10 %. Returns null if there are fewer than two groups, or
+ * if a ratio is 0 or not finite.
  */
 export function sameRatioProbability(groups: readonly TwoMeans[]): number | null {
   const logs = groups.map(({ numerator, denominator }) => Math.log(numerator / denominator));
@@ -143,7 +147,7 @@ function varianceOfLog({ numerator, denominator, variances }: TwoMeans): number 
 }
 
 /**
- * Computes the p-value of these means if the true means were equal.
+ * Computes the p-value of Welch's analysis of variance, for the hypothesis that the true means are equal.
  *
  * @param variances the variances of the means
  */
@@ -172,14 +176,15 @@ function welch(
 const MOST = 1e7;
 
 /**
- * Estimates how many runs each of two samples needs to detect a difference of their means in nine of ten studies. This
- * is the least n with n >= ((t(1 - level/2) + t(power)) * spread / difference)^2, where t has the degrees of freedom of
- * n runs. A few runs often underestimate the spread, so its upper 80 % limit is used (M. Kieser and G. Wassmer, On the
- * use of the upper confidence limit for the variance from a pilot sample for sample size determination, Biometrical
- * Journal 38, 1996). Returns null if there is no spread, or if more than ten million runs would be needed.
+ * Estimates how many runs each of two samples needs to detect a difference between their means with the given power (90
+ * % by default). This is the smallest n with n >= ((t(1 - level/2) + t(power)) * sd / difference)^2, where t has the
+ * degrees of freedom of n runs. A small sample often underestimates the standard deviation sd, so its upper 80 %
+ * confidence limit is used (M. Kieser and G. Wassmer, On the use of the upper confidence limit for the variance from a
+ * pilot sample for sample size determination, Biometrical Journal 38, 1996). Returns null if the variance is 0, or if
+ * more than ten million runs would be needed.
  *
  * @param difference the difference as a share of the denominator's mean: 0.05 is 5 %
- * @param level the level of the two-sided test, as in ratioInterval
+ * @param level the significance level of the two-sided test, as in `ratioInterval`
  */
 export function runsNeeded(
   { denominator, variances, freedoms, isPaired }: TwoMeans,
@@ -194,7 +199,7 @@ export function runsNeeded(
   const effect = perRun / least / (difference * denominator) ** 2;
   if (!(effect > 1e-12)) return null;
   let runs = 2;
-  // The right side decreases as n grows, so the loop stops at the least n.
+  // The right side of the inequality decreases as n grows, so the loop stops at the smallest n.
   for (let tries = 0; tries < 100; tries++) {
     const freedom = isPaired ? runs - 1 : 2 * (runs - 1);
     const t = studentQuantile(1 - level / 2, freedom) + studentQuantile(power, freedom);
@@ -208,7 +213,7 @@ export function runsNeeded(
 
 /** Returns the 20 % quantile of a sample variance with these degrees of freedom, as a share of the true variance. */
 function leastShare(freedom: number): number {
-  // The quantile is approximated by Wilson and Hilferty (1931).
+  // The Wilson-Hilferty approximation (1931) of the chi-squared quantile.
   const part = 2 / (9 * freedom);
   return (1 - part + normalQuantile(0.2) * Math.sqrt(part)) ** 3;
 }

@@ -3,7 +3,10 @@ import { normalQuantile } from './normal.ts';
 
 /** Student's t distribution. Its tail is the regularized incomplete beta function; quantiles are found by bisection. */
 
-/** Above this, the expansion in 1/degreesOfFreedom is exact to the last digits, and faster. */
+/**
+ * Above this many degrees of freedom, the expansion in 1/degreesOfFreedom is accurate to the last digits, and faster
+ * than bisection.
+ */
 const NEARLY_NORMAL = 1e5;
 
 /**
@@ -37,10 +40,9 @@ export function studentQuantile(probability: number, degreesOfFreedom: number): 
 }
 
 /**
- * Returns the probability that Student's distribution is below t, with a relative error of 1e-8, even for small
- * probabilities.
+ * Returns P(T < t) for Student's t distribution, with a relative error of 1e-8, even for small probabilities.
  *
- * @throws GossipError `input` if the degrees of freedom are not above 0 and at most 1e5, or t is not a number
+ * @throws GossipError `input` if the degrees of freedom are outside (0, 1e5], or if t is NaN
  */
 export function studentProbability(t: number, degreesOfFreedom: number): number {
   if (!(degreesOfFreedom > 0 && degreesOfFreedom <= NEARLY_NORMAL)) {

@@ -50,8 +50,8 @@ export function median(values: ArrayLike<number>): number {
 }
 
 /**
- * Computes the mean with its confidence interval by Student's t distribution. Returns null if there are fewer than
- * FEWEST_FOR_INTERVAL values, or if one is not finite, because a run that did not converge cannot be part of a mean.
+ * Computes the mean with its confidence interval from Student's t distribution. Returns null if there are fewer than
+ * `FEWEST_FOR_INTERVAL` values, or if any value is not finite: a run that did not converge cannot be part of a mean.
  *
  * @param level 0.95 gives a 95 % interval
  */
@@ -67,8 +67,9 @@ export function meanInterval(
 }
 
 /**
- * Computes the 95 % confidence interval of mean(one) - mean(other) for independent samples (Welch). Returns null if one
- * has fewer than `fewest` values, which must be 2 or more, or if neither varies beyond errors of rounding.
+ * Computes Welch's 95 % confidence interval of the difference between the means of two independent samples, `one` minus
+ * `other`. Returns null if either sample has fewer than `fewest` values (which must be at least 2), or if neither
+ * sample varies by more than rounding error.
  */
 export function differenceInterval(
   one: ArrayLike<number>,
@@ -85,8 +86,8 @@ export function differenceInterval(
 }
 
 /**
- * Computes the p-value of this mean if the true mean were 0 (Student's t test). It is below 1 - level exactly if
- * meanInterval with that level does not contain 0. Returns null if there is no such interval, or no spread.
+ * Computes the p-value for the hypothesis that the true mean is 0 (Student's t test). It is below 1 - level if and only
+ * if `meanInterval` at that level excludes 0. Returns null if `meanInterval` would, or if the variance is 0.
  */
 export function meanProbability(values: ArrayLike<number>): number | null {
   const deviation = standardDeviation(values);

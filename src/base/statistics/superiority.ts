@@ -1,7 +1,8 @@
 /**
- * Estimates the probability that a value of one sample is below a value of the other; ties count half (A. Vargha and H.
- * D. Delaney, A critique and improvement of the CL common language effect size statistics, Journal of Educational and
- * Behavioral Statistics 25, 2000). It equals U / (n m) of the Mann-Whitney test. Infinity is a valid value.
+ * Estimates the probability that a value from `below` is less than a value from `above`, counting ties as half (A.
+ * Vargha and H. D. Delaney, A critique and improvement of the CL common language effect size statistics, Journal of
+ * Educational and Behavioral Statistics 25, 2000). It equals U / (n m) of the Mann-Whitney test. Infinity is a valid
+ * value.
  */
 export function superiority(below: ArrayLike<number>, above: ArrayLike<number>): number {
   const others = Float64Array.from(above).sort();

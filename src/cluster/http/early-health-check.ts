@@ -3,15 +3,16 @@ import type { AdmittedHandler } from './gate/gate.ts';
 import type { HttpRequest } from './handler.ts';
 import { healthPage } from './pages.ts';
 
-/** The request of grpc.health.v1.Health/Check for the whole process: an empty message with gRPC's prefix of five bytes. */
+/** The grpc.health.v1.Health/Check request for the whole process, in hex: an empty message with gRPC's five-byte prefix. */
 const EMPTY = '0000000000';
-/** A HealthCheckResponse with this status, in a gRPC frame. */
+/** The HealthCheckResponse for each status, encoded as a gRPC frame. */
 const SERVING = Buffer.from('00000000020801', 'hex');
 const NOT_SERVING = Buffer.from('00000000020802', 'hex');
 
 /**
- * Answers health checks (gRPC and /healthz) itself, and loads the handler for all other requests when the first one arrives.
- * This speeds up the start of hundreds of hosts, because the first request to each is a health check of the kubelet.
+ * Returns a handler that answers health checks (gRPC and /healthz) directly, and loads the real handler only when some
+ * other request arrives. This speeds up starting hundreds of hosts, because the first request to each host is the
+ * kubelet's health check.
  */
 export function firstHealth(
   load: () => Promise<AdmittedHandler>,
@@ -31,7 +32,7 @@ export function firstHealth(
   };
 }
 
-/** Whether this is a request for /healthz from a program. Requests from web pages need further checks. */
+/** Returns whether this is a /healthz request from a non-browser client. Requests from web pages need further checks. */
 function isProbe({ method, url, headers }: HttpRequest): boolean {
   return method === 'GET' && url === '/healthz' && headers.origin === undefined;
 }

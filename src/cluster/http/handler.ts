@@ -5,14 +5,17 @@ import { type Page, textPage } from './pages.ts';
 /** Answers an HTTP/1.1 or HTTP/2 request. */
 export type HttpHandler = ReturnType<typeof connectNodeAdapter>;
 
-/** A request whose message has not been read. */
+/** An HTTP request whose body has not been read. */
 export type HttpRequest = Parameters<HttpHandler>[0];
 
-/** Maximum number of different failures that are logged, because callers could cause any number of them. */
+/** The maximum number of distinct errors to log, because callers could otherwise cause an unlimited number of them. */
 const MOST_KINDS = 100;
 const logged = new Set<string>();
 
-/** Returns the response to a failed request, and logs the error. Each kind is logged once, because scrapes repeat often. */
+/**
+ * Logs an error and returns the 500 response for the failed request. Each distinct error is logged only once, because
+ * metrics scrapes repeat often.
+ */
 export function failure(url: string | undefined, error: unknown): Page {
   const kind = String(error);
   if (!logged.has(kind) && logged.size < MOST_KINDS) {
@@ -23,9 +26,7 @@ export function failure(url: string | undefined, error: unknown): Page {
   return textPage('the request failed; see the log of this process\n', 500);
 }
 
-/**
- * Returns a handler that never throws. An error of a server's handler would otherwise end the process.
- */
+/** Wraps a handler so that it never throws. An uncaught error in a server's handler would otherwise crash the process. */
 export function catchingErrors(
   handler: (...call: Parameters<HttpHandler>) => unknown,
 ): HttpHandler {

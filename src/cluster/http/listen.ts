@@ -4,17 +4,17 @@ import { inputError } from '../../base/errors/index.ts';
 
 /** The address and port to listen on. */
 export interface Listening {
-  /** An address or a name; by default all addresses of this machine. */
+  /** An address or a host name. Defaults to all addresses of this machine. */
   readonly host?: string;
   /** 0 selects a free port. */
   readonly port: number;
 }
 
 /**
- * Starts to listen, and returns the port.
+ * Starts listening, and returns the port.
  *
  * @param setting the flag or variable that sets the port, for messages
- * @throws GossipError `input` if the address is not one of this machine, is in use, or needs a privilege
+ * @throws GossipError `input` if the address does not belong to this machine, is in use, or requires a privilege
  */
 export function listenOn(
   server: Server,
@@ -48,7 +48,7 @@ function listenProblem(
     case 'EPERM':
       return `cannot listen on ${where}: ports below 1024 need a privilege (root, or CAP_NET_BIND_SERVICE); get it, or choose a port from 1024 on (${setting})`;
     case 'EADDRNOTAVAIL':
-    case 'EINVAL': // Deno's
+    case 'EINVAL': // Deno's code for the same error
       return `cannot listen on ${where}: this machine does not have the address; choose one that it has (--host)`;
     default:
       return `cannot listen on ${where}: ${error.message}`;
@@ -56,9 +56,9 @@ function listenProblem(
 }
 
 /**
- * Returns the IPv4 address of a name.
+ * Resolves a host name to an IPv4 address.
  *
- * @param what the flag or variable with the name, for messages
+ * @param what the flag or variable that the name came from, for messages
  * @throws GossipError `input` if the name does not resolve
  */
 export async function resolveHost(host: string, what: string): Promise<string> {

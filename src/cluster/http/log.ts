@@ -1,18 +1,18 @@
-// Our own logger, because pino makes the start of a host 10 % slower.
+// A minimal logger. pino is not used because it slows the startup of a host by 10 %.
 /** Logs a message with machine-readable fields. */
 export type Log = (message: string, fields?: Readonly<Record<string, unknown>>) => void;
 
 /** Logs JSON lines to standard error. */
 export const jsonLog: Log = (message, fields) => console.error(jsonLine(message, fields));
 
-/** Formats a line of such a log, without the line end. */
+/** Formats a log entry as one line of JSON, without the trailing newline. */
 function jsonLine(...[message, fields = {}]: Parameters<Log>): string {
   return JSON.stringify({ time: new Date().toISOString(), message, ...fields });
 }
 
 /**
- * Returns a log that writes at most one line per second, for events that callers can cause at will. The next line has the
- * number of omitted ones.
+ * Returns a log that writes at most one line per second, for events that callers can trigger at will. The next line
+ * that is written reports the number of dropped lines in the field `omitted`.
  */
 export function atMostOneASecond(log: Log): Log {
   let last = Number.NEGATIVE_INFINITY;
@@ -29,13 +29,13 @@ export function atMostOneASecond(log: Log): Log {
   };
 }
 
-/** A log on standard error whose last lines can be read again. */
+/** A log that writes to standard error and keeps its most recent lines in memory. */
 export interface LogTail {
   readonly log: Log;
   text(): string;
 }
 
-/** Creates a log of JSON lines that keeps the last lines, up to a number of bytes in UTF-8. */
+/** Creates a log of JSON lines that keeps its most recent lines, up to `mostBytes` bytes of UTF-8. */
 export function createLogTail(mostBytes: number): LogTail {
   const lines: Buffer[] = [];
   let bytes = 0;

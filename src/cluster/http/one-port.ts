@@ -10,35 +10,40 @@ import { silentConnections } from './silent-connections.ts';
 /** A server for HTTP/1.1 and HTTP/2 on one port. */
 export interface OnePort {
   readonly port: number;
-  /** Waits for current requests, for at most `deadline` milliseconds, and closes all connections. */
+  /** Waits up to `deadline` milliseconds for the requests in progress, and then closes all connections. */
   close(deadline: number): Promise<void>;
 }
 
-/** How long a new connection may be silent, in milliseconds. */
+/** How long a new connection may stay open without sending anything, in milliseconds. */
 const SILENCE = 10_000;
 /**
- * Pause between the last response and the end of a session, in milliseconds. Without it, Deno clients can lose the response.
+ * The pause between the last response and closing an HTTP/2 session, in milliseconds. Without it, Deno clients can lose
+ * the response.
  */
 const GOODBYE = 100;
-/** Idle time after which TCP checks whether the other end still exists, in milliseconds. */
+/** The idle time after which TCP sends keepalive probes, in milliseconds. */
 const KEEP_ALIVE = 60_000;
-/** The protocols that are offered over TLS, best first. */
+/** The ALPN protocols offered over TLS, in order of preference. */
 const SPOKEN = ['h2', 'http/1.1'];
 /**
- * Maximum number of simultaneous calls per connection. More could arrive in one piece, and would block other connections.
+ * The maximum number of concurrent calls per connection. With a higher limit, a burst of calls in a single read would
+ * block other connections.
  */
 const MOST_STREAMS = 32;
-/** Maximum number of calls that a connection may cancel at once, and then per second. Above this, it is closed. */
+/**
+ * The rate limit for canceled calls (stream resets) per connection: a burst size and a rate per second. A connection
+ * that exceeds it is closed.
+ */
 const RESETS = { streamResetBurst: 256, streamResetRate: 128 };
 
 /**
- * Serves HTTP/1.1 and HTTP/2 on one port, on Node and on Deno. An HTTP/1.1 server listens, and checks the first bytes of
- * each connection. If they are "PRI", it passes the connection to an HTTP/2 server.
+ * Serves HTTP/1.1 and HTTP/2 on one port, on Node and on Deno. An HTTP/1.1 server listens, and checks the first bytes
+ * of each connection. If they are "PRI" (the HTTP/2 preface), it passes the connection to an HTTP/2 server.
  *
- * @param load loads the handler when the first connection sends something, so that an unused port costs little
+ * @param load loads the handler. It is called when a connection first sends data, so that an unused port costs little
  * @param setting the flag or variable that sets the port, for messages
  * @param credentials credentials for TLS; without them, connections are not encrypted
- * @throws GossipError `input` if it cannot listen on the address
+ * @throws GossipError `input` if the server cannot listen on the address
  */
 export async function serveOnePort(
   load: () => Promise<HttpHandler>,
@@ -53,10 +58,10 @@ export async function serveOnePort(
   const first = http.createServer();
   const serveFirst = first.listeners('connection') as ((socket: Socket) => void)[];
 
-  /** Loads the handler, and returns a function that serves a connection after its first bytes. */
+  /** Loads the handler, and returns a function that serves a connection whose first bytes have been read. */
   async function open(): Promise<(socket: Socket, head: Buffer) => void> {
     const loaded = load();
-    // The handler reports this error to callers, so it must not count as unhandled.
+    // A load error is reported to callers by `handler`, so it must not become an unhandled rejection.
     loaded.catch(() => {});
     const handler = catchingErrors(async (...call) => (await loaded)(...call));
     const counted: HttpHandler = (request, response) => {
@@ -65,10 +70,12 @@ export async function serveOnePort(
       response.on('close', () => {
         answers.delete(closed);
         resolve();
-        // Node drops data for a closed connection without a `drain` event. A writer that waits for it would wait forever.
+        // Node drops the data for a closed connection without emitting `drain`, so a writer that is waiting for that
+        // event would hang forever.
         response.emit('drain');
       });
-      // A caller that gets an early response may continue to send. Deno would not read this, and the caller would hang.
+      // Drain the request, because a caller that gets an early response may keep sending. Deno would not read that
+      // data, and the caller would hang.
       if (request.httpVersionMajor === 1) response.on('finish', () => request.resume());
       handler(request, response);
     };
@@ -79,7 +86,8 @@ export async function serveOnePort(
       socket.unshift(head);
       if (head.toString('latin1', 0, 3) === 'PRI') {
         second ??= createHttp2(counted);
-        // An HTTP/1.1 client may close its side and still read the response. In HTTP/2, this means that the client is gone.
+        // An HTTP/1.1 client may half-close the connection and still read the response. In HTTP/2, a half-close means
+        // that the client is gone.
         socket.allowHalfOpen = false;
         second.emit('connection', socket);
       } else for (const serve of serveFirst) serve.call(first, socket);
@@ -87,14 +95,14 @@ export async function serveOnePort(
   }
 
   function createHttp2(answer: HttpHandler): Http2Server {
-    // Loaded lazily, because it takes long and the kubelet's HTTPS probes do not need it.
+    // Load node:http2 lazily, because loading it is slow and the kubelet's HTTPS probes do not need it.
     const { createServer } = process.getBuiltinModule('node:http2');
     const server = createServer({
       settings: { maxConcurrentStreams: MOST_STREAMS },
       ...RESETS,
     });
     server.on('request', (request, response) => {
-      // Delayed, so that calls that were canceled at once are skipped.
+      // Defer the handler, so that calls that are canceled immediately are skipped.
       setImmediate(() => response.stream?.closed || answer(request, response));
     });
     server.on('session', (session) => {
@@ -145,13 +153,13 @@ export async function serveOnePort(
   };
 }
 
-/** Schedules work for an address. */
+/** Schedules a task on behalf of a remote address. */
 export type FairQueue = (address: string, work: () => void) => void;
 
 /**
- * Creates a scheduler that does one task at a time, and handles other events in between. The address with the fewest tasks
- * is next, with its newest task. So an address with many tasks cannot delay others, which wait for at most one task of each
- * address.
+ * Creates a scheduler that runs one task per turn of the event loop. It picks the address with the fewest queued tasks,
+ * and runs that address's newest task. An address with many tasks therefore cannot starve the others, which wait for at
+ * most one task per address.
  */
 export function createFairQueue(): FairQueue {
   const waiting = new Map<string, (() => void)[]>();

@@ -3,16 +3,16 @@ import { catchingErrors } from './handler.ts';
 import { type Listening, listenOn } from './listen.ts';
 import { type Page, textPage } from './pages.ts';
 
-/** A running server of pages. */
+/** A running server started by `servePages`. */
 export interface ServedPages {
   readonly port: number;
   close(): Promise<void>;
 }
 
 /**
- * Serves pages by path, for GET and HEAD requests.
+ * Starts an HTTP server that answers GET and HEAD requests for a fixed set of paths.
  *
- * @throws GossipError `input` if it cannot listen on the address; the message names --port
+ * @throws GossipError `input` if the server cannot listen on the address; the message names --port
  */
 export async function servePages(
   pages: Readonly<Record<string, () => Page | Promise<Page>>>,

@@ -1,22 +1,28 @@
 import type { Socket } from 'node:net';
 
-/** Connections that have not sent anything yet. Their number and their time are limited. */
+/** Tracks the connections that have not sent anything yet, and limits their number and lifetime. */
 export interface SilentConnections {
-  /** Adds a connection. It is closed if it is still silent after the deadline, or is the oldest of too many. */
+  /**
+   * Adds a connection. It is closed if it is still silent after the timeout, or if it is the oldest when the limit is
+   * exceeded.
+   */
   add(socket: Socket): void;
-  /** Closes all of these connections. */
+  /** Closes all connections that are still silent. */
   close(): void;
 }
 
-/** Default maximum number of silent connections. Real callers send at once, so only idle ones add up to this number. */
+/**
+ * The default maximum number of silent connections. Legitimate callers send immediately, so only idle connections
+ * accumulate.
+ */
 const MOST = 256;
 
 /**
- * Waits for the first bytes of connections. Passes a connection that sends something in time to `spoke`, with these bytes,
- * and closes the others. So silent connections cannot block others.
+ * Waits for the first bytes of each connection. A connection that sends data before the timeout is passed to `spoke`
+ * with those bytes. Other connections are closed, so that silent connections cannot block active ones.
  *
  * @param deadline how long a connection may be silent, in milliseconds
- * @param most maximum number of silent connections
+ * @param most the maximum number of silent connections
  */
 export function silentConnections(
   deadline: number,
@@ -25,7 +31,7 @@ export function silentConnections(
 ): SilentConnections {
   const waiting = new Map<Socket, NodeJS.Timeout>();
 
-  /** Whether the connection was still silent. */
+  /** Stops tracking a connection. Returns whether it was still being tracked. */
   function remove(socket: Socket): boolean {
     clearTimeout(waiting.get(socket));
     return waiting.delete(socket);

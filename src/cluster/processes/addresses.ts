@@ -6,17 +6,17 @@ import { formatAddress, parseAddress } from '../transport/address.ts';
 import type { Processes } from './processes.ts';
 import type { RemoteProcess } from './remote-process.ts';
 
-/** Long enough for a batch of rounds of a slow simulation, in milliseconds. */
+/** Deadline for a call, in milliseconds. It is long enough for a batch of rounds in a slow simulation. */
 const CALL_DEADLINE = 120_000;
-/** An idle host must answer within this time, in milliseconds. */
+/** Deadline for a call to an idle host, in milliseconds. */
 const SHORT_DEADLINE = 10_000;
 
 /**
- * Connects to running hosts at addresses "host:port", at which their peers reach them too. `kill` only ends the calls
- * to them: the hosts keep running.
+ * Connects to already running hosts at the given "host:port" addresses. The hosts also reach each other under these
+ * host names. The returned `kill` only closes the connections; the hosts keep running.
  *
- * @throws GossipError `input` if an address is invalid or does not resolve; `failed`, naming the host, if one does not
- * answer, requires another token or runs another version
+ * @throws GossipError `input` if an address is invalid or does not resolve; `failed`, naming the host, if a host does
+ * not respond, requires a different token or runs a different version
  */
 export async function openHosts(
   addresses: readonly string[],
@@ -50,7 +50,7 @@ export async function openHosts(
   }
 }
 
-/** Tells hosts to stop. Returns an error message for each that did not answer. */
+/** Asks hosts to stop. Returns an error message for each host that did not respond. */
 export async function stopHosts(
   addresses: readonly string[],
   identity: Identity,
@@ -75,7 +75,10 @@ function loadClient() {
   return import('../host/client/index.ts');
 }
 
-/** Returns a function that throws the error of a first call again, or a mismatch of TLS if that is its cause. */
+/**
+ * Returns an error handler for the first call to a host. The handler throws a TLS mismatch error if a mismatch caused
+ * the failure, and otherwise rethrows the original error.
+ */
 function explaining({ address }: HostClient, { credentials }: Identity, signal?: AbortSignal) {
   return async (cause: unknown): Promise<never> => {
     signal?.throwIfAborted();
@@ -86,9 +89,9 @@ function explaining({ address }: HostClient, { credentials }: Identity, signal?:
 }
 
 /**
- * Returns a host as its answer to Describe shows it.
+ * Creates a `RemoteProcess` from a host's Describe response.
  *
- * @throws GossipError `failed` if its version differs from that of this runner
+ * @throws GossipError `failed` if the host's version differs from this runner's
  */
 export function remoteOf(
   client: HostClient,

@@ -1,6 +1,7 @@
 /**
- * The runner's side of a live run. It has the hosts compare their clocks, tells them when to start, and collects their
- * facts. No message of a node passes through it. Times are microseconds.
+ * The runner's side of a live run. The runner has the hosts compare their clocks, tells them when to start, and
+ * collects the facts (recorded events) that they report. Messages between nodes never pass through the runner. All
+ * times are in microseconds.
  */
 import { randomInt } from 'node:crypto';
 import type { MessageInitShape } from '@bufbuild/protobuf';
@@ -15,20 +16,22 @@ import { decoded } from '../host/client/caller.ts';
 import type { HostClient } from '../host/client/index.ts';
 import type { ProcessWatcher } from './liveness.ts';
 
-/** Plays live runs on configured hosts, one at a time. */
+/** Executes live runs on configured hosts, one at a time. */
 export interface LiveRun {
-  /** Always 0, since repetitions can be played in any order. */
+  /** Always 0, because live repetitions can be executed in any order. */
   readonly repetition: 0;
   /**
-   * @param onProgress called with the share of the run's longest time that has passed, and its trace so far
-   * @throws GossipError `input` if the protocol throws or exceeds a limit; `failed` if a host or a connection does
+   * Executes one repetition and returns its measurements.
+   *
+   * @param onProgress called with the elapsed fraction of the run's maximum duration, and with the trace so far
+   * @throws GossipError `input` if the protocol throws or exceeds a limit; `failed` if a host or a connection fails
    */
   play(repetition: number, onProgress?: OnProgress): Promise<LiveMeasurements>;
 }
 
 type OnProgress = (share: number, live: { run: number; soFar(): TraceSoFar }) => void;
 
-/** A process with its nodes, and its name for messages. */
+/** A host process, with its range of nodes and its name for error messages. */
 interface Host extends NodeRange {
   readonly client: HostClient;
   readonly name: string;
@@ -36,15 +39,15 @@ interface Host extends NodeRange {
 
 type Step = NonNullable<MessageInitShape<typeof proto.PlayLiveRequestSchema>['step']>;
 type Answer = proto.PlayLiveResponse['answer'];
-/** By host, its links to all hosts. */
+/** The measured links between all pairs of hosts, indexed by source host and then by target host. */
 type Links = readonly (readonly proto.LiveLink[])[];
 
-/** The start is this long after the last host is prepared, plus twice the time that preparing took. */
+/** The run starts this many microseconds after the last host is prepared, plus twice the time that the preparation took. */
 const LEAD = 50_000;
-/** For how long hosts rehearse, in milliseconds. */
+/** How long the hosts warm up with rehearsal runs, in milliseconds. */
 const REHEARSALS = 1000;
 
-/** Creates the live runs of hosts that are configured in this epoch. */
+/** Creates a `LiveRun` for hosts that have been configured in the given epoch. */
 export function createLiveRun(
   configuration: HostConfiguration,
   hosts: readonly Host[],
@@ -68,7 +71,8 @@ export function createLiveRun(
     const asked = performance.now();
     const value = { id: randomInt(2 ** 32), repetition, latencies: latencies.flat() };
     const clocks = await ask('clock', () => ({ case: 'prepare', value }));
-    // The clocks were read during the call, so the lead is at least LEAD plus the time of one call.
+    // The hosts read their clocks during the call, so the start is still at least `LEAD` plus the duration of one call
+    // away.
     const start = clocks[0] + LEAD + 2000 * (performance.now() - asked);
 
     const { promise: ended, resolve: end, reject } = Promise.withResolvers<void>();
@@ -115,7 +119,8 @@ export function createLiveRun(
       isRehearsed = true;
       const streams = openStreams(hosts, epoch);
       try {
-        // The watcher takes every error for a failure of hosts, after which a run is played again.
+        // Pass input errors through as values. The watcher treats every rejection as a host failure, which would cause
+        // the run to be retried.
         const played = play(streams, repetition, onProgress).catch((error) => {
           if (error instanceof GossipError && error.code === 'input') return error;
           throw error;
@@ -130,7 +135,10 @@ export function createLiveRun(
   };
 }
 
-/** Has the hosts play runs in fast motion that count for nothing, so that they do not compile their code in the first. */
+/**
+ * Has the hosts execute throwaway runs at accelerated speed, so that JIT compilation does not disturb the first real
+ * run.
+ */
 async function rehearse(hosts: readonly Host[], epoch: bigint): Promise<void> {
   const latencies = Array<number>(hosts.length ** 2).fill(0);
   for (const end = performance.now() + REHEARSALS; performance.now() < end; ) {
@@ -143,7 +151,7 @@ async function rehearse(hosts: readonly Host[], epoch: bigint): Promise<void> {
       const clocks = await ask('clock', () => ({ case: 'prepare', value }));
       await Promise.race([ended, ask(null, (host) => ({ case: 'start', value: clocks[host] }))]);
     } catch {
-      // Fast motion may overload hosts. What fails for another reason fails in the run too.
+      // Ignore failures: the accelerated runs may overload hosts, and any other failure will recur in the real run.
       return;
     } finally {
       close();
@@ -158,7 +166,10 @@ async function probeAll(ask: Streams['ask'], hosts: readonly Host[]): Promise<Li
   throw new GossipError('failed', `${hosts[wrong].name} did not measure all links`);
 }
 
-/** Returns how far the clock of a host is ahead of the first one's, by the shortest round trip between the two. */
+/**
+ * Estimates how far a host's clock is ahead of the first host's clock, from the shortest round trip between the two
+ * hosts.
+ */
 function offsetOf(links: Links, host: number): number {
   if (host === 0) return 0;
   const [there, back] = [links[0][host], links[host][0]];
@@ -166,8 +177,8 @@ function offsetOf(links: Links, host: number): number {
 }
 
 /**
- * Returns the most by which two clocks may differ after their correction. A round trip bounds their true offset, however
- * its time is split between the two directions.
+ * Returns the maximum difference between any two clocks after correction by `offsets`. A round trip bounds the true
+ * offset of two clocks, regardless of how its time is split between the two directions.
  */
 function uncertaintyOf(links: Links, offsets: readonly number[]): number {
   const bound = (a: number, b: number) =>
@@ -181,7 +192,10 @@ function uncertaintyOf(links: Links, offsets: readonly number[]): number {
 
 /** The streams of one run to all hosts. */
 interface Streams {
-  /** Sends a step to each host, and returns their answers of this case. Rejects as soon as any stream ends. */
+  /**
+   * Sends a step to each host and returns each host's response of the `wanted` case. Rejects as soon as any stream
+   * ends.
+   */
   ask<Case extends Answer['case'] | null>(
     wanted: Case,
     stepOf: (host: number) => Step,

@@ -3,30 +3,36 @@ import { status } from '@grpc/grpc-js';
 import { GossipError } from '../../base/errors/index.ts';
 import type { RemoteProcess } from './remote-process.ts';
 
-/** Watches processes during calls to them. It notices a dead or hanging process long before the deadline of a call. */
+/**
+ * Monitors processes while calls to them are in flight, and detects a dead or hung process long before a call's
+ * deadline.
+ */
 export interface ProcessWatcher {
   /**
-   * Returns the result of the calls. Fails as soon as a call fails or a process is found dead or hanging.
+   * Returns the result of `calls`. Fails as soon as a call fails or a process is found to be dead or hung.
    *
-   * @param what describes the calls in the message
-   * @throws GossipError `failed`, which names the dead or hanging processes if there are any, since they cause the
-   * other failures; otherwise it contains the error of the call
+   * @param what describes the calls in the error message
+   * @throws GossipError `failed`. The message names any dead or hung processes, because they are the root cause of
+   * other failures. If there are none, it contains the call's error.
    */
   watch<T>(what: string, calls: Promise<T>): Promise<T>;
 }
 
-/** Maximum number of processes that a message names. */
+/** Maximum number of processes to name in an error message. */
 const MOST_NAMED = 3;
-/** The pause between two checks of the processes, as a share of the time that they have to answer. */
+/** The interval between liveness checks, as a fraction of the response timeout. */
 const PAUSE = 1 / 5;
-/** How long a process that did not answer is called again and its processor time watched, in milliseconds. */
+/**
+ * Duration of the second check of an unresponsive process, in milliseconds. The check calls the process again and
+ * watches its CPU time.
+ */
 const RECHECK = 1500;
 
 /**
- * Creates a watcher of processes.
+ * Creates a watcher for the given processes.
  *
- * @param processes the processes, with their names for messages
- * @param patience how long a process may take to answer, in milliseconds, unless it is known to compute
+ * @param processes the processes, with their names for error messages
+ * @param patience how long a process may take to respond, in milliseconds, unless it is known to be using the CPU
  */
 export function watchProcesses(
   processes: readonly (RemoteProcess & { readonly name: string })[],
@@ -35,16 +41,16 @@ export function watchProcesses(
   const waiting = new Set<(said: string) => void>();
   let isWatching = false;
 
-  /** Returns how a process ended (or null), and whether it seems to hang. */
+  /** Returns how a process ended (null if it has not), and whether it appears to be hung. */
   async function problemOf({ client, fate, isComputing }: RemoteProcess) {
     const silence = await client.describe({}, patience).then(() => null, silenceOf);
-    // The sockets of a process close shortly before its exit is reported.
+    // A process's sockets close shortly before its exit is reported, so wait for that report.
     const last = performance.now() + patience;
     const isEnding = () => silence === status.UNAVAILABLE && fate?.() === null;
     while (isEnding() && performance.now() < last) await sleep(10);
     const ended = fate?.() ?? null;
     if (ended !== null || silence === null) return { ended, isSilent: false };
-    // On a busy machine, the answer may have arrived while this program could not read it.
+    // Check again: on a busy machine, the response may have arrived while this process was unable to read it.
     const [answersNow, computes] = await Promise.all([
       client.describe({}, RECHECK).then(
         () => true,
@@ -55,13 +61,13 @@ export function watchProcesses(
     return { ended, isSilent: !answersNow && !computes };
   }
 
-  /** Describes the processes that are dead or hang; '' if there are none. */
+  /** Describes the processes that are dead or hung. Returns '' if there are none. */
   async function missing(): Promise<string> {
     const hosts = await Promise.all(
       processes.map(async (process) => ({ name: process.name, ...(await problemOf(process)) })),
     );
     const gone = hosts.filter(({ ended }) => ended !== null);
-    // Hosts that wait for a dead one may be silent too, so only dead ones are reported if there are any.
+    // If any hosts are dead, report only those, because other hosts may be unresponsive merely from waiting for them.
     const found = gone.length > 0 ? gone : hosts.filter(({ isSilent }) => isSilent);
     const said = found.map(({ name, ended }) => `${name} ${ended ?? 'does not answer'}`);
     const more = said.splice(MOST_NAMED).length;
@@ -101,8 +107,8 @@ export function watchProcesses(
 }
 
 /**
- * Returns the status of a call that failed because the host did not answer; null for other failures, since a refusal is
- * an answer.
+ * Returns the gRPC status of a call that failed because the host did not respond. Returns null for any other failure,
+ * because an error response still shows that the host is alive.
  */
 function silenceOf({ cause }: Error): number | null {
   const { code } = (cause ?? {}) as { code?: number };

@@ -9,12 +9,12 @@ import {
 import type { RemotePlayers } from '../../simulation/run/run-options.ts';
 import type { ProcessSettings } from './process-player.ts';
 
-/** Returns hosts in processes for the runner. */
+/** Returns the backend through which the runner executes runs on hosts in separate processes. */
 export function onProcesses(settings: ProcessSettings): RemotePlayers {
   return {
     refuse: (plans) => refuseOnProcesses(plans, settings),
     async createPlayer() {
-      // Loaded on demand: loading the host client takes longer than playing many simulations in memory.
+      // Imported lazily, because loading the host client takes longer than many in-memory simulations take to run.
       const { createProcessPlayer } = await import('./process-player.ts');
       return createProcessPlayer(settings);
     },
@@ -22,7 +22,7 @@ export function onProcesses(settings: ProcessSettings): RemotePlayers {
 }
 
 /**
- * Refuses plans that cannot be played on processes, before anything is started or written.
+ * Rejects plans that cannot run on processes, before anything is started or written.
  *
  * @throws GossipError `input`
  */
@@ -68,14 +68,14 @@ function refuseLiveSharing({ name, graphs }: SimulationPlan, settings: ProcessSe
   }
 }
 
-/** Open files that each child process takes in its parent: its standard streams, and the connection to it. */
+/** Number of file descriptors that the parent needs for each child process: three standard streams and one connection. */
 const FILES_EACH = 4;
-/** Reserve for files that are open for a short time, such as results being written. */
+/** File descriptors reserved for files that are open briefly, such as results that are being written. */
 const FILES_AT_TIMES = 20;
 
 /**
- * Checks that this process may open enough files for a number of child processes, if the system reports its limit
- * (Linux).
+ * Checks that this process's open file limit is high enough for the given number of child processes. Does nothing
+ * unless the system reports its limit (Linux).
  *
  * @throws GossipError `input`
  */

@@ -11,43 +11,43 @@ import type { RemoteRun } from './remote-run.ts';
 
 /** How nodes are distributed over local processes. */
 export interface ProcessSettings extends Sharing {
-  /** How often a failed run is played again. */
+  /** How many times a failed run is retried. */
   readonly retries: number;
   readonly notice: (text: string) => void;
-  /** Further arguments for the hosts that this program starts, such as folders with custom code. */
+  /** Extra arguments for the hosts that this program starts, such as directories with custom code. */
   readonly hostArguments?: readonly string[];
-  /** Starts the processes; by default runs this program. */
+  /** Starts the processes. By default, spawns copies of this program. */
   readonly start?: (count: number, signal: AbortSignal) => Promise<Processes>;
-  /** How long a host may take to answer a check that it is alive, in milliseconds. */
+  /** How long a host may take to respond to a liveness check, in milliseconds. */
   readonly signOfLife?: number;
   /**
-   * Whether hosts may play beyond the end of a run, which saves calls (default: true). Hosts that people look at
-   * afterwards must not, since they would show rounds that are no part of the run.
+   * Whether hosts may run ahead, past the end of a run, which saves calls (default: true). Disable this for hosts that
+   * users inspect afterward, because those hosts would show rounds that are not part of the run.
    */
   readonly playsAhead?: boolean;
 }
 
-/** What plays one run after the other on the hosts. */
+/** A slot on the hosts that executes runs one after another. */
 type Run = RemoteRun | LiveRun;
 
-/** Processes with hosts. They are replaced together if one of them fails. */
+/** A set of host processes. If any process fails, the whole set is replaced. */
 interface Deployment {
   readonly processes: Processes;
   readonly hosts: HostsInProcesses;
   /** The setup for which the hosts are configured. */
   setup: RunSetup | null;
-  /** Concurrent runs that are free for another repetition. */
+  /** Run slots that are free for another repetition. */
   free: Run[];
   /** Number of runs in progress. */
   playing: number;
-  /** The first failure of a run. It ends the other runs too. */
+  /** The first error of any run on these processes. It aborts the other runs too. */
   failure: unknown;
 }
 
 /**
- * Creates a player whose nodes are on hosts in local processes, which exchange over TCP. It can play several runs at a
- * time. If a host dies or does not answer, the runs in progress are played again from their seeds on new processes. If
- * the retries are used up, the last error is thrown.
+ * Creates an executor whose nodes run on hosts in local processes, which communicate over TCP. It can execute several
+ * runs concurrently. If a host dies or stops responding, the runs in progress are restarted from their seeds on new
+ * processes. When the retries are exhausted, the last error is thrown.
  */
 export function createProcessPlayer(settings: ProcessSettings): Player {
   const { hostArguments } = settings;
@@ -72,7 +72,7 @@ export function createProcessPlayer(settings: ProcessSettings): Player {
     return { processes, hosts, setup: null, free: [], playing: 0, failure: null };
   }
 
-  /** Waits for a free concurrent run for this setup. Runs of another setup must finish first. */
+  /** Waits for a free run slot configured for `setup`. Runs with a different setup must finish first. */
   async function acquire(setup: RunSetup, repetition: number): Promise<[Deployment, Run]> {
     const { nodeCount } = setup.host.graph;
     const count = processesFor(nodeCount, settings);
@@ -109,14 +109,17 @@ export function createProcessPlayer(settings: ProcessSettings): Player {
     }
   }
 
-  /** Runs are given out one after the other, so that each request finds what the one before has prepared. */
+  /**
+   * Serializes calls to `acquire`, so that each call sees the processes and configuration that the previous call
+   * prepared.
+   */
   function acquireInOrder(setup: RunSetup, repetition: number): Promise<[Deployment, Run]> {
     const acquired = acquisitions.then(() => acquire(setup, repetition));
     acquisitions = acquired.catch(() => {});
     return acquired;
   }
 
-  /** Returns null if the run has failed because another one has. */
+  /** Makes one attempt at a run. Returns null if the attempt failed only because another run had failed. */
   async function playOnce<Result>(
     setup: RunSetup,
     repetition: number,
@@ -128,7 +131,7 @@ export function createProcessPlayer(settings: ProcessSettings): Player {
     } catch (error) {
       if (on.failure !== null && !abort.signal.aborted) return null;
       on.failure = error;
-      // Ends the other runs too, so that they do not wait for missing hosts.
+      // Kill the processes to abort the other runs too, so that they do not wait for missing hosts.
       void on.processes.kill();
       throw error;
     } finally {

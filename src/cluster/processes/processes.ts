@@ -10,29 +10,32 @@ import { computingOf, type RemoteProcess } from './remote-process.ts';
 /** Local processes that hold nodes. */
 export interface Processes {
   readonly remotes: readonly RemoteProcess[];
-  /** Their process ids, in the same order. */
+  /** The process ids, in the same order as `remotes`. */
   readonly pids: readonly number[];
-  /** Kills all processes; resolves when none is left. */
+  /** Kills all processes. Resolves when all have exited. */
   kill(): Promise<void>;
 }
 
 /** Processes that this program has started. */
 export interface StartedProcesses extends Processes {
-  /** The token that calls to them need. */
+  /** The token that authenticates calls to these processes. */
   readonly token: string;
 }
 
 /** How to start processes. */
 interface StartOptions {
-  /** Returns the command for the process of this index (from 0); by default this program as it runs now. */
+  /**
+   * Returns the command for the process with the given zero-based index. Defaults to this program, under the current
+   * runtime.
+   */
   readonly commandOf?: (index: number) => readonly string[];
-  /** Further arguments for each process, such as folders with custom code. */
+  /** Extra arguments for each process, such as directories with custom code. */
   readonly hostArguments?: readonly string[];
   /** Deadline for the start of a process, in milliseconds. */
   readonly startDeadline?: number;
-  /** Deadline for a call, in milliseconds: by default long enough for a batch of rounds of a slow simulation. */
+  /** Deadline for a call, in milliseconds. The default is long enough for a batch of rounds in a slow simulation. */
   readonly callDeadline?: number;
-  /** Kills all processes when it aborts, also during their start. */
+  /** Aborting this signal kills all processes, including any that are still starting. */
   readonly signal?: AbortSignal;
 }
 
@@ -42,19 +45,20 @@ interface Ports {
   readonly peerAddress: string;
 }
 
-/** Number of processes that start at a time; more would only compete for the processor. */
+/** Number of processes to start concurrently. More would only compete for the CPU. */
 const AT_A_TIME = 8;
 const START_DEADLINE = 60_000;
 const CALL_DEADLINE = 120_000;
-/** A process that uses no processor time for this long while it starts hangs, in milliseconds. */
+/** A starting process that uses no CPU time for this many milliseconds is considered hung. */
 const IDLE = 4000;
-/** How much of a process's standard error output is kept, in characters. */
+/** Number of trailing characters of a process's stderr to keep. */
 const LAST_WORDS = 10_000;
 
 /**
- * Starts processes that wait to be configured. They exit when this process ends for any reason.
+ * Starts host processes, which then wait to be configured. They exit when this process exits, for whatever reason.
  *
- * @throws GossipError `failed` if one does not start, and the signal's reason if it aborts; then none is left
+ * @throws GossipError `failed` if a process does not start, or the signal's reason if the signal aborts. In both cases,
+ * all processes are killed.
  */
 export async function startProcesses(
   count: number,
@@ -124,7 +128,10 @@ function spawnHost(
   });
 }
 
-/** Watches a process: resolves its ports once it prints them, and knows how it ended. */
+/**
+ * Monitors a child process. `ports` resolves once the process prints its ports, and `fate` reports how the process
+ * ended.
+ */
 function follow(child: ChildProcess, deadline: number) {
   const { promise: ports, resolve, reject } = Promise.withResolvers<Ports>();
   const fail = (what: string) => reject(new GossipError('failed', `a host process ${what}`));
@@ -137,7 +144,7 @@ function follow(child: ChildProcess, deadline: number) {
   child.once('exit', (code, signal) => {
     fate = () => howEnded(code, signal, said);
   });
-  // All of its output has been read when the streams are closed.
+  // Fail on 'close' rather than 'exit', because only then has all of the process's output been read.
   child.once('close', (code, signal) => fail(howEnded(code, signal, said)));
   // A process that did not start may have no streams.
   child.stderr?.on('data', (text) => {
@@ -163,7 +170,7 @@ function follow(child: ChildProcess, deadline: number) {
   return { fate: () => fate(), ports };
 }
 
-/** Calls `fail` if a starting process uses no processor time for a while. */
+/** Calls `fail` if a starting process uses no CPU time for `IDLE` milliseconds. */
 async function failIdle(child: ChildProcess, started: AbortSignal, fail: () => void) {
   const isComputing = computingOf(child.pid);
   while (isComputing !== undefined && !started.aborted) {
@@ -183,12 +190,15 @@ function end(child: ChildProcess): Promise<void> {
 }
 
 const FEWER = 'use fewer processes (--processes)';
-/** Some runtimes abort or hang without a message if they cannot start threads. */
+/**
+ * The hint for an unexplained abort or hang. Some runtimes abort or hang without a message if they cannot start
+ * threads.
+ */
 const SOMETHING_SHORT = `threads (ulimit -u) or memory may be exhausted: raise the limit, or ${FEWER}`;
 const NO_THREADS = `this user cannot start more processes or threads: raise the limit (ulimit -u, or the container's), or ${FEWER}`;
 const NO_MEMORY = `out of memory: raise the limit (ulimit -v, NODE_OPTIONS=--max-old-space-size=…), or ${FEWER}`;
 
-/** Explanations for error codes of the system that report an exhausted resource. */
+/** Explanations for the system error codes that indicate an exhausted resource. */
 const SHORT_OF: Readonly<Record<string, string>> = {
   EMFILE: `too many open files: raise the limit (ulimit -n), or ${FEWER}`,
   ENFILE: `this machine has too many open files: stop programs that hold many, or ${FEWER}`,
@@ -207,7 +217,7 @@ function whyNotStarted({ code = '', message }: NodeJS.ErrnoException): string {
   return `did not start: ${SHORT_OF[code] ?? message}`;
 }
 
-/** Explains how a process ended. `said` is the end of its standard error output. */
+/** Explains how a process ended. `said` is the tail of its stderr. */
 function howEnded(code: number | null, signal: string | null, said: string): string {
   const ended = signal === null ? `exited with code ${code}` : `was killed by ${signal}`;
   const short = LAST_SIGNS.find(([sign]) => sign.test(said))?.[1];
@@ -218,7 +228,7 @@ function howEnded(code: number | null, signal: string | null, said: string): str
 /** Explanation for a process that hangs while it starts. */
 const HUNG = `hung during its start: ${SOMETHING_SHORT}`;
 
-/** Returns its output without log entries and stack traces. */
+/** Returns a process's stderr without log entries and stack traces. */
 function lastWords(said: string): string {
   return said
     .split('\n')

@@ -19,35 +19,36 @@ import {
 /** All nodes of a graph, on hosts in other processes. */
 export interface HostsInProcesses {
   /**
-   * Assigns nodes to the processes and replaces earlier ones.
+   * Assigns the graph's nodes to the processes, replacing any previous configuration.
    *
-   * @param runsAtOnce how many runs can be played at a time
-   * @returns that many concurrent runs
+   * @param runsAtOnce how many runs can execute concurrently
+   * @returns one `RemoteRun` for each concurrent run
    */
   configure(wanted: HostConfiguration, runsAtOnce?: number): Promise<readonly RemoteRun[]>;
-  /** Does the same for live runs, which are played one at a time. */
+  /** Like `configure`, but for live runs, which execute one at a time. */
   configureLive(wanted: HostConfiguration): Promise<LiveRun>;
 }
 
 /**
- * How long a host may take to answer a check that it is alive, in milliseconds. This finds a hanging host within 10
- * seconds.
+ * How long a host may take to respond to a liveness check, in milliseconds. With this value, a hung host is detected
+ * within 10 seconds.
  */
 const SIGN_OF_LIFE = 7000;
 /**
- * Additional time for each neighbor of each node if it is unknown whether the process is computing, in milliseconds.
+ * Extra liveness timeout per entry in the graph's neighbor lists, in milliseconds. It applies only if the CPU use of a
+ * process cannot be observed.
  */
 const SIGN_OF_LIFE_A_NEIGHBOR = 0.01;
-/** Limits for hosts that are configured at a time: their number, and the total size of their requests in bytes. */
+/** Limits on concurrent Configure calls: their number, and the total size of their requests in bytes. */
 const CALLS_AT_ONCE = 32;
 const BYTES_AT_ONCE = 2 ** 26;
 
 /**
- * Creates hosts in these processes. If one fails or hangs, calls throw a GossipError `failed` that names it and the
- * rounds in progress.
+ * Creates hosts in the given processes. If a process fails or hangs, calls throw a GossipError `failed` that names the
+ * process and the rounds in progress.
  *
- * @param nodesPerHost number of nodes of each host; the hosts are distributed evenly over the processes
- * @param playsAhead see RunsSettings
+ * @param nodesPerHost number of nodes per host; the hosts are distributed evenly over the processes
+ * @param playsAhead see `RunsSettings`
  */
 export function createRemoteHosts(
   processes: readonly RemoteProcess[],
@@ -56,10 +57,14 @@ export function createRemoteHosts(
   playsAhead = true,
 ): HostsInProcesses {
   let shares: readonly (readonly NodeRange[])[] = [];
-  // Later than every epoch so far, even if the clock of an earlier runner was ahead of ours.
+  // Start from the highest existing epoch, so that new epochs are later even if a previous runner's clock was ahead of
+  // ours.
   let epoch = processes.reduce((latest, { epoch = 0 }) => Math.max(latest, epoch), Date.now());
 
-  /** Configures all hosts. The common part is encoded once: concatenated messages decode as one. */
+  /**
+   * Configures all hosts. The shared part of the request is encoded only once, which works because concatenated
+   * protobuf messages decode as a single message.
+   */
   async function configureAll(request: MessageInitShape<typeof ConfigureRequestSchema>) {
     const encoded = (part: MessageInitShape<typeof ConfigureRequestSchema>) =>
       toBinary(ConfigureRequestSchema, create(ConfigureRequestSchema, part));
@@ -87,7 +92,7 @@ export function createRemoteHosts(
     epoch++;
     const { graph } = configuration;
     shares = share(graph.nodeCount, nodesPerHost, processes.length);
-    // The nodes of a process share its clock and its connections in a live run, so they are one host.
+    // In a live run, all nodes in a process share its clock and its connections, so they form a single host.
     if (configuration.time) shares = shares.map((all) => [{ ...all[0], end: all.at(-1)!.end }]);
     const peers = shares.flatMap((ranges, index) =>
       ranges.map((nodes) => ({ nodes, address: processes[index].peerAddress })),

@@ -5,46 +5,49 @@ import type { HostClient } from '../host/client/index.ts';
 /** A process that holds nodes. */
 export interface RemoteProcess {
   readonly client: HostClient;
-  /** The address at which it listens for exchanges, "host:port". */
+  /** The "host:port" address at which the process listens for exchanges. */
   readonly peerAddress: string;
-  /** The epoch of its last configuration, maybe by another runner; absent if it has none. */
+  /** The epoch of the process's last configuration, possibly by another runner. Absent if it was never configured. */
   readonly epoch?: number;
   /**
-   * How the process ended, such as "was killed by SIGKILL"; null while it runs. Absent for processes that others
-   * started.
+   * Returns how the process ended, such as "was killed by SIGKILL", or null while it is running. Absent for processes
+   * that this program did not start.
    */
   readonly fate?: () => string | null;
-  /** Absent for processes that others started. */
+  /** Checks whether the process is using the CPU. Absent for processes that this program did not start. */
   readonly isComputing?: IsComputing;
 }
 
-/** Checks whether a process uses processor time within a number of milliseconds, or until the signal aborts. */
+/**
+ * Checks whether a process uses any CPU time during the next `milliseconds`. Aborting the signal ends the observation
+ * early.
+ */
 export type IsComputing = (milliseconds: number, signal?: AbortSignal) => Promise<boolean>;
 
 /**
- * Returns a check for whether a local process is computing: a process that neither computes nor answers hangs. Returns
- * undefined if the system does not provide this (only Linux does).
+ * Creates a check for whether a local process is using the CPU. A process that neither uses the CPU nor responds is
+ * hung. Returns undefined if the system does not provide this information (only Linux does).
  */
 export function computingOf(pid: number | undefined): IsComputing | undefined {
   if (process.platform !== 'linux' || pid === undefined) return undefined;
   return async (milliseconds, signal) => {
     const before = processorTime(pid);
-    // The timer keeps this program alive. Once all hosts are killed, nothing else does.
+    // Do not unref this timer: once all hosts have been killed, nothing else keeps this process alive.
     await sleep(milliseconds, undefined, { signal }).catch(() => {});
     return processorTime(pid) !== before;
   };
 }
 
 /**
- * Returns the processor time that a process has used, in ticks of the system, mostly of 10 ms; 0 if the process does
+ * Returns the CPU time that a process has used, in system clock ticks (typically 10 ms). Returns 0 if the process does
  * not exist.
  *
- * @param of its pid, or "pid/task/pid" for its first thread alone
+ * @param of the process id, or "pid/task/pid" for only its main thread
  */
 export function processorTime(of: number | string): number {
   try {
     const stat = readFileSync(`/proc/${of}/stat`, 'utf8');
-    // The fields follow the name in brackets, which may contain any character.
+    // The fields come after the process name, which is in parentheses and may contain any character.
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
     const [user, system] = fields.slice(11).map(Number);
     return user + system;

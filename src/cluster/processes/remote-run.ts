@@ -19,17 +19,17 @@ import { countsOf, NO_COUNTS } from '../../model/node/counters.ts';
 
 /** The cost of the exchanges between hosts in a run. */
 interface HostTraffic {
-  /** Bytes that hosts sent each other, without TCP's overhead and without the rounds that they played ahead. */
+  /** Bytes that the hosts sent to each other, excluding TCP overhead and any rounds that they ran ahead. */
   readonly bytes: number;
-  /** Exchanges that were retried. */
+  /** Number of exchanges that were retried. */
   readonly retries: number;
   /** Histogram of how long exchanges took, in microseconds. */
   readonly latencies: Histogram;
 }
 
 /**
- * One of the concurrent runs on hosts in other processes. Each reset must have a later repetition, since that
- * identifies its exchanges.
+ * One slot for concurrent runs on hosts in other processes. Each `reset` must use a higher repetition than the previous
+ * one, because the repetition identifies the run's exchanges.
  */
 export interface RemoteRun
   extends Pick<Host, 'reset' | 'play' | 'values' | 'participations' | 'timeOf' | 'damage'> {
@@ -39,38 +39,48 @@ export interface RemoteRun
   traffic(): HostTraffic;
 }
 
-/** Settings that all concurrent runs on some hosts share. */
+/** Settings shared by all concurrent runs on the same hosts. */
 export interface RunsSettings {
   readonly configuration: HostConfiguration;
   /** The nodes of each process. */
   readonly shares: readonly (readonly NodeRange[])[];
   readonly rounds: RoundsPlayed;
-  /** Whether hosts may play rounds before it is known that the run needs them. */
+  /** Whether hosts may execute rounds before it is known that the run needs them. */
   readonly playsAhead: boolean;
-  /** Makes all processes play rounds and returns the response of each. Throws GossipError `failed` if one fails. */
+  /**
+   * Has all processes execute the requested rounds, and returns each process's response. Throws GossipError `failed` if
+   * any process fails.
+   */
   play(
     request: { lane: number; repetition: number; firstRound: number; rounds: number },
     start: readonly number[],
   ): Promise<proto.PlayResponse[]>;
-  /** Returns the name of a process for messages. */
+  /** Returns the name of a process for error messages. */
   nameOf(process: number): string;
 }
 
-/** Number of finished runs and the sum of their rounds. */
+/** The number of finished runs, and their total number of rounds. */
 interface RoundsPlayed {
   runs: number;
   rounds: number;
 }
 
-/** Number of rounds in the first request while no run has finished. Each further request doubles it. */
+/**
+ * Number of rounds in a run's first request, as long as no run has finished yet. Each subsequent request asks for twice
+ * as many.
+ */
 const FIRST_ROUNDS = 4;
 const MOST_ROUNDS = 64;
-/** Once runs have finished, a run that takes longer than their mean requests this share of the mean at a time. */
+/**
+ * Once some runs have finished, a run first requests their mean number of rounds. Each further request asks for this
+ * fraction of the mean.
+ */
 const MORE_ROUNDS = 1 / 8;
 
 /**
- * Creates the concurrent run with the index `lane`. Hosts that play ahead play several rounds per call, even a few beyond
- * the end of a run: a call costs more than a round of few nodes, and rounds after convergence change no result.
+ * Creates the run slot with the index `lane`. If hosts may run ahead, they execute several rounds per call, even a few
+ * past the end of a run: a call costs more than a round on a small graph, and rounds after convergence do not affect
+ * any result.
  */
 export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun {
   const { configuration, shares, rounds: past, playsAhead } = settings;
@@ -186,7 +196,7 @@ export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun
   };
 }
 
-/** Returns the name of a range of rounds for messages. */
+/** Formats a range of rounds for error messages. */
 export function nameRounds(first: number, count: number): string {
   return count === 1 ? `round ${first}` : `rounds ${first} to ${first + count - 1}`;
 }
@@ -207,14 +217,14 @@ function sum(before: HostTraffic, responses: readonly proto.PlayResponse[]): Hos
 export interface JoinedRound extends PlayedPart {
   readonly values: Float64Array;
   readonly participations: Uint32Array;
-  /** See ShardRound. */
+  /** See `ShardRound`. */
   readonly held: Float64Array;
   readonly missing: Float64Array;
 }
 
 /**
- * Splits the nodes into hosts of nodesPerHost nodes and distributes them evenly, in order. Returns the ranges of each
- * process.
+ * Splits the nodes into hosts of `nodesPerHost` nodes each, and distributes the hosts evenly and in order over the
+ * processes. Returns the node ranges of each process.
  */
 export function share(nodeCount: number, nodesPerHost: number, processes: number): NodeRange[][] {
   const hosts: NodeRange[] = [];
@@ -253,7 +263,7 @@ function isComplete(
   );
 }
 
-/** Combines the parts of all processes to a round of all nodes. */
+/** Merges the partial rounds reported by all processes into one round for all nodes. */
 function join(
   parts: readonly proto.PlayedRound[],
   shares: readonly (readonly NodeRange[])[],

@@ -1,6 +1,6 @@
 /**
- * The official OTLP exporter of the chosen protocol. It reads its variables itself, but reports problems only vaguely or not at
- * all, so they are checked here.
+ * Creates the official OTLP exporter for the configured protocol. The exporter reads its environment variables itself,
+ * but reports invalid values vaguely or not at all, so they are validated here.
  */
 import { readFileSync } from 'node:fs';
 import { Agent, type ClientRequest, type IncomingMessage } from 'node:http';
@@ -24,18 +24,24 @@ const EXPORTERS = {
   'http/json': () => import('@opentelemetry/exporter-trace-otlp-http'),
 };
 const PROTOCOLS = oneOf('grpc', 'http/protobuf', 'http/json');
-/** The specification recommends http/protobuf, but lets a program keep the default that its users' collectors rely on. */
+/**
+ * The specification recommends http/protobuf, but allows a program to keep a different default that its users'
+ * collectors already rely on.
+ */
 const DEFAULT_PROTOCOL = 'http/json';
-/** How long to wait for a collector by default, in milliseconds. Finished pods wait for it. */
+/**
+ * The default timeout for a collector, in milliseconds. It is short because finished pods wait for the export before
+ * they exit.
+ */
 const PATIENCE = 3000;
-/** How much of a refusal is read, in bytes. */
+/** How much of an error response's body is read, in bytes. */
 const LONGEST_REFUSAL = 65_536;
 
 /**
  * Creates the exporter.
  *
  * @param notice logs variables that are ignored
- * @param failed gets the reason of each failed export, which may contain secrets
+ * @param failed called with the reason for each failed export; the reason may contain secrets
  * @throws GossipError `input` if the endpoint or a header cannot be used
  */
 export async function createExporter(
@@ -55,7 +61,7 @@ export async function createExporter(
   const { OTLPTraceExporter } = await EXPORTERS[protocol]();
   const exporter = new OTLPTraceExporter({
     timeoutMillis: readVariable(otlpNames('TIMEOUT'), integerFrom(1), notice) ?? PATIENCE,
-    // The library's type is an enum of these words.
+    // The cast is safe, because the library's type is an enum of these same strings.
     compression: readVariable(otlpNames('COMPRESSION'), oneOf('gzip', 'none'), notice) as never,
     httpAgentOptions: (scheme) =>
       watchingAgent(scheme, { ca, cert, key }, (text) => {
@@ -74,26 +80,33 @@ export async function createExporter(
   };
 }
 
-/** Returns a text without the credentials in headers, which a collector may repeat in a refusal. */
+/**
+ * Redacts the credentials of the configured headers from `text`, because a collector may echo them in an error
+ * response.
+ */
 export function withoutSecrets(text: string): string {
   return (
     setVariables(otlpNames('HEADERS'))
       .flatMap(({ value }) => Object.values(parseKeyPairsIntoRecord(value)))
-      // The last word of "Bearer TOKEN". Hiding short values, such as a tenant 1, would garble the status code.
+      // The secret is the last word, as in "Bearer TOKEN". Short values, such as the tenant id 1, are not redacted,
+      // because that would garble the status code.
       .map((value) => value.split(' ').at(-1)!)
       .filter((secret) => secret.length > 3)
       .reduce((rest, secret) => rest.replaceAll(secret, '***'), text)
   );
 }
 
-/** With an invalid endpoint, the exporter would send to localhost. The message omits it, since it may contain a password. */
+/**
+ * Rejects an invalid endpoint, for which the exporter would silently send to localhost. The error omits the value,
+ * which may contain a password.
+ */
 function checkEndpoint({ name, value }: Variable, isGrpc: boolean): void {
   const url = URL.parse(isGrpc && !value.includes('://') ? `https://${value}` : value);
   if (/^https?:$/.test(url?.protocol ?? '')) return;
   throw inputError(`${name} must be a URL such as http://collector:${isGrpc ? 4317 : 4318}`);
 }
 
-/** The libraries' own errors would show the value of a header. */
+/** Validates headers here, because the libraries' own errors would reveal header values. */
 function checkHeaders(
   { name, value }: Variable,
   isGrpc: boolean,
@@ -117,14 +130,18 @@ function fileOf(option: string, notice: (text: string) => void): Buffer | undefi
   try {
     return file && readFileSync(file.value);
   } catch (error) {
-    // Not the error's message, which repeats the value: that may be the key itself instead of its path.
+    // Report only the error code. The error's message repeats the value, which may be the private key itself rather
+    // than its path.
     const { code } = error as NodeJS.ErrnoException;
     notice(`${file.name} is ignored: it must be the path of a readable PEM file (${code})`);
     return undefined;
   }
 }
 
-/** Returns an agent that reports refusals. The exporter drops the status and the body of those that it retries, such as 429. */
+/**
+ * Returns an HTTP agent that reports error responses. It is needed because the exporter discards the status and body of
+ * responses that it retries, such as 429.
+ */
 function watchingAgent(scheme: string, tls: AgentOptions, refused: (text: string) => void): Agent {
   const agent = (
     scheme === 'http:' ? new Agent({ keepAlive: true }) : new TlsAgent({ keepAlive: true, ...tls })
@@ -148,7 +165,7 @@ function watchingAgent(scheme: string, tls: AgentOptions, refused: (text: string
   return agent;
 }
 
-/** Returns the message of a google.rpc.Status, with which collectors refuse, or else the whole body. */
+/** Extracts the message from a google.rpc.Status, which is how collectors report errors. Falls back to the whole body. */
 function messageOf(body: Buffer, type: string): string {
   try {
     if (!type.includes('protobuf')) return `${JSON.parse(`${body}`).message ?? body}`;
@@ -164,7 +181,10 @@ function messageOf(body: Buffer, type: string): string {
   }
 }
 
-/** gRPC's messages begin with the code. If all addresses of a name refuse the connection, the error has only a code. */
+/**
+ * Returns the reason for a failed export. gRPC messages already begin with the status code. If every address of a host
+ * name refuses the connection, the error has a code but no message.
+ */
 function reasonOf({ error }: ExportResult): string {
   return error?.message || `${(error as NodeJS.ErrnoException).code}`;
 }

@@ -4,10 +4,10 @@ import type { Labels, Metric } from './prometheus.ts';
 export type { Metric } from './prometheus.ts';
 
 /**
- * Returns a function that formats the metrics, and those of the process, for Prometheus. The library is loaded at the first
- * scrape, because many hosts are never scraped.
+ * Returns a function that formats the given metrics and the standard process metrics for Prometheus. The library is
+ * loaded on the first scrape, because many hosts are never scraped.
  *
- * @param labels labels for all metrics
+ * @param labels labels to add to all metrics
  */
 export function metricsText(metrics: readonly Metric[], labels?: Labels): () => Promise<string> {
   let registry: Promise<Registry> | null = null;
@@ -20,7 +20,7 @@ export function metricsText(metrics: readonly Metric[], labels?: Labels): () => 
     return (await registry).metrics();
   }
 
-  // Simultaneous requests share one result, because this is the most expensive request that anyone can send.
+  // Concurrent scrapes share one result, because a scrape is the most expensive request that is open to any caller.
   return () => {
     text ??= read().finally(() => {
       text = null;

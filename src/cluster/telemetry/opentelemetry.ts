@@ -27,16 +27,19 @@ import { integerFrom, oneOf, readVariable, type Syntax, type Variable } from './
 
 /** A span in the trace of a Simulation. */
 export interface SimulationSpan {
-  /** The UID of the Simulation. Without dashes it is the ID of the trace, so all processes use the same trace. */
+  /**
+   * The UID of the Simulation. With its dashes removed, it serves as the trace ID, so all processes contribute to the
+   * same trace.
+   */
   readonly uid: string;
   readonly name: string;
-  /** Start and end, in milliseconds since 1970. */
+  /** Start and end, in milliseconds since the epoch. */
   readonly begin: number;
   readonly end: number;
   readonly attributes?: Readonly<Record<string, string | number>>;
   /** Whether this is the root span, which covers the whole Simulation. */
   readonly isWhole?: boolean;
-  /** The error message, if it failed. */
+  /** The error message, if the traced operation failed. */
   readonly error?: string;
 }
 
@@ -44,7 +47,7 @@ export interface SimulationSpan {
 export interface Tracing {
   /** Records a span, which is sent soon. */
   record(span: SimulationSpan): void;
-  /** Sends the remaining spans, and waits for the collector until the timeout, a few seconds by default. */
+  /** Sends the remaining spans. Waits for the collector up to the export timeout, which is a few seconds by default. */
   close(): Promise<void>;
 }
 
@@ -58,7 +61,7 @@ const SHARE: Syntax<number> = {
 const LONGEST_PROBLEM = 500;
 
 /**
- * Creates the tracing for `openTracing`.
+ * The implementation behind `openTracing`.
  *
  * @throws GossipError `input` if the endpoint or a header cannot be used
  */
@@ -73,7 +76,8 @@ export async function createTracing(
     if (!isTold) notice(`cannot send traces: ${shown}`);
     isTold = true;
   };
-  // Lost spans are only warnings of the SDK. Its other warnings are about variables, which are reported here.
+  // The SDK reports lost spans only as warnings, so forward those. Its other warnings are about environment variables,
+  // which this module validates itself.
   const warn = (...words: unknown[]) => {
     const text = words.join(' ');
     if (/Partial Success.*"rejectedSpans":"?[1-9]|^Dropped \d+ spans/.test(text)) tell(text);
@@ -85,7 +89,7 @@ export async function createTracing(
   const exporter = await createExporter(endpoint, notice, tell);
   const batch = (option: string, least: number) =>
     readVariable([`OTEL_BSP_${option}`], integerFrom(least), notice);
-  /** The ID of the trace while its root span is started; null for other spans. */
+  /** The trace ID while a root span is being started, so that the ID generator can use it. Null for all other spans. */
   let whole: string | null = null;
   const random = new RandomIdGenerator();
   const provider = new TracerProvider({
@@ -122,7 +126,10 @@ export async function createTracing(
   };
 }
 
-/** Describes this process. Later attributes take precedence. Only the environment is read: no detector asks the network. */
+/**
+ * Creates the resource that describes this process. Later attributes take precedence. Only the environment is read; no
+ * detector uses the network.
+ */
 function resourceOf(service: string, notice: (text: string) => void): Resource {
   const given = readVariable(
     ['OTEL_RESOURCE_ATTRIBUTES'],
@@ -142,8 +149,9 @@ function resourceOf(service: string, notice: (text: string) => void): Resource {
 }
 
 /**
- * Returns the share of traces that are kept. The root span is recorded last, so no span can ask its parent. But every sampler
- * decides by the trace's ID alone, so each process reaches the decision of the root, as the parent-based ones demand.
+ * Returns the fraction of traces to sample. The root span is recorded last, so no span can consult its parent's
+ * sampling decision. However, every supported sampler decides from the trace ID alone, so each process reaches the same
+ * decision as the root, which is what the parent-based samplers require.
  */
 function sampledShare(notice: (text: string) => void): number {
   const sampler = readVariable(['OTEL_TRACES_SAMPLER'], SAMPLERS, notice) ?? 'always_on';
@@ -151,7 +159,10 @@ function sampledShare(notice: (text: string) => void): number {
   return readVariable(['OTEL_TRACES_SAMPLER_ARG'], SHARE, notice) ?? 1;
 }
 
-/** Returns the ID of a trace's root span. All processes can compute it, although this span is recorded last. */
+/**
+ * Derives the ID of a trace's root span from the trace ID, so that every process can refer to the root span before it
+ * is recorded.
+ */
 function spanOfWhole(traceId: string): string {
   return traceId.slice(-16);
 }

@@ -9,15 +9,13 @@ export interface Metric {
   readonly name: string;
   readonly type: 'gauge' | 'counter';
   readonly help: string;
-  /**
-   * The names of the labels. There are none for nodes, graphs or Simulations, because these would give too many time series.
-   */
+  /** The label names. No label identifies a node, graph or Simulation, because that would create too many time series. */
   readonly labels?: readonly string[];
-  /** Returns the value or, with labels, a value for each existing combination. */
+  /** Returns the value or, for a metric with labels, a value for each existing combination of labels. */
   readonly read: () => number | Iterable<readonly [Labels, number]>;
 }
 
-/** Creates a registry with these metrics and those of the process. `labels` are added to all of them. */
+/** Creates a registry with the given metrics and the standard process metrics. `labels` are added to every metric. */
 export function createRegistry(metrics: readonly Metric[], labels: Labels = {}): Registry {
   const registry = new Registry();
   registry.setDefaultLabels(labels);

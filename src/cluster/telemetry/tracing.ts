@@ -3,7 +3,10 @@ import { oneOf, otlpNames, readVariable, setVariables } from './variables.ts';
 
 export type { Tracing } from './opentelemetry.ts';
 
-/** What pods get from the operator. Headers are credentials, certificates are its own files, and the service name is its own. */
+/**
+ * The variables that pods inherit from the operator. Three kinds are left out: headers, which are credentials;
+ * certificates, which are files in the operator's container; and the service name, which identifies the operator.
+ */
 const SHARED = [
   ...['ENDPOINT', 'PROTOCOL', 'INSECURE', 'TIMEOUT', 'COMPRESSION'].flatMap(otlpNames),
   'OTEL_SDK_DISABLED',
@@ -16,11 +19,14 @@ const SHARED = [
   'OTEL_BSP_MAX_EXPORT_BATCH_SIZE',
 ];
 
-/** Attributes that describe one process and its place, and would be wrong for another pod. */
+/**
+ * Matches resource attributes that describe a specific process or where it runs, and would therefore be wrong for
+ * another pod.
+ */
 const OWN_ATTRIBUTE =
   /^\s*(service\.(name|instance\.id)\s*=|(k8s(?!\.cluster\.)|host|container|process)\.)/;
 
-/** Returns the environment variables that make other pods trace as this process does. */
+/** Returns the environment variables that give other pods the same tracing configuration as this process. */
 export function tracingEnvironment(): Record<string, string> {
   const shared = Object.fromEntries(setVariables(SHARED).map(({ name, value }) => [name, value]));
   const attributes = (process.env.OTEL_RESOURCE_ATTRIBUTES ?? '')
@@ -31,11 +37,11 @@ export function tracingEnvironment(): Record<string, string> {
 }
 
 /**
- * Opens tracing as the OTEL_ variables say. Returns null if it is off or has no endpoint, without loading any library. It never
- * throws, because a simulation is worth more than its trace.
+ * Sets up tracing according to the OTEL_ environment variables. Returns null, without loading any library, if tracing
+ * is disabled or has no endpoint. Never throws, because a tracing problem must not stop a simulation.
  *
- * @param service the name of this program in traces, unless the variables give one
- * @param notice logs each variable that cannot be honored, and once if spans cannot be sent
+ * @param service the name of this program in traces, unless the variables specify a name
+ * @param notice logs each variable that cannot be honored, and the first failure to send spans
  */
 export async function openTracing(
   service: string,

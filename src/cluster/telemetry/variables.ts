@@ -1,6 +1,6 @@
 /**
- * OpenTelemetry's environment variables, by the rules of its specification: an empty value counts as unset, names of choices
- * ignore case, and an invalid value is reported and ignored. This file loads no library.
+ * Reads OpenTelemetry's environment variables by the rules of its specification: an empty value counts as unset, enum
+ * values are case-insensitive, and an invalid value is reported and ignored. This file loads no library.
  */
 import { quoted } from '../../base/errors/index.ts';
 import { LONGEST_DELAY } from '../../base/runtime/longest-delay.ts';
@@ -13,25 +13,28 @@ export interface Variable {
 
 /** The values that a variable accepts. */
 export interface Syntax<T> {
-  /** Completes "it must be …". */
+  /** Describes the valid values, to complete the message "it must be …". */
   readonly expected: string;
   /** Returns undefined for an invalid value. */
   readonly parse: (text: string) => T | undefined;
 }
 
-/** Returns the names of an option of the exporter. The first one, which is only for traces, takes precedence. */
+/** Returns the two variable names for an exporter option. The first name is specific to traces and takes precedence. */
 export function otlpNames(option: string): string[] {
   return [`OTEL_EXPORTER_OTLP_TRACES_${option}`, `OTEL_EXPORTER_OTLP_${option}`];
 }
 
-/** Returns those of these variables that are set. */
+/** Returns the names and values of the given variables, omitting any that are unset. */
 export function setVariables(names: readonly string[]): Variable[] {
   return names
     .map((name) => ({ name, value: process.env[name]?.trim() ?? '' }))
     .filter(({ value }) => value !== '');
 }
 
-/** Returns the first valid value of these variables, and reports invalid ones before it. Not for secrets, since it shows them. */
+/**
+ * Returns the first valid value among the given variables, and reports any invalid values that precede it. Do not use
+ * this for secrets, because the report includes the value.
+ */
 export function readVariable<T>(
   names: readonly string[],
   { expected, parse }: Syntax<T>,
@@ -45,7 +48,7 @@ export function readVariable<T>(
   return undefined;
 }
 
-/** One of several words. */
+/** A syntax that accepts any of the given words, ignoring case. */
 export function oneOf<const T extends string>(...words: T[]): Syntax<T> {
   return {
     expected: `${words.slice(0, -1).join(', ')} or ${words.at(-1)}`,
@@ -53,7 +56,7 @@ export function oneOf<const T extends string>(...words: T[]): Syntax<T> {
   };
 }
 
-/** A count, or a time in milliseconds, up to the longest delay of a timer. */
+/** A syntax for a count or a duration in milliseconds: an integer from `least` up to the maximum delay of a timer. */
 export function integerFrom(least: number): Syntax<number> {
   return {
     expected: `an integer from ${least} to ${LONGEST_DELAY}`,

@@ -4,22 +4,25 @@ import type { Credentials } from './credentials.ts';
 
 /** Maximum duration of a handshake, in milliseconds. */
 const DEADLINE = 10_000;
-/** Maximum number of simultaneous handshakes. A handshake takes milliseconds, so only stalled ones add up to this number. */
+/**
+ * Maximum number of concurrent handshakes. A handshake takes milliseconds, so only stalled handshakes can reach this
+ * limit.
+ */
 const MOST = 1024;
 
 /** Incoming connections whose TLS handshake is not finished. */
 export interface Handshakes {
   add(socket: Socket): void;
-  /** Closes all of these connections. */
+  /** Closes all connections that are still in their handshake. */
   close(): void;
 }
 
 /**
- * Performs the TLS handshake of incoming connections, and passes them on. Callers without a trusted certificate are passed
- * on too; use `showedRole` to check them. Closes connections whose handshake takes too long, and the oldest one if there are
- * too many. So stalled connections cannot block others.
+ * Performs the TLS handshake for incoming connections and passes them to `onSecure`. Clients without a trusted
+ * certificate are passed on too; check them with `showedRole`. To keep stalled connections from blocking others, a
+ * connection is closed if its handshake takes too long, and the oldest connection is closed if there are too many.
  *
- * @param protocols the supported protocols for ALPN, best first; empty for none
+ * @param protocols the supported ALPN protocols in order of preference; empty for none
  */
 export function createHandshakes(
   credentials: Credentials,
@@ -53,7 +56,7 @@ export function createHandshakes(
   };
 }
 
-/** Returns a name for a connection, which is the same before and after encryption. */
+/** Returns a key for a connection that is the same for the plain socket and the TLS socket that wraps it. */
 function nameOf({ remoteAddress, remotePort }: Socket): string {
   return `${remoteAddress} ${remotePort}`;
 }

@@ -15,16 +15,16 @@ import {
 import { type Certificates, type Credentials, ROLE_NAMES, type Role } from './credentials.ts';
 
 const ALGORITHM = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' } as const;
-/** How long before now certificates become valid, in milliseconds, because clocks of machines differ. */
+/** Certificates are backdated by this many milliseconds, because the clocks of machines differ. */
 const CLOCK_SKEW = 300_000;
 
 /**
- * Creates a certificate authority, and a certificate for each role. The authority's key is discarded, so that it cannot sign
- * anything else.
+ * Creates a certificate authority, and a certificate for each role. The authority's key is discarded, so that it cannot
+ * sign anything else.
  *
  * @param until when the certificates expire
- * @param names DNS names (wildcards are allowed) and IP addresses of the machines. Only callers that check them need these,
- *   such as browsers
+ * @param names DNS names (wildcards are allowed) and IP addresses of the machines. They are needed only for clients
+ * that verify them, such as browsers.
  */
 export async function makeCertificates(
   until: Date,

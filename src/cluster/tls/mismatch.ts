@@ -5,16 +5,16 @@ import { checkServerIdentity, connect } from 'node:tls';
 import { parseAddress } from '../transport/address.ts';
 import { type Credentials, ROLE_NAMES } from './credentials.ts';
 
-/** Time limit for finding the cause, in milliseconds. */
+/** Time limit for diagnosing a failure, in milliseconds. */
 const DEADLINE = 5000;
 const FLAGS = '--tls-cert, --tls-key and --tls-ca';
 
 /**
- * Finds out whether TLS is the reason why the host at "host:port" did not answer a call. The errors of gRPC clients do not
- * tell, so this connects again. It sends neither a token nor a certificate.
+ * Checks whether a TLS mismatch is why the host at "host:port" did not respond to a call. gRPC client errors do not
+ * reveal this, so the function opens a new connection, on which it sends neither a token nor a certificate.
  *
- * @param credentials those of the failed call
- * @returns a message with the cause and its fix; null if it finds none
+ * @param credentials the credentials that the failed call used
+ * @returns a message with the cause and its fix, or null if no mismatch is found
  */
 export async function findTlsMismatch(
   address: string,
@@ -27,7 +27,7 @@ export async function findTlsMismatch(
     host,
     port,
     ca: credentials?.ca,
-    // Both are checked below, to tell them apart.
+    // The authority and the name are checked separately below, so that each gets its own message.
     rejectUnauthorized: false,
     checkServerIdentity: () => undefined,
   }).on('error', () => {});
@@ -69,14 +69,15 @@ export async function findTlsMismatch(
       `has a certificate without the name ${ROLE_NAMES.host}: start it with host.pem and host-key.pem as --tls-cert and --tls-key`,
     );
   }
-  // A host may close the connection of such a caller before it can refuse the call.
+  // Finally, check our own certificate. If it is invalid, the host may have closed the connection before it could send
+  // an error for the call.
   if (isVerified(credentials)) return null;
   return said(
     'does not answer, and --tls-cert must be valid now, and from the authority in the --tls-ca of the server: use runner.pem and runner-key.pem from the folder of its certificates',
   );
 }
 
-/** Whether the caller's own chain of certificates is valid now, and leads to one of its authorities. */
+/** Whether the client's own certificate chain is currently valid and is signed by one of its trusted authorities. */
 function isVerified({ cert, ca }: Required<Credentials>): boolean {
   const parsed = (pem: string) =>
     (pem.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? []).map(
@@ -90,7 +91,7 @@ function isVerified({ cert, ca }: Required<Credentials>): boolean {
   );
 }
 
-/** Whether a server answers a request that is not encrypted. */
+/** Whether a server responds to an unencrypted HTTP request. */
 function speaksPlainHttp(host: string, port: number, signal: AbortSignal): Promise<boolean> {
   return new Promise((resolve) => {
     get({ host, port, path: '/healthz', agent: false, signal }, (response) => {

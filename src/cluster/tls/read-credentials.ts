@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { type GossipError, inputError } from '../../base/errors/index.ts';
 import type { Credentials } from './credentials.ts';
 
-/** The paths of the credential files. The keys are the names of their flags. */
+/** The paths of the credential files. Each key is named after the corresponding flag. */
 export interface CredentialFiles {
   readonly tlsCert: string;
   readonly tlsKey: string;
@@ -15,8 +15,8 @@ export function readCredentials(files: CredentialFiles): Promise<Credentials>;
 /**
  * Reads credentials from PEM files.
  *
- * @throws GossipError `input` with the flag of a file that cannot be read or is invalid, if the key does not match the
- *   certificate, or if the certificate is not valid now
+ * @throws GossipError `input`, naming the flag, if a file is unreadable or invalid, the key does not match the
+ * certificate, or the certificate is not currently valid
  */
 export async function readCredentials(files: CredentialFiles): Promise<Credentials> {
   const [cert, key, ca] = await Promise.all([

@@ -3,14 +3,17 @@ import { BinaryWriter } from '@bufbuild/protobuf/wire';
 import { createFrameDecoder } from './frames.ts';
 import { type Traffic, TransportError } from './transport.ts';
 
-/** How long a connection stays open for the other side to close it, in milliseconds. */
+/** How long to wait for the peer to close a connection after this side has ended it, in milliseconds. */
 const FAREWELL = 1000;
-/** A buffer with this many bytes of messages is written at once, so that it stays small. */
+/** Once the buffer holds this many bytes of messages, it is written immediately, so that it stays small. */
 const BATCH = 2 ** 16;
 
 /** One end of a stream of frames over a socket, which may be attached later. */
 export interface FrameConnection {
-  /** Buffer for outgoing frames. Call `flush` after appending, which may replace it. */
+  /**
+   * The buffer for outgoing frames. Call `flush` after appending. Do not keep a reference, because a flush may replace
+   * the buffer.
+   */
   readonly frames: BinaryWriter;
   /**
    * Writes the buffer at the end of this turn of the event loop, so that many frames share one write.
@@ -18,13 +21,19 @@ export interface FrameConnection {
    * @param added the number of bytes of one-way messages that were appended
    */
   flush(added?: number): void;
-  /** Returns the number of bytes that have not left this process. Of those in the buffer, only messages count. */
+  /**
+   * Returns the number of bytes that have not yet left this process. In the `frames` buffer, only one-way messages are
+   * counted.
+   */
   queued(): number;
   /** Attaches a socket that is open or opening. */
   attach(socket: Socket): void;
   /** Pauses (true) or resumes reading, for example if requests arrive faster than they are answered. */
   pause(paused: boolean): void;
-  /** Writes the buffer and closes the connection, at the latest after a short time. Ignores further input. */
+  /**
+   * Writes the buffer and closes the connection gracefully, or forcibly after a short timeout. Further input is
+   * ignored.
+   */
   end(): void;
   /** Closes immediately and passes the error to `onClosed`. */
   fail(error: TransportError): void;
@@ -32,11 +41,14 @@ export interface FrameConnection {
 
 /** Listeners for a connection. */
 export interface ConnectionEvents {
-  /** Called with each frame, which is valid until it returns. An exception closes the connection. */
+  /**
+   * Called with each frame. The frame's memory is valid only until the callback returns. An exception closes the
+   * connection.
+   */
   onFrame(frame: Uint8Array): void;
-  /** Called once when the connection is closed for any reason, but never during the call that caused it. */
+  /** Called once when the connection closes for any reason, but never synchronously from the call that closed it. */
   onClosed(error: TransportError): void;
-  /** Called with true when the system's write buffer is full, and with false when it is empty again. */
+  /** Called with true when the socket's write buffer is full, and with false when it has drained. */
   onFull?(full: boolean): void;
 }
 
@@ -71,13 +83,14 @@ export function createConnection(traffic: Traffic, events: ConnectionEvents): Fr
   function write(): void {
     flushing = false;
     if (socket === null || ending || error !== null) return;
-    // Messages for a slow peer wait in batches, since each write takes more memory than a small message.
+    // While the peer is slow, accumulate messages into full batches, because each queued write costs more memory than a
+    // small message.
     if (isFull && buffered > 0 && buffered < BATCH) return;
     const bytes = frames.finish();
     if (bytes.length === 0) return;
     traffic.sentBytes += bytes.length;
     buffered = 0;
-    // A writer never shrinks.
+    // A `BinaryWriter` never shrinks, so replace it after a large write.
     if (bytes.length > 4 * BATCH) frames = new BinaryWriter();
     if (socket.write(bytes)) return;
     isFull = true;

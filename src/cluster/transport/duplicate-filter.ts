@@ -8,19 +8,19 @@ import {
 } from './transport.ts';
 
 /**
- * Lets a partner apply each exchange exactly once. It stores the last exchange of every initiator with its reply. A
- * node initiates one exchange after the other, so it can only repeat its last one.
+ * Lets a partner apply each exchange exactly once. The filter stores each initiator's last exchange and its reply. That
+ * is enough, because a node initiates exchanges sequentially and so can only retry its last exchange.
  */
 export interface DuplicateFilter {
   /**
-   * Clears the duplicate filter and accepts only requests of this epoch.
+   * Clears the filter, which from now on accepts only requests of the given epoch.
    *
-   * @param nodeCount number of nodes in the graph; larger initiators are unknown
+   * @param nodeCount number of nodes in the graph; initiators with this index or higher are refused as unknown
    */
   begin(epoch: number, nodeCount: number): void;
   /**
-   * Applies a new exchange, answers a repeated one with the stored reply, and refuses older ones. An exchange that
-   * `apply` refuses or fails at counts as never sent.
+   * Applies a new exchange, responds to a repeated exchange with the stored reply, and refuses older exchanges. If
+   * `apply` refuses an exchange or fails, the exchange is treated as if it had never been sent.
    */
   answer(
     request: ExchangeRequest,
@@ -68,7 +68,7 @@ export function createDuplicateFilter(): DuplicateFilter {
     entry.reply = result;
     if (!('then' in result)) return result;
     const settle = (reply: ExchangeReply | null) => {
-      // A later exchange of the initiator or a new epoch may have replaced it.
+      // The entry may have been replaced in the meantime, by a later exchange of the same initiator or by a new epoch.
       if (entry.reply === result) entry.reply = reply;
     };
     result.then(
@@ -103,7 +103,7 @@ export function createDuplicateFilter(): DuplicateFilter {
       const { repetition, round, turn, reply } = entry;
       rename(entry, request);
       const result = applyOnce(entry, request, apply);
-      // A refused exchange counts as never sent, so the one before it is still the last.
+      // Restore the previous entry, because a refused exchange is treated as if it had never been sent.
       if (result instanceof TransportError)
         Object.assign(entry, { repetition, round, turn, reply });
       return result;

@@ -19,7 +19,7 @@ import {
 /** The supported version of proto/gossip/v1/peer.proto. */
 export const VERSION = 1;
 
-/** Maximum length of a refusal's text, in UTF-16 units. It keeps refusals within the limit of frames. */
+/** Maximum length of a refusal's text, in UTF-16 code units. It keeps refusals within the maximum frame size. */
 const LONGEST_TEXT = 1024;
 
 const REASONS: Record<RefusalReason, PeerRefusalReason> = {
@@ -50,7 +50,7 @@ export function writeRequest(frames: BinaryWriter, id: number, request: Exchange
   return write(frames, { id, body: { case: 'request', value } });
 }
 
-/** Appends a reply with the partner's half. */
+/** Appends a reply with the partner's half of an exchange. */
 export function writeReply(frames: BinaryWriter, id: number, reply: ExchangeReply): void {
   write(frames, {
     id,
@@ -65,15 +65,19 @@ export function writeRefusal(frames: BinaryWriter, id: number, error: TransportE
   write(frames, { id, body: { case: 'refusal', value: { reason, text } } });
 }
 
-/** The first bytes of the fields `message` and `part`. */
+/** The protobuf tag bytes of the `message` and `part` fields. */
 const [MESSAGE, PART] = [(6 << 3) | 2, (7 << 3) | 2];
-/** Maximum length of a part. With its field's tag and length, it fills the longest frame. */
+/**
+ * Maximum length of one part of a message, in bytes. With its field tag and length prefix, such a part fills a
+ * maximum-size frame.
+ */
 const LONGEST_PART = 16_381;
 const ZEROS = new Uint8Array(LONGEST_PART);
 
 /**
- * Appends a one-way message in as many frames as it needs, with zeros after its content up to `size` bytes. The frames
- * are encoded here, since the generated code takes longer than all else that happens to a message.
+ * Appends a one-way message, zero-padded to `size` bytes and split into as many frames as needed. The frames are
+ * encoded by hand, because the generated protobuf code would take longer than all other processing of a message
+ * combined.
  */
 export function writeMessage(frames: BinaryWriter, content: Uint8Array, size: number): void {
   let at = 0;
@@ -88,7 +92,10 @@ export function writeMessage(frames: BinaryWriter, content: Uint8Array, size: nu
   } while (at < size);
 }
 
-/** Returns the field `message` of a frame that `writeMessage` would write; null for all others, which need `readFrame`. */
+/**
+ * A fast path that extracts the `message` field from a frame as `writeMessage` writes it. Returns null for any other
+ * frame, which must be decoded with `readFrame`.
+ */
 export function messageOf(frame: Uint8Array): Uint8Array | null {
   if (frame[0] !== MESSAGE) return null;
   if (frame[1] < 0x80) return frame[1] === frame.length - 2 ? frame.subarray(2) : null;
@@ -101,13 +108,13 @@ function write(frames: BinaryWriter, frame: MessageInitShape<typeof PeerFrameSch
   return sizeOf(bytes);
 }
 
-/** Returns the number of bytes that a frame takes in a stream, with its length. */
+/** Returns the number of bytes that a frame occupies in a stream, including its length prefix. */
 export function sizeOf({ length }: Uint8Array): number {
   return length + (length < 2 ** 7 ? 1 : length < 2 ** 14 ? 2 : 3);
 }
 
 /**
- * Decodes a frame without its length.
+ * Decodes a frame whose length prefix has been removed.
  *
  * @throws TransportError `garbage`
  */
@@ -120,7 +127,7 @@ export function readFrame(bytes: Uint8Array): PeerFrame {
 }
 
 /**
- * Converts a message to a request for handlers.
+ * Converts a protobuf request to the `ExchangeRequest` that handlers receive.
  *
  * @throws TransportError `garbage`
  */
@@ -132,34 +139,32 @@ export function requestOf(message: PeerRequest): ExchangeRequest {
   return { ...named, ...numbersOf(message) };
 }
 
-/** Converts a message to a reply for initiators. */
+/** Converts a protobuf reply to the `ExchangeReply` that initiators receive. */
 export function replyOf(message: PeerReply): ExchangeReply {
   return numbersOf(message);
 }
 
-/** Returns the numbers and flags of a message. Plain exchanges have only a value. */
+/** Extracts the numbers and flags that a request or reply carries. Plain exchanges carry only `value`. */
 function numbersOf({ value, further, flags }: PeerRequest | PeerReply): ExchangeReply {
   return { value, ...(further.length > 0 && { further }), ...(flags !== 0 && { flags }) };
 }
 
-/** Converts a refusal to an error for initiators. Unknown reasons of later versions become `unspecified`. */
+/** Converts a refusal to an error for the initiator. Unknown reasons from newer versions become `unspecified`. */
 export function refusalOf(reason: PeerRefusalReason, text: string): TransportError {
   return refused(REASON_OF.get(reason) ?? 'unspecified', text);
 }
 
-/**
- * Maximum length of a frame, in bytes without its length prefix. Longer messages are sent in parts.
- */
+/** Maximum length of a frame in bytes, excluding its length prefix. Longer messages are split into parts. */
 export const LONGEST_FRAME = 16_384;
 
 /** Splits a stream of bytes into frames. */
 export interface FrameDecoder {
   /**
-   * Takes the next bytes of the stream and passes on each complete frame. A frame may share memory with the chunk, so
-   * copy it to keep it.
+   * Consumes the next bytes of the stream and calls `onFrame` for each complete frame. A frame may share memory with
+   * the chunk, so copy the frame to keep it.
    *
-   * @throws TransportError `garbage` if a length exceeds the limit or is not a varint, before it waits for the frame;
-   * and any exception of `onFrame`. The decoder cannot be used afterwards.
+   * @throws TransportError `garbage` as soon as a length prefix exceeds the limit or is not a valid varint, without
+   * waiting for the frame. Exceptions from `onFrame` also propagate. The decoder cannot be used after it throws.
    */
   push(chunk: Uint8Array): void;
 }
@@ -172,12 +177,12 @@ export function createFrameDecoder(
   onFrame: (frame: Uint8Array) => void,
   longest = LONGEST_FRAME,
 ): FrameDecoder {
-  let length = 0; // of the current frame, as far as its varint was read
-  let shift = 0; // number of bits of that varint that were read
+  let length = 0; // length of the current frame, from the varint bytes read so far
+  let shift = 0; // number of bits of that varint read so far
   let part: Uint8Array | null = null; // the current frame, once its length is known
   let filled = 0;
 
-  /** Continues to read the varint. Returns the position after it, or -1 if the chunk ends first. */
+  /** Continues reading the length varint. Returns the position after the varint, or -1 if the chunk ends first. */
   function readLength(chunk: Uint8Array, position: number): number {
     while (position < chunk.length) {
       const byte = chunk[position++];

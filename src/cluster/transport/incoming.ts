@@ -18,18 +18,24 @@ import {
 
 /** Limits for incoming connections. */
 export interface IncomingLimits {
-  /** Maximum number of connections after their hello. Further ones are refused as overloaded. */
+  /** Maximum number of connections that have sent their hello frame. Further connections are refused as overloaded. */
   readonly connections: number;
-  /** Maximum number of connections before their hello. Beyond it, the oldest is closed. */
+  /**
+   * Maximum number of connections that have not yet sent their hello frame. Beyond this limit, the oldest such
+   * connection is closed.
+   */
   readonly silent: number;
-  /** Deadline for the hello, in milliseconds. */
+  /** Deadline for the hello frame, in milliseconds. */
   readonly handshake: number;
   /**
-   * Maximum number of pending requests per connection. Above it the connection is not read until half of them are
-   * answered.
+   * Maximum number of pending requests per connection. Above this limit, reading from the connection pauses until the
+   * number has dropped to half the limit.
    */
   readonly pending: number;
-  /** Maximum number of bytes in unfinished messages. Beyond it, the connection with the oldest is refused as overloaded. */
+  /**
+   * Maximum total size of partially received messages, in bytes. Beyond this limit, the connection with the oldest
+   * partial message is refused as overloaded.
+   */
   readonly unfinished: number;
 }
 
@@ -52,8 +58,8 @@ export interface Incoming {
 }
 
 /**
- * Creates the incoming connections of a host. The handler answers peers that send the token; an empty token is not
- * checked, but then nobody may send one-way messages.
+ * Creates the manager of a host's incoming connections. `handler` responds to peers that send the correct token. If the
+ * token is empty, it is not checked, but one-way messages are then rejected.
  */
 export function createIncoming(
   handler: ExchangeHandler,
@@ -62,7 +68,7 @@ export function createIncoming(
   traffic: Traffic,
   onMessage: MessageHandler | undefined,
 ): Incoming {
-  const silent = new Set<FrameConnection>(); // the oldest first
+  const silent = new Set<FrameConnection>(); // connections that have not sent a hello yet, oldest first
   const greeted = new Map<FrameConnection, Answering>();
   const quiet = new TransportError('closed', 'no hello was received in time', false);
   const createJoiner = createJoiners((message) => onMessage!(message), limits.unfinished);
@@ -148,20 +154,25 @@ function dismiss(connection: FrameConnection, refusal: TransportError): void {
   connection.end();
 }
 
-/** Answers the requests of one connection. */
+/** Responds to the requests on one connection. */
 export interface Answering {
-  /** @throws TransportError `garbage` if the frame is not a request */
+  /**
+   * Handles a request frame.
+   *
+   * @throws TransportError `garbage` if the frame is not a request
+   */
   answer(frame: PeerFrame): void;
   /** Must be called with true when the write buffer is full, and with false when it is empty again. */
   full(full: boolean): void;
-  /** Refuses new requests, and closes the connection once pending ones are answered. */
+  /** Refuses new requests, and closes the connection once the pending requests are answered. */
   stop(): void;
 }
 
 /**
- * Creates the handler of a connection's requests.
+ * Creates the responder for a connection.
  *
- * @param most maximum number of pending requests. Above it the connection is not read until half of them are answered.
+ * @param most maximum number of pending requests. Above this limit, reading from the connection pauses until the number
+ * has dropped to half the limit.
  */
 function createAnswering(
   connection: FrameConnection,
@@ -196,7 +207,7 @@ function createAnswering(
     if (stopping && pending === 0) leave();
   }
 
-  /** Pauses a connection that sends requests faster than they are answered, or that does not read the answers. */
+  /** Pauses reading if the peer sends requests faster than they are answered, or does not read the responses. */
   function throttle(): void {
     const over = full || pending > (paused ? most / 2 : most);
     if (over === paused) return;
@@ -205,7 +216,8 @@ function createAnswering(
   }
 
   function leave(): void {
-    // All received requests have been answered, so requests that the peer still waits for were not applied.
+    // Every request received so far has been answered, so the peer can conclude from this refusal that its outstanding
+    // requests were not applied.
     dismiss(connection, stopped);
   }
 

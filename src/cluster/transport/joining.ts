@@ -1,27 +1,31 @@
-/** Joins the parts of one-way messages, in limited memory for all connections together. */
+/** Reassembles one-way messages from their parts, with one memory limit shared by all connections. */
 import { LARGEST_LIVE_MESSAGE } from '../../model/time/settings.ts';
 import { garbage, type MessageHandler, refused, type TransportError } from './transport.ts';
 
-/** Minimum length of a part before the last, in bytes. Shorter ones would take more memory than they count for. */
+/**
+ * Minimum length of every part except the last, in bytes. For shorter parts, the overhead would make the real memory
+ * use far exceed the counted bytes.
+ */
 const SHORTEST_PART = 1024;
 
-/** Joins the messages of one connection. */
+/** Reassembles the messages of one connection. */
 export interface Joiner {
-  /** Takes the next part. Throws TransportError `garbage` if it is too short, or its message too long. */
+  /** Adds the next part. Throws TransportError `garbage` if the part is too short or the message is too long. */
   add(part: Uint8Array, isLast: boolean): void;
-  /** Frees the unfinished message. */
+  /** Discards the partially received message. */
   clear(): void;
 }
 
 /**
- * Returns a function that creates the joiner of a connection. While unfinished messages have more than `most` bytes
- * together, the oldest is dropped, so that a stalled sender cannot block others. Its `onDropped` must end the connection.
+ * Returns a factory that creates a reassembler for each connection. While the partial messages of all connections total
+ * more than `most` bytes, the oldest is dropped, so that a stalled sender cannot block other senders. The affected
+ * connection's `onDropped` callback must then close that connection.
  */
 export function createJoiners(
   onMessage: MessageHandler,
   most: number,
 ): (onDropped: (error: TransportError) => void) => Joiner {
-  /** A function that drops it for each unfinished message, the oldest first. */
+  /** The `drop` function of each partial message, oldest first. */
   const unfinished = new Set<() => void>();
   let held = 0;
 
@@ -55,7 +59,7 @@ export function createJoiners(
         if (part.length < SHORTEST_PART) {
           throw garbage(`a part of a message is shorter than ${SHORTEST_PART} bytes`);
         }
-        // A copy, since a view would keep its whole chunk of the stream.
+        // Copy the part, because a view would keep the whole underlying chunk in memory.
         parts.push(new Uint8Array(part));
         length += part.length;
         held += part.length;

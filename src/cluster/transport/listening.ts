@@ -3,8 +3,8 @@ import { type GossipError, inputError } from '../../base/errors/index.ts';
 import { type Address, formatAddress } from './address.ts';
 
 /**
- * Starts to listen for peers. The handler is added later (`createTcp`), so that a host can report its port before it
- * has loaded that code.
+ * Starts listening for peers. The connection handler is attached later, by `createTcp`, so that a host can report its
+ * port before it has loaded that code.
  *
  * @throws GossipError `input` if it cannot listen on the address
  */
@@ -15,7 +15,7 @@ export function listenForPeers({ host, port }: Address): Promise<Server> {
       reject(bindError(formatAddress({ host, port }), error)),
     );
     server.listen({ host, port, backlog: 1024 }, () => {
-      server.removeAllListeners('error').on('error', () => {}); // errors of single connections: their peers retry
+      server.removeAllListeners('error').on('error', () => {}); // ignore errors of individual connections, because their peers retry
       resolve(server);
     });
   });
@@ -43,7 +43,7 @@ function bindError(address: string, error: NodeJS.ErrnoException): GossipError {
   return inputError(`cannot listen on ${address}: ${hint}`, { cause: error });
 }
 
-/** Replaces the addresses 0.0.0.0 and ::, to which clients cannot connect, by loopback. */
+/** Replaces the wildcard addresses 0.0.0.0 and ::, to which clients cannot connect, with the loopback address. */
 function reachable(host: string): string {
   return host === '0.0.0.0' ? '127.0.0.1' : host === '::' ? '::1' : host;
 }

@@ -20,15 +20,18 @@ import {
   TransportError,
 } from './transport.ts';
 
-/** The pause after a link without any answer, in milliseconds. It doubles each time up to the maximum. */
+/**
+ * The delay before reconnecting after a link closes without any reply, in milliseconds. It doubles each time, up to the
+ * maximum.
+ */
 const FIRST_PAUSE = 10;
 const LONGEST_PAUSE = 1000;
 
-/** A peer with at most one current link, which is opened when needed. */
+/** A peer with at most one current link (connection), which is opened on demand. */
 export interface Peer extends Pick<PeerLink, 'post' | 'queued' | 'dropMessages'> {
   /** @param expires the tick at which the exchange fails with `timeout` */
   send(request: ExchangeRequest, done: Done, expires: number, cost?: ExchangeCost): void;
-  /** Like Link.expire, for all links. */
+  /** Calls `PeerLink.expire` on all open links. Returns whether any exchanges are still pending. */
   expire(tick: number, patience: number): boolean;
   /** Closes the current link, if any. */
   disconnect(error: TransportError): void;
@@ -36,9 +39,9 @@ export interface Peer extends Pick<PeerLink, 'post' | 'queued' | 'dropMessages'>
   closed(): Promise<void>;
 }
 
-/** Creates the peer at an address. Its name is looked up each time a link is opened. */
+/** Creates a peer for an address. The host name is resolved again each time a link is opened. */
 export function createPeer(name: string, address: Address, settings: LinkSettings): Peer {
-  const open = new Set<PeerLink>(); // the current link, and earlier ones that are not closed yet
+  const open = new Set<PeerLink>(); // the current link, and earlier links that have not finished closing
   let link: PeerLink | null = null;
   let pause = 0;
   let notBefore = 0;
@@ -46,9 +49,9 @@ export function createPeer(name: string, address: Address, settings: LinkSetting
   function renew(): PeerLink {
     const wait = notBefore - performance.now();
     const renewed = openLink(name, address, wait, settings, () => {
-      if (link !== renewed) return; // it was disconnected
+      if (link !== renewed) return; // `disconnect` has already detached this link
       link = null;
-      // Waits before the next link if this one got no answer.
+      // Back off before opening the next link if this link received no reply.
       pause = renewed.answered ? 0 : Math.min(LONGEST_PAUSE, Math.max(FIRST_PAUSE, 2 * pause));
       notBefore = performance.now() + pause;
     });
@@ -88,15 +91,15 @@ export interface PeerLink {
   readonly answered: boolean;
   /** @param expires the tick at which the exchange fails with `timeout` */
   send(request: ExchangeRequest, done: Done, expires: number, cost?: ExchangeCost): void;
-  /** Sends a one-way message; see TcpTransport. */
+  /** Sends a one-way message. See `TcpTransport.post`. */
   post(content: Uint8Array, size: number, onLost: (error: TransportError) => void): void;
   /** Returns the number of bytes that have not left this process. */
   queued(): number;
-  /** See TcpTransport. */
+  /** See `TcpTransport.dropMessages`. */
   dropMessages(): void;
   /**
-   * Fails exchanges that have expired at this tick. Also closes the link if the peer was silent for `patience` ticks.
-   * Returns whether exchanges are still pending.
+   * Fails the exchanges that have expired by this tick. If any have expired and the peer has sent nothing for
+   * `patience` ticks, also closes the link. Returns whether any exchanges are still pending.
    */
   expire(tick: number, patience: number): boolean;
   /** Closes the link. Soon after, pending exchanges fail with this error. */
@@ -122,8 +125,8 @@ interface Pending {
 }
 
 /**
- * Opens a link after `wait` milliseconds and queues earlier requests. `onLost` is called once when the link becomes
- * unusable, before any exchange fails for that reason.
+ * Opens a link after `wait` milliseconds; requests sent before then are buffered. `onLost` is called once when the link
+ * becomes unusable, before any exchange fails for that reason.
  */
 function openLink(
   name: string,
@@ -138,9 +141,9 @@ function openLink(
   let lost = false;
   let answered = false;
   let lastId = 0;
-  let nextExpiry = Number.POSITIVE_INFINITY; // no exchange expires before
+  let nextExpiry = Number.POSITIVE_INFINITY; // no exchange expires before this tick
   let heard = now();
-  /** The listener of the latest message. */
+  /** The `onLost` callback of the most recently posted message. */
   let onMessagesLost: ((error: TransportError) => void) | undefined;
 
   const connection = createConnection(traffic, {

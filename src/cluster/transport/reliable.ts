@@ -4,16 +4,16 @@ import { type Traffic, type Transport, TransportError } from './transport.ts';
 export interface Reliability {
   /** Maximum number of attempts; by default 8. */
   readonly attempts?: number;
-  /** The pause before the second attempt, in milliseconds; by default 10. It doubles before each further attempt. */
+  /** The backoff before the second attempt, in milliseconds (default: 10). It doubles for each further attempt. */
   readonly pause?: number;
-  /** The maximum pause, in milliseconds; by default 1000. */
+  /** The maximum backoff, in milliseconds (default: 1000). */
   readonly longestPause?: number;
 }
 
 /**
- * Wraps a transport so that it retries exchanges whose failure is retryable. With a duplicate filter at the partner,
- * an exchange is applied once however often it is sent, and always gets the same reply. The deadline
- * applies to each attempt.
+ * Wraps a transport so that it retries exchanges that fail with a retryable error. If the partner uses a duplicate
+ * filter, an exchange is applied only once no matter how often it is sent, and always gets the same reply. The deadline
+ * applies to each attempt separately.
  */
 export function createReliable(inner: Transport, reliability: Reliability = {}): Transport {
   const { attempts = 8, pause = 10, longestPause = 1000 } = reliability;

@@ -16,16 +16,16 @@ import {
   TransportError,
 } from './transport.ts';
 
-/** Precision of deadlines, in milliseconds. */
+/** The length of a tick, and thus the precision of deadlines, in milliseconds. */
 const TICK = 20;
 
 /** Settings of a TCP transport. */
 export interface TcpSettings {
   /** The address to listen on, or a listening server (`listenForPeers`); by default a free port of 127.0.0.1. */
   readonly listen?: Address | Server;
-  /** The token that this host sends to its peers and requires from them; by default '', which is not checked. */
+  /** The token that this host sends to its peers and requires from them. The default, '', disables the check. */
   readonly token?: string;
-  /** If present, exchanges use TLS, and peers must show the certificate of a host. */
+  /** If present, exchanges use TLS, and peers must present a certificate with the host role. */
   readonly credentials?: Required<Credentials>;
   /**
    * The default deadline of an exchange, in milliseconds. The transport reconnects to a peer that is silent for this
@@ -33,21 +33,25 @@ export interface TcpSettings {
    */
   readonly deadline?: number;
   readonly limits?: Partial<IncomingLimits>;
-  /** Takes the one-way messages of peers. Without it or without a token, such a message closes its connection. */
+  /**
+   * Receives one-way messages from peers. If this handler or the token is missing, a one-way message closes its
+   * connection.
+   */
   readonly onMessage?: MessageHandler;
 }
 
 /** A transport over TCP. */
 export interface TcpTransport extends Transport {
-  /** Changes the token. Connections that were opened with the old one are closed. */
+  /** Changes the token, and closes the connections that were opened with the old token. */
   useToken(token: string): void;
   /**
-   * Sends a one-way message. Those to one peer arrive in order. It is never sent again.
+   * Sends a one-way message. Messages to the same peer arrive in order. A message is never retransmitted.
    *
-   * @param content is copied at once
-   * @param size the length to which it is padded with zeros, if that is longer; at most LARGEST_LIVE_MESSAGE
-   * @param onLost called if its connection closes before another message is sent on it, since messages may be lost then;
-   * or, with the refusal `overloaded`, if more than MOST_QUEUED bytes would wait for all peers, and it is dropped
+   * @param content the message, which is copied immediately
+   * @param size the length to which shorter content is padded with zeros; at most `LARGEST_LIVE_MESSAGE`
+   * @param onLost called if the connection closes while this is the latest message on it, because messages may then
+   * have been lost. Also called, with the refusal `overloaded`, if the message is dropped because more than
+   * `MOST_QUEUED` bytes would be queued for all peers together.
    */
   post(
     peer: string,
@@ -55,13 +59,16 @@ export interface TcpTransport extends Transport {
     size: number,
     onLost: (error: TransportError) => void,
   ): void;
-  /** Returns the number of bytes that wait to be written to peers. */
+  /** Returns the number of bytes that are waiting to be written to peers. */
   queued(): number;
-  /** Drops the messages that wait, by closing their connections. No earlier message calls its `onLost` from now on. */
+  /**
+   * Drops all queued messages by closing their connections. After this call, `onLost` is no longer called for any
+   * earlier message.
+   */
   dropMessages(): void;
 }
 
-/** Maximum number of bytes that wait to be written to all peers together. */
+/** Maximum total number of bytes that may be queued for all peers. */
 export const MOST_QUEUED = 2 ** 28;
 
 /** Creates a transport over pooled TCP connections, with the frames of proto/gossip/v1/peer.proto. */
@@ -75,12 +82,12 @@ export function createTcp(settings: TcpSettings = {}): TcpTransport {
   let server: Server | null = null;
   let incoming: Incoming | null = null;
   let closing: Promise<void> | null = null;
-  // Time is counted in ticks of this program. If the program is blocked for a moment, exchanges whose answers have
-  // arrived but are still unread do not expire.
+  // Time is counted in timer ticks rather than read from a clock. That way, if this process is blocked briefly,
+  // exchanges whose replies have arrived but are still unread do not expire.
   let tick = 0;
   let ticking: ReturnType<typeof setInterval> | undefined;
 
-  /** At least the number of bytes that wait. They are counted only when it passes the limit. */
+  /** An upper bound on the number of queued bytes. The exact number is computed only when this bound exceeds the limit. */
   let mostQueued = 0;
 
   function queued(): number {
@@ -177,15 +184,15 @@ export function createTcp(settings: TcpSettings = {}): TcpTransport {
   };
 }
 
-/** Converts errors that occur before an exchange is sent. */
+/** Converts an exception thrown before an exchange is sent to a `TransportError`. */
 function asError(thrown: unknown): TransportError {
   if (thrown instanceof TransportError) return thrown;
   return new TransportError('unreachable', (thrown as Error).message, false);
 }
 
 /**
- * Returns a function that opens connections to peers. With credentials, it accepts only peers with the certificate of a
- * host.
+ * Returns a function that opens connections to peers. With credentials, the connections use TLS, and peers must present
+ * a certificate with the host role.
  */
 function openerFor(credentials?: Credentials): (address: Address) => Socket {
   if (credentials === undefined) return connect;
@@ -193,7 +200,10 @@ function openerFor(credentials?: Credentials): (address: Address) => Socket {
   return (address) => connectEncrypted({ ...address, secureContext, servername: ROLE_NAMES.host });
 }
 
-/** Wraps incoming connections in TLS. It reads nothing from peers without the certificate of a host. */
+/**
+ * Wraps incoming connections in TLS. Peers without a certificate for the host role are disconnected before anything is
+ * read from them.
+ */
 function encrypted(incoming: Incoming, credentials: Credentials): Incoming {
   const handshakes = createHandshakes(credentials, [], (socket) => {
     if (showedRole(socket, 'host')) incoming.accept(socket);

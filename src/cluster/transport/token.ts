@@ -3,7 +3,7 @@ import { createHash, timingSafeEqual } from 'node:crypto';
 /** The header or metadata key with which callers send a token. */
 export const TOKEN_HEADER = 'gossip-token';
 
-/** Compares a caller's token with ours in constant time, whatever their lengths. */
+/** Compares a caller's token with ours in constant time, even if their lengths differ. */
 export function isToken(ours: string, theirs: string): boolean {
   return timingSafeEqual(digest(ours), digest(theirs));
 }

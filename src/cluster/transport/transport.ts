@@ -1,36 +1,40 @@
 import { GossipError } from '../../base/errors/index.ts';
 
-/** The initiator's half of an exchange. All fields except `partner` and `value` identify it. */
+/**
+ * The initiator's half of an exchange. The fields `epoch`, `lane`, `repetition`, `round`, `turn` and `initiator`
+ * together identify the exchange.
+ */
 export interface ExchangeRequest {
   /** Identifies the configuration of the hosts, an integer 0..2^53-1. A later configuration has a greater epoch. */
   readonly epoch: number;
-  /** Which of the concurrent runs it belongs to, from 0; below 2^32. */
+  /** The zero-based index of the concurrent run that the exchange belongs to. Less than 2^32. */
   readonly lane: number;
   /** Counted from 1. */
   readonly repetition: number;
   /** Counted from 1 in each repetition. */
   readonly round: number;
-  /** Distinguishes the exchanges that one node initiates in a round, ascending in time; below 2^32. */
+  /** Distinguishes the exchanges that one node initiates in a round. Later exchanges have higher values. Less than 2^32. */
   readonly turn: number;
-  /** Index of the node in the graph. */
+  /** The index of the initiating node in the graph. */
   readonly initiator: number;
-  /** Index of a node that the peer holds. */
+  /** The index of the partner node, which the receiving peer must hold. */
   readonly partner: number;
   /** The first number that the initiator sends: its value before the exchange, unless its protocol sends something else. */
   readonly value: number;
-  /** Further numbers; absent if there are none. */
+  /** Any additional numbers that the initiator sends. Absent if there are none. */
   readonly further?: readonly number[];
   /** Flags as in peer.proto; absent if they are 0. */
   readonly flags?: number;
   /**
-   * True for a message without an exchange. It only announces the initiator's pick to the hosts of its other neighbors.
+   * True if this request is not a real exchange, but only announces the initiator's pick to the hosts of its other
+   * neighbors.
    */
   readonly pickOnly: boolean;
 }
 
-/** The partner's half of an exchange, after it was applied. */
+/** The partner's half of an exchange, sent after the partner has applied the request. */
 export interface ExchangeReply {
-  /** The first number that the partner sends, the further ones, and its flags, as in the request. */
+  /** The first number that the partner sends. This field, `further` and `flags` mean the same as in `ExchangeRequest`. */
   readonly value: number;
   readonly further?: readonly number[];
   readonly flags?: number;
@@ -43,19 +47,26 @@ export type ExchangeResult = ExchangeReply | TransportError;
 export type Done = (result: ExchangeResult) => void;
 
 /**
- * Applies the partner's half of an exchange. It can return a refusal (`refused(...)`) or throw it. Any other exception
- * reaches the initiator as an unspecified refusal. Answers without a promise are faster.
+ * Applies the partner's half of an exchange. The handler can return or throw a refusal (`refused(...)`). Any other
+ * exception reaches the initiator as an `unspecified` refusal. Returning the result synchronously is faster than
+ * returning a promise.
  */
 export type ExchangeHandler = (
   request: ExchangeRequest,
 ) => ExchangeResult | Promise<ExchangeResult>;
 
-/** Takes a one-way message with its padding, which is valid until it returns. An exception closes the connection. */
+/**
+ * Receives a one-way message, including its padding. The bytes are valid only until the handler returns. An exception
+ * closes the connection.
+ */
 export type MessageHandler = (message: Uint8Array) => void;
 
 /** Counters of a transport since its creation. */
 export interface Traffic {
-  /** Bytes written and read: frames with their lengths, without TCP's overhead; 0 if nothing is sent over a network. */
+  /**
+   * Bytes written and read, counting frames and their length prefixes but not TCP overhead. 0 if the transport does not
+   * use a network.
+   */
   sentBytes: number;
   receivedBytes: number;
   /** Connections opened to peers, including reconnections. */
@@ -64,30 +75,31 @@ export interface Traffic {
   retries: number;
 }
 
-/** What some exchanges have cost, as their initiator counts it. */
+/** The accumulated cost of a set of exchanges, as counted by their initiator. */
 export interface ExchangeCost {
-  /** Bytes of requests and their answers: frames with their lengths, without TCP's overhead. */
+  /** Bytes of requests and their responses, counting frames and their length prefixes but not TCP overhead. */
   bytes: number;
   retries: number;
 }
 
 /**
- * How hosts exchange. A peer is identified by its address, `host:port`. Many exchanges with a peer can be pending, and
- * they can finish in any order. Errors are values: `send` never throws.
+ * Carries exchanges between hosts. A peer is identified by its address, `host:port`. Many exchanges with the same peer
+ * can be pending, and they can finish in any order. Errors are passed as values: `send` never throws.
  */
 export interface Transport {
   /**
-   * Starts to answer peers. Returns the address at which peers on this machine can reach it.
+   * Starts accepting requests from peers. Returns the address at which peers on this machine can reach this transport.
    *
    * @throws GossipError `input` if it cannot listen on the address
    */
   listen(handler: ExchangeHandler): Promise<string>;
   /**
-   * Starts an exchange. It takes a callback, since a promise for each exchange would cost as much as everything else.
+   * Starts an exchange. The result goes to a callback, because creating a promise for each exchange would cost as much
+   * as all other work on it.
    *
-   * @param deadline in milliseconds, after which the exchange fails with `timeout`. It is checked at intervals. By
-   * default the transport's.
-   * @param cost the cost of this exchange is added to it before `done` is called
+   * @param deadline milliseconds after which the exchange fails with `timeout`; checked periodically. Defaults to the
+   * transport's deadline.
+   * @param cost accumulator to which the cost of this exchange is added before `done` is called
    */
   send(
     peer: string,
@@ -96,13 +108,14 @@ export interface Transport {
     deadline?: number,
     cost?: ExchangeCost,
   ): void;
-  /** Closes the connection to a peer, if any. Pending exchanges fail with `closed`, and the next one reconnects. */
+  /** Closes the connection to a peer, if any. Pending exchanges fail with `closed`, and the next exchange reconnects. */
   disconnect(peer: string): void;
   /**
-   * Closes the transport. Its own pending exchanges fail with `closed`. New requests of peers are refused with
-   * `stopping`, and pending ones are answered. Resolves when all sockets are closed; can be called twice.
+   * Closes the transport. Pending outgoing exchanges fail with `closed`. New requests from peers are refused with
+   * `stopping`, and pending requests are still answered. Resolves when all sockets are closed. Safe to call more than
+   * once.
    *
-   * @param grace how long pending requests may take, in milliseconds; by default 5000
+   * @param grace how long pending requests may take, in milliseconds (default: 5000)
    */
   close(grace?: number): Promise<void>;
   readonly traffic: Readonly<Traffic>;
@@ -164,7 +177,7 @@ export class TransportError extends GossipError {
   }
 }
 
-/** Creates a refusal for a handler to return. It is retryable if the reason can pass with time. */
+/** Creates a refusal for a handler to return. The refusal is retryable if its reason is temporary. */
 export function refused(refusal: RefusalReason, message: string): TransportError {
   const retryable = refusal === 'overloaded' || refusal === 'not-configured';
   return new TransportError('refused', message, retryable, refusal);
@@ -183,14 +196,14 @@ export function asRefusal(thrown: unknown): TransportError {
 
 /** Options of an exchange. */
 interface ExchangeOptions {
-  /** Deadline in milliseconds; by default the transport's. */
+  /** Deadline in milliseconds. Defaults to the transport's deadline. */
   readonly deadline?: number;
-  /** Stops waiting with `canceled` when it aborts. The partner may still apply its half. */
+  /** Aborting this signal fails the exchange with `canceled`. The partner may still apply its half. */
   readonly signal?: AbortSignal;
 }
 
 /**
- * Makes an exchange and returns the partner's half.
+ * Performs an exchange and returns the partner's reply.
  *
  * @throws TransportError
  */

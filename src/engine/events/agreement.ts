@@ -1,8 +1,10 @@
 /**
- * The end of a run of exchanges, and its outcomes. As in rounds, it ends when the nodes that are up agree, but not before
- * the last has joined. A minimum or maximum is the one item. It is delivered to a live node that holds it at the end and
- * did not start with it, at the time from which the node has held it. A mean is delivered to all live nodes at once, by
- * the agreement.
+ * Detects the end of a timed run of an exchange protocol, and computes its outcomes. As in a simulation in rounds, the
+ * run ends when all running nodes agree, but not before the last node has joined.
+ *
+ * For the outcomes, the final value is treated as the run's only item. A minimum or maximum counts as delivered to each
+ * surviving node that holds it at the end and did not start with it; the delivery time is the time since which the node
+ * has held it. A mean counts as delivered to all surviving nodes at the moment they agree.
  */
 import { spread } from '../../model/node/aggregate.ts';
 import type { Beginning } from '../../model/node/progress.ts';
@@ -10,29 +12,41 @@ import { createDeliveries } from './deliveries.ts';
 import type { Spread, TimedMeasurements } from './measurements.ts';
 import type { RunContext } from './post.ts';
 
-/** Watches the values of nodes, and stops the driver. Times are microseconds since the nodes started. */
+/**
+ * Watches the values of the nodes, and stops the driver when they agree. Times are microseconds since the nodes
+ * started.
+ */
 export interface Agreement {
-  /** By node. The workload changes them. */
+  /** The current values, indexed by node. The workload modifies this array. */
   readonly values: Float64Array;
-  /** Returns the length of the final value's path if a node sends it on; 0 if it does not hold it, and for a mean. */
+  /**
+   * Returns the hop count that the final value has when this node forwards it. Returns 0 if the node does not hold the
+   * final value, or if the aggregate is the mean.
+   */
   hopsFrom(node: number): number;
-  /** Notes that a node has heard a datagram with these hops. */
+  /**
+   * Records that a node has received a datagram with the given hop count. `hasChanged` is whether the datagram changed
+   * the node's value.
+   */
   hear(node: number, hops: number, hasChanged: boolean): void;
-  /** Notes that a node has its start value. */
+  /** Records that a node has been reset to its start value. */
   restart(node: number): void;
-  /** Notes that the final value arrives at a time. Until then, nodes do not agree on another, even if no holder is up. */
+  /**
+   * Records that a message with the final value will arrive at `time`. Until then, agreement on any other value does
+   * not end the run, even if no running node holds the final value.
+   */
   expect(time: number): void;
   end(): Pick<TimedMeasurements, 'spread' | 'value' | 'meanError'>;
 }
 
-/** What it needs of the driver. */
+/** The part of the driver that an `Agreement` needs. */
 interface Clock {
   now(): number;
   at(time: number, action: (argument: number) => void, argument: number): void;
   stop(): void;
 }
 
-/** Creates the agreement on these values, which the caller changes. */
+/** Creates an `Agreement` that watches `values`, which the caller modifies. */
 export function createAgreement(
   { configuration, time, faults }: RunContext,
   driver: Clock,
@@ -41,13 +55,16 @@ export function createAgreement(
 ): Agreement {
   const isMean = configuration.aggregate === 'mean';
   const most = isMean ? allowed : 0;
-  /** By node: 1 + the length of the path on which the final value came, or 0 without it; since when; further copies. */
+  /**
+   * Indexed by node: `paths` is 1 + the number of hops over which the final value arrived, or 0 if the node lacks that
+   * value; `since` is when the node's value last changed; `duplicates` counts additional copies of the final value.
+   */
   const paths = Uint32Array.from(start, (value) => +(!isMean && value === final));
   const since = new Float64Array(values.length);
   const duplicates = new Uint32Array(values.length);
   /**
-   * The nodes with the least and the greatest value at the last search. As long as these two disagree, nobody else
-   * matters. A node changes about once a period, so searches take a constant time for each turn.
+   * The nodes with the lowest and highest values at the last full scan. As long as these two disagree, no scan is
+   * needed. Each node changes its value about once per period, so the scans take amortized constant time per turn.
    */
   let [low, high] = [0, 0];
   let isCheckDue = false;
@@ -68,7 +85,7 @@ export function createAgreement(
       if (!isUp(node, now)) continue;
       if (found++ === 0) low = high = node;
       if (values[node] < values[low]) low = node;
-      // A value that is not a number agrees with none.
+      // NaN never agrees with any value.
       if (values[node] > values[high] || Number.isNaN(values[node])) high = node;
     }
     if (found === 0 || !areClose()) return;
@@ -79,7 +96,10 @@ export function createAgreement(
     }
   }
 
-  /** A check waits for the events that are due at its time, so that it sees all nodes that stop or come back at once. */
+  /**
+   * Schedules a check. It runs after the other events due at the same time, so that it sees all nodes that stop or
+   * recover simultaneously.
+   */
   function checkAt(when: number): void {
     isCheckDue ||= when === driver.now();
     driver.at(when, check, 0);
@@ -89,7 +109,7 @@ export function createAgreement(
   faults.forEachChange((_, when) => changes.push(when));
   const instants = Float64Array.from(changes).sort();
 
-  /** Checks at the start and whenever nodes stop or come back. */
+  /** Checks for agreement at the end of the warm-up and whenever nodes stop or recover. */
   function onInstant(index: number): void {
     check();
     let next = index + 1;
@@ -103,7 +123,8 @@ export function createAgreement(
     const pairs = live.filter((node) => isMean || start[node] !== final);
     const reached = pairs.filter((node) => (isMean ? agreedAt !== null : paths[node] > 0));
     const times = Float64Array.from(reached, (node) => (isMean ? end : since[node])).sort();
-    // Only the times matter for the quantiles and the curve, so a node 0 delivers to one node after the other.
+    // Reuse `Deliveries` to compute the quantiles and the curve. Only the times matter, so a dummy node 0 delivers to
+    // each node in turn.
     const deliveries = createDeliveries(pairs.length + 1, {
       ...faults,
       hasOutages: false,

@@ -1,26 +1,32 @@
-/** Where the beliefs of a run are kept: a byte for each pair with full views, and a map for each node with partial ones. */
+/** Storage for the beliefs of a run: one byte per pair of nodes with full views, or one map per node with partial views. */
 import type { Belief } from '../../model/protocols/timed-protocol.ts';
 import { MOST_FULL_VIEWS } from '../../model/time/settings.ts';
 import type { OverlaySummary } from './measurements.ts';
 
-/** The beliefs by number. Alive is 0, so that the pairs of a quiet cluster are never written, and take no memory. */
+/**
+ * The beliefs, indexed by their numeric code. Alive is 0, so in a cluster without failures the array of pairs is never
+ * written and uses no physical memory.
+ */
 export const BELIEFS: readonly Belief[] = ['alive', 'suspect', 'dead', 'unknown'];
 export const [ALIVE, SUSPECT, DEAD, UNKNOWN] = BELIEFS.keys();
 
-/** What each node believes of each other one, by number. */
+/** What each node believes about each other node, as indexes into `BELIEFS`. */
 export interface Beliefs {
   get(node: number, peer: number): number;
-  /** Returns the belief that is kept, which may be unknown for a dead peer. */
+  /** Sets a belief and returns the belief actually stored. Partial views store a dead peer as unknown. */
   set(node: number, peer: number, belief: number): number;
-  /** Visits at least the peers that are not unknown. */
+  /** Visits every peer that is not unknown to the node. It may visit unknown peers too. */
   forEach(node: number, visit: (peer: number, belief: number) => void): void;
-  /** Returns the peers that are alive or suspect, ascending. */
+  /** Returns the peers that the node believes alive or suspect, in ascending order. */
   view(node: number): number[];
-  /** Makes all peers unknown. */
+  /** Resets all of the node's beliefs to unknown. */
   clear(node: number): void;
 }
 
-/** Creates beliefs in which the nodes with a 1 hold each other alive. Throws if there are too many nodes. */
+/**
+ * Creates full views in which the nodes marked with 1 in `founders` believe each other alive. Throws if there are too
+ * many nodes.
+ */
 export function createFullBeliefs(founders: Uint8Array): Beliefs {
   const count = founders.length;
   if (count > MOST_FULL_VIEWS) {
@@ -57,7 +63,7 @@ export function createFullBeliefs(founders: Uint8Array): Beliefs {
   };
 }
 
-/** Creates beliefs in which nobody knows anybody. */
+/** Creates partial views, all initially empty. */
 export function createPartialBeliefs(count: number): Beliefs {
   const views = Array.from({ length: count }, () => new Map<number, number>());
   return {
@@ -75,10 +81,10 @@ export function createPartialBeliefs(count: number): Beliefs {
   };
 }
 
-/** Describes the overlay of the nodes that have a 1 in `up`. */
+/** Summarizes the overlay formed by the nodes marked with 1 in `up`. */
 export function summarizeOverlay(beliefs: Beliefs, up: Uint8Array): OverlaySummary {
   const summary = { nodes: 0, links: 0, oneSided: 0, largestPart: 0 };
-  /** Disjoint sets: by node, its parent, or for a root the negative size. */
+  /** A union-find structure, indexed by node: the node's parent or, for a root, the negated size of its set. */
   const parents = new Int32Array(up.length).fill(-1);
   const rootOf = (node: number): number => (parents[node] < 0 ? node : rootOf(parents[node]));
   for (let node = 0; node < up.length; node++) {

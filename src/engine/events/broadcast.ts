@@ -1,4 +1,4 @@
-/** The workload of a timed protocol: items that nodes publish one after the other. */
+/** The workload of a timed protocol: items that nodes publish at regular intervals. */
 import { deriveKey, integer, keyOf, Purpose } from '../../base/random/index.ts';
 import { reverseEdges } from '../../graph/index.ts';
 import { sourceNode } from '../../model/node/start.ts';
@@ -13,7 +13,10 @@ import type { Program } from './node.ts';
 import type { RunContext } from './post.ts';
 import { createViews } from './views.ts';
 
-/** Creates the workload of a run, and schedules its items. A host of a live run passes factories that record. */
+/**
+ * Creates the workload of a run and schedules its items. In a live run, each host passes `factories` that record events
+ * instead of measuring them.
+ */
 export function createBroadcast(
   run: RunContext,
   broadcast: Broadcast,
@@ -35,7 +38,8 @@ export function createBroadcast(
   const timeOf = (item: number) => time.warmUp + item * interval;
 
   function publish(item: number): void {
-    // All hosts of a live run must find the same source, however late they are.
+    // Use the scheduled time rather than the current time, so that all hosts of a live run choose the same source even
+    // if they are late.
     const source = sourceOf(run, item, timeOf(item));
     deliveries.publish(source === null ? [] : [source], driver.now());
     if (source !== null) driver.publish(source, item);
@@ -56,7 +60,10 @@ export function createBroadcast(
   return { driver, views, deliveries, end };
 }
 
-/** Returns the node that publishes an item: named ones take turns. Null if it is drawn, and no surviving candidate is up. */
+/**
+ * Returns the node that publishes an item. Explicitly listed sources take turns. Returns null if the source is drawn at
+ * random and no surviving candidate is running.
+ */
 function sourceOf({ configuration, repetition, faults }: RunContext, item: number, now: number) {
   const { graph, start } = configuration;
   const source = start.kind === 'source' ? start.source : 'random';
@@ -77,7 +84,11 @@ function refusePick(): never {
   throw new Error('pick needs picks: true in the protocol');
 }
 
-/** Returns the picks by the strategy. With memory, a pick is a contact of the node that picks, and a new item is a change. */
+/**
+ * Implements `pick` with the configured strategy. If the strategy has memory, each pick lowers the picked neighbor's
+ * weight at the picking node, and receiving a new item counts as a change of value, which resets the weights unless the
+ * memory is plain.
+ */
 function createPicks(
   { configuration, repetition }: RunContext,
   deliver: Program['deliver'],

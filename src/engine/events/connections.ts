@@ -1,13 +1,14 @@
 /**
- * Streams with a congestion window. A message is cut into segments, which leave in flights as the window allows, and are
- * lost independently. Times are microseconds since the nodes started.
+ * Simulates streams with a congestion window. A message is split into segments, which are sent in flights as the window
+ * allows and are lost independently of each other. Times are microseconds since the nodes started.
  *
- * A message that is alone on its connection has one flight per round trip. Messages that overlap share the window:
- * - A flight starts as soon as the window has room and the previous one has left the uplink. It has segments of the
- *   earliest message that has any to send. A message that waits fills the last segment of the one before it.
- * - The acknowledgment of a flight reveals the losses of all earlier ones (RFC 8985).
- * - Flights that began before the window was reduced do not change it again (RFC 6582).
- * - A message arrives when it and all earlier ones are complete.
+ * A message that is alone on its connection sends one flight per round trip. Overlapping messages share the window:
+ * - A flight starts as soon as the window has room and the previous flight has left the uplink. It carries segments of
+ *   the earliest message that has any left to send. A queued message first fills the unused space in the last segment
+ *   of the preceding message.
+ * - The acknowledgment of a flight reveals the losses of all earlier flights (RFC 8985).
+ * - Flights that began before the window was reduced do not change the window again (RFC 6582).
+ * - A message arrives when it and all earlier messages are complete.
  */
 import {
   acknowledge,
@@ -26,27 +27,30 @@ import type { Outgoing, Uplinks } from './uplinks.ts';
 
 /** The connections that have carried a message of more than one segment. */
 export interface Connections {
-  /** Checks whether the lasting stream to a peer has incomplete messages, which a new one must follow. */
+  /** Whether the persistent stream to a peer has incomplete messages, behind which a new message must queue. */
   isBusy(from: number, to: number): boolean;
   write(outgoing: Outgoing): void;
-  /** Returns the number of messages on the lasting stream to a peer whose last segment has not left yet. */
+  /** Returns the number of messages on the persistent stream to a peer whose last segment has not been sent yet. */
   backlog(from: number, to: number): number;
-  /** Returns the bytes of the incomplete messages that wait for an uplink, or on a lasting stream that no fault blocks. */
+  /**
+   * Returns the total size of incomplete messages that are held up by congestion: messages waiting for an uplink, and
+   * messages on a persistent stream that no fault blocks.
+   */
   backlogBytes(): number;
   /** Closes a node's connections, and drops their messages. */
   discard(node: number): void;
 }
 
-/** What connections need of their run. */
+/** The parts of a run that connections depend on. */
 export interface ConnectionContext {
   readonly settings: NetworkSettings;
   readonly scheduler: Scheduler;
   readonly network: Network;
-  /** Null if they are unlimited. */
+  /** Null if upload bandwidth is unlimited. */
   readonly uplinks: Uplinks | null;
-  /** Takes a message that has left its node. `arrival` is negative if there is none. */
+  /** Called when a message has left its node. `arrival` is the arrival time, or negative if the message never arrives. */
   onSent(outgoing: Outgoing, arrival: number): void;
-  /** Reports that a message is given up at a time. */
+  /** Reports that a message times out at `time`. */
   onTimeout(from: number, to: number, time: number): void;
 }
 
@@ -59,26 +63,32 @@ interface Connection {
   readonly window: CongestionWindow;
   /** The incomplete messages, in the order of the stream. */
   readonly writes: Write[];
-  /** The message that has the stream's last segment, until that is sent. */
+  /** The message that owns the stream's last segment, until that segment is sent. */
   tail: Write | null;
-  /** The ends of the list of unacknowledged flights, and their segments. Only the newest can still be in the uplink. */
+  /**
+   * The head (`oldest`) and tail (`newest`) of the list of unacknowledged flights. `inFlight` is their total number of
+   * segments. Only the newest flight can still be in the uplink.
+   */
   oldest: Flight | null;
   newest: Flight | null;
   inFlight: number;
   lastSent: number;
-  /** Since when no segment has got through; null if one of the latest flight has. */
+  /** The time since which every segment has been lost. Null if any segment of the latest flight got through. */
   stalledSince: number | null;
-  /** The factor of the RTO, which doubles with each consecutive timeout. */
+  /** The multiplier of the retransmission timeout (RTO), which doubles with each consecutive timeout. */
   backoff: number;
   close(): void;
 }
 
 interface Write {
   readonly outgoing: Outgoing;
-  /** The segments to send, or to send again, and those that have not got through. */
+  /**
+   * `unsent` counts the segments that still need to be sent or retransmitted. `missing` counts the segments that have
+   * not yet gotten through.
+   */
   unsent: number;
   missing: number;
-  /** The unused bytes of its last segment. */
+  /** The unused bytes in the message's last segment. */
   spare: number;
   hasStarted: boolean;
   hasLeft: boolean;
@@ -92,9 +102,9 @@ interface Flight {
   used: number;
   inSequence: number;
   lost: number;
-  /** When the sender learns its fate; Infinity while it is in the uplink. */
+  /** When the sender learns whether the flight got through. Infinity while the flight is in the uplink. */
   due: number;
-  /** Whether the window was reduced after it began. */
+  /** Whether the window was reduced after this flight began. */
   isStale: boolean;
   next: Flight | null;
 }
@@ -103,7 +113,10 @@ interface Flight {
 export function createConnections(context: ConnectionContext): Connections {
   const { settings, scheduler, network } = context;
   const { event } = scheduler.queue;
-  /** By sender, and then by receiver. Dialed ones have negative keys. */
+  /**
+   * The open connections, keyed by sender and then by receiver. Dialed connections get unique negative keys instead of
+   * the receiver.
+   */
   const open = new Map<number, Map<number, Connection>>();
   let dialed = 0;
 
@@ -181,7 +194,10 @@ const hasUnsent = (write: Write): boolean => write.unsent > 0;
 const isInUplink = ({ newest }: Connection): boolean => newest?.due === Infinity;
 const roomOf = ({ window, inFlight }: Connection): number => Math.floor(window.size) - inFlight;
 
-/** Returns how many of the incomplete messages have left once. They are the first ones. */
+/**
+ * Returns how many of the incomplete messages have been transmitted in full at least once. These messages form a prefix
+ * of `writes`.
+ */
 function countLeft({ writes }: Connection): number {
   const first = writes.findIndex(({ hasLeft }) => !hasLeft);
   return first === -1 ? writes.length : first;
@@ -210,7 +226,8 @@ function enqueue(
     missing: segments,
     spare: segments * SEGMENT_BYTES - (outgoing.bytes - shared),
     hasStarted: false,
-    // Without segments of its own, it leaves with the message before it.
+    // A message that fits into the preceding message's last segment needs no segments of its own, and leaves with that
+    // message.
     hasLeft: segments === 0,
   };
   if (isLast && segments > 0) connection.tail = write;
@@ -253,13 +270,13 @@ function startFlights(context: ConnectionContext, connection: Connection): void 
       segments * (SEGMENT_BYTES + HEADER_BYTES) - (flight.hasLastSegment ? write.spare : 0);
     context.uplinks.addFlight(from, to, bytes, () => {
       leave(context, connection, flight);
-      // The uplink is still releasing what is due, so the next flight needs an event of its own.
+      // The uplink is still in the middle of releasing due entries, so the next flight must start in a separate event.
       if (roomOf(connection) > 0 && writes.some(hasUnsent)) wakeAt(context, connection, event.time);
     });
   }
 }
 
-/** Decides the fate of a flight that has left the uplink, and when the sender learns of it. */
+/** Decides which segments are lost from a flight that has left the uplink, and when the sender learns the outcome. */
 function leave(context: ConnectionContext, connection: Connection, flight: Flight): void {
   const now = context.scheduler.queue.event.time;
   const { from, to, isDialed, roundTrip, writes } = connection;
@@ -276,7 +293,7 @@ function leave(context: ConnectionContext, connection: Connection, flight: Fligh
       abort(context, connection, now);
       return;
     }
-    // With a last attempt at the deadline, a connection survives every outage that is shorter than the stream timeout.
+    // Make one last attempt at the deadline, so that a connection survives any outage shorter than the stream timeout.
     flight.due = Math.min(deadline, now + connection.backoff * timeout);
   } else {
     connection.stalledSince = null;
@@ -295,7 +312,7 @@ function leave(context: ConnectionContext, connection: Connection, flight: Fligh
   else wakeAt(context, connection, flight.due);
 }
 
-/** Counts a flight's losses, and returns whether its last segment is among them. */
+/** Draws which segments of a flight are lost and records their count. Returns whether the flight's last segment is lost. */
 function drawLosses(
   network: Network,
   { from, to }: Connection,
@@ -333,7 +350,10 @@ function wakeAt(context: ConnectionContext, connection: Connection, time: number
   scheduleAction(context.scheduler, time, wake, 0);
 }
 
-/** Applies what the sender knows by now. A retransmission timeout settles all flights that have left. */
+/**
+ * Processes the acknowledgments and losses that the sender knows of by `now`. A retransmission timeout settles every
+ * flight that has left the uplink.
+ */
 function settleFlights(connection: Connection, now: number): void {
   const { window, inFlight, oldest, newest } = connection;
   let latest: Flight | null = null;

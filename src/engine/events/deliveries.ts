@@ -1,65 +1,77 @@
 import type { TimedFaults } from '../../model/time/faults.ts';
 import { curveTime, type Spread, type Updates } from './measurements.ts';
 
-/** Which nodes have which items, and when they got them. Times are microseconds since the nodes started. */
+/** Tracks which nodes have which items, and when they received them. Times are microseconds since the nodes started. */
 export interface Deliveries {
-  /** Adds the next item, which these nodes have from now on. Throws if too many items are unfinished. */
+  /** Adds the next item, which the `sources` have from now on. Throws if too many items are unfinished. */
   publish(sources: readonly number[], time: number): void;
-  /** Counts the times of an item from a later moment, before its first delivery: in a live run, timers fire late. */
+  /**
+   * Measures an item's delivery times from a later moment than scheduled, because timers fire late in a live run. Must
+   * be called before the item's first delivery.
+   */
   postpone(item: number, time: number): void;
   has(node: number, item: number): boolean;
-  /** Notes a copy, and returns whether it is the node's first. Throws if the sender is no other node. */
+  /**
+   * Records that a node has received a copy of an item, and returns whether it is the node's first copy. Throws if the
+   * sender of a first copy is not another valid node.
+   */
   deliver(node: number, item: number, from: number, time: number): boolean;
-  /** Notes that a node has crashed for good, so that no item waits for it. */
+  /** Records that a node has crashed permanently, so that no item waits for it any longer. */
   leave(node: number): void;
   /**
-   * Returns how the items have spread. Nothing may be added afterwards.
+   * Returns how the items have spread. Nothing may be recorded afterward.
    *
-   * @param supersedes whether an item replaces the earlier ones of its source
+   * @param supersedes whether an item replaces earlier items from the same source
    */
   end(supersedes?: boolean): Spread;
 }
 
-/** An item that some node may still get. Once all have it, only sums remain. */
+/** An item that at least one node may still receive. Once all nodes have the item, only its totals are kept. */
 interface Unfinished {
   readonly published: number;
-  /** From when its times count. */
+  /** The time from which the item's delivery times are measured. */
   since: number;
-  /** By node, 1 + the length of the path of its first copy; 0: it has none. */
+  /** Indexed by node: 1 + the hop count of the node's first copy, or 0 if the node has no copy. */
   readonly hops: Uint32Array;
-  /** Of the deliveries that count: the times since publishing, ascending, and the total and the longest path. */
+  /**
+   * Statistics of the deliveries that count toward the outcomes: their times since publication in ascending order,
+   * their total hop count, and their maximum hop count.
+   */
   readonly times: number[];
   totalHops: number;
   mostHops: number;
-  /** Number of nodes that lack it, and have not left. */
+  /** Number of nodes that lack the item and have not crashed permanently. */
   missing: number;
 }
 
-/** The source of an item, if it has one, and the number of nodes that should get it. */
+/** An item's source, if it has one, and the number of nodes that should receive the item. */
 interface Origin {
   readonly source: number | undefined;
   readonly pairs: number;
 }
 
-/** Maximum of unfinished items times nodes. They take up to 12 bytes each. */
+/** Limit on the number of unfinished items multiplied by the number of nodes. Each such pair takes up to 12 bytes. */
 const MOST_UNFINISHED = 2 ** 27;
 
 const QUANTILES = { p50: 50, p90: 90, p99: 99, max: 100 } as const;
 
-/** Creates the deliveries of a run, before its first item. */
+/** Creates the delivery tracker for a run, with no items yet. */
 export function createDeliveries(nodeCount: number, faults: TimedFaults): Deliveries {
   const { hasOutages, goneAt } = faults;
-  /** By item; null once it is finished. */
+  /** The state of each item, or null once the item is finished. */
   const items: (Unfinished | null)[] = [];
   const unfinished = new Set<number>();
   const origins: Origin[] = [];
   let present = nodeCount;
-  /** False once a node has got an item from a relay that lacks it, as with erasure coding. */
+  /**
+   * Whether hop counts are meaningful. False once a node has received an item from a relay that does not have the item
+   * itself, as with erasure coding.
+   */
   let hasPaths = true;
   const counts = { pairs: 0, delivered: 0, duplicates: 0, firstDuplicates: 0 };
-  /** Sums over the items with deliveries, and their number. */
+  /** Sums of the per-item statistics over all items with deliveries. `items` is the number of those items. */
   const sums = { mean: 0, p50: 0, p90: 0, p99: 0, max: 0, hops: 0, mostHops: 0, items: 0 };
-  /** By entry of the curve, the deliveries that the entry before it lacks. */
+  /** For each entry of the delivery curve, the number of deliveries added since the previous entry. */
   const steps: number[] = [];
 
   const isCounted = (node: number, published: number) =>
@@ -184,7 +196,10 @@ export function createDeliveries(nodeCount: number, faults: TimedFaults): Delive
   };
 }
 
-/** Counts, from the newest item of each source to its oldest, the nodes that lack one but have a newer one. */
+/**
+ * Computes `Updates`. For each source, walks from its newest item to its oldest and counts the nodes that lack an item
+ * but have a newer item.
+ */
 function countUpdates(
   origins: readonly Origin[],
   items: readonly (Unfinished | null)[],

@@ -1,25 +1,28 @@
 import type { Membership } from './measurements.ts';
 
-/** The stages of the news of a crash. Each implies those before it. */
+/** The stages of detecting a crash. Reaching a stage implies all earlier stages. */
 export const [FIRST_SUSPECT, FIRST_DEAD, ALL_DEAD] = [0, 1, 2];
 
-/** How long it took until crashes were noticed. Times are microseconds since the nodes started. */
+/** Measures how long it takes to detect crashes. Times are microseconds since the nodes started. */
 export interface Detections {
   add(node: number, time: number): void;
-  /** Notes that the crash of a node has reached a stage, unless it had before. */
+  /**
+   * Records that the detection of a node's crash has reached a stage. Does nothing if it had already reached that
+   * stage.
+   */
   reach(node: number, stage: number, time: number): void;
-  /** Stops watching a node, which has come back. */
+  /** Stops tracking the crash of a node that has recovered. */
   drop(node: number): void;
   end(): Pick<Membership, 'crashes' | 'detected' | 'times'>;
 }
 
 interface Crash {
   readonly at: number;
-  /** The time until each stage that it has reached. */
+  /** The time from the crash to each stage reached so far. */
   readonly times: number[];
 }
 
-/** Creates the detections of a run without a crash so far. */
+/** Creates the crash detection tracker for a run, with no crashes yet. */
 export function createDetections(): Detections {
   const watched = new Map<number, Crash>();
   const stages = [FIRST_SUSPECT, FIRST_DEAD, ALL_DEAD].map(() => ({ count: 0, total: 0 }));
@@ -28,7 +31,8 @@ export function createDetections(): Detections {
   function drop(node: number): void {
     const crash = watched.get(node);
     watched.delete(node);
-    // If all who knew a node go down with it, there is nothing to notice.
+    // Ignore a crash that is fully "detected" at time 0: every node that knew the crashed node went down with it, so
+    // there is nothing to detect.
     if (crash === undefined || crash.times[ALL_DEAD] === 0) return;
     crashes++;
     for (const [stage, time] of crash.times.entries()) {

@@ -1,7 +1,7 @@
 /**
- * The driver of a timed protocol. It calls the handlers, event by event: in virtual time, or in a live run by a clock.
- * Events at one time happen in the order in which they were added: first those of outages, then the starts of all
- * nodes, then the workload's.
+ * The driver of a timed protocol. It calls the protocol's handlers event by event, either in virtual time or, in a live
+ * run, by a real clock. Events at the same time are processed in the order in which they were added: first outage
+ * events, then the starts of all nodes, then the workload's events.
  */
 import { inputError } from '../../base/errors/index.ts';
 import { amountText } from '../../base/schema/units.ts';
@@ -29,33 +29,39 @@ import {
 } from './scheduler.ts';
 import type { Views } from './views.ts';
 
-/** Plays the events of one run. Times are microseconds since the nodes started. */
+/** Processes the events of one run. Times are microseconds since the nodes started. */
 export interface Driver {
-  /** Returns the present. */
+  /** Returns the current simulation time, in microseconds. */
   now(): number;
-  /** Has `action` called with a 32-bit integer at a time that is not in the past. */
+  /** Schedules `action(argument)` at `time`, which must not be in the past. `argument` must be a 32-bit integer. */
   at(time: number, action: (argument: number) => void, argument: number): void;
-  /** Calls `publish` at a node: now, or at the end of its pause, or never if it has crashed. */
+  /**
+   * Calls a node's `publish` handler: immediately if the node is running, at the end of its pause if it is paused, and
+   * never if it has crashed.
+   */
   publish(node: number, item: number): void;
   /** Ends the run after the current event. */
   stop(): void;
-  /** Plays at most this many events, and returns whether the run goes on. Throws as TimedRun.advance does. */
+  /**
+   * Processes at most `events` events, and returns whether the run is still in progress. Throws like
+   * `TimedRun.advance`.
+   */
   advance(events: number): boolean;
-  /** In a live run, returns a time that is not after that of the next event; Infinity if there is none. */
+  /** For live runs: returns a lower bound on the time of the next event, or Infinity if there is no event. */
   next(): number;
   /**
-   * In a live run, makes `now` the present, and plays the next event that is due by `due`, which is not later. Returns
-   * false if there is none. Throws like `advance`.
+   * For live runs: sets the current time to `now` and processes the next event that is due by `due`, where `due` <=
+   * `now`. Returns false if no event is due. Throws like `advance`.
    */
   playDue(due: number, now: number): boolean;
-  /** In a live run, has `receive` called at a time that is not in the past. */
+  /** For live runs: schedules a node's `receive` handler at `time`, which must not be in the past. */
   receive(time: number, node: number, from: number, message: unknown): void;
   isStopped(): boolean;
-  /** Calls `end` at the live nodes, and returns what the driver has measured. Throws like `advance`. */
+  /** Calls the `end` handler of each surviving node, and returns the driver's measurements. Throws like `advance`. */
   end(): Pick<TimedMeasurements, 'liveNodes' | 'duration' | 'traffic' | 'counters' | 'events'>;
 }
 
-/** What makes the nodes of a run act, and judges what they achieve. */
+/** Gives the nodes of a run their work, and measures the results. */
 export interface Workload {
   readonly driver: Driver;
   readonly views?: Views;
@@ -64,7 +70,10 @@ export interface Workload {
   end(): Pick<TimedMeasurements, 'spread' | 'value' | 'meanError' | 'membership'>;
 }
 
-/** Returns what a driver plays in place of a run and its program, to look into it. The same must happen in both. */
+/**
+ * A hook for observing a run. It returns wrappers that the driver uses in place of the run and its program. The
+ * wrappers must not change what happens in the run.
+ */
 export type Instrument = (run: RunContext, program: Program) => readonly [RunContext, Program];
 
 const [UP, PAUSED, CRASHED] = [0, 1, 2];
@@ -78,7 +87,8 @@ export function createDriver(
   const [run, program] = given[0].instrument?.(...given) ?? given;
   const { time, faults, hosting } = run;
   const scheduler = createScheduler(time.warmUp + time.duration);
-  // Live, outages overtake the events that are late, so that no node acts at a time at which it is down.
+  // In a live run, outages have their own queue so that they take effect ahead of overdue events. Otherwise a node
+  // could act at a time when it is down.
   const outages = hosting === undefined ? scheduler : createScheduler(scheduler.end);
   const { event } = scheduler.queue;
   const { call, publish, onChange, start, end, latest } = createNodes(run, program, scheduler);
@@ -100,7 +110,8 @@ export function createDriver(
   }
 
   function playDue(due: number, now: number): boolean {
-    // However late a host is, its nodes start at 0, by which protocols tell a first start from a later one.
+    // Nodes always start at time 0, even on a late host, because protocols use that time to distinguish a first start
+    // from a restart.
     if (starts > 0) due = now = 0;
     if (popDue(outages.queue, now)) Object.assign(event, outages.queue.event);
     else {
@@ -141,14 +152,15 @@ export function createDriver(
     isStopped: () => isStopped,
     end: () =>
       located(() => {
-        // A host may have slept through its whole run, and nodes without a state cannot end.
+        // Process any remaining starts first. A stalled host may have missed its whole run, and `end` cannot be called
+        // on nodes that have no state.
         while (hosting && starts > 0 && playDue(0, 0));
         return end(isStopped ? Math.max(0, event.time - time.warmUp) : time.duration);
       }),
   };
 }
 
-/** Returns the calls of the handlers of a run's nodes, which keep to their outages. */
+/** Creates the functions that call the nodes' handlers, deferring or dropping calls while a node is paused or crashed. */
 function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
   const { time, faults } = run;
   const { protocol } = program;
@@ -157,11 +169,14 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
   const holds = run.hosting?.holds ?? (() => true);
   const states: unknown[] = Array.from({ length: protocol.start ? nodeCount : 0 });
   const statuses = new Uint8Array(nodeCount);
-  /** By node, how often it has lost its state. Timers and writes of an earlier life call no handler. */
+  /**
+   * The incarnation of each node: how many times it has lost its state. Timers and sends from an earlier incarnation
+   * trigger no handler.
+   */
   const lives = new Uint32Array(nodeCount);
-  /** The calls that wait for nodes that are not up. */
+  /** The deferred calls of each paused or crashed node. */
   const waiting = new Map<number, Call[]>();
-  /** The type and the node of the latest event, and the number of handlers so far. */
+  /** The type and node of the latest event, and the number of handler calls so far. */
   const latest = { type: ACTION, id: 0, events: 0 };
 
   const post = createPost(run, protocol.kinds ?? [], scheduler, lives);
@@ -179,7 +194,10 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
     else callOther(type, id, argument, payload);
   }
 
-  /** Apart from `call`, so that the code for messages is small enough to be inlined. */
+  /**
+   * Dispatches all events other than messages. It is separate from `call` so that the message path is small enough to
+   * be inlined.
+   */
   function callOther(type: number, id: number, argument: number, payload: unknown): void {
     if (type === TIMEOUT) protocol.timeout!(node, payload);
     else if (type === START) states[id] = protocol.start!(node);
@@ -192,7 +210,10 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
     }
   }
 
-  /** A crashed node misses messages and items. Its timers wait, as everything does in a pause. */
+  /**
+   * Returns whether a call should be made now; otherwise drops or defers it. A crashed node misses messages and items,
+   * but its other calls, such as timers, are deferred. For a paused node, all calls are deferred.
+   */
   function isDue(wanted: Call): boolean {
     const [type, id, argument, payload] = wanted;
     if (type === TIMEOUT && argument !== lives[id]) return false;
@@ -205,7 +226,10 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
     return false;
   }
 
-  /** Stops a node or lets it go on. The lowest bit of `change` says whether it forgets its state. */
+  /**
+   * Stops or resumes a node. `change` holds the node index shifted left by one; its lowest bit is set if the node loses
+   * its state.
+   */
   function onChange(change: number): void {
     const [id, forgets] = [change >> 1, (change & 1) === 1];
     const isCrashed = faults.isCrashed(id, event.time);
@@ -241,7 +265,7 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
   return {
     ...{ call, onChange, end, latest },
     publish: (id: number, item: number) => void (holds(id) && call(PUBLISH, id, item, 0)),
-    /** Schedules the first starts, and returns their number. */
+    /** Schedules the initial start event of each local node, and returns the number of these events. */
     start(): number {
       let count = 0;
       for (let id = 0; id < states.length; id++) {
@@ -254,7 +278,7 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
   };
 }
 
-/** Returns an error that says in which file, at which node and when another one was thrown. */
+/** Wraps an error with the file, the node and the simulation time at which it was thrown. */
 function locate(
   error: unknown,
   { time, repetition }: RunContext,
@@ -267,7 +291,7 @@ function locate(
       ? `${amountText(when, 'duration')} of the warm-up`
       : amountText(when - time.warmUp, 'duration');
   const { message = String(error), stack = '' } = error instanceof Error ? error : {};
-  // The first frame in the protocol's file has thrown, or has called what threw.
+  // The first stack frame in the protocol's file either threw the error or called the code that did.
   const name = file.replace(/^.*[/\\]/s, '');
   const frame = stack.split('\n').find((one) => /^\s+at /.test(one) && one.includes(`/${name}`));
   const line = name.includes('.') ? /:(\d+):\d+\)?$/.exec(frame ?? '')?.[1] : undefined;

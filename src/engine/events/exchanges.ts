@@ -1,6 +1,7 @@
 /**
- * The adapter that plays an exchange protocol in time. At its turn, a node picks partners as in rounds, and sends each a
- * request. Requests and replies are datagrams. A node does not wait for a reply, so its exchanges can overlap.
+ * The adapter that runs an exchange protocol in a timed simulation. On its turn, a node picks partners just as in a
+ * simulation in rounds, and sends each partner a request. Requests and replies are datagrams. A node does not wait for
+ * replies, so its exchanges can overlap.
  */
 import { deriveKey, integer, keyOf, log, Purpose } from '../../base/random/index.ts';
 import { degreeOf, reverseEdges, slotOf } from '../../graph/index.ts';
@@ -16,26 +17,35 @@ import { createAgreement } from './agreement.ts';
 import { createDriver, type Workload } from './driver.ts';
 import type { RunContext } from './post.ts';
 
-/** A request or a reply. Its size is that of an item, whatever it has. */
+/** A request or a reply. Its simulated size is always that of an item, regardless of its content. */
 export interface Datagram {
   readonly kind: 'request' | 'reply';
-  /** What the protocol says, and then what the strategy tells. */
+  /** The protocol's payload, followed by the numbers that the strategy shares. */
   readonly numbers: readonly number[];
-  /** If it has the final value of a minimum or maximum, the length of that value's path; otherwise 0. */
+  /** The hop count of the final value if the datagram carries the final value of a minimum or maximum. Otherwise 0. */
   readonly hops: number;
-  /** When the initiator started. After amnesia, it ignores the replies to earlier requests. */
+  /**
+   * When the initiator last started. After losing its state, the initiator uses this to ignore replies to its earlier
+   * requests.
+   */
   readonly started: number;
-  /** In a reply, the numbers of its request. They stand for what the initiator keeps of an open exchange. */
+  /**
+   * In a reply, the numbers of the corresponding request. They stand in for the state that a real initiator would keep
+   * for an open exchange.
+   */
   readonly request?: readonly number[];
 }
 
 /** The kinds of datagrams. */
 export const EXCHANGE_KINDS = ['request', 'reply'] as const;
 
-/** The state of a node is the time at which it started. */
+/** A node whose only state is the time at which it started. */
 type Node = TimedNode<number, Datagram, number>;
 
-/** Creates the workload of a run, which ends when the nodes agree. A host of a live run passes a factory that records. */
+/**
+ * Creates the workload of a run, which ends when the nodes agree. In a live run, each host passes a factory that
+ * records events instead of measuring them.
+ */
 export function createExchanges(
   run: RunContext,
   { period, isComplete }: Exchanges,
@@ -46,7 +56,8 @@ export function createExchanges(
   const { nodeCount, offsets, neighbors } = graph;
   const choice = createChoice(graph, configuration, () => reverseEdges(graph));
   const { memory } = choice;
-  // The balance of sums is not an outcome in time.
+  // Omit the faults so that the behavior does not track the balance of sums, which is not an outcome of timed
+  // simulations.
   const behavior = createBehavior({ ...configuration, faults: undefined }, choice);
   const { values } = behavior;
   const beginning = beginningOf(configuration, repetition);
@@ -55,14 +66,17 @@ export function createExchanges(
   const partners = isComplete ? amongAll(run, behavior.partners.fanOut) : behavior.partners;
   const picks = keyOf(configuration, Purpose.choice, repetition);
   const turns = new Uint32Array(nodeCount);
-  // The flags of all requests are the same, and so are those of all replies. So only numbers travel.
+  // All requests have the same flags, and so do all replies, so datagrams carry only the numbers.
   const request = behavior.createMessage();
   const reply = behavior.createMessage();
 
   const round = () => 1 + Math.floor((driver.now() - time.warmUp) / period);
   const hopsOf = (id: number, { flags }: Message) => (flags & EMPTY ? 0 : agreement.hopsFrom(id));
 
-  /** Returns the microseconds until a node's next turn; without exponential waits, it is `fixed`. */
+  /**
+   * Returns the microseconds until a node's next turn: exponentially distributed with the asynchronous schedule, and
+   * `fixed` otherwise.
+   */
   function wait(node: Pick<Node, 'id' | 'random'>, fixed: number): number {
     if (schedule !== 'asynchronous') return fixed;
     const rate = rates?.[node.id] ?? 1;
@@ -81,7 +95,7 @@ export function createExchanges(
       const [numbers, hops] = [listOf(request), hopsOf(id, request)];
       node.sendDatagram(partner, { kind: 'request', numbers, hops, started }, time.itemBytes);
     }
-    // A protocol may change a value by what it says.
+    // Notify the agreement, because a protocol may change a node's value when it sends a request.
     agreement.hear(id, 0, false);
     node.setTimer(wait(node, period) / 1000, 0);
   }
@@ -105,7 +119,7 @@ export function createExchanges(
     agreement.hear(id, datagram.hops, hasChanged);
     if (memory === null) return;
     if (hasChanged) forget(memory, offsets[id], offsets[id + 1]);
-    // An initiator has remembered the contact at its turn.
+    // An initiator already remembered this contact on its turn, so it needs to do so again only after a change.
     if (hasChanged || !isReply) remember(memory, slot);
   }
 
@@ -141,7 +155,10 @@ export function createExchanges(
   return { driver, agreement, end: agreement.end };
 }
 
-/** Like an item, a rumor whose sources are drawn for each run starts at live nodes that are up, as long as there are any. */
+/**
+ * If a rumor's sources are drawn for each run, replaces any source that is down at the start or does not survive with a
+ * running, surviving node, as long as such nodes remain. Sources of items are chosen by the same rule.
+ */
 export function moveToLiveSources(run: RunContext, values: Float64Array): void {
   const { configuration, time, repetition, faults } = run;
   const { start, redraw, aggregate } = configuration;
@@ -163,7 +180,10 @@ export function moveToLiveSources(run: RunContext, values: Float64Array): void {
   }
 }
 
-/** Returns the picks of a node 0 with as many neighbors as a complete graph has. Slots are places among the other nodes. */
+/**
+ * Creates the partner selection for a complete graph, using a single node 0 that has n - 1 neighbors. A slot is then a
+ * position among all nodes other than the picking node.
+ */
 function amongAll({ configuration }: RunContext, fanOut: number): Partners {
   const { graph, behavior, weights, memory } = configuration;
   if (
@@ -179,7 +199,7 @@ function amongAll({ configuration }: RunContext, fanOut: number): Partners {
   return createPartners({ offsets, neighbors, tables: null, memory: null }, null, fanOut, null);
 }
 
-// For so few numbers, loops are several times as fast as the methods of typed arrays.
+// For so few numbers, plain loops are several times as fast as typed array methods.
 
 function listOf({ numbers }: Message): number[] {
   const list = new Array<number>(numbers.length);

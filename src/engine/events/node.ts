@@ -1,4 +1,7 @@
-/** The node that handlers see. One object stands for all nodes in turn, so that an event touches no memory for it. */
+/**
+ * The node object that handlers receive. A single object is reused for all nodes, so that an event need not load a
+ * separate object from memory for each node.
+ */
 import { keyOf, Purpose, pairWord } from '../../base/random/index.ts';
 import type {
   MembershipNode,
@@ -9,11 +12,11 @@ import { createDraws } from '../../model/time/network.ts';
 import type { Post, RunContext } from './post.ts';
 import type { Views } from './views.ts';
 
-/** What the nodes run, and the parts of TimedNode that depend on the workload. */
+/** The protocol that the nodes run, and the methods of `TimedNode` that depend on the workload. */
 export interface Program {
   readonly protocol: TimedProtocol;
   readonly parameters: TimedValues;
-  /** The protocol's file or name, for messages. */
+  /** The protocol's file or name, for error messages. */
   readonly file: string;
   /** Only with a membership protocol. */
   readonly views?: Views;
@@ -24,16 +27,16 @@ export interface Program {
 
 type Node = MembershipNode<undefined, unknown, unknown, TimedValues>;
 
-/** The node, and the means to say which it is. */
+/** The shared node object, and the method that selects which node it represents. */
 export interface NodeView {
   readonly node: Node;
-  /** Makes it another node, at a time in microseconds since the nodes started. */
+  /** Makes `node` represent the node `id` at `time`, in microseconds since the nodes started. */
   enter(id: number, time: number, state: unknown): void;
   /** Returns the totals of the protocol's counters. */
   counters(): Record<string, number>;
 }
 
-/** Creates the node of a run. `addTimer` has `timeout` called at a node at a time. */
+/** Creates the shared node object for a run. `addTimer` schedules a node's `timeout` handler at a given time. */
 export function createNodeView(
   { configuration, time, repetition, faults }: RunContext,
   { protocol, parameters, views, has, deliver, pick }: Program,
@@ -44,7 +47,7 @@ export function createNodeView(
   const random = createDraws(keyOf(configuration, Purpose.protocol, repetition), nodeCount);
   const dialers = keyOf(configuration, Purpose.dialer, repetition);
   const counters = new Map(Object.keys(protocol.counters ?? {}).map((name) => [name, 0]));
-  // A protocol could overwrite the fields of the node, but not these.
+  // Keep a private copy of the id and time, because a protocol could overwrite the fields of `node`.
   const current = { id: 0, time: 0 };
 
   function viewsFor(method: string): Views {

@@ -1,4 +1,7 @@
-/** The way of a message: from a handler, through its connection, its node's uplink and the network, into the queue of events. */
+/**
+ * Carries each message from the sending handler through its connection, the sender's uplink and the network into the
+ * event queue.
+ */
 import type { HostConfiguration } from '../../model/index.ts';
 import { SEGMENT_BYTES } from '../../model/time/congestion.ts';
 import { copyMessage } from '../../model/time/copy-message.ts';
@@ -11,7 +14,7 @@ import { RECEIVE, type Scheduler, schedule, UNREACHABLE } from './scheduler.ts';
 import { createTrafficMeter } from './traffic.ts';
 import { createUplinks, type Outgoing } from './uplinks.ts';
 
-/** A run, with all that its parts share. Times are microseconds since the nodes started. */
+/** The state that all components of a run share. Times are microseconds since the nodes started. */
 export interface RunContext {
   readonly configuration: HostConfiguration;
   readonly time: TimeSettings;
@@ -22,10 +25,13 @@ export interface RunContext {
   readonly hosting?: Hosting;
 }
 
-/** What it takes to play only some nodes of a run, by a clock. */
+/** The hooks through which a host of a live run executes only its own nodes, by a real clock. */
 export interface Hosting {
   holds(node: number): boolean;
-  /** Takes a message that leaves its uplink, in place of the queue of events. `arrival` is negative if there is none. */
+  /**
+   * Receives each message that leaves its uplink, instead of the event queue. `arrival` is the arrival time, or
+   * negative if the message never arrives.
+   */
   carry(
     arrival: number,
     from: number,
@@ -35,7 +41,7 @@ export interface Hosting {
     bytes: number,
     kind: number,
   ): void;
-  /** Called for each event but a message, before it is played. */
+  /** Called before each event other than a message is processed. */
   onTimer(due: number, now: number): void;
 }
 
@@ -50,21 +56,21 @@ export interface Post {
     bytes: number,
     isUrgent: boolean,
   ): void;
-  /** Returns the number of messages on the lasting stream to a peer that have not left completely. */
+  /** Returns the number of messages on the persistent stream to a peer that have not been completely sent. */
   backlog(from: number, to: number): number;
-  /** Drops what a node has not sent yet. */
+  /** Drops the messages that a node has queued but not sent yet. */
   discard(node: number): void;
-  /** Returns what was sent in a run that ends at this time. Later messages are ignored. */
+  /** Returns the traffic of a run that ends at `time`. Messages sent afterward are ignored. */
   end(time: number): Traffic;
 }
 
-/** Maximum size of a message. Sums of sizes then stay exact. */
+/** Maximum size of a message, in bytes. This limit keeps sums of sizes exact. */
 const LARGEST = 2 ** 40;
 
 /**
- * Creates the post for messages of these kinds.
+ * Creates the `Post` that sends a run's messages, which have the given kinds.
  *
- * @param lives by node, the payload of its events `unreachable`
+ * @param lives the current incarnation of each node, which becomes the payload of the node's `unreachable` events
  */
 export function createPost(
   run: RunContext,
@@ -91,7 +97,7 @@ export function createPost(
     onSent,
     onTimeout,
   });
-  /** Larger messages on a stream are cut into segments. */
+  /** Stream messages larger than this are split into segments. */
   const maxWholeBytes = hasWindow(streams) ? SEGMENT_BYTES : Infinity;
   let isOver = false;
 
@@ -106,7 +112,10 @@ export function createPost(
     schedule(scheduler, when, UNREACHABLE, from, to, lives[from]);
   }
 
-  /** Takes the fields of Outgoing one by one, so that a message that need not wait allocates nothing. */
+  /**
+   * Handles a message that has left its node. The fields of `Outgoing` are passed separately, so that a message that is
+   * never queued allocates nothing.
+   */
   function leave(
     arrival: number,
     from: number,

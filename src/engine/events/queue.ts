@@ -1,66 +1,86 @@
 /**
- * The queue of events, as a hierarchical timing wheel (Varghese and Lauck, SOSP 1987). A time has four digits of 10 bits,
- * and each digit has a wheel of buckets. An event waits in the wheel of the highest digit in which its time differs from
- * now. When time reaches a bucket, its events move to lower wheels, in their order. So events come out by time, and at
- * one time in the order in which they were added, without a single comparison.
+ * The event queue, implemented as a hierarchical timing wheel (Varghese and Lauck, SOSP 1987). A time is split into
+ * four digits of 10 bits, and each digit has a wheel of buckets. An event is stored in the wheel of the highest digit
+ * in which its time differs from the current time. When the current time reaches a bucket, the bucket's events move to
+ * lower wheels, keeping their order. Events therefore come out sorted by time, and events with the same time in
+ * insertion order, without a single comparison.
  *
- * An event is four words. Most buckets of the lowest wheel have one event, so they are linked lists. Those of the higher
- * wheels can have millions, and are lists of chunks, which are read in sequence.
+ * An event occupies four 32-bit words. Most buckets of the lowest wheel hold one event, so they are linked lists of
+ * events. Buckets of the higher wheels can hold millions of events, so they are linked lists of chunks, which are read
+ * sequentially.
  */
 
-/** An event. The meaning of all but its time is the caller's. */
+/** An event. The queue interprets only `time`; the caller defines the meaning of the other fields. */
 export interface QueuedEvent {
   /** Whole microseconds, below 2^40. */
   time: number;
   /** Two 32-bit integers. */
   first: number;
   second: number;
-  /** Integers from 0 to 2^31 - 1 take no memory of their own. */
+  /** Any value. Integers from 0 to 2^31 - 1 are stored inline and need no extra memory. */
   payload: unknown;
 }
 
-/** Events by time, and then in the order in which they were added. Only `event` and `weight` are for other files. */
+/** Events ordered by time, and then by insertion order. Other modules may use only `event` and `weight`. */
 export interface Queue {
-  /** The event that `pop` took last. The object is reused. */
+  /** The event that `pop` removed most recently. The object is reused. */
   readonly event: QueuedEvent;
-  /** Number of events, where one whose payload takes memory counts as OBJECT. The caller may add to it. */
+  /**
+   * The number of events, where an event with a boxed payload counts as `OBJECT` events. The caller may add to this
+   * number.
+   */
   weight: number;
-  /** The highest digit of now, and the other three. */
+  /** The current time: `high` is its highest digit, and `low` holds the other three digits. */
   high: number;
   low: number;
   /**
-   * The lowest wheel. It begins with the link to the first event of each bucket, and an event begins with the link to
-   * the next.
+   * The storage of the lowest wheel. It begins with one word per bucket, which links to the bucket's first event. The
+   * first word of each event links to the next event.
    */
   readonly near: Pool;
-  /** The higher wheels. An event begins with the lower digits of its time. */
+  /** The storage of the higher wheels. The first word of each event holds the three lower digits of its time. */
   readonly far: Pool;
-  /** By bucket: its first chunk, and the position of its last link in `near`, or the one after its last event in `far`. */
+  /**
+   * Indexed by bucket. `heads` holds the bucket's first chunk. `tails` holds the position of the last link for a bucket
+   * in `near`, or the position after the last event for a bucket in `far`.
+   */
   readonly heads: Int32Array;
   readonly tails: Int32Array;
-  /** A bit for each bucket that has events, and, by wheel, for each word of these that is not 0. */
+  /**
+   * A two-level bitmap. `filled` has a bit for each nonempty bucket. `filledWords` has one word per wheel, with a bit
+   * for each nonzero word of `filled`.
+   */
   readonly filled: Int32Array;
   readonly filledWords: Int32Array;
-  /** Payloads that do not fit into a word, which then has the complement of their index. */
+  /**
+   * Payloads that do not fit into a word. The event's payload word then holds the bitwise complement of the index into
+   * this array.
+   */
   readonly boxes: unknown[];
   readonly freeBoxes: number[];
 }
 
-/** Memory for blocks of one size. Position 0 stands for none. */
+/** An allocator for fixed-size blocks. Position 0 serves as the null pointer. */
 interface Pool {
   words: Int32Array;
-  /** The first block that was never used, and the list of those that are free again, linked by their first words. */
+  /**
+   * `unused` is the first block that has never been allocated. `free` is the head of the free list, whose blocks are
+   * linked through their first words.
+   */
   unused: number;
   free: number;
 }
 
-/** An event takes 16 bytes, and one with an object about this many times as much. */
+/**
+ * The weight of an event with an object payload. A plain event takes 16 bytes, and an event with an object takes about
+ * this many times as much.
+ */
 export const OBJECT = 8;
 
 const BUCKETS = 1024;
-/** The three lower digits of a time fit into a word. The highest is known from the bucket. */
+/** The range of a time's three lower digits, which fit into one word. The highest digit is implied by the bucket. */
 const LOW_RANGE = 2 ** 30;
-/** A chunk has 31 events, and then the link to the next. */
+/** The size of a chunk, in words. A chunk holds 31 events, followed by the link to the next chunk. */
 const CHUNK = 128;
 const LINK = CHUNK - 4;
 
@@ -84,7 +104,7 @@ export function createQueue(): Queue {
   };
 }
 
-/** Adds an event, which must not be before the last one taken. */
+/** Adds an event. Its time must not be earlier than that of the last event removed. */
 export function push(
   queue: Queue,
   time: number,
@@ -101,7 +121,7 @@ export function push(
   else place(queue, low, first, second, word);
 }
 
-/** Takes the next event. Returns false if there is none. */
+/** Removes the next event and stores it in `queue.event`. Returns false if the queue is empty. */
 export function pop(queue: Queue): boolean {
   let bucket = firstBucket(queue);
   for (; bucket >= BUCKETS; bucket = firstBucket(queue)) cascade(queue, bucket);
@@ -125,7 +145,10 @@ export function pop(queue: Queue): boolean {
   return true;
 }
 
-/** Returns a time that is not after that of the next event, and that `popDue` moves on from; Infinity without events. */
+/**
+ * Returns a lower bound on the time of the next event, or Infinity if the queue is empty. Calling `popDue` with this
+ * time always makes progress: it removes an event or raises the bound.
+ */
 export function earliest(queue: Queue): number {
   const bucket = firstBucket(queue);
   if (bucket === -1) return Infinity;
@@ -136,7 +159,10 @@ export function earliest(queue: Queue): number {
   );
 }
 
-/** Takes the next event if it is due by a time. Returns false if it is not; then events can be added from that time on. */
+/**
+ * Removes the next event if it is due by `time`. Otherwise returns false, and events at `time` or later can still be
+ * added.
+ */
 export function popDue(queue: Queue, time: number): boolean {
   while (earliest(queue) <= time) {
     const bucket = firstBucket(queue);
@@ -160,7 +186,7 @@ function lowestBit(bits: number): number {
   return 31 - Math.clz32(bits & -bits);
 }
 
-/** Moves time to the beginning of a bucket of a higher wheel, and its events to lower wheels. */
+/** Advances the current time to the start of a bucket in a higher wheel, and moves the bucket's events to lower wheels. */
 function cascade(queue: Queue, bucket: number): void {
   const { far, near } = queue;
   const end = queue.tails[bucket];
@@ -169,7 +195,7 @@ function cascade(queue: Queue, bucket: number): void {
   queue.tails[bucket] = 0;
   if (bucket >= 3 * BUCKETS) queue.high = bucket - 3 * BUCKETS;
   queue.low = far.words[at] & (-1 << (10 * (bucket >> 10)));
-  // The lowest wheel is empty, and is filled in sequence again.
+  // The lowest wheel is empty, so reset its pool to allocate sequentially again.
   near.unused = BUCKETS;
   near.free = 0;
   for (; at !== end; at += 4) {
@@ -183,7 +209,7 @@ function cascade(queue: Queue, bucket: number): void {
   release(far, end & -CHUNK);
 }
 
-/** Adds an event whose highest digit is that of now. */
+/** Adds an event whose highest digit equals that of the current time. */
 function place(queue: Queue, low: number, first: number, second: number, word: number): void {
   const differing = low ^ queue.low;
   if (differing < BUCKETS) appendNear(queue, low & (BUCKETS - 1), first, second, word);
@@ -249,7 +275,7 @@ function markEmpty({ filled, filledWords }: Queue, bucket: number): void {
   if (filled[bucket >> 5] === 0) filledWords[bucket >> 10] ^= 1 << (bucket >> 5);
 }
 
-/** Returns a block. The pool may have other `words` afterwards. */
+/** Allocates a block and returns its position. This may replace `pool.words` with a larger array. */
 function take(pool: Pool, size: number): number {
   const { free, unused } = pool;
   if (free !== 0) {

@@ -8,7 +8,10 @@ import { createExchanges } from './exchanges.ts';
 import type { TimedRun, TracedMessage } from './measurements.ts';
 import type { createViews } from './views.ts';
 
-/** Looks into a run: by the meters that its nodes report to, which must wrap the real ones, and by its handlers. */
+/**
+ * Hooks for observing a run. `meters` creates the trackers that the nodes report to, and must wrap the real factories.
+ * `instrument` wraps the protocol's handlers.
+ */
 export interface Observer {
   readonly meters: {
     readonly createDeliveries: typeof createDeliveries;
@@ -19,10 +22,11 @@ export interface Observer {
 }
 
 /**
- * Creates a repetition (from 1) of a configuration that has `time`. It has the same events on every runtime.
+ * Creates one repetition (counted from 1) of a timed configuration. The run has the same events on every JavaScript
+ * runtime.
  *
  * @param onMessage called for each message when it has left its node's uplink
- * @throws GossipError `input` if its faults exceed a limit
+ * @throws GossipError `input` if the run's faults exceed a limit
  */
 export function createTimedRun(
   configuration: HostConfiguration,

@@ -1,8 +1,11 @@
-/** The clock of a run, and its events, within limits that stop a protocol that has run away. */
+/** A run's clock and event queue, with limits that stop a runaway protocol. */
 import { MOST_WAITING } from '../../model/time/settings.ts';
 import { createQueue, OBJECT, push, type Queue } from './queue.ts';
 
-/** The types of events, by number. All but actions call the handler of their name. */
+/**
+ * The event types, indexed by their numeric code. Every type except `action` calls the protocol handler of the same
+ * name.
+ */
 export const EVENTS = [
   'receive',
   'timeout',
@@ -16,18 +19,24 @@ export const EVENTS = [
 export const [RECEIVE, TIMEOUT, START, PUBLISH, UNREACHABLE, REACHABLE, END, ACTION] =
   EVENTS.keys();
 
-/** Times are microseconds since the nodes started. */
+/** The scheduler of a run. Times are microseconds since the nodes started. */
 export interface Scheduler {
-  /** Its `event` is being played, and has the present. `first` has the node, and in 3 bits the type; `second` the argument. */
+  /**
+   * `queue.event` is the event being processed, and its `time` is the current time. Its `first` field holds the node
+   * index, with the event type in the low 3 bits. Its `second` field holds the argument.
+   */
   readonly queue: Queue;
   /** The end of the run. */
   readonly end: number;
-  /** The events that count toward MOST_AT_ONCE at `instant`. */
+  /** The number of events added at time `instant` that count toward `MOST_AT_ONCE`. */
   atOnce: number;
   instant: number;
 }
 
-/** Maximum number of events that are added at one instant for that same instant, or for after the run. */
+/**
+ * Maximum number of events that may be added during one instant and scheduled either for that same instant or for after
+ * the end of the run.
+ */
 const MOST_AT_ONCE = 2 ** 25;
 
 /** Creates the scheduler of a run that ends at this time. */
@@ -35,7 +44,7 @@ export function createScheduler(end: number): Scheduler {
   return { queue: createQueue(), end, atOnce: 0, instant: 0 };
 }
 
-/** Adds an event. One at or after the end of the run is dropped. Throws if a limit is exceeded. */
+/** Adds an event. An event at or after the end of the run is dropped. Throws if a limit is exceeded. */
 export function schedule(
   scheduler: Scheduler,
   time: number,
@@ -51,7 +60,7 @@ export function schedule(
   if (queue.weight > MOST_WAITING) refuseWaiting();
 }
 
-/** Has `action` called with a 32-bit integer at a time that is not in the past. */
+/** Schedules `action(argument)` at `time`, which must not be in the past. `argument` must be a 32-bit integer. */
 export function scheduleAction(
   scheduler: Scheduler,
   time: number,
@@ -61,7 +70,10 @@ export function scheduleAction(
   schedule(scheduler, time, ACTION, 0, argument, action);
 }
 
-/** Counts objects that wait outside of the queue, or, with a negative number, have ceased to. Throws like `schedule`. */
+/**
+ * Counts objects that wait outside the queue toward the limit on waiting events. Pass a negative number to release
+ * them. Throws like `schedule`.
+ */
 export function hold({ queue }: Scheduler, objects: number): void {
   queue.weight += objects * OBJECT;
   if (queue.weight > MOST_WAITING) refuseWaiting();
@@ -73,7 +85,10 @@ function refuseWaiting(): never {
   );
 }
 
-/** Counts an event that the limit on waiting ones would never catch. */
+/**
+ * Counts an event that is processed immediately or dropped. Such events never accumulate, so the limit on waiting
+ * events cannot catch them.
+ */
 function countAtOnce(scheduler: Scheduler): void {
   const now = scheduler.queue.event.time;
   if (scheduler.instant !== now) scheduler.atOnce = 0;

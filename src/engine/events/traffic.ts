@@ -3,11 +3,11 @@ import type { Transport } from '../../model/time/network.ts';
 import type { Latency } from '../../model/time/settings.ts';
 import type { Traffic } from './measurements.ts';
 
-/** Counts what the live nodes send. */
+/** Counts the traffic that surviving nodes send. */
 export interface TrafficMeter {
   /** Counts a message; `kind` is an index into the protocol's kinds, or 0. */
   add(from: number, to: number, transport: Transport, kind: number, bytes: number): void;
-  /** Returns the totals of the nodes that are live at this time, the end of the run. */
+  /** Returns the totals of the nodes that have survived until `time`, the end of the run. */
   end(time: number): Traffic;
 }
 
@@ -26,7 +26,8 @@ export function createTrafficMeter(
   const regionOf = latency.kind === 'regions' ? latency.regionOf : null;
   const byNode = new Float64Array(goneAt.length);
   const width = BY_KIND + Math.max(1, kinds.length);
-  // Exchanges can end before a node crashes, so each node that will has a row of its own. All others share the first.
+  // A run of an exchange protocol can end before a node's permanent crash, in which case the node's traffic still
+  // counts. Each node that will crash permanently therefore gets its own row, and all other nodes share the first row.
   let count = 1;
   const rowOf = hasOutages
     ? Uint32Array.from(goneAt, (when) => (when === Infinity ? 0 : width * count++))

@@ -1,10 +1,10 @@
-/** The uplinks of a run's nodes, with the events at which something has left them. */
+/** The uplinks of a run's nodes, and the events that fire when a message or flight has left an uplink. */
 import type { Transport } from '../../model/time/network.ts';
 import type { NetworkSettings } from '../../model/time/settings.ts';
 import { createUplink, type Uplink } from '../../model/time/uplink.ts';
 import { hold, type Scheduler, scheduleAction } from './scheduler.ts';
 
-/** A message that waits at its sender. */
+/** A message that is queued at its sender. */
 export interface Outgoing {
   readonly from: number;
   readonly to: number;
@@ -13,20 +13,23 @@ export interface Outgoing {
   readonly bytes: number;
   /** An index into the protocol's kinds. */
   readonly kind: number;
-  /** When its handler sent it, in microseconds since the nodes started. */
+  /** When the handler sent the message, in microseconds since the nodes started. */
   readonly sent: number;
-  /** Whether it overtakes the messages that wait on its stream. */
+  /** Whether the message overtakes other messages that are queued on its stream. */
   readonly isUrgent: boolean;
 }
 
-/** Uplinks carry whole messages, and the flights of those that have a congestion window. */
+/**
+ * The uplinks of all nodes. They carry whole messages, and the individual flights of messages that use a congestion
+ * window.
+ */
 export interface Uplinks {
   add(outgoing: Outgoing): void;
-  /** Adds a flight. `onLeave` must not add anything itself. */
+  /** Adds a flight. `onLeave` must not add anything to an uplink. */
   addFlight(from: number, to: number, bytes: number, onLeave: () => void): void;
-  /** Returns the number of whole messages on the lasting stream to a peer that have not left. */
+  /** Returns the number of whole messages on the persistent stream to a peer that have not left the uplink. */
   backlog(from: number, to: number): number;
-  /** Returns the bytes of all whole messages that have not left. */
+  /** Returns the total size of all whole messages that have not left their uplinks. */
   backlogBytes(): number;
   /** Empties a node's uplink. */
   discard(node: number): void;
@@ -37,7 +40,10 @@ type Entry = Outgoing | (() => void);
 const isOnStream = (entry: Entry, to: number): entry is Outgoing =>
   typeof entry === 'object' && entry.to === to && entry.transport === 'stream';
 
-/** Creates the uplinks of a run; null if they are unlimited. `onLeave` takes each whole message when it has left. */
+/**
+ * Creates the uplinks of a run, or returns null if upload bandwidth is unlimited. `onLeave` is called with each whole
+ * message when it has left its uplink.
+ */
 export function createUplinks(
   { upload, uplink: discipline }: NetworkSettings,
   scheduler: Scheduler,
@@ -48,7 +54,10 @@ export function createUplinks(
   /** The uplinks that are in use. */
   const uplinks = new Map<number, Uplink<Entry>>();
 
-  /** Releases what has left a node's uplink by now. A call that has become too early does nothing. */
+  /**
+   * Releases the entries that have left a node's uplink by now. Does nothing if the next departure has moved to a later
+   * time since this call was scheduled.
+   */
   function drain(node: number): void {
     const uplink = uplinks.get(node);
     if (uplink === undefined || uplink.nextTime() > event.time) return;
@@ -93,7 +102,10 @@ export function createUplinks(
   };
 }
 
-/** Returns the message that an urgent one goes in front of. The first of its stream is already being written. */
+/**
+ * Returns the message in front of which an urgent message is inserted. The first message of the stream cannot be
+ * overtaken, because it is already being written.
+ */
 function findOvertaken(uplink: Uplink<Entry>, to: number): Outgoing | undefined {
   const stream = uplink.backlog().filter((entry) => isOnStream(entry, to));
   return stream.find(({ isUrgent }, index) => index > 0 && !isUrgent);

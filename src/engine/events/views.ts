@@ -1,4 +1,4 @@
-/** The views of a membership protocol: what nodes believe of each other, held against what is true. */
+/** The views of a membership protocol: what nodes believe about each other, compared with what is true. */
 import { keyOf, Purpose } from '../../base/random/index.ts';
 import type { Belief } from '../../model/protocols/timed-protocol.ts';
 import { createDraws } from '../../model/time/network.ts';
@@ -16,7 +16,10 @@ import { ALL_DEAD, createDetections, FIRST_DEAD, FIRST_SUSPECT } from './detecti
 import type { Membership } from './measurements.ts';
 import type { RunContext } from './post.ts';
 
-/** The methods of MembershipNode for a given node, and what the driver adds. Times are microseconds since the nodes started. */
+/**
+ * The methods of `MembershipNode`, each for an explicit node, plus the methods that the driver calls. Times are
+ * microseconds since the nodes started.
+ */
 export interface Views {
   neighbors(node: number): number[];
   believe(node: number, peer: number, belief: Belief, time: number): void;
@@ -24,14 +27,14 @@ export interface Views {
   accuse(node: number, peer: number, time: number): void;
   contact(node: number, time: number): number | undefined;
   isUp(node: number): boolean;
-  /** Notes that a node may have stopped or come back, before its handlers are called. */
+  /** Records that a node may have stopped or recovered. Call this before the node's handlers are called. */
   change(node: number, time: number, forgets: boolean): void;
   /** Notes that the last fault has ended. */
   recover(time: number): void;
   end(time: number): Membership;
 }
 
-/** The number of random nodes that are tried as a contact, before all are. */
+/** Number of random nodes to try as a contact before falling back to scanning all nodes. */
 const CONTACT_DRAWS = 64;
 
 /** Creates the views of a run, before its first event. */
@@ -44,7 +47,7 @@ export function createViews(run: RunContext, isFull: boolean): Views {
   const tally = createTally(up, isFull, warmUp);
   const detections = createDetections();
   const alarms = { falseSuspicions: 0, falseDeaths: 0, healthyDeaths: 0 };
-  /** By node, when it last started anew; 0 only for those that never have. */
+  /** When each node last started with a fresh state. 0 only for nodes that have never done so since the run began. */
   const started = new Float64Array(nodeCount);
   let recovered = Infinity;
   let agreed: number | null = null;
@@ -54,7 +57,7 @@ export function createViews(run: RunContext, isFull: boolean): Views {
     throw new Error(`the peer is ${peer}, but must be another node, from 0 to ${nodeCount - 1}`);
   }
 
-  /** Notes how far the news of a crash has got. */
+  /** Records which stage the detection of a crashed node has reached. Does nothing if the node is up. */
   function watch(node: number, time: number): void {
     if (up[node] === 1) return;
     if (tally.listing(node) === 0) detections.reach(node, ALL_DEAD, time);
@@ -75,7 +78,7 @@ export function createViews(run: RunContext, isFull: boolean): Views {
     }
   }
 
-  /** Adds the beliefs of a node to the tally, or with -1 takes them out. */
+  /** Adds a node's beliefs to the tally, or removes them if `sign` is -1. */
   function countView(node: number, sign: 1 | -1, time: number): void {
     beliefs.forEach(node, (peer, belief) => {
       tally.add(peer, belief, sign);
@@ -135,7 +138,10 @@ export function createViews(run: RunContext, isFull: boolean): Views {
   };
 }
 
-/** Returns MembershipNode.contact. A newcomer is a poor contact: if it fails to join, it and its followers stay apart. */
+/**
+ * Creates the implementation of `MembershipNode.contact`. It prefers the nodes that have been running longest. A
+ * newcomer is a poor contact: if it fails to join, it and all nodes that join through it stay separated from the rest.
+ */
 function createContacts(
   { configuration, faults, repetition }: RunContext,
   up: Uint8Array,
@@ -158,13 +164,19 @@ function createContacts(
   };
 }
 
-/** Returns running totals of the beliefs of the nodes that are up, so that no event looks at all pairs. It changes `up`. */
+/**
+ * Creates running totals of the beliefs held by nodes that are up, so that no event has to scan all pairs. The tally
+ * modifies `up`.
+ */
 function createTally(up: Uint8Array, isFull: boolean, warmUp: number) {
-  /** By node and belief, how many hold it. Unknown is not kept up to date. */
+  /**
+   * For each node and belief, the number of nodes that hold that belief about the node. The count for unknown is not
+   * maintained.
+   */
   const counts = new Int32Array(BELIEFS.length * up.length);
   const count = (node: number, belief: number) => counts[BELIEFS.length * node + belief];
   const listing = (node: number) => count(node, ALIVE) + count(node, SUSPECT);
-  /** The entries of all views that name a node that is down, and one that is up. */
+  /** The number of entries in all views that name a node that is down (index 0) or up (index 1). */
   const entries = [0, 0];
   let upCount = up.reduce((sum, one) => sum + one, 0);
   let [suspects, since, upTime, wrongTime] = [0, warmUp, 0, 0];
@@ -180,14 +192,14 @@ function createTally(up: Uint8Array, isFull: boolean, warmUp: number) {
   for (let node = 0; isFull && node < up.length; node++) add(node, ALIVE, up[node] * (upCount - 1));
   return {
     ...{ count, listing, add },
-    /** Makes a node that is up one that is down, or the reverse. */
+    /** Toggles a node between up and down. */
     toggle(node: number): void {
       entries[up[node]] -= listing(node);
       up[node] ^= 1;
       entries[up[node]] += listing(node);
       upCount += up[node] === 1 ? 1 : -1;
     },
-    /** Lets time pass, before anything changes. */
+    /** Accumulates the time-weighted totals up to `time`. Call this before changing the tally. */
     advance(time: number): void {
       if (time <= since) return;
       upTime += upCount * (time - since);

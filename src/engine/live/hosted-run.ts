@@ -1,8 +1,8 @@
 /**
- * The part of a live run that one host plays. Its nodes act by the host's clock, and what they report is recorded in
- * place of being judged. Faults follow from the seed, so each host knows those of all nodes. The sender emulates the
- * network: it holds a message for as long as the model lets it travel, less the latency that the real network adds.
- * Times are microseconds since the nodes started.
+ * The part of a live run that one host executes. The host's nodes act by its clock, and what they report is recorded as
+ * facts instead of being measured locally. Faults are derived from the seed, so each host knows the faults of all
+ * nodes. The sender emulates the network: it delays each message by the modeled travel time minus the latency that the
+ * real network adds. Times are microseconds since the nodes started.
  */
 import type { HostConfiguration } from '../../model/index.ts';
 import { createTimedFaults } from '../../model/time/faults.ts';
@@ -22,55 +22,63 @@ import { createFactList, FACT, type Lateness, tracedCounters } from './trace.ts'
 export interface Envelope {
   readonly from: number;
   readonly to: number;
-  /** When it has left its node, by the sender's clock. */
+  /** When the message left its node, by the sender's clock. */
   readonly left: number;
   readonly message: unknown;
 }
 
-/** What the nodes of a host have done so far, with the warm-up. */
+/** Counters of what a host's nodes have done so far, including the warm-up. */
 export interface HostedCounts {
-  /** The messages that have left its nodes, also those that are then lost, and their stated sizes. */
+  /**
+   * The number of messages that have left the host's nodes, including messages that are then lost, and their total
+   * declared size.
+   */
   sent: number;
   sentBytes: number;
   received: number;
-  /** First copies of items; with exchanges, changes of values. */
+  /** Number of first copies of items received or, for an exchange protocol, number of value changes. */
   delivered: number;
 }
 
 /** The nodes of a host in a live run. */
 export interface HostedRun {
   readonly counts: Readonly<HostedCounts>;
-  /** Takes a message for one of its nodes, which has arrived now. `advance` hands it over. */
+  /** Queues a message that has just arrived for one of this host's nodes. `advance` passes it to the node. */
   receive(envelope: Envelope): void;
   /**
-   * Plays what is due now. Returns when to call it again; null if the time of the run is up.
+   * Processes the events that are due now. Returns the time at which to call this method again, or null if the run's
+   * duration is over.
    *
    * @throws GossipError `input` if a handler throws, or the protocol exceeds a limit
    */
   advance(): number | null;
-  /** Returns the facts since the last call, and a time that no later fact is before. */
+  /** Returns the facts recorded since the last call. All future facts have a time of at least `until`. */
   take(): { readonly facts: Float64Array[]; readonly until: number };
   lateness(): Lateness;
-  /** Calls `end` at its nodes, and records their counters. Throws like `advance`. */
+  /** Calls the `end` handler of this host's nodes, and records their counters. Throws like `advance`. */
   end(): void;
 }
 
-/** What connects the nodes of a host with the world. */
+/** A host's range of nodes, its clock, and its means of sending messages. */
 export interface HostLinks {
   readonly nodes: NodeRange;
-  /** Returns the time, in whole microseconds. It must not decrease, and is negative before the start. */
+  /** Returns the current time in whole microseconds. The time must never decrease, and is negative before the start. */
   readonly clock: () => number;
-  /** Sends a message to the host of its receiver, in at least this many bytes. */
+  /** Sends a message to the receiver's host, padded to at least `bytes` bytes. */
   readonly transmit: (envelope: Envelope, bytes: number) => void;
 }
 
-/** A host looks at its clock this often, so that it notices being late also while its nodes have no timers. */
+/**
+ * The interval at which a host checks its clock, in microseconds, so that it detects lateness even while its nodes have
+ * no timers.
+ */
 const TICK = 10_000;
 
 /**
- * Creates a repetition (from 1) of a configuration that has measured latencies (`onHosts`).
+ * Creates this host's part of one repetition (counted from 1). The configuration must include the measured latencies;
+ * see `onHosts`.
  *
- * @throws GossipError `input` if its faults exceed a limit
+ * @throws GossipError `input` if the run's faults exceed a limit
  */
 export function createHostedRun(
   configuration: HostConfiguration,
@@ -82,7 +90,8 @@ export function createHostedRun(
   const last = warmUp + time.duration - 1;
   const real = createDelay(configuration, time.network.measured!, repetition);
   const facts = createFactList();
-  // Apart, since in a long run the ticks would outnumber the few timers that decide its times.
+  // Measure timers and ticks separately. In a long run, the many ticks would otherwise mask the lateness of the few
+  // timers that determine the measured times.
   const [timers, ticks] = [createLatenessMeter(), createLatenessMeter()];
   const counts = { sent: 0, sentBytes: 0, received: 0, delivered: 0 };
   const record: Recorder['record'] = (type, node, peer, detail, amount) =>
@@ -106,7 +115,8 @@ export function createHostedRun(
       if (arrival < 0) return;
       const envelope = { from, to, left, message };
       const due = arrival - real(from, to);
-      // A message must not overtake one that is overdue.
+      // Send immediately only if no other message is being held, because this message must not overtake an overdue
+      // message.
       if (due <= left && held === 0) return transmit(envelope, bytes);
       held++;
       const release = () => {
@@ -131,7 +141,8 @@ export function createHostedRun(
     counts,
     receive({ from, to, left, message }) {
       counts.received++;
-      // Whatever the error of the clocks is, an effect comes after its cause in the trace.
+      // Receive strictly after the send time, so that effects follow their causes in the trace even if the clocks
+      // disagree.
       driver.receive(Math.max(clock(), left + 1), to, from, message);
     },
     advance() {
@@ -157,7 +168,7 @@ export function createHostedRun(
   };
 }
 
-/** Where the factories below leave what nodes report. */
+/** The sink in which the factories below record what nodes report. */
 interface Recorder extends Pick<Hosting, 'holds'> {
   readonly counts: HostedCounts;
   record(type: number, node: number, peer: number, detail: number, amount: number): void;
@@ -222,7 +233,10 @@ function recordViews({ record }: Recorder): typeof createViews {
   };
 }
 
-/** No host sees whether all nodes agree, so this agreement never stops the run. */
+/**
+ * Returns a factory for an `Agreement` that records facts. It never stops the run, because no single host can see
+ * whether all nodes agree.
+ */
 function recordAgreement({ record, counts }: Recorder): typeof createAgreement {
   return (run, { now }, values, beginning) => {
     const agreement = createAgreement(run, { now, at() {}, stop() {} }, values, beginning);
@@ -249,7 +263,10 @@ function recordAgreement({ record, counts }: Recorder): typeof createAgreement {
   };
 }
 
-/** The width of a bucket of latenesses, and their number. Beyond a second, the 99th percentile is the maximum. */
+/**
+ * The lateness histogram's bucket width in microseconds, and its number of buckets. If p99 exceeds one second, the
+ * maximum is reported in its place.
+ */
 const [STEP, STEPS] = [100, 10_000];
 
 function createLatenessMeter(): { add(lateness: number): void; read(): Lateness } {

@@ -1,7 +1,7 @@
 /**
- * The outcomes of a live run. The judge is a host without nodes: it plays the faults and the workload in virtual time,
- * and passes the facts of a trace to the same meters that the event engine has. Times are microseconds since the nodes
- * started.
+ * Computes the outcomes of a live run. The judge acts as a host without nodes: it simulates the faults and the workload
+ * in virtual time, and feeds the facts of a trace to the same meters that the event engine uses. Times are microseconds
+ * since the nodes started.
  */
 import { inputError } from '../../base/errors/index.ts';
 import type { HostConfiguration } from '../../model/index.ts';
@@ -26,29 +26,30 @@ import {
   WIDTH,
 } from './trace.ts';
 
-/** What is measured in a live run, with the trace from which it follows. */
+/** The measurements of a live run, with the trace from which they were computed. */
 export interface LiveMeasurements extends TimedMeasurements {
   readonly timekeeping: Timekeeping;
   readonly trace: Trace;
 }
 
-/** Joins the facts of the hosts of a run, and judges them. */
+/** Merges the facts from all hosts of a run in time order, and computes the outcomes from them. */
 export interface Judge {
   /**
-   * Takes the next facts of a host, by its index.
+   * Adds the next facts from the host with the index `host`.
    *
-   * @param until a time that none of its later facts is before; Infinity after its last
-   * @returns whether the run goes on. Exchanges end once the nodes agree, and later facts are dropped.
-   * @throws GossipError `input` if a fact cannot have happened, or there are too many
+   * @param until a lower bound on the time of the host's future facts; Infinity after its last facts
+   * @returns whether the run is still in progress. A run of an exchange protocol ends once the nodes agree, and later
+   * facts are dropped.
+   * @throws GossipError `input` if a fact is impossible, or there are too many facts
    */
   add(host: number, facts: Float64Array, until: number): boolean;
-  /** Returns the facts that are judged so far, always in the same list, which grows. */
+  /** Returns the facts processed so far. Every call returns the same array, which grows over time. */
   soFar(): Omit<TraceSoFar, 'hosts'>;
-  /** Returns the outcomes, once the run does not go on. */
+  /** Returns the outcomes. Call this only after `add` has returned false. */
   end(head: TraceHead): LiveMeasurements;
 }
 
-/** Returns the outcomes of a repetition (from 1) from its trace. Throws like Judge.add. */
+/** Computes the outcomes of a repetition (counted from 1) from its trace. Throws like `Judge.add`. */
 export function judgeTrace(
   configuration: HostConfiguration,
   repetition: number,
@@ -60,7 +61,7 @@ export function judgeTrace(
   return judge.end(head);
 }
 
-/** Creates the judge of a repetition (from 1) on a number of hosts. */
+/** Creates the judge for one repetition (counted from 1) that runs on `hostCount` hosts. */
 export function createJudge(
   configuration: HostConfiguration,
   repetition: number,
@@ -71,19 +72,22 @@ export function createJudge(
   const kept = createFactList();
   const judged: Float64Array[] = [];
   const known = () => Math.min(...hosts.map((host) => host.until));
-  /** By host: its pieces that are not judged yet, and the position in the first. */
+  /** For each host: its unprocessed chunks of facts, and the read position in the first chunk. */
   const hosts = Array.from({ length: hostCount }, () => ({
     pieces: [] as Float64Array[],
     at: 0,
     until: 0,
   }));
 
-  /** Judges the earliest fact before a time. Returns false if there is none, or the run has ended before it. */
+  /**
+   * Processes the earliest fact whose time is less than `before`. Returns false if there is no such fact, or if the run
+   * ended before that fact.
+   */
   function judgeNext(before: number): boolean {
     let [next, time] = [-1, before];
     for (let index = 0; index < hosts.length; index++) {
       const { pieces, at } = hosts[index];
-      // An endless time must be refused, and not wait forever.
+      // Clamp an infinite time, so that the fact is rejected instead of staying in the queue forever.
       const own = pieces.length === 0 ? Infinity : Math.min(pieces[0][at], Number.MAX_VALUE);
       if (own >= time) continue;
       next = index;
@@ -143,7 +147,7 @@ type Fact = [
   amount: number,
 ];
 
-/** Returns the meters of a run. `add` and `advanceTo` return false if the nodes have agreed by that time. */
+/** Creates the meters of a run. `add` and `advanceTo` return false if the nodes have agreed by the given time. */
 function createMeters(configuration: HostConfiguration, repetition: number, observer?: Observer) {
   const time = configuration.time!;
   const { graph, timedProtocol } = configuration;
@@ -160,7 +164,7 @@ function createMeters(configuration: HostConfiguration, repetition: number, obse
   const counters = tracedCounters(configuration).map((name): [string, number] => [name, 0]);
   const isBelow = (number: number, limit: number) => number >>> 0 === number && number < limit;
 
-  /** Plays the events up to `due`, each at its own time, and makes `now` the present. */
+  /** Processes the events up to `due`, each at its scheduled time, and then sets the current time to `now`. */
   function advanceTo(now: number, due = now): boolean {
     while (!driver.isStopped() && driver.next() <= due) {
       driver.playDue(driver.next(), Math.max(driver.now(), driver.next()));
@@ -175,7 +179,8 @@ function createMeters(configuration: HostConfiguration, repetition: number, obse
     if (!isBelow(node, graph.nodeCount) || !isBelow(peer, graph.nodeCount)) {
       throw new Error(`the graph has ${graph.nodeCount} nodes`);
     }
-    // As in the event engine, what a node does when it comes back precedes the checks of that instant.
+    // Leave the events of this instant for later, except for a publication. As in the event engine, the actions of a
+    // recovering node come before the checks at the same instant.
     if (!advanceTo(now, type === FACT.publish ? now : now - 1)) return false;
     const isSize = amount >= 0 && amount <= LARGEST_LIVE_MESSAGE;
     if (isBelow(type, FACT.publish) && isBelow(detail, kinds.length || 1) && isSize) {

@@ -1,23 +1,24 @@
 /**
- * The trace of a live run: what its nodes did, as facts in the order of time, and what its hosts measured. All outcomes
- * follow from it. Times are whole microseconds, and those of facts count from the start of the nodes.
+ * The trace of a live run: what its nodes did, as a chronological list of facts (recorded events), and what its hosts
+ * measured. All outcomes are computed from the trace. Times are whole microseconds, and the times of facts count from
+ * the start of the nodes.
  */
 import type { HostConfiguration } from '../../model/index.ts';
 import { MOST_LATENESS } from '../events/measurements.ts';
 import type { NodeRange } from '../rounds/shards/shards.ts';
 
 /**
- * The types of facts, by number. Fields that a type does not name are 0.
- * - stream, dialed, datagram: `node` has sent `amount` bytes to `peer`; `detail` is the index of the message's kind
- * - publish: `node` has published the item `detail`
- * - deliver: `node` has got a copy of the item `detail` from `peer`
- * - believe: `node` holds `peer` alive, suspect, dead or unknown (`detail` 0 to 3)
- * - accuse: a probe of `peer` by `node` has failed
+ * The types of facts, indexed by their numeric code. Fields that a type does not mention are 0.
+ * - stream, dialed, datagram: `node` sent `amount` bytes to `peer`; `detail` is the index of the message's kind
+ * - publish: `node` published the item `detail`
+ * - deliver: `node` received a copy of the item `detail` from `peer`
+ * - believe: `node` now believes `peer` to be alive, suspect, dead or unknown (`detail` 0 to 3)
+ * - accuse: a probe of `peer` by `node` failed
  * - count: the host whose first node is `node` adds `amount` to the counter with the index `detail`
- * - hear, change: in an exchange, `node` has kept or changed its value, `amount`; `detail` is the length of the final
- *   value's path if it has heard that value
- * - restart: `node` has its start value, `amount`
- * - expect: the final value is on its way, and is due at the time `amount`
+ * - hear, change: in an exchange, `node` kept (hear) or changed (change) its value, which is now `amount`; if it
+ *   received the final value, `detail` is that value's hop count
+ * - restart: `node` was reset to its start value, `amount`
+ * - expect: a message with the final value is in transit, and is due at the time `amount`
  */
 export const FACTS = [
   ...([
@@ -36,61 +37,67 @@ export const FACT = Object.fromEntries(FACTS.map((name, type) => [name, type])) 
   Record<(typeof FACTS)[number], number>
 >;
 
-/** The numbers of a fact. Lists of facts have them one fact after the other. */
+/** The numeric fields of a fact. An array of facts stores these fields consecutively for each fact. */
 export const FIELDS = ['time_us', 'fact', 'node', 'peer', 'detail', 'amount'] as const;
 export const WIDTH = FIELDS.length;
 
 /** Maximum number of facts in a run. Each takes 48 bytes of memory. */
 export const MOST_FACTS = 2 ** 23;
 
-/** How late the timers of a host have fired after the warm-up. */
+/** How late a host's timers fired after the warm-up. */
 export interface Lateness {
   readonly timers: number;
-  /** The 99th percentile of its nodes' timers or of its own, whichever is higher; rounded up to 100 microseconds. */
+  /**
+   * The p99 lateness of the nodes' timers or of the host's periodic tick, whichever is higher. Rounded up to a multiple
+   * of 100 microseconds.
+   */
   readonly p99: number;
   readonly max: number;
 }
 
-/** Checks whether a host was too busy to keep time. */
+/** Whether a host was too busy to keep to its schedule. */
 export function isLate({ p99, max }: Lateness): boolean {
   return p99 / 1000 > MOST_LATENESS.p99 || max / 1000 > MOST_LATENESS.max;
 }
 
 /** A process of a live run, with its nodes. */
 export interface TracedHost extends NodeRange {
-  /** How far its clock was ahead of the first host's. The times of facts are corrected for it. */
+  /**
+   * How far this host's clock was ahead of the first host's clock. The times of facts are already corrected for this
+   * offset.
+   */
   readonly offset: number;
-  /** Half of the median round trip to each host, also to itself, before the run. */
+  /** Half the median round-trip time to each host, including this host itself, measured before the run. */
   readonly latencies: readonly number[];
   readonly lateness: Lateness;
 }
 
-/** What the hosts of a run have measured of themselves. */
+/** What the hosts of a run measured about themselves: clock offsets, latencies and lateness. */
 export interface TraceHead {
-  /** In the order of their nodes. */
+  /** The hosts, ordered by their node ranges. */
   readonly hosts: readonly TracedHost[];
-  /** See Timekeeping. */
+  /** See `Timekeeping`. */
   readonly clockUncertainty: number;
 }
 
 /** The trace of a run. */
 export interface Trace extends TraceHead {
-  /** In pieces of whole facts. */
+  /** The facts, in chunks. No fact is split across chunks. */
   readonly facts: readonly Float64Array[];
 }
 
-/** What is known of a run that goes on. */
+/** The partial trace of a run that is still in progress. */
 export interface TraceSoFar extends Pick<Trace, 'facts'> {
   readonly hosts: readonly Pick<TracedHost, 'first' | 'end' | 'latencies'>[];
-  /** A time that none of the later facts is before. */
+  /** A lower bound on the time of all future facts. */
   readonly until: number;
 }
 
-/** Collects facts in pieces, so that none is ever copied to make room. */
+/** Collects facts in fixed-size chunks, so that growing the list never copies facts. */
 export interface FactList {
-  /** Throws if there have been more than MOST_FACTS. */
+  /** Appends a fact. Throws if the total number of facts exceeds `MOST_FACTS`. */
   add(time: number, type: number, node: number, peer: number, detail: number, amount: number): void;
-  /** Returns the facts since the last call. */
+  /** Returns the facts added since the last call. */
   take(): Float64Array[];
 }
 
@@ -129,7 +136,10 @@ export function createFactList(): FactList {
   };
 }
 
-/** Returns the names of the counters that facts refer to by index. A protocol may have gained others since a trace was stored. */
+/**
+ * Returns the names of the counters that facts refer to by index. Prefers the names stored with the workload, because
+ * the protocol may have gained counters since a trace was stored.
+ */
 export function tracedCounters({ time, timedProtocol }: HostConfiguration): readonly string[] {
   const { workload } = time!;
   return (
@@ -138,7 +148,10 @@ export function tracedCounters({ time, timedProtocol }: HostConfiguration): read
   );
 }
 
-/** Returns a configuration whose network has the latencies between these hosts beneath those that it models. */
+/**
+ * Returns a configuration whose network includes the measured latencies between these hosts, underneath the latencies
+ * that it models.
+ */
 export function onHosts(
   configuration: HostConfiguration,
   hosts: TraceSoFar['hosts'],

@@ -1,15 +1,21 @@
-/** The part of the fast loop that calls a custom protocol. The kernel lists the exchanges, and counts their messages. */
+/**
+ * The part of the fast loop that calls a custom protocol. The WebAssembly kernel lists the exchanges and counts their
+ * messages; this module applies the exchanges.
+ */
 import type { HostConfiguration } from '../../model/configuration.ts';
 import type { NodeArrays } from '../../model/node/arrays.ts';
 import { createParticipant } from '../../model/node/participants.ts';
 import type { Protocol } from '../../model/protocols/protocol.ts';
 
-/** The words of an Exchange of kernel/fast/list.ts, and the flags of its messages that arrive. */
+/**
+ * The layout of an `Exchange` in kernel/fast/list.ts: its size in words, the offsets of its fields, and the flags that
+ * say which of its messages arrive.
+ */
 export const WORDS_AN_EXCHANGE = 6;
 const [NODE, PARTNER, SLOT, COUNTER, FLAGS] = [0, 1, 2, 3, 5];
 const [REQUEST, REPLY] = [1, 2];
 
-/** What nodes have heard in a round so far. See Played and PlayRound. */
+/** Running totals for the current round: useful exchanges and arrivals of the final value. See `Played` and `PlayRound`. */
 export interface Heard {
   useful: number;
   arrived: number;
@@ -17,8 +23,9 @@ export interface Heard {
 }
 
 /**
- * Returns a function that makes the first `listed` exchanges, one after the other. It copies the numbers of nodes itself:
- * the runtime inlines only so much into one function, and the protocol needs all of that.
+ * Returns a function that applies the first `listed` exchanges in order. That function copies node state itself instead
+ * of calling helpers, because the runtime inlines only a limited amount of code into one function, and the protocol's
+ * methods need that whole budget.
  */
 export function createCustom(
   { aggregate, schedule }: HostConfiguration,

@@ -35,36 +35,39 @@ export function createNodes(configuration: HostConfiguration): Nodes {
   };
 }
 
-/** What a loop must know of a round. */
+/** The input that a loop needs to simulate a round. */
 export interface Round {
   readonly turns: Turns;
   /** Counted from 1. */
   readonly round: number;
-  /** null: none are simulated. */
+  /** Null if no faults are simulated. */
   readonly faults: RoundFaults | null;
   /** The value that all nodes hold in the end. */
   readonly final: number;
 }
 
 /**
- * Makes the exchanges of a round. `arrived` is the number of nodes that came to hold the final value; absent if the loop
- * does not count them.
+ * Performs the exchanges of a round. `arrived` is the net number of nodes that acquired the final value in the round;
+ * it is absent if the loop does not count them.
  */
 export type PlayRound = (round: Round) => { readonly played: Played; readonly arrived?: number };
 
-/** All nodes of a graph in this process. It begins and ends their runs and rounds, and leaves the exchanges to a loop. */
+/**
+ * Simulates all nodes of a graph in this process. The engine handles the start and end of each run and round, and
+ * delegates the exchanges to a loop.
+ */
 export interface Engine {
   readonly nodes: Nodes;
   readonly behavior: Behavior;
   /** Begins a run (repetition counts from 1). */
   reset(repetition: number): Progress;
-  /** Plays one round (counted from 1). */
+  /** Executes one round (counted from 1). */
   play(round: number): Played & Progress;
-  /** Returns what faults have done to the nodes. */
+  /** Returns the effects of faults on the nodes. */
   damage(): Damage;
 }
 
-/** Creates an engine, without a run. */
+/** Creates an engine. Call `reset` to begin a run. */
 export function createEngine(
   configuration: HostConfiguration,
   nodes: Nodes,
@@ -80,9 +83,12 @@ export function createEngine(
   const ending = createEnding(configuration);
   let faults: RoundFaults | null = null;
   let beginning: Beginning = { values, final: 0, allowed: 0 };
-  /** Number of nodes that hold the final value, of a minimum or maximum. */
+  /** Number of nodes that hold the final value. Maintained only for the minimum and maximum aggregates. */
   let holding = 0;
-  /** The last node that spread the rumor. It or one soon after it mostly still does, which ends the search. */
+  /**
+   * The node most recently found to be spreading the rumor. The next search starts here, because this node or one
+   * shortly after it is usually still spreading, which ends the search early.
+   */
   let spreader = 0;
 
   function isSpread(): boolean {
@@ -98,7 +104,10 @@ export function createEngine(
     return true;
   }
 
-  /** Returns the progress by the default rule. `known` is the new `holding`, unless nodes must be counted. */
+  /**
+   * Returns the progress under the default convergence rule. `known` is the new value of `holding`; if it is undefined,
+   * the nodes are counted.
+   */
   function progress(known?: number): Progress {
     if (aggregate !== 'mean') holding = known ?? countHolding(values, beginning.final);
     const spreading = hasInterest ? +isSpread() : null;

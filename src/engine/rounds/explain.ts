@@ -14,7 +14,7 @@ export interface Explanation {
   /** The random numbers of the pick, in order, each in [0, 1). */
   readonly draws: readonly number[];
   readonly partner: number;
-  /** A text that shows how the draws lead to the partner. */
+  /** A human-readable account of how the draws lead to the partner. */
   readonly derivation: string;
 }
 
@@ -27,18 +27,18 @@ export interface ExplainedPick extends Explanation {
 /** A pick to explain. */
 export interface ExplainedChoice {
   readonly initiator: number;
-  /** The weights that it used, one per neighbor. */
+  /** The weights that the pick used, one per neighbor. */
   readonly weights: Float64Array;
   /** The counter that identifies the turn's draws, and the round's key. */
   readonly counter: number;
   readonly key: Key;
-  /** Its place among the partners of the turn, from 0. */
+  /** The zero-based position of this pick among the partners of the turn. */
   readonly ordinal: number;
 }
 
 /**
- * Repeats a pick like choice.ts, or like partners.ts if a node chooses several partners or learns, and explains each
- * step.
+ * Replays a pick and explains each step. It mirrors choice.ts, or partners.ts if the node chooses several partners or
+ * its strategy learns.
  *
  * @param nameOf returns the label of a node
  */
@@ -117,7 +117,7 @@ export function explainPick(
     return scan(2 * REJECTIONS);
   }
 
-  /** Explains one of several partners, by the draws of all before it. */
+  /** Explains the pick of one of several partners by replaying the draws for all earlier partners. */
   function several(): number {
     if (degree <= fanOut) {
       steps.push(`all ${degree} neighbors are partners, since a turn has up to ${fanOut}`);

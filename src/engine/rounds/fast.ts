@@ -1,4 +1,7 @@
-/** The fast loop: kernel/fast lists the exchanges of a round, and makes those of built-in protocols, on the arrays of the model. */
+/**
+ * The fast loop. The kernel in kernel/fast lists the exchanges of a round and, for built-in protocols, also performs
+ * them. It works directly on the model's arrays.
+ */
 import { FAST } from '../../base/gen/kernel.ts';
 import { loadKernel } from '../../base/runtime/kernel.ts';
 import { reverseEdges } from '../../graph/index.ts';
@@ -16,29 +19,29 @@ import { createEngine, createNodes, type Engine, type Nodes, type Round } from '
 import { isBuiltIn } from './loops.ts';
 
 interface KernelFunctions {
-  /** Begins a round of a run in which all nodes hold `final` in the end. */
+  /** Begins a round. `final` is the value that all nodes hold once the run has converged. */
   begin(final: number): void;
   /**
-   * Plays the turns from..to - 1. In a synchronous round, it only lists their exchanges, and `end` makes them. For a custom
-   * protocol, it returns the number of exchanges that it has listed.
+   * Simulates the turns `from` to `to` - 1. In a synchronous round, only lists their exchanges, which `end` then
+   * performs. For a custom protocol, returns the number of exchanges listed.
    */
   play(from: number, to: number): number;
   end(): void;
 }
 
-/** Number of exchanges that are listed at a time. They fill less than half of a first-level cache. */
+/** Number of exchanges listed per block. A block fills less than half of an L1 cache. */
 const BLOCK = 512;
 const NO_KEY = { k0: 0, k1: 0 };
 
 /**
- * Creates the engine of a simulation that chooseLoop does not give to the general loop. Returns null if the kernel does not
- * load, cannot hold the graph, or cannot play it exactly.
+ * Creates the engine for a simulation that `chooseLoop` does not assign to the general loop. Returns null if the kernel
+ * does not load, cannot hold the graph, or would not give exactly the same results.
  */
 export function createFast(configuration: HostConfiguration): Engine | null {
   const { graph, start, schedule, faults, behavior = PLAIN } = configuration;
-  // The security policy of the page forbids compiling, and browsers report each attempt.
+  // The web UI's content security policy forbids compiling WebAssembly, and browsers report each attempt.
   if (globalThis.process === undefined) return null;
-  // The kernel's minimum does not tell -0 from 0.
+  // The kernel's minimum does not distinguish -0 from 0.
   if (start.kind === 'values' && start.values.some((value) => Object.is(value, -0))) return null;
   const kernel = loadKernel<KernelFunctions>(FAST, listSettings(configuration));
   if (kernel === null) return null;
@@ -51,7 +54,8 @@ export function createFast(configuration: HostConfiguration): Engine | null {
     factor: configuration.priorPartnerFactor,
     patience: behavior.interest?.k ?? 0,
     greatestLost: Math.ceil(lossLimitOf(faults?.loss ?? 0)) - 1,
-    // Unless a round is synchronous, each request is heard before its node changes again.
+    // Unless the round is synchronous, a request is processed before its sender's state changes again, so `keptBefore`
+    // can share the memory of `kept`.
     ...(schedule !== 'synchronous' && { keptBefore: arrays.kept.byteOffset }),
   });
   const { protocol } = behavior;
@@ -98,14 +102,14 @@ export function createFast(configuration: HostConfiguration): Engine | null {
   return createEngine(configuration, nodes, (behavior) => (round) => playRound(round, behavior));
 }
 
-/** Returns the constants of kernel/fast/settings.ts. */
+/** Returns the values of the constants in kernel/fast/settings.ts, in order. */
 function listSettings(configuration: HostConfiguration): number[] {
   const { aggregate, schedule, memory, weights, rates, faults, behavior = PLAIN } = configuration;
   const { protocol, interest, fanOut, origin } = behavior;
   const rules = ['minimum', 'maximum', 'mean', 'push-sum', 'flow-updating', 'custom'];
   const name = isBuiltIn(behavior) ? origin.protocol.name : 'custom';
   return [
-    // A protocol without a rule of its own has that of the aggregate.
+    // A protocol that is not in `rules` uses the rule of the aggregate.
     Math.max(rules.indexOf(aggregate), rules.indexOf(name)),
     SCHEDULES.indexOf(schedule),
     ['none', 'plain', 'complex'].indexOf(memory),
@@ -126,7 +130,10 @@ function listSettings(configuration: HostConfiguration): number[] {
   ].map(Number);
 }
 
-/** Returns what the kernel needs beside the state of nodes. Arrays that a simulation does not need are empty. */
+/**
+ * Returns the arrays that the kernel needs in addition to the node state. Arrays that the simulation does not use are
+ * empty.
+ */
 function listArrays(
   { graph, schedule, faults, weights, behavior = PLAIN }: HostConfiguration,
   { tables, memory }: Nodes['choice'],
@@ -146,38 +153,50 @@ function listArrays(
     offsets,
     neighbors,
     reverse: memory?.reverse ?? (numbers.neighbor > 0 ? reverseEdges(graph) : none),
-    /** The alias tables of weights and of rates. */
+    /** The alias tables for sampling by weight and by rate. */
     keep: tables?.keep ?? noNumbers,
     alias: tables?.alias ?? none,
     rateKeep: rateTables?.keep ?? noNumbers,
     rateAlias: rateTables?.alias ?? none,
-    /** The weights from which a memory starts, and those by which a scan picks. A scan reads up to 3 too many. */
+    /**
+     * The initial weights of the partner memory, and the weights from which a linear scan picks a partner. A scan reads
+     * up to 3 entries past the end.
+     */
     startWeights: memory?.start ?? noNumbers,
     weights: memory?.weights ?? (fanOut > 1 ? weights : null) ?? noNumbers,
-    /** See RoundFaults. */
+    /** The fault state of each node. See `RoundFaults`. */
     states: new Uint8Array(hasStates ? nodeCount : 0),
-    /** The nodes of a shuffled round. */
+    /** The nodes in turn order, for the `shuffled` schedule. */
     turns: new Uint32Array(schedule === 'shuffled' ? nodeCount : 0),
-    /** The draws of a block for its nodes (those of a shuffle for all), its picks and its lost messages. */
+    /**
+     * The random words of a block: for choosing its nodes (a shuffle needs words for all nodes), for picking partners,
+     * and for losing requests and replies.
+     */
     nodeWords: new Uint32Array(schedule === 'shuffled' ? nodeCount : block),
     pickWords: new Uint32Array(block),
     requestWords: new Uint32Array(block * fanOut),
     replyWords: new Uint32Array(block * fanOut),
-    /** The exchanges of a block of turns; in a synchronous round, those of all blocks. */
+    /** The exchanges of one block of turns or, in a synchronous round, of all blocks. */
     exchanges: new Uint32Array(WORDS_AN_EXCHANGE * listed),
-    /** For one turn: the neighbors that it has picked, the weights of the others, and the running sums of a scan. */
+    /**
+     * Scratch space for one turn: the neighbors picked so far, the weights of the remaining neighbors, and the running
+     * sums of a scan.
+     */
     taken: new Uint32Array(fanOut),
     left: new Float64Array(fanOut > 1 ? largest : 0),
     sums: new Float64Array(fanOut > 1 || memory !== null ? largest : 0),
-    /** For a synchronous round: what nodes held and kept when they spoke, and the number of their exchanges. */
+    /**
+     * For a synchronous round: each node's value and protocol state when it wrote its messages, and its number of
+     * exchanges.
+     */
     before: new Float64Array(atOnce),
     keptBefore: new Float64Array(atOnce * numbers.node),
     contacts: new Uint32Array(atOnce),
-    /** The places of the turns in which a node came to hold the final value. */
+    /** The positions within the round of the turns in which a node reached the final value. */
     arrivals: new Uint32Array(hasClocks ? nodeCount + 1 : 0),
-    /** The two words of the round's keys for nodes, picks, lost messages and coins. */
+    /** The round's four random keys, two words each: for nodes, picks, message loss and coin tosses. */
     keys: new Uint32Array(8),
-    /** Of the round: exchanges, useful ones, rumors, lost requests, lost messages and arrivals. */
+    /** The round's counts: exchanges, useful exchanges, rumors, lost requests, lost messages and arrivals. */
     counts: new Float64Array(6),
   };
 }

@@ -1,4 +1,7 @@
-/** The rule of gossip in rounds, for every protocol and strategy. All other loops play the same, draw by draw. */
+/**
+ * The general loop: the reference implementation of gossip in rounds, for every protocol and strategy. All other loops
+ * must reproduce it exactly, with the same random draws.
+ */
 import { reverseEdges } from '../../graph/index.ts';
 import type { HostConfiguration } from '../../model/configuration.ts';
 import type { Fate } from '../../model/faults/faults.ts';
@@ -15,16 +18,16 @@ import {
   type Round,
 } from './engine.ts';
 
-/** An exchange that has begun. The object is used again for later ones. */
+/** An exchange in progress. The object is reused for later exchanges. */
 export interface Exchange {
   initiator: number;
   partner: number;
-  /** The positions of their edge in the graph's `neighbors`, at the initiator and at the partner. */
+  /** The index in the graph's `neighbors` of the edge to the partner (`slot`) and of the reverse edge (`back`). */
   slot: number;
   back: number;
-  /** Its place among the exchanges of the round. */
+  /** The position of this exchange among the exchanges of the round. */
   place: number;
-  /** The values of the two nodes before it. */
+  /** The values of the two nodes before the exchange. */
   initiatorBefore: number;
   partnerBefore: number;
   fate: Fate;
@@ -34,13 +37,19 @@ export interface Exchange {
 
 /** Listener for the exchanges of a round. */
 export interface Watcher {
-  /** Called before a node chooses its partners by the draws of `counter`. `place` is that of its first exchange. */
+  /**
+   * Called before a node chooses its partners. `counter` identifies the turn's random draws, and `place` is the
+   * position of the turn's first exchange within the round.
+   */
   onTurn(node: number, counter: number, place: number, round: Round): void;
-  /** Called after each exchange, in order; in a synchronous round, after all of them. */
+  /**
+   * Called for each exchange, in order, once it is complete. In a synchronous round, the calls come after all
+   * exchanges.
+   */
   onExchange(exchange: Readonly<Exchange>): void;
 }
 
-/** Creates an engine that plays in the general loop. */
+/** Creates an engine that uses the general loop. */
 export function createGeneral(configuration: HostConfiguration, watcher?: Watcher): Engine {
   const nodes = createNodes(configuration);
   return createEngine(configuration, nodes, (behavior) =>
@@ -49,8 +58,9 @@ export function createGeneral(configuration: HostConfiguration, watcher?: Watche
 }
 
 /**
- * After its request, an exchange has four steps: answer, hear, forget, conclude. It takes them all before the next one
- * begins. In a synchronous round, all exchanges take a step before any takes the next.
+ * Creates the function that simulates one round. After its request is written, an exchange has four steps: `answer`,
+ * `hear`, `forgetContacts` and `conclude`. Normally an exchange completes all four before the next exchange begins. In
+ * a synchronous round, all exchanges complete one step before any begins the next step.
  */
 function createLoop(
   { graph, schedule, aggregate }: HostConfiguration,
@@ -68,7 +78,10 @@ function createLoop(
   const exchanges: Exchange[] = [];
   let counts = { ...NO_COUNTS };
   let arrivals: number[] = [];
-  /** The place of the next exchange in the round, and the number of those that wait for its end. */
+  /**
+   * The position of the next exchange in the round, and the number of exchanges deferred to the end of a synchronous
+   * round.
+   */
   let place = 0;
   let waiting = 0;
 

@@ -1,4 +1,7 @@
-/** The choice of the loop that plays a simulation in memory. Players, the estimate and `gossip plan` all ask here. */
+/**
+ * Chooses the loop that runs a simulation in memory. The executors, the cost estimate and `gossip plan` all use this
+ * module.
+ */
 import type { CodeOrigin } from '../../base/plugins/registry.ts';
 import type { HostConfiguration } from '../../model/configuration.ts';
 import type { Interest } from '../../model/node/interest.ts';
@@ -6,10 +9,13 @@ import type { BehaviorSettings } from '../../model/node/settings.ts';
 import { BUILTIN_PROTOCOLS } from '../../model/protocols/builtin-protocols.ts';
 import type { Setup } from '../../model/setup.ts';
 
-/** The loops with all nodes in one process, the fastest first. All have the same results. */
+/** The loops that keep all nodes in one process, fastest first. All produce the same results. */
 export type Loop = 'lanes' | 'fast' | 'general';
 
-/** What a loop supports of a setting: any value, these values, those that pass a test, or these of its fields. */
+/**
+ * The values of a setting that a loop supports: any value, a list of values, the values that pass a predicate, or, for
+ * an object, a `Support` per field.
+ */
 type Support =
   | typeof ANY
   | readonly string[]
@@ -22,7 +28,10 @@ const EXTREMES = ['minimum', 'maximum'];
 const MEMORIES = ['none', 'plain', 'complex'];
 const IN_TURN = ['ascending', 'shuffled', 'random', 'asynchronous'];
 const PROTOCOLS = ['push-pull', 'push', 'pull', 'push-sum', 'flow-updating'];
-/** All loops share the code that reads these. Only the schedule asynchronous reads `rates`. */
+/**
+ * The settings that every loop supports, because the loops share the code that reads them. Only the `asynchronous`
+ * schedule reads `rates`.
+ */
 const SHARED = {
   ...{ graph: ANY, graphWords: ANY, seed: ANY, weights: ANY, priorPartnerFactor: ANY },
   ...{ start: ANY, redraw: ANY, tolerance: ANY, rates: ANY, endsCutOff: ANY },
@@ -35,12 +44,12 @@ const FAULTS = {
   partitions: (all: unknown[]) => all.length === 1,
 } as const;
 
-/** The settings that lanes support. */
+/** The settings that the `lanes` loop supports. */
 const LANES: readonly Supported[] = [
   { ...SHARED, aggregate: EXTREMES, schedule: ['ascending'], memory: MEMORIES },
   { ...SHARED, aggregate: EXTREMES, schedule: ['synchronous'], memory: ['none'] },
 ];
-/** Those that the fast loop supports with a built-in protocol. */
+/** The settings that the fast loop supports with a built-in protocol. */
 const BUILT_IN: Supported = {
   ...SHARED,
   aggregate: [...EXTREMES, 'mean'],
@@ -54,7 +63,10 @@ const BUILT_IN: Supported = {
   },
   faults: FAULTS,
 };
-/** Those that it supports with any protocol. Only the general loop keeps the balance of a mean with faults for it. */
+/**
+ * The settings that the fast loop supports with any protocol. A mean with faults is excluded below, because only the
+ * general loop tracks the `Balance` for a custom protocol.
+ */
 const CUSTOM: Supported = {
   ...BUILT_IN,
   schedule: IN_TURN,
@@ -66,14 +78,14 @@ const CUSTOMS: readonly Supported[] = [
   { ...CUSTOM, faults: undefined },
 ];
 
-/** With fewer nodes in all runs together, preparing lanes takes longer than it saves. */
+/** If all runs together have fewer nodes than this, preparing lanes takes more time than it saves. */
 const FEWEST_NODES = 500;
 
 /**
- * Returns the fastest loop that supports all settings of a simulation. Where WebAssembly does not load, or cannot hold the
- * graph, the next one plays instead.
+ * Returns the fastest loop that supports all settings of a simulation. If WebAssembly does not load or cannot hold the
+ * graph, callers fall back to the next loop.
  *
- * @param runs the number of runs that are played together
+ * @param runs the number of runs that are simulated together
  */
 export function chooseLoop(given: Setup | HostConfiguration, runs: number): Loop {
   const { behavior } = given;
@@ -86,7 +98,10 @@ export function chooseLoop(given: Setup | HostConfiguration, runs: number): Loop
   return plays(fast) ? 'fast' : 'general';
 }
 
-/** Checks whether a protocol is built in. A program may give its own code under any name, so the name does not tell. */
+/**
+ * Checks whether a protocol is built in. The name alone is not enough, because a program may supply custom code under
+ * any name.
+ */
 export function isBuiltIn({ origin, protocol }: BehaviorSettings): boolean {
   return protocol === Object(BUILTIN_PROTOCOLS)[origin.protocol.name];
 }

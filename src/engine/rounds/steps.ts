@@ -7,8 +7,8 @@ import { createGeneral, type Watcher } from './general.ts';
 import type { LastExchange } from './shards/last-exchanges.ts';
 
 /**
- * The exchanges of a round by turn, as parallel arrays. In a synchronous round, the values before are those at the
- * start of the round, and the values after are those at its end.
+ * The exchanges of a round in turn order, as parallel arrays. In a synchronous round, the "before" and "after" values
+ * are the values at the start and end of the round.
  */
 export interface RoundExchanges {
   readonly initiators: readonly number[];
@@ -21,24 +21,27 @@ export interface RoundExchanges {
   readonly fates: readonly Fate[];
 }
 
-/** A host that plays turn by turn and records every exchange. Its runs are the same as those of createHost. */
+/** A host that simulates turn by turn and records every exchange. Its runs have the same results as with `createHost`. */
 export interface Steps {
   /**
-   * The current values by node, and the number of exchanges of this run in which each node took part; valid until the
+   * Per node: its current value, and the number of exchanges in which it has taken part in this run. Valid until the
    * next call.
    */
   readonly values: Float64Array;
   readonly participations: Uint32Array;
-  /** Begins a run (repetition counts from 1) and records the picks of one node; null: of none. */
+  /**
+   * Begins a run (`repetition` is 1-based). The picks of node `noted` are recorded for `explain`; null records no
+   * picks.
+   */
   reset(repetition: number, noted: number | null): Progress;
-  /** Plays one round (counted from 1). */
+  /** Simulates one round (1-based). */
   play(round: number): Played & Progress;
-  /** Returns the exchanges of the last round, valid until the next one is played. */
+  /** Returns the exchanges of the last round. The result is valid until the next round is simulated. */
   exchanges(): RoundExchanges;
   /** Returns the weights for the next pick of a node, one per neighbor. */
   weightsOf(node: number): Float64Array;
   /**
-   * Explains the last pick of the recorded node; null before its first pick.
+   * Explains the last pick of the node passed to `reset`. Returns null if that node has not picked a partner yet.
    *
    * @param nameOf returns the label of a node
    */
@@ -54,11 +57,11 @@ interface NotedPick {
   readonly ordinal: number;
 }
 
-/** Creates a host that plays turn by turn. */
+/** Creates a host that simulates turn by turn. */
 export function createSteps(configuration: HostConfiguration): Steps {
   let exchanges = createList();
   let noted: number | null = null;
-  /** The last choice of the noted node; its exchange is null until it is over. */
+  /** The recorded node's most recent pick. It is copied to `notedPick` when its exchange completes. */
   let choosing: Omit<NotedPick, 'exchange'> | null = null;
   let notedPick: NotedPick | null = null;
   let current = 0;

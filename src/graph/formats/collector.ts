@@ -11,53 +11,59 @@ import { numericAttributesOf } from './numeric-attributes.ts';
 import type { Reading } from './reading.ts';
 
 /**
- * Receives what a reader finds in a file, and makes a graph of it. Whatever holds for all formats happens here: loops,
- * repeated edges, direction, weights and attributes.
+ * Receives the nodes and edges that a reader finds in a file, and builds a graph from them. It handles everything that
+ * is common to all formats: self-loops, repeated edges, direction, weights and attributes.
  */
 export interface Collector {
   /** The name of the file, for messages. */
   readonly file: string;
   readonly reading: Reading;
   node(label: Label): void;
-  /** Adds a value of a node. A node with several values of one attribute, as in a dynamic graph, has none. */
+  /**
+   * Sets an attribute of a node. If the same attribute is set more than once, as in a dynamic graph, the node gets no
+   * value for it.
+   */
   nodeAttribute(label: string, name: string, text: string): void;
   /** Adds an edge, and its nodes if they are new. */
   edge(source: Label, target: Label, isArc?: boolean): void;
-  /** Adds a number to the last edge. Attributes after the first 32 names are ignored. */
+  /** Sets a numeric attribute of the last edge added. Only the first 32 distinct attribute names are kept. */
   edgeAttribute(name: string, value: number): void;
-  /** Adds a duration such as "30 ms" to the last edge, in the unit of its name or else in milliseconds. Ignores other texts. */
+  /**
+   * Sets an attribute of the last edge added from a duration such as "30 ms". The value is converted to the unit in the
+   * attribute's name, or to milliseconds by default. Strings that are not durations are ignored.
+   */
   edgeDuration(name: string, text: string): void;
-  /** Adds a sentence about something that may make the graph differ from what the user means. */
+  /** Adds a warning that the graph may differ from what the user intended. */
   warn(sentence: string): void;
   /**
    * Builds the graph.
    *
-   * @throws GossipError `input` if it is empty, or has no attribute that `reading.weight` names
+   * @throws GossipError `input` if the graph is empty, or lacks the attribute that `reading.weight` names
    */
   finish(about: About): GraphSource;
 }
 
-/** What a reader says about a file. */
+/** The metadata that a reader returns about a file. */
 export interface About {
   /** The format and how it was read, such as "edge list, columns 2 and 3". */
   readonly format: string;
-  /** The titles and comments above a list, which may say what its numbers are. */
+  /** The titles and comments above a list, which may describe what its values mean. */
   readonly title?: string;
   /** The edge attribute with the weights, if the reader has chosen it. */
   readonly weight?: string;
-  /** Whether the file does not say if its edges are directed. */
+  /** True if the file does not specify whether its edges are directed. */
   readonly mayBeArcs?: boolean;
-  /** Looks at the finished graph, to warn of what only shows there. */
+  /** Inspects the finished graph, to warn about problems that are only visible once it is built. */
   review?(graph: Graph): void;
 }
 
 /** Reads the uncompressed bytes of a file. Throws GossipError `input` with file and line. */
 export type Reader = (chunks: AsyncGenerator<Uint8Array>, into: Collector) => Promise<About>;
 
-/** Each takes 8 bytes per edge. */
+/** Each edge attribute takes 8 bytes per edge. */
 const MOST_EDGE_ATTRIBUTES = 32;
 
-/** The numbers of one attribute for the first `length` edges. */
+/** The values of one numeric attribute for the first `length` edges. */
 interface Column {
   values: Float64Array;
   length: number;
@@ -68,7 +74,7 @@ export function createCollector(file: string, reading: Reading = {}): Collector 
   const builder = createGraphBuilder();
   const attributes = new Map<string, Map<string, string>>();
   const columns = new Map<string, Column>();
-  /** The number of durations in each attribute that has any. */
+  /** Per attribute: how many of its values were written as durations. Attributes without durations are omitted. */
   const durations = new Map<string, number>();
   const warnings: string[] = [];
   let arcs: Uint8Array = new Uint8Array(0);
@@ -152,7 +158,7 @@ export function createCollector(file: string, reading: Reading = {}): Collector 
   };
 }
 
-/** Returns the units of the attributes with durations. `weight` is the name that the weights have in the file. */
+/** Returns the unit of each attribute that contains durations. `weight` is the name of the weight attribute in the file. */
 function findCellUnits(
   durations: ReadonlyMap<string, number>,
   numbers: ReadonlyMap<string, Float64Array>,
@@ -171,7 +177,7 @@ function findCellUnits(
   return units;
 }
 
-/** Gives the weights the name `weight`, and returns the name that they have in the file. */
+/** Chooses the weight attribute and stores it in `numbers` under the name `weight`. Returns its name in the file. */
 function chooseWeight(
   file: string,
   numbers: Map<string, Float64Array>,
@@ -179,7 +185,7 @@ function chooseWeight(
   asked: string | number | undefined,
 ): string | undefined {
   const names = [...numbers.keys()];
-  // Newman's GML files and d3 call the weight "value", and R's tables "Freq".
+  // Newman's GML files and d3 call the weight "value", and R's tables call it "Freq".
   const name =
     asked?.toString() ??
     names.find((one) => /^weight$/i.test(one)) ??
@@ -196,13 +202,13 @@ function chooseWeight(
   return name;
 }
 
-/** Adds NaN for the edges up to `length`. If they do not fit, it makes room for `room`. */
+/** Pads a column with NaN up to `length` edges. If its array is too short, first grows it to `room` entries. */
 function extend(column: Column, length: number, room: number): void {
   if (length > column.values.length) column.values = grown(column.values, room);
   while (column.length < length) column.values[column.length++] = Number.NaN;
 }
 
-/** Says where the weights are from, unless they are all 1 in the file. */
+/** Describes where the weights come from. Returns an empty list if all weights in the file are 1. */
 function weightText(
   name: string,
   numbers: ReadonlyMap<string, Float64Array>,
@@ -216,7 +222,7 @@ function weightText(
   ];
 }
 
-/** Warns if 0 may mean that there is no edge, as in a table of all pairs. */
+/** Returns a warning if a value of 0 may mean that there is no edge, as in a table of all node pairs. */
 function zeroWarning(
   { nodeCount, edgeCount }: Graph,
   numbers: ReadonlyMap<string, Float64Array>,

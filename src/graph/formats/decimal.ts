@@ -1,18 +1,18 @@
 const MINUS = 45;
 const POINT = 46;
 const ZERO = 48;
-/** Integers below this can take another digit and stay exact. */
+/** An integer below this limit stays exact when another digit is appended. */
 const ROOM = 9e14;
 
 /**
- * Parses a number such as -0.25 in ASCII codes, as `Number` would. With `Number`, a list of edges with weights takes
- * twice as long to read.
+ * Parses a decimal such as -0.25 from ASCII codes, with the same result as `Number`. Calling `Number` instead doubles
+ * the time to read a weighted edge list.
  *
- * @returns NaN if it has another form, more than 15 digits before the point, or more than 22 after it
+ * @returns NaN if the text is not a plain decimal, or has more than 15 digits before the point or more than 22 after it
  */
 export function parseDecimal(codes: Uint8Array, start: number, end: number): number {
   const isNegative = codes[start] === MINUS;
-  // The number is (digits + rest) / divisor. `rest` is below 1, and has the digits that do not fit.
+  // The number is (digits + rest / scale) / divisor. `rest` holds the trailing digits that do not fit in `digits`.
   let digits = 0;
   let divisor = 0;
   let rest = 0;
@@ -31,7 +31,8 @@ export function parseDecimal(codes: Uint8Array, start: number, end: number): num
   }
   const isPlain = divisor === 0 ? scale === 1 && codes[end - 1] !== MINUS : divisor > 1;
   if (!isPlain || divisor * scale > 1e22) return Number.NaN;
-  // The quotient of two exact numbers is rounded correctly. With a rest, what the rounding lost is added to it.
+  // The quotient of two exact numbers is rounded correctly. If there are trailing digits, add them together with the
+  // rounding error of the division.
   let value = digits / (divisor || 1);
   if (rest > 0) value += (remainder(digits, value, divisor) + rest / scale) / divisor;
   return isNegative ? -value : value;

@@ -3,22 +3,25 @@ import type { Graph } from '../graph.ts';
 import { entryOf, filterEdges, type ListedEdges } from '../listed-edges.ts';
 import type { Reading } from './reading.ts';
 
-/** What a file and the user say about the direction of edges. */
+/** The information about edge direction from the file and from the user's options. */
 interface Direction extends Pick<Reading, 'direction'> {
-  /** 1 for each listed edge that the file calls directed; null if there is none. */
+  /** 1 for each listed edge that the file marks as directed; null if no edge is. */
   readonly isArc: Uint8Array | null;
-  /** Whether the file does not say if its edges are directed. */
+  /** True if the file does not specify whether its edges are directed. */
   readonly mayBeArcs?: boolean;
   warn(sentence: string): void;
 }
 
-/** Edges that may be arcs are checked for reverses if at least this share of them are repeats. */
+/**
+ * If the file does not specify a direction, its edges are treated as arcs and checked for reverse arcs when at least
+ * this fraction of them are duplicates.
+ */
 const REPEATS_OF_ARCS = 0.01;
 
 /**
- * Builds the graph of listed edges, without direction, loops and repeats.
+ * Builds an undirected graph from the listed edges, without self-loops and duplicates.
  *
- * @returns the graph, the listed edges that remain, and phrases that say what was dropped or merged
+ * @returns the graph, the listed edges that remain, and phrases that describe what was dropped or merged
  */
 export function undirected(
   nodeCount: number,
@@ -61,7 +64,7 @@ export function undirected(
   return { graph, edges: listed, details };
 }
 
-/** Marks each entry of `graph.neighbors` that is listed. An undirected edge marks two. */
+/** Marks each entry of `graph.neighbors` that the file lists. An arc marks one entry, and an undirected edge marks two. */
 function markArcs(graph: Graph, { sources, targets }: ListedEdges, isArc: Uint8Array) {
   const isListed = new Uint8Array(graph.neighbors.length);
   let repeats = 0;
@@ -77,7 +80,7 @@ function markArcs(graph: Graph, { sources, targets }: ListedEdges, isArc: Uint8A
   return { isListed, oneWay, repeats };
 }
 
-/** Returns phrases about the edges that building a graph has removed. */
+/** Returns phrases that describe the edges removed while building a graph. */
 export function droppedDetails({ loops, doubles }: { loops: number; doubles: number }): string[] {
   return [
     ...(loops > 0 ? [`dropped ${counted(loops, 'self-loop')}`] : []),

@@ -4,15 +4,19 @@ import type { About, Collector } from './collector.ts';
 import { collectListed, type ListedEdge, type ListedNode } from './listed-graph.ts';
 import { wholeText } from './text.ts';
 
-/** The parser needs more than 100 bytes of memory for each byte. */
+/** The file size is limited because the parser needs more than 100 bytes of memory per byte of input. */
 const MOST_BYTES = 4 << 20;
-/** `{a b …} -- {c d …}` and defaults let a small file claim much memory. */
+/**
+ * Limits the total number of nodes, edges and attributes, because `{a b …} -- {c d …}` and default attributes let a
+ * small file use a lot of memory.
+ */
 const MOST_ITEMS = 1 << 21;
 const KEYWORD = /^(node|edge|graph|digraph|subgraph|strict)$/i;
 
 /**
- * Matches texts in quotes and HTML labels, and between them what the parser reads only in some places: comments, the
- * gap between two lists of attributes, and the name of a subgraph at the end of an edge.
+ * Matches the constructs that the parser accepts only in some positions: comments, the gap between two attribute lists,
+ * and the name of a subgraph used as an edge endpoint. It also matches quoted strings and HTML labels, so that their
+ * contents are left unchanged.
  */
 const TO_SIMPLIFY =
   /("[^"\\]*(?:\\.?[^"\\]*)*"?|<(?:[^<>]|<[^<>]*>)*>)|\/\*.*?(?:\*\/|$)|(?:\/\/|#)[^\r\n]*|\]\s*\[|(-[->])\s*subgraph\b\s*(?:\w+\s*)?(?=\{)/gis;
@@ -58,7 +62,10 @@ export async function readDot(chunks: AsyncGenerator<Uint8Array>, into: Collecto
     return nodes.get(id)!;
   }
 
-  /** Defaults hold for what follows them, up to the end of their subgraph. */
+  /**
+   * Collects the nodes and edges in `statements`. Default attributes apply to later statements, up to the end of their
+   * subgraph.
+   */
   function walk(
     statements: readonly ClusterStatementASTNode[],
     ofNodes: Attributes,
@@ -110,7 +117,7 @@ export async function readDot(chunks: AsyncGenerator<Uint8Array>, into: Collecto
 async function parseDot(file: string, text: string): Promise<DotASTNode> {
   const { parse } = await import('@ts-graphviz/ast');
   try {
-    // Line breaks stay, for the numbers of lines.
+    // Keep line breaks, so that line numbers stay correct.
     const simple = text
       .replace(/\r\n?/g, '\n')
       .replace(

@@ -12,7 +12,7 @@ export type Locate = (path: (string | number)[]) => number | undefined;
 
 type Path = readonly PropertyKey[];
 
-/** Returns the place of a field. If the field is missing, the line is its parent's. */
+/** Returns the file, line and name of a field. If the field is missing, uses the line of its parent. */
 export function placeOf(file: string, path: Path, locate: Locate): Place {
   let line: number | undefined;
   for (let length = path.length; length >= 0 && line === undefined; length--) {
@@ -32,8 +32,9 @@ function fieldOf(path: Path): string {
 }
 
 /**
- * Creates the error for a resource that does not match its schema. The first unknown field comes first, with the most
- * similar known field, then the first invalid field. The remaining problems are in `others`.
+ * Creates the error for a resource that does not match its schema. Unknown fields are reported first, each with the
+ * most similar known field, followed by invalid fields. The first problem becomes the message, and the rest go in
+ * `others`.
  */
 export function fieldError(
   schema: z.ZodType,
@@ -65,7 +66,7 @@ function findings(
   const path: PropertyKey[] = [];
   let found = value;
   for (const key of issue.path) {
-    // One value may stand for a list of one.
+    // The schema accepts a single value in place of a list, so skip the list index.
     if (typeof key === 'number' && !Array.isArray(found)) continue;
     path.push(key);
     found = (found as Record<PropertyKey, unknown>)?.[key];
@@ -91,7 +92,7 @@ function findings(
   return [{ path, text: `${issue.message}${quotes}` }];
 }
 
-/** Returns the names of the fields that an object schema has at a path; none if there is no object. */
+/** Returns the field names of the object schema at a path, or an empty list if that schema is not an object. */
 function fieldsAt(schema: z.ZodType, path: Path): string[] {
   let at = schema as {
     shape?: Record<PropertyKey, z.ZodType>;
@@ -100,7 +101,7 @@ function fieldsAt(schema: z.ZodType, path: Path): string[] {
   };
   for (const key of [...path, null]) {
     while (at?.unwrap ?? at?.out) at = (at.unwrap?.() ?? at.out) as typeof at;
-    // Unwrapping a list gives its items.
+    // Unwrapping an array schema already yields its item schema, so numeric keys are skipped.
     if (key !== null && typeof key !== 'number') at = at?.shape?.[key] as typeof at;
   }
   return Object.keys(at?.shape ?? {});

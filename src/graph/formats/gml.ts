@@ -76,7 +76,7 @@ function textOf(values: ReadonlyMap<string, unknown>, name: string): string | un
   return typeof value === 'string' ? value : undefined;
 }
 
-/** A line `key value` of a GML text. The value of a list is more pairs. */
+/** A `key value` entry in a GML file. The value of a list is an array of nested pairs. */
 interface GmlPair {
   readonly key: string;
   readonly value: string | readonly GmlPair[];
@@ -93,9 +93,9 @@ const entities: Readonly<Record<string, string>> = {
 };
 
 /**
- * Parses a GML text into pairs. Numbers stay strings.
+ * Parses GML into key-value pairs. Numbers are kept as strings.
  *
- * @throws GossipError with file and line if it is not GML
+ * @throws GossipError with file and line if the text is not valid GML
  */
 function parseGml(file: string, text: string): readonly GmlPair[] {
   let pairs: GmlPair[] = [];
@@ -133,7 +133,7 @@ function parseGml(file: string, text: string): readonly GmlPair[] {
   return pairs;
 }
 
-/** Resolves references such as &#233;, because GML files contain only ASCII. */
+/** Decodes character references such as &#233;, which GML uses because its files contain only ASCII. */
 function decode(text: string): string {
   if (!text.includes('&')) return text;
   return text.replace(/&(?:#(\d{1,7})|#x([\da-f]{1,6})|(\w+));/gi, (whole, decimal, hex, name) => {

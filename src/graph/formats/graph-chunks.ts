@@ -15,7 +15,7 @@ import { isZip, markedEncoding, peek } from './text.ts';
 import { readGexf } from './xml/gexf.ts';
 import { readGraphml } from './xml/graphml.ts';
 
-/** The formats that are not rows of cells, and how their files begin after any comments. */
+/** The non-tabular formats, each with its reader and a pattern for how its files begin after any comments. */
 const FORMATS: Partial<Record<InputFormat, readonly [Reader, RegExp]>> = {
   graphml: [readGraphml, /^<([\w.-]+:)?graphml[\s>]/],
   gexf: [readGexf, /^<([\w.-]+:)?gexf[\s>]/],
@@ -29,7 +29,10 @@ const FORMATS: Partial<Record<InputFormat, readonly [Reader, RegExp]>> = {
   mtx: [readMatrixMarket, /^%+\s*MatrixMarket/i],
 };
 
-/** Files that users may take for a graph's file. They could be read as a list, but as a wrong one. */
+/**
+ * Kinds of files that users may mistake for a graph file. Reading them as a list could succeed, but would produce a
+ * wrong graph.
+ */
 const OTHER_FILES: readonly (readonly [RegExp, string])[] = [
   [/^(BZh\d1AY|.7zXZ|7z..'|Rar!|\(.\/.)|^.{257}ustar/s, 'an archive: unpack it first'],
   // biome-ignore lint/suspicious/noControlCharactersInRegex: such files begin with these characters.
@@ -52,18 +55,21 @@ const OTHER_FILES: readonly (readonly [RegExp, string])[] = [
   [/^apiVersion: /m, 'a Kubernetes resource: rename it to .yaml'],
 ];
 
-/** Comments and declarations of all formats. The playground's script must not contain the beginning of an XML comment. */
+/**
+ * Matches leading comments and declarations in any format. The pattern uses `-{2}` because the playground's script must
+ * not contain the opening delimiter of an XML comment.
+ */
 const PROLOG = /^(?:\s|(?:[#%]|\/\/)[^\r\n]*|\/\*.*?\*\/|<!-{2}.*?-->|<[?!][^>]*>)*/s;
 const START_BYTES = 1 << 16;
 const LIST_CONTROLS = ['columns', 'header', 'separator', 'missing'] as const;
 
 /**
- * Reads a graph in any format except YAML. The content decides the format, and the extension only where the content
- * leaves a choice.
+ * Reads a graph in any format except YAML. The format is detected from the content; the extension matters only if the
+ * content is ambiguous.
  *
- * @param path names the file in messages; it is not opened
+ * @param path the file name for messages; the file is not opened
  * @param chunks the uncompressed bytes of the file
- * @throws GossipError `input` with file and line if the bytes cannot be read or may mean several graphs
+ * @throws GossipError `input` with file and line if the bytes cannot be parsed or are ambiguous
  */
 export async function readGraphChunks(
   path: string,
@@ -101,7 +107,7 @@ async function read(chunks: AsyncGenerator<Uint8Array>, into: Collector): Promis
   return readList(stream, into, named);
 }
 
-/** Reads the first sheet of a workbook, and says so in errors, because the graph may be on another. */
+/** Reads the first sheet of a workbook. Errors mention the first sheet, because the graph may be on a different sheet. */
 async function readSheet(csv: Uint8Array, into: Collector): Promise<About> {
   async function* chunks(): AsyncGenerator<Uint8Array> {
     yield csv;
@@ -119,13 +125,14 @@ async function readSheet(csv: Uint8Array, into: Collector): Promise<About> {
   }
 }
 
-/** Returns the format of a text that is not a list. */
+/** Detects a non-tabular format from the start of a file. Returns undefined if the file should be read as a list. */
 function formatOf(start: string, named: InputFormat | undefined): InputFormat | undefined {
   const texts = [start.trimStart(), start.replace(PROLOG, '')];
   const formats = Object.keys(FORMATS) as InputFormat[];
   const found = formats.find((format) => texts.some((text) => FORMATS[format]![1].test(text)));
   if (found !== undefined || named === undefined || FORMATS[named] === undefined) return found;
-  // The reader that the extension names explains best what is wrong, unless the text is clearly something else.
+  // Fall back to the format that the extension implies, since its reader gives the best error, unless the content is
+  // clearly in a different format.
   const isWebPage = /^\s*<(!doctype html|html)\b/i.test(start);
   return /[<{[*]/.test(start) && !isWebPage && named !== 'mtx' ? named : undefined;
 }

@@ -1,11 +1,13 @@
 /**
- * Reads graph files. graph-chunks.ts chooses a reader by the content, unless the user's Reading names the format. Each
- * reader passes nodes and edges to collector.ts, which handles direction, weights and attributes for all of them.
+ * Reads graph files. graph-chunks.ts chooses a reader based on the content, unless the user's `Reading` options specify
+ * the format. Each reader passes nodes and edges to collector.ts, which handles direction, weights and attributes for
+ * all formats.
  *
- * tables/ splits every kind of table into rows and cells, with a layout that it guesses from a sample. lists/ reads graphs
- * from such rows, and numbered/ those that announce their size. Formats that list nodes and edges apart share
- * listed-graph.ts. resource/ reads Graph resources.
- * The readers are not exported here, so that only a command with such a file loads them.
+ * tables/ splits every kind of table into rows and cells, inferring the layout from a sample. lists/ reads graphs from
+ * those rows, and numbered/ reads the formats that declare their size up front. Formats that list nodes and edges
+ * separately share listed-graph.ts. resource/ reads Graph resources.
+ *
+ * The readers are not exported here, so that they load only when a command needs to read such a file.
  */
 
 export { fieldError, type Locate, placeOf } from './field-error.ts';

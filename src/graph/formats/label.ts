@@ -4,9 +4,9 @@ import type { Graph } from '../graph.ts';
 const longestLabel = 1000;
 
 /**
- * Returns the label if it can be written into tables.
+ * Checks that a label can be written to output tables, and returns it.
  *
- * @throws GossipError if it is too long or has control characters
+ * @throws GossipError if the label is too long or has control characters
  */
 export function checkLabel(label: string, place: Place): string {
   if (label.length > longestLabel) {
@@ -25,9 +25,9 @@ export function checkLabel(label: string, place: Place): string {
 }
 
 /**
- * Adds a resource's labels to the nodes, in their order. Without labels, returns the graph unchanged.
+ * Assigns a resource's labels to the nodes, in order. Returns the graph unchanged if `labels` is undefined.
  *
- * @throws GossipError `input` with the place, if the labels are invalid
+ * @throws GossipError `input` at `place` if the labels are invalid
  */
 export function withLabels(
   graph: Graph,
@@ -59,12 +59,16 @@ export function withLabels(
   return { ...graph, labels };
 }
 
-/** Labels that may look like others: numbers with extra zeros, capitals, a last point, non-ASCII characters, and lists. */
+/**
+ * Matches labels that could be confused with other labels: numbers with extra zeros or an exponent, capital letters, a
+ * trailing period, non-ASCII characters, and list separators.
+ */
 const special = /^0\d|^\d+\.0*$|^[\d.]+e\+\d+$|[^\x20-\x7e]|[,;|A-Z]|\.$/;
 
 /**
- * Warns about the first two labels that look alike but are different nodes, such as "2" and "2.0" or "Ann" and "ann",
- * or about the first label that is a list of others, such as "ann, bob". Returns an empty list if there is none.
+ * Returns a warning about the first two labels that look alike but are different nodes, such as "2" and "2.0" or "Ann"
+ * and "ann", or about the first label that is a list of other labels, such as "ann, bob". Returns an empty list if
+ * there is nothing to warn about.
  */
 export function alikeWarning(file: string, labels: readonly string[] | null): string[] {
   const candidates = labels?.filter((label) => special.test(label)) ?? [];
@@ -73,7 +77,7 @@ export function alikeWarning(file: string, labels: readonly string[] | null): st
   const seen = new Map<string, string>();
   for (const label of candidates) {
     const parts = label.split(/[,;|]/).map((part) => part.trim());
-    // A no-break space does not separate cells.
+    // A no-break space is not a cell separator, so two labels separated by one are read as a single label.
     const isJoined =
       label.includes('\u00a0') &&
       label.split('\u00a0').some((part) => part && all.has(part) && part !== label.trim());
@@ -96,7 +100,10 @@ export function alikeWarning(file: string, labels: readonly string[] | null): st
   return [];
 }
 
-/** Removes differences that are hard to see: case, width, surrounding blanks, a last point, and extra zeros around a number. */
+/**
+ * Removes differences that are easy to overlook: case, character width, surrounding whitespace, a trailing period, and
+ * extra zeros around a number.
+ */
 function simplify(label: string): string {
   const text = label
     .normalize('NFKC')

@@ -1,9 +1,9 @@
-/** What the name of a column or an attribute, or the title of a table, says about latencies. */
+/** Infers facts about latencies, such as their unit, from column names, attribute names and table titles. */
 
-/** Milliseconds by unit. */
+/** The number of milliseconds in each unit. */
 export const LATENCY_UNITS = { s: 1000, ms: 1, us: 1e-3, ns: 1e-6 } as const;
 
-/** A unit in which files have latencies. */
+/** A unit in which a file can specify latencies. */
 export type LatencyUnit = keyof typeof LATENCY_UNITS;
 
 const SPELLINGS: readonly (readonly [LatencyUnit, RegExp])[] = [
@@ -17,7 +17,7 @@ function findUnit(word: string): LatencyUnit | undefined {
   return SPELLINGS.find(([, pattern]) => pattern.test(word))?.[0];
 }
 
-/** Returns a text in lower case, with blanks between its words: "avgRTT_ms" becomes "avg rtt ms". */
+/** Converts a string to lowercase words separated by spaces: "avgRTT_ms" becomes "avg rtt ms". */
 function separateWords(text: string): string {
   return text
     .replace(/(?<=[a-z\d])(?=[A-Z])|(?<=RTT)(?=[A-Z][a-z])/g, ' ')
@@ -30,23 +30,23 @@ const STATISTIC = /^(avg|average|mean|median|min|max|p\d+)$/;
 
 /** Returns the unit in a name such as `delay_s`, `latencyUs`, `latency_us_avg` or `RTT (ms)`. */
 export function unitInName(name: string): LatencyUnit | undefined {
-  // "Latency to East US" has no unit, and neither has "us-east".
+  // "US" is not a unit in "Latency to East US" or in "us-east".
   const words = separateWords(name.replace(/ US$/, '')).split(' ');
   const last = words.findLast((word) => !STATISTIC.test(word)) ?? '';
   return findUnit(last) ?? (words.includes('ms') ? 'ms' : unitsInText(name)[0]);
 }
 
-/** The ways in which prose names a unit. A word with a hyphen, as in "in us-east-1", is none. */
+/** Patterns for a unit mentioned in prose. A hyphenated word, as in "in us-east-1", is not a unit. */
 const UNIT_MENTIONS = [
   /(?<=\b[Ii]n |\b[Uu]nits?: ?)\p{L}+(?![\p{L}\d_-]| (east|west|central|regions?)\b)/gu,
-  // "region(s)" is a plural.
+  // A unit in brackets. The "(s)" in "region(s)" marks a plural, not seconds.
   /(?<=(^|\s|[Ll]atency|[Dd]elay|RTT|rtt)[([])\p{L}+(?=[)\],])/gu,
   /(?<!\d ?)\b(ms|[Mm]illiseconds|[Mm]icroseconds)\b/gu,
 ];
-/** Clauses about other times than latencies. */
+/** Matches clauses about times other than latencies. */
 const OTHER_TIME = /time ?stamp|epoch|interval|timeout|duration/i;
 
-/** Returns the different units that prose gives for latencies: "in seconds" or "(ms)", but not "every 10 seconds". */
+/** Returns the distinct latency units mentioned in prose: "in seconds" or "(ms)", but not "every 10 seconds". */
 export function unitsInText(text: string): LatencyUnit[] {
   const clauses = text.split(/[;\n]|[.,] /).filter((clause) => !OTHER_TIME.test(clause));
   const words = clauses.flatMap((clause) =>
@@ -61,7 +61,7 @@ const ROUND_TRIP = /\b(s|min|max|avg|mean)?rtts?\b|\bround ?trip|\bping(s|ed)?\b
 const ONE_WAY =
   /\b(one|1) ?way|\bowd\b|\bhal(f|ved|ves) (of )?(\w+ ){0,2}(rtt|round ?trip|ping)|\brtt ?\/ ?2\b/;
 
-/** Returns what a text says the numbers are, in the order in which it does: true for round trips, false for one way. */
+/** Returns the kinds of latency that a text mentions, in order of first mention: true for round trip, false for one way. */
 export function roundTripMentions(text: string): boolean[] {
   const mentions = new RegExp(`(?<oneWay>${ONE_WAY.source})|${ROUND_TRIP.source}`, 'g');
   const found = separateWords(text).matchAll(mentions);
@@ -75,14 +75,15 @@ const EXTREME = /\b(min|max|best|worst|p ?\d+\b|\d+th\b)/;
 const OTHER =
   /jitter|\b(m|std ?|st)dev|\b(std|sd|var|variance|loss|count|id|seq|size|timestamp|date|interval|timeout)\b|bandwidth|throughput/;
 
-/** Checks whether a name says that its numbers are no latencies, such as `jitter_ms`. */
+/** Checks whether a name indicates values that are not latencies, such as `jitter_ms`. */
 export function isOtherMeasure(name: string): boolean {
   return OTHER.test(separateWords(name));
 }
 
 /**
- * Returns the names that are most likely those of the typical latency: plain latencies, and means or else medians; without
- * these, extremes. More than one is ambiguous.
+ * Returns the names that most likely hold the typical latency: plain latencies plus means, or plus medians if there are
+ * no means. If there are none of these, returns extremes such as the minimum or p99. More than one result means that
+ * the choice is ambiguous.
  */
 export function findLatencyNames(names: readonly string[]): string[] {
   const isLatency = (words: string) => LATENCY.test(words);
@@ -105,7 +106,10 @@ export function findLatencyNames(names: readonly string[]): string[] {
   return typical.length > 0 ? typical : others;
 }
 
-/** Parses a number with a unit, such as Shadow's "30 ms", into milliseconds. Returns NaN for any other text. */
+/**
+ * Parses a number with a unit, such as the Shadow simulator's "30 ms", into milliseconds. Returns NaN for any other
+ * string.
+ */
 export function parseLatency(text: string): number {
   const [, digits, word] = /^(\d+\.?\d*|\.\d+)\s?(\p{L}{1,12})$/u.exec(text) ?? [];
   const unit = word && findUnit(word.toLowerCase());

@@ -4,14 +4,14 @@ import type { Collector } from './collector.ts';
 import { checkLabel } from './label.ts';
 import { isNumeric } from './numeric-attributes.ts';
 
-/** The attributes of a node or an edge. Only texts, numbers and booleans are values; a list is none. */
+/** The attributes of a node or an edge. Only strings, numbers and booleans count as values; lists do not. */
 export type Values = Iterable<readonly [name: string, value: unknown]>;
 
 /** A node of a format that lists nodes and edges separately. */
 export interface ListedNode {
   /** The id that edges refer to. */
   readonly id: string;
-  /** The name of the node, if every node has another one. */
+  /** The node's label. It becomes the node's name only if all nodes have distinct labels. */
   readonly label?: string | undefined;
   readonly values: Values;
   /** The position in the file, for messages. */
@@ -27,7 +27,7 @@ export interface ListedEdge {
   readonly place: Place;
 }
 
-/** Numbers that identify an edge. */
+/** Matches the names of attributes that only identify an edge, which are skipped. */
 const IDS = /^(id|key|suid|channel_id)$/i;
 
 /**
@@ -48,7 +48,7 @@ export function collectListed(
   for (const { id, label, values, place } of nodes) {
     if (names.has(id)) throw inputError(`duplicate node id ${quoted(id)}`, { place });
     const name = checkLabel(isByLabel ? label! : id, place);
-    // The collector is faster with numbers than with their digits.
+    // The collector handles numbers faster than numeric strings.
     const integer = integerOf(name);
     names.set(id, integer < 0 ? name : integer);
     into.node(name);
@@ -76,7 +76,7 @@ export function collectListed(
   return `${format}, nodes named by id because ${labels.has(undefined) ? 'some have no label' : 'labels repeat'}`;
 }
 
-/** Adds the value of an attribute. One that has several, as in a dynamic graph, has none. */
+/** Sets the value of an attribute. An attribute that is set more than once, as in a dynamic graph, becomes null. */
 export function addValue(values: Map<string, unknown>, name: string, value: unknown): void {
   values.set(name, values.has(name) ? null : value);
 }

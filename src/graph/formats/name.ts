@@ -6,8 +6,8 @@ const subdomain = new RegExp(`^${part}(?:\\.${part})*$`);
 const longest = 253;
 
 /**
- * Checks the name of a resource. It becomes a folder and a Kubernetes name, so it must be a DNS-1123 subdomain. Returns
- * the problem as the end of a sentence, or null.
+ * Checks the name of a resource. The name is used as a folder name and a Kubernetes name, so it must be a DNS-1123
+ * subdomain. Returns the problem as a phrase to append to the name, or null if the name is valid.
  */
 export function nameProblem(name: string): string | null {
   if (name.length > longest)
@@ -21,7 +21,7 @@ export function nameProblem(name: string): string | null {
   return `${reason}: use lowercase letters, digits, "-" and "."; each part between dots must begin and end with a letter or digit`;
 }
 
-/** The formats that extensions usually stand for. */
+/** The format that each file extension usually indicates. */
 const EXTENSIONS: Readonly<Record<string, InputFormat>> = {
   ...{
     txt: 'edgelist',
@@ -51,15 +51,15 @@ const EXTENSIONS: Readonly<Record<string, InputFormat>> = {
   },
 };
 
-/** Returns the format that a file's extension stands for, also if .gz follows. */
+/** Returns the format that a file's extension indicates, ignoring a trailing .gz. */
 export function formatNamedBy(file: string): InputFormat | undefined {
   const extension = /\.([^./\\]+?)(?:\.gz)?$/.exec(file.toLowerCase())?.[1] ?? '';
   return Object.hasOwn(EXTENSIONS, extension) ? EXTENSIONS[extension] : undefined;
 }
 
 /**
- * Checks whether a file in a folder counts as a graph. Further extensions would change the graphs that existing folders
- * stand for, and with them the ids of simulations.
+ * Checks whether a file in a folder counts as a graph. Adding extensions here would change which graphs existing
+ * folders contain, and therefore the ids of simulations.
  */
 export function isGraphFile(path: string): boolean {
   return /\.(txt|edges|edgelist|el|[ct]sv|adj|adjlist|gexf|graphml|gml|net|mtx|json)(\.gz)?$/i.test(
@@ -67,12 +67,15 @@ export function isGraphFile(path: string): boolean {
   );
 }
 
-/** Derives a name from a file or a folder: its name without extension in lowercase, with "-" for invalid characters. */
+/**
+ * Derives a resource name from a file or folder: its lowercase base name without the extension, with invalid characters
+ * replaced by "-".
+ */
 export function nameFromFile(file: string): string {
   return nameWithout(/\.[^.]*$/, file);
 }
 
-/** Derives a graph's name from its file like `nameFromFile`. KONECT calls its files out.NAME, which gives NAME. */
+/** Like `nameFromFile`, but for graph files. KONECT names its files out.NAME, which yields NAME. */
 export function nameFromGraphFile(file: string): string {
   const isKonect =
     /(^|\/)out\.(?!(ya?ml|dat|xlsx|gz)\b)[^/]+$/i.test(file) && formatNamedBy(file) === undefined;

@@ -8,27 +8,27 @@ import { wholeText } from './text.ts';
 
 const mostBytes = 256 << 20;
 
-/** Ids that JSON.parse may round. */
+/** Matches JSON that may contain numeric ids that `JSON.parse` would round. */
 const longId = /"(id|name|source|target|from|to)"\s*:\s*-?(\d{16}|\d+[.eE])|^\s*\[\s*\[/;
 
 type Item = Readonly<Record<string, unknown>>;
 
-/** The lists of a graph, wherever a program puts them. */
+/** The node and edge lists of a graph, and how to interpret them for the program that wrote the JSON. */
 interface Lists {
   readonly format: string;
-  /** Absent if the nodes are the ends of the edges. */
+  /** Absent if the nodes are defined only by the endpoints of the edges. */
   readonly nodes?: readonly unknown[];
   readonly edges: readonly unknown[];
-  /** The field with the edges, for messages. */
+  /** The name of the field that holds the edges, for messages. */
   readonly field: string;
-  /** The fields of a node that have its id and its label. Default: `id` or `name`, and none. */
+  /** The names of a node's id and label fields. The id defaults to `id` or `name`; by default there is no label. */
   readonly id?: string;
   readonly label?: string;
-  /** The fields of an edge that have its ends. */
+  /** The names of an edge's two endpoint fields. */
   readonly ends?: readonly [string, string];
   /** Absent if the file does not say whether edges are directed. */
   readonly isArc?: ((edge: Item) => boolean) | undefined;
-  /** The field of an edge that is its weight by default. */
+  /** The name of the edge field that is used as the weight by default. */
   readonly weight?: string;
 }
 
@@ -49,11 +49,11 @@ export async function readJson(
 }
 
 /**
- * Parses a graph such as {"nodes": [{"id": "ann"}, …], "links": [{"source": "ann", "target": "bob"}, …]}, or the JSON of
- * Cytoscape, graphology, lnd or Core Lightning, or a list of edges. Returns null if the text has an apiVersion, because
- * it is then a resource.
+ * Parses a graph in node-link JSON, such as {"nodes": [{"id": "ann"}, …], "links": [{"source": "ann", "target": "bob"},
+ * …]}, in the JSON formats of Cytoscape, graphology, lnd or Core Lightning, or as a list of edges. Returns null if the
+ * JSON has an `apiVersion`, which makes it a resource.
  *
- * @throws GossipError with the field, for all other JSON
+ * @throws GossipError with the field, for any other JSON
  */
 export function parseNodeLink(file: string, text: string, reading?: Reading): GraphSource | null {
   const into = createCollector(file, reading);
@@ -94,7 +94,7 @@ function parseJson(file: string, text: string): Item | null {
     try {
       return parse(text);
     } catch {
-      // Python writes these words, although JSON does not have them.
+      // Python writes NaN and Infinity, which are not valid JSON. Retry with null in their place.
       return parse(
         text.replace(/"[^"\\]*(?:\\.?[^"\\]*)*"?|NaN|-?Infinity/gs, (word) =>
           word[0] === '"' ? word : 'null',
@@ -111,12 +111,12 @@ function parseJson(file: string, text: string): Item | null {
   }
 }
 
-/** Keeps a number as text if JSON.parse would change it. */
+/** Keeps a number as its source text unless it is a safe integer, because `JSON.parse` could change it. */
 function keepNumber(_key: string, value: unknown, { source }: { source: string }): unknown {
   return typeof value === 'number' && !Number.isSafeInteger(value) ? source : value;
 }
 
-/** Recognizes the program that wrote the JSON. */
+/** Detects which program wrote the JSON, and returns its node and edge lists. */
 function findLists(json: Item, file: string): Lists {
   const { nodes, directed, channels = Object(json.result).channels } = json;
   if (directed !== undefined && typeof directed !== 'boolean')
@@ -173,7 +173,7 @@ function findLists(json: Item, file: string): Lists {
   if (has(all, 'data') && !has(all, 'source')) {
     const items = all.map((element) => Object(Object(element).data));
     const isEdge = (item: Item) => item.source !== undefined && item.target !== undefined;
-    // In a list of nodes, "source" may be an attribute.
+    // If nodes have their own list, split by position, because a node may have an attribute named "source".
     const count = Array.isArray(elements.nodes) ? elements.nodes.length : undefined;
     return {
       ...{ format: 'JSON of Cytoscape', field: 'edges', id: 'id', label: 'name', isArc },
@@ -213,10 +213,13 @@ function has(list: unknown, key: string): boolean {
   return Array.isArray(list) && Object(list[0])[key] !== undefined;
 }
 
-/** Payments go through a channel of the Lightning Network in both directions. Its capacity is in satoshis. */
+/** Defaults for Lightning Network channels. Payments flow in both directions, and the capacity is in satoshis. */
 const CHANNELS = { isArc: () => false, weight: 'capacity' };
 
-/** Core Lightning lists a channel once for each direction, with the fees of that direction. */
+/**
+ * Keeps one entry per channel. Core Lightning lists a channel once for each direction, with the fees for that
+ * direction.
+ */
 function eachOnce(channels: readonly unknown[]): Item[] {
   const found = new Map<unknown, Item>();
   for (const channel of channels) {
@@ -229,7 +232,10 @@ function eachOnce(channels: readonly unknown[]): Item[] {
   return [...found.values()];
 }
 
-/** Checks whether rows are edges. Three numbers may be neighbors, and two rows of two numbers a matrix. */
+/**
+ * Checks whether the rows are unambiguously edges. A row of three numbers could be an adjacency list, and two rows of
+ * two numbers could be a matrix.
+ */
 function arePairs(rows: readonly unknown[]): rows is unknown[][] {
   const isEdge = (row: unknown) =>
     Array.isArray(row) &&
@@ -240,7 +246,7 @@ function arePairs(rows: readonly unknown[]): rows is unknown[][] {
   return rows.length > 0 && !isSquare && rows.every(isEdge);
 }
 
-/** Reads nodes. If they have no id and no name, their positions in the list are their ids, from 0. */
+/** Reads the nodes. If they have neither an id nor a name, their 0-based positions in the list are their ids. */
 function readNodes(
   { nodes, edges, field, id, label, ends = ENDS }: Lists,
   file: string,
@@ -260,7 +266,7 @@ function readNodes(
     const name = label && (item as Item)[label];
     return {
       id: key === undefined ? String(index) : idOf(item, key, place),
-      // A caption may be empty or have several lines.
+      // Ignore a display name that is not a valid label: it may be empty or span several lines.
       label: typeof name === 'string' && /^\P{Cc}{1,1000}$/u.test(name) ? name : undefined,
       values: Object.entries(item).filter(([name]) => name !== key),
       place,
@@ -271,8 +277,8 @@ function readNodes(
 const ENDS = ['source', 'target'] as const;
 
 /**
- * Reads the edges, which refer to nodes by their ids. If ids are texts, a number is a node's position in the list, as
- * in d3 and networkx 1. It is refused if another node has it as its id.
+ * Reads the edges, which refer to nodes by id. If ids are strings, a number refers to a node by its position in the
+ * list, as in d3 and networkx 1. Such a number is rejected if it is also the id of a different node.
  */
 function* readEdges(
   lists: Lists,
@@ -304,7 +310,7 @@ function* readEdges(
   }
 }
 
-/** Returns the text of an id. networkx writes the tuple (0, 1), which names a node of a grid, as [0, 1]. */
+/** Returns an id as a string. networkx writes a tuple such as (0, 1), which names a node of a grid, as [0, 1]. */
 function idOf(item: unknown, key: string, place: Place): string {
   const id = Object(item)[key];
   if (typeof id === 'string' || Number.isSafeInteger(id)) return String(id);

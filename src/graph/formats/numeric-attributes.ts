@@ -13,12 +13,15 @@ export function isNumeric(value: unknown): boolean {
   return typeof value !== 'object' && NUMBER.test(String(value)) && Number.isFinite(Number(value));
 }
 
-/** Returns the node attributes that are a number for some node of a graph. */
+/**
+ * Returns the node attributes that are numeric for at least one node. Each maps to its values by node or, if a node has
+ * no numeric value, to the label of the first such node.
+ */
 export function numericAttributesOf(graph: Graph, attributes: NodeAttributes): NumericAttributes {
   const found = new Map<string, Float64Array | string>();
   for (const [name, texts] of attributes) {
     if (!texts.values().some(isNumeric)) continue;
-    // An attribute of few nodes must not take memory for all.
+    // Size the array by the number of values, so that an attribute of a few nodes does not take memory for all nodes.
     const values = new Float64Array(Math.min(texts.size, graph.nodeCount));
     let node = 0;
     for (; node < graph.nodeCount; node++) {
@@ -31,18 +34,18 @@ export function numericAttributesOf(graph: Graph, attributes: NodeAttributes): N
   return found;
 }
 
-/** The attributes in a Graph resource: lists such as 0.5,1,0.25, by name. */
+/** The attributes in a Graph resource by name, each as a comma-separated list such as 0.5,1,0.25. */
 export interface AttributeTexts {
-  /** In the order of the nodes. */
+  /** One value per node, in node order. */
   readonly nodeAttributes?: Readonly<Record<string, string>>;
-  /** In the order of `ascendingEdges`. An empty entry means no number. */
+  /** One value per edge, in the order of `ascendingEdges`. An empty entry means that the edge has no value. */
   readonly edgeAttributes?: Readonly<Record<string, string>>;
 }
 
 /**
  * Adds the attributes of a resource to its graph.
  *
- * @throws GossipError `input` if a list of edges has another length than the graph, or other texts than numbers
+ * @throws GossipError `input` if an edge attribute does not have one entry per edge, or has a non-numeric entry
  */
 export function withAttributeTexts(
   source: GraphSource,
@@ -91,7 +94,7 @@ function nodeNumbers(source: GraphSource, texts: Readonly<Record<string, string>
     const first = wrong === -1 ? values.length : wrong;
     const isWhole = first === graph.nodeCount && values.length === first;
     const missing = Math.min(first, graph.nodeCount - 1);
-    // The texts give the numbers of a part that has no gaps.
+    // Keep the raw strings, so that a subgraph in which every node has a number can still use the attribute.
     if (!isWhole && values.length === graph.nodeCount)
       attributes.set(name, new Map(values.map((value, node) => [labelOf(graph, node), value])));
     return [name, isWhole ? Float64Array.from(values, Number) : labelOf(graph, missing)] as const;

@@ -6,7 +6,7 @@ import { wholeText } from './text.ts';
 
 const mostBytes = 64 << 20;
 const OF_NETWORK = ['network', 'vertices', 'edges', 'arcs', 'edgeslist', 'arcslist', 'matrix'];
-/** Sections of a project (.paj) with a value for each vertex, and its other sections. */
+/** The sections of a project file (.paj) that have one value per vertex. Its other sections are skipped. */
 const OF_VERTICES = ['partition', 'vector'];
 const SKIPPED = ['permutation', 'cluster', 'hierarchy'];
 
@@ -22,13 +22,14 @@ export async function readPajek(
 ): Promise<About> {
   const { file } = into;
   const text = await wholeText(chunks, into, mostBytes);
-  // Four numbers for each edge: its vertices, 1 for an arc, and its weight.
+  // Four numbers per edge: its two vertices, 1 if it is an arc (otherwise 0), and its weight.
   const listed: number[] = [];
   let isWeighted = false;
   const columns = new Map<string, string[]>();
   let column: string[] = [];
   let labels: (string | undefined)[] = [];
-  // In a two-mode network, the number of vertices of the first mode. They are the rows of a matrix.
+  // In a two-mode (bipartite) network, the number of vertices in the first mode. These vertices are the rows of a
+  // *Matrix.
   let firstMode = 0;
   let cells = 0;
   let section = '';
@@ -127,8 +128,8 @@ function readSection(word: string, place: Place): string {
 }
 
 /**
- * Reads the number of vertices. Vertices may have no line, but a small file must not be able to claim any amount of
- * memory.
+ * Reads the number of vertices. A vertex does not need its own line, so the count is limited by the file size, to keep
+ * a small file from allocating unbounded memory.
  */
 function readCount(word: string | undefined, bytes: number, place: Place): number {
   const count = Number(word);
@@ -145,9 +146,15 @@ function readVertex(word: string, count: number, place: Place): number {
   );
 }
 
-/** A vertex's number, its label, and drawing options. Other quotes may occur only after coordinates. */
+/**
+ * Matches a vertex's number, its quoted label, and drawing options. Further quotes are allowed only after the
+ * coordinates.
+ */
 const quotedVertex = /^[ \t]*\d+[ \t]+"([^"]*)"([ \t]+[-+.\d][^"]*("[^"]*"[^"]*)*|[ \t][^"]*)?$/;
-/** After a label without quotes, only coordinates may follow: another word could be part of the label. */
+/**
+ * Matches a vertex with an unquoted label. Only coordinates may follow the label, because another word could be part of
+ * it.
+ */
 const plainVertex =
   /^[ \t]*\d+([ \t]+([^ \t"][^ \t]*)(([ \t]+[-+.\de]+){2,3}([ \t]+[a-z].*)?)?)?[ \t]*$/i;
 

@@ -9,7 +9,7 @@ import { peek } from './text.ts';
 const chunkBytes = 1 << 18;
 
 /**
- * Reads the bytes of a file, uncompressed if it is a gzip file.
+ * Reads the bytes of a file, decompressing them if it is a gzip file.
  *
  * @throws GossipError with the file's name if it cannot be read
  */
@@ -24,7 +24,7 @@ export async function* readChunks(file: string): AsyncGenerator<Uint8Array> {
   }
 }
 
-/** Reads bytes that are already in memory like readChunks. */
+/** Like `readChunks`, but for bytes that are already in memory. */
 export async function* chunksOf(file: string, bytes: Uint8Array): AsyncGenerator<Uint8Array> {
   try {
     yield* unpacked([bytes]);
@@ -33,7 +33,10 @@ export async function* chunksOf(file: string, bytes: Uint8Array): AsyncGenerator
   }
 }
 
-/** The content decides, since browsers unpack some downloads and keep their names. */
+/**
+ * Decompresses gzip data, and passes other data through. Detects gzip by content, because browsers decompress some
+ * downloads without changing their names.
+ */
 async function* unpacked(
   bytes: AsyncIterable<Uint8Array> | Uint8Array[],
 ): AsyncGenerator<Uint8Array> {
@@ -44,7 +47,8 @@ async function* unpacked(
     const { first, stream } = await peek(chunks, 1);
     const [a, b] = joinBytes(first.map((chunk) => chunk.subarray(0, 2)));
     if (a !== 0x1f || b !== 0x8b) return yield* stream;
-    // An error of the source also ends the loop over the last stream.
+    // The callback can be empty, because an error in the source also aborts iteration over the last stream of the
+    // pipeline.
     yield* pipeline(Readable.from(stream), createGunzip({ chunkSize: chunkBytes }), () => {});
   } finally {
     await chunks.return(undefined);

@@ -33,7 +33,7 @@ export function tooLarge(file: string, most: number): GossipError {
   );
 }
 
-/** Returns the bytes of several pieces in one array. On Node and Deno it is a Buffer, which finds a byte faster. */
+/** Concatenates byte arrays. On Node and Deno the result is a Buffer, which is faster at searching for a byte. */
 export function joinBytes(pieces: readonly Uint8Array[]): Uint8Array {
   if (globalThis.Buffer !== undefined) return Buffer.concat(pieces);
   const joined = new Uint8Array(pieces.reduce((sum, { length }) => sum + length, 0));

@@ -10,7 +10,7 @@ const LONGEST = 1000;
 
 const cell = z.union([z.int(), z.string().max(LONGEST)], 'it must be a name or a number');
 
-/** A list, which may also be written as in a flag: 2,3. */
+/** A list, which may also be written as a comma-separated string, as in a flag: 2,3. */
 const items = z
   .union(
     [z.int(), z.string().max(LONGEST), z.array(cell).max(MOST_ITEMS)],
@@ -28,7 +28,10 @@ const NAMED = Object.keys(SEPARATORS).join(', ');
 const SKIPPED = `it must be an integer from 0 to ${MOST_SKIPPED}`;
 const yesOrNo = z.boolean('it must be true or false');
 
-/** A Reading as people write it. The flags, the fields of resources and studies, and the page's form follow from it. */
+/**
+ * The schema of a user-supplied `Reading`. The CLI flags, the fields of resources and studies, and the web UI's form
+ * are derived from it.
+ */
 export const readingSpec = z.strictObject(
   {
     inputFormat: z
@@ -87,20 +90,23 @@ export const readingSpec = z.strictObject(
 /** The names of the fields of a Reading. */
 export const READING_FIELDS = Object.keys(readingSpec.shape) as (keyof Reading)[];
 
-/** Returns those fields of an object that are a Reading, without the undefined ones. */
+/** Returns the `Reading` fields of an object, omitting those that are undefined. */
 export function pickReading(fields: Reading): Reading {
   const given = READING_FIELDS.filter((field) => fields[field] !== undefined);
   return Object.fromEntries(given.map((field) => [field, fields[field]]));
 }
 
-/** Checks a Reading. Throws GossipError `input` with the field. */
+/** Validates a `Reading`. Throws GossipError `input` with the invalid field. */
 export function parseReading(value: unknown, place: string): Reading {
   const { data, error } = readingSpec.safeParse(value);
   if (error === undefined) return pickReading(data);
   throw fieldError(readingSpec, error, value, place, () => undefined);
 }
 
-/** Checks a Reading whose fields are all texts, as in flags and forms. Throws as parseReading. */
+/**
+ * Validates a `Reading` whose fields are all strings, as they are in flags and forms. Throws the same errors as
+ * `parseReading`.
+ */
 export function parseReadingTexts(texts: Readonly<Record<string, string>>, place: string): Reading {
   const typed = Object.entries(texts).map(([field, text]) => {
     if (isSwitch(field) && /^(true|false)$/.test(text)) return [field, text === 'true'];
@@ -109,12 +115,15 @@ export function parseReadingTexts(texts: Readonly<Record<string, string>>, place
   return parseReading(Object.fromEntries(typed), place);
 }
 
-/** Whether a field of a Reading is true or false. */
+/** Checks whether a field of a `Reading` is a boolean. */
 export function isSwitch(field: string): boolean {
   return readingSpec.shape[field as keyof Reading]?.unwrap() === yesOrNo;
 }
 
-/** Adds to a message that names flags of a Reading which fields they are, for users who write fields. */
+/**
+ * Appends the equivalent field name for each `Reading` flag that a message mentions, for users who set fields instead
+ * of flags.
+ */
 function withFieldNames(message: string): string {
   const words = new Set(message.match(/(?<![\w-])--[a-z-]+/g));
   const fields = READING_FIELDS.flatMap((field) => {
@@ -128,7 +137,7 @@ function withFieldNames(message: string): string {
   return `${message} (here, ${fields.map(([flag, field]) => `${flag} is the field ${field}`).join(', and ')})`;
 }
 
-/** Calls `read`, and applies withFieldNames to its error or its warnings. */
+/** Calls `read`, and applies `withFieldNames` to its error or its warnings. */
 export async function namingFields<Read extends { readonly warnings: readonly string[] }>(
   read: () => Promise<Read>,
 ): Promise<Read> {

@@ -11,23 +11,26 @@ export type InputFormat = (typeof INPUT_FORMATS)[number];
 /** The separators that have a name. `blank` is any number of spaces and tabs. */
 export const SEPARATORS = { tab: '\t', semicolon: ';', comma: ',', pipe: '|', blank: ' ' } as const;
 
-/** How to read a graph file. What is not given is found from its content. Each field is also a flag. */
+/** Options for reading a graph file. Omitted options are inferred from the content. Each field is also a CLI flag. */
 export interface Reading {
   readonly inputFormat?: InputFormat;
   /**
-   * The columns with nodes, by name or by number from 1. Two are the ends of an edge. With more, the first is joined with
-   * each of the others. Lines may then have any number of cells.
+   * The columns that contain nodes, by name or 1-based number. Two columns are the endpoints of an edge. With more, the
+   * first is connected to each of the others. If this option is set, lines may have any number of cells.
    */
   readonly columns?: readonly (string | number)[];
   /** Whether the first line that is not a comment has the names of the columns. */
   readonly header?: boolean;
   /** Number of lines to skip at the beginning, such as a title. */
   readonly skipLines?: number;
-  /** What separates cells: `comma`, `semicolon`, `tab`, `blank`, `pipe`, or one character. */
+  /** The cell separator: `comma`, `semicolon`, `tab`, `blank`, `pipe`, or a single character. */
   readonly separator?: string;
   /** Whether "#ann" begins a comment or is a label. "# ann" at the beginning of a line is always a comment. */
   readonly comments?: boolean;
-  /** Cells that mean no node, unless they are in quotes; `none` for none. Default: NA, if the labels are in quotes. */
+  /**
+   * Unquoted cell values that stand for a missing node; `none` treats every value as a node. By default, values such as
+   * NA count as missing if the other labels are quoted or are integers.
+   */
   readonly missing?: readonly string[];
   /** Which arcs become edges: `any` (default), or only those with a reverse (`mutual`). */
   readonly direction?: 'any' | 'mutual';
@@ -35,7 +38,7 @@ export interface Reading {
   readonly weight?: string | number;
 }
 
-/** Returns the flags that give a reading, as typed in a shell: "--columns 2,3 --no-header". */
+/** Formats a `Reading` as CLI flags, quoted for a shell: "--columns 2,3 --no-header". */
 export function readingFlags(reading: Reading): string {
   return Object.entries(reading)
     .filter(([, value]) => value !== undefined)

@@ -5,16 +5,16 @@ import { joinBytes, tooLarge } from './read-text.ts';
 const LINE_FEED = 10;
 const CARRIAGE_RETURN = 13;
 const LONGEST_LINE = 1 << 28;
-/** Matches a character of several bytes in UTF-8, in a text with one character per byte. */
+/** Matches a multibyte UTF-8 sequence in a string that has one character per byte. */
 const IN_UTF8 = /[\xc2-\xdf][\x80-\xbf]|[\xe0-\xef][\x80-\xbf]{2}|[\xf0-\xf4][\x80-\xbf]{3}/;
 
-/** Where a text comes from, and who hears of its encoding. */
+/** The name of the file being decoded, and the callback for warnings about its encoding. */
 type Origin = Pick<Collector, 'file' | 'warn'>;
 
 /**
- * Reads the first items of a stream, and keeps them in the stream.
+ * Reads the first items of a stream, and returns them with a new stream that still includes them.
  *
- * @param length the items are read until they are longer than this together
+ * @param length items are read until their total length exceeds this
  */
 export async function peek<T extends { readonly length: number }>(
   stream: AsyncGenerator<T>,
@@ -39,7 +39,7 @@ export function isZip(start: Uint8Array): boolean {
   return /^PK[^\w\s,;]{2}/.test(String.fromCharCode(...start.subarray(0, 4)));
 }
 
-/** Returns the encoding that a byte order mark names. Excel writes UTF-16 as "Unicode text". */
+/** Returns the encoding indicated by a byte order mark, or UTF-8 by default. Excel's "Unicode text" format is UTF-16. */
 export function markedEncoding([first, second]: Uint8Array): string {
   if (first === 0xff && second === 0xfe) return 'utf-16le';
   return first === 0xfe && second === 0xff ? 'utf-16be' : 'utf-8';
@@ -85,7 +85,10 @@ export async function* textBlocks(
   }
 }
 
-/** Two letters of Windows-1252 can be UTF-8 by chance, but not as often as one in ten. */
+/**
+ * Checks whether non-UTF-8 characters outnumber UTF-8 sequences by more than ten to one. Two Windows-1252 letters can
+ * form a valid UTF-8 sequence by chance, but less often than that.
+ */
 function hasMoreLegacy(byByte: string): boolean {
   const parts = byByte.split(IN_UTF8);
   return parts.join('').replace(/[\0-\x7f]+/g, '').length > 10 * (parts.length - 1);
@@ -116,7 +119,7 @@ export async function wholeText(
   return text;
 }
 
-/** Splits bytes into blocks that end with a line: in LF, CRLF or CR. */
+/** Splits bytes into blocks that end at a line break: LF, CRLF or CR. */
 async function* lineBlocks(
   file: string,
   chunks: AsyncIterable<Uint8Array>,

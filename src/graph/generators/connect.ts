@@ -3,9 +3,9 @@ import { type Components, components } from '../components.ts';
 import { edgeListOf, subgraph } from '../edge-list.ts';
 import type { Made } from './family.ts';
 
-/** What to do with a graph that is not connected. */
+/** The ways to handle a disconnected graph. */
 export const CONNECT = ['edges', 'largest', 'none'] as const;
-/** One of the words in CONNECT. */
+/** One of the values in `CONNECT`. */
 export type Connect = (typeof CONNECT)[number];
 
 /** A graph, and how it was changed to connect it. */
@@ -15,8 +15,8 @@ export interface Connected extends Made {
 }
 
 /**
- * Connects a graph. `edges` joins its parts with new edges. `largest` keeps only the largest part and renumbers its
- * nodes in their order. `none` returns the graph unchanged.
+ * Makes a graph connected. `edges` joins its connected components with new edges. `largest` keeps only the largest
+ * component and renumbers its nodes, preserving their order. `none` returns the graph unchanged.
  */
 export function connect(made: Made, how: Connect, key: Key): Connected {
   const parts = how === 'none' ? null : components(made.graph);
@@ -25,20 +25,21 @@ export function connect(made: Made, how: Connect, key: Key): Connected {
 }
 
 /**
- * Joins a random node of one part with a random node of another until there is one part, as the published system does.
- * The nodes of the smaller part then follow those of the larger part. So every part is a range of the final list of
- * nodes, and the ranges' starts can be computed after all joins: no part needs its own list.
+ * Repeatedly adds an edge between random nodes of two random components until only one component remains, as the
+ * original Python implementation does. After each join, the nodes of the smaller component are ordered after those of
+ * the larger one. Every component is thus a contiguous range of the final node list, and the start of each range can be
+ * computed after all joins, so no component needs its own list.
  */
 function joinParts({ graph, communities }: Made, { count, sizes, partOf }: Components, key: Key) {
   const parts = Uint32Array.from({ length: count }, (_, part) => part);
   const lengths = Uint32Array.from(sizes);
   const joins = count - 1;
-  /** For each join: the two parts, and the index of the joined node in each. */
+  /** For each join: the larger and the smaller component, and the position of the new edge's endpoint within each. */
   const larges = new Uint32Array(joins);
   const smalls = new Uint32Array(joins);
   const inLarge = new Uint32Array(joins);
   const inSmall = new Uint32Array(joins);
-  /** For each part: the number of nodes that precede it in the part that it was joined to. */
+  /** For each component: the number of nodes that precede it in the component it was merged into. */
   const before = new Uint32Array(count);
   for (let join = 0, left = count; join < joins; join++, left--) {
     const draw = (place: number, range: number) =>

@@ -4,7 +4,7 @@ import { firstAbove } from '../search.ts';
 /** A distribution of positive integers. */
 export interface Distribution {
   readonly first: number;
-  /** The probability of the integers from first to first + i; the last entry is 1. */
+  /** Entry i is the probability of a value from `first` to `first` + i. The last entry is 1. */
   readonly cumulative: Float64Array;
 }
 
@@ -17,14 +17,14 @@ function createDistribution(first: number, weights: Float64Array): Distribution 
   return { first, cumulative };
 }
 
-/** Returns the integer that belongs to a uniform number in [0, 1). */
+/** Maps a uniform number in [0, 1) to an integer of the distribution (inverse transform sampling). */
 export function valueAt({ first, cumulative }: Distribution, uniform: number): number {
   return first + firstAbove(cumulative, uniform, 0, cumulative.length - 1);
 }
 
 /**
- * Draws `count` integers that represent the distribution as evenly as possible: one from each of `count` equal parts,
- * in random order. Their mean is closer to the distribution's mean than that of independent draws.
+ * Draws `count` integers by stratified sampling: one from each of `count` equally likely strata, in random order. Their
+ * mean is closer to the distribution's mean than the mean of independent draws.
  */
 export function drawEvenly(distribution: Distribution, count: number, { k0, k1 }: Key) {
   const values = new Uint32Array(count);
@@ -38,7 +38,10 @@ export function drawEvenly(distribution: Distribution, count: number, { k0, k1 }
   return values;
 }
 
-/** Returns the distribution of integers from least to most in which k has a probability proportional to k^-exponent. */
+/**
+ * Returns the distribution of the integers from `least` to `most` in which k has a probability proportional to
+ * k^-exponent.
+ */
 export function powerLawBetween(least: number, most: number, exponent: number): Distribution {
   return createDistribution(least, powerLawWeights(least, most, exponent));
 }
@@ -48,9 +51,9 @@ function powerLawWeights(least: number, most: number, exponent: number): Float64
 }
 
 /**
- * Returns a power-law distribution of integers up to `most` with this mean; k has a probability proportional to
- * k^-exponent. The mean determines the smallest integer. That one gets a lower probability, because otherwise only some
- * means would be possible. Returns null if the mean is above `most`, or too low even if the smallest integer is 1.
+ * Returns a power-law distribution of integers up to `most` with the given mean; k has a probability proportional to
+ * k^-exponent. The mean determines the smallest integer, whose probability is reduced so that any mean can be matched
+ * exactly. Returns null if the mean is above `most`, or is too low even with 1 as the smallest integer.
  */
 export function powerLawOfMean(mean: number, most: number, exponent: number): Distribution | null {
   if (mean > most) return null;
@@ -69,9 +72,9 @@ export function powerLawOfMean(mean: number, most: number, exponent: number): Di
   return null;
 }
 
-/** Distributions of positive integers that a parameter can name. With `regular`, all values are the mean. */
+/** The distributions of positive integers that a parameter can select. With `regular`, all values equal the mean. */
 export const DISTRIBUTIONS = ['regular', 'poisson', 'geometric', 'scale-free'] as const;
-/** The name of such a distribution. */
+/** One of the names in `DISTRIBUTIONS`. */
 type DistributionName = (typeof DISTRIBUTIONS)[number];
 
 const SCALE_FREE_EXPONENT = 2.5;
@@ -101,8 +104,8 @@ export function distributionOfMean(
 }
 
 /**
- * Returns integers from 1 to `most` whose probability changes from k - 1 to k by the factor tilt * e^step(k). The tilt
- * is chosen so that the distribution has this mean.
+ * Returns the distribution of the integers from 1 to `most` in which P(k) / P(k - 1) is e^(tilt + step(k)). The tilt is
+ * found by bisection, so that the distribution has the given mean.
  */
 function tilted(mean: number, most: number, step: (k: number) => number): Distribution {
   // Beyond this, probabilities are negligible.

@@ -1,11 +1,14 @@
 import { createEdgeList, type EdgeList } from '../edge-list.ts';
 
-/** A set of edges without loops and duplicates, with fast lookup. Takes about 20 bytes per edge. */
+/** A set of edges without self-loops and duplicates, with fast lookup. Takes about 20 bytes per edge. */
 export interface EdgeSet {
-  /** The edges in the order in which they were added. Do not add edges here. */
+  /** The edges in the order in which they were added. Do not add to this list directly. */
   readonly edges: EdgeList;
   has(a: number, b: number): boolean;
-  /** Adds an edge. Returns false, and adds nothing, if it is a loop or already in the set, in either direction. */
+  /**
+   * Adds an edge. Returns false, and adds nothing, if the edge is a self-loop or is already in the set in either
+   * direction.
+   */
   add(a: number, b: number): boolean;
 }
 
@@ -16,7 +19,10 @@ export interface EdgeSet {
  */
 export function createEdgeSet(expected = 16): EdgeSet {
   const edges = createEdgeList(expected);
-  /** A hash table with open addressing, at most half full. An entry is the edge's number plus 1, or 0. */
+  /**
+   * A hash table with open addressing, at most half full. An entry is the edge's index plus 1, or 0 if the slot is
+   * empty.
+   */
   let table = new Uint32Array(2 ** Math.ceil(Math.log2(2 * expected + 32)));
 
   /** Returns the slot of an edge, or the empty slot where it would be inserted. */

@@ -12,7 +12,7 @@ import { MOST_NODES } from './parameters.ts';
 /** Values of parameters, by name. */
 export type FamilyParameters = Readonly<Record<string, number | string | boolean>>;
 
-/** A request for a graph. The same request gives the same graph on every engine. */
+/** A request for a graph. The same request gives the same graph on every JavaScript engine. */
 export interface GraphRequest {
   /** A name in FAMILIES. */
   readonly family: string;
@@ -23,7 +23,7 @@ export interface GraphRequest {
   readonly connect: Connect;
 }
 
-/** Streams of draws under a graph's key. */
+/** Ids of the random streams derived from a graph's key. */
 const MAKE = 1;
 const CONNECT = 2;
 
@@ -51,7 +51,7 @@ export function sizeOf({ family, parameters }: GraphRequest): Size {
   return checkedSize(maker, checkParameters(maker, parameters, family));
 }
 
-/** Returns the size of a graph and checks that its nodes can be indexed by 32 bits. */
+/** Returns the size of a graph, after checking that its node indices fit in 32 bits. */
 function checkedSize(maker: Family, parameters: FamilyParameters): Size {
   const size = maker.sizeOf(parameters);
   if (size.nodes <= MOST_NODES) return size;
@@ -72,10 +72,10 @@ export function familyNamed(name: string): Family {
 }
 
 /**
- * Checks a family's parameters and adds defaults for missing ones.
+ * Validates a family's parameters and fills in defaults.
  *
- * @param place the source of the parameters for messages, such as a file
- * @throws GossipError `input`, with the parameter as its field, if one is unknown, missing or out of bounds
+ * @param place where the parameters come from, such as a file, for messages
+ * @throws GossipError `input`, with the parameter as its field, if a parameter is unknown, missing or out of bounds
  */
 export function checkParameters(
   family: Family,
@@ -87,7 +87,10 @@ export function checkParameters(
   throw fieldError(family.parameters, error, given, place, () => undefined);
 }
 
-/** Returns the default name of a graph: the published system's name, or the family's name and all values. */
+/**
+ * Returns the default name of a graph: the name used by the original Python implementation if there is one, and
+ * otherwise the family's name and all parameter values.
+ */
 export function nameOf(family: string, given: Readonly<Record<string, unknown>>): string {
   const maker = familyNamed(family);
   const parameters = checkParameters(maker, given, family);
@@ -103,18 +106,18 @@ export function nameOf(family: string, given: Readonly<Record<string, unknown>>)
     .replace(/[.-]+$/, '');
 }
 
-/** The version of the generators. It increases whenever a request gives another graph than before. */
+/** The version of the generators. Increase it whenever the same request starts to produce a different graph. */
 const GENERATOR = 1;
 
-/** The name, labels and start values of a graph. Communities given here replace the planted ones. */
+/** The name, labels and start values of a graph. Communities given here replace those from the generator. */
 export type GraphNaming = Pick<
   GraphSource,
   'name' | 'labels' | 'valueList' | 'communities' | 'file'
 >;
 
 /**
- * Describes a generated graph as a source. Its properties are the family's parameters, with the actual numbers of nodes
- * and edges.
+ * Wraps a generated graph in a `GraphSource`. Its properties are the family's parameters, with the actual node and edge
+ * counts.
  */
 export function describe(
   { family, parameters: given, seed, connect, near }: GraphRequest & Pick<Origin, 'near'>,
@@ -122,7 +125,8 @@ export function describe(
   naming: GraphNaming,
 ): GraphSource {
   const parameters = byName(checkParameters(familyNamed(family), given, family));
-  // In published graphs, these fields hold the actual counts, which may have changed when the graph was connected.
+  // In the graphs of the original Python implementation, these fields hold the actual counts, which may have changed
+  // when the graph was made connected.
   const counted = { nodeCount: graph.nodeCount, numEdges: graph.edgeCount };
   const properties = Object.fromEntries(
     Object.entries({ ...parameters, ...counted }).filter(([name]) => name in parameters),
@@ -143,10 +147,11 @@ export function describe(
 }
 
 /**
- * Generates the graph of an origin again. Returns null if the result would have another number of nodes than the given
- * graph: the origin in an untrusted file may be wrong, and huge.
+ * Regenerates the graph that an `Origin` describes. Returns null, without generating anything, if the result would have
+ * a different node count than the given graph, because the origin in an untrusted file may be wrong and describe a huge
+ * graph.
  *
- * @throws GossipError `input` if another version of the generators made the graph, or its parameters are invalid
+ * @throws GossipError `input` if a different generator version produced the graph, or if its parameters are invalid
  */
 export function makeAgain(
   { generator, ...request }: Origin,

@@ -6,32 +6,32 @@ import type { Size } from './family.ts';
 import { MOST_EDGES } from './parameters.ts';
 
 /**
- * Maximum number of tries to match stubs. Most graphs need one; tiny graphs, and degrees that few graphs have, need
- * more.
+ * Maximum number of attempts to match stubs (edge endpoints). Most graphs need one attempt. Tiny graphs, and degree
+ * sequences that few graphs have, need more.
  */
 const MOST_TRIES = 100;
-/** Maximum number of edge ends that all tries after the first match together. */
+/** Maximum total number of stubs matched in all attempts after the first. */
 const MOST_STUBS = 1e6;
-/** Random switches per edge end for a graph that was built without random choices, because matching found none. */
+/** Random switches per stub, to randomize a graph that was built deterministically because stub matching failed. */
 const SWITCHES = 10;
 
-/** Estimates the size of a graph with this number of edge ends. */
+/** Estimates the size of a graph whose degrees add up to `ends`. */
 export function sizeOfDegrees(nodes: number, ends: number): Size {
-  // Each switch of an edge moves part of its nodes' neighbors.
+  // Each edge switch shifts part of its nodes' sorted neighbor lists, so the cost per switch grows with the degree.
   return { nodes, edges: ends / 2, steps: ends ** 2 / nodes / 8 };
 }
 
 /**
- * Creates a random simple graph in which node i has degrees[i] neighbors. Stubs are matched at random, then each loop
- * and duplicate edge is switched with a random edge (B. D. McKay, N. C. Wormald: Uniform generation of random regular
- * graphs of moderate degree, J. Algorithms 11, 1990; here without the rejections that make it exactly uniform). If
- * nodes have more than half of the others as neighbors, the result is the complement of a sparser graph. If matching
- * finds no graph, one is built without random choices, and its edges are switched. Needs about 8 bytes per edge end
- * while it works, and returns 4 of them.
+ * Creates a random simple graph in which node i has degrees[i] neighbors. Stubs (edge endpoints) are matched at random,
+ * then each self-loop and duplicate edge is switched with a random edge (B. D. McKay, N. C. Wormald: Uniform generation
+ * of random regular graphs of moderate degree, J. Algorithms 11, 1990; here without the rejections that make it exactly
+ * uniform). If the average degree exceeds half the node count, the result is the complement of a sparser graph. If
+ * matching fails, a graph is built deterministically and then randomized by edge switches. Needs about 8 bytes per stub
+ * while running, of which 4 remain in the result.
  *
  * @param draw returns numbers in [0, 1)
- * @param switches random switches per edge end after the matching. If a few degrees are much higher than the others,
- * the matching gives many duplicate edges; without further switches, graphs with triangles would be too frequent
+ * @param switches random switches per stub after the matching. If a few degrees are much higher than the others, the
+ * matching produces many duplicate edges, and without further switches graphs with triangles would be too frequent
  * @throws GossipError `input` if there are too many edges, or no graph has these degrees
  */
 export function graphOfDegrees(degrees: Uint32Array, draw: () => number, switches = 0): Graph {
@@ -64,7 +64,10 @@ export function graphOfDegrees(degrees: Uint32Array, draw: () => number, switche
   return { nodeCount, edgeCount: stubs / 2, offsets, neighbors, numbers: null, labels: null };
 }
 
-/** Matches stubs at random. Returns the neighbors of all nodes, ascending, with loops and duplicates. */
+/**
+ * Matches stubs at random. Returns the neighbors of all nodes, sorted within each node, including self-loops and
+ * duplicates.
+ */
 function matchStubs(offsets: Uint32Array, draw: () => number): Uint32Array {
   const ends = shuffledStubs(offsets, draw);
   const filled = offsets.slice();
@@ -95,21 +98,22 @@ function shuffledStubs(offsets: Uint32Array, draw: () => number): Uint32Array {
 }
 
 /**
- * Builds a simple graph with these degrees without random choices. Returns the neighbors of all nodes, ascending, or
- * null if there is no such graph. In each step, the node that misses most neighbors is joined with the nodes that miss
- * most of the others (V. Havel, 1955; S. L. Hakimi, 1962).
+ * Deterministically builds a simple graph with the given degrees. Returns the neighbors of all nodes, sorted within
+ * each node, or null if there is no such graph. In each step, the node with the highest remaining degree is connected
+ * to the nodes with the next highest remaining degrees (V. Havel, 1955; S. L. Hakimi, 1962).
  *
  * @param offsets node i has offsets[i + 1] - offsets[i] neighbors; the sum must be even
  */
 export function realizeDegrees(offsets: Uint32Array): Uint32Array | null {
   const nodeCount = offsets.length - 1;
   const missing = Uint32Array.from({ length: nodeCount }, (_, i) => offsets[i + 1] - offsets[i]);
-  // The order stays valid, because among nodes that miss equally many neighbors the last ones are joined.
+  // Nodes in descending order of remaining degree. The order stays sorted, because among nodes with equal remaining
+  // degree the last ones are connected.
   const order = Uint32Array.from(missing.keys()).sort((a, b) => missing[b] - missing[a]);
   const filled = offsets.slice();
   const neighbors = new Uint32Array(offsets[nodeCount]);
-  // behind[count] is the number of nodes that miss at least `count` neighbors: in that order, the place after the last
-  // of them.
+  // behind[count] is the number of nodes with a remaining degree of at least `count`, which is also the position in
+  // `order` after the last such node.
   const behind = new Uint32Array(nodeCount + 1);
   for (const count of missing) behind[Math.min(count, nodeCount)]++;
   for (let count = nodeCount; count > 0; count--) behind[count - 1] += behind[count];
@@ -138,21 +142,26 @@ export function realizeDegrees(offsets: Uint32Array): Uint32Array | null {
 /** Maximum number of random edges to try for each edge that must be replaced. */
 const MOST_SWITCH_TRIES = 1000;
 
-/** Changes which nodes are joined, but keeps every node's degree. */
+/** Rewires edges while preserving every node's degree. */
 interface Switcher {
-  /** Makes the graph simple by switching each loop and duplicate edge. Returns false if no suitable edge was found. */
+  /**
+   * Makes the graph simple by switching each self-loop and duplicate edge. Returns false if no suitable edge to switch
+   * with was found.
+   */
   switchDoubles(): boolean;
   /**
-   * Tries `times` switches of random edges in a simple graph. Switches that would create loops or duplicates are
-   * skipped.
+   * Attempts `times` switches of random edges in a simple graph. Switches that would create self-loops or duplicates
+   * are skipped.
    */
   shuffle(times: number): void;
 }
 
 /**
- * Creates a Switcher. A switch takes an edge (u, v) and a random edge (x, y), and replaces them with (u, x) and (v, y).
+ * Creates a `Switcher`. A switch takes an edge (u, v) and a random edge (x, y), and replaces them with (u, x) and (v,
+ * y).
  *
- * @param neighbors the neighbors of node i are at offsets[i]..offsets[i + 1], ascending; a loop occurs twice there
+ * @param neighbors the neighbors of node i are at offsets[i]..offsets[i + 1], in ascending order; a self-loop occurs
+ * twice
  */
 function createSwitcher(
   offsets: Uint32Array,
@@ -209,7 +218,7 @@ function surplusEdges(offsets: Uint32Array, neighbors: Uint32Array): [number, nu
     for (let i = offsets[node], times = 0; i < offsets[node + 1]; i++) {
       const neighbor = neighbors[i];
       times = i > offsets[node] && neighbor === neighbors[i - 1] ? times + 1 : 1;
-      // A loop occurs twice in its node's row.
+      // A self-loop occurs twice in its node's row.
       if (neighbor === node ? times % 2 === 0 : neighbor > node && times > 1) {
         surplus.push([node, neighbor]);
       }

@@ -7,8 +7,8 @@ export function newEdges() {
 }
 
 /**
- * Draws the number of edges of one new node: newEdges rounded down, or up with the fraction's probability (N. Moshiri:
- * The dual-Barabási-Albert model, 2018).
+ * Draws the number of edges for a new node: `newEdges` rounded up with a probability equal to its fractional part, and
+ * otherwise rounded down (N. Moshiri: The dual-Barabási-Albert model, 2018).
  */
 export function drawCount(newEdges: number, draw: () => number): number {
   const whole = Math.floor(newEdges);
@@ -16,7 +16,7 @@ export function drawCount(newEdges: number, draw: () => number): number {
 }
 
 /**
- * Checks that there are enough nodes for one with all its new edges.
+ * Checks that there are enough nodes for a new node to have `newEdges` distinct neighbors.
  *
  * @throws GossipError if there are too few
  */
@@ -28,19 +28,19 @@ export function requireNodesFor(newEdges: number, nodeCount: number): void {
   }
 }
 
-/** The neighbors of each node in a growing graph, and a mark for each node, initially 0. */
+/** The neighbors of each node in a growing graph, plus an integer mark for each node, initially 0. */
 interface GrowingNeighbors {
   mark(node: number, mark: number): void;
   isMarked(node: number, mark: number): boolean;
   /** Adds a new edge. It must not exist yet. */
   join(one: number, other: number): void;
-  /** Draws a neighbor without this mark uniformly. Returns -1 if all neighbors have the mark. */
+  /** Draws uniformly among the neighbors that do not have the given mark. Returns -1 if all neighbors have it. */
   draw(node: number, mark: number, draw: () => number): number;
 }
 
 /**
- * The layout of a node's record: its mark, its degree, the start of its row of neighbors, and that row while it is
- * short.
+ * The layout of a node's record: its mark, its degree, the start of its neighbor row, and inline space for that row
+ * while the row is short.
  */
 const SIZE = 16;
 const DEGREE = 1;
@@ -49,8 +49,8 @@ const ROW = 3;
 const SHORT = SIZE - ROW;
 
 /**
- * Creates the neighbors of a growing graph. The data of a node with few neighbors fits in 64 bytes, because memory
- * access takes most of the time. A full row moves to the end of the array and gets about twice the room.
+ * Creates the neighbor lists of a growing graph. Memory access dominates the running time, so all data of a low-degree
+ * node fits in 64 bytes. A full row is moved to the end of the array, with about twice the capacity.
  *
  * @param expected approximate number of edges
  */
@@ -59,7 +59,7 @@ export function createGrowingNeighbors(nodeCount: number, expected: number): Gro
   let all = new Uint32Array(used + Math.ceil(expected));
   for (let node = 0; node < nodeCount; node++) all[node * SIZE + START] = node * SIZE + ROW;
 
-  /** Moves a row with `length` neighbors to a place with room for `room`. */
+  /** Moves a row with `length` neighbors to the end of the array, and reserves `room` entries for it. */
   const move = (node: number, length: number, room: number) => {
     if (used + room > all.length) {
       if (used + room >= 2 ** 32) throw inputError('too many nodes and edges for this family');

@@ -3,9 +3,12 @@ import { createEdgeList, type EdgeList } from '../edge-list.ts';
 import type { Graph } from '../graph.ts';
 import { firstAbove } from '../search.ts';
 
-/** Neighbors of nodes while a graph is being made. Each edge is in the rows of both ends, in any order. */
+/**
+ * The neighbor lists of a graph under construction. Each edge appears in the rows of both endpoints, and rows are
+ * unsorted.
+ */
 export interface NeighborRows {
-  /** The start of each node's row, then the end of the last row. */
+  /** The start of each node's row, followed by the end of the last row. */
   readonly offsets: Uint32Array;
   /** Number of neighbors of each node. A row may have room for more. */
   readonly lengths: Uint32Array;
@@ -44,7 +47,7 @@ export function hasEdge({ offsets, lengths, neighbors }: NeighborRows, a: number
   return false;
 }
 
-/** Creates the graph with the edges of several sets of rows for the same nodes. No edge may occur twice. */
+/** Creates a graph from the combined edges of several `NeighborRows` over the same nodes. No edge may occur twice. */
 export function graphFromRows(parts: readonly NeighborRows[]): Graph {
   const nodeCount = parts[0].lengths.length;
   const offsets = new Uint32Array(nodeCount + 1);
@@ -73,22 +76,23 @@ function removeFrom({ offsets, lengths, neighbors }: NeighborRows, node: number,
 }
 
 /**
- * Maximum numbers of tries to place one surplus edge, and all of them, given the number of slots. In dense graphs an
- * edge may need many switches until it finds a gap, and there may be none. Large graphs are sparse, so a few tries per
- * edge are enough.
+ * The maximum number of attempts to place one invalid edge, and to place all invalid edges, given the number of stubs.
+ * In a dense graph, an edge may need many switches to find an unconnected pair of nodes, and there may be none. Large
+ * graphs are sparse, so a few attempts per edge are enough.
  */
 const triesForOne = (slots: number) => 4 * slots + 100;
 const triesForAll = (slots: number) => 5 * slots + Math.min(100 * slots, 1e7) + 1000;
 
 /**
- * Joins the nodes first..end-1 at random until their rows are full. Stubs are paired, then each invalid edge is
- * switched with random ones (as in B. D. McKay, N. C. Wormald: Uniform generation of random regular graphs of moderate
- * degree, J. Algorithms 11, 1990; here without the rejections that make it exactly uniform). Edges that cannot be
- * placed are left out, so rows may stay shorter.
+ * Connects the nodes first..end-1 at random until their rows are full. Stubs (edge endpoints) are paired, then each
+ * invalid edge is switched with random edges (as in B. D. McKay, N. C. Wormald: Uniform generation of random regular
+ * graphs of moderate degree, J. Algorithms 11, 1990; here without the rejections that make it exactly uniform). Edges
+ * that cannot be placed are left out, so some rows may not be filled.
  *
- * @param rows the rows to fill; those of these nodes must be empty
- * @param apart nodes with the same number here are not joined; null allows all edges
- * @param allOrNothing stop at the first edge that cannot be placed, because partly filled rows are useless
+ * @param rows the rows to fill; the rows of these nodes must be empty
+ * @param apart a group for each node; nodes in the same group are never connected. Null allows all edges
+ * @param allOrNothing whether to stop at the first edge that cannot be placed, for callers that cannot use partly
+ * filled rows
  * @returns whether all edges were placed
  */
 export function matchStubs(
@@ -115,7 +119,7 @@ export function matchStubs(
   return isFull;
 }
 
-/** Fills the rows with a uniform random matching of the stubs. Returns the number of draws. */
+/** Fills the rows with a uniformly random matching of the stubs. Returns the number of random draws used. */
 function pairStubs(rows: NeighborRows, first: number, end: number, { k0, k1 }: Key): number {
   const { offsets } = rows;
   const start = offsets[first];
@@ -131,7 +135,7 @@ function pairStubs(rows: NeighborRows, first: number, end: number, { k0, k1 }: K
   return draws;
 }
 
-/** Returns all loops, all edges between nodes that must stay apart, and all duplicates. */
+/** Returns the invalid edges: self-loops, edges between nodes in the same `apart` group, and duplicates. */
 function surplusEdges(
   { offsets, lengths, neighbors }: NeighborRows,
   first: number,
@@ -159,9 +163,9 @@ function surplusEdges(
 }
 
 /**
- * Switches (u, v) and a random edge (x, y) into (u, x) and (v, y) until both are valid. If only one is valid, the ends
- * of the other replace u and v, and the search continues. Returns the number of tries, or `most` + 1 if the edge was
- * left out.
+ * Repairs the invalid edge (u, v) by switching it and a random edge (x, y) into (u, x) and (v, y), until both new edges
+ * are valid. If only one is valid, it is kept, and the search continues with the other as (u, v). Returns the number of
+ * attempts, or `most` + 1 if the edge was left out.
  */
 function place(
   rows: NeighborRows,
@@ -189,7 +193,7 @@ function place(
     const y = neighbors[slot];
     if (slot >= offsets[x] + rows.lengths[x]) continue;
     const one = fits(u, x);
-    // A loop at x gives u and v one edge each, if they are different nodes.
+    // Switching with a self-loop at x connects both u and v to x, which is valid only if u and v are different nodes.
     const other = fits(v, y) && !(one && u === v && x === y);
     if (!one && !other) continue;
     removeEdge(rows, x, y);

@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import { roundTo } from '../measures/round.ts';
 
-/** Maximum number of edges of a graph: edge ends are indexed by 32 bits. */
+/** Maximum number of edges in a graph, because edge endpoints have 32-bit indices. */
 export const MOST_EDGES = 2 ** 31 - 1;
-/** Maximum number of nodes of a graph, for the same reason. */
+/** Maximum number of nodes in a graph, because nodes have 32-bit indices. */
 export const MOST_NODES = 2 ** 32 - 2;
 
 /** Creates an integer parameter with bounds. */
@@ -52,7 +52,7 @@ export function probability(description: string) {
 /** The type of a parameter, as help and schemas show it. */
 export type ParameterType = 'integer' | 'real' | 'boolean' | 'text';
 
-/** What the help shows about a parameter. */
+/** The information about a parameter that is shown in help. */
 interface Traits {
   readonly type: ParameterType;
   readonly description: string;
@@ -87,7 +87,10 @@ interface Described {
   };
 }
 
-/** Formats a real parameter as in the published system's names: with 1 to 4 decimals, such as 1.0. */
+/**
+ * Formats a real parameter for a graph name as the original Python implementation does: with 1 to 4 decimals, such as
+ * 1.0.
+ */
 export function realText(value: number): string {
   const rounded = roundTo(value, 4);
   return Number.isInteger(rounded) ? `${rounded}.0` : `${rounded}`;

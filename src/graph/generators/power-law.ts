@@ -9,7 +9,7 @@ export interface PowerLaw {
   readonly maximumDegree: number;
 }
 
-/** Creates the schemas of these parameters. */
+/** Creates the schemas for the `PowerLaw` parameters. */
 export function powerLaw() {
   return {
     exponent: real(1.5, 10, 'exponent of the power law of degrees'),
@@ -19,11 +19,11 @@ export function powerLaw() {
 }
 
 /**
- * Returns the degrees of all nodes by a power law, as real numbers in descending order. Node i has (i + i0)^(-1 /
- * (exponent - 1)), where i0 and a factor are chosen to give the average and the maximum (F. Chung, L. Lu: Connected
- * components in random graphs with given expected degree sequences, Ann. Comb. 6, 2002).
+ * Returns power-law degrees for all nodes, as real numbers in descending order. The degree of node i is proportional to
+ * (i + i0)^(-1 / (exponent - 1)), where i0 and the scale are chosen to match the average and maximum degree (F. Chung,
+ * L. Lu: Connected components in random graphs with given expected degree sequences, Ann. Comb. 6, 2002).
  *
- * @throws GossipError `input` if the average and the maximum do not fit together
+ * @throws GossipError `input` if the average and maximum degree are incompatible
  */
 export function powerLawDegrees(
   nodeCount: number,
@@ -33,7 +33,7 @@ export function powerLawDegrees(
     throw inputError(
       `maximumDegree is ${maximumDegree}, but must be below nodeCount (${nodeCount})`,
     );
-  // The edges of the first node alone give this average.
+  // The edges of the highest-degree node alone already give this average degree.
   const least = (2 * maximumDegree) / nodeCount;
   if (averageDegree < least || averageDegree > maximumDegree) {
     throw inputError(

@@ -6,8 +6,8 @@ import type { Size } from './family.ts';
 import { integer, MOST_EDGES } from './parameters.ts';
 
 /**
- * Maximum number of draws for the other end of a shortcut. If a node is joined with almost all others, it may keep its
- * edge.
+ * Maximum number of draws for the other endpoint of a shortcut. A node that is connected to almost all other nodes may
+ * exhaust them, and then keeps its original edge.
  */
 const MOST_DRAWS = 1000;
 
@@ -27,16 +27,16 @@ export function smallWorldSize(
   return {
     nodes: nodeCount,
     edges: instead ? (nodeCount * neighbors) / 2 : nodeCount * neighbors,
-    // Neighbors are searched one by one, and most draws fail if most nodes are neighbors.
+    // Neighbor lists are searched linearly, and most draws fail if most nodes are already neighbors.
     steps: neighbors ** 3,
   };
 }
 
 /**
- * Creates a ring in which each node is joined with the nearest ones. Then each edge gets a shortcut with the given
- * probability, from the edge's first node to a random node that is not its neighbor yet.
+ * Creates a ring in which each node is connected to its nearest nodes. Then, for each edge, adds a shortcut with the
+ * given probability, from the edge's first node to a random node that is not yet its neighbor.
  *
- * @param instead whether the shortcut replaces the edge; otherwise it is added
+ * @param instead whether the shortcut replaces the edge; otherwise both are kept
  * @throws GossipError `input` if each node would have more than about half of the nodes as neighbors
  */
 export function smallWorld(
@@ -52,8 +52,8 @@ export function smallWorld(
     );
   }
   const side = neighbors / 2;
-  // The targets of each node's edges. Each edge is stored with only one of its nodes. Edges that may be added later
-  // lead from a node to itself for now.
+  // Each node has a fixed number of slots for edge targets, and each edge is stored at only one of its endpoints. Slots
+  // reserved for shortcuts start as self-loops, which are dropped if they stay unused.
   const slots = instead ? side : neighbors;
   if (nodeCount * slots > MOST_EDGES) throw inputError(`${nodeCount * slots} edges are too many`);
   const sources = new Uint32Array(nodeCount * slots);

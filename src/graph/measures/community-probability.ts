@@ -2,9 +2,10 @@ import type { Graph } from '../graph.ts';
 import { roundTo } from './round.ts';
 
 /**
- * Computes P_j(c(i)) for every edge from i to a neighbor j, parallel to graph.neighbors: the share of j's neighbors
- * that are in i's community. Shares are rounded to `decimals`, or not at all if that is null. No share is 0, because i
- * itself is such a neighbor. A share that would round to 0 stays exact, because strategies divide by it.
+ * Computes P_j(c(i)), the share of j's neighbors that are in i's community, for every edge from i to a neighbor j. The
+ * result is parallel to `graph.neighbors`. Shares are rounded to `decimals` places, or not at all if `decimals` is
+ * null. No share is 0, because i itself is such a neighbor. A share that would round to 0 is left unrounded, because
+ * strategies divide by it.
  */
 export function communityProbabilities(
   graph: Graph,
@@ -18,7 +19,7 @@ export function communityProbabilities(
   }
   const inCommunity = new Uint32Array(communityCount);
   const result = new Float64Array(neighbors.length);
-  // Rows are ascending, so visiting j in ascending order fills each neighbor's row from the left.
+  // Rows are sorted, so visiting j in ascending order fills each neighbor's row from the start.
   const next = offsets.slice(0, nodeCount);
   for (let j = 0; j < nodeCount; j++) {
     const start = offsets[j];

@@ -18,18 +18,21 @@ export interface GraphMeasureOptions extends SumOptions {
   readonly seed: number;
   /** Compute slow measures exactly, too. */
   readonly exact?: boolean;
-  /** Estimate distances and betweenness from this number of nodes (at least 2), even on a small graph. */
+  /** Estimate distances and betweenness from a sample of this many nodes (at least 2), even on a small graph. */
   readonly sample?: number;
-  /** The hash of the graph's content as words, if known. Needed if the graph was passed on without its labels. */
+  /**
+   * The graph's content hash as words (see `wordsOfHash`), if known. Required if the graph was stripped of its labels,
+   * which are part of the hash.
+   */
   readonly words?: readonly number[];
   /** The community of each node in the Louvain partition, if known. */
   readonly communities?: Uint32Array;
 }
 
 /**
- * The maximum work for exact results: nodes times (nodes + edge ends), such as 10,000 nodes with 20,000 edges. That
- * takes seconds. On larger graphs, distances and betweenness are estimated from a sample of nodes that takes about as
- * long, with a size within these bounds.
+ * The maximum work for exact results, measured as nodes * (nodes + 2 * edges). For example, 10,000 nodes with 20,000
+ * edges reach this limit and take a few seconds. On larger graphs, distances and betweenness are estimated from a
+ * sample of nodes sized to take about as long, within the two bounds below.
  */
 const EXACT_WORK = 5e8;
 const FEWEST_PIVOTS = 100;
@@ -54,7 +57,7 @@ export function createComputations(graph: Graph, options: GraphMeasureOptions) {
   const sample = once(() => ({ count: pivots, key: keyFor(Purpose.pivot) }));
 
   const partCount = once(() => components(graph).count);
-  /** Returns scores that only connected graphs have. */
+  /** Returns the scores if the graph is connected, and otherwise the reason why they are undefined. */
   const ifConnected = (scores: () => Float64Array): Scores =>
     partCount() === 1
       ? { scores: scores(), reason: null }
@@ -68,11 +71,11 @@ export function createComputations(graph: Graph, options: GraphMeasureOptions) {
 
   return {
     graph,
-    /** Whether slow measures were requested. */
+    /** Whether exact results were explicitly requested, even for slow measures. */
     isAsked,
     /** Whether everything is computed exactly, because the graph is small or exact results were requested. */
     isExact,
-    /** Number of nodes that distances and betweenness are computed from. */
+    /** Number of source nodes (pivots) from which distances and betweenness are computed. */
     pivots,
     partCount,
     degrees: once(() => Float64Array.from({ length: nodeCount }, (_, i) => degreeOf(graph, i))),
@@ -81,20 +84,23 @@ export function createComputations(graph: Graph, options: GraphMeasureOptions) {
     powerLaw: once(() => powerLaw(graph)),
     triangles,
     clustering: once(() => clustering(graph, triangles())),
-    /** The next four have a score for each pivot. */
+    /** `pathLengths`, `eccentricities`, `closeness` and `innerNodes` have one score per pivot. */
     pathLengths: once(() =>
       ifConnected(() => distances().sums.map((sum) => sum / Math.max(1, nodeCount - 1))),
     ),
     eccentricities: once(() => ifConnected(() => distances().eccentricities)),
     closeness: once(() => {
       const { sums, reached } = distances();
-      // The closeness within a part of the graph, times the share of nodes in that part (Wasserman, Faust: Social
-      // network analysis, 1994).
+      // The closeness within the node's connected component, times the share of nodes in that component (Wasserman,
+      // Faust: Social network analysis, 1994).
       return sums.map((sum, i) =>
         sum === 0 ? 0 : reached[i] ** 2 / sum / Math.max(1, nodeCount - 1),
       );
     }),
-    /** A shortest path has one inner node fewer than edges, so the distances give the sum of all nodes' betweenness. */
+    /**
+     * A shortest path with k edges has k - 1 inner nodes, so the distances alone give the sum of all nodes'
+     * betweenness.
+     */
     innerNodes: once(() => {
       const { sums, reached } = distances();
       const pairs = Math.max(1, (nodeCount - 1) * (nodeCount - 2));

@@ -18,7 +18,7 @@ export function neighborDegrees(graph: Graph): Float64Array {
  */
 export function assortativity(graph: Graph): number {
   const { nodeCount, offsets, neighbors } = graph;
-  // Sums are taken around the mean, because large squares would lose precision.
+  // Center the degrees on their mean before summing, because large squares would lose precision.
   let mean = 0;
   for (let node = 0; node < nodeCount; node++) mean += degreeOf(graph, node) ** 2;
   mean /= neighbors.length;
@@ -43,7 +43,7 @@ export function assortativity(graph: Graph): number {
 export function coreNumbers(graph: Graph): Uint32Array {
   const { nodeCount, offsets, neighbors } = graph;
   const degrees = new Uint32Array(nodeCount);
-  /** The start of each degree's nodes in `order`, which is sorted by degree. */
+  /** For each degree, the position in `order` of the first node with that degree. `order` is sorted by degree. */
   const starts = new Uint32Array(nodeCount + 1);
   for (let node = 0; node < nodeCount; node++) {
     degrees[node] = degreeOf(graph, node);
@@ -77,9 +77,9 @@ export function coreNumbers(graph: Graph): Uint32Array {
 }
 
 /**
- * Returns the rich-club coefficients for k = 0, 1, …: the density among the nodes with more than k neighbors, as long
- * as there are at least two such nodes (V. Colizza et al.: Detecting rich-club ordering in complex networks, 2006; not
- * normalized).
+ * Returns the rich-club coefficients for k = 0, 1, …: the density among the nodes with more than k neighbors, for as
+ * long as there are at least two such nodes (V. Colizza et al.: Detecting rich-club ordering in complex networks, 2006;
+ * not normalized).
  */
 export function richClub(graph: Graph): Float64Array {
   const { nodeCount, edgeCount, offsets, neighbors } = graph;
@@ -87,8 +87,8 @@ export function richClub(graph: Graph): Float64Array {
   for (let node = 0; node < nodeCount; node++) largest = Math.max(largest, degreeOf(graph, node));
   const nodesOfDegree = new Uint32Array(largest + 1);
   /**
-   * Number of edges by the lower degree of their ends. Both ends have more than k neighbors only if this degree is
-   * above k.
+   * The number of edges, indexed by the lower degree of their two endpoints. Both endpoints have more than k neighbors
+   * only if that degree is above k.
    */
   const edgesOfDegree = new Uint32Array(largest + 1);
   for (let node = 0; node < nodeCount; node++) {

@@ -6,13 +6,13 @@ export interface Distances {
   readonly sources: Uint32Array;
   /** Number of other nodes that each start node reaches. */
   readonly reached: Uint32Array;
-  /** Sum of the distances to these nodes, in edges. */
+  /** For each start node, the sum of its distances to the nodes it reaches, in edges. */
   readonly sums: Float64Array;
-  /** Maximum distance to these nodes. */
+  /** For each start node, its maximum distance to a node it reaches. */
   readonly eccentricities: Float64Array;
 }
 
-/** Searches from each of these nodes. Takes O(n + m) per node. */
+/** Runs a breadth-first search from each source. Takes O(n + m) per source. */
 export function distancesFrom(graph: Graph, sources: Uint32Array): Distances {
   const reached = new Uint32Array(sources.length);
   const sums = new Float64Array(sources.length);
@@ -33,8 +33,8 @@ export function distancesFrom(graph: Graph, sources: Uint32Array): Distances {
 interface Reached {
   readonly order: Uint32Array;
   /**
-   * Number of nodes that are at most 0, 1, 2, … edges away. The nodes at distance d are order[levels[d -
-   * 1]..levels[d]).
+   * levels[d] is the number of nodes at most d edges away. The nodes at distance d occupy `order` from index levels[d -
+   * 1] up to, but excluding, levels[d].
    */
   readonly levels: readonly number[];
 }
@@ -74,8 +74,8 @@ export interface DiameterBounds {
 
 /**
  * Finds the diameter of a connected graph. Each search bounds the eccentricities of all nodes by the triangle
- * inequality, and the next search starts at a node with an extreme bound. Most graphs need few searches (F. W. Takes,
- * W. A. Kosters: Determining the diameter of small world networks, 2011).
+ * inequality, and the next search starts at the node with the highest upper bound or the lowest lower bound. Most
+ * graphs need few searches (F. W. Takes, W. A. Kosters: Determining the diameter of small world networks, 2011).
  *
  * @param most maximum number of searches; each takes O(n + m)
  */

@@ -5,17 +5,17 @@ import { dot, lanczos, multiply, normalize } from './lanczos.ts';
 /** Maximum error of the scores, relative to their Euclidean norm, which is 1. */
 const TOLERANCE = 1e-6;
 /**
- * Maximum number of matrix entries to read during the search. This takes minutes, on graphs whose largest eigenvalues
- * almost coincide.
+ * Maximum number of matrix entries to read during the search. Reading this many takes minutes, and happens on graphs
+ * whose two largest eigenvalues almost coincide.
  */
 const MAXIMUM_WORK = 2e10;
 
 /**
  * Computes eigenvector centrality (P. Bonacich, 1972): the eigenvector for the adjacency matrix's largest eigenvalue,
- * with entries of at least 0 and Euclidean norm 1. It is unique only if that eigenvalue is simple. So the second
- * largest eigenvalue is also computed, until the two can be distinguished. The failure probability is 1e-6, by J.
- * Kuczynski, H. Wozniakowski: Estimating the largest eigenvalue by the power and Lanczos algorithms with a random
- * start, 1992.
+ * with nonnegative entries and Euclidean norm 1. The eigenvector is unique only if that eigenvalue is simple, so the
+ * second largest eigenvalue is also approximated until the two can be distinguished. That check has a failure
+ * probability of 1e-6 (J. Kuczynski, H. Wozniakowski: Estimating the largest eigenvalue by the power and Lanczos
+ * algorithms with a random start, 1992).
  */
 export function eigenvector(graph: Graph): Scores {
   const { nodeCount } = graph;
@@ -43,7 +43,8 @@ export function eigenvector(graph: Graph): Scores {
   const second = lanczos(graph, {
     start: scattered(nodeCount),
     orthogonalTo: scores,
-    // By now the search would have found an eigenvalue half-way to the leading one.
+    // Stop if the two eigenvalues coincide, or after enough steps that the search would have found any eigenvalue
+    // halfway between `found` and the leading eigenvalue.
     isEnough: (found, _, steps) =>
       value - found <= 1e-9 * value ||
       Math.sqrt((value - found) / (4 * value)) * (2 * steps - 1) >= confidence,
@@ -88,9 +89,9 @@ function makePositive(vector: Float64Array): void {
 }
 
 /**
- * Applies steps of the power method to A + I. This gives the entries of distant nodes the same relative accuracy as the
- * others, even if they are smaller than the others' rounding errors. Entries that are 0, in other parts of the graph,
- * stay 0.
+ * Applies power iteration with A + I. This gives the entries of distant nodes the same relative accuracy as the other
+ * entries, even if they are smaller than the other entries' rounding errors. Entries that are 0, in other connected
+ * components, stay 0.
  */
 function polish(graph: Graph, vector: Float64Array): void {
   const product = new Float64Array(vector.length);
@@ -106,7 +107,10 @@ function polish(graph: Graph, vector: Float64Array): void {
   }
 }
 
-/** Returns pseudorandom numbers in (-1, 1) that are the same in every run: Knuth's multiplicative hash of the node. */
+/**
+ * Returns a deterministic pseudorandom vector with entries in (-1, 1), from Knuth's multiplicative hash of the node
+ * index.
+ */
 function scattered(nodeCount: number): Float64Array {
   const vector = new Float64Array(nodeCount);
   for (let node = 0; node < nodeCount; node++) {

@@ -1,6 +1,6 @@
 import { mean, standardDeviation, studentQuantile } from '../../base/statistics/index.ts';
 
-/** A number for each node, or a message that explains why there is none. */
+/** A score for each node, or a message that explains why there are no scores. */
 export type Scores =
   | { readonly scores: Float64Array; readonly reason: null }
   | { readonly scores: null; readonly reason: string };
@@ -9,13 +9,13 @@ export type Scores =
 export interface Finding {
   /** Null if the measure is undefined for the graph, or was not computed. */
   readonly value: number | null;
-  /** 0 if the value is exact, otherwise its maximum error with a probability of 95 %. */
+  /** 0 if the value is exact. Otherwise, a bound on its error that holds with 95 % probability. */
   readonly error: number;
   /** A remark for users, such as why there is no value. */
   readonly remark: string | null;
 }
 
-/** Creates an exact finding. If the value is NaN, the finding has no value, and the reason explains it. */
+/** Creates an exact finding. If `value` is NaN, the finding has no value, and `reason` becomes its remark. */
 export function exactly(value: number, reason: string | null = null): Finding {
   return Number.isNaN(value) ? missing(reason) : { value, error: 0, remark: null };
 }
@@ -26,12 +26,12 @@ export function missing(reason: string | null): Finding {
 }
 
 /**
- * The level of Student's intervals for samples. It is above 95 %, so that the intervals hold in 95 % of cases even if a
- * few nodes differ greatly from the others.
+ * The nominal confidence level of the Student's t intervals for samples. It is above 95 %, so that the intervals still
+ * hold in 95 % of cases if a few nodes differ greatly from the others.
  */
 const LEVEL = 0.98;
 
-/** Computes the mean of scores. It is an estimate if there are fewer than `all`. */
+/** Computes the mean of scores. If there are fewer scores than `all`, the population size, the result is an estimate. */
 export function meanOf({ scores, reason }: Scores, all: number): Finding {
   if (scores === null) return missing(reason);
   const value = mean(scores);
@@ -43,13 +43,17 @@ export function meanOf({ scores, reason }: Scores, all: number): Finding {
   };
 }
 
-/** Computes the standard deviation (n - 1) of scores. It is an estimate if there are fewer than `all`. */
+/**
+ * Computes the sample standard deviation (divisor n - 1) of scores. If there are fewer scores than `all`, the
+ * population size, the result is an estimate.
+ */
 export function deviationOf({ scores, reason }: Scores, all: number): Finding {
   if (scores === null) return missing(reason);
   const value = standardDeviation(scores);
   if (Number.isNaN(value)) return missing('a standard deviation needs at least two values');
   if (scores.length >= all || value === 0) return exactly(value);
-  // The variance is the mean of the squares. Its error gives the error of the deviation.
+  // The variance is the mean of the squared deviations, so its error is the error of a mean. That error is then
+  // propagated to the standard deviation.
   const center = mean(scores);
   const squares = scores.map((score) => (score - center) ** 2);
   const ofVariance = standardDeviation(squares) * errorFactor(scores.length, all);
@@ -57,8 +61,8 @@ export function deviationOf({ scores, reason }: Scores, all: number): Finding {
 }
 
 /**
- * Returns the maximum error of the mean of `count` values that are drawn from `all` without replacement, in units of
- * their standard deviation.
+ * Returns the error bound for the mean of `count` values drawn without replacement from a population of size `all`, in
+ * units of their standard deviation.
  */
 function errorFactor(count: number, all: number): number {
   const drawn = Math.sqrt((1 - count / all) / count);

@@ -3,10 +3,10 @@ import { eigenvector } from './eigenvector.ts';
 import type { Scores } from './finding.ts';
 
 /**
- * Computes HITS hub scores (J. Kleinberg: Authoritative sources in a hyperlinked environment, 1999); their sum is 1. On
- * an undirected graph, hub and authority scores are the same: the leading eigenvector of A^2. This is also the leading
- * eigenvector of A, unless the part of the graph that carries it is bipartite. Then A has the eigenvalue -λ besides λ,
- * so λ^2 is a double eigenvalue of A^2, and the scores are not unique.
+ * Computes HITS hub scores (J. Kleinberg: Authoritative sources in a hyperlinked environment, 1999), normalized to sum
+ * to 1. On an undirected graph, hub and authority scores are the same: the leading eigenvector of A^2. This is also the
+ * leading eigenvector of A, unless the connected component on which that vector is nonzero is bipartite. In that case A
+ * has both λ and -λ as eigenvalues, so λ^2 is a double eigenvalue of A^2, and the scores are not unique.
  *
  * @param leading the graph's eigenvector centrality, if already known
  */
@@ -34,10 +34,7 @@ function indexOfLargest(scores: Float64Array): number {
   return largest;
 }
 
-/**
- * Checks whether the part of the graph around this node is bipartite: whether all its edges are between two groups of
- * nodes.
- */
+/** Checks whether the connected component that contains `root` is bipartite. */
 function isBipartiteAround(graph: Graph, root: number): boolean {
   const { nodeCount, offsets, neighbors } = graph;
   const side = new Int8Array(nodeCount);

@@ -4,7 +4,7 @@ import type { Graph } from '../graph.ts';
 interface LanczosOptions {
   /** The initial vector, with any norm. It is not changed. */
   readonly start: Float64Array;
-  /** Search only vectors orthogonal to this one, whose norm is 1. */
+  /** A unit vector. If given, the search is restricted to vectors orthogonal to it. */
   readonly orthogonalTo?: Float64Array;
   /**
    * Decides whether an approximation is good enough, given the largest eigenvalue found, its residual and the number of
@@ -14,20 +14,20 @@ interface LanczosOptions {
   readonly maximumSteps: number;
 }
 
-/** The largest eigenvalue found. */
+/** The result of a Lanczos search. */
 interface LanczosResult {
-  /** The largest eigenvalue found. It approaches the true one from below. */
+  /** The largest eigenvalue found. It approaches the true eigenvalue from below. */
   readonly value: number;
-  /** False if the maximum number of steps was reached first. */
+  /** Whether the result met the `isEnough` criterion; false if the maximum number of steps was reached first. */
   readonly isEnough: boolean;
-  /** Computes its eigenvector, with norm 1. This takes as many steps again. */
+  /** Computes the eigenvector of `value`, with norm 1. This repeats all steps of the search. */
   vector(): Float64Array;
 }
 
 /**
- * Finds the largest eigenvalue of the graph's adjacency matrix by Lanczos' method (C. C. Paige: Computational variants
- * of the Lanczos method, 1972). The basis is not stored: the eigenvector is computed by repeating the same steps. So
- * memory is 4 vectors for any number of steps.
+ * Finds the largest eigenvalue of the graph's adjacency matrix by the Lanczos method (C. C. Paige: Computational
+ * variants of the Lanczos method, 1972). The basis is not stored; the eigenvector is computed by repeating the same
+ * steps. Memory use is therefore 4 vectors, regardless of the number of steps.
  */
 export function lanczos(graph: Graph, options: LanczosOptions): LanczosResult {
   const { isEnough, maximumSteps } = options;
@@ -88,7 +88,7 @@ function createWalk(graph: Graph, { start, orthogonalTo }: LanczosOptions) {
   };
 }
 
-/** Computes product = A vector. */
+/** Multiplies the graph's adjacency matrix by `vector`, and writes the result to `product`. */
 export function multiply(graph: Graph, vector: Float64Array, product: Float64Array): void {
   const { nodeCount, offsets, neighbors } = graph;
   for (let node = 0; node < nodeCount; node++) {
@@ -133,7 +133,7 @@ interface LargestEigenpair {
 /**
  * Finds the largest eigenpair of a symmetric tridiagonal matrix by bisection, then inverse iteration.
  *
- * @param beside the positive entries next to the diagonal: beside[i] is between i and i + 1; an entry after the last is
+ * @param beside the positive off-diagonal entries: entry i is between rows i and i + 1. An extra entry at the end is
  * ignored
  */
 function largestEigenpair(
@@ -175,8 +175,8 @@ function largestEigenpair(
 }
 
 /**
- * Checks whether the shift is above all eigenvalues. Fills in the pivots of shift I - T, which are all positive in that
- * case.
+ * Checks whether the shift is above all eigenvalues of the tridiagonal matrix T. Fills in the pivots of (shift * I -
+ * T), which are all positive in that case.
  */
 function isAbove(
   shift: number,

@@ -3,20 +3,22 @@ import louvainModule from 'graphology-communities-louvain';
 import { inputError } from '../../base/errors/index.ts';
 import type { Graph } from '../graph.ts';
 
-// The types of this CommonJS package declare a default export. Node returns the module itself, and so do bundlers.
+// The type declarations of this CommonJS package claim a default export, but Node and bundlers return the module
+// itself.
 type Louvain = typeof louvainModule extends { default: infer Default }
   ? Default
   : typeof louvainModule;
-/** Louvain's method as graphology implements it. */
+/** graphology's implementation of the Louvain method. */
 export const louvain = louvainModule as unknown as Louvain;
 
-/** Limits the nodes and the edges, since the search keeps objects for them on the JavaScript heap. */
+/** Limits the number of nodes and of edges, because the algorithm keeps objects for them on the JavaScript heap. */
 const MAXIMUM = 2 ** 24;
 
 /**
- * Finds the community of each node by Louvain's method (V. D. Blondel et al.: Fast unfolding of communities in large
+ * Finds the community of each node by the Louvain method (V. D. Blondel et al.: Fast unfolding of communities in large
  * networks, J. Stat. Mech. P10008, 2008). Communities are numbered from 0 in the order of their first nodes. The method
- * moves nodes in random order, so the partition depends only on the graph and the draws.
+ * visits nodes in a random order taken from `draw`, so the partition depends only on the graph and those random
+ * numbers.
  *
  * @param draw returns numbers in [0, 1)
  * @throws GossipError if the graph has more than 2^24 nodes or edges
@@ -62,9 +64,9 @@ export function communitySizes(communities: Uint32Array): Float64Array {
 }
 
 /**
- * Shows a graph to graphology's Louvain, with the nodes 0..nodeCount-1 and their edges in ascending order. A copy in
- * graphology would take longer than the search, and an object for each edge. The view has only what Louvain reads, so any
- * other use of it throws.
+ * Adapts a graph to the interface that graphology's Louvain expects, with the nodes 0..nodeCount-1 and their edges in
+ * ascending order. Copying the graph into graphology would take longer than the algorithm itself, and would need an
+ * object per edge. The view implements only what Louvain reads, so any other use throws.
  */
 export function asGraphology({ nodeCount, edgeCount, offsets, neighbors }: Graph): UndirectedGraph {
   const view = {
@@ -84,7 +86,7 @@ export function asGraphology({ nodeCount, edgeCount, offsets, neighbors }: Graph
         }
       }
     },
-    // graphology recognizes its graphs by these two.
+    // graphology recognizes a graph by the presence of these two methods.
     addUndirectedEdgeWithKey: refuseChange,
     dropNode: refuseChange,
   };

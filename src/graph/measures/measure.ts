@@ -11,9 +11,9 @@ export interface GraphMeasures<Name extends string = MeasureName> {
 }
 
 /**
- * Measures a graph, in the order of MEASURES.
+ * Computes built-in measures of a graph, in the order of `MEASURES`.
  *
- * @param only the measures to compute (default: all). Only what they need is computed
+ * @param only the measures to compute (default: all). Only the intermediate results that they need are computed
  * @throws GossipError if communities or betweenness cannot be computed
  */
 export function measureGraph(
@@ -26,7 +26,7 @@ export function measureGraph(
 }
 
 /**
- * Measures a graph by any measures, such as custom ones.
+ * Computes the given measures of a graph, which may include custom measures.
  *
  * @throws whatever the measures throw
  */

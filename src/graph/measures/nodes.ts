@@ -2,7 +2,7 @@ import type { Graph } from '../graph.ts';
 import { type Computations, createComputations, type GraphMeasureOptions } from './computations.ts';
 import { coreNumbers } from './degrees.ts';
 
-/** One number per node, or none, with a remark for users. */
+/** One score per node (null if unavailable), with an optional remark for users. */
 interface NodeScores {
   readonly scores: ArrayLike<number> | null;
   readonly reason: string | null;
@@ -47,7 +47,7 @@ export interface NodeMeasureColumns {
 /**
  * Measures every node of a graph.
  *
- * @param only the measures to compute (default: all). Only what they need is computed
+ * @param only the measures to compute (default: all). Only the intermediate results that they need are computed
  * @throws GossipError if communities or betweenness cannot be computed
  */
 export async function measureNodes(
@@ -79,7 +79,7 @@ function all(scores: ArrayLike<number>): NodeScores {
   return { scores, reason: null };
 }
 
-/** Returns scores that are known only for the pivots, or null if these are not all nodes. */
+/** Returns per-pivot scores if every node is a pivot. Otherwise returns no scores, with a remark. */
 function ofPivots(of: Computations, scores: () => NodeScores): NodeScores {
   if (of.pivots === of.graph.nodeCount) return scores();
   return {

@@ -3,15 +3,15 @@ import { multiply } from './lanczos.ts';
 
 const DAMPING = 0.85;
 /**
- * The iteration stops when the sum of all changes is below this. Each step reduces the sum at least by the damping
- * factor.
+ * The iteration stops when the sum of all changes falls below this value. Each step shrinks that sum by at least the
+ * damping factor.
  */
 const TOLERANCE = 1e-13;
 
 /**
  * Computes the PageRank of each node: how often a random walk visits it. The walk continues to a random neighbor with
- * probability 0.85. Otherwise, or if there is no neighbor, it jumps to any node (S. Brin, L. Page: The anatomy of a
- * large-scale hypertextual Web search engine, 1998). The sum is 1.
+ * probability 0.85. Otherwise, or if there is no neighbor, it jumps to a uniformly random node (S. Brin, L. Page: The
+ * anatomy of a large-scale hypertextual Web search engine, 1998). The ranks sum to 1.
  */
 export function pageRank(graph: Graph): Float64Array {
   const { nodeCount } = graph;

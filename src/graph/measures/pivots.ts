@@ -6,7 +6,7 @@ export function allNodes(nodeCount: number): Uint32Array {
 }
 
 /**
- * Draws `count` different nodes uniformly, for an estimate.
+ * Draws `count` distinct nodes uniformly, as the sample (pivots) for an estimate.
  *
  * @param draw returns numbers in [0, 1)
  */

@@ -1,19 +1,19 @@
 import { log, pow } from '../../base/random/index.ts';
 import { degreeOf, type Graph } from '../graph.ts';
 
-/** A power law x^-exponent that describes the degrees from a lower bound on. */
+/** A power law x^-exponent fitted to the degrees of at least `from`. */
 export interface PowerLawFit {
   readonly exponent: number;
   readonly from: number;
 }
 
 /**
- * Fits a continuous power law to the degrees. For each lower bound, it takes the exponent with the maximum likelihood.
- * Of these fits, it returns the one with the smallest Kolmogorov-Smirnov distance (A. Clauset, C. R. Shalizi, M. E. J.
- * Newman: Power-law distributions in empirical data, 2009). Returns null if all degrees above 0 are equal.
+ * Fits a continuous power law to the degrees. For each lower bound, computes the maximum-likelihood exponent, and then
+ * returns the fit with the smallest Kolmogorov-Smirnov distance (A. Clauset, C. R. Shalizi, M. E. J. Newman: Power-law
+ * distributions in empirical data, 2009). Returns null if all nonzero degrees are equal.
  *
- * The results equal those of the Python package powerlaw up to version 1.5, which measured the published graphs.
- * Version 2.0 compares equal degrees one by one and gives other results.
+ * The results match the Python package powerlaw up to version 1.5, which was used to measure the graphs of the original
+ * Python implementation. Version 2.0 compares equal degrees one by one and gives different results.
  */
 export function powerLaw(graph: Graph): PowerLawFit | null {
   const counts = new Map<number, number>();
@@ -36,7 +36,7 @@ export function powerLaw(graph: Graph): PowerLawFit | null {
   return best;
 }
 
-/** The different degrees in ascending order, each with its number of nodes. */
+/** The distinct degrees in ascending order, each with its number of nodes. */
 type Counts = readonly (readonly [degree: number, count: number])[];
 
 function exponentOf(tail: Counts): number {

@@ -1,9 +1,9 @@
-/** A table is several times faster than the operator. */
+/** A table lookup is several times faster than the `**` operator. */
 const POWERS_OF_TEN = Float64Array.from({ length: 16 }, (_, exponent) => 10 ** exponent);
 
 /**
- * Rounds a value to a number of decimals as Python's round() does: to the nearest decimal of the exact binary value,
- * and ties to the even digit.
+ * Rounds a value to a number of decimals as Python's round() does: to the decimal nearest to the exact binary value,
+ * with ties going to the even digit.
  *
  * @param decimals an integer from 0 to 15, or null to return the value unchanged
  */
@@ -13,11 +13,12 @@ export function roundTo(value: number, decimals: number | null): number {
   const scaled = value * scale;
   const floor = Math.floor(scaled);
   const fraction = scaled - floor;
-  // Far from the middle, the rounding error of the product cannot change the result.
+  // If the fraction is far from 0.5, the rounding error in `scaled` cannot change the result.
   if (Math.abs(scaled) < 1e9 && Math.abs(fraction - 0.5) > 1e-6) {
     return (fraction < 0.5 ? floor : floor + 1) / scale;
   }
-  // Exact ties are odd multiples of 2^-(decimals + 1). Only for these is the product above exact.
+  // Exact ties are odd multiples of 2^-(decimals + 1). Among values this close to a tie, `scaled` is exact only for
+  // those.
   if (Math.abs((value * 2 ** (decimals + 1)) % 2) === 1) {
     return (floor % 2 === 0 ? floor : floor + 1) / scale;
   }

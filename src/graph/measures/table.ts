@@ -14,13 +14,13 @@ export interface Measure {
   readonly meaning: string;
   /** Whether the measure counts something, so that its value is an integer. */
   readonly isCount: boolean;
-  /** The file of a custom measure, with its SHA-256 in hex and those of its imports. */
+  /** The file of a custom measure, with the hex SHA-256 of the file and of its imports. */
   readonly file?: CodeHashes & { readonly path: string; readonly sha256: string };
-  /** Finds the value. Only the computations that it needs are carried out. */
+  /** Computes the value, using only the intermediate results that it needs. */
   readonly find: (of: Computations) => Finding | Promise<Finding>;
 }
 
-/** All measures by their published names. */
+/** The built-in measures, under the names used by the original Python implementation. */
 export const MEASURES = {
   nodeCount: count('number of nodes', (of) => exactly(of.graph.nodeCount)),
   numEdges: count('number of edges', (of) => exactly(of.graph.edgeCount)),
@@ -118,7 +118,7 @@ export const MEASURES = {
   ),
 } as const satisfies Record<string, Measure>;
 
-/** The published name of a measure. */
+/** The name of a built-in measure. */
 export type MeasureName = keyof typeof MEASURES;
 
 const FEW_DEGREES = 'a power-law fit needs at least two different degrees';

@@ -29,7 +29,7 @@ export function trianglesOf(graph: Graph): Float64Array {
 
 /**
  * Returns the clustering coefficient of each node: the share of pairs of its neighbors that are neighbors of each
- * other; 0 if it has no pair.
+ * other, or 0 if the node has fewer than two neighbors.
  */
 export function clustering(graph: Graph, triangles: Float64Array): Float64Array {
   return triangles.map((count, node) => count / Math.max(1, pairsAt(graph, node)));
@@ -51,7 +51,7 @@ function pairsAt(graph: Graph, node: number): number {
   return (degree * (degree - 1)) / 2;
 }
 
-/** Orders nodes by degree, then by number. */
+/** Orders nodes by degree, then by index. */
 function isBelow(offsets: Uint32Array, a: number, b: number): boolean {
   const difference = offsets[a + 1] - offsets[a] - (offsets[b + 1] - offsets[b]);
   return difference < 0 || (difference === 0 && a < b);

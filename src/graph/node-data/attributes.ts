@@ -3,14 +3,14 @@ import { labelOf } from '../graph.ts';
 import { nodeNamesOf } from '../node-names.ts';
 import type { GraphSource } from '../source.ts';
 
-/** A graph with communities or start values from another source. */
+/** A graph to which communities or start values have been added from a file or a node attribute. */
 export interface CompletedGraph {
   readonly source: GraphSource;
-  /** Notices for users about them, one sentence each. */
+  /** Notices for users about the added data, one sentence each. */
   readonly notices: readonly string[];
 }
 
-/** Returns the name of a node attribute that matches a pattern; of several, the first in alphabetical order. */
+/** Returns the name of the alphabetically first node attribute that matches a pattern. */
 export function findAttribute(
   { attributes, numericAttributes }: GraphSource,
   pattern: Pick<RegExp, 'test'>,
@@ -19,7 +19,10 @@ export function findAttribute(
   return names.sort().find((name) => pattern.test(name));
 }
 
-/** Returns an attribute in the order of the nodes, with an empty text for no value; null if there is none of this name. */
+/**
+ * Returns an attribute's values in node order, with an empty string for a missing value. Returns null if there is no
+ * such attribute.
+ */
 export function attributeTexts(source: GraphSource, name: string): string[] | null {
   const { graph, attributes, numericAttributes } = source;
   const texts = attributes?.get(name);
@@ -28,12 +31,15 @@ export function attributeTexts(source: GraphSource, name: string): string[] | nu
       { length: graph.nodeCount },
       (_, node) => texts.get(labelOf(graph, node)) ?? '',
     );
-  // A Graph resource has only numbers.
+  // A Graph resource has only numeric attributes.
   const numbers = numericAttributes?.get(name);
   return numbers instanceof Float64Array ? Array.from(numbers, String) : null;
 }
 
-/** Says which node attributes a graph has, or which numeric ones: "the graph g has the node attributes a, b". */
+/**
+ * Describes a graph's node attributes, or only the numeric ones, for a message: "the graph g has the node attributes a,
+ * b".
+ */
 export function listAttributes(source: GraphSource, isOfNumbers: boolean): string {
   const { name, attributes, numericAttributes } = source;
   const texts = isOfNumbers ? [] : (attributes?.keys() ?? []);
@@ -48,10 +54,10 @@ export function listAttributes(source: GraphSource, isOfNumbers: boolean): strin
 const MOST_LISTED = 20;
 
 /**
- * Reads communities from an attribute of a graph's nodes. Returns null if there is none.
+ * Reads communities from a node attribute. Returns null if there is no such attribute.
  *
- * @param attribute by default, the one whose name says that it has communities
- * @throws GossipError `input` if several attributes may be meant, or if a node has no community or several
+ * @param attribute defaults to the attribute whose name indicates communities (see `communityName`)
+ * @throws GossipError `input` if the default is ambiguous, or if a node does not have exactly one community
  */
 export function withAttributes(
   source: GraphSource,
@@ -77,19 +83,22 @@ export function withAttributes(
   return { source: { ...source, communities: list }, notices: isPlain ? [] : [notice] };
 }
 
-/** Attributes that name a node's community in gossip, networkx, Gephi, igraph and d3, and other common names. */
+/**
+ * Matches the attribute names that Gossip, networkx, Gephi, igraph and d3 use for a node's community, and other common
+ * names.
+ */
 const NAMES = /^(community|modularity[ _]class|membership|partition|block|cluster|group|club)$/i;
 
-/** Checks whether an attribute or column with this name may have the communities of nodes. */
+/** Checks whether an attribute or column with this name may hold communities. */
 export function mayBeCommunity(name: string): boolean {
   return NAMES.test(name);
 }
 
 /**
- * Finds the attribute or column that has the communities: `community`, otherwise the only possible one. Returns
- * undefined if there is none.
+ * Finds the attribute or column that holds the communities: `community` if it exists, and otherwise the only candidate.
+ * Returns undefined if there is no candidate.
  *
- * @throws GossipError `input` if there are several
+ * @throws GossipError `input` if there are several candidates
  */
 export function communityName(
   names: Iterable<string>,
@@ -105,21 +114,24 @@ export function communityName(
   );
 }
 
-/** Limited to 7 digits, because arrays with an entry for each number are used to count nodes. */
+/** A community number has at most 7 digits, because nodes are counted in arrays indexed by that number. */
 const NUMBER = /^\d{1,7}$/;
-/** Maximum number of texts to list in a notice. */
+/** Maximum number of community names to list in a notice. */
 const MOST_NAMED = 5;
 
-/** Communities in the form of a GraphSource. If they were texts, also the number of each text. */
+/** Communities in the format of `GraphSource.communities`, and how their names were mapped to numbers. */
 interface NumberedCommunities {
   readonly communities: string;
-  /** The numbers of the texts, as the end of a sentence; null if the communities were numbers already. */
+  /**
+   * A phrase that lists the number assigned to each name, for the end of a notice; null if the communities were already
+   * numbers.
+   */
   readonly numbering: string | null;
 }
 
 /**
- * Converts the communities of nodes to numbers, in the order of the nodes. Integers from 0 to 9999999 are kept if all
- * communities are such. Otherwise, communities are numbered from 0 in the order in which they first occur.
+ * Converts the nodes' communities to numbers, in node order. If all communities are integers from 0 to 9999999, they
+ * are kept. Otherwise, communities are numbered from 0 in order of first occurrence.
  */
 export function numberCommunities(texts: readonly string[]): NumberedCommunities {
   if (texts.every((text) => NUMBER.test(text)))
@@ -141,7 +153,10 @@ export function numberCommunities(texts: readonly string[]): NumberedCommunities
   };
 }
 
-/** Points out the first two texts that differ only in case, accents' encoding, blanks or a final period. */
+/**
+ * Returns a note about the first two names that differ only in case, Unicode normalization, whitespace or a trailing
+ * period.
+ */
 function alikeNote(texts: Iterable<string>): string {
   const seen = new Map<string, string>();
   for (const text of texts) {

@@ -1,4 +1,4 @@
-/** Matches the rows of a table, such as one of communities or of start values, with the nodes of a graph. */
+/** Matches the rows of a table, such as a table of communities or start values, to the nodes of a graph. */
 
 import { excerpt, inputError, quoted } from '../../base/errors/index.ts';
 import { isNumeric } from '../formats/numeric-attributes.ts';
@@ -7,30 +7,34 @@ import { labelOf } from '../graph.ts';
 import { type NodeNames, nodeNamesOf } from '../node-names.ts';
 import type { GraphSource } from '../source.ts';
 
-/** What a table has for each node. */
+/** A kind of per-node data that a table can provide, such as communities or start values. */
 export interface Quantity {
-  /** Its name in messages, which is also the usual name of its column. */
+  /** The singular name for messages, which is also the default column name. */
   readonly noun: string;
   readonly plural: string;
-  /** Checks whether a column with this name may have it. */
+  /** Checks whether a column with this name may hold the quantity. */
   mayBe(name: string): boolean;
-  /** Chooses among the names of columns; undefined if none fits. Throws GossipError `input` if several do. */
+  /**
+   * Chooses the column that holds the quantity. Returns undefined if no name matches, and throws GossipError `input` if
+   * several do.
+   */
   choose(names: readonly string[], file: string): string | undefined;
 }
 
-/** The cells of a table, in the order of the graph's nodes. */
+/** One cell of a table for each node, in node order. */
 export interface NodeCells {
   readonly texts: readonly string[];
-  /** The line of each text. */
+  /** The line number of each cell. */
   readonly lines: readonly number[];
-  /** What users should check. */
+  /** Notices about assumptions that users should check. */
   readonly notices: readonly string[];
 }
 
 /**
- * Finds the cell of each node of a graph.
+ * Finds the table cell for each node of a graph.
  *
- * @throws GossipError `input` with the line, if a node is not in the graph or occurs twice; also if a node has no cell
+ * @throws GossipError `input` with the line if a row's node is not in the graph or occurs twice, and without a line if
+ * a node has no row
  */
 export function cellsFor(whole: Columns, source: GraphSource, quantity: Quantity): NodeCells {
   const { name, graph } = source;
@@ -82,45 +86,48 @@ export function cellsFor(whole: Columns, source: GraphSource, quantity: Quantity
   );
 }
 
-/** Returns the nodes that a cell names. CSV for spreadsheets has a quote before a text that would be a formula. */
+/**
+ * Returns the nodes that a cell names. Also tries the cell without a leading apostrophe, which CSV for spreadsheets
+ * adds to text that would be read as a formula.
+ */
 export function findCell(names: NodeNames, cell: string): readonly number[] {
   const nodes = names.find(cell);
   return nodes.length === 0 && /^'[=+\-@\t\r]/.test(cell) ? names.find(cell.slice(1)) : nodes;
 }
 
-/** Column names for nodes. */
+/** Matches the names of columns that identify nodes. */
 export const NODE = /^((node|vertex)([ _-]?(id|name|label|number))?|id|name|label)$/i;
 
-/** Checks whether the cells of a row name a column of nodes and one of a quantity. */
+/** Checks whether a row is a header that names both a node column and a column for the quantity. */
 export function isHeaderOf({ mayBe }: Quantity, cells: readonly string[]): boolean {
   return cells.some((cell) => NODE.test(cell)) && cells.some(mayBe);
 }
 
-/** Removes the empty columns that spreadsheets have around a table. */
+/** Removes the empty columns that spreadsheets leave around a table. */
 function withoutMargins(table: Columns): Columns {
   const filled = table.columns.filter((column) => column.some((cell) => cell !== ''));
-  // One column alone would be read in the order of the nodes.
+  // Keep the empty columns if only one column would remain, because a single column is read as values in node order.
   return filled.length > 1 ? { ...table, columns: filled } : table;
 }
 
-/** The columns of a table that are read. */
+/** The indices of the table columns to read. */
 interface NodeColumns {
-  /** Null if the rows are in the order of the nodes. */
+  /** The column that identifies the node; null if the rows are in node order. */
   readonly node: number | null;
   readonly cell: number;
   /**
-   * The column with the name of the graph, as `gossip measure --nodes` writes it for several graphs. Null if the rows
-   * apply to any graph.
+   * The column with the graph's name, which `gossip measure --nodes` writes when it measures several graphs. Null if
+   * the rows apply to any graph.
    */
   readonly graph: number | null;
-  /** The first row after the column names. */
+  /** The index of the first data row: 1 if there is a header. */
   readonly first: 0 | 1;
 }
 
 /**
- * Finds the columns with nodes and their cells.
+ * Finds the node column and the column that holds the quantity.
  *
- * @throws GossipError `input` if they are ambiguous
+ * @throws GossipError `input` if the columns are ambiguous
  */
 function columnsFor(
   { file, columns, lines }: Columns,
@@ -138,7 +145,7 @@ function columnsFor(
   const isKnown = (name: string) => name === '' || NODE.test(name) || mayBe(name);
   const hasNames =
     (names.some(isKnown) && !names.some(isLabel)) ||
-    // R and pandas leave the name of the first column empty, and pandas calls the second one 0.
+    // R and pandas leave the first column unnamed, and pandas names the second column 0.
     (names[0] === '' && !isLabel('')) ||
     (find(names[0]).length === 0 &&
       (columns.slice(1).some(isAboveNumbers) || (hasSpareRow && !names.some(isNumeric))));
@@ -166,7 +173,7 @@ function columnsFor(
     others.length === 1 || columns[column].every((one, row) => row === 0 || test(one));
   const isName = (one: string) => find(one).length === 1;
   const ofGraph = names.indexOf('graph');
-  // R and pandas number the rows in a column without a name, so other columns with each node once come first.
+  // R and pandas write row numbers in an unnamed column, so prefer named columns that contain each node exactly once.
   const [node, ...rivals] = others.filter(
     (column) =>
       names[column] !== '' &&

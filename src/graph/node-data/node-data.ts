@@ -1,4 +1,7 @@
-/** Communities and start values that users name beside a graph: each a file, or else a node attribute. */
+/**
+ * Reads the communities and start values that users specify along with a graph. Each comes from a file or, if no such
+ * file exists, from a node attribute.
+ */
 
 import { statSync } from 'node:fs';
 import { inputError } from '../../base/errors/index.ts';
@@ -15,7 +18,7 @@ import { cellsFor, type Quantity } from './cells.ts';
 import { readNodeColumns } from './read-columns.ts';
 import { VALUES, withValueAttribute, withValueTable } from './values.ts';
 
-/** Adds data of its nodes to a graph. Throws GossipError `input` if the data does not fit them. */
+/** Adds per-node data to a graph. Throws GossipError `input` if the data does not match the graph's nodes. */
 type Complete = (source: GraphSource) => CompletedGraph;
 
 type Warn = (text: string) => void;
@@ -28,9 +31,9 @@ const COMMUNITIES: Quantity = {
 };
 
 /**
- * Reads a file with a community for each node. It may be a table (CSV, tabs, blanks) with a node and its community in
- * each row, with or without column names. It may also have one community per line, in the order of the nodes, or be a
- * JSON object.
+ * Reads a file with a community for each node. The file may be a table (separated by commas, tabs or spaces) with a
+ * node and its community in each row, with or without a header. It may also have one community per line, in node order,
+ * or be a JSON object.
  *
  * @throws GossipError `input` with the file and the line
  */
@@ -54,20 +57,25 @@ const KINDS = {
   values: { read: readValues, ofAttribute: withValueAttribute, isOfNumbers: true },
 };
 
-/** How users name communities and start values in one place, such as flags or a study. */
+/** Adapts `readNodeData` to where the user specified the communities and start values, such as in flags or in a study. */
 interface NodeDataOptions {
-  /** Returns the path of a file that a text names. */
+  /** Resolves a file name given by the user to a path. */
   pathOf(text: string): string;
-  /** Returns the start of the message for a text that names nothing. It says what else the text could be. */
+  /**
+   * Returns the start of the error message for a value that is neither a file nor an attribute. The message also lists
+   * what else the value could be.
+   */
   missing(kind: keyof typeof KINDS, text: string): string;
   notice(text: string): void;
 }
 
 /**
- * Reads the files among the named communities and start values.
+ * Reads the communities and start values that are given as files. Any other value is treated as the name of a node
+ * attribute.
  *
- * @returns a function that adds both to a graph, once for each graph. It throws GossipError `input` if they do not fit
- * its nodes, or if a text names neither a file nor one of its attributes
+ * @returns a function that adds the communities and start values to a graph, caching the result per graph. It throws
+ * GossipError `input` if the data does not match the graph's nodes, or if a value names neither a file nor an attribute
+ * of the graph
  * @throws GossipError `input` with the line if a file is invalid
  */
 export async function readNodeData(
@@ -99,7 +107,7 @@ export async function readNodeData(
   };
 }
 
-/** Pipes count as files. */
+/** Checks whether a path exists and is not a directory, so pipes count as files. */
 function isFile(path: string): boolean {
   try {
     return !statSync(path).isDirectory();

@@ -1,6 +1,7 @@
 /**
- * Node tables, which give nodes their attributes. A spec has its table as a text in CSV, so that it is part of the id and of
- * the results without changing the graph. Simulations on one graph with different tables therefore share their draws.
+ * Node tables, which assign attributes to nodes. A spec stores its table as CSV text, so that the table is part of the
+ * simulation's id and results without changing the graph. Simulations on the same graph with different tables therefore
+ * share their random draws.
  */
 import { excerpt, inputError, quoted } from '../../base/errors/index.ts';
 import { checkLabel } from '../formats/label.ts';
@@ -21,38 +22,41 @@ import { findCell, NODE } from './cells.ts';
 /** Maximum number of nodes that a table describes. */
 const MAX_TABLE_NODES = 1_000_000;
 const MAX_COLUMNS = 100;
-/** Maximum length of a table in CSV. A manifest has room for it beside the largest table of regions. */
+/**
+ * Maximum length of a node table's CSV text. A manifest can hold a table of this length together with the largest table
+ * of regions.
+ */
 export const MAX_NODE_TABLE_LENGTH = 2 ** 24;
-/** The message for a longer one. */
+/** The error message for a table that exceeds `MAX_NODE_TABLE_LENGTH`. */
 export const TOO_LONG = `a node table has at most ${MAX_NODE_TABLE_LENGTH} characters: remove the columns that are not used, or group nodes with count`;
 
 /** A table whose rows are nodes, or groups of nodes. */
 export interface NodeTable {
-  /** What messages call it: its file, or the field. */
+  /** The table's name in messages: its file, or the spec field. */
   readonly file: string;
-  /** The cells of each row, by the name of their column. */
+  /** The cells of each column, by column name, with one entry per row. */
   readonly columns: ReadonlyMap<string, readonly string[]>;
-  /** The line of each row. */
+  /** The line number of each row. */
   readonly lines: readonly number[];
-  /** The column with the names of the nodes, if its name says so. */
+  /** The column with the node names, if a column's name identifies it as such. */
   readonly nodeColumn?: string;
-  /** The column with the number of nodes of each row, if there is one. */
+  /** The column that gives the number of nodes in each row's group, if there is one. */
   readonly countColumn?: string;
   /** The number of nodes in all rows. */
   readonly nodeCount: number;
 }
 
 const COUNT = /^count$/i;
-/** Of several columns that may have the nodes, the first that fits one of these has them. */
+/** Patterns for the name of the node column, in order of preference. */
 const NODE_COLUMNS = [/^node$/i, /^(node|vertex)?[ _-]?id$/i, NODE, /^host(name)?$/i];
 
-/** Checks whether a name is that of a column which only node tables have. */
+/** Checks whether a column name is specific to node tables. */
 export function isNodeTableColumn(name: string): boolean {
   return [...NODE_COLUMNS, COUNT, /^(region|upload|class)$/i].some((pattern) => pattern.test(name));
 }
 
 /**
- * Interprets the columns of a table. Those without a name, such as the row numbers of pandas, are left out.
+ * Interprets the columns of a table. Unnamed columns, such as the row numbers that pandas writes, are ignored.
  *
  * @throws GossipError `input` with the line
  */
@@ -98,7 +102,10 @@ export function createNodeTable({
   return { file, columns, lines, nodeColumn, countColumn, nodeCount };
 }
 
-/** Parses the text of the setting `nodeTable`: CSV with commas and a header. Throws GossipError `input` with the line. */
+/**
+ * Parses the value of the `nodeTable` setting, which is comma-separated CSV with a header. Throws GossipError `input`
+ * with the line.
+ */
 export function parseNodeTable(text: string): NodeTable {
   const file = 'nodeTable';
   if (!/[\r\n]/.test(text.trim())) {
@@ -130,7 +137,7 @@ export function parseNodeTable(text: string): NodeTable {
   return createNodeTable({ file, columns, lines, separator: ',' });
 }
 
-/** Returns the text of a table for the setting `nodeTable`. Equal cells give equal texts. */
+/** Formats a table as the value of the `nodeTable` setting. Tables with equal cells produce the same text. */
 export function formatNodeTable(columns: NodeTable['columns']): string {
   const all = Array.from(columns, ([name, cells]) => [name, ...cells]);
   const format = (cell: string, column: number) =>
@@ -142,17 +149,17 @@ export function formatNodeTable(columns: NodeTable['columns']): string {
     .join('');
 }
 
-/** Returns the row of each node that a table without a graph describes. */
+/** Returns the row index of each node, for a table that defines the nodes itself because no graph is given. */
 function expandRows({ columns, countColumn, lines }: NodeTable): number[] {
   const counts = columns.get(countColumn ?? '');
   return lines.flatMap((_, row) => new Array<number>(Number(counts?.[row] ?? 1)).fill(row));
 }
 
 /**
- * Returns the labels of the nodes that a table without a graph describes; null if it names none. The nodes of a group `dc`
- * are dc-1, dc-2 and so on.
+ * Returns the node labels of a table that defines the nodes itself because no graph is given. Returns null if the table
+ * has no node column. The nodes of a group `dc` are named dc-1, dc-2 and so on.
  *
- * @throws GossipError `input` if a name is missing, or two nodes have the same
+ * @throws GossipError `input` if a name is missing, or two nodes have the same label
  */
 export function tableLabels(table: NodeTable): string[] | null {
   const { file, columns, lines, nodeColumn, countColumn } = table;
@@ -180,7 +187,7 @@ export function tableLabels(table: NodeTable): string[] | null {
   return [...labels];
 }
 
-/** Gives the graph that was generated for a table the attributes of its rows. */
+/** Adds the attributes from a table's rows to the graph that was generated for that table. */
 export function withGroups(source: GraphSource, table: NodeTable): GraphSource {
   const rows = expandRows(table);
   const labels = tableLabels(table) ?? rows.map((_, node) => String(node));
@@ -195,9 +202,9 @@ export function withGroups(source: GraphSource, table: NodeTable): GraphSource {
 }
 
 /**
- * Gives the nodes of a graph the attributes of the rows that name them. Other nodes have none of these.
+ * Assigns each row's attributes to the node that the row names. Nodes without a row get none of these attributes.
  *
- * @param isPart whether the graph may be a part of the one that the table describes
+ * @param isPart whether the graph may be a subgraph of the graph that the table describes
  * @throws GossipError `input` if the table has groups, or a row does not name exactly one node
  */
 export function withNamedRows(source: GraphSource, table: NodeTable, isPart: boolean): GraphSource {
@@ -224,7 +231,7 @@ export function withNamedRows(source: GraphSource, table: NodeTable, isPart: boo
   }
   const columns = new Map(table.columns);
   columns.delete(nodeColumn);
-  // Stored graphs and Graph resources have no other names than their labels.
+  // Store the table with node labels, because stored graphs and Graph resources keep no other names for their nodes.
   const labels = isPart ? table.columns.get(nodeColumn)! : [...rows.keys()];
   return withColumns(
     source,
@@ -234,7 +241,7 @@ export function withNamedRows(source: GraphSource, table: NodeTable, isPart: boo
   );
 }
 
-/** Replaces attributes by columns. `rows` has the row of each label. */
+/** Adds columns as node attributes, replacing attributes of the same name. `rows` maps each node label to its row. */
 function withColumns(
   source: GraphSource,
   columns: NodeTable['columns'],
@@ -247,7 +254,7 @@ function withColumns(
     for (const [label, row] of rows) texts.set(label, cells[row]);
     added.set(name, texts);
   }
-  // Attributes such as the region are found in any case of letters.
+  // Compare names case-insensitively, because that is how attributes such as the region are looked up.
   const replaced = new Set(Array.from(columns.keys(), (name) => name.toLowerCase()));
   const kept = <Value>(all: ReadonlyMap<string, Value> = new Map()) =>
     [...all].filter(([name]) => !replaced.has(name.toLowerCase()));

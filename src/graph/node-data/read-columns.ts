@@ -28,25 +28,25 @@ export async function readNodeColumns(
   return withTableFile(file, kind, warn, (table) => readColumns(table, kind));
 }
 
-/** Returns the text of a file that begins like a JSON object; null for any other. */
+/** Returns the text of a file that begins like a JSON object, or null for any other file. */
 async function readJsonText(file: string): Promise<string | null> {
   const chunks = readChunks(file);
   try {
     const { first, stream } = await peek(chunks, 256);
     const start = joinBytes(first).subarray(0, 256);
     if (!/^\s*\{/.test(new TextDecoder(markedEncoding(start)).decode(start))) return null;
-    // A name in the wrong encoding is no node, and is refused as such.
+    // Suppress the encoding warning: a wrongly decoded name matches no node, and is rejected later.
     return await wholeText(stream, { file, warn() {} }, MAX_JSON_LENGTH);
   } finally {
     await chunks.return(undefined);
   }
 }
 
-/** Matches valid JSON strings only, because JSON.parse would throw on others later. */
+/** Matches only valid JSON strings, because `JSON.parse` would later throw on an invalid one. */
 const TEXT = String.raw`"((?:[^"\\\u0000-\u001f]|\\(?:["\\/bfnrt]|u[\da-fA-F]{4})){0,5000})"`;
 /**
- * Matches a pair and the character after it. JSON.parse would keep only the last of two pairs with the same name, and
- * gives no line numbers.
+ * Matches a key-value pair and the character after it. `JSON.parse` is not used for the object, because it keeps only
+ * the last of two pairs with the same key and reports no line numbers.
  */
 const PAIR = new RegExp(
   `\\s*${TEXT}\\s*:\\s*(?:${TEXT}|(-?\\d[-+.\\deE]*|true|false))\\s*(,|\\}\\s*$)`,
@@ -54,9 +54,9 @@ const PAIR = new RegExp(
 );
 
 /**
- * Reads the pairs of a JSON object whose values are strings or numbers.
+ * Reads the key-value pairs of a JSON object whose values are strings, numbers or booleans.
  *
- * @throws GossipError `input` with the line if the text is something else
+ * @throws GossipError `input` with the line if the text is not such an object
  */
 function parseJsonPairs(file: string, text: string): Columns {
   const columns: [string[], string[]] = [[], []];

@@ -1,4 +1,4 @@
-/** Node tables from the files that the command line and studies name. */
+/** Reads node tables from the files specified on the command line or in studies. */
 import { inputError, quoted } from '../../base/errors/index.ts';
 import { quotedList } from '../formats/lists/columns.ts';
 import { type Columns, doubtfulPoint, mixedMarks, THOUSANDS } from '../formats/tables/cells.ts';
@@ -22,9 +22,9 @@ const NODE_TABLE: TableKind = {
 };
 
 /**
- * Reads the files among the values of `nodeTable`. A value with several lines is a table already.
+ * Reads each value of `nodeTable` that names a file. A multi-line value is already a table, and is skipped.
  *
- * @returns the texts of the tables, by value
+ * @returns the CSV text of each table, keyed by the original value
  * @throws GossipError `input` with the file and the line
  */
 export async function readNodeTables(
@@ -54,7 +54,7 @@ export async function readNodeTables(
   return tables;
 }
 
-/** Refuses a last row with totals, which would become further nodes. */
+/** Rejects a final row of totals, which would otherwise be read as additional nodes. */
 function refuseTotals({ file, columns, lines }: Columns): void {
   const first = columns.map((cells) => cells.at(-1)!).find((cell) => cell !== '')!;
   if (lines.length < 3 || !/^((grand )?total|sum):?$/i.test(first)) return;
@@ -66,7 +66,10 @@ function refuseTotals({ file, columns, lines }: Columns): void {
   );
 }
 
-/** Turns 48,85 and 1,5 Mbit into 48.85 and 1.5 Mbit. Without semicolons between cells, 1,500 may be thousands, and stays. */
+/**
+ * Converts decimal commas to points: 48,85 becomes 48.85, and 1,5 Mbit becomes 1.5 Mbit. A value such as 1,500 may have
+ * a thousands separator, and is converted only if cells are separated by semicolons.
+ */
 function withDecimalPoints(table: Columns, warn: FileContext['warn']): Columns {
   const { file, columns, separator } = table;
   const isAmount = (cell: string) => /^[-\u2212]?\d+[.,]\d+ ?[a-z/]*$/i.test(cell);

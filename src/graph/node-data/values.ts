@@ -1,4 +1,4 @@
-/** Start values from a node attribute or a table. They become the graph's valueList. */
+/** Reads start values from a node attribute or a table, and stores them as the graph's `valueList`. */
 
 import { inputError, type Place, quoted } from '../../base/errors/index.ts';
 import { isNumeric } from '../formats/numeric-attributes.ts';
@@ -8,12 +8,12 @@ import type { GraphSource } from '../source.ts';
 import { attributeTexts, type CompletedGraph } from './attributes.ts';
 import { cellsFor, type Quantity } from './cells.ts';
 
-/** Maximum absolute value of a start value. The sum over all nodes must be finite. */
+/** Maximum absolute value of a start value, so that the sum over all nodes stays finite. */
 export const GREATEST_VALUE = 1e300;
 
 const mayBe = (name: string) => /^((start|initial)[ _-]?)?values?$/i.test(name);
 
-/** Start values, as a table has them. */
+/** Describes how to find start values in a table. */
 export const VALUES: Quantity = {
   noun: 'value',
   plural: 'values',
@@ -25,9 +25,9 @@ export const VALUES: Quantity = {
 };
 
 /**
- * Gives a graph the start values in a node attribute. Returns null if it has no such attribute.
+ * Sets a graph's start values from a node attribute. Returns null if the graph has no such attribute.
  *
- * @throws GossipError `input` if a node has no number
+ * @throws GossipError `input` if a node has no numeric value
  */
 export function withValueAttribute(source: GraphSource, attribute: string): CompletedGraph | null {
   const texts = attributeTexts(source, attribute);
@@ -42,9 +42,10 @@ export function withValueAttribute(source: GraphSource, attribute: string): Comp
 const COMMA = /^[-+]?\d*,\d+(e[-+]?\d+)?$/i;
 
 /**
- * Gives a graph the start values in a table.
+ * Sets a graph's start values from a table.
  *
- * @throws GossipError `input` with the line if the rows do not fit its nodes, or if a node has no number
+ * @throws GossipError `input` with the line if the rows do not match the graph's nodes, or if a node has no numeric
+ * value
  */
 export function withValueTable(source: GraphSource, table: Columns): CompletedGraph {
   const { file, separator } = table;

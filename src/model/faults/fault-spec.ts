@@ -8,13 +8,16 @@ import { MAX_SELECTION_LENGTH, parseSelection } from './selection.ts';
 const longestText = 1000;
 const longestList = 1000;
 const latestRound = 1_000_000_000;
-/** The id of a node or a community, written as a number or as text. */
+/** The id of a node or a community, written as a number or a string. */
 const name = z.union([z.int().min(0), z.string().max(longestText)]).transform(String);
 const round = z.int().min(1).max(latestRound);
 
 const inRounds = new WeakMap<z.core.$ZodType, z.ZodNumber>();
 
-/** Returns the schema of rounds, or of a duration of at least `least` microseconds, which gets its `amountText`. */
+/**
+ * Returns a schema that accepts either a number of rounds or a duration of at least `least` microseconds. Durations are
+ * normalized with `amountText`.
+ */
 function orDuration(rounds: z.ZodNumber, least: number) {
   const either = z.union(
     [rounds, z.string().max(longestText)],
@@ -30,7 +33,10 @@ function orDuration(rounds: z.ZodNumber, least: number) {
   });
 }
 
-/** Returns the schema of the rounds of a field that may also be a duration; undefined for other fields. */
+/**
+ * For a field that accepts either rounds or a duration, returns the schema of the rounds. Returns undefined for other
+ * fields.
+ */
 export function roundsOf(field: z.core.$ZodType): z.ZodNumber | undefined {
   return field instanceof z.ZodPipe ? inRounds.get(field.in) : undefined;
 }
@@ -39,13 +45,16 @@ const moment = orDuration(
   z.int().min(1, 'rounds count from 1; in time, write 0s').max(latestRound),
   0,
 );
-/** Shorter lengths would make a run consist of little but faults. */
+/**
+ * The length of a fault. It has a lower bound because with shorter lengths, a run would consist almost entirely of
+ * fault events.
+ */
 const length = orDuration(z.number().min(0.1).max(latestRound), 1000);
 
 const duration = amountIn('duration', { least: 0, most: LONGEST_TIME });
 const durationAbove0 = amountIn('duration', { least: 1000, most: LONGEST_TIME });
 
-/** Returns the schema of a selection, or of a word that may stand in its place. */
+/** Returns the schema of a node selection such as `class=home`. The keyword `word`, if given, is also accepted. */
 function selectionText(word?: string) {
   return z
     .string()
@@ -57,8 +66,8 @@ function selectionText(word?: string) {
 }
 
 /**
- * Which nodes a fault affects. Exactly one of the fields is given, or none where all nodes are the default. Beside `where`,
- * a planned spec has the `count` of the selected nodes.
+ * The fields that select the nodes a fault affects. Exactly one must be set, unless the fault defaults to all nodes.
+ * After planning, a spec with `where` also has `count`, the number of nodes that matched.
  */
 const selection = {
   share: z
@@ -78,7 +87,7 @@ const selection = {
     ),
 };
 
-/** Random lengths of time. */
+/** The distribution of a random length of time. */
 const lengths = z.strictObject({
   mean: length.describe('mean length, in rounds or as a duration'),
   distribution: z
@@ -98,7 +107,7 @@ const amnesia = z
   .default(false)
   .describe('nodes come back with their start value, instead of their last state');
 
-/** The field `faults` of a Simulation. */
+/** The schema of a Simulation's `faults` field. */
 export const faultSpec = z.strictObject({
   loss: z
     .number()
@@ -212,7 +221,7 @@ export const faultSpec = z.strictObject({
     .describe('in time: nodes that are not there at first, and then start knowing nobody'),
 });
 
-/** The paths of the faults, and of the fields of faults, that have no meaning in rounds. */
+/** The paths of the faults and fault fields that only apply to timed simulations. */
 export const ONLY_IN_TIME = [
   ['restart'],
   ['slow'],
@@ -224,17 +233,17 @@ export const ONLY_IN_TIME = [
   ['partition', 'peers'],
 ] as const;
 
-/** The fields that say how much of a fault there is. 0 in one of them stands for no such fault. */
+/** The fields that give the magnitude of a fault. Setting any of them to 0 disables the fault. */
 export const AMOUNTS = ['share', 'count', 'rate'];
 
-/** The parsed field `faults`. */
+/** The parsed `faults` field. */
 export type FaultSpec = z.infer<typeof faultSpec>;
 /** The fields that select nodes. */
 export type SelectionSpec = Pick<NonNullable<FaultSpec['crash']>, keyof typeof selection>;
-/** The fields of random lengths. */
+/** The parsed distribution of a random length of time. */
 export type LengthsSpec = z.infer<typeof lengths>;
 
-/** The field `until` of a Simulation. */
+/** The schema of a Simulation's `until` field. */
 export const untilSpec = z.strictObject({
   among: z
     .enum(['up', 'all'])

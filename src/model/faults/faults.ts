@@ -8,48 +8,58 @@ export type Fate = 'delivered' | 'request lost' | 'reply lost';
 
 /** The faults of one round. */
 export interface RoundFaults {
-  /** By node, a bit for each of the next five functions; see outages.ts. Rounds with the same bits share the array. */
+  /**
+   * Each node's state, as one bit for each of the five predicates below; see outages.ts. The array is reused across
+   * rounds in which no bit changes.
+   */
   readonly states: Uint8Array;
   isDown(node: number): boolean;
-  /** Whether a node is down for good. */
+  /** Whether a node is permanently down. */
   isGone(node: number): boolean;
-  /** Whether a node may get its start value back in a later round. */
+  /** Whether a node may be reset to its start value in a later round. */
   mayForget(node: number): boolean;
-  /** Whether a node gets its start value back in this round. Another outage may still keep it down. */
+  /** Whether a node is reset to its start value in this round. Another outage may still keep the node down. */
   isRestarted(node: number): boolean;
-  /** Whether a node is among the selected nodes of a partition that is in effect. */
+  /** Whether a node is on the selected side of an active partition. */
   isCutOff(node: number): boolean;
-  /** The nodes that are restarted. */
+  /** The nodes that restart in this round. */
   readonly restarted: readonly number[];
-  /** The key of the draws for lost messages. Their counter is the place of the exchange; attempt 0 is for its request, and 1 for its reply. */
+  /**
+   * The random key for message loss. Each draw uses the exchange's position in the round as its counter, with attempt 0
+   * for the request and attempt 1 for the reply.
+   */
   readonly lossKey: Key;
-  /** Returns the fate of an exchange by its place in the round. Its request is also lost if the partner is down. */
+  /**
+   * Returns what happens to the messages of the exchange at position `place` in the round. A request to a partner that
+   * is down counts as lost.
+   */
   fateOf(place: number, initiator: number, partner: number): Fate;
 }
 
 /** The faults of a run. */
 export interface Faults {
-  /** Begins a run (repetition counts from 1). */
+  /** Starts a run. `repetition` counts from 1. */
   begin(repetition: number): void;
   /**
-   * Returns the faults of a round (from 1). The result stays valid. Rounds can be asked for in any order, since a host may
-   * hear from one that is some rounds ahead; ascending order is fastest.
+   * Returns the faults of a round (counted from 1). Later calls do not invalidate the result. Rounds can be requested
+   * in any order, because a host may receive messages from another host that is several rounds ahead. Ascending order
+   * is fastest.
    */
   ofRound(round: number): RoundFaults;
 }
 
-/** The part of a configuration that decides the faults. */
+/** The fields of a configuration that determine the faults. */
 export interface FaultsConfiguration
   extends Pick<HostConfiguration, 'faults' | 'behavior' | 'seed' | 'graphWords'> {
   readonly graph: { readonly nodeCount: number };
 }
 
-/** Returns the number below which a 32-bit draw loses a message, for the probability of a loss. */
+/** Converts a loss probability to a threshold: a message is lost if its 32-bit random draw is below the threshold. */
 export function lossLimitOf(loss: number): number {
   return loss * 2 ** 32;
 }
 
-/** Creates the faults of a simulation; null if it has none. */
+/** Creates the faults of a simulation. Returns null if the simulation has none. */
 export function createFaults(simulation: FaultsConfiguration): Faults | null {
   if (simulation.faults === undefined) return null;
   const { loss, outages, partitions } = simulation.faults;
@@ -57,11 +67,14 @@ export function createFaults(simulation: FaultsConfiguration): Faults | null {
   const canLoseReplies = hasReplies(simulation.behavior ?? PLAIN);
   const limit = lossLimitOf(loss);
   const affected = outages.map((outage) => createOutage(outage, nodeCount));
-  /** By partition, whether each node is selected. */
+  /** For each partition, an array with 1 for every selected node. */
   const sides = partitions.map(() => new Uint8Array(nodeCount));
   let run = 1;
   let losses: Key = { k0: 0, k1: 0 };
-  /** The round that the outages are in (0: the start), and the nodes in it. */
+  /**
+   * The round to which the outages have advanced (0 before the first round). `marked` holds the node states for that
+   * round.
+   */
   let current = 0;
   let marked = { states: new Uint8Array(nodeCount), restarted: [] as number[] };
 
@@ -77,7 +90,10 @@ export function createFaults(simulation: FaultsConfiguration): Faults | null {
       round >= from && round < until ? [{ side: sides[index], isOneWay }] : [],
     );
 
-  /** Brings the outages to a round. Nodes that restarted in an earlier round do not count as restarted. */
+  /**
+   * Advances the outages to a round, replaying from the start if necessary. Nodes that restarted in a skipped round are
+   * not reported as restarted.
+   */
   function goTo(round: number): void {
     if (round <= current) beginOutages();
     const skips = round - 1 > current;

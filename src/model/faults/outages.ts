@@ -2,20 +2,26 @@ import { deriveKey, integer, type Key, log, pow, unit } from '../../base/random/
 import { listNodes } from '../schedule/schedule.ts';
 import type { Duration, Outage, Selection } from './settings.ts';
 
-/** The bits of a node's state in a round; see RoundFaults. */
+/** The bit flags of a node's state in a round; see `RoundFaults`. */
 export const DOWN = 1;
 export const GONE = 2;
 export const RESTARTED = 4;
 export const MAY_FORGET = 8;
 export const CUT_OFF = 16;
 
-/** Which nodes an outage affects in the current run, round by round. */
+/** Tracks, round by round, which nodes an outage affects in the current run. */
 export interface OutageState {
-  /** Begins a run; the key identifies its draws. */
+  /** Starts a run. `key` seeds the outage's random draws. */
   begin(key: Key): void;
-  /** Goes to a round (from 1), which must not be before the last one. Returns false if the bits of all nodes stay the same. */
+  /**
+   * Advances to a round (counted from 1), which must not precede the current round. Returns false if no node's state
+   * has changed.
+   */
   advance(round: number): boolean;
-  /** Sets the bits of its nodes, and lists those that no other outage has restarted yet. */
+  /**
+   * Sets the state bits of the affected nodes in `states`. Appends each restarted node to `restarted`, unless another
+   * outage has already added it.
+   */
   mark(states: Uint8Array, restarted: number[]): void;
 }
 
@@ -26,11 +32,14 @@ export interface OutageState {
 export function createOutage(outage: Outage, nodeCount: number): OutageState {
   const { down, up, first, forgets } = outage;
   let nodes: ArrayLike<number> = [];
-  /** By selected node: the time of its next change, the number of changes so far, and its bits. It is down after an odd number. */
+  /**
+   * For each selected node: the time of its next state change, the number of changes so far, and its state bits. A node
+   * is down after an odd number of changes.
+   */
   let next = new Float64Array(0);
   let changes = new Uint32Array(0);
   let bits = new Uint8Array(0);
-  /** No bit changes in a round up to this time. */
+  /** No state bit changes in any round up to and including this time. */
   let calmUntil = 0;
   let lengths: Key = { k0: 0, k1: 0 };
 
@@ -75,7 +84,7 @@ export function createOutage(outage: Outage, nodeCount: number): OutageState {
   };
 }
 
-/** Returns the duration for a uniform draw, by the inverse of its distribution. */
+/** Maps a uniform random draw to a duration, by inverse transform sampling. */
 export function drawDuration(duration: Duration, uniform: number): number {
   const rest = 1 - uniform;
   switch (duration.kind) {
@@ -90,7 +99,7 @@ export function drawDuration(duration: Duration, uniform: number): number {
   }
 }
 
-/** Returns the selected nodes. The key identifies the draws of random ones. */
+/** Returns the selected nodes. `key` seeds the draws of a random selection. */
 export function select(
   selection: Selection,
   nodeCount: number,

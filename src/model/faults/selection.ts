@@ -3,17 +3,20 @@
 /** Maximum length of a selection. */
 export const MAX_SELECTION_LENGTH = 10_000;
 
-/** A selection in its parts. */
+/** A parsed node selection. */
 export interface ParsedSelection {
   /** A node attribute, or `name` for the names of the nodes. */
   readonly attribute: string;
-  /** One value, or several with plus signs between them. A value may have plus signs too, so only a graph can split them. */
+  /**
+   * One value, or several joined with `+`. A value can itself contain `+`, so the string can only be split once the
+   * graph's actual values are known.
+   */
   readonly values: string;
-  /** Whether it selects the nodes that have none of the values. */
+  /** Whether the selection matches the nodes that have none of the values (`!=`). */
   readonly isNegated: boolean;
 }
 
-/** Returns the parts of a selection; null if the text is none. */
+/** Parses a selection. Returns null if the string is not a valid selection. */
 export function parseSelection(text: string): ParsedSelection | null {
   const [, attribute, operator, values] = /^([^=!]+)(!?=)([^=].*)$/s.exec(text) ?? [];
   if (attribute === undefined) return null;

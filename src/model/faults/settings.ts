@@ -1,34 +1,40 @@
-/** How long something lasts, in rounds, or in time in microseconds: always the same, or drawn for each occurrence. */
+/**
+ * The length of an interval: either fixed, or drawn from a distribution for each occurrence. The unit is rounds, or
+ * microseconds in a timed simulation.
+ */
 export type Duration =
   | { readonly kind: 'fixed'; readonly rounds: number }
   | { readonly kind: 'exponential'; readonly mean: number }
   | { readonly kind: 'weibull'; readonly shape: number; readonly scale: number }
   | { readonly kind: 'pareto'; readonly shape: number; readonly minimum: number };
 
-/** Some nodes of the graph: the listed ones, or this many random ones, drawn for each run. */
+/** A subset of the graph's nodes: either an explicit list, or `count` nodes drawn at random for each run. */
 export type Selection =
   | { readonly kind: 'nodes'; readonly nodes: readonly number[] }
   | { readonly kind: 'random'; readonly count: number };
 
-/** Nodes that stop and come back. They are up first. */
+/** Nodes that go down and come back. They start out running. */
 export interface Outage {
   readonly nodes: Selection;
   /** The time until a node stops for the first time. */
   readonly first: Duration;
-  /** How long it is down each time. A fixed duration of Infinity means forever. */
+  /** How long a node is down each time. A fixed duration of Infinity means permanently. */
   readonly down: Duration;
-  /** How long it is up after it has come back. */
+  /** How long a node stays up after coming back. */
   readonly up: Duration;
-  /** Whether it comes back with its start value; otherwise with the state that it had. */
+  /** Whether a node comes back with its start value instead of its previous state. */
   readonly forgets: boolean;
-  /** Only in time: whether its messages wait for it. Otherwise it has crashed, and they do not reach it. */
+  /**
+   * Timed only: whether messages are queued until the node is up again. Otherwise the node has crashed, and messages do
+   * not reach it.
+   */
   readonly isPause?: true;
-  /** Only in time: the microsecond from which `first` counts, instead of 0, and one from which on the nodes stay up. */
+  /** Timed only, in microseconds: `first` is measured from `from` (default 0), and the nodes stay up after `until`. */
   readonly from?: number;
   readonly until?: number;
 }
 
-/** Nodes that handle each message `delay` after it has arrived. All are microseconds; `until` may be Infinity. */
+/** Nodes that handle each message `delay` after it arrives. All times are in microseconds; `until` may be Infinity. */
 export interface Slowness {
   readonly nodes: Selection;
   readonly delay: number;
@@ -36,37 +42,37 @@ export interface Slowness {
   readonly until: number;
 }
 
-/** Nodes that are absent until they start: the first at `at`, and the last `over` later. Both are microseconds. */
+/** Nodes that join late: the first starts at time `at`, and the last at `at + over`. Both are in microseconds. */
 export interface Joining {
   readonly nodes: Selection;
   readonly at: number;
   readonly over: number;
-  /** The node through which they join, which is never among them; null: any that is up. */
+  /** The node to join through, which is never one of the joining nodes. null means any running node. */
   readonly contact: number | null;
 }
 
 /** Links that fail for a while: all links between the selected nodes and the others. */
 export interface Partition {
   readonly nodes: Selection;
-  /** The first round or microsecond in which they fail, and the first in which they work again. */
+  /** The links fail from `from` (inclusive) to `until` (exclusive), in rounds or microseconds. */
   readonly from: number;
   readonly until: number;
   /** Whether only messages from the selected nodes to the others are lost. */
   readonly isOneWay: boolean;
-  /** Only in time: whether only messages to the selected nodes are lost, and whether only datagrams are. */
+  /** Timed only: `isInbound` drops only messages to the selected nodes, and `isOfDatagrams` drops only datagrams. */
   readonly isInbound?: true;
   readonly isOfDatagrams?: true;
-  /** Only in time: the other side, which may overlap the selected nodes; absent: all other nodes. */
+  /** Timed only: the other side of the partition, which may overlap the selected nodes. Defaults to all other nodes. */
   readonly peers?: Selection;
 }
 
-/** Simulated faults. They follow from the seed, so that each host knows them without being told. */
+/** Simulated faults. They are derived from the seed, so every host can compute them without coordination. */
 export interface FaultSettings {
   /** The probability that a message is lost, for each message independently. */
   readonly loss: number;
   readonly outages: readonly Outage[];
   readonly partitions: readonly Partition[];
-  /** Only in time. */
+  /** `slow` and `join` only apply to timed simulations. */
   readonly slow?: Slowness;
   readonly join?: Joining;
 }

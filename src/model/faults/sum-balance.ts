@@ -3,31 +3,34 @@ import type { Protocol } from '../protocols/index.ts';
 import type { RoundFaults } from './faults.ts';
 
 /**
- * What became of the sum of all start values, if the protocol keeps it. After each round, the sum of `heldBy` and
- * `missingAt` over all nodes is the sum at the start, up to rounding. Each number is computed at one node from what
- * that node knows, so it does not depend on where nodes are.
+ * Accounts for the sum of all start values, for protocols that conserve it. After each round, `heldBy` plus
+ * `missingAt`, summed over all nodes, equals the initial sum up to rounding. Each term is computed from one node's
+ * local state, so the result does not depend on how nodes are assigned to hosts.
  */
 export interface Balance {
   /** Begins a run. */
   begin(): void;
-  /** Returns what a node holds of the sum. */
+  /** Returns a node's share of the sum. */
   heldBy(node: number): number;
-  /** Returns by how much faults have lowered the sum at a node; negative if they have raised it. */
+  /**
+   * Returns how much of the sum has been lost to faults at a node. The result is negative if faults have increased the
+   * sum.
+   */
   missingAt(node: number): number;
-  /** Notes that the request of a node was lost. */
+  /** Records that a node's request was lost. */
   loseRequest(node: number, request: Float64Array): void;
   /**
-   * Notes that a node has heard a request.
+   * Records that a node has received a request.
    *
-   * @param before what it held before
+   * @param before the node's share of the sum before the request
    * @param reply null if the reply is lost
    */
   answer(node: number, before: number, request: Float64Array, reply: Float64Array | null): void;
-  /** Notes that a node that held `before` has forgotten its state. */
+  /** Records that a node has lost its state. `before` is its previous share of the sum. */
   forget(node: number, before: number): void;
 }
 
-/** Creates the balance of a protocol that keeps the sum. It keeps its numbers in `missing`, by node. */
+/** Creates the balance for a protocol that conserves the sum. The amount lost at each node is stored in `missing`. */
 export function createBalance(
   { load }: Pick<Participants, 'load'>,
   { held, sent, repaired }: NonNullable<Protocol['sum']>,
@@ -52,14 +55,14 @@ export function createBalance(
   };
 }
 
-/** What simulated faults have done to the nodes by the end of a round. */
+/** The effects of simulated faults on the nodes at the end of a round. */
 export interface Damage {
   isDown(node: number): boolean;
-  /** By node, what the balance says; null without a balance. */
+  /** The balance of each node; null if the simulation has no `Balance`. */
   readonly sums: { readonly held: Float64Array; readonly missing: Float64Array } | null;
 }
 
-/** Returns the damage after the last round. `ofRound` is null before the first. */
+/** Returns the effects of faults after the latest round. `ofRound` is null before the first round. */
 export function damageOf(
   ofRound: RoundFaults | null,
   balance: Balance | null,

@@ -5,7 +5,7 @@ export type { Aggregate };
 /** All aggregates, the default first. */
 export const AGGREGATES: readonly Aggregate[] = ['minimum', 'maximum', 'mean'];
 
-/** Returns the value that all nodes hold in the end: the minimum, the maximum or the mean of the start values. */
+/** Returns the value that all nodes should converge to: the minimum, maximum or mean of the start values. */
 export function finalValue(aggregate: Aggregate, start: Float64Array): number {
   let result = aggregate === 'minimum' ? Infinity : aggregate === 'maximum' ? -Infinity : 0;
   const { length } = start;

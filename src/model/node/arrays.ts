@@ -1,10 +1,10 @@
 import type { HostConfiguration } from '../configuration.ts';
 import { PLAIN } from './settings.ts';
 
-/** All that exchanges change at nodes, apart from weights. The fast loop keeps these arrays in its own memory. */
+/** All node state that exchanges modify, except for the weights. The fast loop allocates these arrays in its own memory. */
 export type NodeArrays = ReturnType<typeof createArrays>;
 
-/** Checks whether a simulation has a balance: it has faults, and its nodes keep the sum of the values. */
+/** Whether a simulation needs a `Balance`: it has faults, computes the mean, and uses a protocol that conserves the sum. */
 export function hasBalance({
   faults,
   aggregate,
@@ -13,7 +13,7 @@ export function hasBalance({
   return faults !== undefined && aggregate === 'mean' && behavior.protocol.sum !== undefined;
 }
 
-/** Creates the arrays of all nodes. Those that a simulation does not need are empty. */
+/** Allocates the state arrays for all nodes. Arrays that the simulation does not need are empty. */
 export function createArrays(
   configuration: Pick<HostConfiguration, 'graph' | 'aggregate' | 'behavior' | 'faults'>,
 ) {
@@ -22,16 +22,19 @@ export function createArrays(
   const interested = interest === null ? 0 : nodeCount;
   return {
     values: new Float64Array(nodeCount),
-    /** The numbers of the protocol, by node and by slot (position in the graph's `neighbors`). */
+    /** The protocol's state: `kept` per node, and `keptForNeighbors` per slot (position in the graph's `neighbors`). */
     kept: new Float64Array(nodeCount * protocol.numbers.node),
     keptForNeighbors: new Float64Array(neighbors.length * protocol.numbers.neighbor),
-    /** See Balance. */
+    /** The amount of the sum lost to faults at each node; see `Balance`. */
     missing: new Float64Array(hasBalance(configuration) ? nodeCount : 0),
     /** 1 if the node has lost interest. */
     bored: new Uint8Array(interested),
-    /** The exchanges that count against its interest. */
+    /** The number of exchanges that count toward the node losing interest. */
     tellings: new Uint32Array(interested),
-    /** 0 if it has not told the rumor as a partner in this round, 1 if that was never news, 2 if it was once. */
+    /**
+     * Whether the node has sent the rumor as a partner in this round: 0 if not, 1 if every initiator already knew it, 2
+     * if it was new to at least one.
+     */
     answered: new Uint8Array(interested),
   };
 }

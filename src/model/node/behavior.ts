@@ -10,52 +10,61 @@ import { createMessage, EMPTY, IDLE, KNOWS, type Message, NEWS } from './message
 import { createParticipants } from './participants.ts';
 import { hasReplies, PLAIN } from './settings.ts';
 
-/** What the nodes of a graph hold and keep in a run, what they say in an exchange, and what they do with what they hear. */
+/**
+ * The state and logic of a graph's nodes during a run: their values, the messages they send in an exchange, and how
+ * they handle the messages they receive.
+ */
 export interface Behavior {
   /** The current values by node. */
   readonly values: Float64Array;
   readonly partners: Partners;
-  /** Whether the partners of a round do not depend on its exchanges. */
+  /** Whether the partners picked in a round are independent of that round's exchanges. */
   readonly picksAreFixed: boolean;
-  /** Whether a node tells its neighbors apart in an exchange. If not, any slot stands for all. */
+  /** Whether an exchange depends on which neighbor is involved. If not, callers can pass any slot. */
   readonly readsSlots: boolean;
   /** null if nodes cannot lose interest. */
   readonly interests: Interests | null;
   /** Whether partners send a reply. */
   readonly hasReplies: boolean;
-  /** What is missing of the sum of all values; null without faults, or if the protocol does not keep it. */
+  /**
+   * Tracks how much of the sum of all values has been lost. null if there are no faults, or if the protocol does not
+   * conserve the sum.
+   */
   readonly balance: Balance | null;
-  /** What the nodes count in each round. */
+  /** The per-round counters of exchanges and messages. */
   readonly counters: RoundCounters;
   createMessage(): Message;
-  /** Begins a run with these start values, at whose end all nodes hold `final`. */
+  /** Starts a run with the given start values. `final` is the value that the nodes should converge to. */
   begin(repetition: number, start: Float64Array, final: number): void;
   /**
-   * Gives a node its start value and forgets everything else that it keeps, except for the weights of its neighbors and
-   * what its strategy has learned.
+   * Resets a node to its start value and clears its other state, except for its neighbors' weights and what its
+   * strategy has learned.
    */
   restart(node: number): void;
-  /** Whether a node still spreads the rumor; always false without interest. */
+  /** Whether a node still spreads the rumor. Always false if nodes cannot lose interest. */
   isSpreading(node: number): boolean;
   /**
-   * Whether the rumor is stuck at a node for good: the node is gone or does not spread it, or it can neither tell it to
-   * anybody nor lose interest.
+   * Whether a node will never pass the rumor on: it is permanently down, it is not spreading the rumor, or it can
+   * neither reach a neighbor nor lose interest.
    */
   isStuck(node: number, faults: RoundFaults | null): boolean;
-  /** Writes the request of a node to the neighbor in `slot`. It is IDLE if the node has nothing to ask or tell. */
+  /**
+   * Writes a node's request to the neighbor in `slot`. The request is flagged `IDLE` if the node has nothing to pull or
+   * push.
+   */
   ask(node: number, slot: number, round: number, request: Message): void;
-  /** Writes the reply of a partner to the neighbor in `slot`, by its state before it hears the request. */
+  /** Writes a partner's reply to the neighbor in `slot`, based on the partner's state before it applies the request. */
   answer(node: number, slot: number, round: number, request: Message, reply: Message): void;
   /**
-   * Checks whether an exchange brings one of its nodes news, for the initiator before it hears the reply. `isHeard` tells whether it
-   * will hear it.
+   * Whether an exchange gives either node new information. Call this before the initiator applies the reply. `isHeard`
+   * is whether the reply reaches the initiator.
    */
   isUseful(initiator: number, slot: number, reply: Message, isHeard: boolean): boolean;
   /**
-   * Changes a node by what it hears from the neighbor in `slot`.
+   * Applies a message from the neighbor in `slot` to a node.
    *
-   * @param exchanges see Participant
-   * @returns whether its value changed
+   * @param exchanges see `Participant`
+   * @returns whether the node's value changed
    */
   hear(
     node: number,
@@ -67,9 +76,10 @@ export interface Behavior {
     exchanges: number,
   ): boolean;
   /**
-   * Concludes an exchange for its initiator, after `ask`. `exchange` is its place in the round.
+   * Completes an exchange on the initiator's side, after `ask`. `exchange` is the position of the exchange in the
+   * round.
    *
-   * @param reply the partner's reply; null if the initiator did not get one because a message was lost
+   * @param reply the partner's reply; null if the request or the reply was lost
    */
   concludeAsked(
     node: number,
@@ -78,25 +88,28 @@ export interface Behavior {
     request: Message,
     reply: Message | null,
   ): void;
-  /** Concludes an exchange for its partner. */
+  /** Completes an exchange on the partner's side. */
   concludeAnswered(node: number, request: Message, reply: Message): void;
-  /** Returns what an initiator gets instead of a lost reply: its flags, with which exchanges are counted. */
+  /**
+   * Returns the placeholder that an initiator gets for a lost reply. It carries only the reply's flags, which are
+   * needed to count the exchange.
+   */
   acknowledge(reply: Message): Message;
   /**
-   * Counts the messages of an exchange that contain a rumor; 0 if nodes cannot lose interest in it.
+   * Counts the messages of an exchange that contain the rumor. Returns 0 if nodes cannot lose interest.
    *
    * @param reply null if the request was lost
    */
   countRumors(request: Message, reply: Message | null): number;
-  /** Ends the round of the nodes first..end - 1. */
+  /** Finishes the round for the nodes in [first, end). */
   endRound(first: number, end: number, round: number): void;
 }
 
 /**
  * Creates the behavior of the nodes of a graph.
  *
- * @param choice has the weights that contacts lower
- * @param counters by default, all nodes count together
+ * @param choice holds the neighbor weights, which memory lowers after exchanges
+ * @param counters defaults to one set of counters for all nodes
  */
 export function createBehavior(
   configuration: Pick<
@@ -124,7 +137,7 @@ export function createBehavior(
   const isSpreading = (node: number) =>
     interests !== null && knows(node) && !interests.hasLost(node);
 
-  /** Writes a message. `speaks` tells whether the protocol gives it content. */
+  /** Writes a node's outgoing message. `speaks` is whether the protocol sends content in this direction. */
   function say(node: number, slot: number, round: number, speaks: boolean, message: Message): void {
     learner?.tell(node, values[node], round, message.told);
     message.flags = interests !== null && knows(node) ? KNOWS : 0;
@@ -157,7 +170,7 @@ export function createBehavior(
     isStuck(node, faults) {
       if (!isSpreading(node) || faults?.isGone(node)) return true;
       const { offsets, neighbors } = graph;
-      // Such a node also counts the requests that nobody answers.
+      // A blind initiator also loses interest through unanswered requests, so it needs no reachable neighbor.
       const isBlind = interest?.after === 'blind' && speakers !== 'partner';
       for (let slot = offsets[node]; slot < offsets[node + 1]; slot++) {
         if (isBlind || !faults?.isGone(neighbors[slot])) return false;
@@ -176,7 +189,7 @@ export function createBehavior(
     ask(node, slot, round, request) {
       current.isInitiator = true;
       say(node, slot, round, speakers !== 'partner', request);
-      // Without a rumor to tell, a node starts an exchange only to ask for it.
+      // In a push-only protocol, a node with no rumor to send has no reason to start an exchange.
       if (speakers === 'initiator' && (request.flags & EMPTY) !== 0) request.flags |= IDLE;
     },
     answer(node, slot, round, request, reply) {
@@ -204,7 +217,7 @@ export function createBehavior(
     },
     concludeAsked(node, round, exchange, request, reply) {
       if (interests === null || (request.flags & EMPTY) !== 0) return;
-      // Without feedback, a node does not notice that a message was lost.
+      // Feedback comes from the reply, so an exchange with a lost message does not count.
       if (reply === null && interest?.after === 'feedback') return;
       interests.countAsked(node, reply !== null && (reply.flags & KNOWS) === 0, round, exchange);
     },

@@ -1,51 +1,57 @@
 /**
- * What is counted in a round. A counter in this list reaches the outcomes of a run from every loop, shard and host.
- * Code in the model counts with `counters.of(node, round).name++`, in a function that runs once for what it counts. The
- * choice of partners is not one: shards may repeat it.
+ * The per-round counters, all set to zero. Every loop, shard and host reports the counters listed here in a run's
+ * outcomes. Model code increments one with `counters.of(node, round).name++`, and must do so in a function that runs
+ * exactly once per counted event. Partner selection does not qualify, because shards may repeat it.
  */
 export const NO_COUNTS = {
   exchanges: 0,
-  /** Exchanges in which a node heard news; see the outcome `useful`. */
+  /** Exchanges in which a node received new information; see the outcome `useful`. */
   useful: 0,
   /** Requests and replies. */
   messages: 0,
-  /** Messages that contain a rumor in which nodes can lose interest. */
+  /** Messages that contain the rumor. Only counted if nodes can lose interest. */
   rumors: 0,
-  /** Messages that were lost by simulated faults. */
+  /** Messages dropped by simulated faults. */
   lost: 0,
 };
 
-/** A number for each counter. */
+/** The value of each counter. */
 export type Counts = typeof NO_COUNTS;
 
 /** The names of all counters. */
 export const COUNTERS = Object.keys(NO_COUNTS) as readonly (keyof Counts)[];
 
-/** Adds counts to a sum. Missing counters are 0, and other fields are ignored. */
+/** Adds `counts` to `sum` in place, and returns `sum`. Missing counters count as 0, and other fields are ignored. */
 export function addCounts(sum: Counts, counts: Readonly<Partial<Counts>>): Counts {
   for (const name of COUNTERS) sum[name] += counts[name] ?? 0;
   return sum;
 }
 
-/** Returns only the counts of an object. */
+/** Copies the counter fields of an object, omitting its other fields. */
 export function countsOf(counted: Readonly<Partial<Counts>>): Counts {
   return addCounts({ ...NO_COUNTS }, counted);
 }
 
-/** The counts of the rounds in progress. Nodes of one host share them, and may be in different rounds. */
+/**
+ * The counts of the rounds in progress. The nodes of a host share these counts, although they may be in different
+ * rounds.
+ */
 export interface RoundCounters {
   /**
-   * Returns the counts to which a node adds in a round. For a node of another process they are thrown away, since every
-   * process works out the turns of all nodes.
+   * Returns the counts that a node increments in a round. Every process computes the turns of all nodes, so counts for
+   * nodes in other processes are discarded.
    */
   of(node: number, round: number): Counts;
-  /** Removes and returns the counts of a node's host, when all of its nodes have finished the round. */
+  /** Removes and returns the counts of a node's host. Call this once all of the host's nodes have finished the round. */
   take(node: number, round: number): Counts;
   /** Begins a run. */
   clear(): void;
 }
 
-/** Creates the counters of the hosts of a process, each with the nodes first..end - 1 (default: one with all nodes). */
+/**
+ * Creates the counters for the hosts in this process. Each host holds the nodes in [first, end). The default is a
+ * single host with all nodes.
+ */
 export function createCounters(
   nodeCount: number,
   hosts?: readonly { readonly first: number; readonly end: number }[],

@@ -1,10 +1,11 @@
 /**
- * The end of a run whose nodes are cut off from each other for good.
+ * Detects runs that can never finish because their nodes are permanently cut off from each other.
  *
- * Without the nodes that are gone, the graph falls into parts, and no value ever gets from one to another. Nodes that
- * will come back, and links that a partition cuts, belong to the parts. With a built-in protocol, values stay between the
- * least and the greatest of their part, so a part that agrees has settled. A run is cut off when all parts have settled
- * on values that do not meet its rule for the end.
+ * Removing the permanently crashed nodes splits the graph into connected components, and no value can cross between
+ * components. Nodes that will recover and links that a partition interrupts still belong to their components. With a
+ * built-in protocol, values stay between the minimum and maximum of their component, so a component whose nodes agree
+ * has settled. A run is cut off when every component has settled, and the values do not satisfy the run's stopping
+ * rule.
  */
 import type { HostConfiguration } from '../configuration.ts';
 import type { RoundFaults } from '../faults/faults.ts';
@@ -14,46 +15,55 @@ import type { Beginning } from './progress.ts';
 export interface RunState {
   readonly values: Float64Array;
   readonly beginning: Pick<Beginning, 'final' | 'allowed'>;
-  /** The faults of the round; null: none. */
+  /** The faults of the round; null if the simulation has no faults. */
   readonly faults: Pick<RoundFaults, 'isGone' | 'mayForget'> | null;
-  /** Whether the rumor is stuck at all nodes (see Behavior). Only read if nodes can lose interest. */
+  /** Whether the rumor is stuck at every node (see `Behavior`). Only used if nodes can lose interest. */
   readonly isStuck: boolean;
 }
 
-/** Finds out whether runs are cut off. */
+/** Detects whether a run is cut off. */
 export interface CutOff {
   /** Begins a run. */
   begin(): void;
   /**
-   * Checks a run that has not converged. If it is cut off, returns the number of nodes that are gone or outside the
-   * largest part, which is at least 1. Otherwise returns 0.
+   * Checks a run that has not converged. If the run is cut off, returns the number of nodes that are permanently down
+   * or outside the largest connected component (at least 1). Otherwise returns 0.
    */
   count(state: RunState): number;
   /**
-   * Returns the number of nodes in the parts that have the final value, of a minimum or maximum without faults. A run is
-   * not cut off while fewer hold it.
+   * Returns the number of nodes that the final value can reach: the total size of the components that contain it. Only
+   * for a minimum or maximum without faults. A run cannot be cut off until that many nodes hold the final value.
    */
   reachOf(valuesOf: () => Float64Array, final: number): number;
 }
 
-/** Creates the check. It allocates nothing per round, and searches the graph only after more nodes are gone. */
+/**
+ * Creates the detector. It allocates nothing per round, and only recomputes the components after more nodes have
+ * permanently crashed.
+ */
 export function createCutOff(configuration: HostConfiguration): CutOff {
   const { graph, aggregate, until, behavior } = configuration;
   const { nodeCount, offsets, neighbors } = graph;
   const hasInterest = (behavior?.interest ?? null) !== null;
-  // A custom protocol may keep numbers that change a value later, whenever two nodes meet.
+  // A custom protocol may keep state that changes a value in any later exchange, even between nodes that agree.
   const isCustom = (behavior?.origin.protocol.sha256 ?? null) !== null;
-  /** The nodes that are not gone, part after part, and where each part ends in this list. */
+  /** `members` lists the surviving nodes, grouped by component. `ends` holds each component's end offset in that list. */
   const members = new Uint32Array(nodeCount);
   const ends = new Uint32Array(nodeCount);
   const isFound = new Uint8Array(nodeCount);
   let parts = 0;
   let largest = 0;
-  /** Number of nodes that were gone at the last search. Within a run it only grows, so it identifies them. */
+  /**
+   * The number of permanently crashed nodes at the last search. That set only grows during a run, so an equal count
+   * means an equal set.
+   */
   let goneThen = -1;
-  /** The last node that could still change by a neighbor. It mostly still can, which ends the check at once. */
+  /**
+   * The node last found to have a neighbor that can change its value. This is usually still true in the next round, so
+   * starting there ends the check immediately.
+   */
   let witness = 0;
-  /** The last result of reachOf, which holds for all runs that have the same start. */
+  /** The cached result of `reachOf`, which is valid for all runs with the same start values. */
   let reach = 0;
 
   function canNeighborsChange({ values, faults }: RunState, most: number): boolean {
@@ -96,7 +106,10 @@ export function createCutOff(configuration: HostConfiguration): CutOff {
     }
   }
 
-  /** Checks that each part agrees within `most`, and that no values within the parts' ranges would end the run. */
+  /**
+   * Whether the nodes of each component agree within `most`, and no values within the components' ranges could satisfy
+   * the stopping rule.
+   */
   function isSettledApart({ values, faults, beginning: { final } }: RunState, most: number) {
     let greatestLow = -Infinity;
     let leastHigh = Infinity;
@@ -148,7 +161,7 @@ export function createCutOff(configuration: HostConfiguration): CutOff {
     count(state) {
       const { faults, beginning, isStuck } = state;
       const most = aggregate === 'mean' ? beginning.allowed : 0;
-      // Without faults the parts never change, and reading them is faster than reading all edges.
+      // Without faults the components never change, and scanning them is faster than scanning all edges.
       const readsEdges = faults !== null || isCustom;
       if (hasInterest ? !isStuck : readsEdges && canNeighborsChange(state, most)) return 0;
       for (let node = 0; faults !== null && node < nodeCount; node++) {

@@ -3,20 +3,23 @@ import { spread } from './aggregate.ts';
 import { createCutOff, type RunState } from './cut-off.ts';
 import type { Progress } from './progress.ts';
 
-/** Applies the rules for the end of runs. */
+/** Applies the stopping rules to a run. */
 export interface Ending {
   begin(): void;
-  /** Returns the progress after the next round. `progress` is that of the default rule. */
+  /**
+   * Returns the progress according to the configured rules. Call this once per round. `progress` is the result of the
+   * default rule.
+   */
   judge(progress: Progress, state: RunState): Progress;
 }
 
-/** Creates the rules of a configuration; null if it has only the default rule. */
+/** Creates the stopping rules of a configuration. Returns null if only the default rule applies. */
 export function createEnding(configuration: HostConfiguration): Ending | null {
   const { until, aggregate, endsCutOff } = configuration;
   if (until === undefined && !endsCutOff) return null;
   const cutOff = endsCutOff && until?.kind !== 'rounds' ? createCutOff(configuration) : null;
   let round = 0;
-  /** Number of rounds in a row after which nodes agreed. */
+  /** The number of consecutive rounds in which the nodes have agreed. */
   let agreed = 0;
 
   function hasConverged({ converged, holding }: Progress, { values, beginning }: RunState) {

@@ -1,4 +1,4 @@
-/** The rule of an exchange for single nodes, as in the published system. */
+/** The exchange rule for individual nodes, as in the original Python implementation. */
 
 import { forget, type Memory, remember } from '../partners/memory.ts';
 import type { Aggregate } from './aggregate.ts';
@@ -16,15 +16,15 @@ export function exchange(
     return [result, result];
   }
   const result = initiator + (partner - initiator) / 2;
-  // The remainder, so that rounding does not change the sum.
+  // The partner gets the remainder, so that rounding does not change the sum.
   return [result, initiator + partner - result];
 }
 
 /**
- * Updates the weights of a node, whose slots are begin..end-1, after exchanges. If its value has changed, it forgets
- * its contacts first. Then it remembers the new ones.
+ * Updates a node's neighbor weights, in the slots [begin, end), after its exchanges. If the node's value has changed,
+ * its earlier contacts are forgotten first. The new contacts are then recorded.
  *
- * @param met the slots of the neighbors that it exchanged with
+ * @param met the slots of the neighbors that the node exchanged with
  */
 export function learn(
   memory: Memory,

@@ -2,39 +2,46 @@ import { deriveKey, type Key, keyOf, Purpose, unit } from '../../base/random/ind
 import type { NodeArrays } from './arrays.ts';
 
 /**
- * When a node that spreads a rumor loses interest (Demers et al., 1987). An exchange counts if the other node already
- * knew the rumor (`feedback`), or always (`blind`). The node loses interest after `k` such exchanges (`counter`), or
- * with probability 1 / k after each (`coin`). With feedback, an exchange that was news sets the counter back to 0.
+ * The rule by which a node loses interest in spreading a rumor (Demers et al., 1987). An exchange counts if the other
+ * node already knew the rumor (`feedback`), or always (`blind`). The node loses interest after `k` such exchanges
+ * (`counter`), or with probability 1 / k after each one (`coin`). With feedback, an exchange that informs the other
+ * node resets the counter to 0.
  */
 export interface Interest {
   readonly after: 'feedback' | 'blind';
   readonly by: 'counter' | 'coin';
-  /** An integer from 1. */
+  /** An integer of at least 1. */
   readonly k: number;
 }
 
-/** Which nodes have lost interest in the current run. */
+/** Tracks which nodes have lost interest in the current run. */
 export interface Interests {
-  /** Begins a run (repetition counts from 1). */
+  /** Starts a run. `repetition` counts from 1. */
   begin(repetition: number): void;
-  /** Returns the key for the coins of a round. */
+  /** Returns the random key for a round's coin tosses. */
   coinsOf(round: number): Key;
   hasLost(node: number): boolean;
-  /** Gives a node its interest back. */
+  /** Restores a node's interest. */
   restart(node: number): void;
-  /** Counts an exchange in which a node told the rumor as the initiator. `exchange` is its place in the round. */
+  /**
+   * Counts an exchange in which a node sent the rumor as the initiator. `exchange` is the position of the exchange in
+   * the round.
+   */
   countAsked(node: number, wasNews: boolean, round: number, exchange: number): void;
-  /** Notes an exchange in which a node told the rumor as the partner. */
+  /** Records an exchange in which a node sent the rumor as the partner. */
   noteAnswered(node: number, wasNews: boolean): void;
-  /** Counts the noted exchanges of a node as one at the end of a round: as news if one of them was. */
+  /**
+   * Counts all exchanges recorded by `noteAnswered` in this round as a single exchange, which is informative if any of
+   * them was.
+   */
   endRound(node: number, round: number): void;
 }
 
-/** The attempts that distinguish the draws for initiators from those for partners. */
+/** Attempt numbers that keep the random draws for initiators separate from the draws for partners. */
 const ASKED = 0;
 const ANSWERED = 1;
 
-/** Creates the interests of all nodes. */
+/** Creates the interest state of all nodes. */
 export function createInterests(
   { after, by, k }: Interest,
   { bored, tellings, answered }: NodeArrays,

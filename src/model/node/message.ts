@@ -1,25 +1,25 @@
 /** What a node sends to another in an exchange: the request of the initiator, or the reply of the partner. */
 export interface Message {
-  /** The sum of the flags below. */
+  /** A bit mask of the flags below. */
   flags: number;
-  /** What the protocol says. Not valid if the message is EMPTY. */
+  /** The protocol's payload. Not valid if the `EMPTY` flag is set. */
   readonly content: Float64Array;
-  /** What the strategy tells, if it learns from exchanges. */
+  /** The data piggybacked by a strategy that learns from exchanges. */
   readonly told: Float64Array;
-  /** Both of them in one array, as they are sent. */
+  /** `content` followed by `told`, in one array, as they are sent. */
   readonly numbers: Float64Array;
 }
 
-/** The message has no content: a question, an acknowledgment, or a node that has lost interest. */
+/** The message has no payload: it is a pull request or an acknowledgment, or its sender has lost interest. */
 export const EMPTY = 1;
 /** The sender held the rumor before the exchange. */
 export const KNOWS = 2;
-/** In a reply: the request was news for the partner. */
+/** In a reply: the request gave the partner new information. */
 export const NEWS = 4;
-/** In a request: the initiator starts no exchange at this turn. The partner must only know that it need not wait. */
+/** In a request: the initiator skips this turn. The message only tells the partner not to wait. */
 export const IDLE = 8;
 
-/** Creates an empty message with room for these counts of numbers. */
+/** Creates an empty message with room for `content` protocol values and `told` strategy values. */
 export function createMessage(content: number, told: number): Message {
   const numbers = new Float64Array(content + told);
   return {
@@ -30,7 +30,7 @@ export function createMessage(content: number, told: number): Message {
   };
 }
 
-/** Checks whether an initiator starts no exchange at its turn. */
+/** Whether a request signals that the initiator skips its turn. */
 export function isIdle({ flags }: Message): boolean {
   return (flags & IDLE) !== 0;
 }

@@ -2,21 +2,21 @@ import type { Graph } from '../../graph/index.ts';
 import type { Aggregate, Participant, Protocol } from '../protocols/index.ts';
 import type { NodeArrays } from './arrays.ts';
 
-/** Shows a protocol the value of a node, and the numbers that the node keeps for it. */
+/** Exposes a node's value and protocol state to the protocol, one node at a time. */
 export interface Participants {
-  /** The participant that a protocol sees; the same object for all nodes. */
+  /** The participant that is passed to the protocol. The same object is reused for all nodes. */
   readonly current: { -readonly [Field in keyof Participant]: Participant[Field] };
-  /** Fills `current` with the numbers of a node, for an exchange with the neighbor in `slot`. */
+  /** Loads a node's value and state into `current`, for an exchange with the neighbor in `slot`. */
   load(node: number, slot: number): Participant;
-  /** Stores the numbers of `current`. */
+  /** Writes the value and state in `current` back to the node. */
   store(node: number, slot: number): void;
-  /** Gives all nodes their start values, which must not change during the run. */
+  /** Initializes all nodes with their start values. The `start` array must not be modified during the run. */
   begin(start: Float64Array): void;
-  /** Gives a node its start value again. */
+  /** Resets a node to its start value. */
   restart(node: number): void;
 }
 
-/** Creates the object by which a protocol sees one node after another. */
+/** Creates the reusable object through which a protocol accesses one node at a time. */
 export function createParticipant(
   aggregate: Aggregate,
   { numbers }: Protocol,
@@ -64,7 +64,7 @@ export function createParticipants(
     }
   }
 
-  /** Lets the protocol begin at a node whose numbers are 0. */
+  /** Calls the protocol's `begin` hook for a node whose state has been zeroed. */
   function beginAt(node: number): void {
     if (begin === undefined) return;
     begin(load(node, offsets[node]));

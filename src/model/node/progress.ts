@@ -5,24 +5,24 @@ import { type Aggregate, finalValue, spread } from './aggregate.ts';
 import { addCounts, type Counts, NO_COUNTS } from './counters.ts';
 import { startValues } from './start.ts';
 
-/** The exchanges of one round. */
+/** The counts and arrivals of one completed round. */
 export interface Played extends Readonly<Counts> {
   /**
-   * With the schedule asynchronous: for each node that came to hold the final value, the place of its exchange in the
-   * order of the round, ascending. Empty with other schedules, and for a mean.
+   * For the `asynchronous` schedule: the positions in the round, in ascending order, of the exchanges in which a node
+   * received the final value (one entry per node). Empty for other schedules and for the mean.
    */
   readonly arrivals: readonly number[];
 }
 
-/** A part of the exchanges of a round: those that some of the nodes initiated. */
+/** The partial result of a round, covering the exchanges that a subset of the nodes initiated. */
 export interface PlayedPart extends Played {
-  /** Number of these nodes that spread a rumor after the round; 0 if nodes cannot lose interest. */
+  /** The number of nodes in the subset that still spread the rumor after the round; 0 if nodes cannot lose interest. */
   readonly spreading: number;
-  /** Whether the rumor is stuck at all of these nodes; see Behavior. */
+  /** Whether the rumor is stuck at every node in the subset; see `Behavior`. */
   readonly isStuck: boolean;
 }
 
-/** Adds up the parts of a round. */
+/** Merges the partial results of a round. */
 export function addParts(parts: readonly PlayedPart[]): PlayedPart {
   return {
     ...parts.reduce(addCounts, { ...NO_COUNTS }),
@@ -34,30 +34,36 @@ export function addParts(parts: readonly PlayedPart[]): PlayedPart {
 
 /** The progress of a run. */
 export interface Progress {
-  /** Whether the run is over: all nodes agree, or, if they can lose interest, none spreads the rumor any more. */
+  /** Whether the run has converged: all nodes agree or, if nodes can lose interest, no node spreads the rumor anymore. */
   readonly converged: boolean;
-  /** Number of nodes that hold the final value; for mean, of nodes within the tolerance. */
+  /** The number of nodes that hold the final value or, for the mean, a value within the tolerance. */
   readonly holding: number;
-  /** Present if the run is over because it is cut off: the number of nodes that are gone or outside the largest part. */
+  /**
+   * Set if the run ended because it is cut off: the number of nodes that are permanently down or outside the largest
+   * connected component.
+   */
   readonly cutOff?: number;
 }
 
-/** Checks whether a run is over, whatever its limit of rounds. */
+/** Whether a run has converged or is cut off. The round limit is not considered. */
 export function isOver({ converged, cutOff }: Progress): boolean {
   return converged || cutOff !== undefined;
 }
 
-/** The start of a run and the values at which it ends. */
+/** The start values of a run, and the target that it converges to. */
 export interface Beginning {
   /** The start values by node. */
   readonly values: Float64Array;
-  /** The value that all nodes hold in the end. */
+  /** The value that all nodes should converge to. */
   readonly final: number;
-  /** For mean: the maximum of max - min at the end. */
+  /** For the mean: the largest spread (max - min) that counts as converged. */
   readonly allowed: number;
 }
 
-/** Returns the beginning of a repetition (from 1). It does not depend on where the nodes are. */
+/**
+ * Computes the start values and target of a repetition (counted from 1). The result does not depend on how nodes are
+ * assigned to hosts.
+ */
 export function beginningOf(configuration: HostConfiguration, repetition: number): Beginning {
   const { graph, start, aggregate, redraw, tolerance } = configuration;
   const purpose = start.kind === 'source' ? Purpose.source : Purpose.start;
@@ -71,11 +77,11 @@ export function beginningOf(configuration: HostConfiguration, repetition: number
 const ROUNDING = 1e-9;
 
 /**
- * Returns the progress of a run whose nodes hold these values.
+ * Computes the progress of a run from the current values of its nodes.
  *
- * @param spreading 0 if no node spreads the rumor any more; null if nodes cannot lose interest
- * @param faults the faults of the last round; null: none. Nodes that are down need not agree.
- * @param counted for a minimum or maximum, the number of nodes that hold the final value, if it is known
+ * @param spreading the number of nodes that still spread the rumor; null if nodes cannot lose interest
+ * @param faults the faults of the latest round, or null. Nodes that are down need not agree.
+ * @param counted for a minimum or maximum, the number of nodes that hold the final value, if already known
  */
 export function progressOf(
   aggregate: Aggregate,
@@ -89,7 +95,8 @@ export function progressOf(
     const holding = countHolding(values, final, allowed);
     const converged = agree(values, allowed, faults);
     if (!converged || faults !== null) return { converged, holding };
-    // If the protocol keeps the mean, it is between the values, but `final` may have been rounded to a number outside.
+    // If the protocol conserves the mean, the exact mean lies within the range of the values, but rounding may have
+    // moved `final` outside that range.
     const most = allowed + ROUNDING * (Math.abs(final) + spread(start));
     const isMean = countHolding(values, final, most) === values.length;
     return { converged, holding: isMean ? values.length : holding };
@@ -100,7 +107,10 @@ export function progressOf(
   return { converged: agree(values, 0, faults), holding };
 }
 
-/** Checks that some nodes are up, and that their values differ by at most `most`. It stops at the first that differs more. */
+/**
+ * Whether at least one node is up and the values of all running nodes differ by at most `most`. Returns early at the
+ * first value that exceeds the limit.
+ */
 function agree(values: Float64Array, most: number, faults: Pick<RoundFaults, 'isDown'> | null) {
   let low = Infinity;
   let high = -Infinity;
@@ -114,7 +124,7 @@ function agree(values: Float64Array, most: number, faults: Pick<RoundFaults, 'is
   return low <= high;
 }
 
-/** Counts the nodes whose value differs from the final one by at most `most`. */
+/** Counts the nodes whose value is within `most` of the final value. */
 export function countHolding(values: Float64Array, final: number, most = 0): number {
   let holding = 0;
   for (let node = 0, { length } = values; node < length; node++) {

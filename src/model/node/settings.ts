@@ -4,39 +4,43 @@ import type { Learner } from '../partners/learner.ts';
 import { type Protocol, PUSH_PULL } from '../protocols/index.ts';
 import { type NodeSettings, nodeSettingsOf } from '../settings.ts';
 
-/** A strategy that learns from exchanges, as data that can be sent to threads and hosts. */
+/** A serializable description of a strategy that learns from exchanges, for sending to threads and hosts. */
 export interface LearningOrigin {
   readonly strategy: CodeOrigin;
   readonly parameters: Readonly<Record<string, number | string>>;
   /**
-   * The measures of neighbors that it reads, by name, each with an entry per slot (position in the graph's `neighbors`).
+   * The measures of neighbors that the strategy reads, by name. Each array has one entry per slot (position in the
+   * graph's `neighbors`).
    */
   readonly measures: Readonly<Record<string, Float64Array>>;
-  /** The same for the numeric node attributes that it reads. */
+  /** The numeric node attributes that the strategy reads, in the same layout as `measures`. */
   readonly attributes: Readonly<Record<string, Float64Array>>;
-  /** The same for the edge attributes that it reads; absent: none. */
+  /** The edge attributes that the strategy reads, if any, in the same layout as `measures`. */
   readonly edgeAttributes?: Readonly<Record<string, Float64Array>>;
-  /** The number of each node in the graph's file; null if node i has the number i. */
+  /** Each node's numeric id in the graph file; null if the ids equal the node indices. */
   readonly numbers: Float64Array | null;
 }
 
-/** What nodes do beyond the plain exchange, as data that can be sent to threads and hosts. */
+/** The serializable form of `BehaviorSettings`, for sending to threads and hosts. */
 export interface BehaviorOrigin extends NodeSettings {
   readonly protocol: CodeOrigin;
   /** Absent if weights do not depend on exchanges. */
   readonly learning?: LearningOrigin;
 }
 
-/** What nodes do beyond the plain exchange, which is push-pull with the defaults of all settings of nodes. */
+/** The protocol, learning strategy and node settings of a simulation. The default is `PLAIN`. */
 export interface BehaviorSettings extends NodeSettings {
-  /** The data from which the code was loaded. */
+  /** The serializable description from which the protocol and strategy code was loaded. */
   readonly origin: BehaviorOrigin;
   readonly protocol: Protocol;
-  /** Creates the state of a strategy that learns from exchanges; null if weights do not depend on them. */
+  /** Creates the state of a strategy that learns from exchanges; null if weights do not depend on exchanges. */
   readonly createLearner: ((graph: Graph) => Learner) | null;
 }
 
-/** Checks whether partners send replies: what they say, or an acknowledgment from which initiators learn what they knew. */
+/**
+ * Whether partners send replies. A reply carries either the partner's payload or, with feedback, an acknowledgment that
+ * tells the initiator whether the partner already knew the rumor.
+ */
 export function hasReplies({
   protocol,
   interest,
@@ -44,7 +48,7 @@ export function hasReplies({
   return protocol.speakers !== 'initiator' || interest?.after === 'feedback';
 }
 
-/** The plain exchange. */
+/** The plain exchange: push-pull with all node settings at their defaults. */
 export const PLAIN: BehaviorSettings = {
   ...nodeSettingsOf({}),
   origin: { protocol: { name: 'push-pull', file: null, sha256: null }, ...nodeSettingsOf({}) },

@@ -5,7 +5,7 @@ import type { Aggregate } from './aggregate.ts';
 /** The maximum of random start values; the minimum is 0. */
 export const RANDOM_START_MAXIMUM = 100;
 
-/** The start values of nodes. */
+/** How the start values of nodes are chosen. */
 export type Start =
   | { readonly kind: 'values'; readonly values: Float64Array }
   | { readonly kind: 'numbers' }
@@ -19,14 +19,17 @@ export type Start =
         | { readonly node: number }
         | {
             readonly nodes: readonly number[];
-            /** In a broadcast: whether the source of each item is drawn among them. Otherwise they take turns. */
+            /**
+             * In a broadcast: whether each item's source is drawn at random from `nodes`. Otherwise the nodes take
+             * turns.
+             */
             readonly isDrawn?: true;
           };
       /** Number of sources, at most the number of nodes; by default 1. */
       readonly count?: number;
     };
 
-/** Returns the start values of a graph's nodes. `key` identifies the draw if the start is random. */
+/** Returns the start values of a graph's nodes. `key` seeds the draws of a random start. */
 export function startValues(
   graph: Graph,
   start: Start,
@@ -47,7 +50,7 @@ export function startValues(
       }
       return values;
     case 'source': {
-      // The informed node holds the value that spreads: the smallest one for a minimum, otherwise the greatest.
+      // Source nodes hold the value that will spread: the smaller value for a minimum, otherwise the larger.
       values.fill(aggregate === 'minimum' ? 1 : 0);
       const rumor = aggregate === 'minimum' ? 0 : 1;
       if (typeof start.source === 'object' && 'nodes' in start.source) {
@@ -67,7 +70,7 @@ export function startValues(
   }
 }
 
-/** Returns the one node that a source stands for. `key` identifies the draw of a random one. */
+/** Resolves a source to a node index. `key` seeds the draw of a random source. */
 export function sourceNode(
   graph: Graph,
   source: 'random' | 'max-degree' | { readonly node: number },

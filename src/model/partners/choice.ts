@@ -12,17 +12,17 @@ import {
   pickByScan,
 } from './sampling.ts';
 
-/** How nodes pick partners: uniformly, by fixed weights, or by weights that contacts lower. */
+/** The data for picking partners: uniformly, by fixed weights, or by weights that memory lowers after exchanges. */
 export interface Choice {
   readonly offsets: Uint32Array;
   readonly neighbors: Uint32Array;
-  /** Present if weights are fixed or some degree is large. */
+  /** Set if the weights are fixed, or if memory is used and a node's degree is at least `LARGE_DEGREE`. */
   readonly tables: AliasTables | null;
-  /** Present if contacts lower weights. Picks then depend on all earlier exchanges. */
+  /** Set if exchanges lower weights. Each pick then depends on all earlier exchanges. */
   readonly memory: Memory | null;
 }
 
-/** Prepares the picks of a graph's nodes. `reverse` is called only if there is memory. */
+/** Prepares partner selection for a graph. `reverse` is only called if memory is enabled. */
 export function createChoice(
   graph: Graph,
   settings: ChoiceSettings,
@@ -39,12 +39,12 @@ export function createChoice(
   return { offsets, neighbors, tables, memory };
 }
 
-/** Clears all contacts for a new run. */
+/** Resets the memory of earlier contacts for a new run. */
 export function resetChoice(choice: Choice): void {
   if (choice.memory !== null) clearMemory(choice.memory);
 }
 
-/** Returns the slot of the partner that a node picks by the draws of `counter`. The node must have a neighbor. */
+/** Picks a partner for a node and returns its slot. `counter` selects the random draws. The node must have a neighbor. */
 export function pickOne(choice: Choice, node: number, counter: number, { k0, k1 }: Key): number {
   const { offsets, tables, memory } = choice;
   const begin = offsets[node];

@@ -1,16 +1,16 @@
 /**
- * A strategy that learns from exchanges, for all nodes of a host. It keeps what it has learned in the current run. Nodes
- * and slots (positions in the graph's `neighbors`) are those of the graph.
+ * The state of a strategy that learns from exchanges, for all nodes of a host during the current run. Node indices and
+ * slots (positions in `neighbors`) refer to the whole graph.
  */
 export interface Learner {
-  /** How many numbers a node tells in each message. */
+  /** The number of values that the strategy piggybacks on each message. */
   readonly tells: number;
-  /** Forgets everything, for a new run with these values by node. */
+  /** Clears all learned state for a new run. `values` holds each node's start value. */
   begin(values: Float64Array): void;
   /** Writes the weight of each neighbor of a node to out[0..degree). */
   weigh(node: number, value: number, round: number, out: Float64Array): void;
-  /** Writes what a node tells the other. */
+  /** Writes the data that a node piggybacks on its message into `told`. */
   tell(node: number, value: number, round: number, told: Float64Array): void;
-  /** Takes what the neighbor in `slot` told a node. */
+  /** Processes the piggybacked data that a node received from the neighbor in `slot`. */
   hear(node: number, slot: number, value: number, round: number, told: Float64Array): void;
 }

@@ -3,23 +3,27 @@ import { type Choice, pickOne } from './choice.ts';
 import type { Learner } from './learner.ts';
 import { largestDegree, pickByScan } from './sampling.ts';
 
-/** Chooses the partners of turns. */
+/** Chooses the partners for each node's turn. */
 export interface Partners {
   readonly fanOut: number;
-  /** Whether partners are chosen by the draws of a single one, as in the plain exchange. */
+  /** Whether a turn picks a single partner with `pickOne`, using the same random draws as the plain exchange. */
   readonly isPlain: boolean;
-  /** The slots (positions in the graph's `neighbors`) of the last chosen partners, in the order of their exchanges. */
+  /** The slots (positions in the graph's `neighbors`) of the partners from the latest `choose` call, in exchange order. */
   readonly slots: Uint32Array;
   /**
-   * Chooses the partners of a node that holds `value`, by weight and without replacement. The turn's draws are those of
-   * `counter` with the round's key. Returns the number of partners: all neighbors if there are not more.
+   * Chooses the partners of a node whose current value is `value`, by weighted sampling without replacement. The random
+   * draws come from `counter` and the round's `key`. Returns the number of partners. A node with at most `fanOut`
+   * neighbors gets all of them.
    */
   choose(node: number, value: number, round: number, counter: number, key: Key): number;
-  /** Returns the weights for the next choice of a node, one per neighbor. */
+  /** Returns the weights that a node's next choice would use, one per neighbor. */
   weightsOf(node: number, value: number, round: number): Float64Array;
 }
 
-/** Creates the choice of `fanOut` partners per turn. `fixed` are the weights of all nodes without memory or learner. */
+/**
+ * Creates a chooser that picks `fanOut` partners per turn. `fixed` holds the weights of all nodes before memory or a
+ * learner is applied.
+ */
 export function createPartners(
   choice: Choice,
   fixed: Float64Array | null,
@@ -28,14 +32,14 @@ export function createPartners(
 ): Partners {
   const { offsets, memory } = choice;
   const slots = new Uint32Array(fanOut);
-  /** The places of the chosen neighbors among the node's, ascending. */
+  /** The positions of the chosen partners in the node's neighbor list, in ascending order. */
   const taken = new Uint32Array(fanOut);
 
   const isPlain = fanOut === 1 && learner === null;
   /** The weights of the current choice, one per neighbor of the node. */
   const current = new Float64Array(isPlain ? 0 : largestDegree(offsets));
 
-  /** Writes the weights for the next choice of a node to weights[0..degree). */
+  /** Writes the weights for a node's next choice to weights[0..degree). */
   function weigh(node: number, value: number, round: number, weights: Float64Array): void {
     const begin = offsets[node];
     const degree = offsets[node + 1] - begin;
@@ -47,14 +51,14 @@ export function createPartners(
     }
     learner.weigh(node, value, round, weights);
     if (known === null) return;
-    // What is known are the factors of previous contacts.
+    // With a learner, `known` holds only the memory's factors for previous partners.
     for (let place = 0; place < degree; place++) weights[place] *= known[begin + place];
   }
 
-  /** Chooses by equal weights. The cost does not depend on the degree. */
+  /** Chooses partners uniformly. The cost does not depend on the degree. */
   function chooseUniformly(begin: number, degree: number, counter: number, { k0, k1 }: Key): void {
     for (let count = 0; count < fanOut; count++) {
-      // The place among the neighbors that are left, counted past the taken ones.
+      // Draw a position among the remaining neighbors, then shift it past the positions already taken.
       let place = Math.floor(unit(k0, k1, counter, count) * (degree - count));
       let before = 0;
       while (before < count && taken[before] <= place) {
@@ -67,7 +71,7 @@ export function createPartners(
     }
   }
 
-  /** Chooses by the `current` weights, and changes them. */
+  /** Chooses partners by the weights in `current`, which it overwrites. */
   function chooseByWeight(begin: number, degree: number, counter: number, { k0, k1 }: Key): void {
     for (let count = 0; count < fanOut; count++) {
       const place = pickByScan(current, 0, degree, unit(k0, k1, counter, count));

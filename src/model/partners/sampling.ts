@@ -1,8 +1,8 @@
 import { unit } from '../../base/random/index.ts';
 
 /**
- * The alias tables of all nodes, each over the node's own slots (positions in the graph's `neighbors`). They pick by
- * fixed weights in constant time (Walker 1977; built as in Vose 1991).
+ * The alias tables of all nodes, each covering that node's slots (positions in the graph's `neighbors`). They allow
+ * sampling by fixed weights in constant time (Walker 1977; built as in Vose 1991).
  */
 export interface AliasTables {
   /** Slot s is kept with probability keep[s], otherwise alias[s] is taken. */
@@ -10,9 +10,7 @@ export interface AliasTables {
   readonly alias: Uint32Array;
 }
 
-/**
- * Builds the alias tables of `weights`, which are parallel to the slots. `offsets` divides the slots among the nodes.
- */
+/** Builds the alias tables for `weights`, which has one entry per slot. `offsets` gives each node's range of slots. */
 export function aliasTables(offsets: Uint32Array, weights: Float64Array): AliasTables {
   const keep = new Float64Array(weights.length).fill(1);
   const alias = new Uint32Array(weights.length);
@@ -28,7 +26,7 @@ export function aliasTables(offsets: Uint32Array, weights: Float64Array): AliasT
     let small = 0;
     let large = largest;
     for (let slot = begin; slot < end; slot++) {
-      // Dividing first prevents an overflow of weights near the largest number.
+      // Divide first, so that weights near Number.MAX_VALUE do not overflow.
       keep[slot] = (weights[slot] / sum) * (end - begin);
       if (keep[slot] < 1) stack[small++] = slot;
       else stack[--large] = slot;
@@ -50,7 +48,7 @@ export function aliasTables(offsets: Uint32Array, weights: Float64Array): AliasT
   return { keep, alias };
 }
 
-/** Returns the largest number of slots that a node has. */
+/** Returns the maximum degree of any node. */
 export function largestDegree(offsets: Uint32Array): number {
   let largest = 0;
   for (let node = 0; node + 1 < offsets.length; node++) {
@@ -59,7 +57,7 @@ export function largestDegree(offsets: Uint32Array): number {
   return largest;
 }
 
-/** Picks a slot by its start weight. */
+/** Picks a slot with probability proportional to its initial weight. */
 export function pickByAlias(
   tables: AliasTables,
   begin: number,
@@ -69,12 +67,15 @@ export function pickByAlias(
   const scaled = draw * degree;
   const column = scaled >>> 0;
   const slot = (begin + column) >>> 0;
-  // The alias is always read, since a mispredicted branch costs more.
+  // Read the alias unconditionally, because a mispredicted branch costs more than the load.
   const alias = tables.alias[slot];
   return (alias + Math.imul(slot - alias, +(scaled - column < tables.keep[slot]))) >>> 0;
 }
 
-/** Picks a slot by changing weights, in one pass for their sum and one up to the draw. Uniform if the sum is 0. */
+/**
+ * Picks a slot by a linear scan, for weights that change during a run. One pass sums the weights and a second locates
+ * the draw. Picks uniformly if the sum is 0.
+ */
 export function pickByScan(
   weights: Float64Array,
   begin: number,
@@ -88,26 +89,27 @@ export function pickByScan(
   const target = draw * sum;
   let reached = 0;
   let slot = begin;
-  // Counting to the end costs less than leaving early by a mispredicted branch.
+  // Scanning to the end is cheaper than exiting early on a mispredicted branch.
   for (let next = begin; next < end; next++) {
     reached += weights[next];
     slot += +(reached <= target);
   }
   if (slot < end) return slot;
-  // The target was rounded up to the sum, so take the last weight above 0.
+  // Rounding made the target equal to the sum, so take the last slot with a positive weight.
   do slot--;
   while (weights[slot] === 0);
   return slot;
 }
 
-/** Nodes of at least this degree try rejection sampling before they scan changing weights. */
+/** When weights change during a run, nodes of at least this degree try rejection sampling before falling back to a scan. */
 export const LARGE_DEGREE = 64;
 /** Number of rejection attempts before the scan. */
 export const REJECTIONS = 4;
 
 /**
- * Picks a slot by weights that were only lowered from the start weights. It makes a few attempts of rejection sampling
- * over the alias tables of the start weights, and then scans. This bounds the cost however low the weights are.
+ * Picks a slot by weights that never exceed the initial weights. Makes a few attempts at rejection sampling with the
+ * alias tables of the initial weights, then falls back to a scan. The fallback bounds the cost no matter how low the
+ * weights have become.
  */
 export function pickByRejection(
   tables: AliasTables,

@@ -17,7 +17,10 @@ export const BUILTIN_PROTOCOLS = {
 /** The default protocol. */
 export const PUSH_PULL: Protocol = pushPull;
 
-/** Checks whether nodes find the mean with this protocol, and not just a value near it. Custom protocols count as such. */
+/**
+ * Whether nodes converge to the exact mean with this protocol, rather than to a nearby value. Custom protocols are
+ * assumed to do so.
+ */
 export function findsMean(protocol = 'push-pull'): boolean {
   const builtIn: Readonly<Record<string, Protocol>> = BUILTIN_PROTOCOLS;
   return !Object.hasOwn(builtIn, protocol) || builtIn[protocol].keepsMean === true;

@@ -1,35 +1,53 @@
-/** What a timed protocol needs of a machine. `gossip plan` estimates from it, and runs that cannot fit are refused. */
+/**
+ * The resources that a timed protocol needs. `gossip plan` bases its estimates on these figures, and runs that cannot
+ * fit in memory are rejected.
+ */
 
-/** Bytes of JavaScript heap per node that survive a full garbage collection. They can refuse a run, so round them down. */
+/**
+ * The bytes of JavaScript heap per node that survive a full garbage collection. These figures can cause a run to be
+ * rejected, so round them down.
+ */
 export interface HeapCost {
-  /** Its state at the start. */
+  /** The size of a node's initial state. */
   readonly node: number;
-  /** Further state for each neighbor. */
+  /** The additional state per neighbor. */
   readonly peer?: number;
-  /** What traffic adds: once, for each cached item, and for each link that an item is crossing. */
+  /**
+   * The additional state under traffic: `busy` once per node, `item` per cached item, and `link` per link that an item
+   * is crossing.
+   */
   readonly busy?: number;
   readonly item?: number;
   readonly link?: number;
-  /** The most that each further item in flight adds per link. */
+  /** The maximum additional state per link for each further item in flight. */
   readonly overlap?: number;
 }
 
-/** What `estimateCost` of a timed protocol returns. Times are in milliseconds. */
+/** The result of a timed protocol's `estimateCost`. Times are in milliseconds. */
 export interface ProtocolCost {
-  /** Without it, runs are never refused for their heap. */
+  /** If omitted, runs are never rejected for needing too much heap. */
   readonly heap?: HeapCost;
-  /** For how long a node caches an item. Default: 0. */
+  /** How long a node caches an item. Default: 0. */
   readonly cacheTime?: number;
-  /** Whether nodes keep objects, rather than typed arrays or nothing. Default: true. */
+  /** Whether node state consists of JavaScript objects, as opposed to typed arrays or no state at all. Default: true. */
   readonly keepsObjects?: boolean;
-  /** The fewest copies of an item that a node sends on average; Infinity: one to each neighbor. Default: 0. */
+  /**
+   * A lower bound on the mean number of copies of an item that a node sends. Infinity means one copy to each neighbor.
+   * Default: 0.
+   */
   readonly minCopies?: number;
-  /** The most peers to which a node sends an item. Default: all neighbors. */
+  /** The maximum number of peers to which a node sends an item. Default: all neighbors. */
   readonly maxCopies?: number;
-  /** Of a broadcast protocol whose neighbors are all nodes: its bytes and its waiting events for each pair of nodes. */
+  /**
+   * For a broadcast protocol on full views, where every node is a neighbor: the bytes of state and the number of
+   * pending events per pair of nodes.
+   */
   readonly onFullViews?: { readonly bytes: number; readonly waiting: number };
-  /** Of a membership protocol: the time between two probes of a node. */
+  /** For a membership protocol: the time between two probes by a node. */
   readonly probeInterval?: number;
-  /** With full views: `bytesPerMember` while neither loss nor slow nodes make members refute. Default: the same. */
+  /**
+   * For full views: the value of `bytesPerMember` when there is no loss and there are no slow nodes to cause
+   * refutations. Default: `bytesPerMember`.
+   */
   readonly calmBytesPerMember?: number;
 }

@@ -1,66 +1,74 @@
 /**
- * What a timed protocol says about itself, for answers and reports. It is plain data, because results store it: reading them
- * needs no code. It is not part of a simulation's id. No text should contain the protocol's name, which answers add.
+ * A timed protocol's description of itself, used in analysis answers and reports. It is plain data, so that it can be
+ * stored with the results and read without loading the protocol's code. It does not affect a simulation's id. Leave the
+ * protocol's name out of all strings, because answers add it.
  */
 
 /**
- * Conditions on a run, which must all hold. Each names a parameter, `items`, `warmUp`, or a fault such as `partition`.
- * `true` means that it is on, above 0 or present, and `false` the opposite. Durations are in milliseconds.
+ * Conditions that a run must all meet. Each key is a parameter, `items`, `warmUp`, or a fault such as `partition`.
+ * `true` requires it to be enabled, above 0 or present, and `false` requires the opposite. Durations are in
+ * milliseconds.
  */
 export type RunConditions = Readonly<Record<string, boolean | { readonly below: number }>>;
 
-/** A text that is true only of some runs. */
+/** Text that applies only to some runs. */
 export interface ConditionalText {
   readonly text: string;
-  /** Default: all runs. */
+  /** The runs that the text applies to. Default: all runs. */
   readonly when?: RunConditions;
 }
 
-/** What a reader must know so that the numbers do not mislead. Its text is a clause that follows "With NAME, ". */
+/**
+ * A warning that readers need in order to interpret the numbers correctly. Write its text as a clause that follows
+ * "With NAME, ".
+ */
 export interface Caveat extends ConditionalText {
-  /** The outcomes beside which it is shown. Default: it is shown with all. */
+  /** The outcomes next to which the caveat is shown. Default: all outcomes. */
   readonly about?: readonly string[];
-  /** Whether it says why runs lack these outcomes, however long they are. It is then shown only where some do. */
+  /**
+   * Whether the caveat explains why a run can lack the outcomes in `about`, no matter how long it lasts. If so, the
+   * caveat is only shown when some runs lack them.
+   */
   readonly explainsAbsence?: boolean;
 }
 
-/** More about one of the protocol's `counters`. */
+/** Additional information about one of the protocol's `counters`. */
 export interface CounterDescription {
-  /** What it counts, such as "frames". Axes and sentences have it after the counter's name. */
+  /** The unit of the counter, such as "frames". It appears after the counter's name on axes and in sentences. */
   readonly unit?: string;
-  /** Lets comparisons name the best. Default: neither less nor more is better. */
+  /** Whether lower values are better, which lets comparisons name a winner. Default: neither direction is better. */
   readonly lessIsBetter?: boolean;
-  /** A clause for the headline of an answer in which the counter is above 0. */
+  /** A clause that is added to the headline of an answer if the counter is above 0. */
   readonly warning?: string;
 }
 
-/** The block of a product's config file that a preset stands for. */
+/** The block of a product's config file that corresponds to a preset. */
 export interface ConfigBlock {
   readonly product: string;
   readonly block: string;
-  /** By parameter, its key in the block; null if the product has a fixed value. */
+  /** Maps each parameter to its key in the block, or to null if the product hard-codes the value. */
   readonly keys: Readonly<Record<string, string | null>>;
 }
 
-/** The field `description` of a timed protocol. */
+/** The `description` field of a timed protocol. */
 export interface ProtocolDescription {
-  /** Its name in the literature, such as "SWIM". */
+  /** The protocol's name in the literature, such as "SWIM". */
   readonly title?: string;
   /** Authors and year, such as "Das, Gupta and Motivala 2002". */
   readonly citation?: string;
-  /** Sentences for the methods of a report. */
+  /** Sentences for the methods section of a report. */
   readonly methods?: readonly (string | ConditionalText)[];
   readonly caveats?: readonly Caveat[];
-  /** By kind of message, what it is for. Answers add up the bytes of kinds with the same label. */
+  /** Maps each message kind to a label for its purpose. Answers sum the bytes of kinds that share a label. */
   readonly kindLabels?: Readonly<Record<string, string>>;
-  /** What its items are, in the plural. Default: "items". */
+  /** A plural noun for the protocol's items. Default: "items". */
   readonly itemLabel?: string;
-  /** By the name of a counter. */
+  /** Descriptions of the protocol's counters, by counter name. */
   readonly outcomes?: Readonly<Record<string, CounterDescription>>;
-  /** Whether nodes probe their members, and report failures with `accuse`. Default: whether any run shows that. */
+  /** Whether nodes probe members and report failed probes with `accuse`. Default: inferred from the runs. */
   readonly probes?: boolean;
-  /** Whether nodes suspect a member before they declare it dead. Default: whether any run shows that. */
+  /** Whether nodes suspect a member before declaring it dead. Default: inferred from the runs. */
   readonly suspects?: boolean;
-  /** By preset. Answers then state the parameters under their keys. */
+  /** The config block for each preset. Answers use it to show parameters under the product's config keys. */
   readonly configs?: Readonly<Record<string, ConfigBlock>>;
 }

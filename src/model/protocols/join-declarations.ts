@@ -1,17 +1,23 @@
-/** The description and the cost of a broadcast protocol on top of a membership protocol. */
+/**
+ * Combines the descriptions and costs of a broadcast protocol (upper) and the membership protocol that it runs on
+ * (lower).
+ */
 import type { HeapCost, ProtocolCost } from './cost.ts';
 import type { ProtocolDescription } from './description.ts';
 
-/** Returns "SWIM (Das, Gupta and Motivala 2002)"; undefined without a title. */
+/**
+ * Formats a title with its citation, such as "SWIM (Das, Gupta and Motivala 2002)". Returns undefined if there is no
+ * title.
+ */
 export function citeProtocol({ title, citation }: ProtocolDescription = {}): string | undefined {
   return title && citation ? `${title} (${citation})` : title;
 }
 
 /**
- * Joins two descriptions; undefined if neither exists.
+ * Merges the descriptions of the two protocols. Returns undefined if neither has one.
  *
- * @param kinds by each kind of message of the lower protocol, its name in the joined one
- * @param upperLabels the labels of the upper protocol's kinds
+ * @param kinds maps each message kind of the lower protocol to its name in the combined protocol
+ * @param upperLabels the labels of the upper protocol's message kinds
  */
 export function joinDescriptions(
   upper: ProtocolDescription | undefined,
@@ -30,7 +36,7 @@ export function joinDescriptions(
     kinds.get(kind),
     label,
   ]);
-  // The lower protocol publishes nothing.
+  // The lower protocol publishes no items, so omit its sentences about items.
   const lowerMethods = (lower?.methods ?? []).filter(
     (method) => typeof method === 'string' || !method.when?.items,
   );
@@ -47,10 +53,10 @@ export function joinDescriptions(
   };
 }
 
-/** What a broadcast protocol that does not say so is assumed to need on full views: as much as one with a mesh. */
+/** The assumed cost on full views of a broadcast protocol that declares none: the same as for a mesh-based protocol. */
 const DEFAULT_ON_FULL_VIEWS = { bytes: 160, waiting: 0 };
 
-/** Joins two costs. The heap is known only if both declare theirs. */
+/** Merges the costs of the two protocols. The heap cost is only known if both declare one. */
 export function joinCosts(upper: ProtocolCost = {}, lower: ProtocolCost = {}): ProtocolCost {
   const heap: Partial<Record<keyof HeapCost, number>> = { ...lower.heap };
   for (const [name, bytes = 0] of Object.entries(upper.heap ?? {}) as [keyof HeapCost, number?][])

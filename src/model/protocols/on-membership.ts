@@ -1,6 +1,7 @@
 /**
- * A broadcast protocol on top of a membership protocol, as one timed protocol. Each of the two has a state, messages and
- * timers of its own. The upper one has the lower one's view as its neighbors, and is told when they come and go.
+ * Combines a broadcast protocol (upper) and a membership protocol (lower) into one timed protocol. Each layer has its
+ * own state, messages and timers. The upper protocol uses the lower protocol's view as its neighbors, and is notified
+ * when peers enter or leave that view.
  */
 import { joinCosts, joinDescriptions } from './join-declarations.ts';
 import { findDescription } from './stored-description.ts';
@@ -19,7 +20,10 @@ interface State {
   lower: unknown;
 }
 
-/** A message or a timer of one of the two. A number is one of the upper protocol, so that bare items stay cheap. */
+/**
+ * A message or timer, tagged with its layer. Plain numbers belong to the upper protocol and are not wrapped, which
+ * keeps item messages cheap.
+ */
 type Wrapped =
   | number
   | { readonly kind?: string; readonly isLower: boolean; readonly value: unknown };
@@ -28,10 +32,10 @@ type Node = MembershipNode<State, Wrapped, Wrapped, TimedValues>;
 type Layer = MembershipNode<never, unknown, unknown, TimedValues>;
 
 /**
- * Returns a protocol that plays `upper` on the views of `lower`. It has the parameters, presets and counters of both.
- * The kinds of the lower one begin with `membership_`.
+ * Returns a protocol that runs `upper` on the views maintained by `lower`. The result has the parameters, presets and
+ * counters of both. The message kinds of `lower` are prefixed with `membership_`.
  *
- * @throws Error if both have a parameter or a counter of the same name
+ * @throws Error if both protocols have a parameter or a counter with the same name
  */
 export function onMembership(
   upper: TimedProtocol,
@@ -41,11 +45,11 @@ export function onMembership(
   const prefixed = new Map(lowerKinds.map((kind) => [kind, `membership_${kind}`]));
   const lowerDefaults = (values: TimedValues, preset?: string) =>
     lower.defaults?.(values, preset) ?? {};
-  /** The peers whose place in the view the running handler of the lower protocol has changed, and whether they came. */
+  /** The peers that entered (true) or left (false) the view during the current handler of the lower protocol. */
   const changes: [peer: number, hasCome: boolean][] = [];
   let layers: { readonly node: Node; readonly upper: Layer; readonly lower: Layer } | undefined;
 
-  /** A driver reuses its node, so the two that stand for it are reused too. */
+  /** Returns the node wrappers for the two layers. A driver reuses its node object, so the wrappers are cached too. */
   function layersOf(node: Node): NonNullable<typeof layers> {
     if (layers?.node === node) return layers;
     const { itemBytes = node.itemBytes } = lowerDefaults(node.parameters);
@@ -73,7 +77,10 @@ export function onMembership(
     return own as Layer;
   }
 
-  /** Calls a handler of the lower protocol. Its messages to a new neighbor thus precede those of the upper one. */
+  /**
+   * Calls a handler of the lower protocol, and only afterward notifies the upper protocol of view changes. A new
+   * neighbor therefore gets the lower protocol's messages first.
+   */
   function below(node: Node, handler: (layer: Layer) => void): void {
     changes.length = 0;
     handler(enter(node, 'lower'));
@@ -132,7 +139,8 @@ export function onMembership(
         return below(node, (layer) => lower.receive(layer, from, message.value));
       }
       upper.receive(enter(node, 'upper'), from, unwrap(message));
-      // The message was under way when its sender left the view, and may have made it a peer again.
+      // The message was in flight when its sender left the view, and handling it may have added the sender as a peer
+      // again.
       if (upper.unreachable && !isNeighbor(node, from))
         upper.unreachable(enter(node, 'upper'), from);
     },
@@ -150,14 +158,14 @@ export function onMembership(
     end(node) {
       lower.end?.(enter(node, 'lower'));
       upper.end?.(enter(node, 'upper'));
-      // They would keep the whole run in memory while the next one begins.
+      // Drop the cached wrappers, which would otherwise keep this whole run in memory while the next run starts.
       layers = undefined;
     },
   };
   return protocol as TimedProtocol & MembershipProtocol;
 }
 
-/** Returns the drawing of both protocols. The edges of the upper one take precedence. */
+/** Combines the `drawing` of both protocols. The upper protocol's edges take precedence. */
 function drawingOf(upper: TimedProtocol, lower: MembershipProtocol): Drawing<State, Wrapped> {
   const layer = upper.drawing?.edges ? 'upper' : 'lower';
   const edges = { upper, lower }[layer].drawing?.edges;
@@ -175,7 +183,10 @@ function isNeighbor(node: Node, peer: number): boolean {
 const unwrap = (wrapped: Wrapped): unknown =>
   typeof wrapped === 'number' ? wrapped : wrapped.value;
 
-/** Returns the node that one of the two protocols sees. `kindOf` returns the kind that a message of it has outside. */
+/**
+ * Creates the node wrapper that one layer sees. `kindOf` maps the kind of one of the layer's messages to its kind in
+ * the combined protocol.
+ */
 function layerOf(
   node: Node,
   isLower: boolean,

@@ -1,80 +1,100 @@
-/** The module `gossip/protocols`: all that a protocol needs. The built-in ones import nothing else. */
+/** The `gossip/protocols` module: everything needed to write a protocol. The built-in protocols import nothing else. */
 
-// The functions of Math may differ in their last digits between runtimes, and then so would runs.
+// Use these instead of the `Math` functions, whose last digits can differ between runtimes and would make runs
+// irreproducible.
 export { exp, log, pow } from '../../base/random/elementary.ts';
 export type * from './cost.ts';
 export type * from './description.ts';
 export type * from './timed-protocol.ts';
 
-/** How two values become one: the smaller, the greater, or the mean of both. */
+/** The function of the start values that the nodes compute: their minimum, maximum or mean. */
 export type Aggregate = 'minimum' | 'maximum' | 'mean';
 
-/** One of the two nodes of an exchange, as a protocol sees it. The object is reused, so a protocol must not keep it. */
+/**
+ * One of the two nodes of an exchange, as seen by a protocol. The object is reused between calls, so do not keep a
+ * reference to it.
+ */
 export interface Participant {
-  /** The value that the node holds: its result so far. A protocol may change it only in `hear`. */
+  /** The node's current value, which is its estimate of the aggregate. A protocol may only change it in `hear`. */
   value: number;
   readonly aggregate: Aggregate;
-  /** The numbers that the node keeps (Protocol.numbers.node). They are 0 before `begin`. */
+  /** The node's protocol state: an array of length `Protocol.numbers.node`, zeroed before `begin` is called. */
   readonly kept: Float64Array;
-  /** The numbers that the node keeps for this neighbor (Protocol.numbers.neighbor). They begin at 0. */
+  /**
+   * The node's protocol state for the other node of this exchange: an array of length `Protocol.numbers.neighbor`,
+   * initially zeroed.
+   */
   readonly keptForNeighbor: Float64Array;
-  /** Whether it started the exchange. */
+  /** Whether this node started the exchange. */
   readonly isInitiator: boolean;
-  /** What the node itself said in this exchange; only valid in `hear`, and only if it said something. */
+  /**
+   * The message that this node sent in this exchange. Only valid in `hear`, and only if this node is one of the
+   * protocol's `speakers`.
+   */
   readonly said: Float64Array;
   /**
-   * In a synchronous round, the number of exchanges of the busier of the two nodes in this round. 0 with all other
-   * schedules, whose exchanges take effect one after the other.
+   * With the `synchronous` schedule, the number of exchanges that the busier of the two nodes has in this round. Always
+   * 0 with the other schedules, where exchanges take effect one at a time.
    */
   readonly exchanges: number;
 }
 
 /**
- * What two nodes tell each other, and what each does with it. The initiator sends a request and the partner a reply. In
- * a synchronous round, all nodes speak before any node hears.
+ * An exchange protocol: defines what two nodes send each other, and how each updates its state. The initiator sends a
+ * request, and the partner sends a reply. `say` writes a node's outgoing message, and `hear` handles an incoming one.
+ * In a synchronous round, all calls to `say` come before any call to `hear`.
  */
 export interface Protocol {
-  /** A description in one line. */
+  /** A one-line description. */
   readonly summary: string;
-  /** Which of the two nodes tell the other something. Only their messages have content. */
+  /** Which of the two nodes send data. Messages from a node that is not a speaker have no payload. */
   readonly speakers: 'both' | 'initiator' | 'partner';
-  /** The aggregates that nodes can compute with it. */
+  /** The aggregates that the protocol can compute. */
   readonly aggregates: readonly Aggregate[];
   /**
-   * Whether all nodes end with the mean of the start values if no message is lost. Otherwise they agree on a value that can
-   * differ from it. Default: false.
+   * Whether all nodes converge to the exact mean of the start values when no message is lost. If false, they agree on a
+   * value that may differ from the mean. Default: false.
    */
   readonly keepsMean?: boolean;
-  /** Whether it works with the schedule `synchronous`, with several partners per turn, and with nodes that lose interest. */
+  /**
+   * Whether the protocol works with the `synchronous` schedule, with several partners per turn (`fanOut`), and with
+   * nodes that lose interest (`interest`).
+   */
   readonly supports: {
     readonly synchronous: boolean;
     readonly fanOut: boolean;
     readonly interest: boolean;
   };
-  /** How many numbers a message has (at least 1), and how many a node keeps for itself and for each neighbor. */
+  /**
+   * The lengths of the protocol's arrays: `message` for each message (at least 1), `node` for `Participant.kept`, and
+   * `neighbor` for `Participant.keptForNeighbor`.
+   */
   readonly numbers: { readonly message: number; readonly node: number; readonly neighbor: number };
   /**
-   * Present if the sum of what nodes hold stays the same as long as no message is lost and the aggregate is the mean.
-   * Simulations with faults and a built-in protocol then report what is missing of it.
+   * Define this if the protocol conserves the sum across all nodes when it computes the mean and no message is lost.
+   * For built-in protocols, simulations with faults then report how much of the sum was lost.
    */
   readonly sum?: {
-    /** Returns what a node holds of the sum. */
+    /** Returns a node's share of the sum. */
     held(node: Participant): number;
-    /** Returns what a request takes along of the sum. By default nothing. */
+    /** Returns the share of the sum that a request carries away from the initiator. Default: 0. */
     sent?(request: Float64Array): number;
-    /** Returns by how much an exchange raises the sum if both messages arrive: it repairs earlier losses. By default 0. */
+    /**
+     * Returns the amount that an exchange restores to the sum by repairing earlier losses, if both messages arrive.
+     * Default: 0.
+     */
     repaired?(request: Float64Array, reply: Float64Array): number;
   };
-  /** Sets `kept` at the start of a run, from the node's start value. */
+  /** Initializes `node.kept` from the node's start value at the beginning of a run. */
   begin?(node: Participant): void;
   /**
-   * Writes all numbers of what a node tells the other. It may change the numbers that the node keeps. With
-   * `supports.synchronous`, only an initiator whose partner says nothing may change them, because the messages of a round
-   * have no order.
+   * Writes the node's outgoing message, and must fill every element of `message`. It may also modify `kept` and
+   * `keptForNeighbor`. However, the messages of a synchronous round are unordered, so a protocol with
+   * `supports.synchronous` may only do so if `speakers` is `initiator`.
    */
   say(node: Participant, message: Float64Array): void;
-  /** Changes a node by what the other said. If the other said nothing, it is not called. */
+  /** Updates the node with the message from the other node. Not called if that message has no payload. */
   hear(node: Participant, message: Float64Array): void;
-  /** Checks whether `hear` would change the node's value. It is called after the node has spoken, and changes nothing. */
+  /** Returns whether `hear` would change the node's value. It is called after `say`, and must not modify any state. */
   isNews(node: Participant, message: Float64Array): boolean;
 }

@@ -18,16 +18,16 @@ import { TIMED_PROTOCOLS, timedShapeOf } from './timed-protocols.ts';
 /** A protocol with its name and its origin. */
 export interface LoadedProtocol extends Omit<Plugin<Protocol>, 'code'> {
   readonly name: string;
-  /** `isTimedProtocol` tells which of the two it is. */
+  /** Use `isTimedProtocol` to distinguish the two types. */
   readonly protocol: Protocol | TimedProtocol;
 }
 
 type Code = LoadedProtocol['protocol'];
 
-/** The available protocols: the built-in ones, the default first, and the user's. */
+/** The available protocols: the built-in protocols (the default first) and the user's custom protocols. */
 export type Protocols = Registry<LoadedProtocol>;
 
-/** Maximum count of numbers in a message, and of those that a node keeps for itself or for each neighbor. */
+/** The maximum length of a protocol's arrays: a message, the state per node, and the state per neighbor. */
 const MOST_NUMBERS = 64;
 
 const aggregate = z.enum(['minimum', 'maximum', 'mean'], 'it must be minimum, maximum or mean');
@@ -39,7 +39,7 @@ const count = (least: number) => {
 const method = (parameters: string) =>
   z.custom((value) => typeof value === 'function', `it must be a function (${parameters})`);
 
-/** The shape of a custom exchange protocol: the default export of its file. */
+/** The schema of a custom exchange protocol, which is the default export of its file. */
 const exchangeShape = z.object(
   {
     summary: z
@@ -79,7 +79,7 @@ const exchangeShape = z.object(
   'it must be a protocol: an object with summary, speakers, aggregates, supports, numbers, say, hear and isNews, or with summary, publish and receive',
 );
 
-/** Protocols as a kind of plugin. */
+/** The plugin definition for protocols. */
 export const PROTOCOL: PluginKind<Protocol | TimedProtocol> = {
   noun: 'protocol',
   meant: new Map(
@@ -88,7 +88,7 @@ export const PROTOCOL: PluginKind<Protocol | TimedProtocol> = {
   builtin: { ...BUILTIN_PROTOCOLS, ...TIMED_PROTOCOLS },
   replaceable: Object.keys(TIMED_PROTOCOLS),
   shape: z.unknown().superRefine((code, context) => {
-    // Both handlers may be misnamed, as in onPublish and onReceive.
+    // Also recognize a timed protocol whose two handlers are both misnamed, as onPublish and onReceive.
     const isTimed =
       isTimedProtocol(code) || ('onReceive' in Object(code) && !('hear' in Object(code)));
     const { error } = (isTimed ? timedShapeOf(code) : exchangeShape).safeParse(code);
@@ -105,7 +105,10 @@ export const MEMBERSHIP_PROTOCOLS = TIMED_NAMES.filter((name) =>
   isMembership(TIMED_PROTOCOLS[name]),
 );
 
-/** Built-in protocols by their role, for messages that need an example and for stand-ins of custom protocols. */
+/**
+ * A representative built-in protocol for each role. They serve as examples in messages, and as stand-ins for custom
+ * protocols.
+ */
 export const TYPICAL_PROTOCOLS = {
   simplest: 'flood',
   broadcast: 'gossipsub',
@@ -114,7 +117,7 @@ export const TYPICAL_PROTOCOLS = {
   joined: 'plumtree+hyparview',
 } as const;
 
-/** The names of each built-in broadcast protocol on top of each of them. */
+/** The names of all combinations of a built-in broadcast protocol and a built-in membership protocol. */
 export const JOINED_PROTOCOLS = TIMED_NAMES.flatMap((upper) =>
   MEMBERSHIP_PROTOCOLS.includes(upper)
     ? []
@@ -122,11 +125,15 @@ export const JOINED_PROTOCOLS = TIMED_NAMES.flatMap((upper) =>
 );
 
 /**
- * Returns the protocols of a registry (default: the built-in ones). A name such as `plumtree+hyparview` is a broadcast
- * protocol on top of a membership protocol. One of the two may be custom, and its file then stands for both.
+ * Creates the set of protocols from a registry (default: the built-in protocols). A name such as `plumtree+hyparview`
+ * denotes a broadcast protocol on top of a membership protocol. At most one of the two may be custom, and its file then
+ * counts as the file of the combination.
  */
 export function createProtocols(registry = createRegistry(PROTOCOL)): Protocols {
-  /** Returns the part of a name whose file is the name's. */
+  /**
+   * Returns the component of a combined name that determines its file: the custom protocol if there is one, otherwise
+   * the first.
+   */
   const mainPart = (name: string) => name.split('+').find(registry.isCustom) ?? name.split('+')[0];
   return {
     names: registry.names,
@@ -158,11 +165,14 @@ function refuseParts(parts: readonly string[], isCustom: (name: string) => boole
   );
 }
 
-/** Returns a protocol as it is played: a membership protocol without `publish` has flooding on top. */
+/**
+ * Returns the protocol that is actually run. A membership protocol without `publish` gets flooding on top, and any
+ * other protocol is returned unchanged.
+ */
 export function withFlooding(protocol: TimedProtocol): TimedProtocol {
   if (!isMembership(protocol) || protocol.publish !== undefined) return protocol;
   const flooded = onMembership(flood as TimedProtocol, protocol);
-  // Nobody asked for a broadcast, so the workload stays that of the membership protocol.
+  // The user did not ask for a broadcast protocol, so keep the membership protocol's default workload.
   const defaults: typeof flooded.defaults = (values, preset) =>
     protocol.defaults?.(values, preset) ?? {};
   const own = findDescription(protocol);
@@ -177,14 +187,15 @@ export function withFlooding(protocol: TimedProtocol): TimedProtocol {
 
 const FLOODING = { text: 'Items are flooded over the views.', when: { items: true } };
 
-/** Stand-ins for a custom part of a joined protocol, which declare nothing. */
+/** Placeholders for the custom half of a combined protocol. They declare no parameters, costs or description. */
 const UNKNOWN_BROADCAST: TimedProtocol = { summary: 'unknown', publish() {}, receive() {} };
 const UNKNOWN_MEMBERSHIP = { ...UNKNOWN_BROADCAST, membership: { views: 'full' } };
 
 /**
- * Returns what is known of a timed protocol without custom code: a built-in one, or one that is joined with a built-in one.
+ * Looks up a timed protocol without loading custom code. Returns a built-in protocol, or a combination in which a
+ * placeholder replaces the custom half.
  *
- * @param custom the part of the name that is custom, if it may also be the name of a built-in protocol
+ * @param custom the component of the name that is custom, in case it shadows a built-in protocol
  */
 export function findBuiltIn(name: string, custom?: string): TimedProtocol | undefined {
   const parts = name.split('+');

@@ -1,18 +1,18 @@
-/** The description of a protocol as results have it, and its schema. */
+/** The form in which a protocol's description is stored with results, and its schema. */
 import { z } from 'zod';
 import type { ConfigBlock, ProtocolDescription } from './description.ts';
 import { presetValues, writtenValue } from './timed-parameters.ts';
 import { isMembership, type TimedDefaults, type TimedProtocol } from './timed-protocol.ts';
 
-/** A description for one preset. */
+/** A protocol's description, resolved for one preset. */
 export interface StoredDescription extends Omit<ProtocolDescription, 'configs'> {
-  /** The size of an item that the protocol's `defaults` give, if any. */
+  /** The item size from the protocol's `defaults`, if any. */
   readonly defaultItemBytes?: number;
-  /** What a simulation with this preset has unless it is given other values. Times are in milliseconds. */
+  /** The default settings and parameters under this preset. Times are in milliseconds. */
   readonly defaults?: Pick<TimedDefaults, 'items' | 'streamTimeout' | 'warmUp'> & {
     readonly parameters: Readonly<Record<string, number | string>>;
   };
-  /** With the values of its parameters under that preset, as executions have them. */
+  /** The preset's config block, with the preset's parameter values in the format that executions use. */
   readonly config?: ConfigBlock & { readonly defaults: Readonly<Record<string, number | string>> };
 }
 
@@ -82,24 +82,33 @@ function createSchemas(maxEntries: number, maxLength: number) {
   };
 }
 
-/** The schema of the field `description` of a custom protocol. */
+/** The schema of a custom protocol's `description` field. */
 export const descriptionSchema: z.ZodType<ProtocolDescription> = createSchemas(
   MAX_ENTRIES,
   MAX_TEXT_LENGTH,
 ).declared;
 
-/** The schema of a description in a manifest. It has room for a protocol that is joined with another. */
+/**
+ * The schema of a description in a manifest. Its limits are higher, to fit the merged description of two combined
+ * protocols.
+ */
 export const storedDescriptionSchema: z.ZodType<StoredDescription> = createSchemas(
   2 * MAX_ENTRIES,
   5 * MAX_TEXT_LENGTH,
 ).stored;
 
-/** Returns the description of a protocol. Before that field existed, protocols could have a text of their own in it. */
+/**
+ * Returns a protocol's description, if it has one. Protocols written before this field existed may use it for a plain
+ * string, which is ignored.
+ */
 export function findDescription({ description }: TimedProtocol): ProtocolDescription | undefined {
   return typeof description === 'object' && description !== null ? description : undefined;
 }
 
-/** Returns what results keep of a protocol's description; undefined if it has none. */
+/**
+ * Converts a protocol's description to the form that is stored with results. Returns undefined if the protocol has
+ * none.
+ */
 export function storeDescription(
   protocol: TimedProtocol,
   preset: string | undefined,
@@ -113,7 +122,7 @@ export function storeDescription(
   const written = (names: readonly string[]) =>
     Object.fromEntries(names.map((name) => [name, writtenValue(parameters[name], values[name])]));
   const workload = isMembership(protocol) ? protocol.defaults?.(values, preset) : undefined;
-  // Parsing fixes the order of the fields, so that a manifest has the same bytes when it is written again.
+  // Parsing normalizes the order of the fields, so that rewriting a manifest produces identical bytes.
   return storedDescriptionSchema.parse({
     ...stored,
     defaultItemBytes: workload?.itemBytes,

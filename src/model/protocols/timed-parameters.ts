@@ -1,6 +1,7 @@
 /**
- * The parameters of a timed protocol. Its code gets numbers and booleans. Specs and executions have them as users write
- * them: numbers, durations such as `700ms`, and `true` or `false` as texts.
+ * Converts and validates the parameters of a timed protocol. Protocol code receives numbers and booleans. Specs and
+ * executions store the values as users write them: numbers, duration strings such as `700ms`, and the strings `true`
+ * and `false`.
  */
 import { inputError, quoted } from '../../base/errors/index.ts';
 import { suggestion } from '../../base/plugins/registry.ts';
@@ -11,14 +12,14 @@ import type { TimedParameter, TimedProtocol, TimedValues } from './timed-protoco
 
 type Written = number | string;
 
-/** A timed protocol with the name and the file that messages have for it. */
+/** A timed protocol, with the name and file to use in error messages. */
 interface Named {
   readonly name: string;
   readonly file: string;
   readonly protocol: TimedProtocol;
 }
 
-/** Returns why a protocol cannot get this value for a parameter, beginning with "it must"; null if it can. */
+/** Validates a parameter value. Returns a message that begins with "it must", or null if the value is valid. */
 export function parameterProblem(parameter: TimedParameter, value: unknown): string | null {
   if (parameter.type === 'boolean') {
     return typeof value === 'boolean' ? null : 'it must be true or false';
@@ -26,7 +27,7 @@ export function parameterProblem(parameter: TimedParameter, value: unknown): str
   if (typeof value !== 'number' || !Number.isFinite(value)) return 'it must be a finite number';
   if (parameter.type === 'integer' && !Number.isSafeInteger(value)) return 'it must be an integer';
   const { minimum, maximum } = boundsOf(parameter);
-  // Executions round durations to microseconds, which may take a value at a bound just beyond it.
+  // Executions round durations to microseconds, which can push a value that equals a bound slightly past it.
   const isAt = (bound: number) =>
     parameter.type === 'duration' && value === Math.round(bound * 1000) / 1000;
   if (value < minimum && !isAt(minimum))
@@ -41,7 +42,7 @@ function boundsOf({ type, minimum, maximum }: Exclude<TimedParameter, { type: 'b
   return { minimum: Math.max(least, minimum ?? least), maximum: Math.min(most, maximum ?? most) };
 }
 
-/** Returns a value as executions have it. */
+/** Converts a value to the format that executions store. */
 export function writtenValue({ type }: TimedParameter, value: number | boolean): Written {
   if (typeof value === 'boolean') return String(value);
   return type === 'duration' ? durationText(value * 1000) : value;
@@ -49,7 +50,10 @@ export function writtenValue({ type }: TimedParameter, value: number | boolean):
 
 const BOOLEANS = new Map(Object.entries({ true: true, false: false, 1: true, 0: false }));
 
-/** Returns the value that a protocol gets for a written one, or else the problem. */
+/**
+ * Parses a user-written value into the value that the protocol receives. Returns an error message if the value is
+ * invalid.
+ */
 function readValue(parameter: TimedParameter, written: Written): number | boolean | string {
   const text = String(written).trim();
   if (parameter.type === 'boolean') return BOOLEANS.get(text) ?? 'it must be true or false';
@@ -62,7 +66,7 @@ function readValue(parameter: TimedParameter, written: Written): number | boolea
   return amountProblem(text, 'duration', range) ?? amountOf(text, 'duration')! / 1000;
 }
 
-/** Returns the values that a protocol gets in an execution. */
+/** Parses an execution's parameters into the values that the protocol receives. */
 export function timedValuesOf(
   { parameters = {} }: TimedProtocol,
   execution: Readonly<Record<string, Written>>,
@@ -72,7 +76,10 @@ export function timedValuesOf(
   ) as TimedValues;
 }
 
-/** Returns the values of a protocol's parameters if none is given: those of a preset, or else their defaults. */
+/**
+ * Returns the parameter values that apply when the user sets none: the preset's values, falling back to the protocol's
+ * defaults.
+ */
 export function presetValues(
   { parameters = {}, presets = {} }: TimedProtocol,
   preset?: string,
@@ -87,12 +94,12 @@ export function presetValues(
 }
 
 /**
- * Returns each combination of the given values, with the preset or the defaults for the other parameters, after
- * `settle`. The last parameter varies fastest.
+ * Returns every combination of the given values, after applying the protocol's `settle`. Parameters that are not given
+ * come from the preset or the defaults. The last parameter varies fastest.
  *
- * @param given values or lists by name; those that are no parameters of the protocol are ignored
+ * @param given a value or a list of values per name; names that are not parameters of the protocol are ignored
  * @param most the maximum number of combinations
- * @throws GossipError `input` with the field of the spec, if the preset is unknown or a value is invalid
+ * @throws GossipError `input`, naming the spec field, if the preset is unknown or a value is invalid
  */
 export function timedExecutions(
   named: Named,

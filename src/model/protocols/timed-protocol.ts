@@ -1,91 +1,108 @@
 /**
- * A timed protocol is a state machine without I/O. A driver calls its handlers, one at a time, and they take no time.
- * They act only through `node`, and report facts from which the driver computes all outcomes.
+ * A timed protocol is a state machine that performs no I/O. A driver calls its handlers one at a time, and no simulated
+ * time passes during a handler. Handlers act only through their `node` argument. They report events, such as
+ * deliveries, from which the driver computes all outcomes.
  */
 import type { ProtocolCost } from './cost.ts';
 import type { ProtocolDescription } from './description.ts';
 
-/** Something that is published. Items are numbered from 0, in the order of publishing. */
+/** Identifies a published item. Items are numbered from 0 in the order in which they are published. */
 export type Item = number;
 
-/** What a node holds of a peer. Those that are alive or suspect are its view. */
+/** A node's belief about a peer. The peers that it believes alive or suspect form its view. */
 export type Belief = 'alive' | 'suspect' | 'dead' | 'unknown';
 
-/** The node whose handler is running. The object is reused for other nodes, so a protocol must not keep it. */
+/** The node on which a handler is running. The object is reused for other nodes, so do not keep a reference to it. */
 export interface TimedNode<State = unknown, Message = unknown, Timer = unknown, Values = unknown> {
-  /** From 0 to the number of nodes - 1. */
+  /** The node index, from 0 to n - 1. */
   readonly id: number;
-  /** Milliseconds since the nodes started, in whole microseconds. */
+  /** The time since the nodes started, in milliseconds, with microsecond resolution. */
   readonly now: number;
-  /** What `start` returned for this node. */
+  /** The state that `start` returned for this node. */
   readonly state: State;
   /** The values of the protocol's parameters. Durations are in milliseconds. */
   readonly parameters: Values;
   /** The size of an item's payload, in bytes. */
   readonly itemBytes: number;
 
-  /** Returns a new array with the node's neighbors, ascending: those in the graph, or with membership, its view. */
+  /**
+   * Returns the node's neighbors as a new array, in ascending order. They are its neighbors in the graph or, with a
+   * membership protocol, the peers in its view.
+   */
   neighbors(): number[];
-  /** Checks whether this node opened the connection to a peer. A seeded coin decides which of the two did. */
+  /** Returns whether this node opened the connection to a peer. A seeded coin toss decides which of the two nodes did. */
   hasDialed(peer: number): boolean;
-  /** Returns a seeded random number from 0 to below 1. */
+  /** Returns a seeded random number in [0, 1). */
   random(): number;
-  /** Returns `count` random entries of a list, or all if it has no more, in a new array and in random order. */
+  /** Returns a new array with `count` randomly chosen entries in random order, or with all entries if there are fewer. */
   sample<Entry>(entries: Iterable<Entry>, count: number): Entry[];
-  /** Returns a neighbor by the simulation's strategy; undefined without neighbors. It requires `picks`. */
+  /**
+   * Picks a neighbor using the simulation's strategy. Returns undefined if the node has no neighbors. The protocol must
+   * set `picks`.
+   */
   pick(): number | undefined;
 
   /**
-   * Writes a message to the lasting stream to a peer. Messages on it arrive in order, and a loss is a delay. The peer
-   * gets a copy, so a message must be plain data: numbers, strings, booleans, null, arrays, typed arrays and plain objects.
+   * Sends a message on the persistent stream to a peer. Messages on a stream arrive in order, and packet loss delays
+   * them instead of dropping them. The peer receives a copy, so a message must be plain data: numbers, strings,
+   * booleans, null, arrays, typed arrays and plain objects.
    *
-   * @param bytes its size on the wire, without transport headers
+   * @param bytes the message's size on the wire, excluding transport headers
    */
   send(peer: number, message: Message, bytes: number): void;
-  /** Sends a message like `send`, but ahead of the messages to that peer that are not urgent and have not begun to leave. */
+  /**
+   * Like `send`, but the message jumps ahead of any non-urgent messages to that peer whose transmission has not
+   * started.
+   */
   sendUrgent(peer: number, message: Message, bytes: number): void;
   /**
-   * Returns how many messages on the lasting stream to a peer wait for the uplink or the congestion window, including the
-   * one that is leaving. A protocol with a bounded queue drops a message if there are too many.
+   * Returns the number of messages on the persistent stream to a peer that are waiting for the uplink or the congestion
+   * window, including the message being transmitted. Use it to model a bounded queue, by dropping messages when the
+   * backlog is too long.
    */
   backlog(peer: number): number;
-  /** Sends a message like `send`, but on a stream that is opened for it, which first takes a round trip. */
+  /** Like `send`, but opens a new stream for the message, which first takes one round trip. */
   dial(peer: number, message: Message, bytes: number): void;
-  /** Sends a message like `send`, but as a datagram. It may be lost, and may overtake others. */
+  /** Like `send`, but as a datagram, which may be lost or arrive out of order. */
   sendDatagram(peer: number, message: Message, bytes: number): void;
-  /** Has `timeout` called with this value after a delay, in milliseconds. */
+  /** Schedules `timeout(node, timer)` after `delay` milliseconds. */
   setTimer(delay: number, timer: Timer): void;
 
-  /** Checks whether the node has published or delivered an item. */
+  /** Returns whether the node has published or delivered an item. */
   has(item: Item): boolean;
   /**
-   * Reports a copy of an item that a peer sent, or completed. Returns true for the first copy, and false for a duplicate.
-   * If that peer lacks the item itself, as a relay of chunks may, the run has no hops.
+   * Reports that the node received a copy of an item from the peer `from`, or that data from this peer completed a
+   * copy. Returns true for the first copy, and false for a duplicate. If the peer does not have the item itself (for
+   * example, because it only relays chunks), the run reports no hop counts.
    */
   deliver(item: Item, from: number): boolean;
-  /** Adds to one of the protocol's `counters` (default: 1). */
+  /** Increments one of the protocol's `counters` by `amount` (default: 1). */
   count(counter: string, amount?: number): void;
 }
 
-/** What the node of a membership protocol has beside that. */
+/** The additional API, beyond `TimedNode`, that the nodes of a membership protocol have. */
 export interface MembershipPart {
-  /** The number of nodes, with those that are down or join later. */
+  /** The total number of nodes, including nodes that are down or join later. */
   readonly nodeCount: number;
-  /** For how long a write on a stream is tried, in milliseconds. */
+  /** How long a write on a stream is retried before it times out, in milliseconds. */
   readonly streamTimeout: number;
   /** When the warm-up ends, in milliseconds since the nodes started. */
   readonly warmUp: number;
 
-  /** Reports what the node holds of a peer from now on. */
+  /** Reports the node's new belief about a peer. */
   believe(peer: number, belief: Belief): void;
-  /** Returns what it has reported last. A partial view does not remember the dead, so they are unknown. */
+  /**
+   * Returns the belief that the node last reported about a peer. A partial view does not remember dead peers, so they
+   * are `unknown`.
+   */
   beliefOf(peer: number): Belief;
-  /** Reports that a probe of its own has failed, whatever it believes afterwards. */
+  /** Reports that this node's probe of a peer failed, regardless of what the node believes afterward. */
   accuse(peer: number): void;
   /**
-   * Returns a node to join through, like a list of seeds: the contact that the faults name, or else a random one that is
-   * up and has run from the beginning, or else the one that has run longest; undefined if none is up. At time 0 it has a
-   * lower id, so that the contacts of the first nodes connect them all.
+   * Returns a node to join through, like a seed list would. In order of preference, this is the contact named in the
+   * faults, a random running node that has been there from the start, or the node that has been running longest.
+   * Returns undefined if no node is running. At time 0 the contact has a lower id than this node, so that the joins of
+   * the initial nodes connect them all.
    */
   contact(): number | undefined;
 }
@@ -99,38 +116,52 @@ export interface MembershipNode<
 > extends TimedNode<State, Message, Timer, Values>,
     MembershipPart {}
 
-/** Defaults of settings for a membership protocol. Times are in milliseconds. */
+/** A membership protocol's defaults for simulation settings. Times are in milliseconds. */
 export interface TimedDefaults {
   /** The number of items, which may be 0. */
   readonly items?: number;
   readonly itemBytes?: number;
   readonly streamTimeout?: number;
-  /** In place of the protocol's `warmUp`. */
+  /** Overrides the protocol's `warmUp`. */
   readonly warmUp?: number;
-  /** For how long a run goes on at least after the latest fault. With `items: 0`, also the length of a run without faults. */
+  /**
+   * The minimum time for which a run continues after the last fault. With `items: 0`, this is also the length of a run
+   * without faults.
+   */
   readonly afterFaults?: number;
 }
 
-/** What a membership protocol says of itself. */
+/** The properties that a membership protocol declares. */
 export interface MembershipDeclaration {
   /**
-   * - full: each node lists all others. The first nodes start as a cluster in which all believe each other alive.
-   * - partial: each node has a few neighbors, and starts with none.
+   * The kind of view that each node maintains:
+   * - `full`: each node lists all other nodes. The initial nodes start as a cluster in which all believe each other
+   *   alive.
+   * - `partial`: each node has a few neighbors, and starts with none.
    *
-   * A node that joins later, or comes back with amnesia, knows nobody. With full views, messages are lost in the
-   * warm-up too, so that false alarms have reached their rate when they are counted.
+   * A node that joins later, or restarts with amnesia, knows no peers. With full views, message loss also applies
+   * during the warm-up, so that false alarms have reached their steady-state rate when counting starts.
    */
   readonly views: 'full' | 'partial';
   /** With full views, the memory that a node needs for each other node, in bytes. Default: 100. */
   readonly bytesPerMember?: number;
-  /** Whether an item that it publishes replaces the earlier ones of the same source, as an update does. Default: false. */
+  /**
+   * Whether a newly published item replaces the earlier items from the same source, as a state update does. Default:
+   * false.
+   */
   readonly supersedes?: boolean;
 }
 
-/** A parameter of a timed protocol. Users write durations with a unit; here they are in milliseconds. */
+/**
+ * A parameter of a timed protocol. Users write durations with a unit, but the durations in this declaration are in
+ * milliseconds.
+ */
 export type TimedParameter = {
   readonly description: string;
-  /** Other names that users can write, such as those in the config files of real libraries. Results have its own name. */
+  /**
+   * Alternative names that users can write, such as the keys in the config files of real libraries. Results always use
+   * the parameter's primary name.
+   */
   readonly aliases?: readonly string[];
 } & (
   | { readonly type: 'boolean'; readonly default: boolean }
@@ -145,11 +176,14 @@ export type TimedParameter = {
 /** The values of parameters, by name. */
 export type TimedValues = Readonly<Record<string, number | boolean>>;
 
-/** What pictures of a run show of a protocol. Its functions must not change the state or the timer. */
+/** Defines how visualizations of a run show the protocol. Its functions must not modify the state or the timer. */
 export interface Drawing<State = unknown, Timer = unknown> {
-  /** The edges worth drawing: their name, such as "mesh", and the peers to which a node has one. */
+  /** The edges to draw. `name` labels them, such as "mesh", and `of` returns the peers to which a node has such an edge. */
   readonly edges?: { readonly name: string; of(state: State): Iterable<number> };
-  /** Returns what a node waits for, such as "heartbeat". Default: the timer if it is a string, or else its `kind`. */
+  /**
+   * Returns a label for a timer, such as "heartbeat". Default: the timer itself if it is a string, otherwise its
+   * `kind`.
+   */
   timerName?(timer: Timer): string;
 }
 
@@ -157,54 +191,55 @@ export interface Drawing<State = unknown, Timer = unknown> {
 export interface LibraryLimits {
   /** The library's name, for messages. */
   readonly library: string;
-  /** The largest payload that it delivers. Larger items are simulated with a warning. */
+  /** The largest payload that the library delivers, in bytes. Larger items are still simulated, but with a warning. */
   readonly itemBytes?: number;
-  /** The default of `--stream-timeout`, in milliseconds. A membership protocol has it in `defaults` instead. */
+  /** The default for `--stream-timeout`, in milliseconds. A membership protocol sets this in `defaults` instead. */
   readonly streamTimeout?: number;
 }
 
-/** What a node does when something happens to it. */
+/** A timed protocol: the handlers with which a node reacts to published items, messages and timers. */
 export interface TimedProtocol<
   State = unknown,
   Message = unknown,
   Timer = unknown,
   Values = TimedValues,
-  /** What its nodes have beside TimedNode. */
+  /** The additional API, beyond `TimedNode`, that the protocol's nodes have. */
   More = unknown,
 > {
-  /** A description in one line. */
+  /** A one-line description. */
   readonly summary: string;
   readonly parameters?: { readonly [Name in keyof Values]: TimedParameter };
-  /** Named values that replace defaults of parameters. Without `--preset`, none is used. */
+  /** Named sets of values that override the parameter defaults. A preset only applies if it is selected with `--preset`. */
   readonly presets?: Readonly<Record<string, Partial<Values>>>;
-  /** The time that nodes need before items are published, in milliseconds, unless `--warm-up` is given. Default: 0. */
+  /** The time that nodes need before items are published, in milliseconds. `--warm-up` overrides it. Default: 0. */
   readonly warmUp?: number;
   /**
-   * The values that the field `kind` of its messages can have. Each has a column `bytes_per_s_KIND`. A message without
-   * that field is of the first kind. Default: one kind, without a column.
+   * The possible values of the `kind` field of the protocol's messages. Each kind gets a result column
+   * `bytes_per_s_KIND`. A message without a `kind` field counts as the first kind. Default: a single kind, without a
+   * column.
    */
   readonly kinds?: readonly string[];
-  /** What each counter means, by the name of its column. A run has the total of the live nodes, divided by their number. */
+  /** Maps each counter's column name to a description. A run reports each counter's mean over the surviving nodes. */
   readonly counters?: Readonly<Record<string, string>>;
-  /** Whether it calls `node.pick`, so that the strategy matters. Default: false. */
+  /** Whether the protocol calls `node.pick`, and therefore depends on the strategy. Default: false. */
   readonly picks?: boolean;
   readonly libraryLimits?: LibraryLimits;
-  /** What answers and reports say about it. */
+  /** Describes the protocol in analysis answers and reports. */
   readonly description?: ProtocolDescription;
-  /** Returns what it needs of a machine with these values of its parameters. */
+  /** Returns the resources that the protocol needs with these parameter values. */
   estimateCost?(values: Values): ProtocolCost;
   readonly drawing?: Drawing<State, Timer>;
   /**
-   * Makes the values of parameters fit each other, before anything is played.
+   * Validates the parameter values and makes them consistent with each other. Called before any run starts.
    *
-   * @param given the names of those that the user has set; the others may be changed
-   * @returns the values to play, or a sentence with the problem and its fix
+   * @param given the names of the parameters that the user set; all other parameters may be adjusted
+   * @returns the values to use, or an error message that states the problem and how to fix it
    */
   settle?(values: Values, given: ReadonlySet<keyof Values>): Values | string;
 
-  /** Called at time 0, and when a node comes back with amnesia. Returns the node's state. */
+  /** Called at time 0, and whenever a node restarts with amnesia. Returns the node's initial state. */
   start?(node: TimedNode<undefined, Message, Timer, Values> & More): State;
-  /** Called at the source of an item. */
+  /** Called on the source node to publish an item. */
   publish(node: TimedNode<State, Message, Timer, Values> & More, item: Item): void;
   receive(
     node: TimedNode<State, Message, Timer, Values> & More,
@@ -213,51 +248,58 @@ export interface TimedProtocol<
   ): void;
   timeout?(node: TimedNode<State, Message, Timer, Values> & More, timer: Timer): void;
   /**
-   * Called for each write on a stream that was not delivered within the stream timeout. On top of a membership
-   * protocol, it is called instead when a neighbor goes, and after each message from a node that is no neighbor.
+   * Called for each write on a stream that was not delivered within the stream timeout. If the protocol runs on top of
+   * a membership protocol, it is instead called when a neighbor leaves the view, and after each message from a node
+   * that is not a neighbor.
    */
   unreachable?(node: TimedNode<State, Message, Timer, Values> & More, peer: number): void;
   /**
-   * Called after each `unreachable`, as soon as no crash and no partition separates the two nodes. On top of a
-   * membership protocol, it is called instead when a neighbor comes.
+   * Called after each `unreachable`, as soon as no crash or partition separates the two nodes. If the protocol runs on
+   * top of a membership protocol, it is instead called when a neighbor enters the view.
    */
   reachable?(node: TimedNode<State, Message, Timer, Values> & More, peer: number): void;
-  /** Called at each live node when the run ends, to `count` something of its state. */
+  /** Called on each surviving node when the run ends. Use it to report final state with `count`. */
   end?(node: TimedNode<State, Message, Timer, Values> & More): void;
 }
 
-/** A membership protocol. One that does not publish items itself is played with flooding on top. */
+/** A membership protocol. If it does not define `publish`, it runs with flooding on top. */
 export interface MembershipProtocol<
   State = unknown,
   Message = unknown,
   Timer = unknown,
   Values = TimedValues,
 > extends Omit<TimedProtocol<State, Message, Timer, Values, MembershipPart>, 'publish'> {
-  /** Makes it a membership protocol: it ignores the edges of the graph, and its nodes report what they believe. */
+  /**
+   * Marks the protocol as a membership protocol: it ignores the graph's edges, and its nodes report their beliefs about
+   * peers.
+   */
   readonly membership: MembershipDeclaration;
-  /** The largest payload of an item, in bytes. Default: any. */
+  /** The maximum payload of an item, in bytes. Default: unlimited. */
   readonly mostItemBytes?: number;
-  /** Returns the defaults of settings that suit these values. Of several executions, the largest of each is used. */
+  /**
+   * Returns default settings that suit these parameter values. If a simulation has several executions, the largest
+   * value of each setting is used.
+   */
   defaults?(values: Values, preset: string | undefined): TimedDefaults;
   publish?(node: MembershipNode<State, Message, Timer, Values>, item: Item): void;
 }
 
-/** Checks whether a protocol, or what a file exports as one, is a timed one and no exchange protocol. */
+/** Returns whether a protocol, or a file's unvalidated export, is a timed protocol rather than an exchange protocol. */
 export function isTimedProtocol(protocol: unknown): protocol is TimedProtocol {
-  // An exchange protocol may have further methods of any name.
+  // An exchange protocol may have extra methods with any name, so `receive` or `publish` alone is not conclusive.
   const has = (name: string) => name in Object(protocol);
   return (has('receive') || has('publish')) && !has('hear');
 }
 
 /**
- * Checks whether a protocol is a membership protocol, or is played on top of one. Any other may have fields of its own
- * with the names of those of MembershipProtocol.
+ * Returns whether a protocol is a membership protocol or runs on top of one. Other protocols may happen to have
+ * unrelated fields with the same names as the fields of `MembershipProtocol`.
  */
 export function isMembership(protocol: unknown): protocol is MembershipProtocol {
   return isTimedProtocol(protocol) && typeof Object(protocol).membership?.views === 'string';
 }
 
-/** Checks whether the nodes of a protocol list all others. */
+/** Returns whether a protocol has full views, in which each node lists all other nodes. */
 export function hasFullViews(protocol: unknown): boolean {
   return isMembership(protocol) && protocol.membership.views === 'full';
 }

@@ -1,4 +1,4 @@
-/** Timed protocols as plugins: the built-in ones, and the shape of a custom one. */
+/** Timed protocols as plugins: the built-in protocols, and the schema that validates a custom protocol. */
 import { z } from 'zod';
 import { faultSpec } from '../faults/fault-spec.ts';
 import { LONGEST_TIME } from '../time/settings.ts';
@@ -11,7 +11,10 @@ import { descriptionSchema, findDescription } from './stored-description.ts';
 import { parameterProblem } from './timed-parameters.ts';
 import { isMembership, type TimedProtocol } from './timed-protocol.ts';
 
-/** The built-in timed protocols by name. Their states, messages and timers matter only to themselves. */
+/**
+ * The built-in timed protocols by name. Their state, message and timer types are erased, because only the protocols
+ * themselves use them.
+ */
 export const TIMED_PROTOCOLS = {
   flood,
   gossipsub,
@@ -20,9 +23,9 @@ export const TIMED_PROTOCOLS = {
   hyparview,
 } as unknown as Readonly<Record<string, TimedProtocol>>;
 
-/** Maximum number of parameters, of presets, of kinds and of counters. */
+/** The maximum number of parameters, presets, message kinds and counters (each). */
 const MOST = 64;
-/** The fields of every Simulation that are parameters of strategies. */
+/** The strategy parameters that every Simulation has as fields. A protocol's parameters cannot use these names. */
 const OF_STRATEGIES = ['factor', 'favor', 'priorPartnerFactor', 'weightingParamA'];
 
 const line = z
@@ -136,7 +139,7 @@ const membershipFields = fields.extend({
   publish: fields.shape.publish.optional(),
 });
 
-/** Returns the shape of a custom timed protocol: the default export of its file. */
+/** Creates the schema for a custom timed protocol, which is the default export of its file. */
 export function timedShapeOf(code: unknown): z.ZodType {
   const { publish, membership } = Object(code);
   const hasViews = publish === undefined ? membership !== undefined : isMembership(code);
@@ -166,10 +169,13 @@ export function timedShapeOf(code: unknown): z.ZodType {
   );
 }
 
-/** What conditions of descriptions can name besides parameters. */
+/** The names, other than parameters, that a description's `when` conditions can use. */
 const OF_RUNS = ['items', 'warmUp', ...Object.keys(faultSpec.shape)];
 
-/** Adds an issue for each invalid field of a description, and each name in it that the protocol does not declare. */
+/**
+ * Adds an issue for each invalid field of a protocol's description, and for each name in the description that the
+ * protocol does not declare.
+ */
 function checkDescription(protocol: TimedProtocol, context: z.RefinementCtx): void {
   const { data: description, error } = descriptionSchema.safeParse(findDescription(protocol) ?? {});
   for (const issue of error?.issues ?? [])

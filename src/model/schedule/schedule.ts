@@ -1,9 +1,12 @@
 import { deriveKey, integer, type Key } from '../../base/random/index.ts';
 
 /**
- * The order of initiators in a round: `ascending` takes all nodes in order, `shuffled` all nodes in a new random order
- * each round, `random` draws as many initiators as there are nodes, with replacement, and `synchronous` takes all nodes
- * at once, on the values at the start of the round. With `asynchronous`, each node has its own Poisson clock (ticks.ts).
+ * The order in which nodes initiate exchanges in a round:
+ * - `ascending`: every node once, in index order.
+ * - `shuffled`: every node once, in a new random order each round.
+ * - `random`: as many initiators as there are nodes, drawn with replacement.
+ * - `synchronous`: all nodes at once, using the values from the start of the round.
+ * - `asynchronous`: each node follows its own Poisson clock (ticks.ts).
  */
 export type Schedule = 'ascending' | 'shuffled' | 'random' | 'synchronous' | 'asynchronous';
 
@@ -16,7 +19,7 @@ export const SCHEDULES: readonly Schedule[] = [
   'asynchronous',
 ];
 
-/** Fills an array with the nodes from 0, ascending, and returns it. */
+/** Fills an array with the node indices 0, 1, 2, … and returns it. */
 export function listNodes(nodes: Uint32Array): Uint32Array {
   for (let node = 0; node < nodes.length; node++) nodes[node] = node;
   return nodes;
@@ -24,7 +27,7 @@ export function listNodes(nodes: Uint32Array): Uint32Array {
 
 /**
  * Writes the initiators of one round into `turns`, in order. The result depends only on the keys and the round. Only
- * shuffled and random schedules need it.
+ * the `shuffled` and `random` schedules use this.
  */
 export function drawTurns(
   schedule: 'shuffled' | 'random',

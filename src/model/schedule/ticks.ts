@@ -12,26 +12,30 @@ import type { Graph } from '../../graph/index.ts';
 import { type AliasTables, aliasTables, pickByAlias } from '../partners/sampling.ts';
 
 /**
- * The ticks of Poisson clocks, one clock per node. A round is a unit of time. In each round, the number of all ticks is
- * a Poisson number, each tick is of a random node by its rate, and their times are independent and uniform. This is the
- * same law as waiting for each clock, but each round can be drawn without the rounds before it.
+ * The ticks of independent Poisson clocks, one per node, with a round as the unit of time. In each round, the total
+ * number of ticks is Poisson distributed, each tick is assigned to a random node in proportion to its rate, and the
+ * tick times are independent and uniform. This has the same distribution as simulating each clock, but any round can be
+ * drawn without drawing the earlier rounds.
  */
 export interface Ticks {
-  /** Begins a run (repetition counts from 1). */
+  /** Starts a run. `repetition` counts from 1. */
   begin(repetition: number): void;
-  /** Those of the rates; null if all nodes have the rate 1. */
+  /** The alias tables for sampling nodes by rate; null if every node has rate 1. */
   readonly tables: AliasTables | null;
-  /** Returns the number of ticks of a round (from 1). */
+  /** Returns the number of ticks in a round (counted from 1). */
   count(round: number): number;
-  /** Returns the nodes of the ticks of a round (from 1), in the order of time; valid until the next call. */
+  /**
+   * Returns the node of each tick in a round (counted from 1), in time order. The array is only valid until the next
+   * call.
+   */
   draw(round: number): Uint32Array;
-  /** Returns the time of a tick by its place in the round, in rounds since the start of the run. */
+  /** Returns the time of the tick at position `place` in a round, measured in rounds since the start of the run. */
   timeOf(round: number, place: number): number;
 }
 
 /**
- * Returns the maximum mean number of ticks per round in a graph: 1000 per node, or one per neighbor of each node. More
- * would make a single round almost endless.
+ * Returns the upper limit on the mean number of ticks per round in a graph: 1000 per node, or the sum of all degrees if
+ * that is larger. Higher rates would make a single round take almost forever.
  */
 export function mostTicks({
   nodeCount,
@@ -40,10 +44,10 @@ export function mostTicks({
   return Math.max(1000 * nodeCount, neighbors.length);
 }
 
-/** The mean of the Poisson numbers that are added up, since a single large one is hard to draw exactly. */
+/** A Poisson variate with a large mean is hard to draw exactly, so it is computed as a sum of variates with this mean. */
 const MEAN = 16;
 
-/** Creates the clocks. `rates` are the mean numbers of ticks per round, by node; null: all 1. */
+/** Creates the clocks. `rates` holds each node's mean number of ticks per round; null means all 1. */
 export function createTicks(
   simulation: { readonly seed: number; readonly graphWords: readonly number[] },
   nodeCount: number,
@@ -96,7 +100,10 @@ export function createTicks(
   };
 }
 
-/** Returns the probabilities of at most 0, 1, 2, … events, up to the last number that a double can tell from 1. */
+/**
+ * Returns the Poisson CDF: the probabilities of at most 0, 1, 2, … events, up to the last value that a double can
+ * distinguish from 1.
+ */
 function cumulativePoisson(mean: number): number[] {
   const sums: number[] = [];
   let term = exp(-mean);
@@ -110,7 +117,10 @@ function cumulativePoisson(mean: number): number[] {
   return sums;
 }
 
-/** Searches without a branch on the draw, which would be mispredicted. */
+/**
+ * Returns the index of the first entry greater than `draw`. The binary search is branchless, because a branch on a
+ * random draw would be mispredicted.
+ */
 function firstAbove(sums: readonly number[], draw: number): number {
   let place = 0;
   for (let left = sums.length; left > 0; left >>= 1) {
@@ -119,11 +129,14 @@ function firstAbove(sums: readonly number[], draw: number): number {
   return place;
 }
 
-/** Returns the draw with this rank (from 0) among `count` uniform ones. It sorts only those near its expected value. */
+/**
+ * Returns the order statistic with the given rank (from 0) among `count` uniform draws. Only the draws near its
+ * expected value are sorted.
+ */
 function uniformOfRank({ k0, k1 }: Key, count: number, rank: number): number {
   const deviation = Math.sqrt(((rank + 1) * (count - rank)) / count);
   for (let width = 3 * deviation; ; width *= 4) {
-    // The first word of a draw is its highest 32 bits.
+    // `word` returns the 32 most significant bits of the draw.
     const low = Math.max(0, Math.floor(((rank - width) / count) * 2 ** 32));
     const span = Math.min(2 ** 32 - 1, Math.ceil(((rank + width) / count) * 2 ** 32)) - low;
     const near: number[] = [];

@@ -6,28 +6,37 @@ import { createTicks } from './ticks.ts';
 
 /** The turns of a round. */
 export interface Turns {
-  /** The number of nodes, except with clocks. Nodes without neighbors skip their turn. */
+  /**
+   * The number of turns. It equals the number of nodes, except with Poisson clocks. Nodes without neighbors skip their
+   * turn.
+   */
   readonly count: number;
-  /** The key from which their nodes are drawn, and that for their picks. */
+  /** `nodeKey` is the random key for drawing the initiators, and `key` is the random key for picking their partners. */
   readonly nodeKey: Key;
   readonly key: Key;
 }
 
 /** The order of turns in each round. */
 export interface Order {
-  /** Begins a run (repetition counts from 1). */
+  /** Starts a run. `repetition` counts from 1. */
   reset(repetition: number): void;
   /** Returns the turns of a round (counted from 1). */
   turnsOf(round: number): Turns;
-  /** Returns the nodes of a round by place, valid until the next call. */
+  /** Returns the initiators of a round, in turn order. The array is only valid until the next call. */
   draw(round: number): Uint32Array;
-  /** Those by which ticks find their nodes; null unless the clocks have rates. */
+  /** The alias tables that assign ticks to nodes; null unless the clocks have individual rates. */
   readonly rateTables: AliasTables | null;
-  /** Whether the counter of a turn's draws is its place, since a node can have several turns. Otherwise it is the node. */
+  /**
+   * Whether a turn's random draws use its position in the round as the counter, which is necessary if a node can have
+   * several turns. Otherwise the counter is the node index.
+   */
   readonly drawsByPlace: boolean;
-  /** Whether nodes have clocks (schedule asynchronous). */
+  /** Whether nodes have Poisson clocks (the `asynchronous` schedule). */
   readonly hasClocks: boolean;
-  /** Returns the time of a place in a round, in rounds since the start of the run. Only valid with clocks. */
+  /**
+   * Returns the time of the turn at position `place` in a round, measured in rounds since the start of the run. Only
+   * valid if `hasClocks`.
+   */
   timeOf(round: number, place: number): number;
 }
 

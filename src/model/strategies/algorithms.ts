@@ -13,7 +13,7 @@ import { isBaseName, namesOf, parseAlgorithmName, quoted } from './name.ts';
 import { strategyShape } from './shape.ts';
 import type { ParameterSchema, Strategy } from './strategy.ts';
 
-/** Strategies as a kind of plugin. */
+/** The plugin definition for strategies. */
 export const STRATEGY: PluginKind<Strategy> = {
   noun: 'strategy',
   builtin: BUILTIN_STRATEGIES,
@@ -28,7 +28,7 @@ export const STRATEGY: PluginKind<Strategy> = {
       : null,
 };
 
-/** The only built-in strategy that has no memory in the published system. */
+/** The only built-in strategy that has no memory variants in the original Python implementation. */
 const WITHOUT_MEMORY = 'community_based';
 
 const priorPartnerFactor: ParameterSchema = {
@@ -39,26 +39,26 @@ const priorPartnerFactor: ParameterSchema = {
   maximum: 1,
 };
 
-/** A loaded algorithm: a strategy and the memory that its name asks for. */
+/** A loaded algorithm: a strategy, plus the kind of memory that the algorithm's name selects. */
 export interface LoadedStrategy extends CodeHashes {
-  /** The algorithm's name: the base name with the suffix of the memory. */
+  /** The algorithm's name: the strategy's base name plus the memory suffix, if any. */
   readonly name: string;
   readonly base: string;
   readonly memory: MemoryKind;
   readonly strategy: Strategy;
   /** Path of the strategy's file. */
   readonly file: string;
-  /** The strategy's parameters; with a memory also `priorPartnerFactor`. */
+  /** The strategy's parameters, plus `priorPartnerFactor` if the algorithm has memory. */
   readonly parameters: Readonly<Record<string, ParameterSchema>>;
 }
 
-/** The available algorithms: each built-in and custom strategy, without memory and with both memories. */
+/** The available algorithms: every built-in and custom strategy, each without memory and with both kinds of memory. */
 export interface Strategies extends Registry<LoadedStrategy> {
-  /** What nodes can tell each other. */
+  /** The available protocols. */
   readonly protocols: Protocols;
 }
 
-/** Creates the algorithms of the strategies in a registry (default: the built-in ones). */
+/** Creates the set of algorithms from the strategies in a registry (default: the built-in strategies). */
 export function createStrategies(
   registry = createRegistry(STRATEGY),
   protocols: Protocols = createProtocols(),

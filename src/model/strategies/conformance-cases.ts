@@ -8,20 +8,23 @@ import {
   type Strategy,
 } from './strategy.ts';
 
-/** One node and one set of parameters to weigh it with. */
+/** A test case: an example node and a set of parameter values. */
 export interface StrategyCase {
   /** Describes the node and the parameters. */
   readonly name: string;
   readonly node: ExampleNode;
   readonly parameters: Parameters;
-  /** Number of exchanges before the node is weighed; 0 unless the strategy learns. */
+  /** The number of exchanges to simulate before calling `weigh`; 0 unless the strategy learns. */
   readonly exchanges: number;
 }
 
-/** Exchanges of strategies that learn. */
+/** The numbers of exchanges with which learning strategies are tested. */
 const EXCHANGES = [0, 6];
 
-/** Returns every example node with the default parameters, and with each parameter in turn at each of its extremes. */
+/**
+ * Creates the test cases: every example node with the default parameters, and with each parameter in turn set to each
+ * of its extreme values.
+ */
 export function casesOf(strategy: Strategy): StrategyCase[] {
   const defaults = Object.fromEntries(
     Object.entries(strategy.parameters).map(([name, schema]) => [name, schema.default]),
@@ -43,8 +46,8 @@ export function casesOf(strategy: Strategy): StrategyCase[] {
 }
 
 /**
- * Returns a number parameter's bounds and the values just within them (a million if it has no bound), or all words of a
- * word parameter.
+ * Returns the extreme values of a parameter. For a number, these are its bounds (plus or minus one million if
+ * unbounded) and the values just inside them. For a string, they are all allowed values.
  */
 function extremes(schema: ParameterSchema): (number | string)[] {
   if (schema.type === 'string') return [...schema.enum];
@@ -66,10 +69,13 @@ interface ExampleNode {
   readonly measures: Readonly<Record<Measure, Float64Array>>;
 }
 
-/** The measures of one neighbor of a node in community 0, within the ranges that Measure defines. */
+/** The measures of one neighbor of a node in community 0, within the ranges documented on `Measure`. */
 type Neighbor = Record<Measure, number>;
 
-/** Returns nodes with random neighbors, then nodes with extreme ones. Every call returns the same nodes. */
+/**
+ * Returns example nodes with random neighbors, followed by nodes whose neighbors have extreme measures. The result is
+ * deterministic.
+ */
 function exampleNodes(): ExampleNode[] {
   const random = sequence(deriveKey([1]));
   return [
@@ -113,8 +119,8 @@ function node(name: string, degree: number, make: (k: number) => Neighbor): Exam
 }
 
 /**
- * Returns a random neighbor. Some measures are rounded to 4 decimals, as published ones are, so that a few of them are
- * 0.
+ * Returns a random neighbor. Some measures are rounded to 4 decimals, as in the original Python implementation, so that
+ * a few of them are 0.
  */
 function neighbor(random: () => number, fixed: Partial<Neighbor> = {}): Neighbor {
   const community = Math.floor(random() * 4);

@@ -1,29 +1,29 @@
 import type { LearningNode, Parameters, Strategy, View } from './strategy.ts';
 
-/** Number of array entries beyond those of a node. A strategy must not read or write them. */
+/** The number of guard entries appended to each array. A strategy must not read or write them. */
 export const BEYOND = 8;
 
-/** A broken rule, and what is wrong. */
+/** Reports a violated rule, with a description of the problem. */
 type Report = (
   check: 'runs' | 'numbers finite' | 'writes within its arrays' | 'view unchanged',
   message: string,
 ) => void;
 
-/** What a node has learned in a case: its state, and all numbers that the strategy wrote. */
+/** The result of a test case's exchanges: the node's state, and every value that the strategy wrote. */
 export interface Learned {
   readonly node: LearningNode;
   readonly numbers: readonly number[];
 }
 
-/** The value of two nodes that exchange, by round. */
+/** The values that the two nodes cycle through in successive exchanges. */
 const VALUES = [3, -2.5, 0, 1e6, 7, 7];
 
 /**
- * Lets a node make exchanges with its neighbors, which behave as it does.
+ * Simulates exchanges between a node and its neighbors, which run the same strategy.
  *
- * @param view the view of the node, without its state
- * @param beyond the value of array entries that the strategy must not read
- * @param report called for each broken rule
+ * @param view the node's view, without its learning state
+ * @param beyond the value of the guard entries, which the strategy must not read
+ * @param report called for each violated rule
  */
 export function learnInCase(
   strategy: Strategy & Required<Pick<Strategy, 'learning'>>,
@@ -52,7 +52,7 @@ export function learnInCase(
   const self = create(degree);
   const other = create(2 * degree + 1);
 
-  /** Calls a function of the strategy, and checks what it wrote. */
+  /** Calls one of the strategy's hooks, and validates what it wrote. */
   function call(name: string, node: typeof self, told: Float64Array, use: (view: View) => void) {
     const before = { ...node, neighbors: node.neighbors.slice(), lastMet: node.lastMet.slice() };
     const keptBefore = [...node.kept, ...node.keptForNeighbors];

@@ -2,9 +2,9 @@ import { casesOf, type StrategyCase } from './conformance-cases.ts';
 import { BEYOND, learnInCase } from './conformance-learning.ts';
 import { MEASURES, type Measure, type Strategy, type View } from './strategy.ts';
 
-/** A rule that a strategy breaks. */
+/** A rule that a strategy violates. */
 export interface StrategyFinding {
-  /** The broken rule. */
+  /** The violated rule. */
   readonly check:
     | 'runs'
     | 'weights finite'
@@ -16,7 +16,7 @@ export interface StrategyFinding {
     | 'view unchanged'
     | 'numbers finite'
     | 'writes within its arrays';
-  /** Describes the first node and parameters that break the rule. */
+  /** Describes the first example node and parameter values that violate the rule. */
   readonly view: string;
   /** Describes what is wrong and what is expected. */
   readonly message: string;
@@ -24,7 +24,10 @@ export interface StrategyFinding {
 
 type Check = StrategyFinding['check'];
 
-/** Values for the array entries that a strategy must not read. They differ between the two calls. */
+/**
+ * Sentinel values for the array entries that a strategy must not read. The two passes use different sentinels, so that
+ * reading one changes the result.
+ */
 interface Fill {
   readonly out: number;
   readonly beyond: number;
@@ -35,17 +38,17 @@ const SECOND: Fill = { out: -54321.5, beyond: 0.25 };
 
 interface Outcome {
   readonly out: Float64Array;
-  /** Everything that the functions of `learning` wrote. */
+  /** Every value that the `learning` hooks wrote. */
   readonly learned: readonly number[];
   readonly problems: ReadonlyMap<Check, string>;
 }
 
 /**
- * Runs a strategy on small example nodes, with its default parameters and their extremes. Each case runs twice, in a
- * different order. No findings mean that the strategy keeps the contract of Strategy, as far as these cases show. The
- * strategy's shape is not checked here: loadPluginFile does that.
+ * Tests a strategy on small example nodes, with its default parameters and their extreme values. The cases run twice,
+ * the second time in reverse order. An empty result means that the strategy meets the contract of `Strategy` in all of
+ * these cases. The strategy's shape is not validated here; `loadPluginFile` does that.
  *
- * @returns the first case that breaks each rule
+ * @returns for each violated rule, the first case that violates it
  */
 export function checkStrategy(strategy: Strategy): StrategyFinding[] {
   const cases = casesOf(strategy);
@@ -69,7 +72,7 @@ export function checkStrategy(strategy: Strategy): StrategyFinding[] {
   return [...findings.values()];
 }
 
-/** Calls weigh once, on new arrays. */
+/** Calls `weigh` once, with newly allocated arrays. */
 function attempt(strategy: Strategy, testCase: StrategyCase, fill: Fill): Outcome {
   const { node, parameters, exchanges } = testCase;
   const problems = new Map<Check, string>();
@@ -81,7 +84,7 @@ function attempt(strategy: Strategy, testCase: StrategyCase, fill: Fill): Outcom
     get(target, key) {
       if (key in target || typeof key === 'symbol') return Reflect.get(target, key);
       problems.set('measures listed', unlisted(key));
-      // Returns the measure anyway, so that only this problem is reported and not its consequences.
+      // Return the measure anyway, so that only this problem is reported and not its consequences.
       return MEASURES.includes(key as Measure)
         ? padded(node.measures[key as Measure], fill.beyond)
         : undefined;
@@ -131,7 +134,7 @@ function attempt(strategy: Strategy, testCase: StrategyCase, fill: Fill): Outcom
   return { out, learned: learned?.numbers ?? [], problems };
 }
 
-/** Compares the weights of two calls. Returns no problems if one of them threw. */
+/** Validates and compares the weights from two calls. Reports nothing if either call threw. */
 function compare(degree: number, first: Outcome, second: Outcome): Map<Check, string> {
   const problems = new Map<Check, string>();
   if (first.problems.has('runs') || second.problems.has('runs')) return problems;

@@ -2,12 +2,12 @@ import type { MemoryKind } from '../index.ts';
 import type { Strategies } from './algorithms.ts';
 import type { ParameterSchema, Strategy } from './strategy.ts';
 
-/** What a node must know to weigh its neighbors. */
+/** What a node must know in order to weight its neighbors. */
 export type Knowledge = 'nothing' | 'its neighbors' | 'the whole graph';
 
 /**
- * Returns what each node must know for a strategy. All measures except the degree are computed over the whole graph. A
- * strategy that learns knows what its neighbors tell it, and one with edge attributes knows its edges to them.
+ * Returns what each node must know to run a strategy. All measures except the degree require the whole graph. A
+ * strategy that learns from exchanges or reads edge attributes only needs information about its neighbors.
  */
 export function knowledge({
   measures,
@@ -38,7 +38,7 @@ const REMEMBERS: Readonly<Record<MemoryKind, string>> = {
 /**
  * Describes an algorithm.
  *
- * @throws GossipError `input` if its file is not a strategy
+ * @throws GossipError `input` if the algorithm's file does not export a valid strategy
  */
 export async function describeStrategy(
   strategies: Pick<Strategies, 'load'>,
@@ -55,8 +55,8 @@ export async function describeStrategy(
 }
 
 /**
- * Returns a function that tells what nodes must know for an algorithm. It returns null for unknown names, such as a
- * custom strategy that is not loaded here.
+ * Returns a function that looks up what nodes must know for an algorithm. The function returns null for unknown names,
+ * such as a custom strategy that is not loaded in this process.
  */
 export function createKnowledge(
   strategies: Strategies,

@@ -4,17 +4,17 @@ import type { Learning, Strategy, View } from './strategy.ts';
 
 type Graph = HostConfiguration['graph'];
 
-/** The views of nodes, whose fields are for the strategy to read and for the learner to change. */
+/** A node's view with writable fields. The learner updates them, and the strategy only reads them. */
 type OwnView = Omit<View, 'node'> & {
   readonly node: { -readonly [Field in keyof View['node']]: View['node'][Field] };
 };
 
 /**
- * Returns a function that creates the state of a strategy that learns, for all nodes of a graph. Each node has its own
- * view, which is created when it is first needed, so exchanges allocate nothing.
+ * Returns a factory for the state of a learning strategy, covering all nodes of a graph. Each node's view is created on
+ * first use and then reused, so exchanges do not allocate.
  *
- * @throws GossipError `input` if the strategy does not learn; later also if it gives a neighbor a negative or infinite
- * weight
+ * @throws GossipError `input` if the strategy does not learn. The learner also throws later if the strategy produces a
+ * negative or non-finite weight.
  */
 export function createLearnerOf(
   strategy: Strategy,
@@ -71,7 +71,7 @@ function createLearner(
     };
   }
 
-  /** Returns the view of a node that holds this value in this round. */
+  /** Returns a node's view, updated with its current value and round. */
   function look(node: number, value: number, round: number): OwnView {
     views[node] ??= createView(node);
     const view = views[node];
@@ -101,7 +101,7 @@ function createLearner(
     },
     tell(node, value, round, told) {
       if (tell === undefined) return;
-      // The array still has what another node told.
+      // The array is reused, so it still holds another node's data.
       for (let i = 0; i < numbers.told; i++) told[i] = 0;
       tell(look(node, value, round), parameters, told);
     },

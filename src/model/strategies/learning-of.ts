@@ -6,8 +6,8 @@ import type { Parameters } from './strategy.ts';
 import { createView, type NodeData } from './view.ts';
 
 /**
- * Returns everything that a strategy needs to learn from exchanges; null if it does not learn. Its arrays are in shared
- * memory if it is available.
+ * Collects all the data that a strategy needs to learn from exchanges. Returns null if the strategy does not learn. The
+ * arrays are allocated in shared memory if that is available.
  */
 export function learningOf(
   graph: Graph,

@@ -9,10 +9,10 @@ const weightingParamA = {
 } satisfies ParameterSchema;
 
 /**
- * Creates a strategy that weighs neighbor j with a * base(j) + (1 - a) * measure(j), where a is `weightingParamA`. Both
- * parts are normalized: divided by their sum over the node's neighbors, unless the sum is 0.
+ * Creates a strategy that gives neighbor j the weight a * base(j) + (1 - a) * measure(j), where a is `weightingParamA`.
+ * Both terms are first normalized by dividing by their sum over the node's neighbors, unless that sum is 0.
  *
- * @param summary a description in one line
+ * @param summary a one-line description
  */
 export function mix(summary: string, base: Strategy, measure: Measure): Strategy {
   return {

@@ -1,7 +1,7 @@
 import { inputError } from '../../base/errors/index.ts';
 import type { MemoryKind } from '../index.ts';
 
-/** The parts of an algorithm's name: the name of its file, and how contact changes its weights. */
+/** A parsed algorithm name: the base name of the strategy's file, and the kind of memory. */
 export interface AlgorithmName {
   readonly base: string;
   readonly memory: MemoryKind;
@@ -28,14 +28,14 @@ export function parseAlgorithmName(name: string): AlgorithmName {
   return { base, memory };
 }
 
-/** Returns the names of a base with each memory; the one without memory is first. */
+/** Returns the algorithm names for a strategy, one per kind of memory, starting with the name without memory. */
 export function namesOf(base: string, withMemory = true): string[] {
   return withMemory ? [base, `${base}_memory`, `${base}_complex_memory`] : [base];
 }
 
 /**
- * Checks whether a strategy's file may have this name (without its extension). `_complex` at the end is reserved: with
- * `_memory` after it, the name would mean the complex memory of another strategy.
+ * Returns whether a name (without the file extension) is valid for a strategy file. The suffix `_complex` is reserved,
+ * because appending `_memory` to it would produce the name of another strategy's complex memory variant.
  */
 export function isBaseName(base: string): boolean {
   return /^[a-z][a-z0-9_]{0,62}$/.test(base) && !/(_memory|_complex)$/.test(base);

@@ -6,10 +6,13 @@ import type { ParameterSchema, Parameters } from './strategy.ts';
 /** Parameters that are swept for every algorithm that has them, in this order. The last one varies fastest. */
 const SWEPT = ['factor', 'priorPartnerFactor', 'weightingParamA'];
 
-/** Fields of every Simulation. They may be given to any algorithm, even if it does not use them. */
+/**
+ * The parameters that every Simulation has as fields. They can be passed to any algorithm, even one that does not use
+ * them.
+ */
 const KNOWN = [...SWEPT, 'favor'];
 
-/** Maximum number of executions, so that a mistake in the lists does not exhaust the memory. */
+/** The maximum number of executions, so that a mistake in the parameter lists cannot exhaust memory. */
 export const MOST_EXECUTIONS = 100_000;
 
 /** Anything with parameters, such as a LoadedStrategy. */
@@ -34,8 +37,8 @@ export function zodOfParameter(schema: ParameterSchema): z.ZodType<number | stri
 }
 
 /**
- * Parses the text of a parameter. Returns a number only if the text is its canonical form; otherwise returns the text
- * unchanged, because the parameter may turn out to be a word.
+ * Parses a parameter value. Returns a number only if the string is that number's canonical form. Any other string is
+ * returned unchanged, because the parameter may turn out to be a string enum.
  */
 export function valueOfText(text: string): number | string {
   const value = Number(text);
@@ -46,8 +49,8 @@ export function valueOfText(text: string): number | string {
 type Given = Record<string, number | string | (number | string)[]>;
 
 /**
- * Converts values to the types of the algorithm's parameters: 1 may become a word, and "1e3" a number. Values that fit
- * neither are returned unchanged.
+ * Coerces values to the types of the algorithm's parameters: 1 may become a string, and "1e3" a number. Values that
+ * cannot be coerced are returned unchanged.
  */
 export function typedParameters({ parameters }: Parameterized, given: Readonly<Given>): Given {
   const typed = (name: string) => (value: number | string) => {
@@ -65,11 +68,11 @@ export function typedParameters({ parameters }: Parameterized, given: Readonly<G
 }
 
 /**
- * Returns one value for each of a strategy's parameters: the given value if it is within bounds, otherwise the default.
+ * Returns one value for each of a strategy's parameters: the given value, or the default if no value is given.
  *
  * @param strategyName the name to use in messages
- * @throws GossipError if a value is out of bounds, or a name is neither a parameter of the strategy nor a field of
- * Simulations
+ * @throws GossipError if a value is out of bounds, or a name is neither a parameter of the strategy nor a Simulation
+ * field
  */
 export function checkParameters(
   strategyName: string,
@@ -84,11 +87,12 @@ export function checkParameters(
 }
 
 /**
- * Returns the executions for lists of values: their cartesian product over the parameters that the algorithm uses. The
- * order is factor, priorPartnerFactor, weightingParamA, then the strategy's own parameters; the last one varies
- * fastest. An empty or missing list means the default.
+ * Expands lists of parameter values into executions: the cartesian product over the parameters that the algorithm uses.
+ * The order is factor, priorPartnerFactor, weightingParamA, then the strategy's other parameters; the last one varies
+ * fastest. An empty or missing list selects the default.
  *
- * @throws GossipError as checkParameters does, for two values of `favor`, and for more than 100,000 executions
+ * @throws GossipError in the same cases as `checkParameters`, if `favor` has several values, or if there are more than
+ * 100,000 executions
  */
 export function executions(
   algorithm: Parameterized,

@@ -48,7 +48,7 @@ const parameterName = z
   )
   .refine((name) => name !== 'priorPartnerFactor', 'this name is reserved for the memories');
 
-/** The largest count of numbers that a node tells or keeps. */
+/** The maximum number of values that a strategy can send per message, or store per node or per neighbor. */
 const MOST_NUMBERS = 16;
 
 const count = z
@@ -84,7 +84,7 @@ function attributeNames(one: string, kind: string) {
     .optional();
 }
 
-/** The shape of a strategy file's default export. */
+/** The schema of a strategy file's default export. */
 export const strategyShape = z.object(
   {
     summary: z

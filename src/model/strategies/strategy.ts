@@ -1,16 +1,15 @@
 /**
- * A measure that a strategy can read about a node's neighbors. Each is an array parallel to the neighbors. For node i
- * and its neighbor j:
+ * A graph measure that a strategy can read for a node's neighbors. Each measure is an array with one entry per
+ * neighbor. For node i and its neighbor j:
  * - `degree`: the number of j's neighbors, at least 1
- * - `sameCommunity`: 1 if j is in i's community, else 0
- * - `community`: the number of j's community, an integer from 0
- * - `communityProbability`: the share of j's neighbors that are in i's community, above 0 (i itself is one) and at most
- *   1
- * - `betweenness`: j's betweenness centrality, normalized as in networkx, 0..1
- * - `eigenvector`: j's eigenvector centrality, 0..1 (Euclidean norm 1 over the graph)
- * - `hubScore`: j's HITS hub score, 0..1 (the sum over the graph is 1)
+ * - `sameCommunity`: 1 if j is in i's community, otherwise 0
+ * - `community`: the index of j's community, an integer starting at 0
+ * - `communityProbability`: the fraction of j's neighbors that are in i's community, in (0, 1] because i itself counts
+ * - `betweenness`: j's betweenness centrality, normalized as in networkx, in [0, 1]
+ * - `eigenvector`: j's eigenvector centrality, in [0, 1] (the vector over all nodes has Euclidean norm 1)
+ * - `hubScore`: j's HITS hub score, in [0, 1] (the scores of all nodes sum to 1)
  *
- * The simulation may have rounded the last four to some decimals.
+ * The last four may be rounded, depending on the simulation's `measureDecimals` setting.
  */
 export type Measure = (typeof MEASURES)[number];
 
@@ -26,67 +25,83 @@ export const MEASURES = [
 ] as const;
 
 /**
- * What a node knows when it weighs its neighbors: their number and the measures that its strategy lists. Measures that
- * the strategy does not list are undefined. The arrays are reused for the next node, so a strategy must not change or
- * keep them.
+ * The information available to a node when it weights its neighbors: its degree, and the measures and attributes that
+ * the strategy declares. Undeclared measures are undefined. The arrays are reused for the next node, so do not modify
+ * them or keep references to them.
  */
 export interface View {
-  /** Number of neighbors. The arrays below may be longer; entries beyond this number do not belong to the node. */
+  /** The number of neighbors. The arrays below may be longer, so only read their first `degree` entries. */
   readonly degree: number;
   readonly measures: Readonly<Record<Measure, Float64Array>>;
-  /** The node attributes that its strategy lists, by name, parallel to the measures. */
+  /**
+   * The node attributes that the strategy declares, by name. Each array holds the attribute's value for each neighbor,
+   * in the same order as `measures`.
+   */
   readonly attributes: Readonly<Record<string, Float64Array>>;
-  /** The edge attributes that its strategy lists, by name: the number of the edge to each neighbor. */
+  /**
+   * The edge attributes that the strategy declares, by name. Each array holds the attribute's value for the edge to
+   * each neighbor.
+   */
   readonly edgeAttributes: Readonly<Record<string, Float64Array>>;
-  /** What the node has learned in the current run. Undefined if the strategy has no `learning`. */
+  /** The node's learning state in the current run. Undefined if the strategy has no `learning`. */
   readonly node: LearningNode;
 }
 
 /**
- * A node that learns from exchanges, in the current run. Arrays with an entry per neighbor are parallel to the measures
- * of the view. Only `kept` and `keptForNeighbors` may be changed, and only by the functions of `learning`.
+ * The state of a node that learns from exchanges during the current run. Per-neighbor arrays use the same order as the
+ * view's measures. Only `kept` and `keptForNeighbors` may be modified, and only by the `begin` and `hear` hooks of
+ * `learning`.
  */
 export interface LearningNode {
-  /** The node's number in the graph. A node with a text label has its position instead, from 0. */
+  /** The node's numeric id in the graph. For a node with a text label, this is its index instead, starting at 0. */
   readonly number: number;
-  /** The numbers of its neighbors, ascending. */
+  /** The ids of the node's neighbors, in ascending order. */
   readonly neighbors: Float64Array;
-  /** Its current value. */
+  /** The node's current value. */
   readonly value: number;
-  /** The current round, from 1; 0 before the first. */
+  /** The current round, counted from 1. It is 0 before the first round. */
   readonly round: number;
-  /** The last round in which each neighbor told it something; 0: none. */
+  /** For each neighbor, the last round in which the node received a message from it, or 0 if it never has. */
   readonly lastMet: Float64Array;
-  /** The numbers that it keeps for itself: `numbers.node` of them. */
+  /** The strategy's state for this node: an array of length `numbers.node`. */
   readonly kept: Float64Array;
-  /** The numbers that it keeps for its neighbors: `numbers.neighbor` of them for the first neighbor, then for the next. */
+  /**
+   * The strategy's state for each neighbor: `numbers.neighbor` entries for the first neighbor, followed by the entries
+   * for the second, and so on.
+   */
   readonly keptForNeighbors: Float64Array;
 }
 
 /**
- * How the nodes of a strategy learn from exchanges. Its functions must depend only on their arguments, and write only
- * finite numbers. They are called for every exchange, so millions of times in a run: do not allocate in them.
+ * The hooks with which a strategy learns from exchanges, by piggybacking data on messages. They must depend only on
+ * their arguments, and write only finite numbers. They are called for every exchange, which can be millions of times
+ * per run, so do not allocate in them.
  */
 export interface Learning {
-  /** How many numbers a node tells in each message, and keeps for itself and for each neighbor; each 0 to 16. */
+  /**
+   * The lengths of the strategy's arrays, each from 0 to 16: `told` for the data sent with each message, `node` for the
+   * state per node, and `neighbor` for the state per neighbor.
+   */
   readonly numbers: { readonly told: number; readonly node: number; readonly neighbor: number };
-  /** Prepares what a node keeps at the start of a run. All kept numbers are 0 before. */
+  /** Initializes a node's state at the start of a run. `kept` and `keptForNeighbors` are zeroed before the call. */
   begin?(view: View, parameters: Parameters): void;
   /**
-   * Writes what the node tells in a message to told[0..numbers.told), which has zeros before. Both nodes of an exchange
-   * tell before they hear. It must not change the kept numbers.
+   * Writes the data to send with the node's message into told[0..numbers.told), which is zeroed before the call. In an
+   * exchange, `tell` is called on both nodes before `hear` is called on either. It must not modify `kept` or
+   * `keptForNeighbors`.
    */
   tell?(view: View, parameters: Parameters, told: Float64Array): void;
   /**
-   * Learns from what a neighbor told; `neighbor` is its place among the node's neighbors, from 0. `lastMet` still has the
-   * earlier round. With the protocols push and push-sum, only the partner hears, not the initiator.
+   * Updates the node's state with the data that a neighbor sent. `neighbor` is the sender's position in the node's
+   * neighbor list, starting at 0. `lastMet` still holds the round of the previous message. With the protocols push and
+   * push-sum, this is only called on the partner, not on the initiator.
    */
   hear?(view: View, parameters: Parameters, neighbor: number, told: Float64Array): void;
 }
 
 /**
- * A parameter as a JSON Schema: a number, or one of several words, with its default. It is plain data, so that the
- * command line, the YAML schema and forms can use it.
+ * The declaration of a parameter as a JSON Schema: a number or a string enum, with a default. It is plain data, so that
+ * the command line, the YAML schema and forms can all use it.
  */
 export type ParameterSchema =
   | {
@@ -108,30 +123,39 @@ export type ParameterSchema =
 export type Parameters = Readonly<Record<string, number | string>>;
 
 /**
- * How a node chooses its partners. A file in a strategy folder exports a strategy as its default and names it:
- * `low_degree.ts` becomes `low_degree`, `low_degree_memory` and `low_degree_complex_memory`.
+ * A strategy defines how a node weights its neighbors when it chooses a partner. Each file in a strategy folder has one
+ * strategy as its default export, and the file name determines the algorithm names: `low_degree.ts` provides
+ * `low_degree`, `low_degree_memory` and `low_degree_complex_memory`.
  */
 export interface Strategy {
-  /** A description in one line. */
+  /** A one-line description. */
   readonly summary: string;
-  /** Parameters by name; {} for none. `priorPartnerFactor` is reserved for the memories. */
+  /**
+   * The strategy's parameters by name, or {} for none. The name `priorPartnerFactor` is reserved for the memory
+   * variants.
+   */
   readonly parameters: Readonly<Record<string, ParameterSchema>>;
-  /** The measures that `weigh` reads; [] for none. */
+  /** The measures that `weigh` reads, or [] for none. */
   readonly measures: readonly Measure[];
   /**
-   * Numeric node attributes in the graph's file that the functions read, such as `battery`; by default none. The graph
-   * must have a number for each node.
+   * The numeric node attributes from the graph file that the strategy reads, such as `battery`. Every node must have a
+   * numeric value for each of them. Default: none.
    */
   readonly attributes?: readonly string[];
-  /** The same for numeric edge attributes, such as `weight`. The graph must have a number for each edge. */
+  /**
+   * The numeric edge attributes that the strategy reads, such as `weight`. Every edge must have a numeric value for
+   * each of them. Default: none.
+   */
   readonly edgeAttributes?: readonly string[];
   /**
-   * Writes the weight of each neighbor to out[0..view.degree). Weights must be finite, not negative, and depend only on
-   * the arguments. A neighbor is picked with probability proportional to its weight, or uniformly if all weights are 0.
-   * Called once per node, so millions of times on large graphs: do not allocate in it. With `learning`, it is called for
-   * each turn of a node.
+   * Writes the weight of each neighbor to out[0..view.degree). Weights must be finite and non-negative, and must depend
+   * only on the arguments. A neighbor is picked with probability proportional to its weight, or uniformly if all
+   * weights are 0.
+   *
+   * It is called once per node or, with `learning`, on every turn of every node. That can be millions of calls on a
+   * large graph, so do not allocate in it.
    */
   weigh(view: View, parameters: Parameters, out: Float64Array): void;
-  /** How nodes learn from exchanges; absent if weights do not depend on them. */
+  /** The hooks for learning from exchanges. Omit this if the weights do not depend on exchanges. */
   readonly learning?: Learning;
 }

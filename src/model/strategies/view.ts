@@ -4,28 +4,28 @@ import { communityProbabilities } from '../../graph/measures/community-probabili
 import { roundTo } from '../../graph/measures/round.ts';
 import type { Measure, Strategy, View } from './strategy.ts';
 
-/** The computed measures of a graph, as arrays by node. Only those that a strategy needs are present. */
+/** The computed measures of a graph, as arrays indexed by node. Only the measures that a strategy needs are present. */
 export interface NodeMeasures {
   readonly communities?: Uint32Array;
   readonly betweenness?: Float64Array;
   readonly eigenvector?: Float64Array;
   readonly hubScore?: Float64Array;
   /**
-   * Number of decimals to which betweenness, eigenvector, hubScore and communityProbability are rounded; null: not
-   * rounded.
+   * The number of decimal places to which betweenness, eigenvector, hubScore and communityProbability are rounded; null
+   * for no rounding.
    */
   readonly decimals: number | null;
 }
 
-/** Everything that strategies read of a graph. */
+/** All the graph data that strategies can read. */
 export interface NodeData extends NodeMeasures {
-  /** Numeric node attributes of the graph's file, by name, as arrays by node. */
+  /** Numeric node attributes from the graph file, by name. Each array is indexed by node. */
   readonly attributes?: Readonly<Record<string, Float64Array>>;
-  /** Numeric edge attributes, by name, as arrays by slot (position in the graph's `neighbors`). */
+  /** Numeric edge attributes, by name. Each array is indexed by slot (position in the graph's `neighbors`). */
   readonly edgeAttributes?: Readonly<Record<string, Float64Array>>;
 }
 
-/** A view of one node at a time. `look` moves it to another node and reuses the same arrays. */
+/** A reusable view of one node at a time. `look` refills the same arrays for another node. */
 export interface MovingView {
   readonly view: View;
   look(node: number): void;
@@ -35,10 +35,11 @@ export interface MovingView {
 type Fill = (node: number, out: Float64Array) => void;
 
 /**
- * Creates a view that shows these measures and attributes of the neighbors of one node. Its memory is proportional to the largest
- * degree, not to the number of edges. Only communityProbability keeps a number for each end of an edge.
+ * Creates a reusable view with the given measures and attributes of one node's neighbors. Its memory use is
+ * proportional to the maximum degree rather than to the number of edges. The exception is communityProbability, which
+ * stores one value for each end of every edge.
  *
- * @throws GossipError `failed` if `data` lacks a measure
+ * @throws GossipError `failed` if `data` lacks a required measure
  */
 export function createView(
   graph: Graph,

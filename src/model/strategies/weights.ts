@@ -6,15 +6,15 @@ import { createView, type NodeData } from './view.ts';
 /** The weights that a strategy gives to all edges of a graph. */
 export interface Weights {
   /**
-   * By slot (position in the graph's `neighbors`), in shared memory if it is available; null if every node weighs all its
-   * neighbors equally.
+   * The weight of each slot (position in the graph's `neighbors`), in shared memory if that is available. null if every
+   * node weights all its neighbors equally.
    */
   readonly slots: Float64Array | null;
   /** Number of nodes whose weights are all 0. These nodes pick uniformly. */
   readonly fallbacks: number;
 }
 
-/** Equal weights, which a strategy that learns replaces during the run. */
+/** Equal weights. A learning strategy starts with these, and computes its actual weights during the run. */
 export const EQUAL: Weights = { slots: null, fallbacks: 0 };
 
 /**
@@ -30,10 +30,11 @@ export function weigh(
 ): Weights {
   const { nodeCount, offsets, neighbors } = graph;
   const { view, look } = createView(graph, strategy, data);
-  // Most pages in a browser have no shared memory, and no threads to share it with.
+  // Most browser pages have no SharedArrayBuffer, but they also have no threads to share memory with.
   const { SharedArrayBuffer: Memory = ArrayBuffer } = globalThis;
   const slots = new Float64Array(new Memory(neighbors.length * Float64Array.BYTES_PER_ELEMENT));
-  // By degree. A view of `slots` for each node would take longer to create than most strategies take.
+  // Reusable output buffers, indexed by degree. Creating a subarray of `slots` for each node would cost more than most
+  // strategies do.
   const outs: Float64Array[] = [];
   let fallbacks = 0;
   let alike = true;
@@ -60,6 +61,7 @@ export function weigh(
     }
     if (!(sum > 0)) fallbacks++;
   }
-  // Weights that are all 0 are kept: memory multiplies weights, and 0 stays 0.
+  // Keep the array if a node's weights are all 0. Memory multiplies weights, so zeros stay uniform whereas ones would
+  // be lowered.
   return { slots: alike && fallbacks === 0 ? null : slots, fallbacks };
 }

@@ -1,13 +1,13 @@
 /**
- * The congestion window of one direction of a connection, as Linux runs CUBIC. It changes once per flight, a group of
- * segments that are sent together, instead of once per acknowledgment.
+ * The congestion window for one direction of a connection, modeled on Linux's CUBIC. It is updated once per flight (a
+ * group of segments that are sent together) instead of once per acknowledgment.
  *
  * - RFC 6928: the initial window
  * - RFC 5681: slow start, and the window after a retransmission timeout
  * - RFC 9438: CUBIC's growth and its reaction to loss
  * - RFC 2861: a window grows only while it is used, and decays while the connection is idle
  *
- * QUIC (RFC 9002) gets the same rules without the decay. Sizes are in segments, and times in microseconds.
+ * QUIC (RFC 9002) uses the same rules without the decay. Sizes are in segments, and times in microseconds.
  */
 import { exp, log } from '../../base/random/index.ts';
 
@@ -18,14 +18,14 @@ export const HEADER_BYTES = 52;
 
 const INITIAL_WINDOW = 10;
 const MIN_THRESHOLD = 2;
-/** Linux's TCP_RTO_MIN, which it adds to the round trip on a path with a steady delay. */
+/** Linux's TCP_RTO_MIN. On a path with a steady delay, the RTO is the round-trip time plus this value. */
 const MIN_RTO = 200_000;
 /** The constants of RFC 9438, section 4. C is in segments per second cubed, and ALPHA is 3 (1 - BETA) / (1 + BETA). */
 const C = 0.4;
 const BETA = 0.7;
 const ALPHA = 9 / 17;
 
-/** The state of congestion control, with the names of RFC 9438. */
+/** The congestion control state. The field comments give the corresponding names in RFC 9438. */
 export interface CongestionWindow {
   /** cwnd. Only whole segments can be sent. */
   size: number;
@@ -33,12 +33,12 @@ export interface CongestionWindow {
   threshold: number;
   /** W_max: the size before the latest loss. */
   peak: number;
-  /** The current stage of congestion avoidance; null until it begins. */
+  /** The current congestion avoidance epoch; null until it begins. */
   epoch: Epoch | null;
 }
 
 interface Epoch {
-  /** t - K: the seconds of sending since the cubic curve reached the peak; negative before. */
+  /** t - K: the sending time, in seconds, since the cubic curve reached W_max. It is negative until then. */
   sincePeak: number;
   /** W_est: the size that Reno would have. */
   renoSize: number;
@@ -47,9 +47,12 @@ interface Epoch {
 /** What the sender learns about a flight. */
 export interface Acknowledgment {
   readonly segments: number;
-  /** The number of its segments before the first lost one. */
+  /** The number of segments in the flight before the first lost segment. */
   readonly inSequence: number;
-  /** The segments in flight together with it, its own included. More than `segments` only if messages overlap. */
+  /**
+   * The total number of segments in flight on the connection, including this flight. It only exceeds `segments` if
+   * messages overlap.
+   */
   readonly used: number;
 }
 
@@ -63,7 +66,7 @@ export function retransmissionTimeout(roundTrip: number): number {
   return roundTrip + MIN_RTO;
 }
 
-/** Halves the window for each RTO of an idle time, down to the initial window. */
+/** Halves the window once for every RTO that the connection was idle, but not below the initial window. */
 export function restartAfterIdle(window: CongestionWindow, idle: number, roundTrip: number): void {
   const timeout = retransmissionTimeout(roundTrip);
   if (idle <= timeout) return;
@@ -73,7 +76,7 @@ export function restartAfterIdle(window: CongestionWindow, idle: number, roundTr
   }
 }
 
-/** Grows the window for the segments before a flight's first loss, and then reduces it if there was one. */
+/** Grows the window for the segments that precede the flight's first loss, and then shrinks it if any segment was lost. */
 export function acknowledge(
   window: CongestionWindow,
   flight: Acknowledgment,
@@ -97,7 +100,10 @@ export function collapse(window: CongestionWindow): void {
   window.size = 1;
 }
 
-/** Flights that share the window each make their share of a round trip's growth. */
+/**
+ * Grows the window during congestion avoidance. If several flights share the window, each contributes its share of one
+ * round trip's growth.
+ */
 function avoidCongestion(
   window: CongestionWindow,
   { segments, inSequence, used }: Acknowledgment,
@@ -116,7 +122,10 @@ function avoidCongestion(
   window.size = Math.max(size, epoch.renoSize, Math.min(target, limit));
 }
 
-/** Math.cbrt may differ between runtimes in its last bit, which can decide whether a segment fits. */
+/**
+ * Replaces Math.cbrt, whose last bit can differ between runtimes. That bit can decide whether a segment fits into the
+ * window.
+ */
 function cubeRoot(value: number): number {
   return value === 0 ? 0 : exp(log(value) / 3);
 }

@@ -1,4 +1,4 @@
-/** Maximum nesting of a message. A message that contains itself exceeds it. */
+/** The maximum nesting depth of a message. This also catches circular references. */
 const DEEPEST = 32;
 
 /** Returns a copy of a message, as a receiver would decode it. Throws if the message is not plain data. */

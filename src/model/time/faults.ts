@@ -7,58 +7,77 @@ import type { Duration, Joining, Outage, Selection } from '../faults/settings.ts
 import type { TimeSettings } from './settings.ts';
 
 /**
- * The faults of a run in time, but for loss. They are drawn in advance, so that they can be asked for at any time.
- * Times are microseconds since the nodes started. A fault is in effect at its beginning, but not at its end.
+ * All faults of a timed run except message loss. They are drawn in advance, so they can be queried for any point in
+ * time. Times are in microseconds since the nodes started. A fault's interval includes its start and excludes its end.
  */
 export interface TimedFaults {
-  /** Whether nodes crash, pause or join. */
+  /** Whether any nodes crash, pause or join late. */
   readonly hasOutages: boolean;
   readonly hasPartitions: boolean;
   readonly hasSlowNodes: boolean;
-  /** By node, when it crashes for good, or 0 if it would join after the run; Infinity for all others, the live nodes. */
+  /**
+   * For each node, the time at which it crashes permanently. The value is 0 if the node would only join after the run
+   * ends, and Infinity for surviving nodes.
+   */
   readonly goneAt: Float64Array;
-  /** The latest time in the run at which a node comes back, or another fault ends; null: there is none. */
+  /** The last time in the run at which a node comes back or another fault ends; null if that never happens. */
   readonly lastRecovery: number | null;
-  /** The latest time in the run at which a node joins; 0: none does. */
+  /** The last time in the run at which a node joins; 0 if no node joins. */
   readonly lastJoin: number;
-  /** The node through which others join; null: any that is up. */
+  /** The node through which other nodes join; null means any running node. */
   readonly contact: number | null;
-  /** Checks whether a node is there from the beginning. One that joins later counts as crashed until then. */
+  /** Whether a node is present from the start. A node that joins later counts as crashed until it joins. */
   isFounder(node: number): boolean;
-  /** Checks whether no fault but loss happens to a node in the run. A partition happens to its chosen nodes, not to its peers. */
+  /**
+   * Whether a node is unaffected by all faults except loss during the run. A partition affects its selected nodes, but
+   * not its `peers`.
+   */
   isHealthy(node: number): boolean;
   isCrashed(node: number, time: number): boolean;
   isPaused(node: number, time: number): boolean;
-  /** Returns when a message that arrives at a node is passed to it: later if it is slow; null if it crashes first. */
+  /**
+   * Returns when a node handles a message that arrives at `arrival`, which is later if the node is slow. Returns null
+   * if the node crashes first.
+   */
   handledAt(node: number, arrival: number): number | null;
-  /** Checks whether a partition loses what a node sends to another: as a datagram, or else on a stream. */
+  /** Whether a partition drops a datagram or stream message that `from` sends to `to` at this time. */
   isCut(from: number, to: number, time: number, isDatagram: boolean): boolean;
-  /** Returns the first time from this one on at which no crash and no partition blocks streams between two nodes; Infinity: never. */
+  /**
+   * Returns the first time at or after `time` at which no crash or partition blocks streams between two nodes, or
+   * Infinity if that does not happen before the run ends.
+   */
   joinedAt(one: number, other: number, time: number): number;
-  /** Calls `visit` whenever a node stops or comes back in the run: by outage, by node, and then by time. */
+  /**
+   * Calls `visit` for every time that a node goes down or comes back during the run, ordered by outage, then node, then
+   * time.
+   */
   forEachChange(visit: (node: number, time: number, forgets: boolean) => void): void;
 }
 
-/** When the nodes of an outage stop and come back: for node i, at times[offsets[i]..offsets[i + 1]), in turns. */
+/**
+ * The state changes of an outage. For node i, times[offsets[i]..offsets[i + 1]) alternates between going down and
+ * coming back.
+ */
 interface Changes extends Pick<Outage, 'forgets' | 'isPause'> {
   readonly offsets: Uint32Array;
   readonly times: Float64Array;
 }
 
-/** A fault of some nodes that begins and ends once. */
+/** A fault that affects some nodes during a single interval. */
 interface Span {
   readonly nodes: Selection;
   readonly from: number;
   readonly until: number;
 }
 
-/** Maximum number of changes of one outage in a run. */
+/** The maximum number of state changes of one outage in a run. */
 const MOST_CHANGES = 2 ** 23;
 
 /**
- * Draws the faults of a repetition (from 1). They affect the same nodes as in rounds.
+ * Draws the faults of a repetition (counted from 1). They affect the same nodes as they would in a simulation in
+ * rounds.
  *
- * @throws GossipError `input` if nodes stop and come back too often
+ * @throws GossipError `input` if nodes go down and come back too often
  */
 export function createTimedFaults(
   configuration: FaultsConfiguration,
@@ -102,7 +121,7 @@ export function createTimedFaults(
     }
   }
 
-  /** Returns when the partitions that cut a link at this time end; the time itself if there are none. */
+  /** Returns when the partitions that cut a link at `time` end. Returns `time` if no partition cuts the link. */
   function openAt(from: number, to: number, time: number, isDatagram: boolean): number {
     let open = time;
     for (const partition of partitions) {
@@ -164,14 +183,14 @@ export function createTimedFaults(
   };
 }
 
-/** Returns a 1 for each selected node, and a 0 for the others. */
+/** Returns a mask with 1 for each selected node and 0 for all other nodes. */
 function marksOf(nodes: Selection, nodeCount: number, key: Key): Uint8Array {
   const marks = new Uint8Array(nodeCount);
   for (const node of select(nodes, nodeCount, key)) marks[node] = 1;
   return marks;
 }
 
-/** Draws each stop before `end`, with its return, which may be later. */
+/** Draws every time before `end` at which a node goes down, together with its recovery time, which may be after `end`. */
 function changesOf(
   outage: Outage,
   nodeCount: number,
@@ -203,7 +222,10 @@ function changesOf(
   return { ...outage, offsets, times: Float64Array.from(times) };
 }
 
-/** Returns a crash from time 0 for each node that joins. They start in the order in which they are listed or drawn. */
+/**
+ * Models each late joiner as crashed from time 0 until it joins. The nodes join in the order in which they are listed
+ * or drawn.
+ */
 function absencesOf(
   { nodes, at, over, contact }: Joining,
   nodeCount: number,
@@ -244,13 +266,13 @@ function lastRecovery(
   return last < 0 ? null : last;
 }
 
-/** Returns when a node is up again; the time itself if it is up. */
+/** Returns when a node is next up, or `time` if it is already up. */
 function upAt({ offsets, times }: Changes, node: number, time: number): number {
   const next = firstAbove(times, time, offsets[node], offsets[node + 1]);
   return (next - offsets[node]) % 2 === 0 ? time : times[next];
 }
 
-/** Returns when a node stops next; the time itself if it is down. */
+/** Returns when a node next goes down, or `time` if it is already down. */
 function stopsAt({ offsets, times }: Changes, node: number, time: number): number {
   const next = firstAbove(times, time, offsets[node], offsets[node + 1]);
   if ((next - offsets[node]) % 2 === 1) return time;

@@ -3,10 +3,10 @@ import { slotOf } from '../../graph/index.ts';
 import type { HostConfiguration } from '../configuration.ts';
 import type { Latency } from './settings.ts';
 
-/** Returns the one-way delay from a node to another, in whole microseconds. Throws if there is no link between them. */
+/** Returns the one-way delay from one node to another, in whole microseconds. Throws if there is no link between them. */
 export type Delay = (from: number, to: number) => number;
 
-/** Returns the delays of a repetition (from 1). */
+/** Creates the delay function for a repetition (counted from 1). */
 export function createDelay(
   configuration: Pick<HostConfiguration, 'graph' | 'graphWords' | 'seed'>,
   latency: Latency,
@@ -36,7 +36,7 @@ export function createDelay(
   }
 }
 
-/** The mean radius of the Earth, 6,371 km, at 200 km per millisecond. */
+/** The Earth's mean radius (6,371 km), expressed as a delay in microseconds at 200 km per millisecond. */
 const RADIUS = 6371 * 5;
 
 function createDistanceDelay(latitudes: Float64Array, longitudes: Float64Array): Delay {
@@ -47,14 +47,15 @@ function createDistanceDelay(latitudes: Float64Array, longitudes: Float64Array):
   return (from, to) => {
     const apart = length(x[from] - x[to], y[from] - y[to], z[from] - z[to]);
     const together = length(x[from] + x[to], y[from] + y[to], z[from] + z[to]);
-    // This form is accurate for near points and for opposite ones.
+    // This formula is accurate for both nearby and antipodal points.
     return Math.round(RADIUS * 4 * arctangent(apart / (2 + together)));
   };
 }
 
-// The trigonometry of `Math` may differ between runtimes, so these two use only what IEEE 754 defines to the last bit.
+// The trigonometric functions of `Math` can differ between runtimes, so the two functions below only use operations
+// that IEEE 754 specifies exactly.
 
-/** Computes the cosine of -360 to 360 degrees. */
+/** Computes the cosine of an angle from -360 to 360 degrees. */
 function cosine(degrees: number): number {
   const angle = (degrees * Math.PI) / 180;
   let sum = 1;
@@ -62,7 +63,7 @@ function cosine(degrees: number): number {
   return sum;
 }
 
-/** Computes the arctangent of 0 to 1, from the series for half the angle. */
+/** Computes the arctangent of a value from 0 to 1, using the series for the half angle. */
 function arctangent(tangent: number): number {
   const half = tangent / (1 + Math.sqrt(1 + tangent * tangent));
   let sum = 0;

@@ -1,6 +1,7 @@
 /**
- * What happens to a message after it has left its node. Faults are known in advance, so its fate is computed at once,
- * with all its retransmissions, unless it has a congestion window. Times are microseconds since the nodes started.
+ * Models what happens to a message after it leaves its sender. Faults are known in advance, so the arrival time is
+ * computed immediately, including all retransmissions, unless the stream has a congestion window. Times are in
+ * microseconds since the nodes started.
  */
 import { type Key, keyOf, log, Purpose, unit } from '../../base/random/index.ts';
 import { slotOf } from '../../graph/index.ts';
@@ -11,7 +12,10 @@ import type { TimedFaults } from './faults.ts';
 import { createDelay, type Delay } from './latency.ts';
 import type { TimeSettings } from './settings.ts';
 
-/** How a message travels: on the lasting stream to its peer, on a stream that is opened for it, or as a datagram. */
+/**
+ * How a message travels: on the persistent stream to the peer, on a new stream opened for this message, or as a
+ * datagram.
+ */
 export type Transport = 'stream' | 'dialed' | 'datagram';
 
 /** The message never arrives, and its sender does not notice. */
@@ -19,31 +23,31 @@ export const LOST = -1;
 /** The write is not delivered within the stream timeout. */
 export const TIMED_OUT = -2;
 
-/** The links between the nodes. Calls must be in the order of time. */
+/** The links between the nodes. Calls must be made in chronological order. */
 export interface Network {
   /**
-   * Returns when a whole message that leaves at `time` arrives; a negative number, such as TIMED_OUT, if it never does. At
-   * a slow node, it arrives when its wait there is over.
+   * Returns the arrival time of a whole message that is sent at `time`, or a negative number such as `TIMED_OUT` if it
+   * never arrives. For a slow receiver, the arrival time includes the receiver's delay.
    */
   travel(from: number, to: number, transport: Transport, time: number): number;
-  /** Like `travel`, for a message whose last missing segment has left and gets through. */
+  /** Like `travel`, for a message whose last outstanding segment is sent at `time` and is known to get through. */
   complete(from: number, to: number, transport: Transport, time: number): number;
-  /** Returns when a stream that is dialed at `time` is open; a negative number if it never is. */
+  /** Returns when a stream that is dialed at `time` is open, or a negative number if it never opens. */
   handshake(from: number, to: number, time: number): number;
-  /** Returns the round trip that paces a congestion window. */
+  /** Returns the round-trip time that paces a congestion window. */
   roundTrip(from: number, to: number): number;
-  /** Checks whether what leaves at `time` is lost to a partition or a crashed receiver. */
+  /** Whether a packet sent at `time` is lost because of a partition or a crashed receiver. */
   isBlocked(from: number, to: number, time: number): boolean;
-  /** Checks whether segments are lost at random at `time`. */
+  /** Whether random segment loss applies at `time`. */
   isLossy(time: number): boolean;
-  /** Draws whether a node's next segment is. */
+  /** Draws whether a node's next segment is lost. */
   losesSegment(from: number): boolean;
 }
 
-/** Linux's first wait for the answer to a handshake. It then doubles. */
+/** Linux's initial timeout for the reply to a handshake, in microseconds. It doubles with each retry. */
 const FIRST_HANDSHAKE_WAIT = 1_000_000;
 
-/** Creates the network of a repetition (from 1). */
+/** Creates the network for a repetition (counted from 1). */
 export function createNetwork(...given: Parameters<typeof createLinks>): Network {
   const links = createLinks(...given);
   const [, , faults] = given;
@@ -58,9 +62,10 @@ export function createNetwork(...given: Parameters<typeof createLinks>): Network
 }
 
 /**
- * Returns the network up to the receiver, without the wait at a slow one.
+ * Creates the network without the processing delay at slow receivers.
  *
- * @param isEmulated whether messages also cross real connections, whose own windows account for the measured latency
+ * @param isEmulated whether messages also travel over real connections, whose congestion windows already account for
+ * the measured latency
  */
 function createLinks(
   configuration: Pick<
@@ -86,7 +91,7 @@ function createLinks(
   const lossFrom = hasFullViews(configuration.timedProtocol) ? 0 : warmUp;
   const drawLoss = createDraws(keyOf(configuration, Purpose.loss, repetition), graph.nodeCount);
   const drawJitter = createDraws(keyOf(configuration, Purpose.jitter, repetition), graph.nodeCount);
-  /** When the last write on a stream arrives or times out: by slot for neighbors, and by pair for others. */
+  /** When the last write on each stream arrives or times out. Indexed by slot for neighbors, and by node pair otherwise. */
   const lastBySlot = new Float64Array(graph.neighbors.length);
   const lastByPair = new Map<number, number>();
 
@@ -95,7 +100,7 @@ function createLinks(
     return time + delay(from, to) + extra;
   }
 
-  /** Returns when one packet arrives, or LOST. */
+  /** Returns the arrival time of a single packet, or `LOST`. */
   function cross(from: number, to: number, time: number, isDatagram: boolean): number {
     const probability = isDatagram ? loss : streamLoss;
     const arrival = arrivalOf(from, to, time);
@@ -105,7 +110,10 @@ function createLinks(
       : arrival;
   }
 
-  /** Returns when the first attempt that gets through arrives, or, for a handshake, is answered. */
+  /**
+   * Retransmits with exponential backoff until a packet gets through, and returns its arrival time. For a handshake,
+   * returns the arrival time of the reply.
+   */
   function insist(from: number, to: number, time: number, deadline: number, isHandshake: boolean) {
     let wait = isHandshake
       ? FIRST_HANDSHAKE_WAIT
@@ -122,7 +130,10 @@ function createLinks(
     return TIMED_OUT;
   }
 
-  /** Returns the later one of a time and that of the last write on a stream, and keeps it for the next write. */
+  /**
+   * Keeps a stream in order: returns the later of `time` and the time of the stream's previous write, and records the
+   * result for the next write.
+   */
   function inOrder(from: number, to: number, time: number): number {
     const slot = slotOf(graph, from, to);
     const pair = from * graph.nodeCount + to;
@@ -159,7 +170,7 @@ function createLinks(
   };
 }
 
-/** Without loss, jitter and faults, streams stay in order by themselves, so nothing is kept per link. */
+/** Creates links without loss, jitter or faults. Their streams are inherently in order, so they need no per-link state. */
 function createIdealLinks(delay: Delay, roundTrip: Delay): Network {
   const handshake: Network['handshake'] = (from, to, time) =>
     time + delay(from, to) + delay(to, from);
@@ -175,7 +186,7 @@ function createIdealLinks(delay: Delay, roundTrip: Delay): Network {
   };
 }
 
-/** Returns a function that gives the next random number, in [0, 1), of a node. Each node has a sequence of its own. */
+/** Returns a function that draws a node's next random number in [0, 1). Each node has an independent sequence. */
 export function createDraws({ k0, k1 }: Key, nodeCount: number): (node: number) => number {
   const drawn = new Uint32Array(nodeCount);
   return (node) => unit(k0, k1, node, drawn[node]++);

@@ -1,18 +1,18 @@
-/** Tables of latencies between regions, and the one that Gossip ships. */
+/** Tables of latencies between regions, including the built-in table. */
 import { z } from 'zod';
 
-/** Maximum number of regions. Packed, their table takes half of what a manifest may have. */
+/** The maximum number of regions. A packed table of this size takes half of the size limit of a manifest. */
 export const MAX_REGIONS = 2500;
 /**
- * Maximum number of regions whose table is stored as numbers. It is also the limit of a Simulation resource, whose spec must
- * fit into an environment variable of a pod, which has 128 KiB.
+ * The maximum number of regions for which the table is stored as plain numbers instead of packed. This is also the
+ * limit for a Simulation resource, because its spec must fit into a pod's environment variable (128 KiB).
  */
 export const MAX_LISTED_REGIONS = 100;
 /** Maximum length of a region's name. */
 export const LONGEST_REGION = 64;
-/** Maximum latency in a table or of an edge, in milliseconds: an hour. */
+/** The maximum latency in a table or an edge attribute, in milliseconds (one hour). */
 export const LONGEST_LATENCY = 3_600_000;
-/** The latency inside a region unless a table gives another, in milliseconds. */
+/** The default latency within a region, in milliseconds. A table can override it. */
 export const INSIDE_REGION = 1;
 
 function createRegionsSchema(max: number, error?: string) {
@@ -31,13 +31,13 @@ function createRegionsSchema(max: number, error?: string) {
   });
 }
 
-/** The schema of the field `regions` of a Simulation resource. */
+/** The schema of a Simulation resource's `regions` field. */
 export const resourceRegionsSpec = createRegionsSchema(
   MAX_LISTED_REGIONS,
   `a Simulation resource has at most ${MAX_LISTED_REGIONS} regions: use fewer, or run up to ${MAX_REGIONS} without Kubernetes, with --latency FILE`,
 );
 
-/** The schema of the setting `regions`. */
+/** The schema of the `regions` setting. */
 export const regionsSpec = createRegionsSchema(MAX_REGIONS)
   .partial({ ms: true })
   .extend({
@@ -53,13 +53,19 @@ export const regionsSpec = createRegionsSchema(MAX_REGIONS)
       .describe('set in results if nodes are in the regions whose names they have'),
   });
 
-/** One-way latencies between regions: `ms[a][b]` milliseconds from `names[a]` to `names[b]`, or the same `packed`. */
+/**
+ * One-way latencies between regions. `ms[a][b]` is the latency from `names[a]` to `names[b]` in milliseconds. Large
+ * tables store the same data in `packed` instead.
+ */
 export type Regions = z.output<typeof regionsSpec>;
 
-/** A multiple of 3, so that the pieces of base64 can be joined. */
+/** A multiple of 3, so that the base64 chunks have no padding and can be concatenated. */
 const CHUNK_BYTES = 3 << 12;
 
-/** Returns the table of some delays, which are whole microseconds, row by row. Equal delays give equal tables. */
+/**
+ * Creates a table from a row-major matrix of delays in whole microseconds. Equal delays always produce identical
+ * tables.
+ */
 export function createRegions(names: readonly string[], delays: Float64Array): Regions {
   const { length } = names;
   if (length <= MAX_LISTED_REGIONS) {
@@ -77,7 +83,10 @@ export function createRegions(names: readonly string[], delays: Float64Array): R
   return { names: [...names], packed: pieces.join('') };
 }
 
-/** Returns the delays of a table in microseconds, row by row; null unless it has exactly one for each pair. */
+/**
+ * Returns a table's delays as a row-major matrix in microseconds. Returns null unless the table has exactly one delay
+ * for each pair of regions.
+ */
 export function regionDelays({ names: { length }, ms, packed }: Regions): Float64Array | null {
   if (packed !== undefined) return ms === undefined ? unpack(packed, length ** 2) : null;
   if (ms?.length !== length || ms.some((row) => row.length !== length)) return null;
@@ -100,7 +109,8 @@ function unpack(packed: string, count: number): Float64Array | null {
 }
 
 /**
- * Median round trips in milliseconds, from the region of a row to the regions in the order of the rows.
+ * Median round-trip times in milliseconds. Each row is a source region, and the columns are the destination regions in
+ * the same order as the rows.
  *
  * Source: Microsoft, "Azure network round-trip latency statistics", 30 days up to July 2, 2026
  * (https://github.com/MicrosoftDocs/azure-docs, articles/networking/azure-network-latency.md), licensed under CC BY 4.0
@@ -117,11 +127,14 @@ const ROUND_TRIPS = {
   'Australia East': [203, 167, 298, 265, 154, 96, 105, null],
 };
 
-/** The credit that the license of the shipped table asks for, for reports. */
+/** The attribution that the built-in table's license requires. Reports include it. */
 export const REGIONS_CREDIT =
   'Latencies between regions are halves of the median round trips in Microsoft\'s "Azure network round-trip latency statistics" for the 30 days up to July 2, 2026 (CC BY 4.0), with 1 ms inside a region.';
 
-/** The shipped table. Simulations store what they use of it, so it can be updated. */
+/**
+ * The built-in table. Each simulation stores the entries that it uses, so this table can be updated without affecting
+ * stored results.
+ */
 export const SHIPPED_REGIONS: Regions = {
   names: Object.keys(ROUND_TRIPS),
   ms: Object.values(ROUND_TRIPS).map((row) =>
@@ -129,9 +142,13 @@ export const SHIPPED_REGIONS: Regions = {
   ),
 };
 
-/** Returns what identifies a region: East US, east-us and eastus are the same. Empty if the text is no name. */
+/**
+ * Normalizes a region name to a lookup key, so that East US, east-us and eastus all match. Returns an empty string if
+ * the name has no letters or digits.
+ */
 export function regionKey(name: string): string {
-  // The addresses 10.1.11.1 and 10.11.1.1 differ. Node attributes with numbers lose their leading zeros.
+  // Keep separators between digits, so that 10.1.11.1 and 10.11.1.1 stay distinct. Strip leading zeros, because numeric
+  // node attributes lose them.
   return name
     .normalize('NFKC')
     .toLowerCase()
@@ -141,8 +158,8 @@ export function regionKey(name: string): string {
 }
 
 /**
- * Creates the search for a region by its name, which returns its index, or else undefined. Names such as us-east-1 and
- * us-east1 have the same key, so a table with both needs their exact spelling, in any case of letters.
+ * Returns a function that looks up a region's index by name, or returns undefined if there is no match. Names such as
+ * us-east-1 and us-east1 have the same key, so if a table has both, the name must match exactly (ignoring case).
  */
 export function createRegionSearch(names: readonly string[]): (name: string) => number | undefined {
   const byKey = Map.groupBy(names.keys(), (region) => regionKey(names[region]));

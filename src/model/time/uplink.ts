@@ -1,46 +1,56 @@
 /**
- * A node's uplink. The flows that have something to send get equal shares, and each flow's messages leave in order.
- * This is generalized processor sharing, computed with virtual time (Parekh and Gallager, 1993). With a single flow, it
- * is first in, first out.
+ * A node's uplink. All flows with queued data get equal shares of the bandwidth, and the messages within a flow are
+ * sent in order. This is generalized processor sharing, computed with virtual time (Parekh and Gallager, 1993). With a
+ * single flow, it reduces to FIFO.
  */
 export interface Uplink<Message> {
   /**
-   * Adds a message. Times are in microseconds, and must not decrease.
+   * Queues a message. Times are in microseconds, and must not decrease between calls.
    *
-   * @param overtaken a message of the same flow, other than its first, that it goes in front of
+   * @param overtaken a queued message of the same flow that the new message is inserted before; must not be the flow's
+   * first message
    */
   add(time: number, flow: number, bytes: number, message: Message, overtaken?: Message): void;
-  /** Returns the first whole microsecond at which the next message has left, if none is added; Infinity: there is none. */
+  /**
+   * Returns when the next message finishes sending, rounded up to a whole microsecond, assuming that no more are added.
+   * Returns Infinity if the queue is empty.
+   */
   nextTime(): number;
-  /** Returns the number of messages that have not left. */
+  /** Returns the number of messages that have not finished sending. */
   size(): number;
-  /** Returns those messages. */
+  /** Returns the messages that have not finished sending. */
   backlog(): Message[];
-  /** Returns how many of them pass a test. */
+  /** Counts the queued messages that satisfy `test`. */
   count(test: (message: Message) => boolean): number;
-  /** Takes the next message, at its `nextTime`. Of those that have left at the same time, the first added is next. */
+  /**
+   * Removes and returns the next message. Call this at `nextTime`. Messages that finish at the same time are returned
+   * in the order in which they were added.
+   */
   take(): Message;
 }
 
-/** A message with the number of bytes that each active flow will have got when it has left. */
+/** A queued message. `finish` is its virtual finish time: the value of `served` at which it has been fully sent. */
 interface Waiting<Message> {
   readonly finish: number;
   readonly flow: number;
   readonly message: Message;
 }
 
-/** Most uplinks are dropped after fewer messages, so removing those that have left would be wasted work. */
+/**
+ * The minimum number of sent messages before the queue is compacted. Most uplinks are discarded earlier, so compacting
+ * them would be wasted work.
+ */
 const MIN_COMPACTION = 32;
 
 /** Creates an empty uplink. */
 export function createUplink<Message>(bitsPerSecond: number): Uplink<Message> {
   const timePerByte = 8e6 / bitsPerSecond;
-  /** By `finish`. Those before `first` have left. */
+  /** Sorted by `finish`. The entries before index `first` have already been sent. */
   const waiting: Waiting<Message>[] = [];
   let first = 0;
   /** The last message of each active flow. */
   const last = new Map<number, Waiting<Message>>();
-  /** Virtual time: the bytes that each active flow has got by the time `updated`, which is not rounded. */
+  /** The virtual time: the number of bytes served per active flow as of the time `updated`, which is not rounded. */
   let served = 0;
   let updated = 0;
 
@@ -55,7 +65,7 @@ export function createUplink<Message>(bitsPerSecond: number): Uplink<Message> {
     last.set(added.flow, added);
   }
 
-  /** Removes and returns the messages of a flow from this one on. */
+  /** Removes and returns `message` and all later messages of its flow. */
   function withdraw(flow: number, message: Message): Waiting<Message>[] {
     const rest = waiting.splice(waiting.findLastIndex((entry) => entry.message === message));
     for (const entry of rest) if (entry.flow !== flow) waiting.push(entry);
@@ -72,7 +82,7 @@ export function createUplink<Message>(bitsPerSecond: number): Uplink<Message> {
       if (later !== null)
         for (const entry of later) insert({ ...entry, finish: entry.finish + bytes });
     },
-    // Without the margin, the rounding of fractions would make some messages a microsecond late.
+    // Without the epsilon, floating-point error would make some messages one microsecond late.
     nextTime: () => (last.size === 0 ? Infinity : Math.ceil(leavesAt() - 1e-3)),
     size: () => waiting.length - first,
     backlog: () => waiting.slice(first).map(({ message }) => message),

@@ -11,38 +11,38 @@ import {
 import type { GraphSizes, SimulationSizes } from './sizes.ts';
 
 /**
- * The needs of a simulation in a cluster. Graphs are played one after the other, so these are the needs of the largest
- * one.
+ * The resources that a simulation needs in a cluster. Graphs are simulated one at a time, so these are the needs of the
+ * largest graph.
  */
 export interface ClusterNeeds {
-  /** Host pods, or worker pods that play whole runs. */
+  /** The pods that hold the nodes: host pods, or worker pods that execute whole runs. */
   readonly holders: Pods;
-  /** The runner pod, or null for workers, which need none. */
+  /** The runner pod; null with workers, which need no runner. */
   readonly runner: Pods | null;
   /** Number of nodes of the largest graph. */
   readonly nodes: number;
   /** Number of nodes in each host pod. */
   readonly nodesPerHost: number;
-  /** Maximum number of concurrent pods, without finished ones. */
+  /** The maximum number of pods at any one time, excluding finished pods. */
   readonly pods: number;
-  /** Number of machines, with 110 pods each as by default on Kubernetes. */
+  /** The number of machines, assuming the Kubernetes default of 110 pods per machine. */
   readonly machines: number;
   /** Requests and limits of all pods together, in cores and bytes; a null limit means unlimited. */
   readonly requests: { readonly cpu: number; readonly memory: number };
   readonly limits: { readonly cpu: number | null; readonly memory: number | null };
-  /** Number of objects by kind, including finished ones that remain until the Simulation's time to live ends. */
+  /** The number of objects by kind, including finished objects that remain until the Simulation's TTL expires. */
   readonly objects: Readonly<
     Record<'Pod' | 'Job' | 'Service' | 'EndpointSlice' | 'Secret' | 'NetworkPolicy', number>
   >;
-  /** Size of these objects, the Graphs and the Simulation in etcd, in bytes. */
+  /** The total size in etcd of these objects, the Graphs and the Simulation, in bytes. */
   readonly bytes: number;
   /** Size of the largest Graph resource, in bytes. */
   readonly graphBytes: number;
-  /** Size of the Secret with the assignment, in bytes. */
+  /** The size of the Secret that holds the assignment, in bytes. */
   readonly secretBytes: number;
 }
 
-/** A number of equal pods. */
+/** A group of identical pods. */
 export interface Pods {
   readonly count: number;
   /** Quantities per pod, by resource. */
@@ -73,7 +73,7 @@ export function clusterNeeds(sizes: SimulationSizes, deployment: DeploymentSpec)
   const all = runner === null ? [holders] : [holders, runner];
   const pods = all.reduce((sum, { count }) => sum + count, 0);
   const slices = onHosts ? Math.ceil(count / ENDPOINTS_A_SLICE) : 0;
-  // Finished runners remain for their logs, together with the objects that they need.
+  // Finished runner pods are kept for their logs, along with the objects that they depend on.
   const runners = onHosts ? graphs.length : 1;
   const objects = {
     Pod: pods + runners - 1,
@@ -112,7 +112,7 @@ export function clusterNeeds(sizes: SimulationSizes, deployment: DeploymentSpec)
   };
 }
 
-/** Returns the graph with the most nodes, with the largest number of edges of all graphs. */
+/** Returns the sizes of the graph with the most nodes, but with the largest edge count of any graph. */
 export function largestOf(graphs: readonly GraphSizes[]): GraphSizes {
   const nodes = Math.max(...graphs.map((graph) => graph.nodes));
   const edges = Math.max(...graphs.map((graph) => graph.edges));
@@ -120,8 +120,9 @@ export function largestOf(graphs: readonly GraphSizes[]): GraphSizes {
 }
 
 /**
- * Merges our estimates with the resources of a Simulation. If it sets a request or a limit for a resource, both of our
- * figures for it are dropped. A limit without a request is also the request, as on Kubernetes.
+ * Merges the estimated resources with the resources that a Simulation specifies. If the Simulation sets a request or a
+ * limit for a resource, both estimates for that resource are dropped. As in Kubernetes, a limit without a request also
+ * serves as the request.
  */
 function merged(
   ours: PodResources,
@@ -136,7 +137,7 @@ function merged(
   };
 }
 
-/** Returns the sum over all pods, or null if one of them has no such figure. */
+/** Sums a request or limit over all pods. Returns null if any pod does not specify it. */
 function total(all: readonly Pods[], which: 'requests' | 'limits', name: string): number | null {
   let sum = 0;
   for (const { count, [which]: figures } of all) {

@@ -1,4 +1,4 @@
-/** The work of runs in time, guessed from their settings. */
+/** Estimates the work of timed runs from their settings. */
 import { BUILTIN_PROTOCOLS } from '../../model/protocols/index.ts';
 import { findBuiltIn } from '../../model/protocols/protocols.ts';
 import { isMembership } from '../../model/protocols/timed-protocol.ts';
@@ -7,29 +7,33 @@ import type { Setup } from '../../model/setup.ts';
 import { defaultCost } from './protocol-cost.ts';
 import { guessViewEvents, type ViewSizes } from './views.ts';
 
-/** The work of a run in time. */
+/** The amount of work in a timed run. */
 export interface EventSizes {
-  /** Number of handlers that are called. */
+  /** The number of handler calls. */
   readonly events: number;
-  /** Maximum number of messages that are under way at a time. */
+  /** The maximum number of messages in flight at any one time. */
   readonly inFlight: number;
-  /** Seconds of one thread per event, if a pilot run has measured them or they depend on the settings. */
+  /**
+   * Single-thread seconds per event. Only set if a pilot run has measured the cost, or if the cost depends on the
+   * settings.
+   */
   readonly secondsEach?: number;
-  /** Number of pilot runs, and of those that were stopped. Without a finished one, `events` is a guess. */
+  /** The number of pilot runs, and how many of them were stopped early. If none finished, `events` is only a guess. */
   readonly tried?: number;
   readonly unfinished?: number;
 }
 
-/** Periods until the nodes of a well-connected graph agree. */
+/** The assumed number of periods until the nodes of a well-connected graph agree. */
 const PERIODS = 20;
-/** A turn, a request and a reply. */
+/** The events per turn: the turn itself, a request and a reply. */
 const EVENTS_A_TURN = 3;
-/** Microseconds for which an item is assumed to be under way. */
+/** How long an item is assumed to be in flight, in microseconds. */
 const SPREADING = 1e6;
 
 /**
- * Guesses the work of a run in time without playing it. Each item crosses each edge in both directions, as with flooding,
- * and each node has a timer per second. Protocols with a mesh or a tree send several times less.
+ * Estimates the work of a timed run without simulating it. Assumes that each item crosses each edge in both directions,
+ * as with flooding, and that each node has one timer per second. Protocols with a mesh or a tree send several times
+ * less.
  */
 export function guessEvents(
   { graph, time }: Pick<Setup, 'graph' | 'time'>,
@@ -56,11 +60,14 @@ export function guessEvents(
   };
 }
 
-/** Checks whether nodes keep their state in objects, as far as a spec shows. It need not be a planned one. */
+/**
+ * Returns whether nodes keep their state in objects, as far as this can be determined from the spec alone. The spec
+ * does not have to be planned.
+ */
 export function keepsObjects(spec: SimulationSpec): boolean {
   const { protocol = 'push-pull' } = spec;
   const builtIn = findBuiltIn(protocol);
-  // Views are objects, also below a broadcast protocol that keeps none.
+  // Views are always objects, even under a broadcast protocol that keeps no objects itself.
   if (builtIn !== undefined)
     return isMembership(builtIn) || (defaultCost(builtIn).keepsObjects ?? true);
   return isTimed(spec) && !Object.hasOwn(BUILTIN_PROTOCOLS, protocol);

@@ -16,13 +16,13 @@ export interface Limits {
   readonly cpu?: number;
   /** Available memory, in bytes. */
   readonly memory?: number;
-  /** The memory that the JavaScript objects of a thread may take, in bytes. */
+  /** The heap limit for one thread's JavaScript objects, in bytes. */
   readonly heap?: number;
-  /** The part of the heap for long-lived objects, in bytes. */
+  /** The size of V8's old space (the part of the heap for long-lived objects), in bytes. */
   readonly oldSpace?: number;
   /** All machines of the cluster, if they are known. */
   readonly cluster?: readonly Machine[];
-  /** The ResourceQuotas of the namespace. Those with scopes are ignored, since they may not apply to our pods. */
+  /** The namespace's ResourceQuotas. Scoped quotas are ignored, because they may not apply to the simulation's pods. */
   readonly quotas?: readonly Quota[];
 }
 
@@ -40,7 +40,7 @@ const LARGEST_SECRET = 2 ** 20;
 /** Maximum number of pods of an indexed Job. */
 const MOST_PODS_OF_A_JOB = 100_000;
 
-/** Returns the needs that exceed the limits of a cluster, as sentences without a period. */
+/** Returns a message for each need that exceeds a cluster's limits. Each message is a sentence without a final period. */
 export function misfits(cluster: ClusterNeeds, limits: Limits, isLive = false): string[] {
   const { hosts, pods, cpu, memory, quotas = [] } = limits;
   const bounds: Bound[] = [
@@ -64,7 +64,7 @@ export function misfits(cluster: ClusterNeeds, limits: Limits, isLive = false): 
   return bounds.flatMap((bound) => problemOf(cluster, bound));
 }
 
-/** The limit of a resource, and the words for it in a message. */
+/** The limit on a resource, and the wording that describes the limit in a message. */
 interface Bound {
   readonly resource: string;
   readonly most: number | undefined;
@@ -72,12 +72,12 @@ interface Bound {
   readonly allowed?: string;
 }
 
-/** The need of a resource, and the words for it in a message. */
+/** The required amount of a resource, and the wording that describes the amount in a message. */
 interface Need {
   readonly amount: number;
   readonly text: (amount: number) => string;
   readonly verb: string;
-  /** Suggests a change that needs no more than this amount. */
+  /** Suggests a change that reduces the need to at most the given amount. */
   readonly instead?: (most: number) => string;
 }
 
@@ -90,7 +90,8 @@ function problemOf(cluster: ClusterNeeds, { resource, most, says, allowed = '' }
 }
 
 /**
- * Returns the need of a resource, which has a name of ResourceQuotas or one of ours. Returns null for other resources.
+ * Returns how much of a resource the simulation needs. `resource` is a ResourceQuota resource name, or one of the
+ * internal names `holders` and `secret`. Returns null for any other resource.
  */
 function needOf(cluster: ClusterNeeds, resource: string): Need | null {
   const { holders, runner, nodes, pods, requests, limits, objects, secretBytes } = cluster;
@@ -151,7 +152,8 @@ function memoryText(bytes: number): string {
 export interface Machine {
   readonly labels: Readonly<Record<string, string>>;
   /**
-   * The taints, which keep pods away that do not tolerate them. A machine that is not ready or cordoned also has one.
+   * The machine's taints, which repel pods that do not tolerate them. A machine that is not ready or is cordoned also
+   * has a taint.
    */
   readonly taints: readonly Taint[];
   /** The total that its pods may request, by resource (pods, cpu, memory …). */
@@ -167,7 +169,7 @@ interface Taint {
 type PodSpec = NonNullable<DeploymentSpec['pod']>;
 type Toleration = NonNullable<PodSpec['tolerations']>[number];
 
-/** Tolerance for quotients that are slightly below a whole number because of rounding. */
+/** An epsilon for quotients that fall just below a whole number because of rounding. */
 const ROUNDING = 1e-9;
 
 /** Returns the machines on which the pods of a Simulation can be scheduled. */
@@ -191,7 +193,7 @@ function tolerates({ key, operator, value = '', effect }: Toleration, taint: Tai
   return operator === 'Exists' || value === (taint.value ?? '');
 }
 
-/** Returns how many of these pods fit the machines together with the runner, if nothing else runs there. */
+/** Returns how many of these pods fit on the machines alongside the runner, assuming that nothing else runs there. */
 export function podsThatFit(machines: readonly Machine[], pods: Pods, runner: Pods | null): number {
   const room = machines.map(({ allocatable }) => podsOn(allocatable, pods));
   const all = room.reduce((sum, count) => sum + count, 0);
@@ -205,7 +207,7 @@ export function podsThatFit(machines: readonly Machine[], pods: Pods, runner: Po
   return Math.max(0, ...without);
 }
 
-/** Returns how many pods fit a machine, in addition to `other`. */
+/** Returns how many of these pods fit on a machine that also runs one `other` pod. */
 function podsOn(allocatable: Machine['allocatable'], { requests }: Pods, other?: Pods): number {
   const counts = Object.entries({ ...requests, pods: '1' }).map(([resource, text]) => {
     const each = quantityOf(text) ?? 0;

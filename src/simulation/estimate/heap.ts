@@ -1,4 +1,7 @@
-/** Whether a timed run fits the JavaScript heap. V8 aborts a process whose heap is full, so this is checked in advance. */
+/**
+ * Checks whether a timed run fits in the JavaScript heap. The check happens in advance because V8 aborts the process
+ * when the heap is full.
+ */
 import { HEAP_VARIABLE, type MemoryRoom, oldSpaceLimit } from '../../base/runtime/memory.ts';
 import { SEGMENT_BYTES } from '../../model/time/congestion.ts';
 import { hasWindow } from '../../model/time/settings.ts';
@@ -9,22 +12,23 @@ import { bytesText, countText } from './words.ts';
 
 const MIB = 2 ** 20;
 
-/** The heap that a run keeps at its peak, besides the program itself. */
+/** The peak heap that a run retains, excluding the program itself. */
 export interface HeapEstimate {
   readonly protocol: string;
   readonly nodes: number;
-  /** Whether --nodes sets the size, rather than a graph. */
+  /** Whether the size comes from --nodes rather than from a graph. */
   readonly hasNodesFlag: boolean;
-  /** Bytes that it is sure to need. Only these can refuse it. */
+  /** A lower bound, in bytes. Only this bound can cause a run to be rejected. */
   readonly min: number;
-  /** Bytes that are expected to be enough. Fixes are sized for these. */
+  /** A size that is expected to suffice, in bytes. Suggested fixes are based on this size. */
   readonly max: number;
 }
 
 /**
- * Estimates the heap of a plan's largest run; undefined in rounds, and for a protocol that does not declare its heap.
+ * Estimates the heap of a plan's largest run. Returns undefined for a simulation in rounds, and for a protocol that
+ * does not declare its heap usage.
  *
- * @param newsBytes what faults may add with full member lists
+ * @param newsBytes the additional bytes that membership updates caused by faults may need with full member lists
  */
 export function estimateHeap(plan: SimulationPlan, newsBytes: number): HeapEstimate | undefined {
   if (plan.timedKind === undefined) return undefined;
@@ -59,7 +63,8 @@ function estimateNode(plan: SimulationPlan, planned: PlannedGraph, execution: nu
     partial: HEAP.activeView,
     none: (2 * graph.edgeCount) / graph.nodeCount,
   }[plan.timedKind!.views ?? 'none'];
-  // The capacity of a Set is a power of two. Only --nodes gives all nodes the same degree.
+  // A Set's capacity is a power of two. Round up only with --nodes, because only then do all nodes have the same
+  // degree.
   const capacity = nodes === undefined ? degree : 2 ** Math.ceil(Math.log2(degree));
   const countItems = (microseconds: number) =>
     Math.min(
@@ -68,7 +73,7 @@ function estimateNode(plan: SimulationPlan, planned: PlannedGraph, execution: nu
     );
   const { heap, cacheTime = 0, maxCopies = Infinity } = declaredCost(plan, execution);
   const cached = countItems(cacheTime * 1000);
-  // Where the first item floods and later ones are announced, these take twice the memory.
+  // If the first item is flooded and later items are announced, the later items need twice the memory.
   const waves = Math.min(2, countItems(duration));
   const overlapping = Math.max(0, countItems(HEAP.spreadMicroseconds) - 1);
 
@@ -80,7 +85,8 @@ function estimateNode(plan: SimulationPlan, planned: PlannedGraph, execution: nu
     const links = Math.min(degree, maxCopies);
     burst += links * (HEAP.window.connection + HEAP.window.write * (1 + overlapping));
   }
-  // Otherwise, an item may keep only a few nodes busy at a time.
+  // Traffic only counts toward the lower bound if items spread freely. Otherwise an item may keep only a few nodes busy
+  // at a time.
   const spreadsFreely =
     nodes !== undefined &&
     faults === undefined &&
@@ -92,7 +98,7 @@ function estimateNode(plan: SimulationPlan, planned: PlannedGraph, execution: nu
   };
 }
 
-/** Checks whether a run may need more than the heap, in bytes, even if it is not sure to. */
+/** Returns whether a run might exceed the heap `limit` (in bytes), based on its upper estimate. */
 export function mayExceedHeap(
   estimate: HeapEstimate | undefined,
   limit = oldSpaceLimit(),
@@ -100,7 +106,10 @@ export function mayExceedHeap(
   return estimate !== undefined && HEAP.program.max + estimate.max > limit;
 }
 
-/** Returns why a run cannot fit the heap and what would, as a sentence without a period; null if it may fit. */
+/**
+ * If a run cannot fit in the heap, returns the reason and possible fixes as a sentence without a final period. Returns
+ * null if the run may fit.
+ */
 export function findHeapProblem(
   estimate: HeapEstimate | undefined,
   room: Partial<MemoryRoom>,
@@ -112,7 +121,7 @@ export function findHeapProblem(
     : null;
 }
 
-/** Like findHeapProblem, for a run that is not refused but may still run out of heap. */
+/** Like `findHeapProblem`, but for a run that is not rejected and yet may run out of heap. */
 export function findHeapWarning(
   estimate: HeapEstimate | undefined,
   room: Partial<MemoryRoom>,

@@ -1,4 +1,4 @@
-/** What live runs need: real time, and room in their trace. */
+/** Estimates the needs of live runs: wall-clock time, and space in the trace. */
 import { inputError } from '../../base/errors/index.ts';
 import { microseconds } from '../../base/schema/units.ts';
 import { MOST_FACTS } from '../../engine/live/trace.ts';
@@ -13,15 +13,15 @@ import {
 import { declaredCost } from './protocol-cost.ts';
 import { countText, manyText } from './words.ts';
 
-/** The real time of a live run. */
+/** The wall-clock time of a live run. */
 export interface LiveSizes {
-  /** Its warm-up plus its duration. */
+  /** The warm-up plus the duration. */
   readonly seconds: number;
-  /** Whether it ends earlier when its nodes agree. */
+  /** Whether the run ends early once its nodes agree. */
   readonly mayEndEarly: boolean;
 }
 
-/** Returns the real time of each run of a live plan. */
+/** Returns the wall-clock time of each run of a live plan. */
 export function liveSizesOf({ spec }: SimulationPlan): LiveSizes {
   return {
     seconds: (microseconds(spec.warmUp!) + microseconds(spec.duration!)) / 1e6,
@@ -29,7 +29,7 @@ export function liveSizesOf({ spec }: SimulationPlan): LiveSizes {
   };
 }
 
-/** Formats a real time, rounded up to seconds, such as "1 min 40 s" or "at most 2 h 5 s". */
+/** Formats a wall-clock time, rounded up to whole seconds, such as "1 min 40 s" or "at most 2 h 5 s". */
 export function realTimeText({ seconds, mayEndEarly }: LiveSizes): string {
   // Sums of decimal fractions can be slightly above a whole number.
   const whole = Math.ceil(seconds - 1e-9);
@@ -40,10 +40,10 @@ export function realTimeText({ seconds, mayEndEarly }: LiveSizes): string {
   return `${mayEndEarly ? 'at most ' : ''}${texts.join(' ') || '0 s'}`;
 }
 
-/** Returns the number of runs of a plan that are still to be played. */
+/** Returns the number of runs of a plan that remain to be executed. */
 type RunsOf = (plan: SimulationPlan) => number;
 
-/** Returns the number and the total real time of the live runs among these plans. */
+/** Returns the number of live runs in these plans, and their total wall-clock time. */
 export function totalOf(
   plans: readonly SimulationPlan[],
   runsOf: RunsOf = (plan) => sizeOfPart(wholeOf(plan)),
@@ -59,9 +59,10 @@ export function totalOf(
 }
 
 /**
- * Says how long the live runs among these plans take, as a sentence without a period. Returns null if there are none.
+ * Describes how long the live runs in these plans take, as a sentence without a final period. Returns null if there are
+ * no live runs.
  *
- * @param runsOf default: all runs
+ * @param runsOf defaults to counting all runs of a plan
  */
 export function liveTimeText(plans: readonly SimulationPlan[], runsOf?: RunsOf): string | null {
   const total = totalOf(plans, runsOf);
@@ -74,7 +75,8 @@ export function liveTimeText(plans: readonly SimulationPlan[], runsOf?: RunsOf):
 }
 
 /**
- * Refuses live plans whose trace cannot fit, by the costs that their protocols declare. Any other run fails when its trace is full.
+ * Rejects live plans whose trace is certain to overflow, judging by the costs that their protocols declare. A run that
+ * passes this check still fails if its trace fills up.
  *
  * @throws GossipError `input`
  */
@@ -94,20 +96,21 @@ export function refuseLongTraces(plans: readonly SimulationPlan[]): void {
   }
 }
 
-/** Returns a low estimate of the facts of a run, so that none is refused that would fit. */
+/** Returns a lower bound on the number of facts in a run's trace, so that a run that would fit is never rejected. */
 function fewestFacts(plan: SimulationPlan, planned: PlannedGraph, execution: number): number {
   const { graph, time } = plannedSetup(plan, planned, execution);
   const { workload, duration } = time!;
   const { nodeCount, edgeCount } = graph;
-  // Nodes may agree after any number of turns.
+  // Nodes may agree after any number of turns, so there is no useful lower bound.
   if (workload.kind === 'exchanges') return 0;
   const { probeInterval = Infinity, minCopies = 0 } = declaredCost(plan, execution);
-  // Answers are not counted, which leaves room for nodes that are down.
+  // Acks are not counted, to allow for nodes that are down.
   const probes = (nodeCount * duration) / 1000 / probeInterval;
-  // Other faults than loss can keep items from most nodes.
+  // Faults other than loss can prevent items from reaching most nodes.
   if (Object.keys(plan.spec.faults ?? {}).some((fault) => fault !== 'loss')) return probes;
   const flooded = Math.max(nodeCount - 1, 2 * edgeCount - nodeCount + 1);
   const copies = Math.min(flooded, minCopies * (nodeCount - 1));
-  // Each copy is sent and delivered, but those of a protocol that probes share their datagrams.
+  // Each copy yields two facts, a send and a delivery. In a protocol that probes, copies share datagrams, so only the
+  // delivery counts.
   return probes + workload.items * copies * (probes > 0 ? 1 : 2);
 }

@@ -26,38 +26,44 @@ export type Way =
   | { readonly on: 'kubernetes'; readonly deployment: DeploymentSpec };
 
 /**
- * The estimated needs of a simulation. Graphs are played one after the other, so memory and pods are those for the
- * largest.
+ * The estimated needs of a simulation. Graphs are simulated one at a time, so the memory and pod figures are for the
+ * largest graph.
  */
 export interface Needs {
   readonly runs: number;
-  /** Absent in time. */
+  /** The estimated rounds per run. Absent for a timed simulation. */
   readonly rounds?: RoundsEstimate;
-  /** The same for the events of runs in time; absent in rounds. */
+  /** The estimated events per run of a timed simulation. Absent for a simulation in rounds. */
   readonly events?: RoundsEstimate;
-  /** The loops that play: one, unless graphs of different sizes have different ones. Hosts play shards. */
+  /**
+   * The loops that execute the runs. There is only one, unless graphs of different sizes use different loops. Hosts
+   * always use `shards`.
+   */
   readonly loops: readonly (GraphSizes['loop'] | 'shards')[];
   /** Number of host processes, host pods or worker pods; 0 in memory. */
   readonly processes: number;
-  /** With a membership protocol in memory, the number of threads that play. */
+  /** For a membership protocol in memory, the number of threads that execute runs. */
   readonly threads?: number;
-  /** Maximum memory of all local processes, or the total request of all pods, in bytes. */
+  /** The peak memory of all local processes, or the total memory request of all pods, in bytes. */
   readonly memory: number;
-  /** The needs in a cluster, or null on this machine. */
+  /** The needs in a cluster; null if the simulation runs on this machine. */
   readonly cluster: ClusterNeeds | null;
   readonly results: ResultsNeeds;
   readonly time: TimeNeeds;
-  /** The needs that exceed the limits, as sentences without a period. */
+  /** A message for each need that exceeds the limits, as a sentence without a final period. */
   readonly problems: readonly string[];
-  /** Further notes, as sentences without a period. */
+  /** Additional notes, as sentences without a final period. */
   readonly notes: readonly string[];
 }
 
 /** Assumed number of cores per machine if it is unknown. */
 const CORES_A_MACHINE = 2;
-/** Maximum size of a Graph, in bytes. etcd accepts 1.5 MiB, and the API server needs a part of that. */
+/** The maximum size of a Graph resource, in bytes. etcd accepts 1.5 MiB, part of which the API server needs. */
 const LARGEST_GRAPH = 1.4 * 2 ** 20;
-/** Maximum size of an object for `kubectl apply`, which stores a copy in an annotation, in bytes. */
+/**
+ * The maximum size of an object for client-side `kubectl apply`, in bytes. The limit exists because kubectl stores a
+ * copy in an annotation.
+ */
 const LARGEST_APPLIED = 256 * 2 ** 10;
 
 /** Estimates the needs of a simulation and checks them against the limits. */
@@ -95,7 +101,7 @@ function eventsOf({ graphs }: SimulationSizes): Pick<Needs, 'events'> | null {
   return { events: { byGraph, tried: total('tried'), unfinished: total('unfinished') } };
 }
 
-/** Returns the memory of a process that plays a simulation in time, in bytes; null in rounds. */
+/** Returns the memory of a process that runs a timed simulation, in bytes. Returns null for a simulation in rounds. */
 function bytesInTime(
   { graphs, executions, repetitions, keepsObjects = false }: SimulationSizes,
   jobs: number,
@@ -107,7 +113,10 @@ function bytesInTime(
   return all.length === 0 ? null : Math.max(...all);
 }
 
-/** The operator sizes workers by their graph alone, but many items at a time take more. */
+/**
+ * Warns if a worker's memory limit may be too low. The operator sizes workers by the graph alone, but many items in
+ * flight at once need more memory.
+ */
 function tightWorkers(sizes: SimulationSizes, { holders }: ClusterNeeds): string[] {
   const bytes = sizes.views || sizes.live ? 0 : (bytesInTime(sizes, 1) ?? 0);
   if (bytes <= (quantityOf(holders.limits.memory ?? '') ?? Number.POSITIVE_INFINITY)) return [];
@@ -116,7 +125,10 @@ function tightWorkers(sizes: SimulationSizes, { holders }: ClusterNeeds): string
   ];
 }
 
-/** Each thread has the lists of a run of its own, so the memory limits their number. */
+/**
+ * Estimates the needs of a membership protocol in memory. Each thread holds the member lists of its own run, so memory
+ * limits the number of threads.
+ */
 function withViews(sizes: SimulationSizes, views: ViewSizes, jobs: number, limits: Limits) {
   const { nodes } = largestOf(sizes.graphs);
   const threads = threadsFor(views, nodes, jobs, limits.memory ?? Infinity);
@@ -133,7 +145,10 @@ function withViews(sizes: SimulationSizes, views: ViewSizes, jobs: number, limit
   };
 }
 
-/** A worker refuses a run that cannot fit into its limit. */
+/**
+ * Returns the problems that would make a worker reject a run of a membership protocol, such as exceeding its memory
+ * limit.
+ */
 function viewsOnWorkers({ views, graphs }: SimulationSizes, { holders, runner }: ClusterNeeds) {
   if (views === undefined) return [];
   const { nodes } = largestOf(graphs);

@@ -9,20 +9,26 @@ export interface PodResources {
   readonly limits: { readonly memory: string };
 }
 
-/** The largest graph of a pod. The estimates are for algorithms with weights, measures and memory. */
+/** The largest graph that a pod handles. The estimates assume an algorithm that uses weights, measures and memory. */
 export interface PodGraph {
   readonly nodes: number;
   readonly edges: number;
 }
 
 const MEBIBYTE = 2 ** 20;
-/** Memory requests are rounded up to a multiple of this, in MiB, so that pods of similar graphs are equal. */
+/** Memory requests are rounded up to a multiple of this many MiB, so that similar graphs get identical pods. */
 const STEP = 16;
-/** The ratio of a pod's memory limit to its request. A pod above its limit is killed and loses its current runs. */
+/**
+ * The ratio of a pod's memory limit to its request. A pod that exceeds its limit is killed and loses its runs in
+ * progress.
+ */
 const MOST = 2;
 const LEAST_LIMIT = 128;
 
-/** Requests in thousandths of a core: per host, which mostly waits for others, and per further node of a host. */
+/**
+ * CPU requests in millicores. `HOST_CPU` is per host, which mostly waits for other hosts, and `NODE_CPU` is per
+ * additional node on a host.
+ */
 const HOST_CPU = 5;
 const NODE_CPU = 1;
 const MOST_HOST_CPU = 250;
@@ -30,17 +36,19 @@ const RUNNER_CPU = 100;
 const WORKER_CPU = 500;
 
 /**
- * The same for live runs. A host must get a core as soon as a timer is due, and a machine shares its cores by the
- * requests. It uses one core at most. The runner judges the facts while they arrive.
+ * CPU requests for live runs, in millicores. They are higher because a host needs a core as soon as a timer is due, and
+ * a machine shares its cores in proportion to the requests. A host uses at most one core. The runner evaluates the
+ * trace's facts as they arrive.
  */
 const LIVE_CPU = { host: 50, node: 5, mostOfHost: 1000, runner: 250 };
 /**
- * Bytes in live runs: the process of a host, and its two connections with each host. Only the limits have room for the
- * most messages that may wait for slow peers, and for the longest trace while the runner compresses it.
+ * Memory for live runs, in bytes. `process` is a host's base size, and `peer` covers its two connections with each
+ * other host. `queued` (the maximum backlog for slow peers) and `trace` (the longest trace while the runner compresses
+ * it) count only toward the limits, not the requests.
  */
 const LIVE_BYTES = { process: 64e6, peer: 300e3, queued: 2 ** 28, trace: 2 ** 30 };
 
-/** Returns the resources of a host pod, which holds the whole graph and plays `nodesPerHost` of its nodes. */
+/** Returns the resources of a host pod, which holds the whole graph and runs `nodesPerHost` of its nodes. */
 export function hostResources(graph: PodGraph, nodesPerHost = 1): PodResources {
   const own = Math.min(nodesPerHost, graph.nodes);
   const cpu = Math.min(MOST_HOST_CPU, HOST_CPU + (own - 1) * NODE_CPU);
@@ -74,7 +82,8 @@ export function liveResources(
 /**
  * Returns the resources of a worker pod (deployment: memory).
  *
- * @param keepsObjects whether a timed protocol does; other runs in time fit where those in rounds do
+ * @param keepsObjects whether a timed protocol keeps its state in objects; other timed runs need no more memory than
+ * runs in rounds
  */
 export function workerResources(
   graph: PodGraph,
@@ -87,8 +96,8 @@ export function workerResources(
 }
 
 /**
- * Returns NODE_OPTIONS for a pod with this memory limit. By default, the heap of V8 is limited to half of it, which is
- * too small for the communities of a large graph.
+ * Returns NODE_OPTIONS for a pod with this memory limit. By default V8 caps the heap at half the limit, which is too
+ * small to detect the communities of a large graph.
  */
 export function nodeOptions(memoryLimit: string): string {
   const mebibytes = (quantityOf(memoryLimit) ?? 0) / MEBIBYTE;
@@ -121,7 +130,7 @@ export function runnerBytes(graph: PodGraph, hosts: number): number {
   );
 }
 
-/** Returns the memory of a process that plays in memory with this number of threads, in bytes. */
+/** Returns the memory of a process that simulates in memory with this number of threads, in bytes. */
 export function memoryBytes(graph: PodGraph, threads: number): number {
   return (
     WORKER.process +
@@ -132,9 +141,9 @@ export function memoryBytes(graph: PodGraph, threads: number): number {
 }
 
 /**
- * Returns the memory of a process that plays runs in time with this number of threads, in bytes.
+ * Returns the memory of a process that executes timed runs with this number of threads, in bytes.
  *
- * @param inFlight the number of messages that are under way at a time
+ * @param inFlight the number of messages in flight at any one time
  */
 export function timedBytes(
   graph: PodGraph,
@@ -153,7 +162,11 @@ function slotsOf({ nodes, edges }: PodGraph): number {
   return nodes + 2 * edges;
 }
 
-/** @param reserve bytes that only the limit has room for */
+/**
+ * Creates a pod's requests and limits from millicores and bytes.
+ *
+ * @param reserve additional bytes that count toward the limit but not the request
+ */
 function resourcesOf(cpu: number, bytes: number, reserve = 0): PodResources {
   const rounded = (amount: number) => Math.ceil(amount / MEBIBYTE / STEP) * STEP;
   const request = rounded(bytes);

@@ -1,4 +1,4 @@
-/** What timed protocols declare of their costs, for a plan or for the name in a spec. */
+/** Reads the costs that timed protocols declare, either for a plan or for a built-in protocol named in a spec. */
 import { z } from 'zod';
 import { inputError } from '../../base/errors/index.ts';
 import type { ProtocolCost } from '../../model/protocols/cost.ts';
@@ -33,9 +33,9 @@ const schema: z.ZodType<ProtocolCost> = z.strictObject({
 });
 
 /**
- * Returns the cost that a plan's protocol declares for an execution; no fields if it declares none.
+ * Returns the cost that a plan's protocol declares for an execution, or an empty object if it declares none.
  *
- * @throws GossipError `input` if the declaration throws or is invalid
+ * @throws GossipError `input` if `estimateCost` throws or returns an invalid result
  */
 export function declaredCost(
   { protocol: loaded, executions }: SimulationPlan,
@@ -58,7 +58,7 @@ export function declaredCost(
   );
 }
 
-/** Returns the cost of a built-in protocol with the defaults of its parameters. */
+/** Returns the cost of a built-in protocol with its default parameters. */
 export function defaultCost(protocol: TimedProtocol): ProtocolCost {
   return protocol.estimateCost?.(presetValues(protocol)) ?? {};
 }

@@ -6,21 +6,21 @@ export interface ResultsNeeds {
   readonly bytes: number;
 }
 
-/** Sizes of objects and lines that depend little on the simulation, in bytes. */
+/** The sizes of objects and CSV lines that barely depend on the simulation, in bytes. */
 const MANIFEST = 1000;
 const ROW = 360;
 const SUMMARY = 300;
 const CSV_LINE = 270;
-/** The record of a run in time with its curve, and its line. */
+/** The bytes of a timed run's record, including its curve and its CSV line. */
 const TIMED_RUN = 1600;
-/** The compressed facts of one event of a live run: a message and its delivery. */
+/** The compressed bytes that one event of a live run (a message and its delivery) adds to the trace. */
 const TRACED_EVENT = 8;
 /** Bytes per value in a history of all rounds, and per node in a history of changes. */
 const HISTORY_VALUE = 17;
 const CHANGED_NODE = 25;
 /** Bytes per node for its community in summaries and manifests. */
 const COMMUNITY = 10;
-/** Maximum size of an adjacency list in a summary, in bytes. Longer ones are left out. */
+/** The maximum size of an adjacency list in a summary, in bytes. Larger lists are omitted. */
 const LONGEST_ADJACENCY = 2 ** 20;
 /** Bytes per node and per edge of a GEXF file. */
 const GEXF = { node: 165, edge: 40 } as const;

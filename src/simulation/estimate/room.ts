@@ -4,19 +4,22 @@ import { type Machine, podsThatFit, usableMachines } from './fit.ts';
 import type { SimulationSizes } from './sizes.ts';
 import { countText, manyText } from './words.ts';
 
-/** The capacity of a cluster's machines for a simulation, if nothing else runs there. */
+/** The capacity that a cluster's machines have for a simulation, assuming that nothing else runs there. */
 export interface ClusterCapacity {
-  /** Number of machines that its pods may use. */
+  /** The number of machines that the simulation's pods can be scheduled on. */
   readonly machines: number;
-  /** Why the simulation does not fit, as sentences without a period. */
+  /** The reasons why the simulation does not fit, as sentences without a final period. */
   readonly problems: readonly string[];
   readonly notes: readonly string[];
 }
 
-/** The factor by which the nodes per host grow until all hosts fit. */
+/** The factor by which the search for a fix increases the nodes per host, until all hosts fit. */
 const GROWTH = 1.1;
 
-/** Compares the needs of a simulation with the machines of a cluster. Does not consider other pods on them. */
+/**
+ * Compares the needs of a simulation with the machines of a cluster. Other pods on those machines are not taken into
+ * account.
+ */
 export function roomOn(
   all: readonly Machine[],
   sizes: SimulationSizes,
@@ -52,7 +55,10 @@ export function roomOn(
   };
 }
 
-/** Suggests a number of nodes per host with which all hosts fit. Larger hosts are fewer, but need more memory each. */
+/**
+ * Suggests a `nodesPerHost` value with which all hosts fit. A higher value means fewer hosts, but each needs more
+ * memory.
+ */
 function fixFor(
   machines: readonly Machine[],
   sizes: SimulationSizes,

@@ -2,34 +2,34 @@ import type { GraphSizes, SimulationSizes } from './sizes.ts';
 
 /** The expected number of rounds per run. */
 export interface RoundsEstimate {
-  /** The mean over all executions, by graph. */
+  /** The mean over all executions, for each graph. */
   readonly byGraph: readonly number[];
   /** Number of pilot runs; 0 if the estimate comes from the model. */
   readonly tried: number;
-  /** Number of pilot runs that did not finish in time. If there are any, the estimate is too low. */
+  /** The number of pilot runs that hit the time limit. If there are any, the estimate is too low. */
   readonly unfinished: number;
 }
 
-/** Rounds until the last nodes have exchanged with an informed node. */
+/** The additional rounds until the last few nodes have exchanged with an informed node. */
 const LAST_NODES = 2;
 /**
- * Rounds in which the number of informed nodes grows by a factor of e. It is below 1 on random regular graphs, and
- * above 3 on trees with hubs. Graphs with a small spectral gap (paths, rings) need far more, which the number of nodes
- * does not show.
+ * The number of rounds in which the informed nodes grow by a factor of e. The true value is below 1 on random regular
+ * graphs, and above 3 on trees with hubs. Graphs with a small spectral gap (paths, rings) need far more, which cannot
+ * be seen from the number of nodes.
  */
 const GROWTH = 2;
 
 /**
- * Estimates the rounds without pilot runs, by a model for well-connected graphs. There, an informed share s of the
- * nodes becomes all nodes in O(log 1/s) rounds (Karp et al., Randomized Rumor Spreading, 2000). Values reach a given
- * distance from their mean in the same order (Boyd et al., Randomized Gossip Algorithms, 2006). The estimate is right
- * within a factor of 2 to 3, except for paths, rings and grids.
+ * Estimates the rounds without pilot runs, using a model for well-connected graphs. In such graphs, a rumor known to a
+ * fraction s of the nodes reaches all nodes in O(log 1/s) rounds (Karp et al., Randomized Rumor Spreading, 2000).
+ * Converging to within a given distance of the mean takes the same order of rounds (Boyd et al., Randomized Gossip
+ * Algorithms, 2006). The estimate is accurate to a factor of 2 to 3, except on paths, rings and grids.
  */
 export function modelRounds(sizes: SimulationSizes): RoundsEstimate {
   return { byGraph: sizes.graphs.map((graph) => modelOf(graph, sizes)), tried: 0, unfinished: 0 };
 }
 
-/** Does the same for one graph. */
+/** Estimates the rounds for a single graph; see `modelRounds`. */
 export function modelOf(
   { informed, nodes }: Pick<GraphSizes, 'informed' | 'nodes'>,
   { aggregate, behavior }: Pick<SimulationSizes, 'aggregate' | 'behavior'>,

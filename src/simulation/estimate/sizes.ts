@@ -25,27 +25,36 @@ export interface SimulationSizes {
   readonly executions: number;
   readonly repetitions: number;
   readonly memory: 'none' | 'plain' | 'complex';
-  /** Measures that its strategy needs. */
+  /** The measures that the strategy needs. */
   readonly measures: readonly Measure[];
-  /** Whether it reads edge attributes. Without these and measures, picks count as uniform. */
+  /**
+   * Whether the strategy reads edge attributes. A strategy with neither edge attributes nor measures is assumed to pick
+   * uniformly.
+   */
   readonly readsEdges?: boolean;
   readonly aggregate: 'minimum' | 'maximum' | 'mean';
-  /** What nodes do beyond the plain exchange; absent: nothing. */
+  /** Absent if the simulation uses the plain push-pull exchange. */
   readonly behavior?: BehaviorSizes;
   /** Whether a timed protocol keeps its state in objects. */
   readonly keepsObjects?: boolean;
-  /** Absent in rounds, and with a protocol that does not declare it. */
+  /**
+   * The estimated heap usage. Absent for a simulation in rounds, and for a protocol that does not declare its heap
+   * usage.
+   */
   readonly heap?: HeapEstimate;
   /** Absent without a membership protocol. */
   readonly views?: ViewSizes;
-  /** What the operator, which loads no custom code, knows of both. */
+  /**
+   * The values of `keepsObjects` and `views` as the operator sees them. It loads no custom code, so it only has the
+   * protocol's name.
+   */
   readonly named?: Pick<SimulationSizes, 'keepsObjects' | 'views'>;
-  /** Absent unless it is live. */
+  /** Absent unless the simulation is live. */
   readonly live?: LiveSizes;
   readonly history: HistoryKind;
   /** Number of runs per stored object, or null if each run has its own objects. */
   readonly runsPerBlock: number | null;
-  /** The graphs in the order in which they are played. */
+  /** The graphs, in the order in which they are simulated. */
   readonly graphs: readonly GraphSizes[];
 }
 
@@ -53,11 +62,11 @@ export interface SimulationSizes {
 export interface BehaviorSizes {
   /** Number of exchanges per turn. */
   readonly fanOut: number;
-  /** Whether only one of two nodes tells the other its value, which takes about twice as many rounds. */
+  /** Whether only one of the two nodes sends its value, which takes about twice as many rounds. */
   readonly isOneSided: boolean;
 }
 
-/** The protocols in which only one node tells its value. */
+/** The protocols in which only one of the two nodes sends its value. */
 const ONE_SIDED = ['push', 'pull', 'push-sum'];
 
 /** The properties of a graph that determine the needs of a simulation. */
@@ -69,13 +78,16 @@ export interface GraphSizes {
   readonly informed: number;
   /** Mean number of turns per node and round; by default 1. */
   readonly turns?: number;
-  /** The loop that plays its runs in memory. */
+  /** The loop that executes this graph's runs in memory. */
   readonly loop: Loop | 'events';
-  /** The work of a run in time; absent in rounds. */
+  /** The work of a timed run. Absent for a simulation in rounds. */
   readonly inTime?: EventSizes;
-  /** Size of its Graph resource as JSON, in bytes. */
+  /** The size of the Graph resource as JSON, in bytes. */
   readonly resourceBytes: number;
-  /** Maximum rounds of a run with pictures; 0 if none are wanted or the graph is too large. */
+  /**
+   * The maximum number of rounds for which a run still gets pictures; 0 if pictures are disabled or the graph is too
+   * large.
+   */
   readonly picturedRounds: number;
   /** Whether the pictures include GIF and PNG, in addition to GEXF. */
   readonly isDrawn: boolean;

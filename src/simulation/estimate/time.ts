@@ -16,7 +16,7 @@ import {
 export interface TimeNeeds {
   /** Starting the program, its processes or its pods. */
   readonly starting: number;
-  /** Reading graphs, and computing measures and weights. In a cluster, hosts start at the same time. */
+  /** Reading graphs, and computing measures and weights. In a cluster, this overlaps with starting the hosts. */
   readonly measuring: number;
   /** Sending graphs and settings to hosts, once per execution; 0 in memory. */
   readonly configuring: number;
@@ -45,7 +45,7 @@ export function timeInMemory(
   const starting = START_PROGRAM;
   const measuring = measuringAll(sizes, jobs);
   const { playing, storing } = inMemory(sizes, rounds, 'folder');
-  // Worker threads play while the main thread writes.
+  // Worker threads simulate while the main thread writes results.
   const busy = threads > 1 ? Math.max(playing / threads, storing) : playing + storing;
   const total = starting + measuring + busy;
   return { starting, measuring, configuring: 0, playing: playing / threads, storing, total };
@@ -54,7 +54,7 @@ export function timeInMemory(
 /**
  * Estimates the time on processes of this machine.
  *
- * @param shares how the processes share each graph
+ * @param shares how each graph is divided among the processes
  */
 export function timeOnProcesses(
   sizes: SimulationSizes,
@@ -81,7 +81,7 @@ export function timeOnProcesses(
 /**
  * Estimates the time on host pods.
  *
- * @param shares how the pods share each graph
+ * @param shares how each graph is divided among the pods
  * @param cores the cores per machine
  */
 export function timeOnPods(
@@ -95,7 +95,7 @@ export function timeOnPods(
     (sum, { processes }) => sum + podSeconds(processes + 1, machines),
     0,
   );
-  // Every runner measures all graphs, since the manifest contains the measures.
+  // Every runner computes the measures of all graphs, because the manifest contains them.
   const measuring = shares.length * measuringAll(sizes, 1);
   const { playing, storing, ...work } = onHosts(sizes, rounds, shares, machines * cores, 'minio');
   const first = shares.reduce((sum, { processes }) => sum + processes * FIRST_PLAY, 0);

@@ -1,4 +1,7 @@
-/** What runs of a membership protocol need, and whether they fit. Full views grow with the square of the nodes. */
+/**
+ * Estimates the needs of runs of a membership protocol, and checks whether they fit. The cost of full views is
+ * quadratic in the number of nodes.
+ */
 import { inputError } from '../../base/errors/index.ts';
 import { type MemoryRoom, memoryRoom } from '../../base/runtime/memory.ts';
 import { amountOf } from '../../base/schema/units.ts';
@@ -18,15 +21,18 @@ import { estimateHeap, findHeapProblem, type HeapEstimate, mayExceedHeap } from 
 import { declaredCost, defaultCost } from './protocol-cost.ts';
 import { bytesText, countText, manyText } from './words.ts';
 
-/** What the needs of a membership protocol depend on, besides the number of nodes. */
+/** The properties, other than the number of nodes, that determine the needs of a membership protocol. */
 export interface ViewSizes extends Pick<SimulationSpec, 'faults' | 'streams'> {
   readonly protocol: string;
   readonly membership: MembershipDeclaration;
-  /** What it declares. Without `heap`, only the size of its lists is certain. */
+  /** The cost that the protocol declares. Without `heap`, only the size of the member lists is known for certain. */
   readonly cost: ProtocolCost;
 }
 
-/** Returns the sizes that the name of a spec's protocol shows; undefined without a built-in membership protocol. */
+/**
+ * Derives the view sizes from the protocol name in a spec, without loading custom code. Returns undefined unless the
+ * spec uses a built-in membership protocol.
+ */
 export function namedViews(spec: SimulationSpec): ViewSizes | undefined {
   const { protocol: name = '' } = spec;
   if (!MEMBERSHIP_PROTOCOLS.includes(name.split('+').at(-1)!)) return undefined;
@@ -34,7 +40,7 @@ export function namedViews(spec: SimulationSpec): ViewSizes | undefined {
   return protocol && describeViews(spec, protocol, defaultCost(protocol));
 }
 
-/** Returns the sizes of a plan; undefined without a membership protocol. */
+/** Returns the view sizes of a plan, or undefined if it has no membership protocol. */
 export function viewsOf(plan: SimulationPlan): ViewSizes | undefined {
   return describeViews(plan.spec, plan.protocol.protocol, declaredCost(plan));
 }
@@ -45,7 +51,7 @@ function describeViews(
   cost: ProtocolCost,
 ): ViewSizes | undefined {
   if (!isMembership(protocol)) return undefined;
-  // A broadcast protocol without state needs nothing unless there are items.
+  // A stateless broadcast protocol needs no memory if there are no items.
   const isIdle = items === 0 && cost.keepsObjects === false;
   return {
     protocol: name!,
@@ -58,18 +64,19 @@ function describeViews(
 
 const seconds = (time: number | string) => (amountOf(String(time), 'duration') ?? Infinity) / 1e6;
 
-/** Returns about how many members the faults give news of within some seconds. */
+/** Estimates how many members change status because of faults during `within` seconds. */
 function changedMembers({ faults = {} }: ViewSizes, nodes: number, within: number): number {
   const chosen = (fault?: SelectionSpec) =>
     fault ? (fault.count ?? fault.nodes?.length ?? (fault.share ?? 1) * nodes) : 0;
   const { crash, churn, partition, pause, restart, join } = faults;
-  // Each side suspects the other, and after the partition, its own members have to refute that too.
+  // Each side suspects the members of the other side. After the partition heals, those members must also refute the
+  // suspicions.
   const side = chosen(partition) / (partition?.community === undefined ? 1 : 2);
   const all = [
     chosen(crash) * Math.min(1, (crash?.rate ?? 1) * within),
     churn ? chosen(churn) * Math.min(1, within / seconds(churn.session.mean)) : 0,
     4 * side * Math.max(0, 1 - side / nodes),
-    // Short pauses are hardly noticed, and a join is one piece of news, without suspicions.
+    // Short, repeated pauses are rarely noticed. A join counts half, because it causes one update and no suspicions.
     pause?.length === undefined ? chosen(pause) : 0,
     chosen(restart) + chosen(join) / 2,
   ];
@@ -79,27 +86,31 @@ function changedMembers({ faults = {} }: ViewSizes, nodes: number, within: numbe
   );
 }
 
-/** Returns how often a node that stays up learns of the change of a member, over all nodes. */
+/**
+ * Estimates the total number of updates that running nodes receive during `within` seconds, counting one per node and
+ * changed member.
+ */
 function newsOf(sizes: ViewSizes, nodes: number, within: number): number {
   const { crash } = sizes.faults ?? {};
   const gone =
     crash?.recover === undefined
       ? changedMembers({ ...sizes, faults: { crash } }, nodes, within)
       : 0;
-  // Nodes that crash at random take part until then.
+  // Nodes that crash at a random time receive updates until then, so on average they count half.
   return (nodes - (crash?.rate ? gone / 2 : gone)) * changedMembers(sizes, nodes, within);
 }
 
 /**
- * Returns about how many members loss makes suspect within some seconds, with a probe a second: the direct probe fails, and
- * those of three helpers. TCP saves a probe only if it is fast, unless its streams lose nothing.
+ * Estimates how many members become suspect because of message loss during `within` seconds, assuming one probe per
+ * second. A suspicion requires the direct probe and all three indirect probes to fail. The TCP fallback is ignored
+ * unless streams are `reliable`, because it only rescues a probe if it is fast.
  */
 function suspectedMembers({ faults, streams }: ViewSizes, nodes: number, within: number): number {
   const kept = streams === 'reliable' ? 1 : 1 - (faults?.loss ?? 0);
   return nodes * Math.min(1, within * (1 - kept ** 2) * (1 - kept ** 4) ** 3);
 }
 
-/** Returns the bytes of a run in typed arrays and in objects, and the weight of its waiting events. */
+/** Estimates a run's memory in typed arrays (`lists`) and in objects, in bytes, and the weight of its pending events. */
 function runOf(sizes: ViewSizes, nodes: number) {
   const { views, bytesPerMember = VIEWS.member } = sizes.membership;
   const { onFullViews: upper, keepsObjects, calmBytesPerMember = bytesPerMember } = sizes.cost;
@@ -119,7 +130,7 @@ function runOf(sizes: ViewSizes, nodes: number) {
   const all = Math.min(pairs, news + nodes * suspectedMembers(sizes, nodes, VIEWS.newsSeconds));
   const ofNews = all * VIEWS.news + Math.min(all * VIEWS.garbage, VIEWS.mostGarbage);
   return {
-    // The driver has a byte for each pair.
+    // The driver adds one byte per pair of nodes.
     lists: pairs * ((isCalm ? calmBytesPerMember : bytesPerMember) + 1),
     objects: nodes * VIEWS.full + ofNews + pairs * (upper?.bytes ?? 0),
     waiting: news * VIEWS.newsWaiting + pairs * (upper?.waiting ?? 0),
@@ -127,7 +138,10 @@ function runOf(sizes: ViewSizes, nodes: number) {
   };
 }
 
-/** Estimates the heap of a plan's largest run, with the news of failed and suspected members. See estimateHeap. */
+/**
+ * Estimates the heap of a plan's largest run, including the updates about failed and suspected members. See
+ * `estimateHeap`.
+ */
 export function estimateRunHeap(plan: SimulationPlan): HeapEstimate | undefined {
   const sizes = viewsOf(plan);
   const newsBytes = sizes
@@ -136,28 +150,28 @@ export function estimateRunHeap(plan: SimulationPlan): HeapEstimate | undefined 
   return estimateHeap(plan, Math.max(0, ...newsBytes));
 }
 
-/** Returns the memory of a process that plays such runs with a number of threads, in bytes. */
+/** Returns the memory of a process that executes runs of a membership protocol with this number of threads, in bytes. */
 export function viewBytes(sizes: ViewSizes, nodes: number, threads = 1): number {
   const { lists, objects } = runOf(sizes, nodes);
   return WORKER.process + (threads - 1) * WORKER.thread + threads * (lists + objects);
 }
 
-/** The part of the memory that several threads may fill, since other programs need some too. */
+/** The fraction of the memory that multiple threads may use. The rest is left for other programs. */
 const FILLED = 0.75;
 
-/** Returns how many of `jobs` threads can play such runs side by side in this many bytes; at least 1. */
+/** Returns how many threads, from 1 to `jobs`, can execute runs concurrently within `memory` bytes. */
 export function threadsFor(sizes: ViewSizes, nodes: number, jobs: number, memory: number): number {
   let threads = jobs;
   while (threads > 1 && viewBytes(sizes, nodes, threads) > FILLED * memory) threads--;
   return threads;
 }
 
-/** Says why fewer threads play than were asked for. */
+/** Explains why fewer threads are used than were requested. */
 export function fewerThreadsText(threads: number, jobs: number): string {
   return `the memory has room for the runs of ${manyText(threads, 'thread')}, not of ${jobs}`;
 }
 
-/** Guesses the work of a run that lasts `duration` seconds after `warmUp`. */
+/** Estimates the work of a run that lasts `duration` seconds after a warm-up of `warmUp` seconds. */
 export function guessViewEvents(
   sizes: ViewSizes,
   nodes: number,
@@ -170,7 +184,7 @@ export function guessViewEvents(
   const perNode =
     (quiet * (warmUp + duration) * 1000) / probeInterval +
     items * (isFull && onFullViews ? nodes : item) +
-    // A datagram has room for much news.
+    // One datagram carries many updates, so the number of events grows sublinearly.
     change * Math.sqrt(changed);
   const events = Math.ceil(nodes * perNode);
   const more = isFull
@@ -179,7 +193,7 @@ export function guessViewEvents(
   return { events, inFlight: nodes, secondsEach: EVENT + more / events };
 }
 
-/** Returns what a run on this many nodes has too much of; null if it fits. */
+/** Describes the limit that a run on this many nodes exceeds. Returns null if the run fits. */
 function excessOf(sizes: ViewSizes, nodes: number, room: Partial<MemoryRoom>): string | null {
   const { memory = Infinity, heap = Infinity } = room;
   if (sizes.membership.views === 'full' && nodes > MOST_FULL_VIEWS) {
@@ -199,7 +213,10 @@ function excessOf(sizes: ViewSizes, nodes: number, room: Partial<MemoryRoom>): s
   return `needs about ${bytesText(live)} for JavaScript objects, but their limit (NODE_OPTIONS=--max-old-space-size=…, in MB) is ${bytesText(heap)}`;
 }
 
-/** Returns why a run cannot fit, with the number of nodes that would, as a sentence without a period; null if it fits. */
+/**
+ * If a run cannot fit, returns the reason and the number of nodes that would fit, as a sentence without a final period.
+ * Otherwise returns null.
+ */
 export function misfitOf(
   sizes: ViewSizes,
   nodes: number,
@@ -208,7 +225,7 @@ export function misfitOf(
   const excess = excessOf(sizes, nodes, room);
   if (excess === null) return null;
   let most = nodes;
-  // Counts down in numbers with two digits.
+  // Count down through the numbers with two significant digits.
   while (most >= 2 && excessOf(sizes, most, room) !== null) {
     const step = 10 ** Math.max(0, String(most - 1).length - 2);
     most = Math.floor((most - 1) / step) * step;
@@ -222,14 +239,14 @@ export function misfitOf(
   return `a run of ${sizes.protocol} on ${countText(nodes)} nodes ${excess}: use ${fixes.join(', or ')}`;
 }
 
-/** Every machine has room for this many bytes, so that small runs need not ask. */
+/** Every machine is assumed to have this many bytes available, so small runs skip querying the available memory. */
 const ALWAYS_THERE = 2 ** 28;
 
 /**
- * Returns how many of `jobs` threads can play these plans side by side.
+ * Returns how many threads, at most `jobs`, can execute the runs of these plans concurrently.
  *
- * @param roomOf returns the memory that there is
- * @throws GossipError `input` if a single run cannot fit
+ * @param roomOf returns the available memory
+ * @throws GossipError `input` if even a single run cannot fit
  */
 export function threadsThatFit(
   plans: readonly SimulationPlan[],
@@ -252,7 +269,7 @@ export function threadsThatFit(
   return threads;
 }
 
-/** Throws GossipError `input` if a run of one of these plans cannot fit on this machine. */
+/** Throws GossipError `input` if any of these plans has a run that cannot fit on this machine. */
 export function refuseTooLarge(plans: readonly SimulationPlan[]): void {
   threadsThatFit(plans, 1);
 }

@@ -26,7 +26,7 @@ export function secondsText(seconds: number): string {
   return `${rounded(seconds / (24 * 3600))} days`;
 }
 
-/** Formats a whole number with "," between thousands. */
+/** Formats a whole number with commas as thousands separators. */
 export function countText(count: number): string {
   return Math.round(count).toLocaleString('en');
 }
@@ -36,7 +36,7 @@ export function manyText(count: number, one: string): string {
   return `${countText(count)} ${one}${count === 1 ? '' : 's'}`;
 }
 
-/** Rounds to two digits, or to a whole number from 10 on. */
+/** Rounds to two significant digits, or to a whole number for amounts of 10 and above. */
 function rounded(amount: number): string {
   if (amount === 0) return '0';
   return amount >= 10 ? countText(amount) : String(Number(amount.toPrecision(2)));

@@ -19,7 +19,7 @@ import {
 } from './costs.ts';
 import type { GraphSizes, SimulationSizes } from './sizes.ts';
 
-/** The ratio of played to needed exchanges. Hosts play several rounds per call, so a run continues beyond its end. */
+/** The ratio of executed to necessary exchanges. Hosts execute several rounds per call, so a run overshoots its end. */
 const PLAYED_AHEAD = 1.15;
 /** Number of calls per host and run. */
 const CALLS_A_RUN = 2;
@@ -33,7 +33,7 @@ export function readSeconds({ nodes, edges }: GraphSizes): number {
   return (nodes + 2 * edges) * READ_SLOT;
 }
 
-/** Returns the time to measure a graph and to compute the weights for each execution, in seconds. */
+/** Returns the time to compute a graph's measures and the weights for each execution, in seconds. */
 export function measureSeconds(
   { measures, executions }: SimulationSizes,
   { nodes, edges }: GraphSizes,
@@ -81,20 +81,20 @@ function exchangesOf({ behavior }: SimulationSizes, { nodes, turns = 1 }: GraphS
   return nodes * turns * (behavior?.fanOut ?? 1);
 }
 
-/** Computing time of the runner, which has one thread, and of all hosts together, in seconds. */
+/** The CPU time of the single-threaded runner, and of all hosts combined, in seconds. */
 export interface Work {
   readonly runner: number;
   readonly hosts: number;
 }
 
-/** How processes or pods share a graph. */
+/** How a graph is divided among processes or pods. */
 export interface HostSizes {
   readonly processes: number;
   readonly nodesPerHost: number;
   readonly runsAtOnce: number;
 }
 
-/** Returns the computing time to configure all hosts. */
+/** Returns the CPU time to configure all hosts. */
 export function configureSeconds(
   graph: GraphSizes,
   sizes: SimulationSizes,
@@ -108,7 +108,7 @@ export function configureSeconds(
   return { runner: processes * one, hosts: processes * one };
 }
 
-/** Returns the computing time of a run on hosts. */
+/** Returns the CPU time of a run on hosts. */
 export function runOnHosts(
   sizes: SimulationSizes,
   graph: GraphSizes,

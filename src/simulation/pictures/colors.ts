@@ -2,9 +2,9 @@
 export type Color = readonly [red: number, green: number, blue: number];
 
 /**
- * The color map viridis by S. van der Walt and N. Smith, the default of matplotlib. It is perceptually uniform, also in
- * gray and for color-blind people. These are 17 evenly spaced colors from low to high; between them it is nearly
- * linear.
+ * The viridis color map by S. van der Walt and N. Smith, which is matplotlib's default. It is perceptually uniform,
+ * even in grayscale and for color-blind viewers. These are 17 evenly spaced samples from low to high; the map is nearly
+ * linear between them.
  */
 const VIRIDIS = [
   0x440154, 0x48186a, 0x472d7b, 0x424086, 0x3b528b, 0x33638d, 0x2c728e, 0x26828e, 0x21918c,
@@ -24,7 +24,7 @@ export function valueColor(share: number): Color {
 /** The color of the ring around nodes with the final value. It contrasts with the colors of all values. */
 export const RING: Color = [244, 81, 30];
 
-/** Number of different community colors. Further communities repeat them. */
+/** The number of distinct community colors. With more communities, the colors repeat. */
 export const COMMUNITY_COLORS = BRIGHT.length;
 
 /** Returns the colors of a community's outline and of its paler area. */
@@ -39,7 +39,7 @@ function mix(from: Color, to: Color, share: number): Color {
   return [part(0), part(1), part(2)];
 }
 
-/** Returns a color in the notation of SVG. */
+/** Formats a color as #rrggbb for SVG. */
 export function hex(color: Color): string {
   return `#${color.map((part) => part.toString(16).padStart(2, '0')).join('')}`;
 }

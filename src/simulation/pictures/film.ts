@@ -1,20 +1,20 @@
-/** A frame of a film. */
+/** A frame of an animation. */
 export interface GifFrame {
   /** The round of the frame; 2.4 is between rounds 2 and 3. */
   readonly at: number;
   readonly milliseconds: number;
 }
 
-/** Runs with fewer rounds than this have frames between two rounds. */
+/** Runs with fewer rounds than this get interpolated frames between rounds. */
 const FEW_ROUNDS = 10;
 const FRAMES_BETWEEN = 4;
 /** Maximum number of frames of longer runs. */
 const MOST_FRAMES = 100;
 
 /**
- * Returns the frames of a film: one for the start and one for each round. With fewer than 10 rounds, there are 4 more
- * between two rounds, so 5 * rounds + 1 in total. With more than 99 rounds, the film has 100 evenly spaced frames,
- * including the first and the last.
+ * Returns the frames of an animation: one for the start and one for each round. With fewer than 10 rounds, 4
+ * interpolated frames are added between consecutive rounds, for a total of 5 * rounds + 1. With more than 99 rounds,
+ * 100 evenly spaced rounds are shown, including the first and the last.
  */
 export function filmOf(rounds: number): GifFrame[] {
   const frames: GifFrame[] = [];
@@ -42,7 +42,10 @@ export function titleOf(at: number, rounds: number): string {
   return `round ${Math.floor(at)} to ${Math.ceil(at)} of ${rounds}`;
 }
 
-/** Returns the values of a frame: those after its round, or linearly interpolated between two rounds. */
+/**
+ * Returns the node values of a frame: the values after its round, or a linear interpolation if the frame lies between
+ * two rounds.
+ */
 export function valuesAt(values: readonly Float64Array[], at: number): Float64Array {
   const before = values[Math.floor(at)];
   const after = values[Math.ceil(at)];
@@ -50,20 +53,20 @@ export function valuesAt(values: readonly Float64Array[], at: number): Float64Ar
   return before.map((value, node) => value * (1 - share) + after[node] * share);
 }
 
-/** Returns the final value of all nodes, or null if they have different values at the end. */
+/** Returns the value that all nodes hold at the end, or null if their values differ. */
 export function finalOf(values: readonly Float64Array[]): number | null {
   const last = values[values.length - 1];
   return last.every((value) => value === last[0]) ? last[0] : null;
 }
 
-/** Returns the number of nodes with the final value as text, or '' if there is no final value. */
+/** Describes how many nodes hold the final value. Returns '' if there is no final value. */
 export function holdingText(values: Float64Array, final: number | null): string {
   if (final === null) return '';
   const holding = values.filter((value) => value === final).length;
   return `${holding} of ${values.length} nodes hold ${shortNumber(final)}`;
 }
 
-/** Formats a number with four digits, which are enough in a picture. */
+/** Formats a number with four significant digits, which is enough for a picture. */
 export function shortNumber(value: number): string {
   return String(Number(value.toPrecision(4)));
 }

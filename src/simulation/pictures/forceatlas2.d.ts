@@ -13,7 +13,10 @@ declare module 'graphology-layout-forceatlas2/iterate.js' {
     readonly barnesHutTheta: number;
   }
 
-  /** Moves the nodes. Nodes have 10 numbers each, and edges 3. */
+  /**
+   * Runs one iteration, updating the node positions in place. `nodes` has 10 entries per node, and `edges` has 3 per
+   * edge.
+   */
   export default function iterate(
     settings: Settings,
     nodes: Float32Array,

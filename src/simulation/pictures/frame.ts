@@ -9,17 +9,17 @@ export const FRAME = { width: 800, height: 600 } as const;
 /** The area of the graph in a frame. */
 export const GRAPH_BOX: Box = { left: 24, top: 72, width: 752, height: 474 };
 
-/** Colors of titles and of other text. */
+/** The colors of titles (`INK`) and of secondary text (`QUIET`). */
 export const INK = '#22282c';
 export const QUIET = '#59636a';
 
-/** The common parts of all pictures of a run. */
+/** The data that all pictures of a run share. */
 export interface Drawing {
   readonly scene: Scene;
   readonly scale: ColorRange;
   /** The final value of all nodes; null if there is none. */
   readonly final: number | null;
-  /** Text with the graph, the algorithm and the run. */
+  /** A caption that names the graph, the algorithm and the run. */
   readonly caption: string;
 }
 
@@ -29,7 +29,7 @@ export function groundSvg({ ground }: Scene): string {
   return svg(width, height, `<rect width="${width}" height="${height}" fill="#fff"/>${ground}`);
 }
 
-/** Returns the nodes and texts of a frame as an SVG document without the background; `title` names the round. */
+/** Returns the nodes and labels of a frame as an SVG document, without the background. `title` names the round. */
 export function frameSvg(
   { scene, scale, final, caption }: Drawing,
   values: Float64Array,
@@ -55,7 +55,7 @@ ${content}
 </svg>`;
 }
 
-/** Returns a line of text whose baseline starts or ends at a point. */
+/** Returns an SVG text element whose baseline starts or ends at (x, y), depending on `anchor`. */
 export function text(
   x: number,
   y: number,
@@ -67,12 +67,15 @@ export function text(
   return `<text x="${x}" y="${y}" font-size="${size}" fill="${color}" text-anchor="${anchor}">${xmlText(content)}</text>`;
 }
 
-/** Returns the largest font size, up to `size`, at which a text fits into `width` pixels. */
+/** Returns the largest font size, up to `size`, at which `content` fits into `width` pixels. */
 export function fitting(content: string, size: number, width: number): number {
   return Math.min(size, width / (content.length * 0.55));
 }
 
-/** Returns the number of nodes with the final value, after a sample of their ring. The text ends at a point. */
+/**
+ * Draws a sample of the ring that marks the final value, followed by the number of nodes that hold that value. The text
+ * ends at (x, y).
+ */
 export function holding(
   x: number,
   y: number,

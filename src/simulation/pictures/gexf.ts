@@ -1,12 +1,12 @@
 import { type Graph, numberOf } from '../../graph/index.ts';
 import { xmlText } from './xml.ts';
 
-/** The common data of all GEXF files of a graph. */
+/** The data that all GEXF files of a graph share. */
 export interface GexfSettings {
   readonly graph: Graph;
   /** The adjacency list as written in the resource, which determines the order of nodes and edges. */
   readonly adjacencyText: string;
-  /** Communities by node; null: not used. */
+  /** Each node's community; null if communities are not used. */
   readonly communities: ArrayLike<number> | null;
   /** YYYY-MM-DD. */
   readonly date: string;
@@ -14,9 +14,9 @@ export interface GexfSettings {
 }
 
 /**
- * Creates a function that writes the values of a round as GEXF, in pieces of UTF-8. The text is the same as that of the
- * published system (GEXF 1.2 of networkx 3.0), so graphology-gexf cannot be used: it names attributes and types
- * differently. All files of a run have the same `type` of values.
+ * Creates a function that serializes the values of a round as GEXF, in UTF-8 chunks. The output matches that of the
+ * original Python implementation (GEXF 1.2 as written by networkx 3.0). That rules out graphology-gexf, which names
+ * attributes and types differently. All files of a run use the same value `type`.
  */
 export function createGexf(
   settings: GexfSettings,
@@ -69,7 +69,7 @@ function head({ communities, date, creator }: GexfSettings, type: string): strin
 `;
 }
 
-/** Returns the neighbors of each node in the same order as networkx after reading these lines. */
+/** Parses an adjacency list, and returns each node's neighbors in the order that networkx would have them. */
 function networkOf(adjacencyText: string): Map<number, Set<number>> {
   const neighbors = new Map<number, Set<number>>();
   const of = (number: number) => {
@@ -82,7 +82,7 @@ function networkOf(adjacencyText: string): Map<number, Set<number>> {
     if (number === undefined) continue;
     const own = of(number);
     for (const other of others) {
-      // Our graphs have no edges from a node to itself.
+      // Skip self-loops, which graphs in Gossip never have.
       if (other === number) continue;
       own.add(other);
       of(other).add(number);

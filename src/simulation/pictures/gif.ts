@@ -8,16 +8,20 @@ import { laidOver, type Renderer } from './render.ts';
 
 const { GIFEncoder, applyPalette, quantize } = gifenc;
 
-/** Number of value colors among the 256 colors of a GIF. The last color means "same as in the previous frame". */
+/**
+ * The number of the 256 palette entries that are reserved for value colors. The last entry, `SAME`, is transparent and
+ * means "unchanged from the previous frame".
+ */
 const VALUE_COLORS = 96;
 const SAME = 255;
 
 /**
  * Draws an animated GIF of a run.
  *
- * @param ground pixels of the background, which is drawn once for all runs, because edges take most of the time
- * @param values by round from 0: the values of all nodes
- * @param signal stops the drawing between two frames; its reason is thrown
+ * @param ground the background pixels, which are rendered once for all runs because drawing the edges takes most of the
+ * time
+ * @param values the values of all nodes for each round, starting at round 0
+ * @param signal aborts between two frames by throwing its reason
  */
 export async function drawGif(
   renderer: Renderer,
@@ -53,7 +57,10 @@ export async function drawGif(
   return encoder.bytes();
 }
 
-/** Returns the colors of all frames: the exact colors of values and communities, and others for blended pixels. */
+/**
+ * Builds the palette for all frames: the exact colors of values and communities, plus quantized colors for blended
+ * pixels.
+ */
 function paletteOf(pixels: Uint8Array): Color[] {
   const palette: Color[] = [[255, 255, 255], RING];
   for (let value = 0; value < VALUE_COLORS; value++) {

@@ -14,7 +14,7 @@ declare module 'gifenc' {
   }
 
   interface Encoder {
-    /** `index` has the index in the palette of each pixel. */
+    /** `index` holds the palette index of each pixel. */
     writeFrame(index: Uint8Array, width: number, height: number, options: FrameOptions): void;
     finish(): void;
     bytes(): Uint8Array;
@@ -24,7 +24,7 @@ declare module 'gifenc' {
     GIFEncoder(): Encoder;
     /** Returns at most `count` colors that approximate the pixels. */
     quantize(pixels: Uint8Array, count: number): [number, number, number][];
-    /** Returns the nearest color of the palette for each pixel. */
+    /** Returns the index of the nearest palette color for each pixel. */
     applyPalette(pixels: Uint8Array, palette: Palette): Uint8Array;
   };
   export default gifenc;

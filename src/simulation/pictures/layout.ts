@@ -10,9 +10,9 @@ export interface GraphLayout {
 
 /** With more nodes than this, the forces of distant nodes are approximated. */
 const FEW_NODES = 1000;
-/** Up to this number of nodes, a layout has many iterations, and nodes are large enough to cover each other. */
+/** Graphs with up to this many nodes get more iterations, and their nodes are drawn large enough to overlap. */
 const LARGE_NODES = 300;
-/** Number of last iterations in which the nodes of an airy layout keep their distance. */
+/** The number of final iterations in which a spacious layout (`isAiry`) prevents nodes from overlapping. */
 const SPACING = 100;
 /** Angle between consecutive nodes of a spiral that fills a disk evenly. */
 const GOLDEN_ANGLE = Math.PI * (3 - Math.sqrt(5));
@@ -20,9 +20,10 @@ const GOLDEN_ANGLE = Math.PI * (3 - Math.sqrt(5));
 /**
  * Computes a layout with ForceAtlas2 (M. Jacomy et al.: ForceAtlas2, a continuous graph layout algorithm for handy
  * network visualization, PLoS ONE 9(6), 2014). It is a pure function of the graph and the communities. Nodes start in a
- * spiral, or in one spiral per community. Edges within a community attract more, which separates the communities.
+ * spiral, or in one spiral per community. Edges within a community attract more strongly, which separates the
+ * communities.
  *
- * @param isAiry whether communities and nodes get more space, for pictures that are large enough to name nodes
+ * @param isAiry whether to give communities and nodes more space, for pictures that are large enough to label nodes
  */
 export function layOut(
   graph: Graph,
@@ -32,7 +33,7 @@ export function layOut(
   const settling = settle(graph, communities, isAiry);
   while (settling.step());
   const { x, y } = settling.layout();
-  // Pictures are wider than high.
+  // Pictures are in landscape format, so transpose a tall layout.
   return isHigh({ x, y }) ? { x: y, y: x } : { x, y };
 }
 
@@ -44,10 +45,10 @@ export interface Settling {
   layout(): GraphLayout;
 }
 
-/** Numbers per node and per edge in the arrays of `iterate`. */
+/** The number of entries per node and per edge in the arrays of `iterate`. */
 const [PER_NODE, PER_EDGE] = [10, 3];
 
-/** Begins the layout that layOut computes, or one from other first positions. */
+/** Starts an incremental version of `layOut`. `first` optionally overrides the initial positions. */
 export function settle(
   graph: Graph,
   communities: ArrayLike<number> | null,
@@ -57,15 +58,16 @@ export function settle(
   const { nodeCount, edgeCount, offsets, neighbors } = graph;
   const of = (node: number) => communities?.[node] ?? 0;
   const start = first ?? startOf(nodeCount, of);
-  // Larger graphs have more edges between communities.
+  // Larger graphs have more edges between communities, so edges within a community need a stronger pull.
   const usual = Math.min(20, Math.max(3, Math.sqrt(nodeCount) / 1.6));
   const pull = communities === null ? 1 : isAiry ? 1.5 : usual;
-  // By node: x, y, two forces, their previous values, mass, convergence, size, whether it is fixed.
+  // Per node: x, y, the two force components, their previous values, mass, convergence, size, and whether the node is
+  // fixed.
   const nodes = new Float32Array(PER_NODE * nodeCount);
   for (let node = 0; node < nodeCount; node++) {
     nodes.set([start.x[node], start.y[node], 0, 0, 0, 0, 1, 1, 1, 0], PER_NODE * node);
   }
-  // By edge: the places of its ends in `nodes`, and its weight.
+  // Per edge: the offsets of its two endpoints in `nodes`, and its weight.
   const edges = new Float32Array(PER_EDGE * edgeCount);
   let at = 0;
   for (let node = 0; node < nodeCount; node++) {
@@ -111,7 +113,7 @@ export function settle(
   };
 }
 
-/** Returns the radius with which all nodes together cover about a sixth of a layout. */
+/** Returns the node radius at which all nodes together cover about a sixth of the layout's area. */
 function radiusIn({ x, y }: GraphLayout): number {
   return 0.23 * Math.sqrt((extent(x) * extent(y)) / x.length);
 }
@@ -122,7 +124,7 @@ function iterationsOf(nodeCount: number): number {
   return Math.round(Math.min(100, Math.max(20, 500_000 / nodeCount)));
 }
 
-/** Returns whether a layout is higher than wide. */
+/** Returns whether a layout is taller than it is wide. */
 export function isHigh({ x, y }: GraphLayout): boolean {
   return extent(y) > extent(x);
 }
@@ -137,7 +139,10 @@ function extent(coordinates: Float64Array): number {
   return greatest - least;
 }
 
-/** Places each community in a spiral. The centers are on a circle, with space in proportion to the number of nodes. */
+/**
+ * Computes the initial positions, with one spiral per community. The spirals' centers lie on a circle, and each gets an
+ * arc in proportion to its number of nodes.
+ */
 function startOf(nodeCount: number, communityOf: (node: number) => number): GraphLayout {
   const members: number[][] = [];
   for (let node = 0; node < nodeCount; node++) {

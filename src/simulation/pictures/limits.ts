@@ -1,14 +1,17 @@
 import type { Graph } from '../../graph/index.ts';
 
-/** Maximum number of nodes and edges in all GEXF files of a run, about 150 MB. */
+/** The maximum total number of nodes and edges across all GEXF files of a run, which is about 150 MB. */
 const MOST_ELEMENTS = 2_000_000;
 /** Maximum number of rounds of a run with pictures. */
 const MOST_ROUNDS = 1000;
-/** Maximum size of a graph in GIF and PNG pictures. In larger graphs, nodes overlap and drawing takes long. */
+/** The maximum size of a graph in GIF and PNG pictures. In larger graphs, nodes overlap and drawing is slow. */
 const MOST_NODES = 2000;
 const MOST_EDGES = 20_000;
 
-/** Returns the maximum number of rounds of a run with GEXF files and pictures; 0: the graph is too large. */
+/**
+ * Returns the maximum number of rounds for which a run still gets GEXF files and pictures, or 0 if the graph is too
+ * large.
+ */
 export function mostRounds({ nodeCount, edgeCount }: Graph): number {
   return Math.max(
     0,
@@ -26,7 +29,7 @@ export function gexfBytes(graph: Graph): number {
   return mostRounds(graph) === 0 ? 0 : 170 * graph.nodeCount + 50 * graph.edgeCount;
 }
 
-/** Returns a notice on the pictures that are missing for runs on a graph, or null. */
+/** Returns a notice about the pictures that are skipped because a graph is too large, or null if none are skipped. */
 export function leftOut(name: string, graph: Graph): string | null {
   const size = `the graph ${name} has ${graph.nodeCount} nodes and ${graph.edgeCount} edges`;
   const rounds = mostRounds(graph);
@@ -37,7 +40,7 @@ export function leftOut(name: string, graph: Graph): string | null {
   return `${size}, so its rounds are written as GEXF only: GIF and PNG support up to ${MOST_NODES} nodes and ${MOST_EDGES} edges`;
 }
 
-/** Returns a notice for runs on a graph that took too many rounds. */
+/** Returns the notice for runs that took too many rounds to get pictures. */
 export function tooManyRounds(name: string, graph: Graph): string {
   return `runs on ${name} that took more than ${mostRounds(graph)} rounds have no GEXF and no pictures`;
 }

@@ -12,9 +12,9 @@ import { drawSheet } from './sheet.ts';
 /** A run to draw. */
 export interface PicturedRun {
   readonly place: RunPlace;
-  /** Text in each picture: the graph, the algorithm and the run. */
+  /** The caption of each picture, which names the graph, the algorithm and the run. */
   readonly caption: string;
-  /** By round, from 0: the values of all nodes. */
+  /** The values of all nodes for each round, starting at round 0. */
   readonly values: readonly Float64Array[];
 }
 
@@ -28,13 +28,13 @@ export interface PictureObject {
 /** Draws runs on one graph, with the same layout in all pictures. */
 export interface Pictures {
   /**
-   * Yields one GEXF file per round and, if the graph is small enough (isDrawn), a GIF and a PNG. All are pure functions
-   * of the graph, the settings and the run. Throws the signal's reason if it aborts.
+   * Yields one GEXF file per round and, if the graph is small enough (`isDrawn`), a GIF and a PNG. The output depends
+   * only on the graph, the settings and the run. Throws the signal's reason if the signal aborts.
    */
   of(run: PicturedRun, signal: AbortSignal): AsyncGenerator<PictureObject>;
 }
 
-/** Creates the pictures of runs on a graph. The layout is computed with the first run. */
+/** Creates the object that draws runs on a graph. The layout is computed lazily, for the first run. */
 export function createPictures(settings: GexfSettings): Pictures {
   const { graph, communities } = settings;
   const gexf = createGexf(settings);
@@ -78,12 +78,13 @@ export function createPictures(settings: GexfSettings): Pictures {
 interface Stage {
   readonly renderer: Renderer;
   readonly scene: Scene;
-  /** The pixels below the nodes. */
+  /** The rendered background, on which the nodes are drawn. */
   readonly ground: Uint8Array;
 }
 
 /**
- * Returns the range of the start values. Later values are never outside, since exchanges only bring values together.
+ * Returns the range of the start values. Later values never leave this range, because exchanges only move values closer
+ * together.
  */
 function scaleOf([start]: readonly Float64Array[]): ColorRange {
   let low = Infinity;

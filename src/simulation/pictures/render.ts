@@ -5,13 +5,13 @@ import { ownFile } from '../../base/runtime/index.ts';
 
 /** Renders SVG. */
 export interface Renderer {
-  /** Returns red, green, blue and opacity of each pixel, row by row. Colors are premultiplied by the opacity. */
+  /** Returns the RGBA pixels in row-major order, with premultiplied alpha. */
   pixels(svg: string): Uint8Array;
   /** Returns a PNG file, `zoom` times as large as the SVG. */
   png(svg: string, zoom: number): Uint8Array;
 }
 
-/** The font of all texts. It is included, so that pictures do not depend on the machine. */
+/** The font for all text. It is bundled, so that pictures do not depend on the machine's fonts. */
 export const FONT = 'Inter';
 
 let opened: Promise<Renderer> | null = null;
@@ -22,7 +22,10 @@ export function openRenderer(): Promise<Renderer> {
   return opened;
 }
 
-/** Draws a partially transparent picture over an opaque one. All are arrays of Renderer.pixels. */
+/**
+ * Composites a partially transparent picture over an opaque background. The arguments and the result are in the format
+ * of `Renderer.pixels`.
+ */
 export function laidOver(ground: Uint8Array, picture: Uint8Array): Uint8Array {
   const result = ground.slice();
   for (let i = 0; i < ground.length; i += 4) {

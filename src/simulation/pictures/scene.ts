@@ -10,13 +10,13 @@ export interface Box {
   readonly height: number;
 }
 
-/** The range of values for the colors of a picture. */
+/** The range of values that is mapped to the color scale. */
 export interface ColorRange {
   readonly low: number;
   readonly high: number;
 }
 
-/** A drawn graph: the common parts of all frames of all its runs. */
+/** A laid-out graph: the elements that all frames of all its runs share. */
 export interface Scene {
   /** Communities and edges as SVG elements. They are drawn below the nodes. */
   readonly ground: string;
@@ -26,7 +26,7 @@ export interface Scene {
   nodes(values: ArrayLike<number>, scale: ColorRange, final: number | null): string;
 }
 
-/** Draws a graph into a box; `communities` are by node, null: not shown. */
+/** Draws a graph into a box. `communities` holds each node's community, or is null to hide communities. */
 export function createScene(
   graph: Graph,
   communities: ArrayLike<number> | null,
@@ -78,7 +78,10 @@ function fit(layout: GraphLayout, box: Box, margin: number): { x: number[]; y: n
   };
 }
 
-/** Draws each community as disks around its nodes: large ones in the color of the outline, then smaller pale ones. */
+/**
+ * Draws each community as disks around its nodes: first large disks in the outline color, then slightly smaller pale
+ * disks on top.
+ */
 function communitiesOf(
   communities: ArrayLike<number> | null,
   points: readonly string[],

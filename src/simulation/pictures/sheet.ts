@@ -16,9 +16,9 @@ import type { Renderer } from './render.ts';
 
 const COLUMNS = 3;
 const MOST_PANELS = 6;
-/** Size of a graph in a panel relative to a frame. */
+/** The scale of the graph in a panel, relative to its size in a frame. */
 const SHRUNK = 0.6;
-/** Zoom for about 300 pixels per inch across the width of a page. */
+/** The zoom that gives about 300 pixels per inch when the sheet spans the width of a printed page. */
 const ZOOM = 1.5;
 const MARGIN = 24;
 const GAP = 20;
@@ -29,7 +29,7 @@ const FOOTER = 48;
 /**
  * Draws at most six evenly spaced rounds of a run side by side, including the first and the last. Returns a PNG file.
  *
- * @param values by round from 0: the values of all nodes
+ * @param values the values of all nodes for each round, starting at round 0
  */
 export function drawSheet(
   renderer: Renderer,

@@ -11,8 +11,8 @@ const assignment = z.strictObject({
   /** The timestamp for the manifest: YYYY-MM-DD-HH-MM-SS. */
   timestamp: z.string().max(32),
   /**
-   * All graphs of the simulation in the order in which they are played, with their hashes at the time of acceptance. The
-   * hash is null if the operator has not read the graph.
+   * All graphs of the simulation in the order in which they are run, with their hashes from when the operator accepted
+   * the Simulation. A hash is null if the operator has not read the graph.
    */
   graphs: z.array(z.strictObject({ name, sha256: z.string().length(64).nullable() })).max(10_000),
   /** Where to store results, such as s3://simulations. */
@@ -20,7 +20,7 @@ const assignment = z.strictObject({
   play: z.discriminatedUnion('on', [
     z.strictObject({
       on: z.literal('hosts'),
-      /** Index of the graph to play, from 0. */
+      /** The index of the graph to run, starting at 0. */
       graph: z.int().min(0),
       /** Number of hosts. Host k is the pod <job>-<k> of the service. */
       hosts: z.int().min(1),
@@ -30,21 +30,21 @@ const assignment = z.strictObject({
       /** How long the hosts may take to start, in seconds. */
       startDeadlineSeconds: z.int().min(1),
     }),
-    /** Workers share the runs of all graphs. JOB_COMPLETION_INDEX is the index of this worker. */
+    /** Workers divide the runs of all graphs among themselves. JOB_COMPLETION_INDEX is the index of this worker. */
     z.strictObject({ on: z.literal('memory'), workers: z.int().min(1) }),
   ]),
   /** Whether custom strategies are mounted. */
   strategies: z.boolean(),
 });
 
-/** The instructions of an operator for a runner: what to play, and where. */
+/** The operator's instructions for a runner: what to run, and where. */
 export type Assignment = Readonly<z.infer<typeof assignment>>;
 
 /**
  * Parses an assignment.
  *
- * @param place the name of the assignment in messages
- * @throws GossipError `input` with the invalid field
+ * @param place the name to use for the assignment in error messages
+ * @throws GossipError `input`, naming the invalid field
  */
 export function parseAssignment(text: string, place: string): Assignment {
   let json: unknown;

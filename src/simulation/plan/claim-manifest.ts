@@ -8,8 +8,8 @@ import { LATEST_RULES } from './rules.ts';
 import { decisive } from './simulation-id.ts';
 
 /**
- * Writes the manifest, or returns the existing one if the same simulation was started before. Throws GossipError `input` if
- * the existing manifest is of another simulation, or has the rules of a later version.
+ * Writes the manifest, or returns the existing manifest if the same simulation was started before. Throws GossipError
+ * `input` if the existing manifest belongs to a different simulation, or uses rules from a later version of Gossip.
  */
 export async function claim(storage: Storage, folder: string, wanted: Manifest): Promise<Manifest> {
   const key = manifestKey(folder);
@@ -31,8 +31,8 @@ export async function claim(storage: Storage, folder: string, wanted: Manifest):
 }
 
 /**
- * Returns plans with the rule for cut-off runs that they were started with. If one was started without the rule, those
- * that have not begun go without it too, so that the simulations of one command can be compared.
+ * Makes resumed plans keep the cut-off rule that they were started with. If any plan was started without the rule, the
+ * plans that have not started yet also run without it, so that all simulations of one command remain comparable.
  *
  * @throws GossipError `input` if a stored manifest is invalid
  */
@@ -58,7 +58,7 @@ export async function withStoredEnds(
   );
 }
 
-/** Throws GossipError `input` if a manifest has the rules of a later version. */
+/** Throws GossipError `input` if a manifest uses simulation rules from a later version of Gossip. */
 export function refuseOtherRules(manifest: Manifest, place: string): void {
   const rules = rulesOf(manifest);
   if (rules <= LATEST_RULES) return;
@@ -74,7 +74,8 @@ export function isSameSimulation(one: Manifest, other: Manifest): boolean {
 }
 
 function comparable({ simulation, id, seed, schedule, spec, ...rest }: Manifest) {
-  // The hash of a graph covers planted communities. Earlier manifests had them only if an algorithm used communities.
+  // Ignore planted communities, which the graph's hash already covers. Earlier manifests only recorded them if an
+  // algorithm used communities.
   const isPlanted = spec.communities === 'planted';
   return {
     ...{ simulation, id, seed, schedule, spec: decisive(spec) },

@@ -1,4 +1,4 @@
-/** Lists of values become simulations, in the same way for flags, studies and the library. */
+/** Expands lists of setting values into simulations. Flags, studies and the library all use this logic. */
 
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { flagOf, inputError } from '../../base/errors/index.ts';
@@ -27,10 +27,13 @@ import {
   planResources,
 } from './plan-resources.ts';
 
-/** Maximum number of combinations, since planning each takes time. */
+/** The maximum number of combinations. It is limited because planning each combination takes time. */
 const MOST = 10_000;
 
-/** The order of these settings is in the names of stored simulations. All others follow in the order of the table. */
+/**
+ * The names of stored simulations depend on the order of these settings. All other settings follow in the order of
+ * `SETTINGS`.
+ */
 const FIRST = [
   'schedule',
   'aggregate',
@@ -41,12 +44,15 @@ const FIRST = [
   'seed',
 ] as const;
 
-/** The settings that may have several values, each of which is a simulation of its own. */
+/** The settings that accept a list of values. Each value becomes a separate simulation. */
 export const LISTED = [
   ...new Set([...FIRST, ...namesWhere(({ role, whyOne }) => role !== 'parameter' && !whyOne)]),
 ] as Exclude<SettingName, NamesWith<{ role: 'parameter' } | { whyOne: string }>>[];
 
-/** Settings that only one value of an earlier setting uses. If that value is listed, the others play without them. */
+/**
+ * Settings that only apply if an earlier setting has a specific value. If the earlier setting lists that value among
+ * others, the combinations with the other values omit the dependent setting.
+ */
 const ONLY_WITH: Readonly<Record<string, readonly [setting: string, value: string]>> = {
   source: ['start', 'source'],
   sources: ['start', 'source'],
@@ -56,18 +62,18 @@ const ONLY_WITH: Readonly<Record<string, readonly [setting: string, value: strin
 type Fields = Readonly<Record<string, unknown>>;
 type Lists = Readonly<Record<string, readonly unknown[]>>;
 
-/** The Simulations to play with several values. */
+/** A request to plan Simulations for several values of their settings. */
 export interface CombinationRequest
   extends Omit<PlanRequest, 'overrides' | 'drawnSeed' | 'drawnMeasurement' | 'defaults'> {
-  /** A value or a list for each setting of `LISTED`. A list for one fault has a key such as faults.loss. */
+  /** A value or a list of values for each setting in `LISTED`. A list for a single fault uses a key such as faults.loss. */
   readonly values: Fields;
-  /** Further overrides, each of which is played with every combination. Their `favor` may be a list. */
+  /** Additional groups of overrides, each of which is run with every combination. A group's `favor` may be a list. */
   readonly groups: readonly Overrides[];
 }
 
 /**
- * Plans Simulations with every combination of values. Their names get a word for each setting that has several values.
- * All share a drawn seed, so that their runs are paired, and live ones share a measurement.
+ * Plans Simulations for every combination of values. Each name gets a suffix for every setting that has several values.
+ * All simulations share one drawn seed, so that their runs are paired, and live simulations share one measurement.
  *
  * @throws GossipError `input` if there are too many combinations
  */
@@ -127,7 +133,10 @@ export async function planCombinations({
   return { planned: [...planned.values()], warnings: [...warnings], problems };
 }
 
-/** Names the settings in which a simulation differs from the one that its protocol would run alone. */
+/**
+ * Returns a warning that lists the settings that were changed to match the other listed protocols, compared to running
+ * this protocol alone.
+ */
 function describeShared(
   { plan: { spec, protocol, timedKind }, shared }: PlannedSimulation,
   isUnset: (field: keyof SimulationSpec) => boolean,
@@ -148,7 +157,7 @@ function describeShared(
       ];
 }
 
-/** Returns every combination of the values of some fields. The last field varies fastest. */
+/** Returns the cartesian product of the fields' values. The last field varies fastest. */
 export function combinationsOf(lists: Lists): Fields[] {
   return Object.entries(lists).reduce<Fields[]>(
     (all, [field, values]) =>
@@ -157,7 +166,7 @@ export function combinationsOf(lists: Lists): Fields[] {
   );
 }
 
-/** Returns the number of combinations of some lists. */
+/** Returns the number of combinations of the lists' values. */
 export function countCombinations(lists: Lists): number {
   return Object.values(lists).reduce((count, { length }) => count * length, 1);
 }
@@ -176,7 +185,7 @@ function refuseTooMany(lists: Lists, groups: readonly Overrides[], simulations: 
   );
 }
 
-/** Returns the lists in the order of `LISTED`, with values that do not depend on how they were written. */
+/** Normalizes the lists: sorts them in the order of `LISTED`, and converts each value to its canonical form. */
 function settledLists(lists: Lists): Lists {
   const ofFaults = Object.entries(lists).flatMap(([field, values]) =>
     field.startsWith('faults.') ? [[field.slice('faults.'.length), values]] : [],
@@ -186,13 +195,16 @@ function settledLists(lists: Lists): Lists {
   return Object.fromEntries(
     LISTED.filter((field) => all[field] !== undefined).map((field) => [
       field,
-      // Invalid values are reported when they are planned.
+      // Keep invalid values as they are. Planning reports them later.
       all[field].map((value) => SETTINGS[field].schema.safeParse(value).data ?? value),
     ]),
   );
 }
 
-/** Replaces each fault that affects no node with 0. Values that become equal in this way are one control. */
+/**
+ * Replaces each fault that affects no nodes with 0. Values that become equal as a result are merged into a single
+ * control.
+ */
 function settledFaults(values: readonly unknown[]): Fields[] {
   const controls = new Set<string>();
   return values.flatMap((value) => {
@@ -211,9 +223,9 @@ function settledFaults(values: readonly unknown[]): Fields[] {
   });
 }
 
-/** Returns the combinations without values that would have no effect. */
+/** Returns the combinations to run, omitting settings from the combinations in which they would have no effect. */
 function playedCombinations(lists: Lists): Fields[] {
-  // One tolerance is in the ids of all aggregates.
+  // A single tolerance is part of the id for every aggregate, so only a list of tolerances is restricted to the mean.
   const needs =
     lists.tolerance?.length > 1 ? { ...ONLY_WITH, tolerance: ['aggregate', 'mean'] } : ONLY_WITH;
   let all: Fields[] = [{}];
@@ -231,7 +243,7 @@ function playedCombinations(lists: Lists): Fields[] {
 function overridesWith(group: Overrides, combination: Fields): Overrides {
   const fields = { ...combination, ...group.fields };
   if (fields.faults !== undefined) {
-    // A loss of 0 is a value like any other, and is part of ids.
+    // Unlike other faults, a loss of 0 is kept, because it is part of simulation ids.
     const faults = Object.entries(fields.faults!).map(([kind, fault]) =>
       fault === 0 && kind !== 'loss' ? [kind, undefined] : [kind, fault],
     );
@@ -241,7 +253,10 @@ function overridesWith(group: Overrides, combination: Fields): Overrides {
   return { ...group, fields: { ...fields, favor: fields.favor[0] }, sides: fields.favor };
 }
 
-/** Returns a name with the words of its values. If it would be too long, as with several faults, a hash replaces them. */
+/**
+ * Appends the words for a combination's values to a name. If the result would be too long, as can happen with several
+ * faults, a hash replaces the words.
+ */
 function nameWith(name: string, words: readonly string[], algorithms: readonly string[] = []) {
   const whole = [name, ...words].join('-');
   const suffix = Math.max(0, ...algorithms.map(({ length }) => 1 + length));
@@ -251,7 +266,10 @@ function nameWith(name: string, words: readonly string[], algorithms: readonly s
   return `${name}-${bytesToHex(hash.digest().subarray(0, 8))}`;
 }
 
-/** Returns the word that identifies a value in the name of a simulation. Stored simulations have these names. */
+/**
+ * Returns the word that identifies a value in a simulation's name. Stored simulations use these names, so the output
+ * must stay stable.
+ */
 function nameWord(field: string, value: unknown): string {
   if (field === 'nodeTable' && String(value).includes('\n'))
     return SETTINGS.nodeTable.text(String(value)).replace(':', '-');
@@ -275,7 +293,10 @@ function nameWord(field: string, value: unknown): string {
   return isClear ? word : `${field.toLowerCase()}-${word}`;
 }
 
-/** Removes the warnings that another combination of the same algorithm has under its own name, and notes the rest in `said`. */
+/**
+ * Removes the warnings that another combination of the same algorithm has already reported, and records the remaining
+ * warnings in `said`.
+ */
 function withoutRepeated(plan: SimulationPlan, said: Set<string>): SimulationPlan {
   const warnings = plan.warnings.filter((warning) => {
     if (!warning.startsWith(`${plan.name}: `)) return true;

@@ -5,7 +5,7 @@ import { isTimed, type SimulationSpec } from '../../model/settings.ts';
 import { MOST_LIVE_HOSTS } from '../../model/time/settings.ts';
 
 const longestName = 253;
-/** A prefix, a slash and a name. */
+/** The maximum length of a label or annotation key: a prefix, a slash and a name. */
 const longestKey = 317;
 const longestLabel = 63;
 const longestText = 1000;
@@ -35,7 +35,7 @@ const quantity = z
   .transform(String);
 const quantities = mapOf(longestKey, quantity, mostResources);
 
-/** Labels by which the operator and the Job controller find their pods. */
+/** The labels that the operator and the Job controller use to find their pods. */
 const ownKeys = [
   'app.kubernetes.io/name',
   'app.kubernetes.io/managed-by',
@@ -43,7 +43,7 @@ const ownKeys = [
   'controller-uid',
   'job-name',
 ];
-/** Prefixes that users cannot set. The last one would turn off a container's AppArmor profile. */
+/** The key prefixes that users cannot set. The last prefix could be used to disable a container's AppArmor profile. */
 const ownPrefixes = [
   'gossip.io/',
   'batch.kubernetes.io/',
@@ -62,7 +62,7 @@ const notOwn: Rule<Record<string, string>> = {
   cel: `!self.exists(key, ${ownCel})`,
 };
 
-/** Settings of the pods. None of them weakens a pod's security context. */
+/** The pod settings that users can set. None of them can weaken a pod's security context. */
 const pod = z.strictObject({
   labels: withRules(mapOf(longestKey, label, mostEntries), [notOwn])
     .optional()
@@ -139,7 +139,7 @@ export const deploymentSpec = z.strictObject({
     .max(1000)
     .optional()
     .describe('with deployment: memory, number of workers that share the runs (default: 1)'),
-  // YAML 1.1 readers such as kubectl parse `off` as false; ours parses it as text.
+  // YAML 1.1 parsers such as kubectl's read `off` as false, but ours reads it as a string.
   tls: z
     .preprocess((value) => (value === 'off' ? false : value === 'on' ? true : value), z.boolean())
     .optional()
@@ -173,14 +173,14 @@ export const deploymentSpec = z.strictObject({
   pod: pod.optional().describe('further settings of the pods'),
 });
 
-/** The settings by which a cluster plays a Simulation. */
+/** The settings that control how a cluster runs a Simulation. */
 export type DeploymentSpec = z.infer<typeof deploymentSpec>;
 
 /**
- * Returns the deployment that a command submits for a planned spec. In time, only hosts play live runs, and only workers
- * play others, so they are its default.
+ * Returns the deployment that a command submits for a planned spec. Live runs require hosts and all other timed runs
+ * require workers, so the default is chosen accordingly.
  *
- * @throws GossipError `input` if workers are to play live
+ * @throws GossipError `input` if a live simulation is configured to use workers
  */
 export function deploymentFor(spec: SimulationSpec, asked: DeploymentSpec): DeploymentSpec {
   if (spec.live) {
@@ -193,7 +193,10 @@ export function deploymentFor(spec: SimulationSpec, asked: DeploymentSpec): Depl
   return isOpen && isTimed(spec) ? { ...asked, deployment: 'memory' } : asked;
 }
 
-/** Returns the number of nodes in a host pod, on all graphs of a simulation whose largest graph has this many nodes. */
+/**
+ * Returns the number of nodes per host pod, which is the same for all graphs of a simulation. `mostNodes` is the size
+ * of the largest graph.
+ */
 export function nodesPerHostOf(
   { live, nodesPerHost }: Pick<SimulationSpec, 'live'> & DeploymentSpec,
   mostNodes: number,

@@ -1,4 +1,7 @@
-/** Recognizes what an earlier version started for the same command, with the rules and the defaults that it had. */
+/**
+ * Recognizes simulations that an earlier version of Gossip started for the same command, by reconstructing that
+ * version's rules and defaults.
+ */
 
 import { microseconds } from '../../base/schema/units.ts';
 import type { SimulationSpec } from '../../model/settings.ts';
@@ -9,32 +12,41 @@ import type { SimulationPlan } from './plan.ts';
 import { hasUplinks, withStoredParameters } from './rules.ts';
 import { simulationId } from './simulation-id.ts';
 
-/** The workload that had no regard for faults: this many items, and then this many microseconds. */
+/**
+ * The former default workload, which ignored faults: `FORMER_ITEMS` items, followed by a tail of `FORMER_TAIL`
+ * microseconds.
+ */
 const FORMER_ITEMS = 20;
 const FORMER_TAIL = 10e6;
-/** The stream timeout that gossipsub and flood had. */
+/** The former default stream timeout of gossipsub and flood. */
 const FORMER_STREAM_TIMEOUT = '10s';
 
-/** What a command left to defaults. */
+/** Which settings a command left at their defaults. */
 export interface Defaulted {
   readonly items: boolean;
   readonly duration: boolean;
   readonly streams: boolean;
   readonly streamTimeout: boolean;
-  /** Whether it has a membership protocol, whose duration all protocols with items used to get. */
+  /**
+   * Whether the command lists a membership protocol. Earlier versions gave that protocol's duration to all protocols
+   * with items.
+   */
   readonly hasMembership: boolean;
 }
 
 type DefaultedStreams = Pick<Defaulted, 'streams' | 'streamTimeout'>;
 
-/** Returns a plan as a manifest has recorded it; null if the manifest is of another simulation. */
+/**
+ * Adjusts a plan to the rules and defaults that a manifest recorded. Returns null if the manifest belongs to a
+ * different simulation.
+ */
 export function findEarlierPlan(
   plan: SimulationPlan,
   manifest: Manifest,
   defaulted: Defaulted,
 ): SimulationPlan | null {
   const rules = rulesOf(manifest);
-  // Imports that were not recorded are not in the id.
+  // If the manifest did not record imports, they were not part of its id either.
   const earlier = {
     ...plan,
     rules,
@@ -58,11 +70,12 @@ export function findEarlierPlan(
 }
 
 /**
- * Returns the plan that versions without a congestion window made for the same command. Unlike `findEarlierPlan`, it needs
- * no manifest, so that the simulations that an interrupted command never began can match the others.
+ * Returns the plan that versions before the congestion window model would have made for the same command. Unlike
+ * `findEarlierPlan`, this needs no manifest. Simulations that an interrupted command never started can therefore be
+ * planned to match those that it did start.
  *
  * @param given the spec before planning
- * @param latestRules the latest revision of the rules that the version knew
+ * @param latestRules the latest revision of the rules that the earlier version supported
  */
 export function planWithoutWindow(
   plan: SimulationPlan,
@@ -98,7 +111,7 @@ export function planWithoutWindow(
   };
 }
 
-/** Returns which settings of streams a spec leaves to defaults that have changed. */
+/** Returns which stream settings a spec leaves at a default that has changed between versions. */
 export function defaultedStreams(
   { timedKind }: SimulationPlan,
   given: SimulationSpec,
@@ -110,7 +123,10 @@ export function defaultedStreams(
   };
 }
 
-/** Versions without a congestion window recorded `streams` only if it was `reliable`. */
+/**
+ * Restores the former stream defaults if `stored` comes from a version before the congestion window model. Those
+ * versions only recorded `streams` if it was `reliable`.
+ */
 function withFormerStreams(
   spec: SimulationSpec,
   stored: Partial<SimulationSpec>,
@@ -124,7 +140,10 @@ function withFormerStreams(
   return former;
 }
 
-/** Returns those of a stored spec's items and times that can have been defaults of the command. */
+/**
+ * Returns the stored spec's `items`, `itemInterval` and `duration`, as far as they could have been an earlier version's
+ * defaults for this command.
+ */
 function formerWorkload(
   { spec, protocol }: SimulationPlan,
   { items, itemInterval, duration }: SimulationSpec,
@@ -132,7 +151,7 @@ function formerWorkload(
 ): Partial<SimulationSpec> {
   if (!items || itemInterval === undefined || duration === undefined) return {};
   const [interval, length] = [microseconds(itemInterval), microseconds(duration)];
-  // A custom membership protocol got items although its default is none.
+  // Earlier versions gave a custom membership protocol items even if its default was 0.
   const hadItems = spec.items !== 0 || protocol.sha256 !== null;
   const isFormerCount =
     items === Math.min(FORMER_ITEMS, Math.max(1, Math.floor(length / interval)));

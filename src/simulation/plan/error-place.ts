@@ -1,9 +1,9 @@
 import { GossipError, type Place } from '../../base/errors/index.ts';
 
 /**
- * Calls `make`, and adds the place to its GossipErrors.
+ * Calls `make`, and attaches `place` to any GossipError that it throws.
  *
- * @param fieldIn maps the field in the error of `make` to its path in the resource; null means no field
+ * @param fieldIn maps the error's field to its path in the resource; null means no field
  */
 export async function at<T>(
   place: Place | string,

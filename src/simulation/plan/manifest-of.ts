@@ -6,7 +6,7 @@ import type { Manifest } from './manifest.ts';
 import { type Part, partOfGraph } from './part.ts';
 import type { SimulationPlan } from './plan.ts';
 
-/** What the runner has measured of a graph, for the manifest. */
+/** The properties of a graph that the runner computes and the manifest records. */
 export interface MeasuredGraph {
   readonly communities: Uint32Array | null;
   readonly betweennessSample: number | null;
@@ -60,7 +60,7 @@ export function manifestOf(
   };
 }
 
-/** Returns what a manifest records of custom code; null for built-in code. */
+/** Returns the manifest entry for a custom strategy or protocol; null for built-in code. */
 function describeCode({
   file,
   sha256,
@@ -70,8 +70,8 @@ function describeCode({
 }
 
 /**
- * What a run stores in addition to its row and its curve: all values of each round, only the changes, only the published
- * summary, or nothing.
+ * The history that a run stores in addition to its row and its curve: all values in each round, only the changes, only
+ * a summary in the format of the original Python implementation, or nothing.
  */
 export type HistoryKind = 'rounds' | 'changes' | 'summaries' | 'none';
 
@@ -79,9 +79,9 @@ export type HistoryKind = 'rounds' | 'changes' | 'summaries' | 'none';
 const LARGEST_HISTORY = 10_000;
 
 /**
- * Returns which histories a simulation writes. The default depends on the size of its largest graph.
+ * Returns the kind of history that a simulation writes. The default depends on the size of its largest graph.
  *
- * @throws GossipError `input` if some are asked of a simulation in time
+ * @throws GossipError `input` if a history is requested for a timed simulation
  */
 export function historyOf(plan: SimulationPlan, asked: HistoryKind | null): HistoryKind {
   if (plan.timedKind !== undefined) {
@@ -96,16 +96,19 @@ export function historyOf(plan: SimulationPlan, asked: HistoryKind | null): Hist
 
 /** Approximate number of blocks per simulation. */
 const BLOCKS = 64;
-/** Maximum nodes times runs per block. A killed runner loses the runs of its unfinished block. */
+/**
+ * Upper limit on nodes × runs in one block. It bounds the work that is lost when a runner is killed before it finishes
+ * a block.
+ */
 const MOST_WORK = 2 ** 25;
 const MOST_RUNS = 4096;
 
 /**
- * Returns the number of runs on a graph that are stored in one object. Null means that each run has its own objects, which
- * is necessary for histories and pictures.
+ * Returns the number of runs on a graph that are stored in one object. Null means that each run has its own objects,
+ * which is necessary for histories and visualizations.
  */
 export function blockSizeOf(plan: SimulationPlan, history: HistoryKind): number | null {
-  // A run in time can take minutes or throw, so no finished one waits for the others of a block.
+  // A timed run can take minutes or throw, so store each run as soon as it finishes.
   if (plan.timedKind !== undefined) return 1;
   if (history !== 'none' || plan.spec.visualize) return null;
   const { graphs, executions, spec } = plan;
@@ -116,7 +119,7 @@ export function blockSizeOf(plan: SimulationPlan, history: HistoryKind): number 
 }
 
 /**
- * Moves both ends of a part back to the start of a block, so that no block has runs of two parts. Adjacent parts stay
+ * Rounds both ends of a part down to a block boundary, so that no block is split between two parts. Adjacent parts stay
  * adjacent.
  */
 export function alignPart(plan: SimulationPlan, { first, end }: Part, size: number | null): Part {
@@ -131,7 +134,7 @@ export function alignPart(plan: SimulationPlan, { first, end }: Part, size: numb
   return { first: aligned(first), end: aligned(end) };
 }
 
-/** Formats a local time like the published system: YYYY-MM-DD-HH-MM-SS. */
+/** Formats a local time as YYYY-MM-DD-HH-MM-SS, like the original Python implementation. */
 export function timestamp(now: Date): string {
   const two = (value: number) => String(value).padStart(2, '0');
   const day = [now.getFullYear(), two(now.getMonth() + 1), two(now.getDate())];

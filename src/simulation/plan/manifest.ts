@@ -16,9 +16,9 @@ import type { TimedKind } from '../record/timed-outcomes.ts';
 import type { Connection } from './graphs/connection.ts';
 import { missingCorrections } from './rules.ts';
 
-/** Maximum size of a manifest, in bytes. The communities of ten million nodes fit. */
+/** Maximum size of a manifest, in bytes. Large enough for the community assignments of ten million nodes. */
 export const LARGEST_MANIFEST = 64 * 2 ** 20;
-/** Maximum number of values in a manifest, and in its spec. Checking many more would take minutes and gigabytes. */
+/** Maximum number of JSON values in a manifest and in its spec. Validating many more would take minutes and gigabytes. */
 const MOST_VALUES = 2_000_000;
 const MOST_IN_SPEC = 200_000;
 
@@ -26,13 +26,16 @@ const MOST_IN_SPEC = 200_000;
 const name = z.string().regex(/^[a-z0-9][a-z0-9.-]{0,252}$/, 'it must be a name');
 const sha256 = z.string().regex(/^[0-9a-f]{64}$/, 'it must be a SHA-256 in hex');
 
-/** The first fields of all formats. */
+/** The fields that every manifest format starts with. */
 const identity = {
   /** Versions of the program that wrote the manifest. */
   versions: z.strictObject({ gossip: z.string(), louvain: z.string() }),
   simulation: name,
   id: z.string().regex(/^[0-9a-f]{8}$/, 'it must be 8 hex digits'),
-  /** When the simulation first started, in local time, as in all its objects: YYYY-MM-DD-HH-MM-SS. */
+  /**
+   * The local time when the simulation first started, as YYYY-MM-DD-HH-MM-SS. All of its stored objects use this
+   * timestamp.
+   */
   timestamp: z.string().regex(/^\d{4}(-\d\d){5}$/, 'it must be YYYY-MM-DD-HH-MM-SS'),
   seed: z.int().min(0),
   schedule: z.string(),
@@ -43,7 +46,7 @@ const MAX_PATH_LENGTH = 4096;
 const code = z.strictObject({
   file: z.string(),
   sha256,
-  /** CodeHashes.imports. Also absent if an earlier version, which did not record them, wrote the manifest. */
+  /** See `CodeHashes.imports`. Always absent in manifests from earlier versions, which did not record imports. */
   imports: mapOf(MAX_PATH_LENGTH, sha256, MAX_IMPORTS).optional(),
 });
 
@@ -66,9 +69,9 @@ const graph = {
 };
 
 const measured = {
-  /** Decimals that measures are rounded to; null: full precision. */
+  /** Number of decimal places that measures are rounded to; null for full precision. */
   measureDecimals: z.int().nullable(),
-  /** Each node's community, in the order of the nodes, separated by blanks; null if none are used or planted. */
+  /** Each node's community, in node order and separated by spaces; null if communities are neither used nor planted. */
   communities: z.string().nullable(),
   /** Number of pivots for the estimate of betweenness; null if it is exact or not used. */
   betweennessSample: z.int().nullable(),
@@ -110,32 +113,44 @@ const format1 = z.strictObject({
 const format2 = z
   .strictObject({
     format: z.literal(2),
-    /** The lowest revision of the rules that gives its runs: see rules.ts. */
+    /** The earliest revision of the simulation rules that reproduces these runs. See rules.ts. */
     rules: z.int().min(1),
-    /** Whether its runs end when they are cut off. Absent if they cannot be, or if they then go on to maxRounds. */
+    /**
+     * Whether runs stop when nodes are permanently cut off. Absent if that cannot happen, or if such runs continue to
+     * `maxRounds`.
+     */
     endsCutOff: z.literal(true).optional(),
-    /** What decides the columns of runs in time, so that reading them needs no code. Absent in rounds. */
+    /**
+     * Determines the result columns of a timed simulation, so that results can be read without the protocol's code.
+     * Absent for round-based simulations.
+     */
     timedKind: timedKind.optional(),
     ...identity,
     history: z.enum(['rounds', 'changes', 'summaries', 'none']),
-    /** Number of runs on a graph per object; null if each run has its own objects, as in the published system. */
+    /**
+     * Number of runs on a graph per stored object; null if each run has its own objects, as in the original Python
+     * implementation.
+     */
     runsPerBlock: z.int().min(1).nullable(),
     ...played,
-    // The order of the fields matters, because a repetition writes the parsed manifest again.
+    // The order of the fields matters, because rerunning a simulation writes the parsed manifest back.
     graphs: listOf(
       z.strictObject({
         ...graph,
-        /** How the user asked to read the file; absent if all was found from its content. */
+        /** The user's options for reading the file; absent if everything was detected from its content. */
         reading: (readingSpec as z.ZodType<Reading>).optional(),
         /** The family and parameters that the graph was generated from, if known. Only the hash identifies the graph. */
         origin: originSpec.optional(),
-        /** How it was made of a graph in several parts; absent if that was played as it is. */
+        /** How the graph was derived from a disconnected graph; absent if the input graph was simulated unchanged. */
         connection: connection.optional(),
-        /** The numeric node attributes that its runs use; absent: none. */
+        /** The numeric node attributes that the runs use; absent if there are none. */
         attributes: listOf(z.string()).optional(),
-        /** The same for edge attributes. */
+        /** The edge attributes that the runs use; absent if there are none. */
         edgeAttributes: listOf(z.string()).optional(),
-        /** With edge attributes or latencies from the graph, its hash without them, by which its runs are compared with others. */
+        /**
+         * The graph's hash without edge attributes and latency data, used to match its runs with others in comparisons.
+         * Present only if the runs use such data.
+         */
         unweightedSha256: sha256.optional(),
         ...measured,
         /** The kind of start values. */
@@ -169,7 +184,7 @@ const manifest = z
     },
   );
 
-/** The description of a simulation. All of its objects are a pure function of the manifest. */
+/** The description of a simulation. All of the simulation's stored objects are a pure function of its manifest. */
 export type Manifest = Readonly<z.infer<typeof manifest>>;
 
 /** Returns a manifest as text. */
@@ -181,7 +196,7 @@ export function manifestText(manifest: Manifest): string {
  * Parses a manifest.
  *
  * @param place the name of the manifest in messages
- * @throws GossipError `input` with the invalid field
+ * @throws GossipError `input` that names the invalid field
  */
 export function parseManifest(bytes: Uint8Array, place: string): Manifest {
   const refuse = (why: string, cause?: unknown) =>
@@ -203,7 +218,10 @@ export function parseManifest(bytes: Uint8Array, place: string): Manifest {
   throw inputError(`${place} is not a manifest of this version: ${path.join('.')}: ${message}`);
 }
 
-/** Whether a JSON text has more than `most` values. Each value except the first follows one of three characters: , [ { */
+/**
+ * Checks, without parsing, whether a JSON document has more than `most` values. It counts commas, `[` and `{`, because
+ * each value except the first follows one of them.
+ */
 function hasMore(json: Uint8Array, most: number): boolean {
   let left = most;
   for (const sign of [0x2c, 0x5b, 0x7b]) {
@@ -214,28 +232,28 @@ function hasMore(json: Uint8Array, most: number): boolean {
   return false;
 }
 
-/** Whether a path, of any operating system, is the file of an algorithm's strategy. */
+/** Checks whether a POSIX or Windows path names the strategy file of an algorithm. */
 function isFileOf(file: string, algorithm: string): boolean {
   const name = nameOf(file);
   return name !== null && namesOf(name).includes(algorithm);
 }
 
-/** Returns the name of a file with custom code, without folders and extension; null if it is invalid. */
+/** Returns the base name of a file with custom code, without its extension; null if the file name is invalid. */
 export function nameOf(file: string): string | null {
   return /(?:^|[/\\])([a-z][a-z0-9_-]*)\.(?:ts|js|mjs)$/.exec(file)?.[1] ?? null;
 }
 
-/** Returns how a graph of a manifest was made of one in several parts; null if it was not. */
+/** Returns how a graph in a manifest was derived from a disconnected graph; null if it was simulated unchanged. */
 export function connectionOf(graph: Manifest['graphs'][number]): Connection | null {
   return ('connection' in graph && graph.connection) || null;
 }
 
-/** Returns the version of the rules for a manifest's runs. */
+/** Returns the revision of the simulation rules that a manifest's runs follow. */
 export function rulesOf(manifest: Manifest): number {
   return manifest.format === 1 ? 1 : manifest.rules;
 }
 
-/** Says what later versions have corrected of a stored simulation; null if its results are current. */
+/** Describes the corrections in later versions that affect a stored simulation; null if its results are current. */
 export function describeOutdated(manifest: Manifest): string | null {
   const problems = missingCorrections(manifest, rulesOf(manifest)).map(({ problem }) => problem);
   const { streams, itemSize = '0B' } = manifest.spec;
@@ -251,22 +269,25 @@ export function describeOutdated(manifest: Manifest): string | null {
   return `${manifest.simulation}-${manifest.id} was recorded ${reasons.join('; and ')}. For current results, run its command again, without --resume or --from`;
 }
 
-/** Checks whether the runs of a manifest end when they are cut off. */
+/** Checks whether a manifest's runs stop when nodes are permanently cut off. */
 export function endsCutOff(manifest: Manifest): boolean {
   return manifest.format !== 1 && manifest.endsCutOff === true;
 }
 
-/** Returns what decides the outcomes of a simulation in time; undefined in rounds, and without a manifest. */
+/**
+ * Returns the `TimedKind` of a timed simulation, which determines its outcome columns. Returns undefined for a
+ * round-based simulation or a null manifest.
+ */
 export function timedKindOf(manifest: Manifest | null): TimedKind | undefined {
   return manifest?.format === 2 ? manifest.timedKind : undefined;
 }
 
-/** Like `timedKindOf`, with the description of built-in code if the manifest has none. */
+/** Like `timedKindOf`, but adds the description of the built-in protocol if the manifest has no description. */
 export function describedKindOf(manifest: Manifest | null): TimedKind | undefined {
   const kind = timedKindOf(manifest);
   if (!kind?.isBroadcast || kind.description !== undefined) return kind;
   const { spec, protocol: custom } = manifest!;
-  // Code that the library got as a value has no file of its name.
+  // A protocol that was passed to the library as a value has no file that is named after it.
   const customName = custom && (nameOf(custom.file) ?? custom.file.replace(/.*\./s, ''));
   const protocol = findBuiltIn(spec.protocol!, customName);
   return { ...kind, description: protocol && storeDescription(protocol, spec.preset) };

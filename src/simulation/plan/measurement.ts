@@ -1,7 +1,11 @@
-/** The token that tells a measurement from its repeats. It is part of the spec, and so of the id. */
+/**
+ * The token that distinguishes a measurement from repeats of it. The token is part of the spec, so it affects the
+ * simulation id.
+ */
 
 /**
- * Draws the token of a new measurement, such as 20261227-105432-ab12cd34. Tokens sort by their time, which is in UTC.
+ * Generates the token of a new measurement, such as 20261227-105432-ab12cd34. Tokens start with the UTC time, so they
+ * sort chronologically.
  *
  * @param uuid a UUID that supplies the last eight digits; by default they are random
  */
@@ -12,7 +16,10 @@ export function drawMeasurement(now = new Date(), uuid?: string): string {
   return `${time}-${uuid?.slice(0, 8) ?? random.toString(16).padStart(8, '0')}`;
 }
 
-/** Checks whether a token has the form of drawn ones, and so tells its time. Users may name measurements otherwise. */
+/**
+ * Checks whether a token has the generated format, and therefore contains a timestamp. Users may also choose their own
+ * names for measurements.
+ */
 export function isDrawnMeasurement(token: string): boolean {
   return /^\d{8}-\d{6}-[0-9a-f]+$/.test(token);
 }

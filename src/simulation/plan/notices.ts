@@ -46,7 +46,7 @@ export function noticesOf(plan: Planned): string[] {
 const FILE_ORDER =
   'nodes play in the order in which the file names them, so the order of its lines affects the rounds; to sort nodes by name instead, set orderNodes: name (--order-nodes name)';
 
-/** Whether the order of the lines in a graph's file affects the rounds. */
+/** Checks whether nodes take turns in the order of the graph's file, so that the order of its lines affects the results. */
 export function playsInFileOrder({ graph }: GraphSource, spec: SimulationSpec): boolean {
   return (
     !isTimed(spec) &&
@@ -56,7 +56,7 @@ export function playsInFileOrder({ graph }: GraphSource, spec: SimulationSpec): 
   );
 }
 
-/** Returns a plan without its notice about the order of nodes, for callers that show readLines, which say it too. */
+/** Removes the notice about node order from a plan. For callers that print `readLines`, which has the same information. */
 export function withoutOrderNotice<Plan extends { readonly warnings: readonly string[] }>(
   plan: Plan,
 ): Plan {
@@ -84,7 +84,7 @@ function unusedEdges({ graphs, protocol }: Planned): string[] {
   ];
 }
 
-/** Returns a notice for the attributes that describe the network, but that a timed simulation does not use. */
+/** Returns notices about node attributes that describe the network but that a timed simulation does not use. */
 function unusedAttributes({ graphs, spec }: Planned): string[] {
   if (!isTimed(spec)) return [];
   const { kind } = parseForm(spec);
@@ -159,7 +159,7 @@ function oversizedItems({ spec, protocol: { protocol } }: Planned): string[] {
   ];
 }
 
-/** Returns a notice for each fault that would begin when a run in time is over. */
+/** Returns a notice for each fault that would begin after a timed run has ended. */
 function lateFaults({ spec: { faults, duration } }: Planned): string[] {
   if (duration === undefined) return [];
   const isLate = (time: number | string) => microseconds(time) >= microseconds(duration);

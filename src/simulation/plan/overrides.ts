@@ -4,18 +4,21 @@ import { LIVE_REPETITIONS, type SimulationSpec, simulationSpec } from '../../mod
 import { hasParameter, lackedParameter, type SimulationCode } from './model/executions-of.ts';
 import type { SimulationSource } from './simulation.ts';
 
-/** Values that override the fields of Simulations, such as flags. */
+/** Values that override the fields of Simulations, such as those from command-line flags. */
 export interface Overrides {
   readonly name?: string;
-  /** Each Simulation is played with each of these algorithms, and gets the algorithm's name as a suffix. */
+  /** Each Simulation runs once with each of these algorithms, with the algorithm's name appended to its name. */
   readonly algorithms?: readonly string[];
   /** Fields of the spec, not yet validated. */
   readonly fields: Readonly<Record<string, unknown>>;
-  /** Parameters to add to the spec, by name. Each algorithm gets only those that it uses. */
+  /** Parameters to add to the spec, by name. Each algorithm gets only the parameters that it uses. */
   readonly parameters: Readonly<Record<string, unknown>>;
-  /** Values of `favor`. An algorithm that has this parameter is played with each, and gets it as a suffix. */
+  /**
+   * Values of `favor`. An algorithm that has this parameter runs once with each value, which is appended to the
+   * Simulation's name.
+   */
   readonly sides?: readonly SimulationSpec['favor'][];
-  /** Returns the name of a field in messages, such as --max-rounds. */
+  /** Returns the name to use for a field in messages, such as --max-rounds. */
   readonly written: (field: string) => string;
 }
 
@@ -59,20 +62,26 @@ function specWith(spec: SimulationSpec, { fields, parameters, written }: Overrid
   const field = isFault ? `faults.${String(path[1])}` : String(path[0]);
   const value = isFault ? Object(given.faults)[String(path[1])] : given[field];
   const inner = path.slice(isFault ? 2 : 1);
-  // A field of a group, such as `after` in `interest`, is named instead of the whole group.
+  // For a nested field, such as `after` in `interest`, report that field instead of the whole object.
   const isNamed = inner.length > 0 && inner.every((name) => typeof name === 'string');
   const wrong = isNamed ? inner.reduce((group, name) => Object(group)[name], value) : value;
   const name = [written(field), ...(isNamed ? [inner.join('.')] : [])].join(': ');
   throw inputError(`${name}: ${JSON.stringify(wrong, nameNumber)}: ${message}`);
 }
 
-/** One fault replaces only the same fault of the Simulation, and an undefined one removes it. */
+/**
+ * Merges fault overrides into a Simulation's faults. Each override replaces only the fault of the same kind, and an
+ * undefined override removes that fault.
+ */
 function faultsWith(own: SimulationSpec['faults'], given: object): object {
   const faults = Object.entries({ ...own, ...given });
   return Object.fromEntries(faults.filter(([, fault]) => fault !== undefined));
 }
 
-/** JSON has no BigInt, and writes null for NaN and Infinity. */
+/**
+ * A JSON replacer that writes BigInt, NaN and Infinity as strings. JSON.stringify would throw on a BigInt and write
+ * null for the other two.
+ */
 function nameNumber(_key: string, value: unknown): unknown {
   const isPlain =
     typeof value !== 'bigint' && (typeof value !== 'number' || Number.isFinite(value));
@@ -82,7 +91,7 @@ function nameNumber(_key: string, value: unknown): unknown {
 /** Fields of a Simulation that are parameters of algorithms. */
 const FIELDS = ['factor', 'favor', 'priorPartnerFactor', 'weightingParamA'] as const;
 
-/** A Simulation with its algorithm and its protocol. */
+/** A Simulation with its loaded algorithm and protocol. */
 export interface Chosen extends SimulationCode {
   readonly simulation: SimulationSource;
 }
@@ -112,7 +121,10 @@ export function refuseUnused(overrides: Overrides, all: readonly Chosen[]): void
   }
 }
 
-/** Returns the Simulation without overriding parameters that its algorithm does not use, once for each side. */
+/**
+ * Removes the overriding parameters that a Simulation's algorithm and protocol do not use. Returns one Simulation for
+ * each value in `sides` if there are several and the algorithm has `favor`.
+ */
 export function withUsedParameters(
   chosen: Chosen,
   { parameters: added, sides = [] }: Overrides,
@@ -131,8 +143,8 @@ export function withUsedParameters(
 }
 
 /**
- * Returns a warning for each Simulation with fields that none of its algorithms uses. This is no error, because files of the
- * published system have such fields.
+ * Returns a warning for each Simulation with fields that none of its algorithms uses. This is not an error, because the
+ * files of the original Python implementation have such fields.
  */
 export function unusedFields(all: readonly Chosen[], overrides: Overrides): string[] {
   const byPlace = Map.groupBy(all, ({ simulation }) => simulation.place);

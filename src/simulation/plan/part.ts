@@ -21,14 +21,14 @@ export function partOfGraph(plan: SimulationPlan, graph: number): Part {
   return { first: graph * runs, end: (graph + 1) * runs };
 }
 
-/** Returns the runs of an execution on a graph. Both are indexes in the plan. */
+/** Returns the runs of an execution on a graph. `graph` and `execution` are indices into the plan. */
 export function partOfExecution(plan: SimulationPlan, graph: number, execution: number): Part {
   const { repetitions } = plan.spec;
   const first = (graph * plan.executions.length + execution) * repetitions;
   return { first, end: first + repetitions };
 }
 
-/** Returns the number of a run, from 0. */
+/** Returns the 0-based index of a run among all runs of the simulation. */
 export function placeOfRun(
   plan: SimulationPlan,
   { graph, execution, run }: Pick<RunRow, 'graph' | 'execution' | 'run'>,
@@ -37,7 +37,7 @@ export function placeOfRun(
   return partOfExecution(plan, index, execution - 1).first + run - 1;
 }
 
-/** Returns the index of the graph, and the number of the execution (from 1), of the run at a place. */
+/** Returns the graph index and the 1-based execution number of the run with the given index. */
 export function executionAt({ spec, executions }: SimulationPlan, place: number) {
   const execution = Math.floor(place / spec.repetitions);
   return {
@@ -46,7 +46,10 @@ export function executionAt({ spec, executions }: SimulationPlan, place: number)
   };
 }
 
-/** Returns the share of a worker (from 0) if all runs are divided evenly. It is empty if there are too few runs. */
+/**
+ * Returns the runs assigned to a worker (0-based) when all runs are divided evenly. The part may be empty if there are
+ * fewer runs than workers.
+ */
 export function shareOf(plan: SimulationPlan, worker: number, workers: number): Part {
   const { end } = wholeOf(plan);
   return {

@@ -1,4 +1,4 @@
-/** What a simulation needs of one of its graphs: the part that it runs on, its start, its network and its faults. */
+/** Plans a simulation on one graph: the connected component to run on, the start values, the network and the faults. */
 import { inputError, type Place } from '../../base/errors/index.ts';
 import { contentHash, sourceHash, wordsOfHash } from '../../graph/content-hash.ts';
 import { type GraphSource, useAttributes } from '../../graph/index.ts';
@@ -27,38 +27,47 @@ import { faultsOf } from './model/faults-of.ts';
 
 /** A graph of a simulation, with the start values of its nodes. */
 export interface PlannedGraph {
-  /** The graph that is played, with its nodes in the order in which they play. */
+  /** The graph to simulate, with its nodes in turn order. */
   readonly source: GraphSource;
   /** The graph as it was read, with the requested communities. */
   readonly given: GraphSource;
-  /** What was left out of a graph in several parts, or added to it; null: nothing. */
+  /** What was removed from or added to a disconnected graph to connect it; null if nothing was changed. */
   readonly connection: Connection | null;
   /** SHA-256 of everything in the graph that results depend on. */
   readonly sha256: string;
-  /** The same without edge attributes and what latencies, uplinks and selections are from; absent if the simulation uses none. */
+  /**
+   * Like `sha256`, but without edge attributes and without the node attributes that latencies, uplinks and selections
+   * are read from. Absent if the simulation uses no such attributes.
+   */
   readonly unweightedSha256?: string;
-  /** The hash of edges and labels as integers, which are an input of every random draw. */
+  /** The hash of the edges and labels, split into integers. They are an input to every random draw. */
   readonly words: readonly number[];
   readonly start: Start;
   /** With schedule: asynchronous, the mean number of turns per round of each node; null: all 1. */
   readonly rates: Float64Array | null;
-  /** The numeric node attributes that the simulation uses, by name, as arrays by node. */
+  /** The numeric node attributes that the simulation uses, by name. Each array is indexed by node. */
   readonly attributes: Readonly<Record<string, Float64Array>>;
-  /** The edge attributes that it uses, by name, as arrays by slot (position in the graph's `neighbors`). */
+  /**
+   * The edge attributes that the simulation uses, by name. Each array is indexed by slot (position in the graph's
+   * `neighbors`).
+   */
   readonly edgeAttributes: Readonly<Record<string, Float64Array>>;
   /** Simulated faults; null: none. */
   readonly faults: FaultSettings | null;
-  /** The delays between its nodes; null in rounds. */
+  /** The delays between nodes; null in a round-based simulation. */
   readonly latency: Latency | null;
-  /** Says what these delays use of the graph, as a clause for the line about its file. */
+  /** Describes which graph data the delays come from. It is appended to the output line about the graph's file. */
   readonly latencySummary?: string;
   /** With `upload: nodes`, the uplink of each node in bits per second. */
   readonly uploads?: Float64Array;
-  /** The number of nodes that each selection of a source or of a fault's `where` has, by `source` or the name of the fault. */
+  /**
+   * The number of nodes that match the `source` selection and each fault's `where`. The key is `source` or the fault's
+   * name.
+   */
   readonly selected: Readonly<Record<string, number>>;
-  /** Decimals that measures are rounded to; null: full precision. */
+  /** Number of decimal places that measures are rounded to; null for full precision. */
   readonly decimals: number | null;
-  /** The graph's own community for each node; null if Louvain finds them. */
+  /** The planted community of each node; null if the Louvain method detects the communities. */
   readonly communities: Uint32Array | null;
 }
 
@@ -66,7 +75,7 @@ export interface PlannedGraph {
 interface GraphContext extends SimulationCode {
   readonly spec: SimulationSpec;
   readonly place: Place | string;
-  /** Receives what users should know. */
+  /** Receives warnings for the user. */
   readonly warnings: string[];
   readonly graphCount: number;
 }
@@ -75,7 +84,7 @@ interface GraphContext extends SimulationCode {
 const LARGEST_ROUNDED = 1000;
 const PUBLISHED_DECIMALS = 4;
 
-/** Returns the hashes of a graph, which it computes once. */
+/** Returns the hashes of a graph, memoized per graph. */
 export const hashesOf = oncePerSource((source) => ({
   words: wordsOfHash(contentHash(source.graph)),
   sha256: sourceHash(source),
@@ -84,8 +93,8 @@ export const hashesOf = oncePerSource((source) => ({
 /**
  * Plans a simulation on one graph.
  *
- * @param connection if the graph is one that a plan has run on: how that has connected it
- * @throws GossipError `input` if the spec does not fit the graph
+ * @param connection how an earlier plan connected the graph, if `read` is the graph that this earlier plan ran on
+ * @throws GossipError `input` if the spec does not match the graph
  */
 export async function planGraph(
   read: GraphSource,
@@ -96,7 +105,7 @@ export async function planGraph(
   const named = namedAttributes(spec, algorithm.strategy);
   const usedAttributes = named.map(({ name }) => name);
   const used = { usedAttributes, usedEdgeAttributes: algorithm.strategy.edgeAttributes };
-  // The parts of a graph are nothing to a protocol that ignores its edges.
+  // Connected components are irrelevant to a membership protocol, which ignores the edges.
   const ofParts = isMembership(protocol.protocol)
     ? { ...spec, connect: spec.connect ?? 'none' }
     : spec;
@@ -151,7 +160,10 @@ export async function planGraph(
   };
 }
 
-/** Returns the attributes that latencies, uplinks and selections are from. Runs that differ only in them can be compared. */
+/**
+ * Returns the attributes that latencies, uplinks and selections are read from. Runs that differ only in these
+ * attributes can be compared.
+ */
 function networkAttributes(spec: SimulationSpec, source: GraphSource): UsedAttributes {
   const { usedAttributes = [], usedEdgeAttributes } = latencyAttributes(spec, source);
   const selections = [
@@ -178,9 +190,10 @@ function countSelected(source: Selectable, spec: SimulationSpec): Record<string,
 }
 
 /**
- * Returns the faults of a spec with the `count` of each selection, since readers of a manifest cannot count without the graph.
+ * Returns a spec's faults with `count` set for each selection, because readers of a manifest cannot count the selected
+ * nodes without the graph.
  *
- * @throws GossipError `input` if a selection has different numbers of nodes in the graphs
+ * @throws GossipError `input` if the number of selected nodes differs between the graphs
  */
 export function withSelectedCounts(
   { faults }: SimulationSpec,

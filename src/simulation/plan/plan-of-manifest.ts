@@ -21,10 +21,11 @@ import { withStoredParameters } from './rules.ts';
 import { simulationId } from './simulation-id.ts';
 
 /**
- * Returns the plan of a manifest.
+ * Rebuilds the plan that a manifest describes.
  *
  * @param place the name of the manifest in messages
- * @param graphs all graphs of the manifest, or some of them, in its order; of a graph in several parts, what was played
+ * @param graphs all or some of the manifest's graphs, in manifest order; for a disconnected graph, the graph that was
+ * actually simulated
  * @throws GossipError `input` if a graph or the custom code has changed, or the id does not match the manifest
  */
 export async function planOfManifest(
@@ -70,7 +71,10 @@ export async function planOfManifest(
   );
 }
 
-/** Returns a registry that loads only the recorded version of code. Imports that were not recorded stay out of the id. */
+/**
+ * Returns a registry that loads only the recorded version of the code. If the manifest recorded no imports, they are
+ * also excluded from the id.
+ */
 function pinVersion<Loaded extends CodeHashes>(
   registry: Registry<Loaded>,
   recorded: CodeHashes | null,
@@ -85,11 +89,11 @@ function pinVersion<Loaded extends CodeHashes>(
 }
 
 /**
- * Refuses a simulation with custom code that is not available. Code runs only from folders that the user has named, because
- * the manifest may come from somebody else.
+ * Rejects a simulation whose custom code is not available. Code runs only from folders that the user has specified,
+ * because the manifest may come from someone else.
  *
  * @param results path of the simulation's folder, which may contain a copy of the code
- * @throws GossipError `input` with the flag to add
+ * @throws GossipError `input` that names the flag to add
  */
 export function refuseUnnamedCode(
   manifest: Manifest,
@@ -116,7 +120,7 @@ export function sampleOf({ graphs }: Manifest): number | null {
 /** A custom strategy or protocol of a simulation. */
 export interface CustomCode extends CodeHashes {
   readonly kind: CodeKind;
-  /** The name in the simulation's spec; of two joined protocols, that of the custom one. */
+  /** The name in the simulation's spec. For a combination of two protocols, the name of the custom protocol. */
   readonly name: string;
   /** Path of its file on the machine that started the simulation. */
   readonly file: string;
@@ -143,7 +147,10 @@ export function customCodeOf({ spec, strategy, protocol }: Manifest): CustomCode
   return codes;
 }
 
-/** Returns the first custom code of a simulation that is not available; null if all of it is. Runs no code. */
+/**
+ * Returns the simulation's first custom strategy or protocol that is not available, or null if all are available. Does
+ * not execute any custom code.
+ */
 export function missingCodeOf(manifest: Manifest, strategies: Strategies): CustomCode | null {
   const known = { strategy: strategies, protocol: strategies.protocols };
   const isMissing = ({ kind, name }: CustomCode) => !known[kind].isCustom(name);

@@ -36,39 +36,48 @@ export interface PlanRequest {
   };
   readonly strategies: Strategies;
   readonly overrides?: Overrides;
-  /** The seed of Simulations that have none, if several requests must share it. Default: a new one. */
+  /** The seed for Simulations without one. Set it if several requests must share a seed. Default: a random seed. */
   readonly drawnSeed?: number;
-  /** The measurement of live Simulations that name none, if several requests must share it. Default: a new one. */
+  /**
+   * The measurement token for live Simulations without one. Set it if several requests must share a token. Default: a
+   * new token.
+   */
   readonly drawnMeasurement?: string;
   /**
    * Adds separately given data, such as communities, to a selected graph. Throws GossipError `input` if it does not match.
    */
   readonly complete?: (graph: GraphSource) => GraphSource;
-  /** The tables of the files that values of `latency` name, by value. The planner opens no file. */
+  /**
+   * Latency tables that were read from files, keyed by the value of `latency` that names the file. The planner itself
+   * opens no files.
+   */
   readonly tables?: ReadonlyMap<string, Regions>;
-  /** The same for `nodeTable`. */
+  /** Node tables that were read from files, keyed by the value of `nodeTable`. */
   readonly nodeTables?: ReadonlyMap<string, string>;
-  /** Replaces the default items of each protocol, if several must do the same work. */
+  /** Overrides each protocol's default item count and size, so that several protocols do the same work. */
   readonly defaults?: TimedDefaults;
-  /** The memory that the graph of `nodes` may take, in bytes. Default: no limit. */
+  /** Memory limit for the graph that is generated from `nodes`, in bytes. Default: no limit. */
   readonly mostBytes?: number;
 }
 
-/** A planned Simulation, which can be played. */
+/** A planned Simulation that is ready to run. */
 export interface PlannedSimulation {
-  /** The Simulation with its overrides. It names nodes by their labels, and has no drawn seed or measurement. */
+  /**
+   * The Simulation with its overrides applied. It refers to nodes by label and does not include a generated seed or
+   * measurement token.
+   */
   readonly simulation: SimulationSource;
   readonly plan: SimulationPlan;
-  /** Whether the seed was drawn, because none was given. */
+  /** Whether the seed was chosen at random because none was given. */
   readonly drawn: boolean;
-  /** The settings that it has only because of the other protocols in its list. */
+  /** The settings that were added only to match the other protocols in the same list. */
   readonly shared?: Partial<SimulationSpec>;
 }
 
-/** A problem because of which a Simulation cannot be played. */
+/** A problem that prevents a Simulation from running. */
 export interface PlanProblem {
   readonly error: GossipError;
-  /** The affected Simulation; null if the problem affects all. */
+  /** The affected Simulation; null if the problem affects all Simulations. */
   readonly simulation: SimulationSource | null;
 }
 
@@ -82,9 +91,9 @@ export interface Planning {
 }
 
 /**
- * Plans Simulations on the graphs that they select, in the same way for the command line, the page and a cluster. Graphs are
- * sorted by name, because their order affects the id of a simulation. Simulations without a seed share a drawn one,
- * and live ones without a measurement likewise.
+ * Plans Simulations on the graphs that they select. The command line, the web UI and clusters all use this function.
+ * Graphs are sorted by name, because their order affects the simulation id. Simulations without a seed share one random
+ * seed, and live Simulations without a measurement token share one new token.
  */
 export async function planResources(request: PlanRequest): Promise<Planning> {
   const { resources, strategies, overrides = NO_OVERRIDES, complete = (graph) => graph } = request;
@@ -166,7 +175,10 @@ async function sharedSettings(
   return at(place, () => findSharedWork(spec, protocol, defaults));
 }
 
-/** Replaces the name of a file by its table. An overriding latency replaces the table of a Simulation too. */
+/**
+ * Replaces a file name in `latency` with the file's table. An override of `latency` also removes the Simulation's
+ * `regions` table, unless the override uses regions.
+ */
 function withTable(
   simulation: SimulationSource,
   { tables, overrides }: PlanRequest,
@@ -183,7 +195,7 @@ function withTable(
   return isReplaced ? { ...simulation, spec } : simulation;
 }
 
-/** Replaces the name of a file by its node table. Without graphs, the table has the nodes. */
+/** Replaces a file name in `nodeTable` with the file's table. If there are no graphs, the table defines the nodes. */
 function withTableNodes(
   simulation: SimulationSource,
   { nodeTables, resources }: PlanRequest,

@@ -40,13 +40,13 @@ import { simulationId } from './simulation-id.ts';
 
 export type { PlannedGraph };
 
-/** A simulation that is ready to play: one algorithm on one or more graphs, with all defaults resolved. */
+/** A simulation that is ready to run: one algorithm on one or more graphs, with all defaults resolved. */
 export interface SimulationPlan {
   readonly name: string;
   /** A hash of spec, graphs and seed, 8 hex digits. The same simulation has the same id everywhere. */
   readonly id: string;
   readonly folder: string;
-  /** The revision of the rules for its runs: see rules.ts. */
+  /** The revision of the simulation rules that the runs follow. See rules.ts. */
   readonly rules: number;
   readonly spec: SimulationSpec;
   readonly seed: number;
@@ -54,18 +54,19 @@ export interface SimulationPlan {
   readonly schedule: Schedule;
   readonly maxRounds: number;
   readonly algorithm: LoadedStrategy;
-  /** What nodes tell each other. */
+  /** The protocol, which defines what nodes send to each other. */
   readonly protocol: LoadedProtocol;
-  /** What nodes do beyond the plain exchange; null: nothing. */
+  /** Node behavior that goes beyond a plain exchange; null if there is none. */
   readonly behavior: BehaviorOrigin | null;
-  /** When runs end; null: when all nodes that are up agree. */
+  /** The condition that ends a run. Null means the default: all running nodes agree. */
   readonly until: Until | null;
   /**
-   * Whether runs end when they are cut off. False if they cannot be, and for simulations that were stored without this
-   * rule. It is no part of the id, so that the same command finds and resumes those.
+   * Whether runs stop when nodes are permanently cut off. False if that cannot happen, and for simulations that were
+   * stored without this rule. It is not part of the id, so the same command still finds and resumes those older
+   * simulations.
    */
   readonly endsCutOff: boolean;
-  /** What decides the outcomes of its runs; absent in rounds. */
+  /** Determines the outcome columns of a timed simulation; absent for a round-based simulation. */
   readonly timedKind?: TimedKind;
   readonly executions: readonly Parameters[];
   readonly graphs: readonly PlannedGraph[];
@@ -78,7 +79,7 @@ export const LONGEST_NAME = 230;
 /** Maximum length of a graph's name with `visualize`, whose files have suffixes such as -round-1000.gexf. */
 const LONGEST_PICTURED = 239;
 
-/** Plans a Simulation on the graphs that it selects. Throws GossipError `input` if it cannot be played. */
+/** Plans a Simulation on the graphs that it selects. Throws GossipError `input` if it cannot run. */
 export async function planSimulation(
   simulation: SimulationSource,
   graphs: readonly GraphSource[],
@@ -89,9 +90,10 @@ export async function planSimulation(
 }
 
 /**
- * Plans a Simulation on already selected graphs, in their order. Throws GossipError `input` if it cannot be played.
+ * Plans a Simulation on already selected graphs, in their order. Throws GossipError `input` if it cannot run.
  *
- * @param connections if the graphs are those that a plan has played: how it has connected each of them
+ * @param connections how an earlier plan connected each graph, if `selected` holds the graphs that this earlier plan
+ * ran on
  */
 export async function planOn(
   simulation: SimulationSource,
@@ -119,7 +121,7 @@ export async function planOn(
   );
   const learns = algorithm.strategy.learning !== undefined;
   const timed = await at(place, () => {
-    // In rounds, withTime refuses the settings of latencies.
+    // In a round-based simulation, `withTime` rejects any latency settings.
     const isInRounds = modeWith(simulation.spec, protocol.protocol) === 'rounds';
     const spec = isInRounds ? simulation.spec : withLatency(simulation, graphs, warnings);
     return withTime({ ...spec, parameters }, protocol, algorithm);
@@ -175,7 +177,8 @@ export async function planOn(
     until,
     endsCutOff:
       !isTimed(spec) &&
-      // Without crashes, a limit of rounds is how users say for how long to play a graph in several parts.
+      // Without crashes, a custom `maxRounds` is how users choose how long to simulate a disconnected graph, so such
+      // runs do not stop early.
       (full.faults?.crash !== undefined || full.maxRounds === DEFAULT_MAX_ROUNDS) &&
       planned.some(({ source }) => canBeCutOff(full, source.graph)),
     ...(timedKind && { timedKind }),
@@ -185,7 +188,10 @@ export async function planOn(
   };
 }
 
-/** Returns the defaults that only a new simulation gets. In a stored spec, their absence has a meaning. */
+/**
+ * Returns the defaults that apply only to new simulations. In a stored spec, the absence of these fields is
+ * significant.
+ */
 function defaultsOfNew(spec: SimulationSpec): Partial<SimulationSpec> {
   return {
     ...(spec.live && { measurement: spec.measurement ?? drawMeasurement() }),
@@ -193,7 +199,7 @@ function defaultsOfNew(spec: SimulationSpec): Partial<SimulationSpec> {
   };
 }
 
-/** Returns a spec as plans and manifests have it. Specs that mean the same become equal. */
+/** Normalizes a spec for plans and manifests, so that equivalent specs become equal. */
 function plannedSpec(spec: SimulationSpec, planned: readonly PlannedGraph[]): SimulationSpec {
   const start = planned.at(0)?.start;
   const given = {
@@ -201,13 +207,14 @@ function plannedSpec(spec: SimulationSpec, planned: readonly PlannedGraph[]): Si
     graphSelector: { matchLabels: byName(spec.graphSelector.matchLabels) },
     parameters: byName(spec.parameters),
     simulationProperties: byName(spec.simulationProperties),
-    // The id of a node can be written as a number or as text.
+    // A node id can be written as a number or as a string.
     source: spec.source === undefined ? undefined : String(spec.source),
-    // Readers of a manifest cannot count named sources without the graph. Those of a broadcast take turns.
+    // Record the source count, because readers of a manifest cannot count the sources without the graph. Broadcasts
+    // need no count, because their sources take turns.
     ...(modeOf(spec) !== 'broadcasts' &&
       start?.kind === 'source' &&
       start.count !== undefined && { sources: start.count }),
-    // Even `retransmitted` is recorded, so that the spec means the same in a new simulation.
+    // Record even `retransmitted`, so that the spec has the same meaning when it is reused for a new simulation.
     ...(modeOf(spec) === 'broadcasts' && spec.streams && { streams: spec.streams }),
     faults: isWithoutEffect(spec.faults) ? undefined : spec.faults,
     connect: planned.some(({ connection }) => connection) ? (spec.connect ?? 'largest') : undefined,
@@ -243,7 +250,8 @@ export function plannedSetup(plan: SimulationPlan, planned: PlannedGraph, execut
 export function withSeed(plan: SimulationPlan, seed: number): SimulationPlan {
   const { nodes, peers, nodeTable, orderNodes: order } = plan.spec;
   if (nodes === undefined || peers === undefined) return { ...withFields(plan, { seed }), seed };
-  // The random graph of `nodes` depends on the seed, and nothing else of its plan depends on its edges.
+  // The random graph that is generated from `nodes` depends on the seed, so regenerate it. Nothing else in the plan
+  // depends on its edges.
   const { graph, origin } = orderNodes(
     graphOfNodes({ nodes, peers, nodeTable, isListed: true }, seed),
     order,
@@ -255,12 +263,15 @@ export function withSeed(plan: SimulationPlan, seed: number): SimulationPlan {
   return { ...withFields({ ...plan, graphs }, { seed }), seed };
 }
 
-/** Returns the same simulation with another number of repetitions. Repetitions that both have are the same runs. */
+/**
+ * Returns the same simulation with a different number of repetitions. The repetitions that both plans include give
+ * identical runs.
+ */
 export function withRepetitions(plan: SimulationPlan, repetitions: number): SimulationPlan {
   return withFields(plan, { repetitions });
 }
 
-/** Returns a live simulation as part of another measurement. Any other simulation stays as it is. */
+/** Returns a live simulation with a different measurement token. A simulation that is not live is returned unchanged. */
 export function withMeasurement(plan: SimulationPlan, measurement: string): SimulationPlan {
   return plan.spec.live ? withFields(plan, { measurement }) : plan;
 }

@@ -20,7 +20,7 @@ import { wholeText } from '../../graph/formats/text.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import { partsOf, type SimulationSource, simulationResource } from './simulation.ts';
 
-/** The content of files. */
+/** The graphs, Simulations and warnings that have been collected from files. */
 export interface Found {
   readonly graphs: GraphSource[];
   readonly simulations: SimulationSource[];
@@ -30,7 +30,10 @@ export interface Found {
 const API_VERSION = 'gossip.io/v1';
 const LARGEST_JSON = 256 * 2 ** 20;
 
-/** Whether a file can contain resources, by its name. JSON is valid YAML, and can also be a graph. */
+/**
+ * Checks by file name whether a file can contain resources. JSON counts because it is valid YAML, although a JSON file
+ * can also be a plain graph.
+ */
 export function isYaml(file: string): boolean {
   return /\.(yaml|yml|json)(\.gz)?$/i.test(file);
 }
@@ -49,7 +52,7 @@ export async function readFound(
   room?: Room,
 ): Promise<void> {
   const { graphs, simulations, warnings } = found;
-  // Readers are loaded for the files that need them.
+  // Load each format's reader only when a file needs it.
   const readGraph = async (bytes: typeof chunks) =>
     (await import('../../graph/formats/graph-chunks.ts')).readGraphChunks(file, bytes, reading);
   if (!isYaml(file)) {
@@ -58,7 +61,7 @@ export async function readFound(
   }
   let documents: AsyncIterable<Uint8Array> = chunks;
   if (isJson(file)) {
-    // PowerShell redirects the output of a program as UTF-16.
+    // Detect the encoding, because PowerShell writes redirected output as UTF-16.
     const warn = (sentence: string) => void warnings.push(`${file}: ${sentence}`);
     const text = await wholeText(chunks, { file, warn }, LARGEST_JSON);
     const isData = /^\s*[[{]/.test(text) && (reading.inputFormat ?? 'json') === 'json';
@@ -90,7 +93,7 @@ export async function readFound(
   if (errors.length > 0) throw joinErrors(errors);
 }
 
-/** Returns a warning if a reading was given, but none of the graphs is from a file that it applies to. */
+/** Returns a warning if reading options were given but no graph came from a file that they apply to. */
 export function unusedReading(reading: Reading, graphs: readonly GraphSource[]): string[] {
   const flags = readingFlags(reading);
   if (flags === '' || graphs.some((graph) => graph.reading !== undefined)) return [];

@@ -27,16 +27,16 @@ export interface NamedBytes {
   /** The name for messages. It ends in .yaml, .yml or .json if the file has resources. */
   readonly name: string;
   readonly content: Uint8Array;
-  /** How to read it, if it is a graph file. */
+  /** The reading options, if this is a graph file. */
   readonly reading?: Reading;
 }
 
 /**
- * Reads Graph and Simulation resources (YAML, with several documents per file), and graphs of other formats. Paths are
- * files, or folders whose direct files are read in the order of their names. Throws GossipError `input` with file, line and
- * field, and with the problems of other files in `others`.
+ * Reads Graph and Simulation resources (YAML, with several documents per file) and graphs in other formats. Each path
+ * is a file or a folder. A folder's files are read in name order, without recursion.
  *
  * @param reading applies to all graph files, but not to resources
+ * @throws GossipError `input` with the file, line and field; the errors of further files are in `others`
  */
 export async function readResources(
   paths: readonly string[],
@@ -54,8 +54,8 @@ export async function readResources(
 }
 
 /**
- * Parses files in memory like readResources. After decompression, they can have at most `most` bytes in total. The error of
- * the first invalid file has the errors of the others in `others`.
+ * Like `readResources`, but for files in memory. Their total size after decompression is limited to `most` bytes.
+ * Throws the error of the first invalid file, with the errors of further files in `others`.
  */
 export async function parseResources(
   files: readonly NamedBytes[],
@@ -81,7 +81,7 @@ export async function parseResources(
   return together(found);
 }
 
-/** Passes chunks on, and throws when all files together have too many bytes. */
+/** Yields the chunks unchanged, and throws once the total size of all files exceeds the limit. */
 async function* limited(
   file: string,
   chunks: AsyncIterable<Uint8Array>,
@@ -124,15 +124,19 @@ export function refuseDoubles(graphs: readonly GraphSource[]): void {
   }
 }
 
-/** The graph files that a folder stands for only if it has no resources, and none for which `isGraphFile` holds. */
+/**
+ * Less common graph formats. These files are read from a folder only if it has no resource files and no files that pass
+ * `isGraphFile`.
+ */
 const OTHER_FILE = /^out\.|\.(sif|dot|gv|graph|metis|dat|cyjs|xlsx|gr|col|clq|dimacs|paj)(\.gz)?$/i;
 const MOST_NAMED = 5;
 
 /**
- * Returns the files among the paths, and the files directly in folders that can contain graphs or resources, sorted by name.
- * Throws GossipError `input` if a path does not exist, or a folder has no such file.
+ * Expands paths into files. A folder yields the files directly in it that can contain graphs or resources, sorted by
+ * name.
  *
- * @param warnings gets a sentence for each folder with graph files that were skipped
+ * @param warnings receives a warning for each folder in which graph files were skipped
+ * @throws GossipError `input` if a path does not exist, or a folder has no such file
  */
 export async function findFiles(paths: readonly string[], warnings: string[]): Promise<string[]> {
   const files: string[] = [];
@@ -160,7 +164,7 @@ export async function findFiles(paths: readonly string[], warnings: string[]): P
           'the folder contains no graph file and no YAML file: name another folder, or a file',
           { place: path },
         );
-      // As arguments of one call, many thousands of files would overflow the stack.
+      // Spreading many thousands of files into one push() call would overflow the stack.
       for (const file of inside) files.push(file);
     } catch (error) {
       throw unreadable(path, error);

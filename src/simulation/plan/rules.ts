@@ -1,22 +1,23 @@
 /**
  * The revisions of the simulation rules, and what each one changed.
  *
- * A correction that a recorded setting can express, such as a new default, needs no revision: stored specs have their own
- * values. Any other gets an entry here. A manifest records the lowest revision that gives its results, and above 1 that is
- * part of the id. So a simulation that no correction affects keeps its id, and one that is affected gets a new folder.
- * Stored simulations are verified, resumed and repeated with the revision that they record.
+ * A correction that can be expressed as a recorded setting, such as a new default, needs no revision, because stored
+ * specs keep their values. Every other correction gets an entry here. A manifest records the lowest revision that
+ * reproduces its results, and a revision above 1 is part of the id. A simulation that no correction affects therefore
+ * keeps its id, and an affected simulation gets a new folder. Stored simulations are verified, resumed and repeated
+ * with the revision that they record.
  */
 import type { SimulationSpec } from '../../model/settings.ts';
 import type { Parameters } from '../../model/strategies/index.ts';
 import type { TimedKind } from '../record/timed-outcomes.ts';
 
-/** A plan or a manifest. Deciding what affects it needs none of its code. */
+/** A plan or a manifest. Whether a correction affects it can be decided without loading its code. */
 interface Simulation {
   readonly spec: SimulationSpec;
   readonly timedKind?: TimedKind;
 }
 
-/** A change of what the same spec gives. */
+/** A change in the results that a given spec produces. */
 export interface Correction {
   readonly revision: number;
   /** What is wrong with results of earlier revisions, as a clause. */
@@ -46,10 +47,13 @@ export const CORRECTIONS = {
   },
 } as const satisfies Record<string, Correction>;
 
-/** The parameters that built-in protocols have gained, with the values that stand in where a stored execution lacks them. */
+/**
+ * The parameters that were added to built-in protocols later, with the values to assume for stored executions that lack
+ * them.
+ */
 export const ADDED_PARAMETERS: Parameters = { outboundQueue: 0, coordinates: 'false' };
 
-/** Returns executions without the added parameters that stored ones lack, unless the spec sets them. */
+/** Removes from the executions each of the `ADDED_PARAMETERS` that the stored executions lack, unless the spec sets it. */
 export function withStoredParameters(
   { spec, executions }: Simulation & { readonly executions: readonly Parameters[] },
   [stored = {}]: readonly Parameters[],
@@ -66,17 +70,20 @@ const ALL: readonly Correction[] = Object.values(CORRECTIONS);
 /** The latest revision that this version knows. */
 export const LATEST_RULES: number = Math.max(...ALL.map(({ revision }) => revision));
 
-/** Checks whether the event engine simulates the uplinks of a planned spec. A live trace does not record them. */
+/**
+ * Checks whether the event engine simulates uplinks for a planned spec. False for live runs, whose traces do not record
+ * uplinks.
+ */
 export function hasUplinks({ upload, live }: SimulationSpec): boolean {
   return upload !== undefined && !live;
 }
 
-/** Returns the corrections that affect a simulation, but that its runs lack under a revision. */
+/** Returns the corrections that affect a simulation and are newer than the revision `rules`. */
 export function missingCorrections(simulation: Simulation, rules: number): Correction[] {
   return ALL.filter(({ revision, affects }) => revision > rules && affects(simulation));
 }
 
-/** Returns the lowest revision that gives a simulation its current results. */
+/** Returns the lowest revision that includes all corrections that affect a simulation. */
 export function currentRules(simulation: Simulation): number {
   return Math.max(1, ...missingCorrections(simulation, 1).map(({ revision }) => revision));
 }

@@ -1,9 +1,9 @@
 import { inputError } from '../../base/errors/index.ts';
 import type { SimulationPlan } from './plan.ts';
 
-/** Minimum nodes times runs for which threads save time. */
+/** The minimum amount of work, in nodes × runs, at which threads save time. */
 export const FEW_EXCHANGES = 2_000_000;
-/** How many of them an event of a run in time counts. */
+/** How many units of that work (see `FEW_EXCHANGES`) one event in a timed run counts as. */
 export const EXCHANGES_AN_EVENT = 2;
 
 /** How nodes and runs are distributed over processes. */
@@ -11,20 +11,26 @@ export interface Sharing {
   readonly nodesPerHost: number;
   /** Number of processes for the hosts; null for one process per host. */
   readonly processes: number | null;
-  /** Number of runs to play at once; null for the fastest number. */
+  /** Number of concurrent runs; null to choose the fastest number automatically. */
   readonly runsAtOnce: number | null;
 }
 
-/** Maximum number of processes by default. More could exceed the memory of the machine. */
+/** Default limit on the number of processes. More could exhaust the machine's memory. */
 const MOST_PROCESSES = 256;
-/** Maximum number of runs at once. Waking a process costs more than its work for one run, so several runs save time. */
+/**
+ * Maximum number of concurrent runs. Waking a process costs more than its work for one run, so batching runs saves
+ * time.
+ */
 export const RUNS_AT_ONCE = 32;
-/** Nodes times runs with which a process always has work. */
+/** The number of nodes × concurrent runs that keeps one process busy. */
 const ENOUGH_NODES = 500;
-/** Maximum nodes times runs that each process plans ahead by default. */
+/** Default limit on the nodes × runs that each process plans ahead. */
 const MOST_PLANNED = 400_000;
 
-/** Returns the number of processes for a graph. Throws GossipError `input` if it is too high to be intended. */
+/**
+ * Returns the number of processes for a graph. Throws GossipError `input` if `processes` is not set and the result
+ * would exceed the default limit.
+ */
 export function processesFor(nodeCount: number, { nodesPerHost, processes }: Sharing): number {
   const hosts = Math.ceil(nodeCount / nodesPerHost);
   if (processes !== null) return Math.min(processes, hosts);
@@ -35,16 +41,16 @@ export function processesFor(nodeCount: number, { nodesPerHost, processes }: Sha
 }
 
 /**
- * Throws GossipError `input` for a simulation in time, unless it is live: its runs cannot be split among hosts.
+ * Throws GossipError `input` for a timed simulation that is not live, because its runs cannot be split among hosts.
  *
- * @param fix how to play it instead
+ * @param fix how to run the simulation instead
  */
 export function refuseTimeOnHosts({ name, timedKind, spec }: SimulationPlan, fix: string): void {
   if (timedKind === undefined || spec.live) return;
   throw inputError(`${name} is played in time, so hosts cannot share the nodes of a run: ${fix}`);
 }
 
-/** Returns the number of runs to play at once. By default it is lower the more nodes a process has. */
+/** Returns the number of concurrent runs. By default, it decreases as the number of nodes per process grows. */
 export function runsFor(nodeCount: number, settings: Sharing): number {
   if (settings.runsAtOnce !== null) return settings.runsAtOnce;
   const inHand = (ENOUGH_NODES * processesFor(nodeCount, settings)) / nodeCount;

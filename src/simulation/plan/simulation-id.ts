@@ -20,10 +20,11 @@ export function simulationId(
     ...(rules > 1 && { rules }),
     executions: combinations,
     strategy: fingerprint(algorithm),
-    // Simulations with a built-in protocol keep the ids of versions that had no custom ones.
+    // Omitted for built-in protocols, so that their ids stay the same as in versions without custom protocols.
     ...(protocol.sha256 !== null && { protocolSha256: fingerprint(protocol) }),
     graphs: graphs.map(({ sha256 }) => sha256),
-    // Rows say what was left out, so graphs with the same part must not share a folder.
+    // Result rows record what was removed, so different graphs with the same simulated component must not share a
+    // folder.
     ...(connections.some(Boolean) && { connections }),
   };
   const hash = createSha256();
@@ -31,7 +32,7 @@ export function simulationId(
   return bytesToHex(hash.digest()).slice(0, 8);
 }
 
-/** Fields that are redundant, because the graphs and executions contain them. */
+/** Fields that are excluded from the id, because the graphs and executions already reflect them. */
 const REDUNDANT = ['graphSelector', ...namesWhere(({ isInId }) => isInId === false)];
 
 /** Returns the fields of a spec that results depend on, except those that the graphs and executions contain. */

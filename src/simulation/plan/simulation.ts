@@ -14,20 +14,23 @@ import { type DeploymentSpec, deploymentRules, deploymentSpec } from './deployme
 /** The largest seed. JavaScript numbers represent all integers up to it exactly. */
 export const MAXIMUM_SEED = Number.MAX_SAFE_INTEGER;
 
-/** `hasLabels` in CEL. A cluster fills in no defaults. */
+/** The CEL equivalent of `hasLabels`. It needs `has()` because the cluster does not fill in defaults. */
 const HAS_LABELS = '(has(self.graphSelector) && size(self.graphSelector.matchLabels) > 0)';
 
 function hasLabels({ graphSelector }: Pick<SimulationSpec, 'graphSelector'>): boolean {
   return Object.keys(graphSelector.matchLabels).length > 0;
 }
 
-/** Its default depends on `live`, so `partsOf` fills it in. */
+/** The default depends on `live`, so `partsOf` fills it in. */
 const repetitions = SETTINGS.repetitions.schema
   .unwrap()
   .optional()
   .describe(`${SETTINGS.repetitions.help} (default: 1; ${LIVE_REPETITIONS} if live)`);
 
-/** The spec must fit into an environment variable of a pod, which has 128 KiB. So a resource has smaller tables. */
+/**
+ * The spec must fit into a pod's environment variable, which is limited to 128 KiB, so node tables in a resource have a
+ * lower limit.
+ */
 const MAX_NODE_TABLE_LENGTH = 32_000;
 const nodeTable = z
   .string()
@@ -97,17 +100,17 @@ export interface SimulationSource {
   readonly deployment?: DeploymentSpec;
   /** The labels of its resource, not validated. Only a cluster reads them. */
   readonly labels?: unknown;
-  /** Set if nobody has chosen its repetitions, so that an overriding `live` brings its own default. */
+  /** Set if the user did not specify `repetitions`, so that overriding `live` also applies the default for live runs. */
   readonly hasDefaultRepetitions?: true;
-  /** Set if the spec is that of a manifest, whose table of regions is used as it is. */
+  /** Set if the spec comes from a manifest. Its region table is then used unchanged. */
   readonly isStored?: true;
-  /** The origin of the spec for messages: a place in a file, or a text such as "the command line". */
+  /** The origin of the spec, for messages: a location in a file, or a phrase such as "the command line". */
   readonly place: Place | string;
 }
 
 const DEFAULT_REPETITIONS = 30;
 
-/** Returns a Simulation of all graphs with the defaults of the command line; `place` names it in messages. */
+/** Returns a Simulation that selects all graphs and has the command line's defaults. `place` identifies it in messages. */
 export function plainSimulation(name: string, place: string): SimulationSource {
   const spec = simulationSpec.parse(
     { graphSelector: { matchLabels: {} }, repetitions: DEFAULT_REPETITIONS },

@@ -1,4 +1,4 @@
-/** The check of an exchange protocol: eight nodes play it in the engine, while its calls are watched. */
+/** Checks an exchange protocol by running it on eight nodes in the engine and monitoring its calls. */
 import { deriveKey, sequence } from '../../base/random/index.ts';
 import { createHost } from '../../engine/host.ts';
 import type { HostConfiguration } from '../../model/configuration.ts';
@@ -19,7 +19,7 @@ export interface ProtocolFinding {
   readonly message: string;
 }
 
-/** The first problem of each rule. */
+/** The first problem found for each rule. */
 type Problems = Map<ProtocolFinding['check'], string>;
 
 interface Case {
@@ -28,14 +28,14 @@ interface Case {
   readonly start: Float64Array;
   readonly schedule: 'ascending' | 'synchronous';
   readonly fanOut: number;
-  /** How often a node is silent. */
+  /** The probability that a node stays silent when it would speak. */
   readonly silence: number;
 }
 
 const NODES = 8;
 /** Enough rounds for protocols that need several messages for each change. */
 const ROUNDS = 40;
-/** Start values: different ones, and one informed node among others. */
+/** The start values to test: all different, or a single informed node. */
 const STARTS = {
   'different values': [31.7, 4.2, 88, 0.5, 59.9, 12.25, 97.1, 45],
   'one informed node': [1, 0, 0, 0, 0, 0, 0, 0],
@@ -46,16 +46,16 @@ const CHANGING =
 const ORDERED =
   'the outcome depends on the order in which nodes speak; say must not change numbers that a node keeps for its next messages, or set supports.synchronous to false';
 
-/** Differences to a mean that count as agreement, as a share of the differences at the start. */
+/** The largest spread of values that counts as agreement on a mean, as a fraction of the initial spread. */
 const TOLERANCE = 1e-3;
 const EXACT = 1e-6;
-/** Share of the start values by which rounding can change a mean. */
+/** The largest change in a mean that can be due to rounding, as a fraction of the largest start value. */
 const ROUNDING = 1e-9;
 
 /**
- * Lets eight nodes, which all know each other, use a protocol with each aggregate and in each way that it supports. Each
- * case runs twice. No findings mean that the protocol keeps the contract of Protocol, as far as these cases show. The
- * protocol's shape is not checked here: loadPluginFile does that.
+ * Runs a protocol on a complete graph of eight nodes, with each aggregate and in each mode that it supports. Each case
+ * runs twice. An empty result means that the protocol satisfies the `Protocol` contract, as far as these cases show.
+ * The protocol's shape is checked by `loadPluginFile`, not here.
  *
  * @returns the first case that breaks each rule
  */
@@ -71,7 +71,7 @@ export async function checkProtocol(protocol: Protocol): Promise<ProtocolFinding
       if (isSynchronous) problems.set('synchronous rounds', ORDERED);
       else problems.set('deterministic', CHANGING);
     }
-    // Other problems explain a wrong result.
+    // Check the final values only if there is no other problem, which would already explain a wrong result.
     if (problems.size === 0) checkValues(protocol, testCase, first.values, problems);
     for (const [check, message] of problems) {
       if (!findings.has(check)) findings.set(check, { check, testCase: testCase.name, message });
@@ -90,7 +90,7 @@ function casesOf({ aggregates, supports }: Protocol): Case[] {
   };
   return Object.entries(ways).flatMap(([way, settings]) =>
     aggregates
-      // Nodes lose interest only in a rumor, which a mean is not.
+      // Nodes can lose interest only in a rumor, not in a mean.
       .filter((aggregate) => settings.silence === 0 || aggregate !== 'mean')
       .flatMap((aggregate) =>
         Object.entries(STARTS).map(([name, start]) => ({
@@ -101,7 +101,10 @@ function casesOf({ aggregates, supports }: Protocol): Case[] {
   );
 }
 
-/** Plays a case; see Watch for the last two arguments. `useful` counts the exchanges of synchronous rounds that were news. */
+/**
+ * Runs one case. See `Watch` for `filler` and `isReversed`. In the result, `useful` counts the exchanges in synchronous
+ * rounds for which `isNews` was true.
+ */
 async function play(protocol: Protocol, testCase: Case, filler: number, isReversed: boolean) {
   const { aggregate, start, schedule, silence } = testCase;
   const problems: Problems = new Map();
@@ -116,7 +119,7 @@ async function play(protocol: Protocol, testCase: Case, filler: number, isRevers
     ...{ filler, isReversed, report },
     isSilent: () => silence > 0 && random() < silence,
     exchanged(isNews, change) {
-      // Rounding hides small differences from a mean, but not those between start values.
+      // After the first round of computing a mean, a real change may be too small to distinguish from rounding.
       const isClear = aggregate !== 'mean' || round === 1;
       if (schedule === 'synchronous') useful += Number(isNews);
       else if (change > noise && !isNews) {
@@ -137,7 +140,10 @@ async function play(protocol: Protocol, testCase: Case, filler: number, isRevers
   return { values: await host.values(), useful, problems };
 }
 
-/** Weights force the partners that `random` draws. They must stay the same, or slow protocols get other verdicts. */
+/**
+ * Creates the host configuration for a case. The weights force the engine to pick the partners that `random` draws. Do
+ * not change this sequence of partners: slowly converging protocols could get a different verdict.
+ */
 function configurationOf(
   protocol: Protocol,
   { aggregate, start, schedule, fanOut }: Case,
@@ -152,7 +158,7 @@ function configurationOf(
         places.add(partner > node ? partner - 1 : partner);
       }
       weights.fill(0);
-      // Each outweighs the next by so much that they are chosen in this order.
+      // Each weight is so much larger than the next that the partners are picked in this order.
       for (const [rank, place] of [...places].entries()) weights[place] = 1e-20 ** rank;
     },
   };
@@ -165,7 +171,7 @@ function configurationOf(
   };
 }
 
-/** Checks the values after a case: all nodes agree on the aggregate. */
+/** Checks that all nodes agree on the aggregate at the end of a case. */
 function checkValues(
   { keepsMean = false }: Protocol,
   { aggregate, start }: Case,

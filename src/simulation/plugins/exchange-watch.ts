@@ -1,17 +1,20 @@
-/** Watches the calls of an exchange protocol while the engine plays it. */
+/** Monitors the calls to an exchange protocol while the engine runs it. */
 import type { Participant, Protocol } from '../../model/protocols/protocol.ts';
 
 /** The rules that the calls of a protocol can break. */
 export type CallRule = 'runs' | 'messages complete' | 'numbers finite' | 'input unchanged' | 'news';
 
 interface Watch {
-  /** The content of arrays that a protocol must overwrite or ignore. */
+  /** A sentinel value for prefilling the arrays that a protocol must overwrite or ignore. */
   readonly filler: number;
-  /** Whether the nodes of a synchronous round speak in reverse order, as it may be on several hosts. */
+  /** Whether the nodes in a synchronous round speak in reverse order, as can happen with several hosts. */
   readonly isReversed: boolean;
   /** Whether the next speaker stays silent, as a node that has lost interest does. */
   isSilent(): boolean;
-  /** Is called after each exchange: whether isNews was true for one of its nodes, and the larger change of their values. */
+  /**
+   * Called after each exchange. `isNews` is whether the protocol's `isNews` returned true for either node, and `change`
+   * is the larger of the two nodes' value changes.
+   */
   exchanged(isNews: boolean, change: number): void;
   report(rule: CallRule, problem: string): void;
 }
@@ -25,17 +28,18 @@ const FIXED = {
 } as const;
 
 /**
- * Returns a protocol that does what this one does, for one run. Both nodes speak in it, so that it sees whole exchanges.
- * The engine holds only indices of messages and of kept numbers, so that calls can wait, and be made in reverse order.
+ * Wraps a protocol for one run and reports the rules that it breaks. The wrapper makes both nodes speak, so that it
+ * sees complete exchanges. The engine stores only indices into the wrapper's messages and state arrays, so that calls
+ * can be deferred and made in reverse order.
  */
 export function watchExchanges(protocol: Protocol, watch: Watch): Protocol {
   const { summary, aggregates, supports, speakers, numbers } = protocol;
   const { filler, report } = watch;
   const unsaid: Float64Array = new Float64Array(numbers.message).fill(filler);
-  /** What nodes have said (null: nothing), and what it did to the other node. */
+  /** Each message that a node has sent (null if it was silent), and its effect on the receiver. */
   const speeches: { message: Float64Array | null; isNews?: boolean; change?: number }[] = [];
   const arrays: Float64Array[] = [];
-  /** The calls that wait for the first hear of a reversed round. */
+  /** In a reversed round, the calls that are deferred until the first `hear`. */
   const waiting: Record<'say' | 'isNews', (() => void)[]> = { say: [], isNews: [] };
 
   function arrayAt(index: Float64Array, length: number): Float64Array {
@@ -43,7 +47,10 @@ export function watchExchanges(protocol: Protocol, watch: Watch): Protocol {
     return arrays[index[0] - 1];
   }
 
-  /** Returns the call of a method for a node. It may be made after the engine has reused the node. */
+  /**
+   * Returns a function that calls a protocol method for a node. It captures the node's state, because it may run after
+   * the engine has reused the `node` object.
+   */
   function callOf(method: keyof typeof FIXED, node: Participant, message = unsaid, said = unsaid) {
     let { value } = node;
     const kept = arrayAt(node.kept, numbers.node);
@@ -108,7 +115,7 @@ export function watchExchanges(protocol: Protocol, watch: Watch): Protocol {
       const heard = speeches[index[0]];
       const isNews = heard.message && callOf('isNews', node, heard.message);
       make('isNews', () => (heard.isNews = isNews?.() === true));
-      // After news for one node, the engine need not ask the other.
+      // Always false, because after a true result for one node the engine may skip the call for the other.
       return false;
     },
     hear(node, index) {

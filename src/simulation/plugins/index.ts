@@ -1,4 +1,4 @@
-/** Strategies and protocols from the folders and files that the owner of this process has named. */
+/** Loads strategies and protocols from the folders and files that the user running this process has specified. */
 import { parse } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { checkPluginFile, loadPluginFile, openRegistry } from '../../base/plugins/index.ts';
@@ -26,15 +26,15 @@ export function openStrategies(
   return createStrategies(openRegistry(STRATEGY, directories, fileOfBuiltin), protocols);
 }
 
-/** Folders with custom code that the owner of this process has named. */
+/** The folders with custom code that the user running this process has specified. */
 export interface CodeFolders {
   readonly strategies: readonly string[];
   readonly protocols: readonly string[];
 }
 
 /**
- * Opens the code for nodes that another process configures. A request can only name code in these folders by its name
- * and SHA-256, never a path.
+ * Opens the code for nodes that are configured by another process. A request can refer only to code in these folders,
+ * and only by name and SHA-256, never by path.
  *
  * @throws GossipError `input` if a folder cannot be read, or the name of a file in it is not allowed
  */
@@ -50,14 +50,15 @@ export function openCode(folders: CodeFolders = { strategies: [], protocols: [] 
 const builtin = openCode();
 
 /**
- * The code for other threads of the process that planned a simulation. It is read again from the files that the plan has
- * loaded, because functions cannot be sent to threads.
+ * Loads code in the worker threads of the process that planned a simulation. Functions cannot be sent to threads, so
+ * each thread rereads the files that the plan loaded.
  */
 export const codeOfFiles: NodeCode = {
   async loadProtocol(origin) {
     const { name, file, sha256 } = origin;
     if (file === null) return builtin.loadProtocol(origin);
-    // The file may be one of two parts of the name, or get flooding on top.
+    // Load through a registry, because the file may be one half of a combined name (`a+b`), or may need flooding added
+    // on top.
     const part = name.includes('+') ? parse(file).name : name;
     const source = { file, load: () => loadPluginFile(PROTOCOL, file, sha256) };
     const protocols = createProtocols(createRegistry(PROTOCOL, new Map([[part, source]])));

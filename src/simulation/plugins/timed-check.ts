@@ -1,4 +1,4 @@
-/** The check of a timed protocol: it plays on small graphs, with and without faults, while its handlers are watched. */
+/** Checks a timed protocol by running it on small graphs, with and without faults, and monitoring its handlers. */
 import { GossipError, nearest } from '../../base/errors/index.ts';
 import type { Membership } from '../../engine/events/measurements.ts';
 import { createTimedRun } from '../../engine/events/run.ts';
@@ -18,11 +18,11 @@ import { HANDLERS, type Observer, type TimedRule, watchProtocol } from './timed-
 /** A rule that a timed protocol breaks. */
 export interface TimedFinding {
   readonly check: TimedRule;
-  /** Describes the first case that shows it. */
+  /** Describes the first case that breaks the rule. */
   readonly testCase: string;
   /** Describes what is wrong, and the fix. */
   readonly message: string;
-  /** Whether the results of the protocol are right nevertheless. */
+  /** Whether the protocol's results are correct despite this finding. */
   readonly isHarmless: boolean;
 }
 
@@ -50,11 +50,11 @@ const namesIn = (protocol: TimedProtocol): string[] => [
 
 const SECOND = 1e6;
 const ITEMS = 5;
-/** Seconds after the warm-up for which timers fire, at least. Then all messages should cease within `QUIET` seconds. */
+/** Timers fire for at least `BUSY` seconds after the warm-up. All messages should then stop within `QUIET` seconds. */
 const BUSY = 20;
 const QUIET = 10;
 
-/** Returns the graph with the edges between those nodes a < b that pass a test. */
+/** Creates a graph with an edge for each pair of nodes a < b that passes `isEdge`. */
 export function graphOf(nodes: number, isEdge: (a: number, b: number) => boolean): Graph {
   const all = Array.from({ length: nodes }, (_, node) => node);
   const edges = all.flatMap((b) => all.filter((a) => a < b && isEdge(a, b)).map((a) => [a, b]));
@@ -99,7 +99,7 @@ const CASES: readonly Case[] = [
   },
 ];
 
-/** A membership protocol must have got over these faults within its `afterFaults`. */
+/** A membership protocol must recover from these faults within its `afterFaults` time. */
 const CHANGES: FaultSettings = {
   ...{ loss: 0, outages: [crash(0, Infinity, false)], partitions: [] },
   join: { nodes: { kind: 'nodes', nodes: [11] }, at: SECOND, over: 0, contact: null },
@@ -111,12 +111,12 @@ const MEMBERSHIP_CASES: readonly Case[] = [
 ];
 
 /**
- * Plays a protocol in each case, with its defaults and with each preset. No findings mean that it keeps the contract of
- * TimedProtocol, as far as these cases show. A membership protocol without `publish` has flooding on top. Its shape is
- * not checked here: loadPluginFile does that.
+ * Runs a protocol in each case, with its default parameters and with each preset. An empty result means that the
+ * protocol satisfies the `TimedProtocol` contract, as far as these cases show. A membership protocol without `publish`
+ * runs with flooding on top. The protocol's shape is checked by `loadPluginFile`, not here.
  *
- * @param file its file, in which a thrown error's line is looked up
- * @param onProgress is called after each case
+ * @param file the protocol's file, used to find the line of a thrown error
+ * @param onProgress called after each case
  * @returns the first case that breaks each rule
  */
 export function checkTimedProtocol(
@@ -142,7 +142,7 @@ export function checkTimedProtocol(
   }
   const [spied, strangers] = withSpiedStrangers(protocol, used);
   let isComplete = true;
-  // Flooding's writes can time out too.
+  // Count `send` as used: the flooding that is added on top writes to streams, and those writes can time out too.
   if (protocol.publish === undefined) used.add('send');
   for (const [preset, settings] of settingsOf(spied, file)) {
     if (typeof settings === 'string') {
@@ -153,7 +153,7 @@ export function checkTimedProtocol(
     for (const testCase of isMembership(protocol) ? MEMBERSHIP_CASES : CASES) {
       const report: Observer['report'] = (rule, message) =>
         add(rule, rule, message, `${testCase.name}, ${preset}`);
-      // After a run that failed, the others would only fail in the same way.
+      // Skip the remaining cases after a failed run, because they would fail in the same way.
       isComplete &&= play(configurationOf(spied, file, settings, testCase), report, used);
       onProgress?.();
     }
@@ -164,13 +164,16 @@ export function checkTimedProtocol(
   return [...findings.values()];
 }
 
-/** The values of the parameters, and the protocol's `afterFaults` for them, in milliseconds. */
+/** The parameter values, and the protocol's `afterFaults` for those values in milliseconds. */
 interface Settings {
   readonly parameters: TimedValues;
   readonly afterFaults: number;
 }
 
-/** Returns the defaults and each preset that differs from them, or for one that fails the problem. */
+/**
+ * Returns the named settings to test: the defaults, and each preset that overrides any of them. An invalid entry has an
+ * error message instead of settings.
+ */
 function settingsOf(protocol: TimedProtocol, file: string): [string, Settings | string][] {
   const defaults = Object.entries(protocol.parameters ?? {}).map(([name, parameter]) => [
     name,
@@ -229,7 +232,7 @@ function configurationOf(
   };
 }
 
-/** Plays one case. Returns whether it came to its end. */
+/** Runs one case. Returns whether the run finished without throwing. */
 function play(
   configuration: HostConfiguration,
   say: Observer['report'],
@@ -256,7 +259,7 @@ function play(
   try {
     const run = createTimedRun({ ...configuration, timedProtocol: withFlooding(watched) }, 1);
     const { spread, membership } = withoutAmbience(report, () => run.advance(Infinity)!);
-    // Math.random and clocks would also look like shared state.
+    // Skip the shared-state check for a nondeterministic protocol: Math.random and clocks would look like shared state.
     if (!broken.has('deterministic')) finish();
     if (membership !== undefined && (faults === undefined || faults === CHANGES)) {
       const views = Array.from({ length: graph.nodeCount }, (_, node) => run.viewOf(node));
@@ -288,7 +291,10 @@ function play(
   }
 }
 
-/** Says what is wrong with the views at the end of a run whose timers fired for these seconds; null: nothing. */
+/**
+ * Describes what is wrong with the views at the end of a run, or returns null if they are correct. `seconds` is how
+ * long timers fired.
+ */
 function viewsProblem(
   views: readonly (number[] | null)[],
   { falseDeaths, isWhole, overlay }: Membership,
@@ -307,14 +313,14 @@ function viewsProblem(
   return 'a node that is up is believed dead, though no message to it is lost; wait longer for its answers';
 }
 
-/** Returns the engine's message without the file, with which each finding begins anyway. */
+/** Returns the engine's error message without the file name, which already precedes each finding. */
 function thrownText(error: unknown): string {
   if (!(error instanceof GossipError)) throw error;
   const line = error.place?.line;
   return line === undefined ? error.words : `line ${line}: ${error.words}`;
 }
 
-/** What a handler must not call, with the fix. */
+/** The globals that a handler must not call, each with its replacement. */
 const AMBIENCE = [
   [Math, 'random', 'Math.random', 'node.random'],
   [Date, 'now', 'Date.now', 'node.now'],
@@ -324,7 +330,7 @@ const AMBIENCE = [
   [globalThis, 'setInterval', 'setInterval', 'node.setTimer'],
 ] as const;
 
-/** Runs the work, and reports its calls of the runtime's clocks, timers and random numbers. */
+/** Calls `work`, and reports any calls that it makes to the runtime's clocks, timers or random number generator. */
 function withoutAmbience<Result>(report: Observer['report'], work: () => Result): Result {
   const restorers = AMBIENCE.map(([owner, key, name, fix]) => {
     const original = Reflect.get(owner, key);
@@ -354,7 +360,10 @@ function withoutAmbience<Result>(report: Observer['report'], work: () => Result)
   }
 }
 
-/** Returns the fields that no driver knows, and a protocol that notes which of them its handlers read through `this`. */
+/**
+ * Returns a proxy of the protocol, and the names of its fields that no driver knows. The proxy records in `used` which
+ * of these fields the handlers read through `this`.
+ */
 function withSpiedStrangers(protocol: TimedProtocol, used: Set<string>): [TimedProtocol, string[]] {
   const known = namesIn(protocol);
   const strangers = Object.keys(protocol).filter((name) => !known.includes(name));
@@ -367,7 +376,10 @@ function withSpiedStrangers(protocol: TimedProtocol, used: Set<string>): [TimedP
   return [spied, strangers];
 }
 
-/** Describes the handlers that are never called. The engine itself refuses a timer without a handler. */
+/**
+ * Describes the handlers and unknown fields that are never used. A timer without a `timeout` handler needs no check
+ * here, because the engine rejects it.
+ */
 function uncalled(
   protocol: TimedProtocol,
   strangers: readonly string[],
@@ -384,7 +396,7 @@ function uncalled(
         meant === null ? `the handlers are ${HANDLERS.join(', ')}` : `did you mean ${meant}?`;
       return `${name} is never used, because a timed protocol has no such field; ${fix}`;
     });
-  // What was not called may well be called in a run that is not cut short.
+  // If a run was aborted, a handler may simply not have been reached, so report only likely misspellings.
   if (!isComplete) return problems.filter((problem) => problem.endsWith('?'));
   if (timeout !== undefined && !used.has('setTimer')) {
     problems.push(

@@ -1,4 +1,7 @@
-/** Stands between the event engine and a timed protocol, and notes the rules that its handlers break in one run. */
+/**
+ * Intercepts the calls between the event engine and a timed protocol, and reports the rules that the protocol's
+ * handlers break during one run.
+ */
 import { inspect, isDeepStrictEqual } from 'node:util';
 import {
   isMembership,
@@ -18,7 +21,7 @@ export const HANDLERS = [
 ] as const;
 type Handler = (typeof HANDLERS)[number];
 
-/** The methods of `node` that add an event, and all its methods. */
+/** `EVENTS` lists the methods of `node` that schedule an event. `METHODS` lists all methods of `node`. */
 const EVENTS = ['send', 'sendUrgent', 'dial', 'sendDatagram', 'setTimer'];
 const METHODS = [
   'neighbors',
@@ -48,40 +51,46 @@ export type TimedRule =
   | 'delivery'
   | 'views';
 
-/** The most messages and timers of all nodes in one simulated second. */
+/** Maximum number of messages and timers per simulated second, across all nodes. */
 const MOST_PER_SECOND = 50_000;
-/** The number of calls of handlers, from the start of a run, that are recorded and repeated. */
+/** The number of handler calls, counted from the start of a run, that are recorded and replayed. */
 const RECORDED_CALLS = 5000;
 
-/** One call of a handler, with all that it asked of `node`. */
+/** One call of a handler, with every call that it made to `node`. */
 interface Call {
   readonly handler: Handler;
   readonly facts: Pick<
     MembershipNode,
     'id' | 'nodeCount' | 'now' | 'parameters' | 'itemBytes' | 'streamTimeout' | 'warmUp'
   >;
-  /** A timer is given by its number at the node, because it need not be plain data. */
+  /**
+   * The handler's arguments. A timer is represented by its per-node sequence number, because its value may not be plain
+   * data.
+   */
   readonly given: unknown[];
   readonly requests: { method: string; given: unknown[]; answer: unknown }[];
 }
 
-/** What the watch keeps for a node in place of the engine. */
+/** The per-node state that the watcher holds on behalf of the engine. */
 interface Kept {
   state?: unknown;
   readonly timers: Map<unknown, unknown>;
   timersSet: number;
 }
 
-/** What a watch reports to. */
+/** Receives the watcher's reports. */
 export interface Observer {
   report(rule: TimedRule, message: string): void;
-  /** Is told each method of `node` that the protocol calls. */
+  /** Called with the name of each `node` method that the protocol calls. */
   used(method: string): void;
-  /** Checks whether the engine's call of a handler is passed on. */
+  /** Returns whether to forward the engine's call to the protocol's handler. */
   admits(handler: Handler, now: number): boolean;
 }
 
-/** Returns a protocol that acts like the given one, and `finish`, which looks for shared state after a whole run. */
+/**
+ * Returns a monitored wrapper around a protocol, and a `finish` function that checks for shared state after a complete
+ * run.
+ */
 export function watchProtocol(
   protocol: TimedProtocol,
   { report, used, admits }: Observer,
@@ -159,7 +168,7 @@ export function watchProtocol(
 const copyOf = <Value>(value: Value): Value =>
   typeof value === 'object' ? structuredClone(value) : value;
 
-/** Calls a handler with a `node` of its own, which passes all requests to `ask`. */
+/** Calls a handler with a fresh `node` object that forwards all method calls to `ask`. */
 function callHandler(
   protocol: TimedProtocol,
   { handler, facts, given }: Call,
@@ -172,7 +181,7 @@ function callHandler(
     ...facts,
     ...Object.fromEntries(methods),
     state: handler === 'start' ? undefined : kept.state,
-    // It asks for positions, so that the answer is plain data.
+    // Sample indices instead of entries, so that the recorded result is plain data.
     sample(entries: Iterable<unknown>, count: number) {
       const all = [...entries];
       return (ask('sample', [[...all.keys()], count]) as number[]).map((index) => all[index]);
@@ -211,8 +220,8 @@ function callHandler(
 }
 
 /**
- * Repeats the recorded calls, all of one node before those of the next, and answers requests from the record. A node
- * that depends only on what happens to it asks for the same again.
+ * Replays the recorded calls one node at a time, answering each node's requests from the recording. A node that depends
+ * only on its own events makes the same requests again. Returns the first call that behaves differently, or null.
  */
 function firstDifference(protocol: TimedProtocol, calls: readonly Call[]): Call | null {
   for (const ofNode of Map.groupBy(calls, ({ facts }) => facts.id).values()) {
@@ -241,7 +250,7 @@ function firstDifference(protocol: TimedProtocol, calls: readonly Call[]): Call 
   return null;
 }
 
-/** Finds objects that are in the states of several nodes from the start, and change. Constants may be shared. */
+/** Detects objects that several nodes share in their initial states and that later change. Sharing constants is allowed. */
 function createSharing() {
   const owners = new Map<object, number>();
   const shared = new Map<object, { readonly place: string; readonly text: string }>();

@@ -15,16 +15,16 @@ export interface Column {
 /** Cells by the names of their columns. */
 export type Cells = Readonly<Record<string, Cell>>;
 
-/** The columns that describe the runs of a simulation, in addition to those of their rows. */
+/** The columns that describe a simulation's runs, in addition to the columns in each run's stored row. */
 export interface RunsDescription {
   readonly columns: readonly Column[];
-  /** Returns the cells for the runs on a graph (by name) of an execution (from 1). */
+  /** Returns the cells that all runs of an execution (1-based) on the named graph share. */
   cellsOf(graph: string, execution: number): Cells;
 }
 
 /**
- * The columns that every simulation has: first those that follow from others, then those in which experiments differ.
- * The latter come last, so that readers find them when several tables are merged.
+ * The columns that every simulation has: first the derived columns, then the settings that vary between experiments.
+ * The settings come last, so that readers can find them when several tables are merged.
  */
 const FIXED = {
   id: 'text',
@@ -44,26 +44,32 @@ const FIXED = {
   betweenness_sample: 'integer',
 } as const satisfies Readonly<Record<string, Column['type']>>;
 
-/** A simulation that has connected a graph in several parts has one of these columns. */
+/**
+ * A simulation has one of these columns if it reduced a disconnected graph to one component or added edges to connect
+ * it.
+ */
 const LEFT_OUT = { name: 'left_out_nodes', type: 'integer', field: 'leftOutNodes' } as const;
 const ADDED = { name: 'added_edges', type: 'integer', field: 'addedEdges' } as const;
 
-/** The names of both. */
+/** The names of the `LEFT_OUT` and `ADDED` columns. */
 export const CONNECTION_COLUMNS: readonly string[] = [LEFT_OUT.name, ADDED.name];
 
-/** The settings of live simulations. Others may have counters and parameters of these names. */
+/** The columns for the settings of live simulations. Other simulations may use these names for counters and parameters. */
 export const LIVE_COLUMNS: readonly string[] = ['live', 'measurement'];
 
-/** Number of digits of a graph's hash in a table: enough to tell graphs apart. */
+/** Number of digits of a graph's hash in a table: enough to distinguish graphs. */
 const SHORT_HASH = 12;
 /** Parameters that have columns in every table. The columns are numeric, except for `favor`. */
 const BUILT_IN = ['factor', 'priorPartnerFactor', 'weightingParamA', 'favor'];
 
-/** The beginnings of columns whose ends depend on a simulation. */
+/** Matches the prefixes of columns whose full names depend on the simulation. */
 const PREFIXES =
   /^(bytes_per_s|property|parameter|setting|graph|crash|churn|partition|pause|until|interest)_/;
 
-/** Counters could have the names of these settings before they existed, so only a simulation that sets one reserves it. */
+/**
+ * Settings that were added after counters could already use their names. Such a name is therefore reserved only in a
+ * simulation that uses the setting.
+ */
 const ADDED_SETTINGS = [
   'uplink',
   'nodeTable',
@@ -72,7 +78,10 @@ const ADDED_SETTINGS = [
   'latencyColumn',
 ] as const;
 
-/** Checks whether tables of runs can have a column of this name that is no counter of a timed protocol. */
+/**
+ * Checks whether a name is reserved for a column of the runs table, so that a timed protocol cannot use it for a
+ * counter.
+ */
 export function isReservedColumn(
   name: string,
   isMembership: boolean,
@@ -88,16 +97,19 @@ export function isReservedColumn(
     wordsOf(field, '_'),
     setting.column ?? numberOf(field, setting, '0')?.[0],
   ]);
-  // Records have the curves beside the outcomes.
+  // Stored records keep the curves next to the outcomes, so the curves' names are reserved too.
   const outcomes = [...Object.keys(OUTCOME), 'holding', 'spread', 'delivery'];
   const others = [...RUN_COLUMNS, ...Object.keys(FIXED), ...CONNECTION_COLUMNS, 'loss', 'family'];
   return PREFIXES.test(name) || [...others, ...outcomes, ...settings].includes(name);
 }
 
-/** A plan or a manifest; null for a simulation of the published system. */
+/** A plan or a manifest; null for a simulation from the original Python implementation. */
 type Described = (OutcomesOrigin & { readonly executions: readonly object[] }) | null;
 
-/** Checks whether one of RUN_COLUMNS or of the fixed columns means something for a simulation. In rounds, all count. */
+/**
+ * Checks whether a column from `RUN_COLUMNS` or `FIXED` applies to a simulation. All of them apply to round-based
+ * simulations.
+ */
 function applies(column: string, simulation: Described): boolean {
   const kind = simulation?.timedKind;
   if (simulation === null || kind === undefined) return true;
@@ -113,7 +125,7 @@ function applies(column: string, simulation: Described): boolean {
   return !(isOfExchanges && kind.isBroadcast);
 }
 
-/** Returns the first columns of a table of runs: those of RUN_COLUMNS that mean something for one of its simulations. */
+/** Returns the leading columns of a runs table: the `RUN_COLUMNS` that apply to at least one of the simulations. */
 export function firstColumnsOf(simulations: readonly Described[]): readonly string[] {
   if (simulations.length === 0) return RUN_COLUMNS;
   return RUN_COLUMNS.filter((column) => simulations.some((one) => applies(column, one)));
@@ -121,7 +133,7 @@ export function firstColumnsOf(simulations: readonly Described[]): readonly stri
 
 const forms = new WeakMap<object, RowForm>();
 
-/** Returns what the stored runs of a simulation must look like. */
+/** Returns the format that a simulation's stored rows must have. */
 export function rowFormOf(simulation: Described): RowForm {
   if (simulation?.timedKind === undefined) return ROUNDS_FORM;
   if (!forms.has(simulation)) {
@@ -194,7 +206,7 @@ export function describeRuns(manifest: Manifest): RunsDescription {
   };
 }
 
-/** Returns the columns and cells of the settings that a simulation has, and that no fixed column has. */
+/** Returns the column and cell for each of a simulation's settings that has no fixed column. */
 function settingsOf(spec: Manifest['spec']): (Column & { readonly cell: Cell })[] {
   const fixed: readonly string[] = [...RUN_COLUMNS, ...Object.keys(FIXED)];
   const own = settingsWhere(({ role, column }) => role !== 'parameter' && column !== null);
@@ -202,7 +214,7 @@ function settingsOf(spec: Manifest['spec']): (Column & { readonly cell: Cell })[
     const name = setting.column ?? wordsOf(field, '_');
     const value = spec[field];
     if (value === undefined || fixed.includes(name)) return [];
-    // A latency need not be a number, and its column has one type.
+    // `latency` is not always a number and a column has a single type, so it is always text.
     const amount = field === 'latency' ? null : numberOf(field, setting, value);
     if (amount !== null) return [{ name: amount[0], type: 'number', cell: amount[1] }];
     if (typeof value !== 'number')
@@ -211,7 +223,7 @@ function settingsOf(spec: Manifest['spec']): (Column & { readonly cell: Cell })[
   });
 }
 
-/** Checks whether a custom strategy has a text value for a parameter whose column is numeric. */
+/** Checks whether a custom strategy has a string value for a parameter whose built-in column is numeric. */
 function isWord(parameter: string, value: Cell): boolean {
   return parameter !== 'favor' && typeof value === 'string';
 }
@@ -254,7 +266,8 @@ function fixedCells(
 }
 
 /**
- * Returns the kind of start values on a graph; null: unknown. Manifests of format 1 contain it only if the spec does.
+ * Returns the kind of start values on a graph, or null if it is unknown. A format 1 manifest records the kind only if
+ * its spec does.
  */
 function startOf(manifest: Manifest, graph: string): string | null {
   if (manifest.format === 1) {

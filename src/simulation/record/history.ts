@@ -5,18 +5,18 @@ import type { OnRound } from '../run/players/play-run.ts';
 import type { RunResult } from '../run/players/tally.ts';
 import { historyWriter } from '../storage/index.ts';
 
-/** What to record of the rounds of runs. */
+/** Specifies what to record for each round of a run. */
 export interface RoundsToRecord {
   readonly history: HistoryKind;
-  /** Record values for pictures of runs with up to this many rounds; by default of none. */
+  /** Record all values for visualization if a run has at most this many rounds. Default: 0, which records none. */
   readonly pictureRounds?: number;
-  /** The nodes' numbers for histories; null: their indices. */
+  /** The numeric node ids to write in histories; null to use node indices. */
   readonly numbers: Float64Array | null;
 }
 
-/** What is recorded of the rounds of a run. */
+/** The data that was recorded for the rounds of a run. */
 export interface RecordedRounds {
-  /** The text of the history, in pieces; null if none is recorded. */
+  /** The history as chunks of UTF-8 text; null if no history is recorded. */
   readonly history: Uint8Array[] | null;
   /** All values after each round, from round 0; null if they are not recorded. */
   readonly valuesByRound: Float64Array[] | null;
@@ -25,7 +25,7 @@ export interface RecordedRounds {
 /** The result of a run with its recorded rounds. */
 export interface RecordedRun extends RunResult, RecordedRounds {}
 
-/** The result of a run in rounds or in time. */
+/** The result of a round-based, timed or live run. */
 export type PlayedRun = RecordedRun | TimedMeasurements | LiveMeasurements;
 
 /** Records the rounds of one run. */
@@ -71,11 +71,14 @@ export function piecesOf(run: PlayedRun): (Uint8Array | Float64Array)[] {
 interface ChangesWriter {
   /** Adds the values after a round, one per node. The first call takes the start values, which are all written. */
   add(values: Float64Array): void;
-  /** Returns the text so far as UTF-8, in pieces. */
+  /** Returns the text written so far, as UTF-8 chunks. */
   pieces(): Uint8Array[];
 }
 
-/** Creates a writer of one JSON object per line: {"round_num": 3, "nodes": [numbers], "values": [their new values]}. */
+/**
+ * Creates a writer that emits one JSON object per line: {"round_num": 3, "nodes": [node ids], "values": [their new
+ * values]}.
+ */
 function changesWriter(numbers: Float64Array): ChangesWriter {
   const encoder = new TextEncoder();
   const pieces: Uint8Array[] = [];

@@ -1,7 +1,8 @@
 /**
- * The feed of a live run that goes on, by which `gossip serve` shows it. About once a second, the runner stores the new
- * facts as a piece, a hidden file beside the folders of results, and it removes all pieces when the run is over. A piece is a
- * line of JSON, and then the numbers of its facts as little-endian doubles. Feeds are no results: nothing else reads them.
+ * The feed through which `gossip serve` shows a live run in progress. About once a second, the runner stores the new
+ * trace facts as a "piece": a hidden file next to the result folders. It removes all pieces when the run ends. A piece
+ * is one line of JSON followed by the facts as little-endian doubles. Feeds are not results, and nothing else reads
+ * them.
  */
 import pMap from 'p-map';
 import { z } from 'zod';
@@ -12,7 +13,10 @@ import type { RunPlace } from '../storage/layout.ts';
 import type { Storage } from '../storage/storage.ts';
 
 const PREFIX = '.live.';
-/** The least time between two pieces, and the age from which the runner of the latest is taken to be gone, in milliseconds. */
+/**
+ * `PAUSE` is the minimum interval between pieces. If a feed's latest piece is older than `STALE`, its runner is
+ * presumed dead. Both are in milliseconds.
+ */
 const PAUSE = 1000;
 const STALE = 15_000;
 
@@ -29,14 +33,14 @@ const head = z.object({
   written: z.number(),
 });
 
-/** A live run that goes on. */
+/** Identifies a live run in progress. */
 export type FedRun = Pick<RunPlace, 'folder' | 'graph' | 'execution' | 'run'>;
 
-/** Writes the feed of one run at a time. It never throws, since a run must not fail for its audience. */
+/** Writes the feed of one run at a time. It never throws, because a problem with the feed must not fail the run. */
 export interface LiveFeed {
-  /** Stores a piece if one is due. Another list of facts begins a new feed. */
+  /** Stores a piece if one is due. A different `facts` array starts a new feed. */
   add(run: FedRun, soFar: () => TraceSoFar): void;
-  /** Removes the feed, and what killed runners of its simulation have left. */
+  /** Removes the feed, and any pieces that killed runners of the same simulation left behind. */
   clear(): Promise<void>;
 }
 
@@ -56,7 +60,7 @@ export function createLiveFeed(storage: Storage): LiveFeed {
     { folder, graph, execution, run }: FedRun,
     { facts, hosts, until }: TraceSoFar,
   ) {
-    // The last facts of the run have come, and its trace is stored next.
+    // The run is complete and its trace is about to be stored, so no more pieces are needed.
     if (until === Infinity) return;
     if (feed?.facts !== facts) feed = { folder, facts, id: Date.now(), pieces: 0, taken: 0 };
     const own = feed;
@@ -100,17 +104,17 @@ export function createLiveFeed(storage: Storage): LiveFeed {
   };
 }
 
-/** Reads the feeds of a storage. Those that are stale, damaged or being removed count as absent. */
+/** Reads the feeds in a storage. Feeds that are stale, damaged or being removed are treated as absent. */
 export interface FeedReader {
-  /** Returns the runs that go on; none if the storage fails. Calls within half a second share one look into it. */
+  /** Returns the runs in progress, or an empty list if the storage fails. Calls within half a second share one listing. */
   list(): Promise<FedRun[]>;
-  /** Returns what is known of a run; null unless it goes on. */
+  /** Returns a run's trace so far, or null if the run is not in progress. */
   read(run: FedRun): Promise<TraceSoFar | null>;
 }
 
 type Piece = Partial<{ head: z.infer<typeof head>; facts: Float64Array }>;
 
-/** Creates a reader, which reads each piece once. */
+/** Creates a reader that caches pieces, so that each is read only once. */
 export function createFeedReader(storage: Storage): FeedReader {
   const pieces: Cache<Piece> = createCache({
     most: MOST_FACTS * WIDTH,
@@ -119,7 +123,7 @@ export function createFeedReader(storage: Storage): FeedReader {
   });
   const pieceOf = (key: string) => pieces.get(key, async () => parsePiece(await storage.get(key)));
 
-  /** Returns the latest feed of each simulation, if it is fresh. */
+  /** Returns the latest feed of each simulation, unless it is stale. */
   async function feeds(prefix: string) {
     const keys = await Array.fromAsync(storage.list(PREFIX + prefix));
     const byFeed = Map.groupBy(keys, (key) => key.replace(/\.\d+$/, ''));

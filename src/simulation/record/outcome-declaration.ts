@@ -1,4 +1,7 @@
-/** What a number measures. It decides how the number is written, and which units a limit on it can have. */
+/**
+ * The kind of quantity that an outcome measures. It determines how values are formatted, and which units a limit on the
+ * outcome can have.
+ */
 export type OutcomeDimension =
   | 'rounds'
   /** Milliseconds. */
@@ -15,8 +18,8 @@ export type OutcomeDimension =
   | 'number';
 
 /**
- * What outcomes are about, in the order of a table's columns. The same things distort all outcomes of one subject: a run
- * that ends too early, for example, understates each delivery time.
+ * The topics that outcomes are grouped by, in the order of table columns. All outcomes of one subject share the same
+ * sources of bias: for example, a run that ends too early understates every delivery time.
  */
 export const SUBJECTS = [
   'speed',
@@ -37,7 +40,7 @@ export const SUBJECTS = [
 /** One of SUBJECTS. A `counter` is declared by a protocol. */
 export type Subject = (typeof SUBJECTS)[number];
 
-/** The cells of a run's row that tell whether an outcome has its final value. */
+/** The cells of a run's row that indicate whether an outcome reached its final value. */
 export interface EndedRun {
   readonly converged: boolean;
   readonly cut_off?: number;
@@ -46,55 +49,64 @@ export interface EndedRun {
   readonly detected?: number | null;
 }
 
-/** What becomes of the runs that end before an outcome has its final value. They never win a comparison or meet a limit. */
+/**
+ * How to treat unfinished runs, which end before an outcome reaches its final value. Such runs never win a comparison
+ * or meet a limit.
+ */
 export interface MissingValues {
   /**
-   * - censored: such a run has a value that is too low, so the mean of all runs is shown as a lower bound
-   * - partial: the mean of the runs that have a value is shown, with their number
+   * - censored: an unfinished run has a value that is too low, so the mean of all runs is shown as a lower bound
+   * - partial: the mean of the runs that have a value is shown, along with the number of those runs
    */
   readonly policy: 'censored' | 'partial';
-  /** What such runs did, as in "3 of 10 runs missed a crash". */
+  /** A phrase that describes the unfinished runs, such as "missed a crash" in "3 of 10 runs missed a crash". */
   readonly reason: string;
-  /** Checks whether a run is one of them although it has a value. */
+  /** Checks whether a run is unfinished even though it has a value. */
   isUnfinished?(run: EndedRun): boolean;
-  /** Checks whether a run without a value says nothing about the outcome, so that it is not one of them. */
+  /** Checks whether the outcome does not apply to a run without a value, so that the run does not count as unfinished. */
   isMoot?(run: EndedRun): boolean;
 }
 
-/** What the tables of outcomes in rounds and in time both say of an outcome. */
+/** The properties that round-based and timed outcomes have in common. */
 export interface OutcomeDeclaration {
-  /** Its name above a column of a table. */
+  /** The column heading in tables. */
   readonly heading: string;
-  /** Its name in sentences and on axes (default: the heading). */
+  /** The name in sentences and on axes (default: the heading). */
   readonly label?: string;
   readonly dimension: OutcomeDimension;
-  /** Its unit in words, for people. Code goes by `dimension`. */
+  /** The unit in words, for display only. Code uses `dimension`. */
   readonly unit: string;
   /** Default: other. */
   readonly subject?: Subject;
-  /** What it is in one run, as captions and docs say it: in lower case, without a period. */
+  /** The outcome's definition for a single run, as used in captions and docs: lowercase, without a final period. */
   readonly definition: string;
-  /** null: neither less nor more is better. */
+  /** Whether lower values are better; null if neither direction is better. */
   readonly lessIsBetter: boolean | null;
   readonly type: 'integer' | 'number';
   /** The bounds of its values, if it has any. */
   readonly min?: number;
   readonly max?: number;
-  /** Whether it is null in runs that never get that far. */
+  /** Whether the value can be null, in runs that end before it is determined. */
   readonly isNullable?: true;
-  /** Absent: a null is unknown. */
+  /** How to treat unfinished runs. If absent, a null value means unknown. */
   readonly missing?: MissingValues;
-  /** Number of decimals to which it is rounded in rows (default: all). */
+  /** Number of decimal places in stored rows (default: full precision). */
   readonly storedDecimals?: number;
-  /** Whether only files have it, and not the web UI's table of runs. */
+  /** Whether the outcome appears only in files, and not in the web UI's runs table. */
   readonly isDetail?: true;
-  /** Which simulations have it, as Markdown for the docs; absent: all of its table do. */
+  /**
+   * Which simulations have this outcome, as Markdown for the docs. If absent, all simulations of its kind (round-based
+   * or timed) have it.
+   */
   readonly existsWith?: string;
-  /** How several runs are summarized in tables, JSON and CSV; absent: only on request, with `--outcome`. */
+  /**
+   * How several runs are summarized in tables, JSON and CSV. If absent, the outcome is summarized only when requested
+   * with `--outcome`.
+   */
   readonly summary?: OutcomeSummary;
   /**
-   * With a priority and a summary, it has a column in the tables of `run` and `compare`. Where room is short, those with the
-   * highest number go first, and those with 1 never.
+   * An outcome with both a priority and a summary gets a column in the tables of `run` and `compare`. If space is
+   * short, columns with the highest number are dropped first. Priority 1 is never dropped.
    */
   readonly priority?: Priority;
 }
@@ -106,19 +118,19 @@ export type Priority = 1 | 2 | 3 | 4;
 export interface OutcomeSummary {
   /**
    * - mean: the mean alone
-   * - interval: the mean with its 95 % confidence interval, cut to the bounds
-   * - censored: the same and the median, where a run that did not converge counts as infinite
-   * - rate: events per node and hour. A run has its value times its `node_hours` of them, which may be few or none
+   * - interval: the mean with its 95% confidence interval, clamped to the outcome's bounds
+   * - censored: like `interval`, plus the median, in which a run that did not converge counts as infinite
+   * - rate: events per node-hour. A run's event count is its value times its `node_hours`, and may be small or zero
    */
   readonly kind: 'mean' | 'interval' | 'censored' | 'rate';
-  /** Number of decimals in tables, for the dimensions that have no units to scale them by. */
+  /** Number of decimal places in tables. It applies only to dimensions that are not scaled to a unit. */
   readonly decimals: number;
   /** Whether tables divide it by the number of nodes. */
   readonly isPerNode?: true;
-  /** Replaces the outcome's heading where the summary needs other words. */
+  /** Overrides the outcome's heading in summary tables. */
   readonly heading?: string;
-  /** Whether a run whose row lacks it counts with its implied value. */
+  /** Whether a run whose row lacks the outcome is counted with the outcome's implied value. */
   readonly isImplied?: true;
-  /** The value that needs no column if all rows have it. */
+  /** The column is omitted if all rows have this value. */
   readonly omittedAt?: number;
 }

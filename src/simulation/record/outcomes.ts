@@ -1,6 +1,7 @@
 /**
- * The outcomes of a run, each declared once. Rows, runs.csv, Parquet, summaries, tables, captions and the page follow
- * from this table, and from that of runs in time. Both import only types, so that a browser loads nothing else.
+ * Declares each outcome of a round-based run once. Rows, runs.csv, Parquet files, summaries, tables, captions and the
+ * web UI are all derived from this table and from the table in timed-outcomes.ts. Both modules import only types from
+ * elsewhere, so that a browser loads no other code.
  */
 import type { Counts } from '../../model/node/counters.ts';
 import type { Protocol } from '../../model/protocols/index.ts';
@@ -8,7 +9,7 @@ import type { SimulationSpec } from '../../model/settings.ts';
 import type { EndedRun, OutcomeDeclaration } from './outcome-declaration.ts';
 import { TIMED_OUTCOMES, type TimedKind, type TimedOutcomeDeclaration } from './timed-outcomes.ts';
 
-/** What is measured in every run. Outcomes are computed from it. */
+/** The raw measurements of a round-based run, from which its outcomes are computed. */
 export interface Measurements {
   /** The counters, summed over all rounds. */
   readonly counts: Readonly<Counts>;
@@ -16,31 +17,40 @@ export interface Measurements {
   readonly rounds: number;
   /** Number of nodes that hold the final value at the end. */
   readonly holding: number;
-  /** If the run was cut off, the number of nodes that are down for good or outside the largest part; else 0. */
+  /**
+   * If the run was cut off, the number of nodes that are permanently down or outside the largest connected component;
+   * otherwise 0.
+   */
   readonly cutOff: number;
-  /** The first round in which 50, 90, 99 % of the nodes hold the final value; null: never. */
+  /** The first rounds in which 50%, 90% and 99% of the nodes hold the final value; null if that never happens. */
   readonly t50: number | null;
   readonly t90: number | null;
   readonly t99: number | null;
-  /** The last round in which more nodes came to hold it; 0: none did. */
+  /** The last round in which the number of nodes holding the final value grew; 0 if it never did. */
   readonly tLast: number;
-  /** Participations per round of the busiest node. */
+  /** The number of exchanges per round that the busiest node took part in. */
   readonly maxLoad: number;
-  /** Only valid with clocks: when 50, 90, 99 and 100 % of the nodes held the final value, in rounds; null: never. */
+  /**
+   * The times, in rounds, at which 50%, 90%, 99% and 100% of the nodes held the final value; null if that never
+   * happens. Valid only if nodes have clocks.
+   */
   readonly times: readonly (number | null)[] | null;
-  /** Where the sum of all values is at the end; null without faults, or if the protocol does not keep it. */
+  /**
+   * How the sum of all values is distributed at the end: on running nodes, on crashed nodes, or lost. Null without
+   * faults, or if the protocol does not conserve the sum.
+   */
   readonly sums: { readonly up: number; readonly down: number; readonly missing: number } | null;
 }
 
-/** The declaration of an outcome in rounds. */
+/** The declaration of a round-based outcome. */
 interface RoundsOutcomeDeclaration extends OutcomeDeclaration {
   /**
-   * Checks whether the runs of a simulation have it; absent: all do. A new outcome needs this, since stored results
-   * lack its column.
+   * Checks whether a simulation's runs have this outcome. If absent, all runs do. Every new outcome needs this method,
+   * because stored results lack its column.
    *
-   * @param builtIn the simulation's protocol; undefined for a custom one
-   * @param isPlain whether the protocol and all settings of nodes have their defaults
-   * @param endsCutOff whether its runs end when they are cut off
+   * @param builtIn the simulation's protocol; undefined for a custom protocol
+   * @param isPlain whether the protocol and all node settings have their defaults
+   * @param endsCutOff whether the runs stop when nodes are permanently cut off
    */
   exists?(
     spec: SimulationSpec,
@@ -48,13 +58,13 @@ interface RoundsOutcomeDeclaration extends OutcomeDeclaration {
     isPlain: boolean,
     endsCutOff: boolean,
   ): boolean;
-  /** Computes it, for a run that has it. */
+  /** Computes the outcome for a run that has it. */
   of(run: Measurements): number | null;
-  /** Returns its value in a run whose row lacks it, if other cells determine it; null: they do not. */
+  /** Derives the outcome from other cells, for a row that lacks it. Returns null if those cells do not determine it. */
   implied?(row: ImplyingRow): number | null;
 }
 
-/** The cells of a row from which outcomes follow that it lacks. */
+/** The cells of a row from which missing outcomes can be derived. */
 interface ImplyingRow {
   readonly converged: boolean;
   readonly exchanges?: number | null;
@@ -68,7 +78,10 @@ const AMOUNT = { ...COUNT, type: 'number', storedDecimals: 4 } as const;
 const SHARE = { ...AMOUNT, dimension: 'share', unit: 'share of nodes', max: 1 } as const;
 const ROUNDS = { dimension: 'rounds', unit: 'rounds', subject: 'speed' } as const;
 
-/** What a run would still have needed after its limit of rounds is unknown, so it must not look fast or cheap. */
+/**
+ * A run that hits the round limit is censored: how much more it would have needed is unknown, so it must not look fast
+ * or cheap.
+ */
 const UNTIL_THE_END = {
   policy: 'censored',
   reason: 'did not converge',
@@ -80,13 +93,14 @@ const IF_REACHED = {
   missing: { policy: 'partial', reason: 'did not get that far' },
 } as const;
 
-/** Returns 1 - share, with the decimals of stored shares. */
+/** Returns 1 - share, rounded to the precision of stored shares. */
 const restOf = (share?: number) =>
   share === undefined ? undefined : Number((1 - share).toFixed(SHARE.storedDecimals));
 
 /**
- * Checks whether all nodes hold the final value at the end of a run without faults. With some protocols they agree on
- * another value than the mean, and then there is no t99. The published system records neither t99 nor exchanges.
+ * Checks whether all nodes hold the final value at the end of a run without faults. Convergence is not enough: with
+ * some protocols, nodes agree on a value other than the mean, and then there is no t99. Rows from the original Python
+ * implementation have neither t99 nor exchanges.
  */
 const isAllReached = ({ converged, t99, exchanges }: ImplyingRow) =>
   converged && (t99 !== null || exchanges === null);
@@ -121,7 +135,7 @@ const timeUntil = (percent: number, index: number) =>
     of: (run: Measurements) => run.times?.[index] ?? null,
   }) as const;
 
-/** The three parts add up to the sum at the start, up to rounding. */
+/** Declares one of the three parts of the sum. Together they equal the initial sum, apart from rounding. */
 const partOfSum = (part: 'up' | 'down' | 'missing', definition: string) =>
   ({
     heading: `sum_${part}`,
@@ -137,7 +151,7 @@ const partOfSum = (part: 'up' | 'down' | 'missing', definition: string) =>
     of: (run: Measurements) => run.sums![part],
   }) as const;
 
-/** By the name of the column, in the order of runs.csv. A new outcome goes at the end. */
+/** The outcomes by column name, in the order of runs.csv. Add new outcomes at the end. */
 const TABLE = {
   num_rounds: {
     ...COUNT,
@@ -204,7 +218,8 @@ const TABLE = {
   residue: {
     ...SHARE,
     heading: 'residue',
-    // Papers on rumors give it as a fraction, and a stored 0 may be rounded.
+    // Not formatted as a percentage: papers on rumor spreading report the residue as a fraction, and a stored 0 may be
+    // a rounded value.
     dimension: 'number',
     subject: 'reach',
     definition: 'share of nodes that never got the rumor',
@@ -280,7 +295,7 @@ const TABLE = {
     label: 'share of nodes cut off',
     definition:
       'share of all nodes that have crashed or are outside the largest part, in a run that was cut off; 0 in other runs',
-    // One node of a million must not be rounded to 0.
+    // One node in a million must not be rounded to 0.
     storedDecimals: 12,
     exists: (_spec, _builtIn, _isPlain, endsCutOff) => endsCutOff,
     existsWith:
@@ -292,31 +307,31 @@ const TABLE = {
 
 type Table = typeof TABLE & typeof TIMED_OUTCOMES;
 
-/** The name of an outcome's column. The columns that a timed protocol declares count as such names too. */
+/** The name of an outcome's column. The columns that a timed protocol declares are also cast to this type. */
 export type OutcomeName = keyof Table;
 
 type ValueOf<Name extends OutcomeName> = Table[Name] extends { isNullable: true }
   ? number | null
   : number;
 
-/** The outcomes in the row of every run in rounds. */
+/** The outcomes that the row of every round-based run has. */
 export type CommonOutcomeCells = {
   readonly [Name in keyof typeof TABLE as Table[Name] extends { exists: unknown }
     ? never
     : Name]: ValueOf<Name>;
 };
 
-/** The outcomes in the row of a run. A run in rounds has none of those in time, and the other way around. */
+/** The outcomes in a run's row. A row has either round-based or timed outcomes, never both. */
 export type OutcomeCells = { readonly [Name in OutcomeName]?: ValueOf<Name> };
 
-/** An outcome in rounds or in time, with its name. */
+/** A round-based or timed outcome, with its name. */
 export interface RunOutcome extends OutcomeDeclaration, Pick<RoundsOutcomeDeclaration, 'implied'> {
   readonly name: OutcomeName;
-  /** Computes it from what its engine measures. */
+  /** Computes the outcome from the measurements of the corresponding engine. */
   of(run: never): number | null;
 }
 
-/** Returns the outcomes of a table with their names, in its order. */
+/** Converts a table of outcome declarations to a list, in table order, and adds each outcome's name. */
 export function namedOutcomes<Declaration>(
   table: Readonly<Record<string, Declaration>>,
 ): (Declaration & { readonly name: OutcomeName })[] {
@@ -326,17 +341,17 @@ export function namedOutcomes<Declaration>(
   }));
 }
 
-/** All outcomes in rounds, in the order of runs.csv. */
+/** All round-based outcomes, in the order of runs.csv. */
 export const OUTCOMES: readonly (RunOutcome & RoundsOutcomeDeclaration)[] =
   namedOutcomes<RoundsOutcomeDeclaration>(TABLE);
 
-/** All outcomes in time, in the order of runs.csv, without those that protocols declare. */
+/** All timed outcomes, in the order of runs.csv, except those that protocols declare. */
 export const OUTCOMES_IN_TIME: readonly (RunOutcome & TimedOutcomeDeclaration)[] =
   namedOutcomes<TimedOutcomeDeclaration>(TIMED_OUTCOMES);
 
 const ADDED = OUTCOMES_IN_TIME.filter(({ isAdded }) => isAdded);
 
-/** Returns the kind of a new simulation with the added outcomes that it can record. */
+/** Returns the `TimedKind` of a new simulation, with `addedOutcomes` set to the `isAdded` outcomes that it can record. */
 export function withAddedOutcomes(kind: TimedKind): TimedKind {
   const addedOutcomes = ADDED.filter(
     ({ name, exists }) => (exists?.(kind) ?? true) && !Object.hasOwn(kind.counters, name),
@@ -344,14 +359,14 @@ export function withAddedOutcomes(kind: TimedKind): TimedKind {
   return addedOutcomes.length === 0 ? kind : { ...kind, addedOutcomes };
 }
 
-/** Returns the outcomes in time that the runs of a simulation record, without those that its protocol declares. */
+/** Returns the timed outcomes that a simulation's runs record, except those that its protocol declares. */
 export function recordedOutcomes(kind: TimedKind): (RunOutcome & TimedOutcomeDeclaration)[] {
   return OUTCOMES_IN_TIME.filter(({ name, isAdded, exists }) =>
     isAdded ? kind.addedOutcomes?.includes(name) : (exists?.(kind) ?? true),
   );
 }
 
-/** The outcomes in rounds and in time, by name. */
+/** All round-based and timed outcomes, by name. */
 export const OUTCOME = Object.fromEntries(
   [...OUTCOMES, ...OUTCOMES_IN_TIME].map((outcome): [string, RunOutcome] => [
     outcome.name,
@@ -359,7 +374,7 @@ export const OUTCOME = Object.fromEntries(
   ]),
 ) as Readonly<Record<OutcomeName, RunOutcome>>;
 
-/** Returns the names of the outcomes that some simulations in time of this sort have. */
+/** Returns the names of the outcomes that a timed simulation with these `TimedKind` fields can have. */
 function namesWith(sort: Partial<TimedKind> = {}): string[] {
   const kind = { hasRegions: true, kinds: [], counters: {}, ...sort };
   return [true, false]
@@ -369,7 +384,7 @@ function namesWith(sort: Partial<TimedKind> = {}): string[] {
 
 const OF_ALL = namesWith();
 
-/** By outcome, the field of TimedKind that reserves its name, unless that is `views`. */
+/** Maps an outcome name to the `TimedKind` field that reserves it. Names that `views` reserves are not listed. */
 const RESERVED_BY = new Map<string, keyof TimedKind>(
   (['isLive', 'hasBacklog', 'hasUpdates'] as const).flatMap((field) =>
     namesWith({ [field]: true }).map((name) => [name, field] as const),
@@ -377,14 +392,17 @@ const RESERVED_BY = new Map<string, keyof TimedKind>(
 );
 
 /**
- * The names of the outcomes that only some kinds of simulation have, such as live ones. Others may have counters
- * and parameters of these names, so such a column has this meaning only where `hasOutcome` says so.
+ * The names of the outcomes that only some kinds of simulation have, such as live simulations. Other simulations may
+ * use these names for counters and parameters, so such a column is an outcome only if `hasOutcome` returns true.
  */
 export const UNRESERVED: readonly string[] = OUTCOMES_IN_TIME.map(({ name }) => name).filter(
   (name) => !OF_ALL.includes(name),
 );
 
-/** Checks whether a column of this name, if some runs have it, can be one of the outcomes that are declared here. */
+/**
+ * Checks whether a column with this name would be one of the outcomes declared here, rather than a counter or
+ * parameter, in the given simulation.
+ */
 export function hasOutcome(
   { timedKind }: { readonly timedKind?: Partial<TimedKind> },
   name: string,
@@ -396,15 +414,15 @@ export function hasOutcome(
   return timedKind?.[RESERVED_BY.get(name) ?? 'views'] !== undefined;
 }
 
-/** Checks whether a row is that of a run in time. */
+/** Checks whether a row belongs to a timed run. */
 export function isTimedRow(row: Pick<OutcomeCells, 'duration_ms'>): boolean {
   return row.duration_ms !== undefined;
 }
 
-/** The outcomes that all simulations in rounds have. */
+/** The outcomes that all round-based simulations have. */
 export const COMMON_OUTCOMES = OUTCOMES.filter(({ exists }) => exists === undefined);
 
-/** Says how many runs were cut off, and what that means. It has no period. */
+/** Returns a sentence, without a final period, that says how many runs were cut off and what that means. */
 export function cutOffText(cutOff: number, runs: number): string {
   const [some, all] = [cutOff, runs].map((count) => count.toLocaleString('en-US'));
   const [were, they] = cutOff === 1 ? ['was', 'it'] : ['were', 'they'];

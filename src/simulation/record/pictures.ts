@@ -24,8 +24,8 @@ export interface DrawerSettings {
 }
 
 /**
- * Creates a drawer for the runs on a graph, or returns null if the graph is too large. The plan has already warned
- * about that.
+ * Creates a drawer for the runs on a graph. Returns null if the graph is too large to draw, which planning has already
+ * warned about.
  */
 export async function createDrawer(settings: DrawerSettings): Promise<Drawer | null> {
   const { storage, source, communities, timestamp, signal, notice } = settings;

@@ -14,7 +14,7 @@ import { outcomesOfProtocol, type TimedKind } from './timed-outcomes.ts';
 export interface RowsOrigin {
   readonly place: Pick<RunPlace, 'simulation' | 'graph' | 'execution'>;
   readonly aggregate: Aggregate;
-  /** Null if the nodes draw from unknown seeds. */
+  /** Null if the seeds that the nodes use are unknown. */
   readonly seed: number | null;
   readonly played: PlayedAlgorithm;
   /** The outcomes that the simulation has; see outcomesOf. */
@@ -25,13 +25,16 @@ export interface RowsOrigin {
   readonly rules?: number;
 }
 
-/** An algorithm and the parameters that the published system has; null if the algorithm lacks them. */
+/**
+ * An algorithm's name, and the parameters that the original Python implementation has. A parameter is null if the
+ * algorithm does not use it.
+ */
 export type PlayedAlgorithm = Pick<
   Summary,
   'algorithm' | 'factor' | 'priorPartnerFactor' | 'weightingParamA'
 >;
 
-/** What a plan and a manifest say about the outcomes of their runs. */
+/** The fields of a plan or manifest that determine which outcomes its runs have. */
 export interface OutcomesOrigin {
   readonly spec: SimulationSpec;
   readonly endsCutOff?: boolean;
@@ -52,7 +55,7 @@ export function outcomesOf({ spec, endsCutOff = false, timedKind }: OutcomesOrig
   return OUTCOMES.filter(({ exists }) => exists?.(spec, protocol, isPlain, endsCutOff) ?? true);
 }
 
-/** Returns the record of a run. */
+/** Creates the stored record of a run from its result. */
 export function recordOf(
   { place, seed, played, aggregate, outcomes, isBroadcast = false, rules = 1 }: RowsOrigin,
   run: number,
@@ -68,7 +71,7 @@ export function recordOf(
     execution: place.execution,
     run,
     seed,
-    // Stored records have this outcome in front of the next two fields.
+    // In stored records, this outcome must precede the next two fields.
     ...('rounds' in result && { num_rounds: result.rounds }),
     converged: 'rounds' in result ? result.converged : hasConverged(result, isBroadcast, rules),
     value: result.value,
@@ -92,7 +95,10 @@ function hasConverged(
   return value !== null && (isDelivered || rules < CORRECTIONS.converged.revision);
 }
 
-/** Returns the shares of a delivery curve with 4 decimals. They are rounded down, so that 1 means all. */
+/**
+ * Returns a run's delivery curve as shares with 4 decimal places. They are rounded down, so that 1 means that
+ * everything was delivered.
+ */
 function deliveryOf({ spread: { curve, pairs } }: TimedMeasurements): number[] {
   return curve.map((count) => (pairs === 0 ? 1 : Math.floor((count * 1e4) / pairs) / 1e4));
 }
@@ -103,7 +109,7 @@ function rounded(value: number | null, decimals: number | undefined): number | n
   return Math.round(value * scale) / scale;
 }
 
-/** Returns an algorithm (by name) under the parameters of an execution. */
+/** Returns an algorithm's name together with its parameter values in an execution. */
 export function playedAlgorithm(algorithm: string, parameters: Parameters): PlayedAlgorithm {
   return {
     algorithm,

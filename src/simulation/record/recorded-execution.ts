@@ -9,24 +9,27 @@ import type { RowForm, RunPlace, Summary } from '../storage/index.ts';
 import { rowFormOf } from './describe-runs.ts';
 import { outcomesOf, playedAlgorithm, type RowsOrigin } from './record-of.ts';
 
-/** The properties of a simulation, a graph and an execution that the objects of runs contain. */
+/** The properties of a simulation, graph and execution that are written to each run's stored objects. */
 export interface RecordedExecution extends RowsOrigin {
   readonly place: Omit<RunPlace, 'run'>;
   readonly history: HistoryKind;
-  /** What its stored runs look like; absent: those in rounds. */
+  /** The format of the stored rows; absent for the round-based format. */
   readonly form?: RowForm;
   /** Whether the curves of runs are stored with their rows. */
   readonly hasCurves: boolean;
-  /** Returns what the summaries of runs contain. It takes a pass over the graph, which runs in blocks do not need. */
+  /**
+   * Returns the fields that all run summaries share. It is a function because it needs a pass over the graph, and runs
+   * stored in blocks have no summaries.
+   */
   summarize(): Omit<Summary, 'rounds'>;
 }
 
-/** Longer adjacency texts are left out of the summaries of runs, in characters. */
+/** Maximum length of the adjacency list in a run summary, in characters. A longer list is omitted. */
 const LONGEST_ADJACENCY = 2 ** 20;
-/** Communities of graphs with more nodes are left out of the summaries. */
+/** Maximum number of nodes for which run summaries include the communities. */
 const MOST_COMMUNITIES = 10_000;
 
-/** Returns the recorded properties of an execution (from 1) on a graph (by its index in the plan). */
+/** Returns the properties to record for an execution (1-based) on a graph (by its index in the plan). */
 export function recordedExecution(
   plan: SimulationPlan,
   manifest: Manifest,
@@ -50,7 +53,7 @@ export function recordedExecution(
   };
 }
 
-/** Returns the place of an execution (from 1) on a graph (by its index in the plan). */
+/** Returns the storage location of an execution (1-based) on a graph (by its index in the plan). */
 function placeOfExecution(
   plan: SimulationPlan,
   graphIndex: number,
@@ -66,7 +69,7 @@ function placeOfExecution(
   };
 }
 
-/** Returns the place in the storage of a run, given its position among all runs (from 0). */
+/** Returns the storage location of a run, given its 0-based index among all runs. */
 export function runPlaceAt(plan: SimulationPlan, place: number): RunPlace {
   const { graph, number } = executionAt(plan, place);
   return { ...placeOfExecution(plan, graph, number), run: (place % plan.spec.repetitions) + 1 };
@@ -97,8 +100,8 @@ function summaryOf(
 }
 
 /**
- * Returns [number, community] pairs in the order in which the adjacency list first names the nodes, like the published
- * system.
+ * Returns [node id, community] pairs in the order in which the nodes first appear in the adjacency list, like the
+ * original Python implementation.
  */
 function communitiesOf(
   source: GraphSource,

@@ -33,15 +33,15 @@ const JSON_TYPE = { contentType: 'application/json' };
 export interface Recorder {
   /** Returns the row of a run that is already stored, or null. */
   finished(repetition: number): Promise<RunRow | null>;
-  /** Records a run. Returns the rows that are now stored: none while a block is incomplete. */
+  /** Records a run. Returns the rows that this call stored, which is none while a block is incomplete. */
   record(repetition: number, result: PlayedRun): Promise<readonly RunRow[]>;
   /** Writes the average over all repetitions if there are several. */
   average(rows: readonly RunRow[]): Promise<void>;
 }
 
 /**
- * Creates a recorder that writes separate objects for each run, the row last. It also draws the runs if a drawer is
- * given.
+ * Creates a recorder that writes separate objects for each run, ending with the run's row. It also draws the runs if a
+ * drawer is given.
  */
 export function createRecorder(
   storage: Storage,
@@ -82,12 +82,12 @@ export function createRecorder(
 /** State that the recorders of a graph share: blocks that are being filled, and blocks that were read recently. */
 export interface Blocks {
   readonly size: number;
-  /** By the position of their first run. */
+  /** The records of incomplete blocks, keyed by the position of the block's first run. */
   readonly begun: Map<number, RunRecord[]>;
   readonly read: Map<string, Promise<readonly RunRow[]>>;
 }
 
-/** Maximum number of blocks in the read cache. Runs are looked up in order, some of them at once. */
+/** Maximum number of blocks in the read cache. Runs are looked up in order, with a few lookups in flight at a time. */
 const MOST_READ = 32;
 
 /** Creates the state for blocks of `size` runs each. */
@@ -137,10 +137,10 @@ function blockOfRun(place: RunPlace, size: number): RunBlock {
 }
 
 /**
- * Reads the rows of the object that stores a run; empty if the object does not exist.
+ * Reads the rows of the object that stores a run. Returns an empty list if the object does not exist.
  *
- * @param size number of runs per object; null: each run has its own object
- * @param form default: that of rounds
+ * @param size the number of runs per object; null if each run has its own object
+ * @param form the row format; defaults to the round-based format
  * @throws GossipError `input` if the object is invalid
  */
 export async function readStoredRows(

@@ -29,15 +29,15 @@ import { recordedExecution, runPlaceAt } from './recorded-execution.ts';
 import { createRecorder, readStoredRows } from './recorder.ts';
 import { tidyRow, tidyRuns } from './tidy-runs.ts';
 
-/** Number of rows that are looked up at a time. */
+/** Number of concurrent row lookups. */
 const LOOKUPS = 16;
 
 /**
- * Writes the objects that need the rows of other workers too, after all runs of a part: the averages of executions that
- * the part shares with others, and runs.csv. If rows are still missing, the worker that finishes last writes the
- * object. Two workers that finish at the same time write the same bytes.
+ * Called after all runs of a part have finished. Writes the objects that also depend on other workers' rows: runs.csv,
+ * and the averages of executions that are split between parts. An object whose rows are still missing is left to the
+ * worker that finishes last. Two workers that finish at the same time write identical bytes.
  *
- * @param rows by place; rows of other workers are added when they are found
+ * @param rows the rows by run index; other workers' rows are added as they are found
  */
 export async function complete(
   plan: SimulationPlan,
@@ -71,9 +71,10 @@ export function storedCsvOf(manifest: Manifest, rows: readonly RunRow[]): string
 }
 
 /**
- * Returns the rows of several simulations as one tidy CSV table, for people: texts cannot be taken for formulas.
+ * Returns the rows of several simulations as one tidy CSV table for export. Strings are escaped so that spreadsheets do
+ * not evaluate them as formulas.
  *
- * @param ofGraphs further columns, with a function that returns the cells of a graph (by name)
+ * @param ofGraphs additional columns, and a function that returns their cells for a graph (by name)
  */
 export function runsCsvOf(
   simulations: readonly { readonly manifest: Manifest; readonly rows: readonly RunRow[] }[],
@@ -102,8 +103,8 @@ export function runsCsvOf(
 }
 
 /**
- * Writes the average over the runs of an execution, counted from 0 over all graphs. Does nothing if runs are stored in
- * blocks.
+ * Writes the average over the runs of an execution. `execution` is a 0-based index across all graphs. Does nothing if
+ * runs are stored in blocks.
  */
 export async function writeAverage(
   plan: SimulationPlan,
@@ -145,12 +146,12 @@ async function findRows(
 }
 
 /**
- * Yields all places of a part, first those that are far apart and then those in between. Other workers play in order,
- * so missing rows are found early.
+ * Yields all run indices of a part, from coarse to fine: first indices that are far apart, then those in between. Other
+ * workers execute their runs in order, so this finds missing rows early.
  */
 export function* spread(part: Part): Generator<number> {
   const size = sizeOfPart(part);
-  // Every number is an odd multiple of exactly one power of two.
+  // Every positive integer is an odd multiple of exactly one power of two, so each index is yielded once.
   for (let step = 2 ** Math.floor(Math.log2(size || 1)); step >= 1; step /= 2) {
     for (let number = step; number <= size; number += 2 * step) yield part.first + number - 1;
   }

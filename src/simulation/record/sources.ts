@@ -11,14 +11,14 @@ import {
 } from '../plan/index.ts';
 import { codeObjects, csvField, graphKey, nodesKey, type Storage } from '../storage/index.ts';
 
-/** Larger graphs, in bytes of text, are not stored with their simulations. */
+/** Maximum size of a serialized graph that is stored with its simulation, in bytes. */
 const LARGEST_GRAPH = 2 ** 20;
-/** Each edge takes at least a blank and a digit. */
+/** Each edge takes at least a space and a digit. */
 const SMALLEST_EDGE = 2;
 
 /**
- * Writes the node names of a graph (by its index in the plan) and, unless it is large, the graph. Format 1 has only the
- * names.
+ * Writes the node names of a graph (by its index in the plan), and the graph itself unless it is too large. Format 1
+ * stores only the names.
  */
 export async function recordGraph(
   storage: Storage,
@@ -37,7 +37,10 @@ export async function recordGraph(
   await storage.put(key, text, { contentType: 'application/json' });
 }
 
-/** Writes the simulation's custom code with its imports, except files that have changed since. Format 1 has no code. */
+/**
+ * Stores the simulation's custom code and its imports, skipping files that have changed since they were loaded. Format
+ * 1 stores no code.
+ */
 export async function recordCode(
   storage: Storage,
   { folder, algorithm, protocol }: SimulationPlan,
@@ -57,8 +60,8 @@ export async function recordCode(
 }
 
 /**
- * Returns the text of a graph's object. Labels are left out: a cluster may have changed them, and no result depends on
- * them.
+ * Serializes a graph for storage. The resource's labels are omitted, because a cluster may have changed them and no
+ * result depends on them.
  */
 export function graphText(source: GraphSource): string {
   const metadata = { name: source.name };
@@ -75,7 +78,7 @@ export async function readCode({
   return createHash('sha256').update(code).digest('hex') === sha256 ? code : null;
 }
 
-/** Writes `number,label` for each node if labels and numbers of a graph differ. */
+/** Writes `number,label` for each node if the graph's node labels differ from its numeric node ids. */
 async function recordNodes(storage: Storage, folder: string, source: GraphSource): Promise<void> {
   const { labels } = source.graph;
   if (labels === null) return;

@@ -1,6 +1,7 @@
 /**
- * Runs as Gossip exports them. A stored runs.csv has only the columns that its simulation sets, and pandas drops rows with
- * an empty cell from groups. So exports fill every setting, and append the columns that stored tables lack.
+ * Builds the runs table that Gossip exports. A stored runs.csv has columns only for the settings that its simulation
+ * uses, and pandas drops rows with an empty key when grouping. Exports therefore fill in every setting, and append the
+ * columns that stored tables lack.
  */
 import { wordsOf } from '../../base/errors/index.ts';
 import type { Origin } from '../../graph/index.ts';
@@ -19,24 +20,27 @@ import { type Cells, type Column, describeRuns, mergeColumns } from './describe-
 import { isTimedRow, OUTCOME, OUTCOMES, UNRESERVED } from './outcomes.ts';
 import { outcomesOf } from './record-of.ts';
 
-/** The columns of the runs of several simulations after RUN_COLUMNS, and the cells of their settings. */
+/** The columns that follow `RUN_COLUMNS` in an export of several simulations, and the cells for their settings. */
 export interface TidyRuns {
-  /** The columns that stored tables have too. */
+  /** The columns that stored tables also have. */
   readonly described: readonly Column[];
-  /** The further ones. They come after all others, so that these keep their places. */
+  /** The columns that only exports have. They come last, so that all other columns keep their positions. */
   readonly appended: readonly Column[];
-  /** Returns the cells for the runs of a simulation (by index) on a graph and of an execution (from 1). */
+  /** Returns the cells that all runs of an execution (1-based) share, given the simulation's index and the graph's name. */
   cellsOf(simulation: number, graph: string, execution: number): Cells;
-  /** Like tidyRow, but with the same cells for what does not apply as `cellsOf`. */
+  /** Like `tidyRow`, but represents settings that do not apply in the same way as `cellsOf`. */
   rowOf(row: PartialRunRow): PartialRunRow;
 }
 
-/** Stands for a number that does not apply or is unknown. No built-in setting can be negative. */
+/** The placeholder for a number that does not apply or is unknown. No built-in setting can be negative. */
 const NO_NUMBER = -1;
 
 const SELECTING = ['crash', 'churn', 'partition', 'pause', 'restart', 'slow', 'join'] as const;
 
-/** The values that have no effect, and what cannot be known without a manifest. */
+/**
+ * The fill value of each column: a neutral value that has no effect, or `unknown` for data that only a manifest
+ * provides.
+ */
 const ABSENT: ReadonlyMap<string, number | string> = new Map<string, number | string>([
   ...['factor', 'prior_partner_factor', 'weighting_param_a'].map((name) => [name, 1] as const),
   ...SELECTING.flatMap((fault) => [`${fault}_share`, `${fault}_count`]).map(
@@ -48,16 +52,16 @@ const ABSENT: ReadonlyMap<string, number | string> = new Map<string, number | st
   ...['id', 'version', 'graph_hash', 'start', 'redraw'].map((name) => [name, 'unknown'] as const),
 ]);
 
-/** Returns what a column holds for a simulation to which it does not apply; null for an outcome. */
+/** Returns the fill value of a column for a simulation that it does not apply to; null for an outcome column. */
 export function absentCell({ name, type }: Column): Cell {
   if (Object.hasOwn(OUTCOME, name) && !UNRESERVED.includes(name)) return null;
   return ABSENT.get(name) ?? (type === 'text' ? 'none' : NO_NUMBER);
 }
 
-/** All that the published system plays. */
+/** The only schedule and aggregate that the original Python implementation supports. */
 const PUBLISHED = { schedule: 'ascending', aggregate: 'minimum' } as const;
 
-/** Returns the settings of a simulation by column: as texts, and field by field. */
+/** Returns a simulation's settings by column. Compound settings appear both as one string and as one column per field. */
 function settingCells(spec: Partial<SimulationSpec>): Cells {
   const texts = (['interest', 'faults', 'until'] as const).map((name) => [
     name,
@@ -68,19 +72,20 @@ function settingCells(spec: Partial<SimulationSpec>): Cells {
   for (const [name, { column }] of settingsWhere((setting) => !appliesIn(setting, mode))) {
     delete cells[column ?? name];
   }
-  // Items always start at sources.
+  // Broadcast items always start at sources, so `start` does not apply.
   if (mode === 'broadcasts') delete cells.start;
   return cells;
 }
 
-/** Returns the values of settings with those that tables need besides. */
+/** Returns the cells for setting values, with the defaults that tables need filled in. */
 export function valueCells(values: SettingValues): Cells {
   const cells: Record<string, Cell> = { sources: 0, ...values };
-  // A rate can be a name, and stored tables have it as text.
+  // `clock_rate` can be an attribute name, so stored tables have it as text.
   cells.clock_rate = String(values.clock_rate ?? 1);
   for (const fault of SELECTING) {
     if (!Object.keys(values).some((name) => name.startsWith(`${fault}_`))) continue;
-    // It affects all nodes unless it chooses some, in one of these ways. The others do not say 0.
+    // A fault affects all nodes unless it selects some by share, count, nodes or community. Selectors that it does not
+    // use get `NO_NUMBER` rather than 0.
     const isChosen = ['count', 'nodes', 'community'].some((way) => `${fault}_${way}` in values);
     cells[`${fault}_share`] ??= isChosen ? NO_NUMBER : 1;
     cells[`${fault}_count`] ??= NO_NUMBER;
@@ -118,10 +123,10 @@ const IMPLIED = OUTCOMES.filter(({ implied }) => implied !== undefined);
 /**
  * Describes the runs of several simulations.
  *
- * @param manifests null for a simulation of the published system
- * @param measures the names of columns that the caller adds. A setting whose name a measure, a custom parameter or a
- * counter has is appended as `setting_…`.
- * @param hasNull whether the format says with null that a setting does not apply, as JSON does
+ * @param manifests one for each simulation; null for a simulation from the original Python implementation
+ * @param measures the names of the columns that the caller adds. A setting with the same name as a measure, a custom
+ * parameter or a counter is appended as `setting_…`.
+ * @param hasNull whether the output format uses null for a setting that does not apply, as JSON does
  */
 export function tidyRuns(
   manifests: readonly (Manifest | null)[],
@@ -140,7 +145,8 @@ export function tidyRuns(
         cell,
       ]),
     );
-  // Only tables with live runs say which runs are not live, and likewise for fifo uplinks.
+  // Add the `live` column only if some simulation is live, and the `uplink` column only if some simulation uses fifo
+  // uplinks.
   const notLive = manifests.some((manifest) => manifest?.spec.live) && { live: 'false' };
   const fair = manifests.some((manifest) => manifest?.spec.uplink) && { uplink: 'fair' };
   const settings = manifests.map((manifest) =>
@@ -156,7 +162,7 @@ export function tidyRuns(
   const originOf = (graph?: Manifest['graphs'][number]) =>
     originCells(graph && 'origin' in graph ? graph.origin : undefined, (name) => others.has(name));
   const hasRounds = manifests.length === 0 || manifests.some((one) => !timedKindOf(one));
-  // The outcomes that protocols declare stay empty in the rows of others, like all outcomes.
+  // Like all outcomes, those that a protocol declares stay empty in the rows of other protocols.
   const outcomes = new Set<string>(
     manifests.flatMap((one) => (one ? outcomesOf(one) : [])).map(({ name }) => name),
   );
@@ -167,7 +173,7 @@ export function tidyRuns(
       ...(manifest?.graphs ?? []).map((graph) => columnsOf(originOf(graph))),
     ]),
   ]).filter(({ name }) => !taken.has(name));
-  /** Rows come in order, so the cells of the last one mostly serve the next. */
+  /** Caches the last result. Rows arrive in order, so consecutive rows usually have the same cells. */
   let last = { key: '', cells: {} as Cells };
 
   return {
@@ -194,7 +200,7 @@ export function tidyRuns(
   };
 }
 
-/** Returns a row with all of its settings, and with the outcomes that follow from its others. */
+/** Returns a row with all settings filled in, and with the outcomes that can be derived from its other outcomes. */
 export function tidyRow(row: PartialRunRow): PartialRunRow {
   const tidy: Record<string, Cell | undefined> = withImplied(row);
   for (const column of OF_ROWS) tidy[column.name] ??= absentCell(column);
@@ -208,7 +214,7 @@ function withImplied(row: PartialRunRow): PartialRunRow {
   return whole as PartialRunRow;
 }
 
-/** The settings in a row. */
+/** The setting columns that are part of each row. */
 const OF_ROWS = ['factor', 'prior_partner_factor', 'weighting_param_a', 'seed'].map(
   (name): Column => ({ name, type: 'number' }),
 );

@@ -1,4 +1,4 @@
-/** The outcomes of a run in time, each declared once. It imports only types, like the table of those in rounds. */
+/** Declares each outcome of a timed run once. Like outcomes.ts, this module imports only types. */
 import type {
   Membership,
   Spread,
@@ -8,39 +8,42 @@ import type {
 import type { StoredDescription } from '../../model/protocols/stored-description.ts';
 import type { EndedRun, OutcomeDeclaration } from './outcome-declaration.ts';
 
-/** What decides which outcomes the runs of a simulation in time have. */
+/** The properties of a timed simulation that determine which outcomes its runs have. */
 export interface TimedKind {
-  /** Whether a timed protocol spreads items. Otherwise nodes take turns of an exchange protocol. */
+  /** Whether a timed protocol spreads items. If false, nodes run an exchange protocol. */
   readonly isBroadcast: boolean;
-  /** Whether they compute the mean. */
+  /** Whether the nodes compute the mean. */
   readonly isMean: boolean;
   readonly hasRegions: boolean;
-  /** The views of a membership protocol, alone or below a broadcast protocol. */
+  /** The kind of views, if there is a membership protocol, either alone or underneath a broadcast protocol. */
   readonly views?: 'full' | 'partial';
-  /** Whether nothing is published, which requires `views`. */
+  /** Set if no items are published, which is possible only with `views`. */
   readonly isWithoutItems?: true;
-  /** Whether its runs are measured on hosts. */
+  /** Set if the runs are live, that is, measured on real hosts. */
   readonly isLive?: true;
-  /** Whether runs record what nodes have yet to send at their end. */
+  /** Set if runs record the data that nodes have not yet sent when the run ends. */
   readonly hasBacklog?: true;
-  /** Whether runs record which items were superseded by newer ones of their source. */
+  /** Set if runs record which items were superseded by newer items from the same source. */
   readonly hasUpdates?: true;
-  /** The outcomes with `isAdded` that its runs record. */
+  /** The `isAdded` outcomes that the runs record. */
   readonly addedOutcomes?: readonly string[];
   /** The kinds of messages and the counters that a timed protocol declares. */
   readonly kinds: readonly string[];
   readonly counters: Readonly<Record<string, string>>;
-  /** What the protocol says about itself. Manifests have it only for a custom one; samples also for a built-in one. */
+  /**
+   * The protocol's description. Manifests store it only for a custom protocol; analysis samples also have it for a
+   * built-in protocol.
+   */
   readonly description?: StoredDescription;
 }
 
-/** The declaration of an outcome in time. */
+/** The declaration of a timed outcome. */
 export interface TimedOutcomeDeclaration extends OutcomeDeclaration {
-  /** Checks whether the runs of a simulation have it; absent: all in time do. */
+  /** Checks whether a simulation's runs have this outcome. If absent, all timed runs do. */
   exists?(kind: TimedKind): boolean;
   /**
-   * Every new outcome needs this, because stored results lack it and a custom protocol may have a counter of its name.
-   * A simulation then has it only if its manifest lists it.
+   * Every new outcome needs this flag, because stored results lack the outcome and a custom protocol may have a counter
+   * with the same name. A simulation has such an outcome only if its manifest lists it in `addedOutcomes`.
    */
   readonly isAdded?: true;
   of(run: TimedMeasurements): number | null;
@@ -55,7 +58,7 @@ const AMOUNT = {
 } as const;
 const TIME = { ...AMOUNT, dimension: 'time', unit: 'ms' } as const;
 const BYTES = { ...AMOUNT, dimension: 'bytes', unit: 'bytes' } as const;
-/** One miss among many pairs must not be rounded away. */
+/** Shares keep 12 decimal places, so that one missed delivery among many is not rounded away. */
 const SHARE = { ...AMOUNT, dimension: 'share', max: 1, storedDecimals: 12 } as const;
 const IF_DELIVERED = { policy: 'partial', reason: 'delivered nothing' } as const;
 const interval = (decimals: number) => ({ kind: 'interval', decimals }) as const;
@@ -95,10 +98,10 @@ const time = (name: keyof NonNullable<Spread['times']>, what: string) =>
     summary: interval(1),
   }) as const;
 
-/** If all nodes have crashed, the total is 0. */
+/** Divides a total by the number of surviving nodes. If no node survives, the total is 0. */
 const perNode = ({ liveNodes }: TimedMeasurements, total: number) => total / Math.max(1, liveNodes);
 
-/** A rate is unknown for a run that ends at once. */
+/** Declares a byte rate. It is null for a run whose duration is 0. */
 const rate = (heading: string, definition: string, total: (run: TimedMeasurements) => number) =>
   ({
     ...AMOUNT,
@@ -123,7 +126,7 @@ const detection = (name: keyof Membership['times'], heading: string, until: stri
     missing: {
       policy: 'partial',
       reason: 'missed a crash',
-      // The crashes that a run missed are the slowest, so the mean of the others would flatter it.
+      // The crashes that a run missed are the slowest to detect, so the mean of the other crashes would be biased low.
       isUnfinished: ({ detected }: EndedRun) => (detected ?? 1) < 1,
       isMoot: ({ crashes }: EndedRun) => crashes === 0,
     },
@@ -154,7 +157,10 @@ const timekeeping = (
 
 const HOUR = 3_600_000;
 
-/** All decimals are stored, so that the number of events can be told from the rate and `node_hours`. */
+/**
+ * Declares a false alarm rate. It is stored at full precision, so that the event count can be recovered from the rate
+ * and `node_hours`.
+ */
 const alarms = (
   name: 'falseSuspicions' | 'falseDeaths' | 'healthyDeaths',
   heading: string,
@@ -191,11 +197,12 @@ const HOPS = {
   dimension: 'hops',
   unit: 'hops',
   isNullable: true,
-  // With a time but no hops, a node got an item from a relay that lacked it.
+  // A run has a delivery time but no hop count if a node received an item from a relay that did not have the item
+  // itself.
   missing: { ...IF_DELIVERED, isMoot: (run: EndedRun) => run.mean_ms !== null },
 } as const;
 
-/** By the name of the column, in the order of runs.csv. A new outcome goes at the end, with `isAdded`. */
+/** The outcomes by column name, in the order of runs.csv. Add new outcomes at the end, with `isAdded`. */
 export const TIMED_OUTCOMES = {
   duration_ms: {
     ...TIME,
@@ -217,7 +224,7 @@ export const TIMED_OUTCOMES = {
     definition:
       'share of the pairs of an item and a live node other than its source that were delivered. With exchanges, the item is the final value, which nodes that are down at the end may lack; a mean is delivered to all at once, by the agreement',
     lessIsBetter: false,
-    // Without pairs nothing is missed, unless no node is left.
+    // With no (item, node) pairs, nothing was missed and the share is 1, unless no node survived.
     of: ({ spread: { pairs, delivered }, liveNodes }) =>
       pairs === 0 ? Math.min(1, liveNodes) : delivered / pairs,
     summary: interval(1),

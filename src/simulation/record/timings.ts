@@ -1,12 +1,12 @@
 import type { RunTiming } from '../run/players/tally.ts';
 import { type RunPlace, type Storage, timingsCsvKey } from '../storage/index.ts';
 
-/** The place of a timed run. */
+/** Identifies a run whose wall-clock timing was measured. */
 type TimedRun = Pick<RunPlace, 'folder' | 'graph' | 'execution' | 'run'>;
 
 /** Writes the timings.csv files of simulations. */
 export interface Timings {
-  /** Adds a line for a run and replaces an earlier one. */
+  /** Adds a line for a run, replacing any earlier line for the same run. */
   add(run: TimedRun, timing: RunTiming): Promise<void>;
   /** Writes all pending lines. */
   flush(): Promise<void>;
@@ -31,9 +31,9 @@ const HEADER = COLUMNS.join(',');
 /** Minimum time between two writes, in milliseconds: each write replaces the whole file. */
 const PAUSE = 2000;
 
-/** Creates the timings of a storage. Lines of earlier runs stay. */
+/** Creates the timings writer for a storage. Existing lines of other runs are kept. */
 export function createTimings(storage: Storage): Timings {
-  /** By folder, then by the columns that identify a run. */
+  /** The lines of each file, keyed by folder and then by the columns that identify a run. */
   const files = new Map<string, Promise<Map<string, string>>>();
   const changed = new Set<string>();
   let written = Number.NEGATIVE_INFINITY;
@@ -57,7 +57,7 @@ export function createTimings(storage: Storage): Timings {
 
   async function write(): Promise<void> {
     for (const folder of changed) {
-      // Created here, since the first collator takes 20 ms, and runs in memory need none.
+      // Created lazily, because the first collator takes 20 ms to create and in-memory runs never need one.
       const { compare } = new Intl.Collator('en', { numeric: true });
       // Parallel runs do not finish in order.
       const byRun = [...(await linesOf(folder))].sort(([a], [b]) => compare(a, b));
@@ -80,7 +80,10 @@ export function createTimings(storage: Storage): Timings {
   };
 }
 
-/** Returns the lines of a file by run; empty if its header is different. */
+/**
+ * Returns the lines of a timings file, keyed by run. Returns an empty map if the header does not match the current
+ * columns.
+ */
 function parse(bytes: Uint8Array | null): Map<string, string> {
   const [header, ...lines] = new TextDecoder().decode(bytes ?? new Uint8Array(0)).split('\n');
   const whole = lines.filter((line) => line.split(',').length === COLUMNS.length);

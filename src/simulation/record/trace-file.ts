@@ -1,7 +1,7 @@
 /**
- * The trace of a live run as a file: CSV with a row for each fact, compressed with gzip. Its first line is a comment that
- * names the run and has what its hosts measured, as JSON. Its last line is a comment with the hash of all others, since
- * a run that cannot be repeated has no other way to show damage.
+ * The file format of a live run's trace: gzip-compressed CSV with one row per fact. The first line is a comment with a
+ * JSON object that identifies the run and holds its hosts' measurements. The last line is a comment with the hash of
+ * all other lines. A live run cannot be reproduced, so the hash is the only way to detect corruption.
  */
 import { createHash } from 'node:crypto';
 import { createGunzip, gzipSync } from 'node:zlib';
@@ -21,7 +21,7 @@ import { LONGEST_TIME, MOST_LIVE_HOSTS } from '../../model/time/settings.ts';
 import type { RunPlace } from '../storage/layout.ts';
 import { describeRun } from '../storage/run-record.ts';
 
-/** The longest first line, and the longest other one, in bytes. */
+/** Maximum lengths of the first line and of every other line, in bytes. */
 const LONGEST_HEAD = 2 ** 20;
 const LONGEST_ROW = 96;
 const HASH = '# sha256 ';
@@ -54,7 +54,7 @@ const head = z.strictObject({
 /** The run that a trace belongs to. */
 type TracedRun = Pick<RunPlace, 'folder' | 'graph' | 'execution' | 'run'>;
 
-/** Returns the bytes of a run's trace. */
+/** Serializes a run's trace. */
 export function traceFile(
   { facts, hosts, clockUncertainty }: Trace,
   { folder, graph, execution, run }: TracedRun,
@@ -78,11 +78,11 @@ function amountText(amount: number): string {
 }
 
 /**
- * Checks the trace of a run, and returns what its hosts have measured. It unpacks a piece at a time, since a small file
- * can unpack to more than memory holds.
+ * Validates a run's trace and returns its hosts' measurements. It decompresses the file in chunks, because a small file
+ * can expand to more than fits in memory.
  *
  * @param place the name of the file in messages
- * @param facts takes the facts
+ * @param facts receives the facts
  * @throws GossipError `input` if the file is invalid, has been changed, or belongs to another run
  */
 export async function readTraceFile(

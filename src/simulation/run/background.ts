@@ -1,7 +1,7 @@
 /** Runs a limited amount of work in the background. */
 export interface Background {
   /**
-   * Starts `work` as soon as there is room for the `bytes` of memory that it holds. Work that exceeds the limit by
+   * Starts `work` as soon as the memory that it holds, `bytes`, fits within the limit. Work that exceeds the limit by
    * itself runs alone, and `start` waits until it is done.
    *
    * Throws the first failure of earlier work.
@@ -14,13 +14,13 @@ export interface Background {
 }
 
 /**
- * Creates a background for at most `most` pieces of work at a time, which together hold at most `mostBytes` bytes
- * unless a single one holds more.
+ * Creates a background queue that runs at most `most` tasks at a time. Together the tasks hold at most `mostBytes`
+ * bytes, unless a single task holds more.
  */
 export function createBackground(most: number, mostBytes: number): Background {
   let running = 0;
   let held = 0;
-  /** Resolves when the next piece of work ends; null while nobody waits for that. */
+  /** Resolves when the next task ends; null while no caller is waiting. */
   let next: PromiseWithResolvers<void> | null = null;
   const failed = Promise.withResolvers<never>();
   let failure: { readonly error: unknown } | null = null;

@@ -5,7 +5,8 @@ import type { RunOptions } from './run-options.ts';
 import { createRunSetup } from './run-setup.ts';
 
 /**
- * Returns the setup for runs, as createRunSetup does. A signal stops the process while the strategy's code runs.
+ * Like `createRunSetup`, but restores the default signal handling while the strategy's code runs, so that a signal can
+ * terminate the process.
  */
 export function setupOf(
   plan: SimulationPlan,

@@ -1,4 +1,4 @@
-/** What follows from the stored trace of a live run: its outcomes, and its prediction. */
+/** Stores and loads the trace of a live run, from which its outcomes and its prediction are derived. */
 import { GossipError, inputError } from '../../base/errors/index.ts';
 import type { LiveMeasurements } from '../../engine/live/judge.ts';
 import { createFactList, type FactList, type TraceHead } from '../../engine/live/trace.ts';
@@ -9,8 +9,9 @@ import { type RunPlace, traceKey } from '../storage/layout.ts';
 import type { Storage } from '../storage/storage.ts';
 
 /**
- * Stores the trace of a run, and returns the outcomes for its row. If a trace is there already, because a runner was
- * killed before the row or another one plays the same run, that one stays, and its outcomes are returned.
+ * Stores a run's trace and returns the outcomes for its row. A trace may already exist, because a runner was killed
+ * before it wrote the row or another runner is executing the same run. In that case, the existing trace is kept and its
+ * outcomes are returned.
  */
 export async function keepTrace(
   storage: Storage,
@@ -45,10 +46,10 @@ export async function judgeStored(
 }
 
 /**
- * Checks the stored trace of a run on a number of nodes, and returns what its hosts have measured.
+ * Validates the stored trace of a run with `nodeCount` nodes, and returns its hosts' measurements.
  *
- * @param facts takes the facts
- * @throws GossipError `input` if it is missing, invalid, or that of another run
+ * @param facts receives the facts
+ * @throws GossipError `input` if the trace is missing, is invalid, or belongs to another run
  */
 export async function openTrace(
   storage: Storage,

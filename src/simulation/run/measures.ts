@@ -12,7 +12,7 @@ import type { NodeMeasures } from '../../model/strategies/view.ts';
 import type { PlannedGraph } from '../plan/index.ts';
 import { definedScores, estimateNotice, measureNodes } from './node-measures.ts';
 
-/** How measures are computed, and where notices go. */
+/** Options for computing graph measures and reporting notices. */
 export interface MeasurerOptions {
   /** Worker threads. */
   readonly jobs: number;
@@ -42,9 +42,9 @@ export interface Measurer {
   ): Promise<NodeMeasures>;
 }
 
-/** Longer computations of exact betweenness need --exact, in seconds. */
+/** Exact betweenness requires --exact if it would take longer than this many seconds. */
 const LONGEST_SECONDS = 600;
-/** Longer computations are announced, in seconds. */
+/** A computation is announced if it takes at least this many seconds. */
 const NOTABLE_SECONDS = 5;
 
 /** Creates a measurer that caches its results while the graphs are in use. */
@@ -89,7 +89,7 @@ export function createMeasurer(options: MeasurerOptions): Measurer {
 }
 
 /**
- * Announces how long exact betweenness of a graph will take, if that is long.
+ * Reports the estimated time to compute a graph's exact betweenness, if it is long enough to notice.
  *
  * @param estimate estimates the seconds from the graph and the number of worker threads
  * @throws GossipError `input` if it would take over ten minutes and `exact` is not set

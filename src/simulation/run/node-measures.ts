@@ -6,7 +6,7 @@ import type { Measure } from '../../model/strategies/index.ts';
 import type { NodeMeasures } from '../../model/strategies/view.ts';
 import type { PlannedGraph } from '../plan/index.ts';
 
-/** Computes measures of the nodes of one graph. The keys are those of random draws. */
+/** Computes the node measures of one graph. `key` seeds the computation's random draws. */
 export interface NodeComputations {
   communities(key: Key): Promise<Uint32Array> | Uint32Array;
   betweenness(key: Key): Promise<Float64Array>;
@@ -37,7 +37,7 @@ export async function measureNodes(
   return result;
 }
 
-/** Returns a sentence about the precision of betweenness that was estimated from some nodes. */
+/** Returns a notice about the precision of betweenness that was estimated from a sample of nodes. */
 export function estimateNotice(
   { name, graph }: Pick<GraphSource, 'name' | 'graph'>,
   sample: number,
@@ -47,7 +47,7 @@ export function estimateNotice(
   return `${name}: betweenness is estimated from ${Math.min(sample, nodeCount)} of ${nodeCount} nodes; no node's error exceeds ${errorBound.toPrecision(2)} with 95 % probability`;
 }
 
-/** Returns the scores of a graph's nodes. Throws GossipError `input` if it has none. */
+/** Returns the scores of a graph's nodes. Throws GossipError `input` if the measure is not defined on the graph. */
 export function definedScores(graph: string, what: string, scores: Scores): Float64Array {
   if (scores.scores !== null) return scores.scores;
   throw inputError(

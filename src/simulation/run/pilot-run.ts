@@ -15,21 +15,25 @@ import { setupOf } from './interruptible-setup.ts';
 import type { Measurer } from './measures.ts';
 import { beginInTime, playRun } from './players/play-run.ts';
 
-/** Maximum number of exchanges in all pilot runs: they take a second or less. */
+/** Maximum total number of exchanges in all pilot runs, which keeps them to about a second or less. */
 const MOST_EXCHANGES = 20_000_000;
 /**
- * Maximum number of pilot runs per execution, of executions per graph, and of graphs. The others are assumed to be
- * similar.
+ * The maximum numbers of pilot runs per execution, executions per graph, and graphs to sample. The rest are assumed to
+ * be similar.
  */
 const RUNS = 3;
 const EXECUTIONS = 3;
 const GRAPHS = 8;
-/** If measuring takes longer, in seconds, nodes pick uniformly in the pilot runs. */
+/**
+ * If computing a graph's measures would take longer than this many seconds, nodes pick partners uniformly in the pilot
+ * runs.
+ */
 const LONGEST_MEASURING = 1;
 
 /**
- * Plays the first few runs of a simulation in memory to estimate how many rounds its runs take. For graphs that are too
- * large, it uses the model's rounds, corrected by the ratio of measured to modeled rounds on the other graphs.
+ * Executes the first few runs of a simulation in memory to estimate how many rounds its runs take. For graphs that are
+ * too large, it uses the model's prediction, corrected by the ratio of measured to predicted rounds on the other
+ * graphs.
  */
 export async function tryRounds(plan: SimulationPlan, measurer: Measurer): Promise<RoundsEstimate> {
   const sizes = sizesOf(plan);
@@ -62,7 +66,7 @@ export async function tryRounds(plan: SimulationPlan, measurer: Measurer): Promi
   };
 }
 
-/** Returns the rounds of the first repetitions of an execution, limited by a number of exchanges. */
+/** Executes the first repetitions of an execution within a budget of exchanges, and returns their round counts. */
 async function tryRuns(
   plan: SimulationPlan,
   sizes: SimulationSizes,
@@ -90,16 +94,20 @@ async function tryRuns(
   return { rounds, unfinished };
 }
 
-/** Maximum number of events in all pilot runs in time: they take a few seconds or less. */
+/** Maximum total number of events in all timed pilot runs, which keeps them to a few seconds or less. */
 const MOST_EVENTS = 2_000_000;
-/** Limits of those of a membership protocol, whose events can take long. The time is looked at after each slice of events. */
+/**
+ * Additional limits for the pilot runs of a membership protocol, whose events can be slow. The elapsed time is checked
+ * after every `SLICE` events.
+ */
 const MOST_VIEW_BYTES = 2 ** 29;
 const MOST_VIEW_SECONDS = 4;
 const SLICE = 10_000;
 
 /**
- * Plays the first few runs of a simulation in time, and returns its sizes with their events and the measured time per
- * event. Graphs without a finished pilot run keep the guessed number of events. Nothing runs if it might exhaust the heap.
+ * Executes the first few runs of a timed simulation, and returns `sizes` updated with their event counts and the
+ * measured time per event. Graphs without a finished pilot run keep the estimated event count. Nothing is executed if a
+ * run might exhaust the heap.
  *
  * @throws GossipError `input` if a handler throws or exceeds a limit
  */
@@ -135,11 +143,12 @@ export async function tryInTime(
       ...{ ...guess, tried: runs.length, unfinished },
       events: mean(
         runs.map(({ events, isOver, share }) =>
-          // A membership protocol works all the time, so the rest of a run is at least like its beginning.
+          // A membership protocol is active throughout a run, so assume that the rest is at least as busy as the
+          // beginning.
           isOver ? events : Math.max(events / (views ? share : 1), guess.events),
         ),
       ),
-      // The first runs also compile the code.
+      // Use the fastest run, because the first runs include JIT compilation.
       secondsEach: Math.max(
         unfinished > 0 ? (guess.secondsEach ?? 0) : 0,
         Math.min(...runs.map((run) => run.seconds / Math.max(1, run.events))),
@@ -154,11 +163,11 @@ interface PilotRun {
   readonly events: number;
   readonly seconds: number;
   readonly isOver: boolean;
-  /** The part of its simulated time that it has played, above 0. */
+  /** The fraction of the run's simulated time that was completed; always above 0. */
   readonly share: number;
 }
 
-/** Plays a run in time until it is over, or has had about `most` events or `mostSeconds`. */
+/** Executes a timed run until it ends, or until it reaches about `most` events or `mostSeconds` seconds. */
 async function playEvents(
   host: HostConfiguration,
   repetition: number,
@@ -187,7 +196,7 @@ function pilotSetup(
   const uniform = measureSeconds(sizes, sizes.graphs[graph], 1) > LONGEST_MEASURING;
   const { algorithm } = plan;
   const strategy = { ...algorithm.strategy, measures: [], weigh: weighAlike };
-  // Pilot runs are played in memory, also for a live simulation.
+  // Pilot runs always execute in memory, even for a live simulation.
   const predicted = { ...plan, spec: { ...plan.spec, live: false } };
   const asked = uniform ? { ...predicted, algorithm: { ...algorithm, strategy } } : predicted;
   const quiet = { measurer, notice: () => {} };
@@ -198,7 +207,7 @@ function weighAlike({ degree }: { readonly degree: number }, _: unknown, out: Fl
   out.fill(1, 0, degree);
 }
 
-/** Returns up to `most` indices, spread evenly over `count`. */
+/** Returns up to `most` indices, spread evenly from 0 to `count` - 1. */
 function some(count: number, most: number): number[] {
   const chosen = Math.min(count, most);
   return Array.from({ length: chosen }, (_, i) => Math.floor((i * count) / chosen));

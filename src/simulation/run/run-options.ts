@@ -5,9 +5,9 @@ import type { OnRound } from './players/play-run.ts';
 import type { Player } from './players/player.ts';
 import type { RecordingSetup } from './players/recording-player.ts';
 
-/** Hosts in other processes, which play the runs instead of this one. */
+/** Hosts in other processes that execute the runs instead of this process. */
 export interface RemotePlayers {
-  /** Throws GossipError `input` for plans that these hosts cannot play, before anything is started or written. */
+  /** Throws GossipError `input` for plans that these hosts cannot execute. Called before anything is started or written. */
   refuse(plans: readonly SimulationPlan[]): void;
   createPlayer(): Promise<Player>;
 }
@@ -16,9 +16,9 @@ export interface RemotePlayers {
 export interface RunOptions {
   readonly storage: Storage;
   readonly measurer: Measurer;
-  /** Number of threads that play runs in memory. */
+  /** Number of threads that execute runs in memory. */
   readonly jobs: number;
-  /** Null: runs are played in memory. */
+  /** The remote hosts to use; null to execute runs in memory. */
   readonly processes: RemotePlayers | null;
   /** Which histories to write; null: rounds for graphs of up to 10,000 nodes, none for larger ones. */
   readonly history: HistoryKind | null;
@@ -30,16 +30,22 @@ export interface RunOptions {
   readonly manifests?: readonly Manifest[];
   readonly signal: AbortSignal;
   readonly notice: (text: string) => void;
-  /** Called when a run is finished: `played` is false if it had been finished before. */
+  /** Called for each finished run. `played` is false if the run was already in the storage. */
   readonly onRun: (row: RunRow, played: boolean) => void;
-  /** Called while runs in time are played, with how much is done of those that `onRun` has not reported, in runs. */
+  /** Called during timed runs with the progress that `onRun` has not yet reported, as a fractional number of runs. */
   readonly onProgress?: (runs: number) => void;
-  /** The runs of a simulation to play here; all by default. The command does not wait for the others. */
+  /**
+   * Returns the runs of a simulation to execute in this process; all runs by default. The command does not wait for the
+   * other runs.
+   */
   readonly partOf?: (plan: SimulationPlan) => Part;
-  /** For workers that share a simulation: the parts to play here, in order. `size` is the result of runsPerBlockOf. */
+  /**
+   * For workers that share a simulation: yields the parts to execute in this process, in order. `size` is the result of
+   * `runsPerBlockOf`.
+   */
   readonly partsOf?: (plan: SimulationPlan, size: number | null) => AsyncIterable<Part>;
   /** Called when all graphs are measured. */
   readonly onMeasured?: () => void;
-  /** Returns a listener for the rounds of a run that begins. Not called for runs in worker threads. */
+  /** Called when a run begins, and returns a listener for its rounds. Not called for runs in worker threads. */
   readonly watch?: (setup: RecordingSetup, place: RunPlace) => OnRound;
 }

@@ -9,7 +9,7 @@ import { plannedSetup } from '../plan/plan.ts';
 import type { RecordingSetup } from './players/recording-player.ts';
 import type { RunOptions } from './run-options.ts';
 
-/** Runs work that may keep the thread busy for long, such as the code of a strategy. */
+/** Runs work that may block the thread for a long time, such as a strategy's code. */
 export type DoWork = <T>(work: () => T) => T | Promise<T>;
 
 /**
@@ -51,7 +51,7 @@ export async function createRunSetup(
     ...setup,
     graph: { ...graph, labels: null },
     weights: slots,
-    // Without memory, a parameter of this name is the strategy's own.
+    // If the algorithm has no memory, a parameter with this name is a custom parameter of the strategy.
     ...(algorithm.memory !== 'none' && {
       priorPartnerFactor: Number(parameters.priorPartnerFactor),
     }),

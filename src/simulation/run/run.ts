@@ -39,7 +39,7 @@ import type { RunOptions } from './run-options.ts';
 import { type Task, tasksOf } from './tasks.ts';
 
 /**
- * A simulation and its rows, ordered by graph, execution and repetition. Rows of runs that other workers play may be
+ * A simulation and its rows, ordered by graph, execution and repetition. The rows of other workers' runs may be
  * missing.
  */
 export interface FinishedSimulation {
@@ -52,13 +52,16 @@ export interface PlayedSimulation extends FinishedSimulation {
   readonly manifest: Manifest;
 }
 
-/** Limits for runs that are written while others are played: their number, and the size of their histories in bytes. */
+/**
+ * Limits on the finished runs that are being written in the background: their count, and the total size of their
+ * histories in bytes.
+ */
 const RUNS_WRITTEN = 16;
 const BYTES_WRITTEN = 2 ** 26;
 
 /**
- * Plays all plans: measures their graphs, writes each manifest, plays the runs that are not finished yet, and writes
- * each simulation's runs.csv after its last run. Finished runs stay in the storage if it throws.
+ * Runs all plans: measures their graphs, writes each manifest, executes the runs that are not finished yet, and writes
+ * each simulation's runs.csv after its last run. If this throws, finished runs stay in the storage.
  *
  * @throws GossipError, and the signal's reason if it aborts
  */
@@ -77,7 +80,7 @@ export async function runSimulations(
   // A worker thread that runs out of heap fails with a message, whereas the main thread aborts the process.
   const useThreads = isHeapTight || (threads > 1 && work(plans, partOf) > FEW_EXCHANGES);
   const finished: { plan: SimulationPlan; manifest: Manifest; rows: RunRow[] }[] = [];
-  // The plans of repeated manifests have the rule of these.
+  // Plans that were built from existing manifests already have those manifests' `endsCutOff` setting.
   const isRepeated = (options.manifests?.length ?? 0) > 0;
   const ruled = isRepeated ? plans : await withStoredEnds(plans, options.storage, options.notice);
   for (const plan of ruled) {
@@ -96,12 +99,13 @@ export async function runSimulations(
     for (let i = 0; i < (useThreads ? threads : 1); i++) {
       players.push(await playerOf(options, useThreads));
     }
-    /** For each player, the share of its run in time that it has played. */
+    /** For each executor, the completed fraction of its current timed run. */
     const shares: number[] = [];
-    /** Runs in time that are played, but wait for the rest of their block to be stored. */
+    /** The number of timed runs that have finished but are not stored yet. */
     let waiting = 0;
     const report = () => options.onProgress?.(shares.reduce((sum, one) => sum + one, waiting));
-    // Nothing else is played, and only the feed is written, during a live run, since that could make its timers late.
+    // During a live run, nothing else is executed and only the feed is written, because other work could delay the
+    // run's timers.
     const isLive = plans.some(({ spec }) => spec.live);
     const played = Promise.all(
       (isLive ? players : players.flatMap(loopsOf)).map(async (player, index) => {
@@ -160,7 +164,7 @@ export async function runSimulations(
   } finally {
     options.signal.removeEventListener('abort', abort);
     await close();
-    // Finished runs are still written. The first failure is already being thrown.
+    // Still write the finished runs. Ignore errors here, because the first failure is already being thrown.
     await writing.end().catch(() => {});
     await feed.clear();
     await timings.flush();
@@ -168,7 +172,7 @@ export async function runSimulations(
   return finished;
 }
 
-/** Returns the name of an execution on a graph, for errors of its runs. */
+/** Describes an execution on a graph, for the error messages of its runs. */
 function nameOf({ simulation, graph, execution, executions }: Task['place']): string {
   return `${simulation} on ${graph}${executions > 1 ? `, execution ${execution}` : ''}`;
 }
@@ -178,7 +182,7 @@ function sizeOf(run: PlayedRun): number {
   return piecesOf(run).reduce((sum, { byteLength }) => sum + byteLength, 0);
 }
 
-/** Returns the player once for each run that it can play at a time. */
+/** Returns the executor repeated once for each run that it can execute concurrently. */
 function loopsOf(player: RecordingPlayer): RecordingPlayer[] {
   return Array.from({ length: player.atOnce }, () => player);
 }
@@ -189,19 +193,19 @@ async function playerOf({ processes }: RunOptions, useThreads: boolean): Promise
 }
 
 /**
- * Measures the graphs of a plan and returns its manifest. All manifests are made before anything is written, since a
- * measure may be undefined on a graph.
+ * Measures a plan's graphs and returns its manifest. All manifests are created before anything is written, because a
+ * measure may turn out to be undefined on a graph.
  */
 async function measured(plan: SimulationPlan, part: Part, options: RunOptions): Promise<Manifest> {
   const { measures } = plan.algorithm.strategy;
   const graphs: MeasuredGraph[] = [];
   for (const [index, graph] of plan.graphs.entries()) {
     const isPlayed = sizeOfPart(overlapOf(part, partOfGraph(plan, index))) > 0;
-    // Betweenness takes long and is not part of the manifest.
+    // Skip betweenness for graphs that this worker does not simulate: it is slow, and the manifest does not include it.
     const wanted = isPlayed ? measures : measures.filter((measure) => measure !== 'betweenness');
     const found = await options.measurer.measure(graph, wanted, plan.seed);
     graphs.push({
-      // Planted communities may come from a file that is missing when the simulation is reproduced.
+      // Record planted communities too, because their file may be missing when the simulation is reproduced.
       communities: found.communities ?? graph.communities,
       betweennessSample: measures.includes('betweenness') ? options.sample : null,
     });
@@ -240,13 +244,16 @@ export function countRuns(plans: readonly SimulationPlan[]): number {
   );
 }
 
-/** Returns the work of a run in the unit of FEW_EXCHANGES: in rounds, the exchanges of one round. */
+/**
+ * Estimates the work of one run, in the unit of `FEW_EXCHANGES`. For a round-based run, this is the number of exchanges
+ * in one round.
+ */
 function workOfRun(plan: SimulationPlan, graph: PlannedGraph): number {
   if (plan.timedKind === undefined) return graph.source.graph.nodeCount;
   return guessEvents(plannedSetup(plan, graph), viewsOf(plan)).events * EXCHANGES_AN_EVENT;
 }
 
-/** Returns the work of all runs that are played here. */
+/** Returns the total work of all runs that this process executes. */
 function work(plans: readonly SimulationPlan[], partOf: (plan: SimulationPlan) => Part): number {
   const ofGraph = (plan: SimulationPlan, index: number) =>
     workOfRun(plan, plan.graphs[index]) *
@@ -258,8 +265,8 @@ function work(plans: readonly SimulationPlan[], partOf: (plan: SimulationPlan) =
 }
 
 /**
- * Plays some repetitions (from 1) of every execution on every graph in memory. Returns the rows that runSimulations
- * would record, but stores nothing. The manifests lack communities and samples.
+ * Executes a range of repetitions (1-based) of every execution on every graph, in memory. Returns the rows that
+ * `runSimulations` would record, but stores nothing. The returned manifests have no communities or betweenness samples.
  */
 export async function playRows(
   plans: readonly SimulationPlan[],

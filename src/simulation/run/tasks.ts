@@ -29,10 +29,10 @@ import { setupOf } from './interruptible-setup.ts';
 import type { RecordingSetup } from './players/recording-player.ts';
 import type { RunOptions } from './run-options.ts';
 
-/** Number of runs that are looked up at a time. */
+/** Number of stored runs that are looked up concurrently. */
 const LOOKUPS = 16;
 
-/** Runs of one execution to play together, and where their results go. */
+/** A batch of runs from one execution, and the recorder for their results. */
 export interface Task {
   readonly setup: RecordingSetup;
   readonly repetitions: readonly number[];
@@ -49,7 +49,7 @@ type RecorderOf = (recorded: RecordedExecution) => Recorder;
 interface Playing {
   readonly plan: SimulationPlan;
   readonly manifest: Manifest;
-  /** Whether some of its runs may already be in the storage. */
+  /** Whether some of the simulation's runs may already be in the storage. */
   readonly isBegun: boolean;
   /** Caches the recorder factory of the last graph. */
   readonly recorders: Cache<RecorderOf>;
@@ -59,10 +59,11 @@ interface Playing {
 }
 
 /**
- * Yields the runs that are not finished yet, ordered by graph, execution and repetition. Writes each simulation's
- * manifest before its first run, the averages, and runs.csv after its last run. Fills `rows` of `finished` on the way.
+ * Yields tasks for the runs that are not finished yet, ordered by graph, execution and repetition. For each simulation,
+ * writes the manifest before the first run, the averages as executions finish, and runs.csv after the last run. Each
+ * finished run's row is added to the simulation's `rows` in `finished`.
  *
- * @param threads number of threads that play the runs
+ * @param threads the number of threads that execute the runs
  */
 export async function* tasksOf(
   finished: readonly { plan: SimulationPlan; manifest: Manifest; rows: RunRow[] }[],
@@ -91,7 +92,10 @@ export async function* tasksOf(
   }
 }
 
-/** Creates a cache for one entry: consecutive parts mostly belong to the same graph and execution. */
+/**
+ * Creates a single-entry cache. One entry is enough, because consecutive parts usually belong to the same graph and
+ * execution.
+ */
 function lastOf<T extends object>(): Cache<T> {
   return createCache<T>({ most: 1, weigh: () => 1 });
 }
@@ -168,7 +172,7 @@ async function* tasksOfPart(
   }
 }
 
-/** Writes the objects that all runs on a graph share, and returns the factory of their recorders. */
+/** Writes the objects that all runs on a graph share, and returns a factory for the runs' recorders. */
 async function openGraph(
   { plan, manifest }: Playing,
   graphIndex: number,
@@ -199,7 +203,7 @@ export async function drawerOf(
   return createDrawer({ storage, source, communities, timestamp, signal, notice });
 }
 
-/** Yields each of these repetitions with its row, or null if it is not finished yet. */
+/** Yields each repetition with its stored row, or with null if it is not finished yet. */
 async function* runsOf(
   recorder: Recorder,
   repetitions: Part,
@@ -216,15 +220,18 @@ async function* runsOf(
   }
 }
 
-/** Maximum number of runs per task. Lanes are rarely empty with many runs for each. */
+/** Maximum number of runs per task. It is large so that each lane gets many runs and is rarely idle. */
 const MOST_RUNS = 1024;
-/** Maximum nodes times runs of a task whose runs have histories, since these may wait in memory to be written. */
+/**
+ * Upper limit on nodes × runs in a task that records histories, because the histories may wait in memory until they are
+ * written.
+ */
 const MOST_RECORDED = 2 ** 18;
 
 /**
- * Returns how many repetitions of a setup a thread should play together: one, unless this is faster.
+ * Returns how many repetitions of a setup a thread should execute in one batch: 1, unless batching is faster.
  *
- * @param repetitions number of repetitions that all threads share
+ * @param repetitions the total number of repetitions, across all threads
  */
 function runsPerTask({ host, run }: RecordingSetup, repetitions: number, threads: number): number {
   if (host.time !== undefined || chooseLoop(host, repetitions) !== 'lanes') return 1;

@@ -1,5 +1,8 @@
 // A custom parser, because csv-parse returns records one by one only as a stream and otherwise keeps all in memory.
-/** A field and its delimiter. The limit of quotes keeps the expression from running out of stack. */
+/**
+ * Matches a field and its delimiter. The limit on escaped quotes keeps the regular expression from overflowing the
+ * stack.
+ */
 const FIELD = /(?:"([^"]*(?:""[^"]*){0,9999})"|([^",\n]*))(,|\n)/y;
 
 /** Maximum number of fields per record. A table of runs has a column for each field and property of a simulation. */
@@ -13,7 +16,7 @@ export function* csvRecords(text: string): Generator<string[] | null, undefined>
   let end = 0;
   let fields: string[] = [];
   while (end < text.length) {
-    // All callers share this expression, so its position is set each time.
+    // All callers share this sticky regular expression, so set its position before each match.
     FIELD.lastIndex = end;
     const match = FIELD.exec(text);
     if (match === null || fields.length === MOST_FIELDS) {
@@ -31,8 +34,8 @@ export function* csvRecords(text: string): Generator<string[] | null, undefined>
 }
 
 /**
- * Returns the first line (from 1) of each record, and the line after the last record. Quoted fields may span several
- * lines.
+ * Returns the 1-based line number at which each record starts, followed by the line number after the last record.
+ * Quoted fields may span several lines.
  */
 export function firstLines(records: Iterable<readonly string[] | null>): number[] {
   let line = 1;

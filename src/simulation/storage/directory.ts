@@ -98,7 +98,7 @@ export function createDirectoryStorage(path: string): Storage {
 
 async function write(path: string, content: Content): Promise<void> {
   if (typeof content === 'string' || content instanceof Uint8Array) {
-    // A FileHandle takes longer to create than a small file to write.
+    // Avoid a FileHandle here: creating one takes longer than writing a small file.
     return promisify(writeFile)(path, content, { flag: 'wx' });
   }
   const file = await open(path, 'wx');
@@ -123,7 +123,7 @@ async function moveIfAbsent(temporary: string, file: string): Promise<boolean> {
     const noLinks = NO_LINKS.includes(code);
     if (code !== 'EEXIST' && !noLinks) throw error;
     if (noLinks && !(await exists(file))) {
-      // Without links, this can only go wrong if two processes write at the same moment.
+      // Without hard links, check and then rename. This races only if two processes write at the same moment.
       await rename(temporary, file);
       return true;
     }
@@ -163,13 +163,13 @@ async function* walk(root: string, folder: string, prefix: string): AsyncGenerat
   }
 }
 
-/** Returns the names in a folder in the order of keys; names of folders end in '/'. */
+/** Returns the entry names of a folder, in key order. Subfolder names end in '/'. */
 async function namesIn(root: string, folder: string): Promise<string[]> {
   const path = join(root, folder);
   const names: string[] = [];
   try {
     for (const entry of await readdir(path, { withFileTypes: true })) {
-      // Folders are ordered by the keys in them: "a-b" is before "a/b".
+      // The trailing '/' makes a folder sort like the keys in it: "a-b" comes before "a/b".
       if (entry.isDirectory()) names.push(`${entry.name}/`);
       else if (entry.isFile() && !isTemporary(entry.name)) names.push(entry.name);
     }

@@ -1,4 +1,7 @@
-/** Names of unfinished files, and the removal of those whose process was killed. */
+/**
+ * File system helpers: creating folders, writing files atomically, and removing the temporary files of killed
+ * processes.
+ */
 
 import { createHash, randomBytes } from 'node:crypto';
 import { existsSync, statSync } from 'node:fs';
@@ -43,7 +46,10 @@ export async function prepareFolder(path: string): Promise<void> {
   }
 }
 
-/** Checks whether a path is a folder or a link to one. Every write asks, and a thread would take longer than the answer. */
+/**
+ * Checks whether a path is a folder or a link to one. It is synchronous because every write calls it, and going through
+ * the thread pool would take longer than the check itself.
+ */
 function isFolder(path: string): boolean {
   try {
     return statSync(path, { throwIfNoEntry: false })?.isDirectory() ?? false;
@@ -82,19 +88,19 @@ const PATTERN = /^\.gossip-([0-9a-f]{8})-(\d{1,10})-[0-9a-f]{12}\.tmp$/;
 const machine = createHash('sha256').update(hostname()).digest('hex').slice(0, 8);
 const DAY = 24 * 60 * 60 * 1000;
 
-/** Returns a new name for an unfinished file, short enough for every file system. */
+/** Returns a new temporary file name that is short enough for every file system. */
 export function temporaryName(): string {
   return `.gossip-${machine}-${process.pid}-${randomBytes(6).toString('hex')}.tmp`;
 }
 
-/** Checks whether a file name is that of an unfinished file. */
+/** Checks whether a file name has the format of `temporaryName`. */
 export function isTemporary(name: string): boolean {
   return PATTERN.test(name);
 }
 
 /**
- * Removes unfinished files of killed processes from a folder: those of processes on this machine that no longer run,
- * and all that have not changed for a day.
+ * Removes abandoned temporary files from a folder: files of processes on this machine that are no longer running, and
+ * any that have not changed for a day.
  */
 export async function removeLeftovers(folder: string): Promise<void> {
   for (const name of await readdir(folder)) {

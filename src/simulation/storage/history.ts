@@ -2,28 +2,35 @@ import { GossipError } from '../../base/errors/index.ts';
 
 /** Collects the values of a run, round by round, as the text of `<simulation>_node_value_history.json`. */
 export interface HistoryWriter {
-  /** Adds the values of a round, one per node in the order of the numbers. The first call adds the start values. */
+  /**
+   * Adds the values of a round, one per node, in the order of the writer's node ids. The first call adds the start
+   * values.
+   */
   add(values: ArrayLike<number>): void;
   /**
-   * Returns the text so far as pieces of UTF-8 for Storage.put, since a single string could exceed the maximum length.
+   * Returns the text so far as UTF-8 chunks for `Storage.put`, because a single string could exceed the maximum string
+   * length.
    */
   pieces(): Uint8Array[];
 }
 
-/** Approximate number of bytes of a piece. The buffer for it begins small, since most runs are. */
+/** Approximate size of a chunk, in bytes. The buffer starts smaller and grows, because most histories are small. */
 const PIECE = 2 ** 18;
 const FIRST_BUFFER = 2 ** 12;
-/** More bytes than the line of a node and the text between two rounds have together. */
+/** An upper bound on the bytes in one node's line plus the text between two rounds. */
 const MARGIN = 256;
 const [ZERO, COMMA] = new TextEncoder().encode('0,');
-/** The texts around the number of a node, four bytes at a time. The value overwrites the last byte. */
+/**
+ * The text around a node id, packed into 32-bit words for faster writing. The node's value overwrites the `_`
+ * placeholder.
+ */
 const [BREAK, OPEN, CLOSE] = ['\n   ', '   "', '": _'].map((text) =>
   new DataView(new TextEncoder().encode(text).buffer).getInt32(0),
 );
 
 /**
- * Creates a writer for nodes with these numbers, in the order of their turns. The text is kept in memory, with about 17
- * bytes per node and round. It is written as bytes, since a string for each value takes twice as long.
+ * Creates a writer for the nodes with these ids, in turn order. The text is kept in memory and takes about 17 bytes per
+ * node and round. It is written directly as bytes, because creating a string for each value takes twice as long.
  */
 export function historyWriter(numbers: ArrayLike<number>): HistoryWriter {
   const finished: Uint8Array[] = [];
@@ -73,13 +80,13 @@ export function historyWriter(numbers: ArrayLike<number>): HistoryWriter {
   };
 }
 
-/** Writes a text in ASCII, and returns the position after it. */
+/** Writes an ASCII string, and returns the position after it. */
 function writeText(bytes: Uint8Array, at: number, text: string): number {
   for (let i = 0; i < text.length; i++) bytes[at + i] = text.charCodeAt(i);
   return at + text.length;
 }
 
-/** Writes the text of a number, and returns the position after it. */
+/** Writes a number in decimal, and returns the position after it. */
 function writeNumber(bytes: Uint8Array, at: number, value: number): number {
   let rest = value | 0;
   if (rest !== value || rest < 0) return writeText(bytes, at, `${value}`);

@@ -1,7 +1,7 @@
 /**
- * Keys of a simulation's objects. Some are the keys of the published system, so that its readers find them. Our own
- * files are outside `<simulation folder>/<graph>/`, which these readers list. Names are DNS-1123 subdomains, so no
- * graph's name starts with '_'.
+ * The keys of a simulation's stored objects. Some keys match those of the original Python implementation, so that its
+ * readers can find the objects. Those readers list `<simulation folder>/<graph>/`, so Gossip's additional files are
+ * stored outside that folder. Names are DNS-1123 subdomains, so no graph name starts with '_'.
  */
 import { inputError } from '../../base/errors/index.ts';
 import { isKey } from './storage.ts';
@@ -14,15 +14,15 @@ export interface RunPlace {
   readonly folder: string;
   /** The graph's name. */
   readonly graph: string;
-  /** Number of the combination of parameters, from 1, and how many there are. */
+  /** The 1-based number of the execution (one combination of parameters), and the total number of executions. */
   readonly execution: number;
   readonly executions: number;
-  /** Number of the repetition, from 1, and how many there are. */
+  /** The 1-based number of the repetition, and the total number of repetitions. */
   readonly run: number;
   readonly repetitions: number;
 }
 
-/** Our own files in a simulation's folder. Graphs cannot have these names. */
+/** The files that Gossip writes directly in a simulation's folder. Graphs cannot have these names. */
 const OWN_FILES = ['manifest.json', 'runs.csv', 'timings.csv'];
 
 /** Returns the folder of all objects of a simulation. */
@@ -31,8 +31,10 @@ export function simulationFolder(simulation: string, id: string): string {
 }
 
 /**
- * Returns the published folder of a combination of parameters, with exec-<i> if there are several.
- * @throws GossipError `input` if the graph has the name of one of our own files
+ * Returns the folder of an execution in the layout of the original Python implementation. It ends in exec-<i> if there
+ * are several executions.
+ *
+ * @throws GossipError `input` if the graph's name is one of `OWN_FILES`
  */
 export function executionFolder(
   place: Omit<RunPlace, 'simulation' | 'run' | 'repetitions'>,
@@ -47,7 +49,8 @@ export function executionFolder(
 }
 
 /**
- * Returns the published folder of a run, with run-<j> if there are several repetitions. Throws like executionFolder.
+ * Returns the folder of a run in the layout of the original Python implementation. It ends in run-<j> if there are
+ * several repetitions. Throws like `executionFolder`.
  */
 export function runFolder(place: Omit<RunPlace, 'simulation'>): string {
   return executionFolder(place) + runPart(place);
@@ -69,7 +72,8 @@ export function gexfKey(place: RunPlace, round: number): string {
 }
 
 /**
- * Returns the key of the average over the repetitions of a combination (averageObject); it exists if there are several.
+ * Returns the key of the average over an execution's repetitions (`averageObject`). The object exists only if there are
+ * several repetitions.
  */
 export function averageKey(place: RunPlace): string {
   return `${executionFolder(place)}/${place.simulation}_averaged_result.json`;
@@ -100,7 +104,7 @@ export function pngKey(place: RunPlace): string {
   return `${ownRunFolder(place)}/${place.simulation}_rounds.png`;
 }
 
-/** Returns the key of a graph's node numbers and labels. */
+/** Returns the key of the table that maps a graph's numeric node ids to labels. */
 export function nodesKey({ folder, graph }: Pick<RunPlace, 'folder' | 'graph'>): string {
   return `${folder}/_gossip/${graph}/nodes.csv`;
 }
@@ -124,8 +128,9 @@ interface StoredCode {
 }
 
 /**
- * Returns the key of the entry file of a simulation's custom code. It keeps as many of its parent folders as its imports
- * climb with `..`, so that the copy loads and its imports stay inside the folder of its kind.
+ * Returns the key of the entry file of a simulation's custom code. The key keeps as many of the file's parent folders
+ * as its imports go up with `..`. That way the stored copy can be loaded, and all its imports stay inside `_strategies`
+ * or `_protocols`.
  */
 export function codeKey(folder: string, { kind, file, imports = {} }: StoredCode): string {
   const depth = Math.max(0, ...Object.keys(imports).map((path) => splitImport(path)?.up ?? 0));
@@ -136,7 +141,10 @@ export function codeKey(folder: string, { kind, file, imports = {} }: StoredCode
   return [folder, '_gossip', CODE_FOLDERS[kind], ...kept.reverse(), name].join('/');
 }
 
-/** Returns the SHA-256 of each stored file of custom code, by key. Imports whose paths make no valid key are not stored. */
+/**
+ * Returns the SHA-256 of each stored file of custom code, by key. Imports whose paths do not form a valid key are not
+ * stored.
+ */
 export function codeObjects(folder: string, code: StoredCode): Map<string, string> {
   const entryKey = codeKey(folder, code);
   const objects = new Map<string, string>();
@@ -173,7 +181,10 @@ export function runsCsvKey(folder: string): string {
   return `${folder}/runs.csv`;
 }
 
-/** Returns the key of the run times on processes. It is the only object that differs between repeated simulations. */
+/**
+ * Returns the key of the wall-clock timings of runs on processes. It is the only object that differs when a simulation
+ * is repeated.
+ */
 export function timingsCsvKey(folder: string): string {
   return `${folder}/timings.csv`;
 }
@@ -194,20 +205,22 @@ function runPart({ run, repetitions }: Pick<RunPlace, 'run' | 'repetitions'>): s
 }
 
 /**
- * A worker's claim to play a stretch of a simulation's runs. Numbers start at 0 and depend on the number of workers.
+ * A worker's claim on a stretch (a contiguous range) of a simulation's runs. `worker` and `stretch` are 0-based, and
+ * are meaningful only for the given number of `workers`.
  */
 export interface RunLease {
   readonly workers: number;
   readonly worker: number;
   readonly stretch: number;
-  /** 8 hex digits that identify the worker's process, since a replaced worker may still be running. */
+  /** 8 hex digits that identify the worker's process, because a worker that has been replaced may still be running. */
   readonly holder: string;
 }
 
 const NAME = /\/_gossip\/_lease-(\d{1,9})-(\d{1,9})-(\d{1,9})-([0-9a-f]{8})$/;
 
 /**
- * Returns the key of a lease. The key contains all its data, and the object is deleted when the simulation is complete.
+ * Returns the key of a lease. The key encodes all of the lease's data. The object is deleted when the simulation is
+ * complete.
  */
 export function leaseKey(folder: string, lease: RunLease): string {
   const { workers, worker, stretch, holder } = lease;

@@ -1,8 +1,9 @@
 /**
- * Writes an object only if it does not exist, on any S3 server. Some servers honor `If-None-Match: *`. Others refuse or
- * ignore it, and there writers take turns: each stores an empty object beside the key, its claim, and writes only if a
- * listing then shows no other claim. Of several claims, all but the first give way. This is the one-bit algorithm for mutual
- * exclusion of Burns (1981) and Lamport (1986). It needs a server whose reads and listings show every finished write.
+ * Writes an object only if it does not exist, on any S3 server. Some servers honor `If-None-Match: *`. Others reject or
+ * ignore it, so writers must take turns. Each writer stores an empty "claim" object next to the key, and writes only if
+ * a listing then shows no other claim. If there are several claims, all but the one with the lowest name are withdrawn.
+ * This is the one-bit mutual exclusion algorithm of Burns (1981) and Lamport (1986). It requires a server whose reads
+ * and listings reflect every completed write.
  */
 import { createHash, randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -12,7 +13,7 @@ import type { StorageListener } from './minio-connection.ts';
 import { delayOf, isForbidden, shortly, statusOf } from './minio-errors.ts';
 import type { PutOptions } from './storage.ts';
 
-/** A bucket. Its calls, except `remove`, throw the errors of the `minio` client. */
+/** The operations on a bucket. All of them except `remove` throw the raw errors of the `minio` client. */
 interface Bucket {
   readonly client: Client;
   readonly bucket: string;
@@ -24,23 +25,26 @@ interface Bucket {
   remove(name: string): Promise<void>;
 }
 
-/** Writes the object itself, with or without the condition. Returns false if the condition does not hold. */
+/** Writes the target object, with or without `If-None-Match`. Returns false if the precondition fails. */
 type Send = (isConditional: boolean) => Promise<boolean>;
 
-/** The age, in milliseconds of the server's clock, at which a claim counts as left behind by a process that was killed. */
+/** The age at which a claim is assumed to be left over from a killed process, in milliseconds on the server's clock. */
 const STALE = 60_000;
-/** Time between two looks at the claims of others, in milliseconds. It doubles up to the longest. */
+/**
+ * The delay between polls of other writers' claims, in milliseconds. It starts at `FIRST_PAUSE` and doubles up to
+ * `LONGEST_PAUSE`.
+ */
 const FIRST_PAUSE = 20;
 const LONGEST_PAUSE = 1000;
 
-/** Checks whether an object is a claim, which is no part of the results. */
+/** Checks whether an object is a claim. Claims are not part of the results. */
 export function isClaim(name: string): boolean {
   return /(^|\/)\.gossip-claim-[0-9a-f]{8}-[0-9a-f]{16}$/.test(name);
 }
 
 /**
- * Returns a function that prepares the attempt to write an object unless it exists. An attempt says whether it wrote, and can
- * be repeated. The first one finds out whether the server has conditional writes.
+ * Returns a factory for attempts to write an object unless it exists. Each attempt resolves to whether it wrote the
+ * object, and can be retried. The first attempt detects whether the server supports conditional writes.
  */
 export function createIfAbsentAttempts(
   { client, bucket, server, write, remove }: Bucket,
@@ -49,7 +53,7 @@ export function createIfAbsentAttempts(
   let hasConditions: Promise<boolean> | null = null;
   const reported = new Set<string>();
 
-  // A claim that stays is hidden and becomes stale, so this is no reason to fail.
+  // Failing to remove a claim is not fatal: the claim is hidden from results and eventually becomes stale.
   const withdraw = (claim: string) =>
     remove(claim).catch((error: Error) => {
       if (reported.has(claim)) return;
@@ -59,7 +63,10 @@ export function createIfAbsentAttempts(
       );
     });
 
-  /** Tries to overwrite an object of our own. A server that ignores the condition would damage any other. */
+  /**
+   * Detects support for conditional writes by trying to overwrite our claim. Testing on any other object would damage
+   * it if the server ignores the condition.
+   */
   async function tryCondition(claim: string): Promise<boolean> {
     await write(claim, '');
     const isHonored = await write(claim, '', { ifAbsent: true })
@@ -73,7 +80,10 @@ export function createIfAbsentAttempts(
     return isHonored;
   }
 
-  /** Throws the error of a look at objects. The usual message would ask for the permission to write, which the user has. */
+  /**
+   * Throws the error for a failed read or listing. The default message would ask for write permission, which the user
+   * already has.
+   */
   function cannotLook(cause: unknown): never {
     if (!isForbidden(cause)) throw cause;
     throw inputError(
@@ -88,7 +98,10 @@ export function createIfAbsentAttempts(
       (error: unknown) => (statusOf(error) === 404 ? false : cannotLook(error)),
     );
 
-  /** Stores a claim, and returns the claims of others that are not stale; null if the listing lacks this one. */
+  /**
+   * Stores a claim and returns the other writers' claims that are not stale. Returns null if the listing does not
+   * include the new claim.
+   */
   async function rivalsOf(claim: string, start: string): Promise<string[] | null> {
     await write(claim, '');
     const { objects } = await client
@@ -129,10 +142,10 @@ export function createIfAbsentAttempts(
   }
 
   return (name, send) => {
-    // With a hash instead of the name, a claim stays within the limits of servers for a segment.
+    // Use a hash instead of the object's name, so that the claim stays within servers' length limits for a key segment.
     const hash = createHash('sha256').update(name).digest('hex').slice(0, 8);
     const start = `${name.slice(0, name.lastIndexOf('/') + 1)}.gossip-claim-${hash}-`;
-    // A retry uses the same claim, so that it does not wait for the one that it could not remove.
+    // A retry reuses the same claim, so that it does not wait on an earlier claim of its own that it failed to remove.
     const claim = start + randomBytes(8).toString('hex');
     return async () => {
       hasConditions ??= tryCondition(claim).catch((error: unknown) => {

@@ -24,7 +24,7 @@ export interface StorageListener {
   readonly signal?: AbortSignal;
 }
 
-/** A connection to a server that has accepted the user. */
+/** An authenticated connection to an S3 server. */
 interface MinioConnection {
   readonly client: Client;
   /** The region of the bucket. */
@@ -37,13 +37,13 @@ interface MinioConnection {
 
 /** Maximum number of concurrent requests; others wait. */
 const CONNECTIONS = 16;
-/** How long to retry an unavailable server, in milliseconds: for the first request, and for later ones. */
+/** How long to keep retrying an unavailable server, in milliseconds, for the first request and for later requests. */
 const FIRST_PATIENCE = 10_000;
 const PATIENCE = 60_000;
-/** Maximum time without data on a connection, in milliseconds: for the first request, and for later ones. */
+/** The idle timeout of a connection, in milliseconds, for the first request and for later requests. */
 const FIRST_SILENCE = 5000;
 const SILENCE = 30_000;
-/** The region of servers that name none. */
+/** The region to use if the server reports none. */
 const DEFAULT_REGION = 'us-east-1';
 
 /**
@@ -109,14 +109,18 @@ export async function connectMinio(
   return { client: clientWith(region, SILENCE), region, server, request };
 }
 
-/** The client has a table of these hosts, which lacks newer regions. */
+/**
+ * Returns the Amazon S3 host of a region. The `minio` client has its own table of these hosts, but that table lacks
+ * newer regions.
+ */
 function amazonHost(region: string): string {
   return `s3.${region}.amazonaws.com${region.startsWith('cn-') ? '.cn' : ''}`;
 }
 
 /**
- * Returns the region of a bucket: the one that the server names in a refusal, as for Amazon's clients, or else the given
- * one, or else the bucket's location. Fails if the server does not speak S3.
+ * Returns the region of a bucket. In order of precedence, it is the region that the server names in an error response
+ * (as in Amazon's clients), the configured region, or the bucket's reported location. Throws if the server does not
+ * speak S3.
  */
 async function probe(
   clientIn: (region: string | undefined) => Client,
@@ -137,7 +141,7 @@ async function probe(
         if (namedIn(error) === null && statusOf(error) !== 501) tolerate(error);
         return namedIn(error);
       });
-  // The request for the location accepts any HTML page as an answer, but this one does not.
+  // List the bucket to verify that the server speaks S3. The location request would accept any HTML page as a response.
   const list = (region: string) => clientIn(region).listObjectsV2Query(bucket, '', '', '', 1, '');
   const first = given ?? (await locate()) ?? DEFAULT_REGION;
   try {

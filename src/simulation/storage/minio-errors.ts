@@ -3,15 +3,15 @@ import { GossipError, inputError, visible } from '../../base/errors/index.ts';
 import type { MinioSettings } from './minio-settings.ts';
 import { codeOf } from './storage.ts';
 
-/** A server's refusal of a request. Its message has the status, and the server's own code and message. */
+/** An error response from the server. The message includes the HTTP status and the server's error code and message. */
 export class ServerError extends Error {
   readonly status: number;
-  /** The code of S3, such as NoSuchKey; '' if the body has none. */
+  /** The S3 error code, such as NoSuchKey; '' if the body has none. */
   readonly code: string;
   /** The region and the host that the server names for the bucket; '' if it names none. */
   readonly region: string;
   readonly endpoint: string;
-  /** The delay that the server asks for, in milliseconds; 0: none, or a date. */
+  /** The Retry-After delay in milliseconds; 0 if the header is absent or is a date. */
   readonly retryAfter: number;
 
   constructor({ statusCode = 0, headers }: IncomingMessage, body: string) {
@@ -47,7 +47,7 @@ function plain(text: string): string {
   return visible(line.length > MOST_SAID ? `${line.slice(0, MOST_SAID)}…` : line);
 }
 
-/** Statuses of temporary errors. 501 and 507 (full) are permanent. */
+/** HTTP statuses of temporary errors. 501 and 507 (storage full) are permanent. */
 const BUSY = [408, 429, 500, 502, 503, 504];
 /** Codes of connection errors that may be temporary. */
 const CONNECTION = [
@@ -65,10 +65,10 @@ const CONNECTION = [
 ];
 /** S3 codes of other temporary errors. */
 const TEMPORARY = ['RequestTimeout', 'OperationAborted', 'ConditionalRequestConflict'];
-/** Codes for a missing object. With the last two, the object cannot exist. */
+/** Error codes that mean an object does not exist. The last two mean that its name is invalid, so it cannot exist. */
 const ABSENT = ['NoSuchKey', 'NoSuchBucket', 'XMinioInvalidObjectName', 'KeyTooLongError'];
 
-/** Returns the HTTP status of an error, or 0 if it is not a server's refusal. */
+/** Returns the HTTP status of an error, or 0 if it is not a `ServerError`. */
 export function statusOf(error: unknown): number {
   return error instanceof ServerError ? error.status : 0;
 }
@@ -83,7 +83,7 @@ export function isConnectionError(error: unknown): boolean {
   return CONNECTION.includes(codeOf(error));
 }
 
-/** Checks whether an error means that the user may not do this, and not that credentials or address are wrong. */
+/** Checks whether an error means that the user lacks permission, as opposed to wrong credentials or a wrong address. */
 export function isForbidden(error: unknown): boolean {
   return causeOf(error) === 'AccessDenied';
 }
@@ -94,19 +94,19 @@ export function delayOf(error: unknown): number | null {
   return isConnectionError(error) || TEMPORARY.includes(codeOf(error)) ? 0 : null;
 }
 
-/** Returns what the server says, or else the system's code. */
+/** Returns a short description of an error: the server's message, or else the system error code. */
 export function shortly(error: unknown): string {
   return error instanceof ServerError ? error.message : codeOf(error);
 }
 
-/** Returns the code of an error. Where servers differ, it is Amazon's code for the same cause. */
+/** Returns the code of an error, mapping server-specific codes to Amazon's code for the same cause. */
 function causeOf(error: unknown): string {
   if (!(error instanceof ServerError)) return codeOf(error);
   const { status, code, message } = error;
   if (/virtual[ -]?host|PathStyle|SecondLevelDomain|InvalidPathAccess/i.test(message))
     return 'VirtualHostRequired';
   if (status === 403 && (code === 'AccessDenied' || code === '')) {
-    // Garage has one code for these three causes.
+    // The Garage server uses the same code for all three of these causes.
     if (/Invalid signature/.test(message)) return 'SignatureDoesNotMatch';
     return /No such key/.test(message) ? 'InvalidAccessKeyId' : 'AccessDenied';
   }
@@ -124,7 +124,7 @@ interface ErrorSource {
   readonly settings: MinioSettings;
 }
 
-/** Converts an error of the `minio` client to a GossipError with the problem, the server's own words, and the fix. */
+/** Converts an error from the `minio` client to a GossipError that states the problem, the server's message and the fix. */
 export function minioError(
   error: unknown,
   action: MinioAction,
@@ -138,7 +138,7 @@ export function minioError(
     `cannot ${action} ${url}: ${problem} (${shortly(error) || message}); ${fix}`;
   const input = (problem: string, fix: string, reason?: string) =>
     inputError(text(problem, fix), { reason, cause: error });
-  /** An error that a changed setting of the storage fixes. */
+  /** Creates an error that the user can fix by changing a storage setting. */
   const setting = (problem: string, fix: string) => input(problem, fix, 'StorageSettings');
   const renew = 'get new credentials, then start again: finished objects are kept';
   switch (causeOf(error)) {

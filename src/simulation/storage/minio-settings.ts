@@ -16,22 +16,22 @@ export interface MinioSettings {
   readonly isVirtual: boolean;
   readonly user: string;
   readonly password: string;
-  /** Null: the credentials are permanent. */
+  /** The session token of temporary credentials; null for permanent credentials. */
   readonly token: string | null;
-  /** The region of the first request. Null: the server is asked. */
+  /** The region for the first request; null to ask the server. */
   readonly region: string | null;
-  /** Trusted certificate authorities in PEM; null: those of Node. */
+  /** Trusted certificate authorities in PEM format; null to use Node's defaults. */
   readonly authorities: string | null;
   /** The variables that the settings are read from, for messages. */
   readonly variables: Readonly<Record<keyof typeof VARIABLES, string>>;
 }
 
-/** The host of Amazon S3, which stands for the host of each region. */
+/** The global host of Amazon S3. It is replaced by the host of the bucket's region. */
 export const AMAZON = 's3.amazonaws.com';
-/** Names of regions. They become part of signatures and of Amazon's host names. */
+/** Matches a valid region name. The name becomes part of signatures and of Amazon's host names. */
 export const REGION = /^[\w-]{1,64}$/;
 
-/** The variables of each setting: our own, and then those of Amazon's tools. */
+/** The environment variables for each setting: Gossip's variable first, then those of the AWS tools. */
 const VARIABLES = {
   endpoint: ['MINIO_ENDPOINT', 'AWS_ENDPOINT_URL_S3', 'AWS_ENDPOINT_URL'],
   user: ['MINIO_USER', 'AWS_ACCESS_KEY_ID'],
@@ -43,7 +43,7 @@ const VARIABLES = {
   authorities: ['MINIO_CA', 'AWS_CA_BUNDLE'],
 } as const;
 
-/** Text that matches a pattern, or null if the variable is missing or empty. */
+/** Returns a schema for a string that matches a pattern. It yields null if the variable is missing or empty. */
 function optional(pattern: RegExp, what: string) {
   return z
     .string()
@@ -71,10 +71,11 @@ const schema = z.object({
 });
 
 /**
- * Reads the variables that docs/operate/storage.md lists. Those of Amazon's tools count only if the credentials are theirs: a shell
- * often has them for another server, whose token or region would break ours.
+ * Reads the environment variables that docs/operate/storage.md lists. The AWS variables are used only if the
+ * credentials also come from AWS variables. A shell often has them set for a different server, whose token or region
+ * would break requests to this one.
  *
- * @param what needs the variables; messages start with it
+ * @param what the name of whatever needs the variables; error messages start with it
  * @throws GossipError `input` that names each missing or invalid variable
  */
 export function minioSettings(environment: Environment, what: string): MinioSettings {
@@ -88,7 +89,7 @@ export function minioSettings(environment: Environment, what: string): MinioSett
     Object.entries(variables).map(([setting, name]) => [setting, environment[name]]),
   );
   if (hasAws) texts.endpoint ||= AMAZON;
-  // Unlike our own variable, Amazon's names a file.
+  // MINIO_CA holds PEM text, but AWS_CA_BUNDLE names a file, which is read below.
   const result = schema.safeParse({ ...texts, authorities: environment.MINIO_CA });
   if (!result.success) {
     throw wrong(
@@ -142,7 +143,10 @@ export function minioSettings(environment: Environment, what: string): MinioSett
   };
 }
 
-/** Chooses the variable of each setting: the first that is set, or else the one that a message should ask for. */
+/**
+ * Chooses the variable to read for each setting: the first one that is set, or else the one that an error message
+ * should ask for.
+ */
 function variablesOf(environment: Environment, hasAws: boolean): MinioSettings['variables'] {
   const chosen = Object.entries(VARIABLES).map(([setting, names]) => [
     setting,

@@ -1,16 +1,19 @@
-/** HTTP for the `minio` client: node:http with deadlines, and errors that keep all that the server says. */
+/**
+ * The HTTP transport for the `minio` client: node:http with timeouts, and with errors that preserve the server's
+ * response.
+ */
 import http, { type ClientRequest, type IncomingMessage } from 'node:http';
 import https from 'node:https';
 import { ServerError } from './minio-errors.ts';
 
 /** Maximum time to connect, in milliseconds. */
 const CONNECTION_DEADLINE = 5000;
-/** Number of characters of an error's body after which reading stops. */
+/** Maximum number of characters to read from the body of an error response. */
 const MOST_READ = 16_384;
 
 /**
- * Creates a replacement of node:http for the `minio` client. A request that the server refuses fails with a ServerError. If
- * no data arrives for `silence` milliseconds, it fails with ETIMEDOUT.
+ * Creates a replacement for node:http for the `minio` client. A request fails with a `ServerError` if the server
+ * returns an error status, and with ETIMEDOUT if no data arrives for `silence` milliseconds.
  */
 export function minioTransport(useSsl: boolean, silence: number): Pick<typeof http, 'request'> {
   const carrier = useSsl ? https : http;
@@ -19,13 +22,14 @@ export function minioTransport(useSsl: boolean, silence: number): Pick<typeof ht
     options: https.RequestOptions,
     callback: (response: IncomingMessage) => void,
   ): ClientRequest {
-    // Names below localhost are the loopback address (RFC 6761), but many resolvers do not know that.
+    // Subdomains of localhost resolve to the loopback address (RFC 6761), but many resolvers do not implement that.
     const host = options.host?.endsWith('.localhost') ? 'localhost' : options.host;
     const request = carrier.request({ ...options, host, timeout: silence }, (response) => {
       if (response.statusCode! < 300) return callback(response);
-      // MinIO of January 2025 closes the connection after a 412 without saying so, which would reset the next request.
+      // MinIO (as of January 2025) closes the connection after a 412 without announcing it, which would reset the next
+      // request.
       if (response.statusCode === 412) request.shouldKeepAlive = false;
-      // The client's own errors lack the status, and any text that is not XML.
+      // Build the error here, because the client's errors omit the status and any body that is not XML.
       beginningOf(response)
         .then((body) => new ServerError(response, body))
         .catch((error: unknown) => error)

@@ -52,7 +52,10 @@ export async function createMinioStorage(
     }
   }
 
-  /** Returns false if the server keeps an existing object because of `ifAbsent`, which not all servers do. */
+  /**
+   * Writes an object. Returns false if `ifAbsent` is set and the server keeps an existing object. Not all servers honor
+   * `ifAbsent`.
+   */
   async function write(name: string, content: Content, options: PutOptions = {}): Promise<boolean> {
     const { contentType = 'application/octet-stream', ifAbsent = false } = options;
     const headers = { 'Content-Type': contentType, ...(ifAbsent && { 'If-None-Match': '*' }) };

@@ -26,8 +26,8 @@ export async function openStorage(
 }
 
 /**
- * Opens a storage for a command that will write. Creates a folder immediately, so that a folder that is not writable is
- * rejected before any run is played.
+ * Opens a storage for a command that will write to it. A local folder is created immediately, so that an unwritable
+ * folder is rejected before any run starts.
  */
 export async function openStorageToWrite(
   ...[where, environment, listener]: Parameters<typeof openStorage>

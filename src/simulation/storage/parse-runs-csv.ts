@@ -22,14 +22,14 @@ export function* parseRunsCsv(
   if (!header || first.some((column, index) => header[index] !== column)) {
     throw notOne(`${place}, line 1`, `its first columns must be ${first.join(',')}`);
   }
-  // Optional outcomes are in front of those that describe its simulation, the first of which is the id.
+  // Optional outcomes come before the columns that describe the simulation, which start with `id`.
   const described = header.indexOf('id', first.length);
   const own = header.slice(0, Math.max(described, first.length));
   const columns = own.filter(
     (column, index) =>
       index < first.length || (Object.hasOwn(row.shape, column) && !first.includes(column)),
   );
-  // A table in time leaves out those of the first columns that would be empty.
+  // The table of a timed simulation omits the leading columns that would be empty.
   const empty = RUN_COLUMNS.filter((name) => name in row.shape && !first.includes(name));
   const nulls = empty.map((name) => [name, null]);
   let record = 0;
@@ -55,7 +55,7 @@ function cellOf(column: string, text: string): string | number | boolean | null 
   if (TEXTS.includes(column)) return text;
   if (text === '') return null;
   if (text === 'true' || text === 'false') return text === 'true';
-  // Number would convert a blank to 0.
+  // Number() would convert whitespace to 0.
   return /^[-+.\de]+$/.test(text) ? Number(text) : text;
 }
 

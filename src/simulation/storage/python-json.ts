@@ -63,7 +63,10 @@ function finite(value: number): number {
   return value;
 }
 
-/** Quotes a text as JSON, with \uXXXX for everything that is not printable ASCII (two of them beyond U+FFFF). */
+/**
+ * Quotes a string as JSON, with \uXXXX for every character that is not printable ASCII (a surrogate pair beyond
+ * U+FFFF).
+ */
 function quoted(text: string): string {
   return JSON.stringify(text).replace(
     /[\u007f-\uffff]/g,
@@ -85,7 +88,7 @@ export function pythonFloat(value: number): string {
     const exponentSign = exponent < 0 ? '-' : '+';
     return `${sign}${digits}e${exponentSign}${String(Math.abs(exponent)).padStart(2, '0')}`;
   }
-  // JavaScript writes numbers from 1e-6 to 1e21 without an exponent, so also these.
+  // JavaScript writes numbers from 1e-6 to 1e21 without an exponent, which covers the remaining range.
   const plain = String(Math.abs(value));
   return sign + (plain.includes('.') ? plain : `${plain}.0`);
 }

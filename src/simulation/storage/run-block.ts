@@ -10,8 +10,8 @@ import {
 } from './run-record.ts';
 
 /**
- * Several runs of a simulation on one graph that are stored in one object. `first` and `last` are positions (from 1) in
- * the order of execution and run.
+ * Several runs of a simulation on one graph that are stored in one object. `first` and `last` are 1-based positions
+ * among the graph's runs, ordered by execution and then by repetition.
  */
 export interface RunBlock {
   readonly folder: string;
@@ -36,7 +36,10 @@ export function blockOfKey(key: string): RunBlock | null {
   return block.first <= block.last ? block : null;
 }
 
-/** Returns the block of a run's position (from 1). Each block has `size` runs, and the last one the rest of `runs`. */
+/**
+ * Returns the block that contains the run at a 1-based position. `runs` is the total number of runs on the graph. Each
+ * block has `size` runs, except that the last block may have fewer.
+ */
 export function blockOfPlace(
   { folder, graph }: Pick<RunPlace, 'folder' | 'graph'>,
   place: number,
@@ -59,11 +62,11 @@ export function blockObject(records: readonly RunRecord[]): string {
 }
 
 /**
- * Reads a block of a simulation.
+ * Parses a block of a simulation.
  *
  * @param repetitions the number of repetitions in the simulation
  * @param place the name of the block in messages
- * @param form default: that of rounds
+ * @param form the row format; defaults to the round-based format
  * @throws GossipError `input` with the line and the field if the block is invalid
  */
 export function parseBlock(

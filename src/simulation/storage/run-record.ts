@@ -12,31 +12,34 @@ function curveOf(message: string, isValue: (value: unknown) => boolean) {
   return z.custom<number[]>(isCurve, message);
 }
 
-/** The curves in rounds, from round 0. One ends at its last change, and its last value stays until the end of the run. */
+/**
+ * The curves of a round-based run, starting at round 0. A curve ends at its last change, and its last value applies
+ * until the end of the run.
+ */
 const inRounds = {
   /** Number of nodes with the final value after each round; for minimum and maximum. */
   holding: curveOf('it must be a list of node counts', Number.isSafeInteger).optional(),
-  /** Largest value - smallest value after each round, to 4 digits; for mean. */
+  /** The largest value minus the smallest after each round, to 4 significant digits; for mean. */
   spread: curveOf('it must be a list of distances', Number.isFinite).optional(),
 };
 
 const inTime = {
-  /** Entry k is the share of the pairs of an item and a node that were delivered within `curveTime(k)`. */
+  /** Entry k is the share of (item, node) pairs that were delivered within `curveTime(k)`. */
   delivery: curveOf(
     'it must be a list of shares',
     (share) => typeof share === 'number' && share <= 1,
   ),
 };
 
-/** A run's curve. It has at most one of them. */
+/** A run's curve. At most one of the fields is set. */
 export type RunCurve = Readonly<Partial<z.infer<z.ZodObject<typeof inRounds & typeof inTime>>>>;
 
 /** The stored data of every run: its row and its curve. Results of format 1 have no curves. */
 export type RunRecord = RunRow & RunCurve;
 
-/** What the stored runs of a simulation must look like. */
+/** The format that a simulation's stored rows must have. */
 export interface RowForm {
-  /** The first columns of its runs.csv. */
+  /** The leading columns of the simulation's runs.csv. */
   readonly first: readonly string[];
   readonly row: z.ZodObject;
   readonly record: z.ZodObject;
@@ -44,14 +47,14 @@ export interface RowForm {
 
 const roundsRow = rowSchema();
 
-/** The form of all runs in rounds. */
+/** The row format of all round-based runs. */
 export const ROUNDS_FORM: RowForm = {
   first: RUN_COLUMNS,
   row: roundsRow,
   record: roundsRow.extend(inRounds),
 };
 
-/** Returns the form of the runs of a simulation in time that has these first columns and outcomes. */
+/** Returns the row format of a timed simulation with these leading columns and outcomes. */
 export function timedForm(first: readonly string[], outcomes: readonly RunOutcome[]): RowForm {
   const row = rowSchema(outcomes);
   return { first, row, record: row.extend(inTime) };

@@ -18,7 +18,7 @@ function schemaOf({ type, min, max, isNullable }: RunOutcome): z.ZodType {
   return isNullable ? number.nullable() : number;
 }
 
-/** The columns that say which run a row is. */
+/** The columns that identify a run. */
 const identity = {
   simulation: z.string(),
   graph: z.string(),
@@ -27,7 +27,7 @@ const identity = {
   factor: parameter,
   prior_partner_factor: parameter,
   weighting_param_a: parameter,
-  /** Numbers of the combination of parameters and of the repetition, from 1. */
+  /** The 1-based numbers of the execution and of the repetition. */
   execution: z.int().min(1),
   run: z.int().min(1),
   /** Null if the runner did not know the seeds of the nodes. */
@@ -35,9 +35,9 @@ const identity = {
 };
 
 const end = {
-  /** In time, whether all items were delivered, or all live nodes agree. */
+  /** For a timed run, whether all items were delivered or all surviving nodes agree. */
   converged: z.boolean(),
-  /** The final value of all nodes; null if the run did not converge, or spreads items. */
+  /** The final value of all nodes; null if the run did not converge or used a broadcast protocol. */
   value: z.number().nullable(),
 };
 
@@ -47,7 +47,7 @@ export type RunRow = Readonly<z.infer<z.ZodObject<typeof identity & typeof end>>
 /**
  * Returns the schema of a row of runs.csv.
  *
- * @param inTime the outcomes of a simulation in time; absent: rounds
+ * @param inTime the outcomes of a timed simulation; omit for a round-based simulation
  */
 export function rowSchema(inTime?: readonly RunOutcome[]): z.ZodObject {
   if (inTime !== undefined) {
@@ -57,13 +57,13 @@ export function rowSchema(inTime?: readonly RunOutcome[]): z.ZodObject {
   const { num_rounds, ...outcomes } = Object.fromEntries(
     OUTCOMES.map((one) => [one.name, one.exists ? schemaOf(one).optional() : schemaOf(one)]),
   );
-  // Files have this outcome in front of the next two columns.
+  // In stored files, this outcome precedes the next two columns.
   return z.strictObject({ ...identity, num_rounds, ...end, ...outcomes });
 }
 
 type Counted = 'exchanges' | 'useful' | 'max_load';
 
-/** A run with some unknown values, as in results of the published system. */
+/** A row in which some values may be unknown, as in results from the original Python implementation. */
 export type PartialRunRow = Omit<RunRow, Counted> & { readonly [Name in Counted]?: number | null };
 
 /** A cell of a table; null: empty. */
@@ -72,7 +72,10 @@ export type Cell = string | number | boolean | null;
 /** A run's row with further columns that describe its simulation and its graph. */
 export type DescribedRow = PartialRunRow & Readonly<Record<string, Cell>>;
 
-/** The names of the columns that all simulations in rounds have, in order. Tables in time begin with some of them. */
+/**
+ * The names of the columns that all round-based simulations have, in order. The table of a timed simulation begins with
+ * a subset of them.
+ */
 export const RUN_COLUMNS: readonly string[] = [
   ...new Set([
     ...[...Object.keys(identity), 'num_rounds', ...Object.keys(end)],
@@ -90,8 +93,9 @@ const PARAMETERS: readonly string[] = [
  * Returns the text of runs.csv: the header and one line per run (RFC 4180, but lines end with \n).
  *
  * @param names the names of all columns
- * @param cellsOf returns cells that a row lacks. If rows share the same object, its text is made only once.
- * @param textField returns the field of a text
+ * @param cellsOf returns the cells that a row lacks. If it returns the same object for consecutive rows, those cells
+ * are formatted only once.
+ * @param textField formats a string as a CSV field
  */
 export function runsCsv<Row extends PartialRunRow>(
   rows: Iterable<Row>,
@@ -100,7 +104,7 @@ export function runsCsv<Row extends PartialRunRow>(
   textField = csvField,
 ): string {
   const lines = [runsCsvHeader(names, textField)];
-  // Most cells are the same as in the row before, and keep their text.
+  // Most cells are the same as in the previous row, so reuse their formatted text.
   const values: unknown[] = names.map(() => null);
   const fields = names.map(() => '');
   const take = (from: Readonly<Record<string, unknown>>, index: number) => {
@@ -135,8 +139,8 @@ export function runsCsvHeader(names: readonly string[], textField = csvField): s
 }
 
 /**
- * Returns a run's line of runs.csv. Parameters of the published system are written as Python floats, like in its own
- * results. Null is an empty field.
+ * Returns a run's line of runs.csv. The parameters that the original Python implementation has are written as Python
+ * floats, to match its results. Null is written as an empty field.
  */
 export function runsCsvLine(
   row: DescribedRow,

@@ -4,11 +4,11 @@ import { keySegments } from './storage.ts';
 /** A location in an S3 storage. */
 export interface S3Address {
   readonly bucket: string;
-  /** Prefix of all keys: '' or a text that ends in '/'. */
+  /** The prefix of all keys: either '' or a string that ends in '/'. */
   readonly prefix: string;
 }
 
-/** Bucket names of S3: labels of letters, digits and '-' between dots. */
+/** Matches an S3 bucket name: dot-separated labels of lowercase letters, digits and '-'. */
 const BUCKET = /^[a-z0-9]([a-z0-9-]*[a-z0-9])?(\.[a-z0-9]([a-z0-9-]*[a-z0-9])?)*$/;
 
 /** Parses `s3://bucket[/prefix]`. Throws GossipError `input` if it is invalid. */

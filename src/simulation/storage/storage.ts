@@ -1,10 +1,13 @@
 import { inputError } from '../../base/errors/index.ts';
 
-/** Text (as UTF-8), bytes, or pieces of bytes if one array or string would be too large. */
+/**
+ * An object's content: a string (stored as UTF-8), bytes, or chunks of bytes if a single array or string would be too
+ * large.
+ */
 export type Content = string | Uint8Array | readonly Uint8Array[];
 
 export interface PutOptions {
-  /** Media type of the object. Folders ignore it. */
+  /** Media type of the object. Directory storage ignores it. */
   readonly contentType?: string;
   /** Whether to keep an existing object with this key instead of replacing it (default: false). */
   readonly ifAbsent?: boolean;

@@ -6,7 +6,7 @@ import {
   pythonJson,
 } from './python-json.ts';
 
-/** The data of the summary of a run or of an average over runs. Null, absent and empty values are omitted. */
+/** The summary of a run, or of an average over runs. Null, absent and empty values are omitted from the output. */
 export interface Summary {
   /** YYYY-MM-DD-HH-MM-SS. */
   readonly timestamp: string;
@@ -28,7 +28,7 @@ export interface GraphMetadata {
   /** `graphProperties` as written in the resource. */
   readonly properties: Readonly<Record<string, PythonValue>>;
   readonly graphType: string | null;
-  /** [node number, community] in the order of first occurrence in the adjacency list; null: not used. */
+  /** [node id, community] pairs in order of first occurrence in the adjacency list; null if communities are not used. */
   readonly nodeCommunities: Iterable<readonly [number, number]> | null;
 }
 
@@ -48,7 +48,7 @@ function summaryText(summary: Summary, rounds: number | PythonFloat): string {
   object.set('num_rounds', rounds);
   object.set('algorithm', summary.algorithm);
   if (summary.adjacencyText !== null) object.set('adj_list', summary.adjacencyText);
-  // The published system writes two of the parameters as text and one as a number.
+  // The original Python implementation writes two of the parameters as strings and one as a number.
   if (summary.factor != null) object.set('factor', pythonFloat(summary.factor));
   if (summary.priorPartnerFactor != null) {
     object.set('prior_partner_factor', pythonFloat(summary.priorPartnerFactor));

@@ -1,4 +1,7 @@
-/** What a reader must know to understand the outcomes of timed runs, although it withholds no claim. */
+/**
+ * Caveats that a reader needs in order to interpret the outcomes of timed runs. Unlike objections, they do not block
+ * any conclusion.
+ */
 import { SEGMENT_BYTES } from '../../../model/time/congestion.ts';
 import { hasWindow } from '../../../model/time/settings.ts';
 import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
@@ -20,7 +23,10 @@ export function caveatSentences(rows: readonly Row[]): string[] {
   ];
 }
 
-/** Explains the share delivered of the row in which newer updates superseded the most; empty if they did in none. */
+/**
+ * Explains the delivered share of the row with the most superseded updates. Returns nothing if no update was superseded
+ * in any row.
+ */
 function supersededSentences(rows: readonly Row[]): string[] {
   const share = (row: Row) => (row.timedKind?.hasUpdates && row.outcomes?.superseded?.mean) || 0;
   const [worst, ...others] = rows
@@ -35,7 +41,7 @@ function supersededSentences(rows: readonly Row[]): string[] {
   ];
 }
 
-/** States the warnings that protocols attach to their counters, for those that are above 0 in some row. */
+/** Returns the warnings that protocols attach to their counters, for each counter that is above 0 in at least one row. */
 function counterSentences(rows: readonly Row[]): string[] {
   const raised = rows.flatMap((row) =>
     Object.entries(row.timedKind?.description?.outcomes ?? {})
@@ -54,7 +60,7 @@ function counterSentences(rows: readonly Row[]): string[] {
   );
 }
 
-/** Checks whether a row's streams can meet an unreachable peer. */
+/** Checks whether a row has a fault that can make the peer of a stream unreachable. */
 function hasOutage(row: Row): boolean {
   return (
     row.timedKind?.isBroadcast === true &&
@@ -62,7 +68,10 @@ function hasOutage(row: Row): boolean {
   );
 }
 
-/** Says that rows count bytes for unreachable peers differently: a window holds back what has not left in its first flight. */
+/**
+ * Warns if rows count the bytes sent to unreachable peers differently. With a congestion window, only the first flight
+ * is sent, and the rest of the item is held back.
+ */
 function stalledSentences(rows: readonly Row[]): string[] {
   const windowedSizes = rows
     .filter(hasOutage)
@@ -74,7 +83,7 @@ function stalledSentences(rows: readonly Row[]): string[] {
   ];
 }
 
-/** Says that protocols meet an outage with different stream timeouts, which can matter more than their design. */
+/** Warns if protocols use different stream timeouts during an outage, which can matter more than their design. */
 function timeoutSentences(rows: readonly Row[]): string[] {
   const exposed = rows.filter(hasOutage);
   const timeoutOf = ({ settings }: Row) => Number(settings.stream_timeout_ms);

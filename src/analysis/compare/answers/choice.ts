@@ -1,4 +1,4 @@
-/** A choice as a table and conclusions. */
+/** Presents a `Choice` as a table and conclusions. */
 
 import {
   type ColumnOf,
@@ -31,10 +31,13 @@ import { FEW } from '../trend/findings.ts';
 import type { Parts } from './rows.ts';
 import { definitionsOf } from './trend.ts';
 
-/** With more candidates, the table has only those that the answer rests on. */
+/** With more candidates than this, the table shows only the candidates that the answer depends on. */
 const MAX_ROWS = 24;
 
-/** Returns what a choice contributes to an answer: what the runs did not test, the choice for all cases, and that for each. */
+/**
+ * Returns the parts of an answer that describe a choice: what the runs did not test, the overall choice, and the choice
+ * in each case.
+ */
 export function choiceParts(choice: Choice): Parts {
   return {
     objections: choiceObjections(choice),
@@ -73,7 +76,7 @@ function provisoTexts(choice: Choice): string[] {
         (check.provisos ?? []).map((text) => ({ text, name: nameOf(choice, candidate) })),
       ),
     );
-  // Those that differ only in their numbers are said once.
+  // Provisos that differ only in their numbers are reported once.
   return [...Map.groupBy(provisos, ({ text }) => text.replace(/\d+/g, '')).values()].map(
     (similar) => {
       const [{ text }] = similar;
@@ -102,7 +105,10 @@ function nameOf({ ofCandidates }: Choice, { levels }: Alternative): string {
   return nameText(levels, ofCandidates) || 'this combination';
 }
 
-/** Returns the combination that misses the limits least; of several, the one that the fewest runs would decide. */
+/**
+ * Returns the combination that comes closest to meeting the limits. Ties go to the combination that needs the fewest
+ * runs for a verdict.
+ */
 function nearestOf<One extends Alternative>(all: readonly One[]): One | undefined {
   const runs = ({ runsToDecide }: One) => runsToDecide ?? Number.MAX_VALUE;
   return all
@@ -110,7 +116,10 @@ function nearestOf<One extends Alternative>(all: readonly One[]): One | undefine
     .sort((a, b) => a.shortfall! - b.shortfall! || runs(a) - runs(b))[0];
 }
 
-/** Returns the undecided combinations that cost less than the chosen one, or all if none is chosen. */
+/**
+ * Returns the undecided combinations that cost less than the chosen one, or all undecided combinations if none is
+ * chosen.
+ */
 function openOf<One extends Alternative>(all: readonly One[]): One[] {
   const chosen = all.findIndex(({ isChosen }) => isChosen);
   return (chosen < 0 ? all : all.slice(0, chosen)).filter(
@@ -175,7 +184,10 @@ function decide(choice: Choice, all: readonly (Alternative | Candidate)[], where
   ];
 }
 
-/** States that no combination qualifies, and which one may with more runs, or else comes nearest. */
+/**
+ * States that no combination qualifies, and names the combination that may qualify with more runs, or else the closest
+ * one.
+ */
 function chooseNone(choice: Choice, given: readonly Alternative[], where: string): Note[] {
   if (choice.requirements.length === 0) return findings('choice', `Nothing is chosen${where}.`);
   const meeting = given
@@ -213,7 +225,10 @@ function nearestText(choice: Choice, all: readonly Alternative[], isAlone: boole
   return `${which} ${missedText(choice, nearest)}${effort}.`;
 }
 
-/** Warns if a combination may be cheap or fast only because it does not reach all nodes, and no requirement limits this. */
+/**
+ * Warns if a combination may be cheap or fast only because it does not reach all nodes, unless a requirement limits the
+ * reach.
+ */
 function incompleteText({ cases, requirements }: Choice, { name }: Alternative): string {
   if (requirements.some(({ statistic }) => statistic.subject === 'reach')) return '';
   const own = cases.flatMap(({ candidates }) => candidates.filter((one) => one.name === name));
@@ -223,7 +238,7 @@ function incompleteText({ cases, requirements }: Choice, { name }: Alternative):
     : `${incomplete} of the choice's runs ended before all nodes held the final value; --require 'reached>=0.9' would limit this.`;
 }
 
-/** States what a combination in time leaves undelivered, and what its bytes leave out. */
+/** For a timed combination, warns about incomplete delivery and about traffic that its bytes per item do not count. */
 function timedTexts({ cases, requirements, cost }: Choice, { name }: Alternative): string[] {
   const own = cases.flatMap(({ candidates }) => candidates.filter((one) => one.name === name));
   const least = Math.min(...own.map(({ delivered = 1 }) => delivered));
@@ -240,7 +255,7 @@ function timedTexts({ cases, requirements, cost }: Choice, { name }: Alternative
   ].filter((text) => text !== false);
 }
 
-/** States which crashes a combination missed and which nodes it wrongly declared dead, unless requirements limit that. */
+/** Warns if a combination missed crashes, or if it wrongly declared nodes dead and no requirement limits false deaths. */
 function membershipTexts({ cases, requirements, cost }: Choice, { name }: Alternative): string[] {
   const own = cases.flatMap(({ candidates }) => candidates.filter((one) => one.name === name));
   const limited = requirements.map(({ statistic }) => statistic.outcome);
@@ -258,12 +273,12 @@ function membershipTexts({ cases, requirements, cost }: Choice, { name }: Altern
   ].filter((text) => text !== false);
 }
 
-/** Returns an estimate without the share delivered, where another sentence or column has it. */
+/** Formats an estimate without its delivered share, for use where another sentence or column shows that share. */
 function bareText(estimate: Estimate, statistic: Statistic): string {
   return estimateText({ ...estimate, delivered: undefined }, statistic);
 }
 
-/** States how many runs would decide about undecided combinations. */
+/** States how many runs are needed to reach a verdict on the undecided combinations. */
 function effortText(open: readonly Alternative[]): string {
   const counts = open.flatMap(({ runsToDecide }) => runsToDecide ?? []);
   if (counts.length === 0)
@@ -284,13 +299,13 @@ function effortText(open: readonly Alternative[]): string {
   return `${had} node-hours are too few to tell, since that takes ${aboutRuns(nodeHoursToDecide)}: ${effort}${longer}`;
 }
 
-/** Rounds milliseconds up to whole minutes, or from two hours on to hours. */
+/** Rounds a duration in milliseconds up to whole minutes, or to whole hours if it exceeds two hours. */
 function roundDuration(duration: number): string {
   const minutes = Math.ceil(duration / 60_000);
   return minutes > 120 ? `${Math.ceil(minutes / 60)}h` : `${minutes}min`;
 }
 
-/** States the estimates of a combination that miss a limit, in the case where they miss it most. */
+/** Lists the estimates of a combination that miss a limit, taken from the case with the largest shortfall. */
 function missedText({ cases, requirements, ofCases }: Choice, nearest: Alternative): string {
   const isWorst = (one: Candidate) =>
     one.name === nearest.name && one.shortfall === nearest.shortfall;
@@ -304,7 +319,7 @@ function missedText({ cases, requirements, ofCases }: Choice, nearest: Alternati
   return `${listText(texts)} ${placeText(levels, ofCases)}`.trim();
 }
 
-/** States what is chosen in each case. */
+/** States which combination is chosen in each case. */
 function eachCase(choice: Choice): Note[] {
   const { cases, overall, ofCases } = choice;
   if (cases.every(({ candidates }) => candidates.every(({ objection }) => objection))) return [];
@@ -341,7 +356,7 @@ function isShortened({ cases, isDetailed }: Choice): boolean {
   return !isDetailed && cases.flatMap(({ candidates }) => candidates).length > MAX_ROWS;
 }
 
-/** Returns the table of a choice: the candidates of each case, from the cheapest. */
+/** Returns the table of a choice: the candidates of each case, cheapest first. */
 function choiceTable(choice: Choice): Table {
   const { requirements, cost, outcome, ofCases, ofCandidates, cases, overall } = choice;
   const hasOutcome = requirements.every(({ statistic }) => statistic.name !== outcome.name);
@@ -409,7 +424,7 @@ const VERDICT: ColumnOf<Candidate> = {
   },
 };
 
-/** Says what the numbers and verdicts of a choice are, and what they assume. */
+/** Returns notes that explain the numbers and verdicts of a choice, and the assumptions behind them. */
 function choiceNotes(choice: Choice): Note[] {
   const { requirements, cases } = choice;
   const candidates = cases.flatMap((own) => own.candidates);
@@ -453,7 +468,7 @@ function choiceNotes(choice: Choice): Note[] {
   ];
 }
 
-/** Says what the numbers and verdicts of a choice are, for the caption of its figure. */
+/** Explains the numbers and verdicts of a choice, for the caption of its figure. */
 export function choiceCaption(choice: Choice): string[] {
   const notes = choiceNotes(choice);
   return [...choiceObjections(choice), ...notesOf({ notes }, 'explanation', 'warning')];

@@ -1,4 +1,7 @@
-/** The columns of outcomes in the tables of `run` and of rankings. They follow from the declarations of the outcomes. */
+/**
+ * Builds the outcome columns for the tables of `gossip run` and of rankings. The columns are derived from the outcome
+ * declarations.
+ */
 import type { Interval } from '../../../base/statistics/index.ts';
 import { SUBJECTS } from '../../../simulation/record/outcome-declaration.ts';
 import type { OutcomeName, RunOutcome } from '../../../simulation/record/outcomes.ts';
@@ -16,9 +19,9 @@ import type { Sample } from '../samples.ts';
 import { meanOf, type Statistic, statisticName } from '../statistic.ts';
 import { estimateIn, type RunsSummary } from '../summarize.ts';
 
-/** A row of a table of outcomes: the summary of a sample, or of several, with what was run. */
+/** A row of an outcome table: the summary of one or more samples, together with their configuration. */
 export interface OutcomeRow extends RunsSummary, Omit<Sample, 'runs'> {
-  /** In a row over graphs of several sizes, the lowest and highest means of some outcomes. */
+  /** For a row that spans graphs of several sizes: the range of the per-graph means, by outcome. */
   readonly outcomeRanges?: Partial<Record<OutcomeName, Interval | null>>;
 }
 
@@ -27,18 +30,21 @@ export interface OutcomeColumn extends ColumnOf<OutcomeRow> {
   readonly statistic: Statistic;
 }
 
-/** By outcome: whether a table of these rows needs its column, where having a value does not decide that. */
+/**
+ * Additional conditions, by outcome, for showing the outcome's column. Without a rule, a column is shown if the rows
+ * have values for it.
+ */
 export type ColumnRules = Partial<Record<OutcomeName, (rows: readonly OutcomeRow[]) => boolean>>;
 
-/** An interval is wide if it reaches further than this share of its value. */
+/** An interval counts as wide if its half-width exceeds this fraction of the value. */
 const WIDE = 0.05;
 
-/** Returns the estimate that a row has in the column of an outcome. */
+/** Returns a row's estimate of an outcome, or undefined if the outcome does not apply to the row. */
 function shownEstimate(row: OutcomeRow, name: OutcomeName): Estimate | undefined {
   return isMeaningful(row, name) ? estimateIn(row, name) : undefined;
 }
 
-/** Returns the columns that a table of these rows has of some outcomes, ordered by their subjects. */
+/** Returns the columns of those outcomes that are worth showing for these rows, ordered by subject. */
 export function outcomeColumns(
   outcomes: readonly RunOutcome[],
   rows: readonly OutcomeRow[],
@@ -66,7 +72,7 @@ export function outcomeColumn(outcome: RunOutcome): OutcomeColumn {
   const { name, priority = 1, unit, definition, dimension } = outcome;
   const { kind, decimals, isPerNode, heading = outcome.heading } = outcome.summary!;
   const statistic = { ...meanOf(outcome), decimals };
-  // Further intervals would hide the few that readers look for.
+  // Only the main columns always show intervals. More intervals would bury the few that readers look for.
   const isMain = kind === 'rate' || (priority === 1 && MAIN_SUBJECTS.includes(statistic.subject));
 
   function cell(row: OutcomeRow): Cell {
@@ -75,7 +81,7 @@ export function outcomeColumn(outcome: RunOutcome): OutcomeColumn {
     if (given === undefined) return range ? rangeCell(range, statistic) : EMPTY_CELL;
     const { nodes } = row.conditions;
     if (isPerNode && nodes === null) return EMPTY_CELL;
-    // The shares delivered and detected have columns of their own.
+    // The delivered and detected shares have separate columns.
     const { delivered: _, detected: __, ...own } = isPerNode ? divided(given, nodes!) : given;
     const whole = estimateCell(own, statistic);
     const { value, interval } = measuredPart(own);
@@ -84,7 +90,8 @@ export function outcomeColumn(outcome: RunOutcome): OutcomeColumn {
     const bare = { interval: null, isAlike: false };
     const partial = own.partial && { ...own.partial, ...bare };
     const { text, lines } = estimateCell({ ...own, ...bare, partial }, statistic);
-    // The rounds' details have no interval at all, and a narrow one is only not printed.
+    // Summaries of kind `mean` (the details of runs in rounds) have no interval at all. Other kinds keep a narrow
+    // interval in the cell, but do not print it.
     return kind === 'mean' ? { value: whole.value, text, lines } : { ...whole, text, lines };
   }
 
@@ -119,7 +126,7 @@ function divided(estimate: Estimate, nodes: number): Estimate {
   };
 }
 
-/** Returns the rows in which some runs ended without a value for a column. */
+/** Returns the rows in which at least one run ended without a value for this column. */
 export function rowsWithGaps(
   rows: readonly OutcomeRow[],
   { statistic }: OutcomeColumn,
@@ -130,7 +137,7 @@ export function rowsWithGaps(
   });
 }
 
-/** Says what the values in these columns leave out, and which have intervals. */
+/** Returns notes on which runs the values in these columns exclude, and on which values have intervals. */
 export function columnNotes(
   rows: readonly OutcomeRow[],
   columns: readonly OutcomeColumn[],

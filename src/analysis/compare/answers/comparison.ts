@@ -1,4 +1,7 @@
-/** The answer of `gossip compare`, of studies, of the library and of the web UI: a choice, a trend, a ranking, or several. */
+/**
+ * Builds the answer for `gossip compare`, studies, the library and the web UI. It consists of a choice, a trend, a
+ * ranking, or several of them.
+ */
 import { type Answer, type Note, warnings } from '../../answer/answer.ts';
 import { listText } from '../../answer/format.ts';
 import type { ComparedGraph } from '../compared-graph.ts';
@@ -22,12 +25,15 @@ import {
 import { answerAbout, describeRange, type Parts, variablesTable, wordingOf } from './rows.ts';
 import { trendParts } from './trend.ts';
 
-/** Returns the answers of a comparison: that of its runs in rounds, and that of its timed ones. */
+/**
+ * Returns the answers of a comparison: one for its round-based runs and one for its timed runs, as far as it has such
+ * runs.
+ */
 export function answersOf(comparison: Comparison | null): Answer[] {
   return partsOf(comparison).map(answerOf);
 }
 
-/** Returns the answer of a comparison whose runs are all of one kind. */
+/** Returns the answer of a comparison whose runs are either all round-based or all timed. */
 export function answerOf(comparison: Comparison): Answer {
   const { graphs, choice, trend, isRanked, excluded = [] } = comparison;
   const names = createNames(comparison);
@@ -46,7 +52,7 @@ export function answerOf(comparison: Comparison): Answer {
     ],
     conclusions: [
       ...questions.flatMap((parts) => parts.conclusions),
-      // A choice says it of the requirements that it concerns.
+      // A choice already reports excess load, as a proviso on the affected requirements.
       ...warnings(
         'excess-load',
         !choice &&
@@ -66,7 +72,10 @@ export function answerOf(comparison: Comparison): Answer {
   });
 }
 
-/** Returns the ranking. Tables of one row each are joined into one. */
+/**
+ * Returns the parts of an answer that describe the ranking. If every table has a single row, the tables are merged into
+ * one.
+ */
 function rankingParts(comparison: Comparison, names: Names): Parts {
   const { graphs } = comparison;
   const rows = graphs.flatMap(rowsIn);
@@ -94,7 +103,10 @@ function rankingParts(comparison: Comparison, names: Names): Parts {
   };
 }
 
-/** Returns the false alarms that go with a trend that nobody asked for, since speed is bought with them. */
+/**
+ * Returns a table of false alarms to accompany a trend that the user did not request, because faster detection costs
+ * more false alarms.
+ */
 function alarmParts(graphs: readonly ComparedGraph[]): Parts {
   const rows = graphs.flatMap(rowsIn);
   const columns = wordingOf(rows[0])
@@ -110,7 +122,7 @@ function alarmParts(graphs: readonly ComparedGraph[]): Parts {
   };
 }
 
-/** Returns the rows of all tables as one table, in which the settings that differ have columns. */
+/** Merges the rows of all tables into one table, with a column for each setting that differs. */
 function joinTables(
   title: string,
   graphs: readonly ComparedGraph[],
@@ -124,7 +136,10 @@ function joinTables(
   return { design, rows, table: variablesTable(title, design, columns, rows) };
 }
 
-/** Returns what is odd about the results that were read: missing runs, graphs with one name, several versions. */
+/**
+ * Returns warnings about the loaded results: missing runs, different graphs with the same name, and mixed Gossip
+ * versions.
+ */
 function sourceNotes(graphs: readonly ComparedGraph[], { graphName, rowName }: Names): Note[] {
   const unfinished = graphs.flatMap(({ rows }, index) =>
     rows.flatMap((row) => {

@@ -1,4 +1,4 @@
-/** What runs of membership protocols show, in words that an operator knows. */
+/** Describes the results of membership protocols in terms that are familiar to cluster operators. */
 import { wordsOf } from '../../../base/errors/index.ts';
 import { OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { findings, type Note } from '../../answer/answer.ts';
@@ -23,13 +23,13 @@ import type { Estimate } from '../estimate.ts';
 import { knownMean } from '../summarize.ts';
 import type { OutcomeRow } from './columns.ts';
 
-/** Returns the mean of an outcome over the runs that have it, with its unit; null if none has. */
+/** Formats the mean of an outcome, with its unit, over the runs that have a value. Returns null if no run has a value. */
 function meanText(row: OutcomeRow, name: OutcomeName): string | null {
   const { value } = knownMean(row, name);
   return value === null ? null : formatValue(value, OUTCOME[name]);
 }
 
-/** Returns all that one row of a membership protocol says, in the order in which users ask for it. */
+/** Returns all findings for one row of a membership protocol, in the order in which users ask about them. */
 export function describeMembership(row: OutcomeRow): Note[] {
   const isFull = row.timedKind!.views === 'full';
   const [main, ...details] = isFull ? alarmsTexts(row) : [overlayText(row)];
@@ -72,10 +72,10 @@ function detectionText(row: OutcomeRow, isFull: boolean): string | null {
 }
 
 /**
- * Says whether longer runs would have the times that some lack.
+ * Explains why some runs lack a detection or agreement time, and whether longer runs would help.
  *
- * @param undetected the rows in which runs lack the time until a crash is known to all
- * @param unagreed those in which they lack the time until views agree
+ * @param undetected the rows with runs that lack the time until all nodes know of a crash
+ * @param unagreed the rows with runs that lack the time until views agree
  */
 export function remedies(undetected: OutcomeRow[], unagreed: OutcomeRow[]): string[] {
   const isRestarted = (row: OutcomeRow) =>
@@ -115,7 +115,7 @@ function counted(digits: string, noun: string): string {
   return noun === '' ? digits : `${digits} ${noun}${digits === '1' ? '' : 's'}`;
 }
 
-/** Returns the sentence on false deaths, and then those on healthy nodes and on probes. */
+/** Returns three sentences: on all false deaths, on false deaths of healthy nodes, and on failed probes. */
 function alarmsTexts(row: OutcomeRow): (string | false)[] {
   const { false_deaths: deaths, healthy_deaths: healthy, false_suspicions: probes } = row.estimates;
   if (!deaths?.interval) return [];
@@ -124,7 +124,7 @@ function alarmsTexts(row: OutcomeRow): (string | false)[] {
     events === 1 ? 'once' : `${events.toLocaleString('en-US')} times`;
   function rateOf({ value, interval, events }: Estimate, what = ''): string {
     const [most, rate] = events ? ['', value!] : ['at most ', interval!.high];
-    // What a passing fault causes does not go on all day.
+    // Do not extrapolate the false alarms of a transient fault to a whole day.
     const whole = !isSteady(row)
       ? `${rateDigits((rate * deaths!.nodeHours!) / row.runs, !events)} in a run`
       : `${rateDigits(24 * nodes * rate, !events)} a day among ${nodes.toLocaleString('en-US')} nodes`;
@@ -184,8 +184,8 @@ function trafficTexts(row: OutcomeRow): [total: string, byKind: string | false] 
 }
 
 /**
- * Returns the parameters of these rows under their keys in a product's config file, in a sentence for each preset that
- * stands for one.
+ * Lists the parameters of these rows under the keys that a real product's config file uses. Returns one sentence for
+ * each preset that models such a product.
  */
 export function configSentences(rows: readonly OutcomeRow[]): string[] {
   const withConfig = rows.filter(({ timedKind }) => timedKind?.description?.config);
@@ -208,14 +208,14 @@ export function configSentences(rows: readonly OutcomeRow[]): string[] {
   });
 }
 
-/** Says in how many runs full views were not right at the end. */
+/** States how many runs with full views ended with an incorrect view. */
 export function wrongViewsText(rows: readonly OutcomeRow[]): string[] {
   const full = rows.filter(({ timedKind }) => timedKind?.views === 'full');
   const open = full.filter((row) => row.converged < row.runs);
   if (open.length === 0) return [];
   const count = open.reduce((sum, row) => sum + row.runs - row.converged, 0);
   const runs = full.reduce((sum, row) => sum + row.runs, 0);
-  // A run that did not converge may have missed an item instead.
+  // A run can also fail to converge because a node missed an item.
   const item = open.some((row) => (knownMean(row, 'delivered').value ?? 1) < 1)
     ? ' lacked an item,'
     : '';

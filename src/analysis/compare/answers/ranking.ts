@@ -1,4 +1,7 @@
-/** The ranking as tables and conclusions: one table for each set of conditions, and one for each series of graphs. */
+/**
+ * Presents a ranking as tables and conclusions: one table for each set of conditions, and one for each series of
+ * graphs.
+ */
 import { FEWEST_FOR_INTERVAL } from '../../../base/statistics/index.ts';
 import { OUTCOME } from '../../../simulation/record/outcomes.ts';
 import {
@@ -34,19 +37,19 @@ import type { OutcomeRow } from './columns.ts';
 import { probabilityCell, reachText } from './rounds.ts';
 import { RUNS_COLUMN, wordingOf } from './rows.ts';
 
-/** With more tables than this, sentences only cover them together. */
+/** With more tables than this, the conclusions describe each series of graphs but not the individual tables. */
 const MAX_DESCRIBED_TABLES = 3;
-/** More effects of faults than this are only in the JSON output. */
+/** With more fault slowdowns than this, they appear only in the JSON output. */
 const MAX_SLOWDOWNS = 6;
 
 type RankedRow = ComparedRow & OutcomeRow;
 
-/** Returns the rows of a table with its conditions. */
+/** Returns the rows of a table, each with the table's conditions attached. */
 export function rowsIn({ rows, conditions }: ComparedGraph): RankedRow[] {
   return rows.map((row) => ({ ...row, conditions }));
 }
 
-/** Returns what a table is ranked by. */
+/** Returns the statistic that a table is ranked by. */
 export function rankedStatistic({ rankedBy }: ComparedGraph): Statistic {
   return meanOf(OUTCOME[rankedBy]);
 }
@@ -148,7 +151,7 @@ export function rankingTables(comparison: Comparison, names = createNames(compar
         : []),
       ...wording.columns(rows),
       ...(rows.some(({ contrast }) => contrast !== null) ? [ratios] : []),
-      // Rumors are not ranked by their rounds.
+      // If nodes can lose interest in a rumor, rows are not ranked by rounds.
       ...(hasRumors(graph) ? [] : [...wording.rankingColumns, ...wording.needsColumns]).filter(
         ({ cell }) => rows.some((row) => cell(row).value !== null),
       ),
@@ -159,7 +162,7 @@ export function rankingTables(comparison: Comparison, names = createNames(compar
   return [...series.map(ofSeries), ...graphs.map(ofGraph)];
 }
 
-/** Says which rows of the rankings are not compared, and why. */
+/** Returns sentences that name the rows excluded from the rankings, with the reasons. */
 export function rankingObjections(
   comparison: Pick<Comparison, 'graphs'>,
   names = createNames(comparison),
@@ -170,7 +173,7 @@ export function rankingObjections(
   );
 }
 
-/** Returns some rows of all tables, with names that tell them apart. */
+/** Returns the rows of all tables that pass `isWanted`, with names that are unique across tables. */
 export function namedRows(
   { graphs }: Pick<Comparison, 'graphs'>,
   { rowName, graphName }: Names,
@@ -185,9 +188,10 @@ export function namedRows(
 }
 
 /**
- * Returns the conclusions of a ranking: over each series of graphs, and then for each table if there are few.
+ * Returns the conclusions of a ranking: first for each series of graphs, then for each table if there are only a few
+ * tables.
  *
- * @param range what a table that joins tables of one row each says about all of them
+ * @param range the conclusion about the range of values, if single-row tables were merged into one table
  */
 export function rankingConclusions(
   comparison: Comparison,
@@ -203,18 +207,19 @@ export function rankingConclusions(
     ...range,
     ...over,
     ...(series.length === 0 ? findings('leader', commonLeader(graphs, names)) : []),
-    // Each table gets its first sentence before any gets its second.
+    // Put the first sentence of every table before the remaining sentences of any table.
     ...each.flatMap((notes) => notes.slice(0, 1)),
     ...each.flatMap((notes) => notes.slice(1)),
   ];
-  // Of the same runs with and without faults, readers ask what the faults cost.
+  // If the same configuration ran with and without faults, the slowdown is the main result, so put it first.
   const isPair = graphs.length === 2 && graphs.every(({ rows }) => rows.length === 1);
   return isPair ? [...slowdowns, ...others] : [...others, ...slowdowns];
 }
 
 function slowdownConclusions({ graphs, slowdowns = [] }: Comparison, { rowName }: Names): Note[] {
   if (slowdowns.length === 0 || slowdowns.length > MAX_SLOWDOWNS) return [];
-  // Among all tables, the name of one without faults would have "loss 0", which the sentence contradicts.
+  // Name the tables among the fault-free ones only. Among all tables, a name would include "loss 0", which contradicts
+  // the sentence.
   const controls = graphs.filter(({ conditions }) => conditions.fields.faults === undefined);
   const { graphName } = createNames({ graphs: controls });
   return findings(
@@ -226,7 +231,10 @@ function slowdownConclusions({ graphs, slowdowns = [] }: Comparison, { rowName }
   );
 }
 
-/** With more tables than a headline has sentences, states the row that most often is the only best one. */
+/**
+ * Names the row that is most often the sole winner of a table. Applies only if there are more tables than a headline
+ * has sentences.
+ */
 function commonLeader(graphs: readonly ComparedGraph[], { rowName }: Names): string | false {
   const leaders = graphs.flatMap(({ rows, fastest, rankedBy }) =>
     rows.length > 1 && fastest.length === 1 && rankedBy === graphs[0].rankedBy
@@ -246,7 +254,7 @@ function commonLeader(graphs: readonly ComparedGraph[], { rowName }: Names): str
 
 function tableConclusions({ graphs, baseline }: Comparison, index: number, names: Names): Note[] {
   const whole = graphs[index];
-  // Rows with an objection come last, so the indices of the others stay valid.
+  // Rows with an objection come last, so removing them does not change the indices of the other rows.
   const rows = rowsIn(whole).filter(({ objection }) => !objection);
   if (rows.length === 0) return [];
   const table = { ...whole, rows };
@@ -256,7 +264,7 @@ function tableConclusions({ graphs, baseline }: Comparison, index: number, names
   const isAlone = graphs.length === 1 && whole.rows.length === 1;
   if (rows.length === 1)
     return wording.describeRow(rows[0], place, names.rowName(rows[0]), isAlone);
-  // Beside other tables, each further sentence must name its own.
+  // If there are several tables, every sentence must name its table. The first sentence already does.
   const placed = (notes: readonly Note[]) =>
     notes.map((note, at) =>
       at === 0 || graphs.length === 1
@@ -268,7 +276,7 @@ function tableConclusions({ graphs, baseline }: Comparison, index: number, names
   const by = rankedStatistic(table);
   const estimateOf = ({ estimates }: ComparedRow) =>
     estimates[statisticName({ name: table.rankedBy })];
-  // Runs that missed some crashes have a time, and their rank, but the sentence says what they missed.
+  // Runs that missed some crashes still have a time and a rank. The sentence then says how many crashes they detected.
   const meanIn = (row: ComparedRow) => {
     const { value = null, partial } = estimateOf(row) ?? {};
     const isWhole = by.missing?.policy !== 'censored' && partial?.runs === row.runs;
@@ -317,7 +325,7 @@ function tableConclusions({ graphs, baseline }: Comparison, index: number, names
   ]);
 }
 
-/** States which row reaches most nodes, and which sends the fewest messages. */
+/** States which row reaches the most nodes, and which row sends the fewest messages. */
 function reachConclusions(rows: readonly RankedRow[], place: string, { rowName }: Names): Note[] {
   const [first] = rows;
   const cheapest = rows.reduce((best, row) =>
@@ -364,7 +372,7 @@ function seriesConclusions(series: ComparedSeries, comparison: Comparison, names
   );
 }
 
-/** Returns what limits the ranks and speed-ups of a ranking. */
+/** Returns notes on the limitations of the ranks and speed-ups in a ranking. */
 export function rankingNotes({ graphs, series, baseline }: Comparison, names: Names): Note[] {
   const ofTables = graphs.flatMap(({ rows }, index) => {
     const place = names.graphName(index);

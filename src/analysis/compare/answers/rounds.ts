@@ -1,4 +1,4 @@
-/** The columns and sentences of runs in rounds. */
+/** The table columns and sentences for round-based runs. */
 import { shareInterval } from '../../../base/statistics/index.ts';
 import { findsMean } from '../../../model/protocols/builtin-protocols.ts';
 import { OUTCOME, OUTCOMES } from '../../../simulation/record/outcomes.ts';
@@ -41,13 +41,16 @@ import {
 } from './columns.ts';
 import type { Wording } from './wording.ts';
 
-/** With at least this many nodes, about 1/101 of them draw the minimum of the start values 0 to 100. */
+/**
+ * Random start values range from 0 to 100, so about 1 in 101 nodes draws the minimum. Graphs with at least this many
+ * nodes get a warning about that.
+ */
 const MANY_NODES = 200;
 
 const RULES: ColumnRules = {
-  // The messages of the plain exchange follow from its rounds.
+  // With the plain exchange, the number of messages follows from the number of rounds.
   messages: (rows) => !rows.every(({ behavior }) => isPlain(behavior)),
-  // If nodes lose interest, few runs reach 99 % of them, and the residue says how many they reach.
+  // If nodes lose interest, few runs reach 99 % of the nodes, and the residue shows the reach instead.
   t99: (rows) => rows.some(({ rumor }) => rumor === undefined),
   reached: (rows) => !hasRumors({ rows }),
 };
@@ -95,14 +98,14 @@ function reachedAllColumn(): OutcomeColumn {
 const detail = (id: string, label: string, definition: string) =>
   ({ id, label, type: 'number', priority: 4, definition: `${label}: ${definition}.` }) as const;
 
-/** The column of the median, which runs that did not converge do not take away. */
+/** The column of the median rounds. Unlike the mean, the median can be known even if some runs did not converge. */
 export const MEDIAN_COLUMN = {
   ...detail('median', 'median', 'of the rounds, with runs that did not converge as the slowest'),
   cell: ({ medianRounds: median }: Pick<ComparedRow, 'medianRounds'>) =>
     median === null ? EMPTY_CELL : textCell(`${median}`, [], median),
 };
 
-/** The wording of runs in rounds. */
+/** The wording for round-based runs. */
 export const ROUNDS_WORDING: Wording = {
   columns(rows) {
     const others = outcomeColumns(OUTCOMES, rows, RULES).filter(({ id }) => id !== 'rounds');
@@ -237,7 +240,7 @@ export function probabilityCell(probability: number | null) {
   return textCell(probabilityText(probability), [], probability);
 }
 
-/** States what an algorithm needs: knowledge of the graph, and the load of the busiest node. */
+/** States the costs of an algorithm: the knowledge of the graph that it requires, and the load on the busiest node. */
 function costText({ knows, maxLoad }: ComparedRow, name: string): string | false {
   const clauses = [
     knows === 'nothing' && 'nodes need no knowledge of the graph',
@@ -260,7 +263,10 @@ export function reachText(row: OutcomeRow): string {
   return `${reach} with ${outcomeColumn(OUTCOME.messages).cell(row).lines[0]} messages per node`;
 }
 
-/** With only 101 possible values, many nodes of a large graph start with the one that spreads. */
+/**
+ * Warns that many nodes of a large graph start with the final value, because there are only 101 possible random start
+ * values.
+ */
 function randomStarts(rows: readonly OutcomeRow[]): Note[] {
   const drawn = rows.filter(
     ({ settings }) => settings.start === 'random' && settings.aggregate !== 'mean',

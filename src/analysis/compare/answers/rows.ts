@@ -1,4 +1,4 @@
-/** What all answers say about their rows, whatever the question. */
+/** The notes and tables that all answers have in common, regardless of the question. */
 import { FEWEST_FOR_INTERVAL } from '../../../base/statistics/index.ts';
 import {
   type Answer,
@@ -28,28 +28,28 @@ import type { Wording } from './wording.ts';
 
 const WORDINGS = { rounds: ROUNDS_WORDING, time: TIMED_WORDING };
 
-/** Returns the wording of a row's kind. */
+/** Returns the wording for a row's kind of simulation. */
 export function wordingOf(row: Parameters<typeof kindOf>[0]): Wording {
   return WORDINGS[kindOf(row).name];
 }
 
-/** What a question contributes to its answer. */
+/** The content that one question (choice, trend, ranking or summary) contributes to an answer. */
 export interface Parts {
-  /** Why some runs support no conclusion, one sentence each. */
+  /** The reasons why some runs do not support a conclusion, one sentence each. */
   readonly objections: readonly string[];
-  /** One sentence each. The first answers the question. */
+  /** One sentence each. The first sentence answers the question. */
   readonly conclusions: readonly Note[];
   readonly tables: readonly Table[];
-  /** The statistics that the tables have. */
+  /** The statistics shown in the tables. */
   readonly statistics: readonly Statistic[];
   readonly notes: readonly Note[];
 }
 
 /**
- * Returns the answer about some rows. Its headline has the first objection and the first conclusion, and else the warnings
- * before further conclusions.
+ * Assembles the answer for the given rows. The headline is filled in this order: the first objection, the first
+ * conclusion, the warnings, and the remaining conclusions.
  *
- * @param design that of the rows
+ * @param design the variables in which the rows differ
  */
 export function answerAbout(rows: readonly OutcomeRow[], design: Design, parts: Parts): Answer {
   const wording = wordingOf(rows[0]);
@@ -82,7 +82,8 @@ function intervalNotes(rows: readonly OutcomeRow[], tables: readonly Table[]): N
   const populations = new Set(rows.map(({ conditions }) => conditions.furtherRuns));
   const hasRates = rows.some(({ estimates }) => estimates.false_deaths?.events !== undefined);
   const scope = hasIntervals && `95 % intervals apply to ${[...populations].join(', or ')}.`;
-  // Readers may take the result on one graph, or from one start, for that of others. A network is all that was asked about.
+  // Readers may wrongly generalize a result from one graph or one set of start values, so state what the intervals
+  // apply to. That is unnecessary for a simulated network, where the question is about that network only.
   const isObvious = rows.every((row) => row.conditions.isNetwork && !isLive(row));
   return [
     ...warnings(
@@ -95,10 +96,10 @@ function intervalNotes(rows: readonly OutcomeRow[], tables: readonly Table[]): N
   ];
 }
 
-/** A row with its levels of the variables. */
+/** A row together with its value of each variable. */
 export type PlacedRow = OutcomeRow & { readonly levels: Levels };
 
-/** Returns a table in which each variable of a design has a column, followed by these. */
+/** Returns a table with one column per variable of the design, followed by `columns`. */
 export function variablesTable<Row extends PlacedRow>(
   title: string,
   { variables }: Design,
@@ -118,7 +119,7 @@ export function variablesTable<Row extends PlacedRow>(
   return createTable(title, [...names, ...runs, ...columns], rows);
 }
 
-/** The column of the number of runs, for tables whose rows differ in it. */
+/** The column with the number of runs, for tables in which that number varies between rows. */
 export const RUNS_COLUMN: ColumnOf<Pick<OutcomeRow, 'runs'>> = {
   id: 'runs',
   label: 'runs',
@@ -127,7 +128,10 @@ export const RUNS_COLUMN: ColumnOf<Pick<OutcomeRow, 'runs'>> = {
   cell: ({ runs }) => textCell(`${runs}`, [], runs),
 };
 
-/** States the lowest and the highest value of rows that are not ranked; nothing if one lacks it, or reached fewer nodes than another. */
+/**
+ * States the lowest and highest value among unranked rows. Returns nothing if a row has no final value, or if a row
+ * reached fewer nodes than another row.
+ */
 export function describeRange(
   rows: readonly PlacedRow[],
   { variables }: Design,

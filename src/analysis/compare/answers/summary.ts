@@ -1,4 +1,4 @@
-/** The answer of `gossip run`: what each row measured. Unlike a ranking, it needs no tests of all pairs. */
+/** Builds the answer of `gossip run`: the measured outcomes of each row. Unlike a ranking, it needs no pairwise tests. */
 import type { Interval } from '../../../base/statistics/index.ts';
 import { connectionSentences } from '../../../simulation/plan/graphs/connection.ts';
 import { OUTCOME } from '../../../simulation/record/outcomes.ts';
@@ -32,15 +32,15 @@ import { answerAbout, describeRange, type PlacedRow, variablesTable, wordingOf }
 interface Line extends PlacedRow {
   readonly isBaseline: boolean;
   readonly speedUp: { readonly ratio: number; readonly interval: Interval | null } | null;
-  /** In a row over several graphs: the lowest and highest speed-up on one. */
+  /** For a row that spans several graphs: the lowest and highest speed-up on any one graph. */
   readonly speedUpRange?: Interval | null;
   readonly objection?: Objection;
 }
 
-/** What a kind of simulation adds to the table. */
+/** The additions to the table that depend on the kind of simulation. */
 interface Extras<Row> {
   readonly hasSpeedUps: boolean;
-  /** The rows that are each of one sample (default: all). */
+  /** The rows that summarize a single sample each (default: all rows). */
   readonly ofSamples?: readonly Row[];
   readonly columns?: readonly ColumnOf<Row>[];
   readonly notes?: readonly Note[];
@@ -104,7 +104,7 @@ function summarize<Row extends Line>(
   });
 }
 
-/** Returns what tells a baseline from the rows that are compared with it. */
+/** Returns a name that distinguishes a baseline from the rows that are compared with it. */
 function baselineText(row: Line, { variables }: Design): string {
   const compared = variables.filter(({ role, name }) => role === 'compared' && name !== 'seed');
   return nameText(row.levels, compared) || subjectOf(row, kindOf(row).rowSubject);
@@ -130,7 +130,8 @@ const withoutRuns = ({ runs: _, ...sample }: Sample) => sample;
 /**
  * Returns the answer for timed runs.
  *
- * @param hasSpeedUps whether a baseline was asked for. Otherwise the table compares nothing, and shows what each row delivered.
+ * @param hasSpeedUps whether the user requested a baseline. If not, the table makes no comparison and only shows what
+ * each row delivered.
  */
 export function timedAnswer(rows: readonly TimedRow[], hasSpeedUps: boolean): Answer {
   const lines = rows.map(({ sample, summary, levels, isBaseline, speedUp, objection }) => ({
@@ -146,7 +147,7 @@ export function timedAnswer(rows: readonly TimedRow[], hasSpeedUps: boolean): An
 
 type RoundsLine = Line & Pick<SummaryRow, 'population' | 'connection' | 'size'>;
 
-/** Returns the answer for runs in rounds. */
+/** Returns the answer for round-based runs. */
 export function roundsAnswer(rows: readonly SummaryRow[]): Answer {
   const onGraphs = rows.filter(({ population }) => population === 'runs');
   const design = distinguishRows(onGraphs.map(({ sample }) => sample));
@@ -202,7 +203,10 @@ const SIZE_COLUMN: ColumnOf<RoundsLine> = {
   },
 };
 
-/** Returns a column about graphs in several parts, if a row has something to say in it. */
+/**
+ * Returns a column that counts the nodes removed from, or the edges added to, disconnected graphs. Omitted if the count
+ * is 0 in all rows.
+ */
 function connectionColumn(
   lines: readonly RoundsLine[],
   field: 'leftOutNodes' | 'addedEdges',
@@ -217,7 +221,7 @@ function connectionColumn(
   return isNeeded ? [{ id, label, type: 'number', priority: 1, cell }] : [];
 }
 
-/** Names the faults that had no effect on some runs, since these had already ended. */
+/** Names the faults that had no effect on some runs because those runs ended before the fault began. */
 function lateFaultSentences(rows: readonly SummaryRow[]): string[] {
   const all = rows.flatMap((row) => row.lateFaults.map((late) => ({ ...late, of: row.runs })));
   return Array.from(

@@ -1,4 +1,4 @@
-/** The columns and sentences of timed runs. */
+/** The table columns and sentences for timed runs. */
 import {
   OUTCOME,
   OUTCOMES_IN_TIME,
@@ -37,7 +37,10 @@ import type { Wording } from './wording.ts';
 type Rows = readonly OutcomeRow[];
 
 const hasFullViews = ({ timedKind }: Pick<OutcomeRow, 'timedKind'>) => timedKind!.views === 'full';
-/** All nodes get a mean at once, so its quantiles equal the mean time. */
+/**
+ * Checks whether delivery times can vary between nodes. With the aggregate `mean`, all nodes get the result at once, so
+ * the time quantiles equal the mean time.
+ */
 const isSpread = (rows: Rows) => !rows.every(({ timedKind }) => timedKind!.isMean);
 
 const RULES: ColumnRules = {
@@ -49,13 +52,13 @@ const RULES: ColumnRules = {
     rows.some(
       ({ estimates }) => estimates.healthy_deaths?.events !== estimates.false_deaths?.events,
     ),
-  // With full views, most bytes have nothing to do with items.
+  // With full views, most traffic is unrelated to items.
   bytes_per_item: (rows) => !rows.every(hasFullViews),
   cross_region_bytes_per_s: (rows) => rows.every(hasFullViews),
   backlog_bytes: (rows) => rows.some(({ estimates }) => estimates.bytes_per_s?.isLowerBound),
 };
 
-/** The wording of timed runs. */
+/** The wording for timed runs. */
 export const TIMED_WORDING: Wording = {
   columns: (rows) =>
     outcomeColumns(OUTCOMES_IN_TIME, rows, RULES).flatMap((column) => {
@@ -171,7 +174,10 @@ export const TIMED_WORDING: Wording = {
   },
 };
 
-/** Shows the first item apart if it has so many more or fewer duplicates that a mean over all items would describe none. */
+/**
+ * Shows the first item's duplicates separately if they differ so much from those of later items that an overall mean
+ * would be misleading.
+ */
 function withFirstItem(column: OutcomeColumn): OutcomeColumn {
   return {
     ...column,
@@ -190,7 +196,10 @@ function withFirstItem(column: OutcomeColumn): OutcomeColumn {
   };
 }
 
-/** What a passing fault causes is a number. As a rate, it would favor the rows with the longest runs. */
+/**
+ * Returns the column of false deaths per run. A transient fault causes a certain number of false deaths, so a rate
+ * would favor the rows with the longest runs.
+ */
 function deathsPerRun({ statistic }: OutcomeColumn): OutcomeColumn {
   return {
     id: 'false_deaths_per_run',
@@ -214,7 +223,10 @@ function deliveryText(row: OutcomeRow): string {
   return `delivers ${row.estimates.delivered!.isLowerBound ? 'at least ' : ''}${percentText(deliveredOf(row))} in a mean time of ${estimateText(time, meanOf(OUTCOME.mean_ms))}, with ${bytes} per node and item`;
 }
 
-/** States the false deaths of the best rows, and of the row with the fewest, since speed is bought with them. */
+/**
+ * States the false death rates of the leading rows and of the row with the lowest rate, because faster detection costs
+ * more false deaths.
+ */
 function falseDeaths(
   table: ComparedGraph,
   leaders: readonly ComparedRow[],
@@ -245,7 +257,7 @@ function falseDeaths(
   );
 }
 
-/** States the overlay that fell apart most, which neither times nor bytes show. */
+/** Describes the most fragmented overlay, because neither times nor bytes reveal fragmentation. */
 function brokenOverlay({ rows }: ComparedGraph, { rowName }: Names): string | null {
   const partOf = (row: ComparedRow) => knownMean(row, 'largest_part').value ?? 1;
   const [worst, ...others] = rows
@@ -257,7 +269,8 @@ function brokenOverlay({ rows }: ComparedGraph, { rowName }: Names): string | nu
 
 function fewestBytes({ rows }: ComparedGraph, { rowName }: Names): string | null {
   const timed = rows.filter(({ estimates }) => typeof estimates.mean_ms?.value === 'number');
-  // The bytes of an exchange end with its run, so they do not compete with those of a broadcast.
+  // An exchange protocol's bytes are counted only until its run ends, so they are not comparable with a broadcast
+  // protocol's bytes.
   const broadcasts = timed.filter(({ timedKind }) => timedKind!.isBroadcast);
   const rivals = broadcasts.length > 0 ? broadcasts : timed;
   if (rivals.length < 2) return null;
@@ -270,7 +283,7 @@ function fewestBytes({ rows }: ComparedGraph, { rowName }: Names): string | null
   return `In these runs, ${rowName(cheapest)} sends the fewest bytes${rivals.length < timed.length ? ' of the broadcast protocols' : ''}: ${formatValue(bytesOf(cheapest).value!, OUTCOME.bytes_per_item)} per node and item${share < 1 ? `, with ${percentText(share)} delivered` : ''}.`;
 }
 
-/** Nodes that agree on a wrong mean count as having got it, and may even be the fastest. */
+/** Warns if nodes agree on a wrong mean. Such runs count as delivered, and may even be the fastest. */
 function wrongMeans(rows: Rows): Note[] {
   const errorOf = ({ estimates }: OutcomeRow) => estimates.mean_error?.value ?? 0;
   const wrong = rows.filter(

@@ -1,4 +1,4 @@
-/** A trend as a table and conclusions. */
+/** Presents a trend as a table and conclusions. */
 import {
   type Cell,
   type ColumnOf,
@@ -18,7 +18,7 @@ import { pointsIn, type Trend, type TrendPoint } from '../trend/trend.ts';
 import { BASELINE_CELL } from './ranking.ts';
 import type { Parts } from './rows.ts';
 
-/** With more levels of `by` than this, a table has a row for each. */
+/** If `by` has more levels than this, the table has a row for each level instead of a column. */
 const MAX_COLUMNS = 5;
 
 /** Returns "Mean rounds by loss". */
@@ -26,7 +26,7 @@ export function trendTitle({ statistic: { label }, by }: Trend): string {
   return `${capitalized(label)}${by === null ? '' : ` by ${by.label}`}`;
 }
 
-/** Returns what a trend contributes to an answer. */
+/** Returns the parts of an answer that describe a trend. */
 export function trendParts(trend: Trend): Parts {
   const { disputes = [], statistic } = trend;
   return {
@@ -41,7 +41,10 @@ export function trendParts(trend: Trend): Parts {
   };
 }
 
-/** Returns sentences that define the outcomes of statistics. Rounds need none, since captions say when runs end. */
+/**
+ * Returns sentences that define the outcomes of the given statistics. Rounds need no definition, because captions
+ * already say when runs end.
+ */
 export function definitionsOf(...statistics: readonly Statistic[]): string[] {
   const definitions = statistics
     .filter(({ outcome }) => outcome !== 'rounds')
@@ -59,7 +62,7 @@ const INTERVALS = {
   rate: "Poisson's, widened if events come in clusters",
 };
 
-/** Says what the numbers of a trend are, and from which runs, for the caption of its figure. */
+/** Explains the values of a trend and the runs they come from, for the caption of its figure. */
 export function trendCaption(trend: Trend): string[] {
   return [...definitionsOf(trend.statistic), sampleText(trend), ...trend.setting];
 }
@@ -80,7 +83,7 @@ function sampleText(trend: Trend): string {
   ].join('');
 }
 
-/** A row of the table of a trend: a line, or one of its points. */
+/** A row of a trend's table: either a whole line or a single point. */
 interface TrendRow {
   readonly levels: Levels;
   readonly points: readonly TrendPoint[];
@@ -88,7 +91,10 @@ interface TrendRow {
   readonly ratio?: Ratio;
 }
 
-/** Returns the table of a trend: a row for each line, and a column for each level of `by` if there are few. */
+/**
+ * Returns the table of a trend. If `by` has only a few levels, the table has a row for each line and a column for each
+ * level.
+ */
 function trendTable(trend: Trend): Table {
   const { statistic, by, ofPanels, ofLines, degradations } = trend;
   const isWide = by !== null && by.levels.length <= MAX_COLUMNS;
@@ -176,7 +182,7 @@ function ratioColumn({ by, statistic, baseline, degradations }: Trend): ColumnOf
   ];
 }
 
-/** Without `by`, orders lines from the best to the worst. */
+/** Sorts lines from best to worst if the trend has no `by` variable. Otherwise, keeps their order. */
 export function ranked<Line extends { readonly points: readonly TrendPoint[] }>(
   lines: readonly Line[],
   { by, statistic }: Trend,

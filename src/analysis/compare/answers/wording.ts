@@ -1,4 +1,4 @@
-/** What a kind of simulation contributes to answers. */
+/** The interface through which each kind of simulation supplies its columns and sentences to answers. */
 import type { ColumnOf, Note } from '../../answer/answer.ts';
 import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
 import type { Names } from '../distinguish/names.ts';
@@ -7,26 +7,26 @@ import type { OutcomeColumn, OutcomeRow } from './columns.ts';
 
 /** The columns and sentences of one kind of simulation. Each conclusion is one sentence. */
 export interface Wording {
-  /** Returns the columns of outcomes in a table of these rows. */
+  /** Returns the outcome columns for a table of these rows. */
   columns(rows: readonly OutcomeRow[]): OutcomeColumn[];
-  /** The columns that a ranking has after its speed-ups. */
+  /** The columns that follow the speed-ups in a ranking. */
   readonly rankingColumns: readonly ColumnOf<ComparedRow>[];
-  /** The columns that say what a row needs, also in a ranking over several graphs. */
+  /** The columns that show what a row's algorithm requires. They also appear in rankings over several graphs. */
   readonly needsColumns: readonly ColumnOf<Pick<ComparedRow, 'knows'>>[];
   /**
-   * Returns the conclusions of a row that has no rivals.
+   * Returns the conclusions for a row that is not compared with any other row.
    *
-   * @param isAlone whether the answer has no other row, so that sentences need not say which they are about
+   * @param isAlone whether this is the only row in the answer, so that sentences need not name it
    */
   describeRow(row: OutcomeRow, place: string, name: string, isAlone: boolean): Note[];
-  /** Returns a clause that qualifies the statement that these rows are the best; empty if it needs none. */
+  /** Returns a clause that qualifies the claim that `leaders` are the best rows. Empty if no qualification is needed. */
   qualify(leaders: readonly ComparedRow[], rankedBy: Statistic, names: Names): string;
-  /** Returns conclusions on the price of the best rows of a table, and on the rows that are best in other ways. */
+  /** Returns conclusions about the costs of a table's best rows, and about rows that are best by other criteria. */
   tradeOffs(table: ComparedGraph, leaders: readonly ComparedRow[], names: Names): Note[];
-  /** Returns the warnings about these rows that belong in the headline if it has room. */
+  /** Returns the warnings about these rows that belong in the headline if there is room. */
   caveats(rows: readonly OutcomeRow[]): Note[];
-  /** Returns the notes that any table needs which has these statistics of these rows. */
+  /** Returns the notes needed by any table that shows these statistics for these rows. */
   notes(rows: readonly OutcomeRow[], statistics: readonly Statistic[]): Note[];
-  /** Returns the notes that only a table with these columns needs. */
+  /** Returns the notes that are specific to a table with these outcome columns. */
   tableNotes(rows: readonly OutcomeRow[], columns: readonly OutcomeColumn[]): Note[];
 }

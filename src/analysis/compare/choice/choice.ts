@@ -1,4 +1,4 @@
-/** The cheapest combination of settings that is shown to meet some requirements. */
+/** Finds the cheapest combination of settings that is statistically shown to meet the user's requirements. */
 
 import { inputError, quoted } from '../../../base/errors/index.ts';
 import { mean } from '../../../base/statistics/index.ts';
@@ -39,74 +39,95 @@ import {
   type Verdict,
 } from './requirement.ts';
 
-/** What users ask of a choice. One of the two is enough. */
+/** The user's criteria for a choice. Either field alone is enough. */
 export interface ChoiceRequest {
   /** Requirements such as "rounds<=20". */
   readonly require?: readonly string[];
-  /** The cost (default: messages, or rounds if only messages are limited; in time, bytes, or else what runs are ranked by). */
+  /**
+   * The outcome to minimize (the cost). Defaults to traffic: messages in round-based runs and bytes in timed runs. If
+   * all requirements limit traffic, defaults to rounds, or to the outcome that timed runs are ranked by.
+   */
   readonly minimize?: string;
 }
 
 /**
- * The choice among combinations of the compared settings, in each case. The probability that any candidate has the verdict
- * `meets` although it fails a requirement is at most 5 %.
+ * The choice among combinations of the compared settings, for each case (see `ChoiceCase`). The probability that any
+ * candidate gets the verdict `meets` although it fails a requirement is at most 5 %.
  */
 export interface Choice {
   readonly requirements: readonly Requirement[];
   readonly cost: Statistic;
-  /** What the frontier sets against the cost: `--outcome`, or else that of the first requirement. */
+  /**
+   * The outcome that the Pareto frontier trades off against the cost: `--outcome`, or else the outcome of the first
+   * requirement.
+   */
   readonly outcome: Statistic;
-  /** The variables that are given (graphs, faults, conditions), and those that are chosen. */
+  /**
+   * `ofCases` lists the variables that define a case (graphs, faults, conditions). `ofCandidates` lists the variables
+   * whose values are being chosen.
+   */
   readonly ofCases: readonly Variable[];
   readonly ofCandidates: readonly Variable[];
   readonly cases: readonly ChoiceCase[];
   /** The combinations that ran in all cases, ordered by cost; empty if there is only one case. */
   readonly overall: readonly Alternative[];
-  /** Whether the table has all candidates, even if they are many. */
+  /** Whether the table shows all candidates, even if there are many. */
   readonly isDetailed: boolean;
-  /** Sentences on the graphs and on the settings that do not vary. */
+  /** Sentences that describe the graphs and the settings that do not vary. */
   readonly setting: readonly string[];
 }
 
 /** The choice on one family of graphs, under one set of faults and conditions. */
 export interface ChoiceCase {
-  /** Empty if it is the only one. */
+  /** Empty if there is only one case. */
   readonly title: string;
   readonly levels: Levels;
-  /** Ordered by cost; those with an unknown cost come last. */
+  /** Ordered by cost. Candidates with an unknown cost come last. */
   readonly candidates: readonly Candidate[];
 }
 
-/** A combination of the compared settings, in one case or in all. */
+/** A combination of the compared settings, evaluated in one case or across all cases. */
 export interface Alternative {
-  /** The same in all cases; empty if no compared setting varies. */
+  /** The name is the same in all cases. Empty if no compared setting varies. */
   readonly name: string;
   readonly levels: Levels;
-  /** Over all cases, it is the mean of their costs. */
+  /** Across all cases, this is the mean of the per-case costs. */
   readonly cost: Pick<Estimate, 'value'>;
   readonly verdict: Verdict;
-  /** Why it is undecided, or, if it meets the requirements, why its cost cannot be compared; absent: its runs support both. */
+  /**
+   * Why the verdict is undecided or, if the verdict is `meets`, why the cost is not comparable. Absent if the runs
+   * support both the verdict and the cost.
+   */
   readonly objection?: Objection;
-  /** Whether it is the cheapest that meets the requirements without an objection. */
+  /** Whether this is the cheapest combination that meets the requirements and has no objection. */
   readonly isChosen: boolean;
-  /** If undecided: the repetitions that would decide if their runs were like these; null: over a million, or unknown. */
+  /**
+   * For an undecided verdict: the number of repetitions needed to decide it, if further runs resemble the current ones.
+   * Null if it is unknown or over a million.
+   */
   readonly runsToDecide: number | null;
-  /** If only limits on rates are undecided: the node-hours that it has, and those that would decide. */
+  /** Set if only limits on rates are undecided: the node-hours observed so far, and the node-hours needed for a verdict. */
   readonly exposure?: Exposure;
-  /** By how much its estimates miss the limits at most, relative to these; 0: they miss none; null: unknown. */
+  /**
+   * The largest amount by which an estimate misses its limit, relative to that limit. 0 if no limit is missed, null if
+   * unknown.
+   */
   readonly shortfall: number | null;
 }
 
-/** A combination in one case. */
+/** A combination evaluated in one case. */
 export interface Candidate extends Alternative, CandidateFacts {
-  /** Like all estimates here, with an unadjusted 95 % interval. Verdicts are stricter. */
+  /** Like all estimates of a candidate, this has an unadjusted 95 % interval. Verdicts use stricter tests. */
   readonly cost: Estimate;
   readonly outcome: Estimate;
-  /** One for each requirement. */
+  /** One entry per requirement. */
   readonly checks: readonly (Estimate & Evidence)[];
-  /** Whether no other candidate has estimates of cost and outcome that are as good, and one that is better. */
+  /**
+   * Whether the candidate is Pareto-optimal: no other candidate has estimates that are at least as good in both cost
+   * and outcome, and better in one of them.
+   */
   readonly isOnFrontier: boolean;
-  /** Whether it meets the requirements too, and costs not significantly more than the chosen one. */
+  /** Whether this candidate also meets the requirements and does not cost significantly more than the chosen one. */
   readonly isRival: boolean;
   /** Number of runs that ended before all nodes held the final value. */
   readonly incomplete: number;
@@ -115,10 +136,10 @@ export interface Candidate extends Alternative, CandidateFacts {
 const MOST_REQUIREMENTS = 10;
 
 /**
- * Parses a request. Returns null if it asks for no choice.
+ * Parses the requirements and the cost of a request. Returns null if the request does not ask for a choice.
  *
- * @param speed the outcome that the runs are ranked by, if they are known
- * @throws GossipError `input` if a requirement or the cost is wrong
+ * @param speed the outcome that the runs are ranked by, if the runs are already known
+ * @throws GossipError `input` if a requirement or the cost is invalid
  */
 export function criteriaOf(
   { require = [], minimize }: ChoiceRequest,
@@ -141,9 +162,9 @@ export function criteriaOf(
 }
 
 /**
- * Chooses among samples. Returns null if no choice is asked for.
+ * Chooses the best combination among the samples. Returns null if the request does not ask for a choice.
  *
- * @throws GossipError `input` if the request is wrong, or if the runs lack one of its outcomes
+ * @throws GossipError `input` if the request is invalid, or if the runs lack an outcome that it names
  */
 export function choiceOf(
   samples: readonly Sample[],
@@ -162,7 +183,8 @@ export function choiceOf(
   const outcome = [
     ...(request.outcome === undefined ? [] : [statisticOf(request.outcome, '--outcome', samples)]),
     ...required,
-    // Quiet clusters are ranked by their traffic.
+    // Idle clusters are ranked by traffic, so both other defaults can equal the cost. `datagrams_per_s` is the
+    // fallback.
     ...[usual, traffic, 'datagrams_per_s'].map((name) => statisticOf(name)),
   ].find(({ name }) => name !== cost.name)!;
   if (request.outcome !== undefined) checkOutcome(samples, outcome, '--outcome');
@@ -173,8 +195,9 @@ export function choiceOf(
     levels,
     parts: splitBy(placed, ofCandidates),
   }));
-  // A candidate is wrongly accepted only if the test of a requirement that it fails errs, so requirements need no
-  // adjustment (intersection-union test). Candidates do (Bonferroni).
+  // A candidate is wrongly accepted only if the test of a requirement that it fails gives the wrong result. The level
+  // therefore needs no adjustment for the number of requirements (intersection-union test), only for the number of
+  // candidates (Bonferroni).
   const level = levelOf(splits.reduce((sum, { parts }) => sum + parts.length, 0));
   const asked = { requirements, cost, outcome, ofCandidates };
   const cases = splits.map(({ levels, parts }) => ({
@@ -198,7 +221,7 @@ function candidatesOf(
   level: number,
 ): Candidate[] {
   const { requirements, cost, outcome, ofCandidates } = asked;
-  // Without requirements, the question is for the cheapest, whatever it delivers.
+  // Without requirements, the user wants the cheapest candidate, regardless of how much it delivers.
   const acceptsMisses =
     requirements.length === 0 ||
     requirements.some((requirement) => {
@@ -271,12 +294,12 @@ function shortfallOf(
   return Math.max(0, isUpper(requirement) ? value - limit : limit - value) / (Math.abs(limit) || 1);
 }
 
-/** Returns the largest of some numbers from 0; null if one is unknown. */
+/** Returns the maximum of 0 and the given numbers, or null if any of them is unknown. */
 function largest(numbers: readonly (number | null)[]): number | null {
   return numbers.includes(null) ? null : Math.max(0, ...(numbers as number[]));
 }
 
-/** Returns the evidence that all of several requirements are met. One that fails decides it. */
+/** Combines the evidence on several requirements into one verdict. If any requirement fails, the result is `fails`. */
 function together(parts: readonly Evidence[]): Omit<Evidence, 'isPromising'> {
   if (parts.some(({ verdict }) => verdict === 'fails'))
     return { verdict: 'fails', runsToDecide: null };
@@ -288,14 +311,17 @@ function together(parts: readonly Evidence[]): Omit<Evidence, 'isPromising'> {
   const failing = open.flatMap((one) => (one.isPromising ? [] : (one.runsToDecide ?? [])));
   const runsToDecide =
     failing.length > 0 ? Math.min(...failing) : largest(open.map((one) => one.runsToDecide));
-  // Longer runs tell more about rates alone.
+  // Longer runs help only with rates, so report the exposure only if all undecided requirements are rates.
   const exposure =
     open.every((one) => one.exposure) &&
     open.find((one) => one.runsToDecide === runsToDecide)?.exposure;
   return { verdict: 'undecided', runsToDecide, ...(exposure && { exposure }) };
 }
 
-/** Orders combinations by cost, and marks the first that meets the requirements, unless another may truly cost less. */
+/**
+ * Sorts combinations by cost and marks the first that meets the requirements as chosen. Marks none if an objection
+ * means that another combination may actually cost less.
+ */
 function withChosen<One extends Pick<Alternative, 'cost' | 'verdict' | 'objection'>>(
   statistic: Statistic,
   all: readonly One[],
@@ -305,7 +331,7 @@ function withChosen<One extends Pick<Alternative, 'cost' | 'verdict' | 'objectio
   const contenders = sorted.filter(
     ({ verdict, objection }) => verdict === 'meets' && objection?.reason !== 'incomplete',
   );
-  // An idle tail raises the bytes per item. With any other objection, a cost only looks too low.
+  // Idle time at the end of a run inflates the bytes per item. All other objections can only make a cost look too low.
   const isInflated =
     statistic.outcome === 'bytes_per_item' &&
     contenders.some(({ objection }) => objection?.reason === 'idle');
@@ -328,7 +354,7 @@ function overallOf(cases: readonly ChoiceCase[], statistic: Statistic): Alternat
     [...same.values()]
       .filter((each) => each.length === cases.length)
       .map((each) => {
-        // A case without a crash has no time to detect one, and is no reason to prefer any.
+        // A case without a crash has no detection time and favors no combination, so exclude it from the mean.
         const costs = each.filter((one) => !hasNoCost(one)).map(({ cost }) => cost.value ?? NaN);
         const value = mean(costs);
         return {

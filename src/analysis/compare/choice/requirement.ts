@@ -1,4 +1,4 @@
-/** What `--require` says, and whether some runs show that it is met. */
+/** Parses `--require` expressions, and tests whether a set of runs meets them. */
 
 import { inputError, quoted } from '../../../base/errors/index.ts';
 import { amountOf } from '../../../base/schema/units.ts';
@@ -25,49 +25,59 @@ import type { Objection } from '../support/claim.ts';
 import { findProvisos } from '../support/scope.ts';
 import { findObjection } from '../support/support.ts';
 
-/** A limit for the true value of a statistic. */
+/** A limit on the true value of a statistic. */
 export interface Requirement {
   readonly statistic: Statistic;
   readonly relation: '<=' | '<' | '>=' | '>';
   readonly limit: number;
-  /** As users write it: "rounds<=20". */
+  /** The requirement as users write it: "rounds<=20". */
   readonly text: string;
 }
 
-/** What runs show about requirements. */
+/** The result of testing one or more requirements. */
 export type Verdict = 'meets' | 'undecided' | 'fails';
 
-/** What runs show about one requirement. */
+/** The result of testing one requirement, with the details behind the verdict. */
 export interface Evidence {
   readonly verdict: Verdict;
-  /** Whether the runs are on the right side of the limit, significantly or not. */
+  /** Whether the estimate satisfies the limit, significantly or not. */
   readonly isPromising: boolean;
-  /** If undecided: the number of runs that would decide if they were like these; null: over a million, or unknown. */
+  /**
+   * For an undecided verdict: the number of runs needed to decide it, if further runs resemble the current ones. Null
+   * if it is unknown or over a million.
+   */
   readonly runsToDecide: number | null;
-  /** Only for a rate with `runsToDecide`. */
+  /** Set only for a rate, and only if `runsToDecide` is not null. */
   readonly exposure?: Exposure;
-  /** Why no number of such runs would decide; absent: they test the requirement. */
+  /** Why these runs cannot decide the requirement, however many there are. Absent if the runs are a valid test of it. */
   readonly objection?: Objection;
-  /** If it is met: clauses that say on what in the workload that depends; absent: none. */
+  /**
+   * If the requirement is met: clauses that name the properties of the workload on which that result depends. Absent if
+   * there are none.
+   */
   readonly provisos?: readonly string[];
 }
 
-/** How long runs have watched for the events of a rate, and how long would decide about its limit. */
+/** The node-hours over which a rate was observed, and the node-hours needed for a verdict on its limit. */
 export interface Exposure {
   readonly nodeHours: number;
   readonly nodeHoursToDecide: number;
-  /** The duration in milliseconds with which as many runs as now have these; null: it would change the rate, or is too long. */
+  /**
+   * The run duration, in milliseconds, at which the current number of runs would reach `nodeHoursToDecide`. Null if
+   * longer runs would change the rate, or if the duration would be too long.
+   */
   readonly duration: number | null;
 }
 
-/** With fewer runs, their range says too little about how far further runs may stray. */
+/** With fewer runs, their range says too little about how far further runs may deviate. */
 const FEWEST_FOR_MEAN = 10;
 const MOST_RUNS = 1_000_000;
 
 /**
  * Parses a requirement such as "rounds:p99<=20" or "p99_ms<=0.5s".
  *
- * @throws GossipError `input` if the text is not of this form, or if no runs could show that it is met
+ * @throws GossipError `input` if the text does not have this form, or if no number of runs could show that the
+ * requirement is met
  */
 export function requirementOf(given: string, kinds: Kinds = []): Requirement {
   const refuse = (why: string) => inputError(`--require ${quoted(given)}: ${why}`);
@@ -105,7 +115,7 @@ function roomyExample({ outcome, kind, subject, lessIsBetter, dimension }: Stati
   return lessIsBetter ? `${outcome}<${dimension === 'share' ? 0.1 : 1}` : `${outcome}>=0.999`;
 }
 
-/** By dimension: how a limit with a unit is read. */
+/** Parsers for limits that have a unit, by dimension. */
 const WITH_UNITS: Partial<
   Record<OutcomeDimension, { example: string; read(text: string): number | null }>
 > = {
@@ -115,7 +125,7 @@ const WITH_UNITS: Partial<
   share: { example: '99.9%', read: (text) => Number(text.replace(/(?<=\d) ?%$/, 'e-2')) },
 };
 
-/** Returns a limit in the unit of its outcome; NaN if it is none. */
+/** Parses a limit and converts it to the unit of its outcome. Returns NaN if the text is not a valid limit. */
 function limitOf(text: string, { dimension }: Statistic): number {
   return Number.isNaN(Number(text))
     ? (WITH_UNITS[dimension]?.read(text.trim()) ?? Number.NaN)
@@ -127,18 +137,22 @@ export function isUpper({ relation }: Requirement): boolean {
   return relation.startsWith('<');
 }
 
-/** Checks whether a requirement is tested under an assumption on how far runs stray. The others are exact, or of a rate. */
+/**
+ * Checks whether the test of a requirement assumes a bound on outliers. All other tests are exact, or are tests of a
+ * rate.
+ */
 export function isAssuming({ statistic }: Requirement): boolean {
-  // Without it, showing that 99.9 % are delivered would take thousands of runs that miss nothing.
+  // `delivered` is bounded, but without the assumption, showing a delivery of 99.9 % would take thousands of runs with
+  // complete delivery.
   const isUnbounded = boundsOf(statistic).max === Infinity || statistic.outcome === 'delivered';
   return statistic.kind === 'mean' && isUnbounded;
 }
 
 /**
- * Tests a requirement on the runs of some samples, with a one-sided test for each verdict.
+ * Tests a requirement on the runs of the given samples, with a one-sided test for each verdict.
  *
- * @param level the probability with which each of the verdicts `meets` and `fails` may be wrong
- * @param acceptsMisses whether another requirement says how much must be delivered
+ * @param level the maximum probability of a wrong verdict, separately for `meets` and for `fails`
+ * @param acceptsMisses whether another requirement specifies how much must be delivered
  */
 export function evidenceOf(
   samples: readonly Sample[],
@@ -188,18 +202,22 @@ function testRequirement(
   if (high > MOST_RUNS) return { verdict: 'undecided', isPromising, runsToDecide: null };
   const all = samples.flatMap(({ runs }) => runs).length;
   return {
-    // Runs without a crash have no value, but must be played too.
+    // Runs without a crash contribute no value but still have to be simulated, so scale up to the total number of runs.
     ...{ verdict: 'undecided', isPromising, runsToDecide: Math.ceil((high * all) / values.length) },
     ...(isRate && { exposure: exposureOf(samples, high / all) }),
   };
 }
 
-/** @param factor how many times as many node-hours would decide */
+/**
+ * Computes the observed node-hours, and the node-hours and run duration needed for a verdict.
+ *
+ * @param factor the needed node-hours, as a multiple of the observed node-hours
+ */
 function exposureOf(samples: readonly Sample[], factor: number): Exposure {
   const runs = samples.flatMap((sample) => sample.runs);
   const nodeHours = runs.reduce((sum, run) => sum + run.node_hours!, 0);
   const duration = factor * runs[0].duration_ms!;
-  // Crashed nodes add no hours, so longer runs would not have proportionally more.
+  // Crashed nodes accumulate no node-hours, so node-hours would not grow in proportion to the duration.
   const isShrinking = samples.some(({ settings }) => settings.crash_rate);
   const isPossible = samples.every(isSteady) && !isShrinking && duration < LONGEST_TIME / 2000;
   return {
@@ -209,7 +227,10 @@ function exposureOf(samples: readonly Sample[], factor: number): Exposure {
   };
 }
 
-/** Checks whether a limit on a share of nodes depends on single nodes that rounded rows do not show. */
+/**
+ * Checks whether a limit on a share of nodes is so tight that it depends on single nodes, which the rounded stored
+ * values cannot resolve.
+ */
 function isTooFine(samples: readonly Sample[], { statistic, limit }: Requirement): boolean {
   return (
     statistic.subject === 'reach' &&
@@ -221,14 +242,20 @@ function isTooFine(samples: readonly Sample[], { statistic, limit }: Requirement
 
 interface Test {
   readonly isPromising: boolean;
-  /** Checks whether this number of such runs shows, at a significance level, that they are on the true side of the limit. */
+  /**
+   * Checks whether `runs` runs like the current ones would show, at significance `level`, on which side of the limit
+   * the true value lies.
+   */
   isDecided(runs: number, level: number): boolean;
 }
 
-/** With this many runs, their number no longer widens the interval of a rate. */
+/** From this many runs on, the sample size no longer widens the interval of a rate. */
 const MANY_RUNS = 200;
 
-/** A rate is on one side of a limit if its one-sided bound is. */
+/**
+ * Tests a rate. The verdict is decided once the one-sided confidence bound is on the same side of the limit as the
+ * estimate.
+ */
 function rateTest(samples: readonly Sample[], requirement: Requirement): Test {
   const { statistic, limit } = requirement;
   const seen = eventsIn(samples, statistic);
@@ -237,7 +264,8 @@ function rateTest(samples: readonly Sample[], requirement: Requirement): Test {
   return {
     isPromising: rate === limit || isBelow === isUpper(requirement),
     isDecided(runs, level) {
-      // Copies of the runs stand for further ones. Beyond many, each stands for several, with the variance of their sum.
+      // Model further runs as copies of the observed ones. Beyond `MANY_RUNS`, each copy represents several runs and
+      // has the variance of their sum.
       const copies = Math.ceil(Math.min(runs, MANY_RUNS) / seen.length);
       const each = runs / (copies * seen.length);
       const scaled = seen.map(({ events, exposure }) => ({
@@ -251,7 +279,10 @@ function rateTest(samples: readonly Sample[], requirement: Requirement): Test {
   };
 }
 
-/** Shares and quantiles say that some share of the runs is good: the binomial test decides this exactly. */
+/**
+ * Tests a share or a quantile. A limit on either means that a certain fraction of runs must be good, so the exact
+ * binomial test applies.
+ */
 function countTest(values: readonly number[], requirement: Requirement): Test {
   const { statistic, relation, limit } = requirement;
   const upper = isUpper(requirement);
@@ -272,8 +303,9 @@ function countTest(values: readonly number[], requirement: Requirement): Test {
 }
 
 /**
- * No test of a mean is valid without a bound on the values. Shares of nodes have one. For other
- * outcomes, it is taken to lie beyond the runs and the limit by the range of the runs, or by `strayOf`.
+ * Tests a mean. A valid test of a mean needs a bound on the values. Shares of nodes have a natural bound. For other
+ * outcomes, the bound is assumed to lie a margin beyond both the most extreme run and the limit. The margin is the
+ * range of the runs or `strayOf`, whichever is larger.
  */
 function meanTest(
   values: readonly number[],
@@ -301,7 +333,10 @@ function meanTest(
   };
 }
 
-/** Returns how far a rare run may stray, up (1) or down (-1), even if the runs so far are all alike. */
+/**
+ * Estimates how far a rare run may deviate upward (`sign` 1) or downward (`sign` -1), even if all runs so far have the
+ * same value.
+ */
 function strayOf(
   samples: readonly Sample[],
   { statistic, limit }: Requirement,
@@ -312,13 +347,13 @@ function strayOf(
   if (statistic.outcome === 'delivered') return 1 - limit;
   const rounds = samples.flatMap(({ runs }) => runs.flatMap((run) => run.num_rounds ?? []));
   if (rounds.length > 0) return (wait * Math.abs(center)) / Math.max(1, mean(rounds));
-  // A tenth is about what one more hop adds.
+  // One extra hop adds about a tenth.
   return Math.max(Math.abs(center) / 10, statistic.dimension === 'time' ? wait : 0);
 }
 
 /**
- * Returns the rounds or milliseconds for which a fault may hold up a rare run, at least 1. Of random lengths, it takes 3
- * times the mean.
+ * Returns how long a fault may delay a rare run, in rounds or milliseconds, and at least 1. For faults of random
+ * length, uses 3 times the mean length.
  */
 function longestWait({ settings }: Sample): number {
   const of = (name: string) => Number(settings[name] ?? settings[`${name}_ms`] ?? 0);

@@ -1,4 +1,4 @@
-/** The one function that says how rows differ. It goes by their typed settings, parameters and graphs. */
+/** The single place that determines how rows differ, based on their typed settings, parameters and graphs. */
 
 import { AMOUNTS, faultSpec } from '../../../model/faults/fault-spec.ts';
 import { settingsWhere } from '../../../model/settings.ts';
@@ -17,18 +17,20 @@ import {
   type Variable,
 } from './variables.ts';
 
-/** The fields of `faults` in a spec, with `loss`. */
+/** The fields of `faults` in a spec, including `loss`. */
 const FAULT_FIELDS = Object.keys(faultSpec.shape);
 const CONDITIONS = settingsWhere(({ role }) => role === 'condition').map(([name]) =>
   columnName(name),
 );
 
 /**
- * Finds in what samples differ, and what they share. There must be at least one, and all of one kind.
+ * Finds the variables in which samples differ, and the values that they share. `samples` must not be empty, and must be
+ * either all round-based or all timed.
  *
- * @param graphs what tells graphs apart: their family with its parameters, so that graphs that differ only in their seed
- *   have the same levels; their name; or their family and a measure
- * @param asked names that users gave. These variables follow no others.
+ * @param graphs how to distinguish graphs: by family and parameters (`family`), so that graphs that differ only in
+ * their seed have the same levels; by name (`graph`); or by family and a measure
+ * @param asked variable names that the user specified. These variables are never treated as dependent on other
+ * variables.
  */
 export function distinguish(
   samples: readonly Sample[],
@@ -38,7 +40,7 @@ export function distinguish(
   const kind = kindOf(samples[0]);
   const cells = samples.map((): Record<string, Level> => ({}));
   const found = new Map<string, Pick<Variable, 'role' | 'fault'>>();
-  /** Adds variables. A name that is taken gets a prefix. */
+  /** Adds variables. A name that is already in use gets `prefix`. */
   function add(all: readonly Levels[], roleOf: (name: string) => Variable['role'], prefix = '') {
     for (const name of new Set(all.flatMap(Object.keys))) {
       const own = found.has(name) ? `${prefix}_${name}` : name;
@@ -58,7 +60,8 @@ export function distinguish(
       found.set(name, { role: 'fault', fault: group! });
   add(parameters, () => 'compared', 'parameter');
   add(graphLevels(samples, graphs), () => 'graph', 'graph');
-  // Simulations of earlier versions have the same settings, but other rounds.
+  // Earlier versions let cut-off runs continue, so their simulations have different round counts despite equal
+  // settings.
   const rules = samples.map(({ conditions }) => cutOffRuleOf(conditions.fields));
   if (rules.includes('end') && rules.includes('go on')) {
     add(
@@ -66,7 +69,8 @@ export function distinguish(
       () => 'condition',
     );
   }
-  // Separate commands draw their own seeds, which alone should not split a line.
+  // Each command draws a new seed, which alone should not split a line. Add these variables only while some samples are
+  // otherwise indistinguishable.
   for (const name of ['seed', 'folder', 'execution'] as const) {
     const keys = samples.map(({ conditions: { graph, sha256 } }, index) =>
       JSON.stringify([sha256 ?? graph, cells[index]]),
@@ -100,13 +104,13 @@ export function distinguish(
   };
 }
 
-/** Like `distinguish`, for a table in which each graph has rows of its own. */
+/** Like `distinguish`, for a table in which each graph has separate rows. */
 export function distinguishRows(samples: readonly Sample[]): Design {
   const isNetwork = samples.every(({ conditions }) => conditions.isNetwork);
   return distinguish(samples, isNetwork ? 'family' : 'graph');
 }
 
-/** Levels that stand for a control come first. */
+/** Levels that represent a control sort first. */
 const FIRST: readonly Level[] = ['no', 'none', 'default'];
 
 function inOrder(one: Level, other: Level): number {
@@ -117,7 +121,10 @@ function inOrder(one: Level, other: Level): number {
   );
 }
 
-/** Leaves out samples whose runs are also the first runs of another, as after a study was played with more repetitions. */
+/**
+ * Removes each sample whose runs are a prefix of another sample's runs. This happens when a study is rerun with more
+ * repetitions.
+ */
 export function withoutContained(samples: readonly Sample[]): Sample[] {
   const keyOf = ({ conditions, algorithm, parameters, settings, seed }: Sample) =>
     JSON.stringify([conditionsKey(conditions), algorithm, parameters, settings, seed]);
@@ -139,14 +146,15 @@ function roleOfSetting(name: string): Variable['role'] {
 }
 
 /**
- * Completes the fields of a nested setting that only some samples have, so that these differ in a value and not just in
- * what applies. Returns the field that says whether a sample has the setting; null if none has it.
+ * Fills in the fields of a nested setting that only some samples have, so that the samples differ in a value and not
+ * merely in which fields exist. Modifies `all`. Returns the field that indicates whether a sample has the setting, or
+ * null if no sample has it.
  */
 function mark(all: readonly Record<string, Level>[], group: string): string | null {
   if (all.some((levels) => group in levels)) return group;
   const fieldsOf = (levels: Levels) =>
     Object.keys(levels).filter((name) => name.startsWith(`${group}_`));
-  // Without a rule of its own, a run still ends somehow.
+  // Every sample counts as having `until`, because a run without an explicit end rule uses the default rule.
   const having = all.filter((levels) => group === 'until' || fieldsOf(levels).length > 0);
   const fields = new Set(having.flatMap(fieldsOf));
   if (fields.size === 0) return null;
@@ -178,14 +186,17 @@ function graphLevels(
   const all = samples.map(({ conditions }) => conditions);
   if (graphs === 'family' && all.every(({ isNetwork }) => isNetwork))
     return all.map(({ nodes }) => ({ nodes: nodes! }));
-  // A sweep has thousands of samples on few graphs.
+  // Deduplicate first: a sweep has thousands of samples on only a few graphs.
   const distinct = [
     ...new Map(
       all.map((one) => [JSON.stringify([one.graph, one.sha256, one.origin]), one]),
     ).values(),
   ];
   const twins = Map.groupBy(distinct, ({ graph, origin }) => JSON.stringify(origin ?? graph));
-  /** Returns what tells a graph from others with its name or its origin; empty if there are none. */
+  /**
+   * Returns a label that distinguishes a graph from other graphs with the same name or origin. Empty if there are no
+   * such graphs.
+   */
   const variantOf = ({ graph, origin, sha256, connection }: Conditions) => {
     const others = twins
       .get(JSON.stringify(origin ?? graph))!

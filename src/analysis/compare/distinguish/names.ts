@@ -1,4 +1,4 @@
-/** The names of the rows and tables of a ranking, from the variables in which they differ. */
+/** Derives the names of a ranking's rows and tables from the variables in which they differ. */
 import { connectionSentences } from '../../../simulation/plan/graphs/connection.ts';
 import type { Cell } from '../../answer/answer.ts';
 import { textCell } from '../../answer/format.ts';
@@ -11,33 +11,33 @@ import type { Sample } from '../samples.ts';
 import { distinguish, distinguishRows, withoutContained } from './distinguish.ts';
 import { type Levels, levelsText, levelTexts, levelValue, type Variable } from './variables.ts';
 
-/** A row of one table, or without its folder a combination that ran in several. */
+/** A row of one table or, if `folder` is absent, a combination that appears in several tables. */
 export type Named = Combination & Partial<Pick<ComparedRow, 'folder' | 'execution' | 'graph'>>;
 
 /** Names of rows and tables in a comparison. */
 export interface Names {
   /** Returns the algorithm or protocol, followed by what distinguishes it from others: "weighted_factor (factor 1.5)". */
   rowName(row: Named): string;
-  /** Returns the same as a cell. */
+  /** Returns the row name as a table cell. */
   rowCell(row: Named): Cell;
   /** Returns the graph, followed by what distinguishes its table from others: "karate (schedule random)". */
   graphName(index: number): string;
   /** Returns the number of graphs, followed by what distinguishes their table from others: "5 graphs (schedule random)". */
   seriesName(series: Pick<ComparedSeries, 'graphs'>): string;
-  /** Returns the name of a table as the files of its figures have it. */
+  /** Returns the name of a table as used in the file names of its figures. */
   fileName(index: number): string;
-  /** Sentences about what was played of graphs in several parts. */
+  /** Sentences that say which connected components of disconnected graphs were simulated. */
   readonly connections: readonly string[];
 }
 
-/** Returns the rows of some tables as samples without runs. */
+/** Returns the rows of the given tables as samples without runs. */
 export function samplesInTables(tables: readonly ComparedGraph[]): Sample[] {
   return tables.flatMap(({ rows, conditions }) =>
     rows.map((row) => ({ ...row, conditions, runs: [] })),
   );
 }
 
-/** The variables that only tell repeats of one combination apart. */
+/** Matches the variables that only distinguish repeats of the same combination. */
 const OF_REPEATS = /^(simulation_)?(seed|folder|execution)$/;
 
 /** Creates names that are consistent over all tables of a comparison. */
@@ -71,12 +71,12 @@ export function createNames({ graphs }: { readonly graphs: readonly ComparedGrap
       ofRows.filter(({ name }) => own !== undefined || !OF_REPEATS.test(name)),
     );
     const cell = textCell(subjectOf(row, kind.rowSubject), details);
-    // A name that was given among more rows than these has to stay.
+    // Keep an existing name: it may have been assigned to distinguish this row among a larger set of rows.
     return row.name === undefined || row.name === cell.text ? cell : textCell(row.name);
   }
 
   const namesakes = Map.groupBy(graphs, ({ conditions: { graph } }) => graph);
-  /** Returns the beginning of a graph's hash if another graph has the same name. */
+  /** Returns a prefix of the graph's hash if another graph has the same name. */
   const hashOf = ({ graph, sha256 }: ComparedGraph['conditions']): string[] =>
     namesakes.get(graph)!.some((other) => other.conditions.sha256 !== sha256)
       ? [sha256?.slice(0, 8) ?? 'no hash']
@@ -93,7 +93,7 @@ export function createNames({ graphs }: { readonly graphs: readonly ComparedGrap
   const titles = graphs.map(
     ({ conditions }, index) => `${conditions.sha256} ${levelsApart[index]}`,
   );
-  // Tables can also differ in what no variable has, such as the seed that drew their start values.
+  // Tables can also differ in a condition that is not a variable, such as the seed that drew their start values.
   const apartOf =
     new Set(titles).size < titles.length ? conditionsApart : (index: number) => levelsApart[index];
   const titled = (index: number, apart: readonly string[]) =>
@@ -113,8 +113,8 @@ export function createNames({ graphs }: { readonly graphs: readonly ComparedGrap
 }
 
 /**
- * Returns timed samples with their names and all their conditions. Those whose runs another one has too are left out. Rows in
- * rounds have no name in JSON, and their conditions are complete.
+ * Adds names and complete conditions to timed samples, and drops samples whose runs are contained in another sample.
+ * Returns round-based samples unchanged: they have no name in JSON, and their conditions are already complete.
  */
 export function withNames(samples: readonly Sample[]): readonly Sample[] {
   const kind = kindOf(samples[0]);

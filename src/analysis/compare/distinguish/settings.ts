@@ -1,4 +1,4 @@
-/** What samples have in common, in words: in one line, or in sentences that let a caption stand alone. */
+/** Describes the settings that samples share, either in one line or in full sentences for self-contained captions. */
 import { wordsOf } from '../../../base/errors/index.ts';
 import { defaultValues } from '../../../model/setting-values.ts';
 import { anyOf, listText, rangeText } from '../../answer/format.ts';
@@ -8,20 +8,20 @@ import { kindOf } from '../kinds/index.ts';
 import { OF_WORKLOAD } from '../kinds/workloads.ts';
 import { type Design, levelText, levelValue, type Variable } from './variables.ts';
 
-/** More kinds of graphs than this are only counted, and so are more levels. */
+/** Beyond these limits, graph families and levels are counted instead of listed. */
 const MAX_DESCRIBED_GRAPHS = 6;
 const MAX_LISTED_LEVELS = 8;
 
-/** The settings that have fields. */
+/** The settings that have nested fields. */
 const NESTED = [...FAULTS, 'interest', 'until'];
 
-/** Returns the variables that do not have their default in some sample. */
+/** Returns the variables that differ from their default in at least one sample. */
 function withoutDefaults({ placed }: Design, variables: readonly Variable[]): Variable[] {
   const general = defaultValues();
   const kind = kindOf(placed[0].sample);
   const given = placed.map(({ sample, allLevels }) => {
     const defaults = { ...general, ...kind.defaultsOf(sample) };
-    // The flags of a fault are off by default.
+    // The boolean options of a fault are false by default.
     return ({ name, role }: Variable) =>
       Object.hasOwn(allLevels, name) &&
       allLevels[name] !== defaults[name] &&
@@ -72,7 +72,7 @@ export function settingsLine(design: Design, runs: readonly number[]): string {
   ].join('; ')}.`;
 }
 
-/** Returns sentences on the graphs, all settings that matter and the runs of a design. */
+/** Returns sentences that describe a design's graphs, all its relevant settings, and its runs. */
 export function settingSentences(design: Design): string[] {
   const { variables, shared, placed } = design;
   const kind = kindOf(placed[0].sample);
@@ -101,7 +101,7 @@ export function settingSentences(design: Design): string[] {
   ];
 }
 
-/** Returns a variable with all its levels: "loss 0, 0.1". */
+/** Formats a variable with all its levels: "loss 0, 0.1". */
 function levelsOf(variable: Variable, join = (texts: string[]) => texts.join(', ')): string {
   const { label, levels, isNumeric } = variable;
   if (levels.includes('yes')) return anyOf(levels.map((level) => levelText(variable, level)));

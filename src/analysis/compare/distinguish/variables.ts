@@ -1,4 +1,7 @@
-/** Everything in which samples differ. Rows, lines, panels and choices are identified by these variables, and by nothing else. */
+/**
+ * Variables: the properties in which samples differ. Rows, lines, panels and choices are identified solely by these
+ * variables.
+ */
 
 import { wordsOf } from '../../../base/errors/index.ts';
 import type { Cell, ColumnOf } from '../../answer/answer.ts';
@@ -10,59 +13,68 @@ import { columnName } from '../statistic.ts';
 /** A value of a variable. */
 export type Level = number | string;
 
-/** Values by the names of their variables. A variable is absent where it does not apply, as `factor` for `default`. */
+/**
+ * Values keyed by variable name. A variable is absent where it does not apply; for example, the algorithm `default` has
+ * no `factor`.
+ */
 export type Levels = Readonly<Record<string, Level>>;
 
-/** Something in which samples differ: a setting or its field, a parameter, or a property of the graph. */
+/** A property in which samples differ: a setting, a field of a setting, a parameter, or a property of the graph. */
 export interface Variable {
-  /** The name of its column: "fan_out". */
+  /** The column name: "fan_out". */
   readonly name: string;
-  /** Its name in texts: "fan-out". */
+  /** The display name: "fan-out". */
   readonly label: string;
-  /** Samples compete with each other if they differ only in variables that are `compared`. */
+  /** Samples compete with each other if they differ only in variables with the role `compared`. */
   readonly role: 'graph' | 'fault' | 'condition' | 'compared';
-  /** Sorted, so that a line has the same place and color however the runs were found. */
+  /** Sorted, so that a line's position and color do not depend on the order in which runs were loaded. */
   readonly levels: readonly Level[];
   readonly isNumeric: boolean;
-  /** The unit of the numbers among its levels, if they are amounts. Its name ends in it, but not its label. */
+  /** The unit of the numeric levels, if they have one. `name` ends with the unit, but `label` does not. */
   readonly unit?: Unit;
-  /** Whether it is the number of nodes of runs in time. */
+  /** Whether this variable is the node count of timed runs. */
   readonly isNetworkSize?: true;
-  /** The fault, such as "crash", if this variable says whether there is one and how much of it. */
+  /** The name of a fault, such as "crash", if this variable indicates that fault's presence and magnitude. */
   readonly fault?: string;
 }
 
-/** A sample with its values of the variables. */
+/** A sample together with its value of each variable. */
 export interface Placed {
   readonly sample: Sample;
   readonly levels: Levels;
-  /** Also those that are shared, or follow others. */
+  /** Like `levels`, but including the design's `shared` and `following` variables. */
   readonly allLevels: Levels;
 }
 
-/** The variables of some samples. Samples with the same levels are on different graphs. */
+/**
+ * The experimental design of a set of samples: the variables in which they differ. Samples with the same levels are on
+ * different graphs.
+ */
 export interface Design {
   readonly variables: readonly Variable[];
   readonly placed: readonly Placed[];
-  /** What has the same value wherever it applies. */
+  /** The variables that have the same value in all samples to which they apply. */
   readonly shared: readonly Variable[];
-  /** In time, what differs only as the protocol or other variables do, such as a protocol's warm-up. */
+  /**
+   * For timed runs: the variables whose values are determined by the protocol or by other variables, such as a
+   * protocol's warm-up.
+   */
   readonly following: readonly Variable[];
 }
 
-/** A measure of graphs, with its values by the hashes of the graphs. */
+/** A graph measure, with its values keyed by graph hash. */
 export interface MeasuredGraphs {
   readonly name: string;
   readonly values: ReadonlyMap<string | null, number | null>;
 }
 
-/** Checks whether a variable has a name that a user wrote. That of an amount needs no unit. */
+/** Checks whether a name that the user wrote refers to this variable. The unit suffix is optional. */
 export function isCalled({ name, label, unit }: Variable, written: string): boolean {
   const wanted = columnName(written).replace(/^faults_/, '');
   return wanted === name || (unit !== undefined && wanted === label.replaceAll(' ', '_'));
 }
 
-/** Returns parameters under the names of their columns. */
+/** Returns the parameters keyed by their column names. */
 export function namedLevels(parameters: Readonly<Record<string, Level | boolean>>): Levels {
   return Object.fromEntries(
     Object.entries(parameters).map(([name, value]) => [
@@ -72,22 +84,22 @@ export function namedLevels(parameters: Readonly<Record<string, Level | boolean>
   );
 }
 
-/** Returns the levels of these variables. */
+/** Returns only the levels of the given variables. */
 export function pick(levels: Levels, variables: readonly Variable[]): Levels {
   return Object.fromEntries(
     variables.flatMap(({ name }) => (Object.hasOwn(levels, name) ? [[name, levels[name]]] : [])),
   );
 }
 
-/** The samples that have the same levels of some variables. */
+/** A group of samples that have the same levels of the variables passed to `splitBy`. */
 export interface Split {
   readonly levels: Levels;
   readonly placed: readonly Placed[];
 }
 
 /**
- * Splits samples by some variables, in the order of their levels. A sample to which a variable does not apply belongs to
- * all its levels: the runs without a crash are the control for each round of the crash.
+ * Groups samples by the given variables, in the order of their levels. If a variable does not apply to a sample, the
+ * sample joins the group of every level. For example, the runs without a crash are the control for each crash round.
  */
 export function splitBy(placed: readonly Placed[], variables: readonly Variable[]): Split[] {
   const groups = [
@@ -108,7 +120,7 @@ export function splitBy(placed: readonly Placed[], variables: readonly Variable[
     .sort(byLevels(variables));
 }
 
-/** Returns a comparator for the order of the levels of some variables. The first variable decides first. */
+/** Returns a comparator that sorts by the level order of the given variables. Earlier variables take precedence. */
 export function byLevels(variables: readonly Variable[]) {
   return (one: Pick<Split, 'levels'>, other: Pick<Split, 'levels'>): number =>
     variables
@@ -123,7 +135,7 @@ export function samplesIn({ placed }: Split): Sample[] {
   return placed.map(({ sample }) => sample);
 }
 
-/** The variables whose levels need no name. */
+/** The variables whose levels are shown without the variable's name. */
 const PLAIN = ['algorithm', 'protocol', 'family', 'graph', 'folder'];
 
 /** Returns a level in words: "push", "fan-out 2", "no churn". */
@@ -143,7 +155,7 @@ export function levelValue(level: Level, { unit }: Variable): string {
   return unit === undefined ? `${Number(level.toPrecision(6))}` : settingAmount(level, unit);
 }
 
-/** Returns the column of a variable, for rows that have levels. */
+/** Returns the table column that shows each row's level of a variable. */
 export function variableColumn(variable: Variable): ColumnOf<Pick<Placed, 'levels'>> {
   const { name, label, unit } = variable;
   const cell = (level?: Level): Cell =>
@@ -187,7 +199,7 @@ export function nameText(levels: Levels, variables: readonly Variable[]): string
   return textCell(first, rest).text;
 }
 
-/** Returns the levels of a fault that a ratio compares: the lowest and the highest. */
+/** Returns the two levels of a fault that a ratio compares: the lowest and the highest. */
 export function endsOf({ levels, isNumeric }: Variable): [Level, Level] {
   return isNumeric ? [levels[0], levels.at(-1)!] : ['no', 'yes'];
 }

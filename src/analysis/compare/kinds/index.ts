@@ -2,7 +2,7 @@ import type { Kind } from './kind.ts';
 import { ROUNDS } from './rounds.ts';
 import { TIMED } from './timed.ts';
 
-/** Returns the kind of a sample, a row or a plan; without one, that of rounds. */
+/** Returns the kind of simulation of a sample, a row or a plan. Without an argument, returns the round-based kind. */
 export function kindOf(simulated?: { readonly timedKind?: unknown }): Kind {
   return simulated?.timedKind === undefined ? ROUNDS : TIMED;
 }

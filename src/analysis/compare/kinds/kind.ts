@@ -1,4 +1,4 @@
-/** What a kind of simulation declares, so that the steps of an analysis need not ask which kind they have. */
+/** The interface that each kind of simulation implements, so that analysis steps need not branch on the kind. */
 import type { TwoMeans } from '../../../base/statistics/index.ts';
 import type { RunOutcome } from '../../../simulation/record/outcomes.ts';
 import type { Design, Level, Levels, Variable } from '../distinguish/variables.ts';
@@ -7,60 +7,72 @@ import type { Sample } from '../samples.ts';
 import type { Kinds } from '../statistic.ts';
 import type { MainOutcomes } from './main-outcomes.ts';
 
-/** Simulations in rounds, or timed ones, which include membership and live runs. Only runs of one kind are compared. */
+/**
+ * A kind of simulation: round-based or timed. Timed includes membership and live runs. Only runs of the same kind are
+ * compared.
+ */
 export interface Kind {
-  /** As in "runs in rounds". */
+  /** Also used in texts, as in "runs in rounds". */
   readonly name: 'rounds' | 'time';
-  /** The variable with which the name of a row begins. */
+  /** The variable that a row's name starts with. */
   readonly rowSubject: 'algorithm' | 'protocol';
-  /** The variables by whose levels `--baseline` can name a row. */
+  /** The variables whose levels `--baseline` accepts to identify a row. */
   readonly baselineVariables: readonly Kind['rowSubject'][];
 
-  /** Returns the outcomes that summaries of these samples have, as far as their runs do. */
+  /** Returns the outcomes to include in summaries of these samples, provided that their runs have them. */
   summarized(samples: readonly Sample[]): readonly RunOutcome[];
-  /** What tables are ranked by, unless `findMain` chooses another outcome. */
+  /** The outcome that tables are ranked by, unless `findMain` selects another. */
   readonly rankedBy: RunOutcome;
-  /** Returns the outcomes that matter for samples, if that depends on their protocols and faults. */
+  /**
+   * Returns the relevant outcomes for these samples if they depend on the protocols and faults, and otherwise
+   * undefined.
+   */
   findMain(samples: readonly Sample[]): MainOutcomes | undefined;
-  /** Returns the outcome that says how fast samples are. */
+  /** Returns the name of the outcome that measures the speed of these samples. */
   speedOf(samples: readonly Sample[]): string;
-  /** Returns the outcomes of speed and of traffic, also for plans, which have no runs. */
+  /** Returns the names of the typical speed and traffic outcomes. Also works for plans, which have no runs yet. */
   typicalOutcomes(kinds: Kinds): [speed: string, traffic: string];
-  /** Returns the p-value of equal means; null: they cannot be tested. */
+  /** Returns the p-value for the hypothesis of equal means, or null if no test is possible. */
   testDifference(means: TwoMeans): number | null;
-  /** Returns what a choice must say about a candidate, whatever is required of it. */
+  /** Returns the facts that a choice must report about a candidate, regardless of the requirements. */
   describeCandidate(samples: readonly Sample[]): CandidateFacts;
 
-  /** Returns the settings and the parameters of each sample. `asked` has the names of variables that users gave. */
+  /** Returns the settings and the parameters of each sample. `asked` holds the variable names that the user specified. */
   readLevels(
     samples: readonly Sample[],
     asked: readonly string[],
   ): { readonly settings: Record<string, Level>[]; readonly parameters: readonly Levels[] };
-  /** Returns the label and the unit of a variable, if they do not follow from its name. */
+  /** Returns the label and the unit of a variable, or null if the defaults derived from its name apply. */
   describeVariable(name: string): Partial<Variable> | null;
-  /** Returns the variables whose levels follow from those of others. */
+  /** Returns the variables whose levels are determined by other variables. */
   findFollowing(
     varying: readonly Variable[],
     levels: readonly Levels[],
     asked: readonly string[],
     samples: readonly Sample[],
   ): Variable[];
-  /** Returns the variables that tell the tables of a ranking apart, and not its rows. */
+  /** Returns the variables that distinguish the tables of a ranking, as opposed to the rows within a table. */
   tableVariables(design: Design): Variable[];
-  /** Returns the defaults of a sample that its protocol, its graph or its other settings decide. */
+  /** Returns the default values that depend on a sample's protocol, graph or other settings. */
   defaultsOf(sample: Sample): Levels;
-  /** Returns the variables that a full caption states even if they have their defaults. */
+  /** Returns the variables that a full caption lists even if they have their default values. */
   statedVariables(samples: readonly Sample[]): readonly string[];
-  /** Returns sentences on what happens in a run, and when it ends. */
+  /** Returns sentences that say what happens in a run and when it ends. */
   describeRuns(design: Design): string[];
 }
 
-/** What a candidate of a choice has only with some protocols. */
+/** The fields of a choice candidate that exist only for some protocols. */
 export interface CandidateFacts {
-  /** Only of timed runs: the mean share of pairs that were delivered, and whether runs end when the nodes agree. */
+  /**
+   * Set only for timed runs: the mean share of (item, node) pairs that were delivered, and whether runs end when the
+   * nodes agree.
+   */
   readonly delivered?: number;
   readonly isExchange?: boolean;
-  /** Only with a membership protocol: the mean share of crashes that were detected, and with full views the false deaths. */
+  /**
+   * Set only for membership protocols: the mean share of crashes that were detected and, with full views, the false
+   * deaths.
+   */
   readonly detected?: number;
   readonly falseDeaths?: Estimate;
 }

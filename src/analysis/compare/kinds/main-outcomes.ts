@@ -1,21 +1,26 @@
-/** Which outcomes answer what runs in time were played for. Tables, trends and reports all choose by this. */
+/** Selects the outcomes that are relevant to a set of timed runs. Tables, trends and reports all use this selection. */
 import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { hasEndingFault } from '../../results/faults.ts';
 import { isMeaningful } from '../described.ts';
 import type { Sample } from '../samples.ts';
 
-/** The outcomes that say something about some samples in time. */
+/** The outcomes that are informative for a set of timed samples. */
 export interface MainOutcomes {
-  /** What they are ranked by. */
+  /** The outcome that the samples are ranked by. */
   readonly ranked: OutcomeName;
-  /** All that matter, `ranked` among them, in the order of a table. Some of the samples may lack one. */
+  /** All relevant outcomes, including `ranked`, in table order. An individual sample may lack some of them. */
   readonly shown: readonly OutcomeName[];
 }
 
 /**
- * Chooses the outcomes of samples in time. They are ranked by the first of these that all of them can have: with full
- * views the time until a crash is known to all, the mean time of items, that time with any views, the time until views
- * agree after a fault, false deaths if there were any, and else their traffic.
+ * Selects the outcomes for timed samples. The samples are ranked by the first of these outcomes that all of them can
+ * have:
+ * 1. the time until all nodes know of a crash, with full views
+ * 2. the mean delivery time of items
+ * 3. the time until all nodes know of a crash, with any views
+ * 4. the time until views agree after a fault
+ * 5. false deaths, if there were any
+ * 6. traffic
  */
 export function mainOutcomes(
   samples: readonly Pick<Sample, 'timedKind' | 'settings' | 'runs'>[],
@@ -57,7 +62,7 @@ export function mainOutcomes(
   };
 }
 
-/** Returns the outcomes of speed and of traffic for timed plans or samples, whatever their runs show. */
+/** Returns the speed and traffic outcomes for timed plans or samples, without looking at their runs. */
 export function typicalOutcomes(kinds: readonly Pick<Sample, 'timedKind'>[]): [string, string] {
   return kinds.some(({ timedKind }) => timedKind?.isWithoutItems)
     ? ['all_dead_ms', 'bytes_per_s']

@@ -6,7 +6,7 @@ import type { Kind } from './kind.ts';
 
 const SUMMARIZED = OUTCOMES.filter(({ summary }) => summary !== undefined);
 
-/** Simulations in rounds. */
+/** Round-based simulations. */
 export const ROUNDS: Kind = {
   name: 'rounds',
   rowSubject: 'algorithm',

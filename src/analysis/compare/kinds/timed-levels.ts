@@ -1,4 +1,7 @@
-/** The settings and parameters of timed samples as variables: their values, their defaults, and which follow from others. */
+/**
+ * Converts the settings and parameters of timed samples to variables: their values, their defaults, and the
+ * dependencies between them.
+ */
 import { numberOf, SETTINGS } from '../../../model/settings.ts';
 import { DEFAULT_PERIODS, DEFAULT_TAIL_MS } from '../../../model/time/settings.ts';
 import { ADDED_PARAMETERS } from '../../../simulation/plan/rules.ts';
@@ -24,7 +27,7 @@ export const readLevels: Kind['readLevels'] = (samples, asked) => ({
   parameters: withAddedParameters(samples).map(parametersInTime),
 });
 
-/** Implements Kind.defaultsOf. Of a protocol that does not describe itself, only the general defaults are known. */
+/** Implements Kind.defaultsOf. If a protocol has no description, only the general defaults are known. */
 export function defaultsOf({ timedKind, settings, conditions }: Sample): Levels {
   const { isBroadcast, description: { defaults, defaultItemBytes } = {} } = timedKind!;
   const { items, item_interval_ms: interval, period_ms: period, peers } = settings;
@@ -32,7 +35,7 @@ export function defaultsOf({ timedKind, settings, conditions }: Sample): Levels 
     ...parametersInTime(defaults?.parameters ?? {}),
     preset: 'default',
     ...((isBroadcast || conditions.isNetwork) && { start: 'source', redraw: 'run' }),
-    // A few nodes are all peers of each other.
+    // In a small network, the default is that every node has all other nodes as peers.
     peers: peers === conditions.nodes! - 1 && peers < SETTINGS.peers.assumed ? peers : undefined,
     items: defaults?.items,
     item_bytes: defaultItemBytes,
@@ -47,7 +50,7 @@ export function defaultsOf({ timedKind, settings, conditions }: Sample): Levels 
   );
 }
 
-/** Returns the settings of samples in time, with a value wherever an absent one means something. */
+/** Returns the settings of timed samples, with an explicit value wherever an absent setting has a meaning. */
 function settingsInTime(samples: readonly Sample[]): Record<string, Level>[] {
   const has = (name: string) => samples.some(({ settings }) => name in settings);
   const [hasTexts, hasUpload, hasUplink, hasPreset] = [
@@ -72,7 +75,7 @@ function settingsInTime(samples: readonly Sample[]): Record<string, Level>[] {
       ...(hasTable && { node_table: 'none' }),
       ...(hasUplink && { uplink: 'fair' }),
       ...others,
-      // Runs are also those of each later revision that corrected nothing of theirs.
+      // Runs are also valid under every later revision of the rules, up to the first correction that affects them.
       ...(latest > 1 && { rules: Math.min(latest, correctedIn - 1) }),
       ...(hasLive && { measurement: timedKind?.isLive ? measurementOf({ settings }) : 'none' }),
     };
@@ -82,8 +85,9 @@ function settingsInTime(samples: readonly Sample[]): Record<string, Level>[] {
 const haveViews = (samples: readonly Sample[]) => samples.some(({ timedKind }) => timedKind?.views);
 
 /**
- * With membership, replaces the shares of a fault with counts if other samples have counts, so that its amount is one variable. Shares stay
- * if they were asked for, if the numbers of nodes differ, or if they alone tell samples apart.
+ * For membership protocols, converts a fault's node share to a node count if other samples use counts, so that the
+ * fault's size is a single variable. Keeps shares if the user named them, if the samples differ in node count, or if
+ * converting would make samples indistinguishable.
  */
 function withCounts(
   all: Record<string, Level>[],
@@ -91,7 +95,7 @@ function withCounts(
   asked: readonly string[],
 ): Record<string, Level>[] {
   const [nodes, ...others] = new Set(samples.map(({ conditions }) => conditions.nodes));
-  // Programs read the columns that other protocols have always had.
+  // Keep the existing columns for other protocols, because programs depend on them.
   if (!haveViews(samples) || !nodes || others.length > 0) return all;
   const countOf = (share: Level) => Math.round(Number(share) * nodes);
   for (const [count, share] of FAULTS.map((fault) => [`${fault}_count`, `${fault}_share`])) {
@@ -109,7 +113,10 @@ function withCounts(
   return all;
 }
 
-/** Returns the parameters of samples. One from before its protocol gained a parameter must not seem to share a later value. */
+/**
+ * Returns the parameters of each sample. A sample that predates a parameter gets its value from `ADDED_PARAMETERS`, so
+ * that it does not appear to share the value of newer samples.
+ */
 function withAddedParameters(samples: readonly Sample[]): Sample['parameterValues'][] {
   const all = samples.map(({ parameterValues }) => ({ ...parameterValues }));
   for (const [name, value] of Object.entries(ADDED_PARAMETERS)) {
@@ -121,7 +128,7 @@ function withAddedParameters(samples: readonly Sample[]): Sample['parameterValue
   return all;
 }
 
-/** Returns parameters like `namedLevels`, and durations as numbers: `heartbeat_ms`. */
+/** Like `namedLevels`, but converts durations to numbers under names such as `heartbeat_ms`. */
 function parametersInTime(parameters: Sample['parameterValues']): Levels {
   return Object.fromEntries(
     Object.entries(namedLevels(parameters)).map(
@@ -139,14 +146,17 @@ export function describeVariable(name: string): Partial<Variable> | null {
   return stem ? { label: stem.replaceAll('_', ' '), unit: unit === 'ms' ? 'ms' : 'Mbit' } : null;
 }
 
-/** Checks whether a variable in time is one of the conditions that all rows of a table share. */
+/** Checks whether a variable of timed runs is a condition that all rows of a table share. */
 export function isOfNetwork({ name, role }: Variable): boolean {
-  // A parameter of a custom protocol may have this name too.
+  // A custom protocol may also have a parameter named `uplink`.
   if (name === 'uplink') return role === 'condition';
   return role === 'graph' || role === 'fault' || OF_NETWORK.test(name);
 }
 
-/** Implements Kind.tableVariables. Each workload has its own table, unless exchanges are compared too, which have none. */
+/**
+ * Implements Kind.tableVariables. Each workload gets a separate table, unless the comparison includes exchange
+ * protocols, which have no workload.
+ */
 export function tableVariables({ variables, placed }: Design): Variable[] {
   const hasWorkloads = placed.every(({ sample }) => sample.timedKind!.isBroadcast);
   return variables.filter(
@@ -158,8 +168,8 @@ const OF_NETWORK =
   /^(latency(_ms)?|latency_unit|round_trip|node_table|jitter_ms|upload_mbit|item_bytes|aggregate|tolerance|rules|measurement)$/;
 
 /**
- * Returns the variables whose levels follow from those of earlier ones. Specs in time have all their defaults filled in,
- * and these depend on the protocol, its preset and each other.
+ * Returns the variables whose levels are determined by earlier variables. Timed specs have all defaults filled in, and
+ * those defaults depend on the protocol, its preset and each other.
  */
 export function findFollowing(
   varying: readonly Variable[],
@@ -177,15 +187,16 @@ export function findFollowing(
   const hasFaults = cells.some((levels) =>
     Object.keys(levels).some((name) => /_(at|from)_ms$/.test(name)),
   );
-  // The default duration follows from most other settings, also from those after it. So do the warm-up of
-  // membership, and the items that span a fault.
+  // Check the duration last, because its default depends on most other settings, including later ones. The same applies
+  // to the warm-up of membership protocols, and to the number of items that span a fault.
   const turnOf = (one: Variable) =>
     isDuration(one)
       ? 2
       : +((hasViews && one.name === 'warm_up_ms') || (hasFaults && one.name === 'items'));
   for (const one of varying.toSorted((a, b) => turnOf(a) - turnOf(b))) {
     if (isFree(one) || isOfNetwork(one) || /^(seed|folder|execution)$/.test(one.name)) continue;
-    // Durations and items reach beyond the latest fault, and few nodes have fewer peers.
+    // The default duration and item count extend past the last fault, so they can depend on fault variables. Small
+    // networks have fewer peers, so `peers` can depend on graph variables.
     const given = varying.filter(({ role }) =>
       isDuration(one) || (hasFaults && one.name === 'items')
         ? role === 'fault'

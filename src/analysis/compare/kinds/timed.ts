@@ -28,7 +28,7 @@ export const TIMED: Kind = {
     samples.some(({ timedKind }) => timedKind!.views) ? mainOutcomes(samples) : undefined,
   speedOf: (samples) => mainOutcomes(samples).ranked,
   typicalOutcomes,
-  // With a constant latency, runs are often all alike.
+  // With a constant latency, all runs often have the same value, so the test must handle zero variance.
   testDifference: differenceProbability,
   describeCandidate(samples) {
     const { isWithoutItems, isBroadcast, views } = samples[0].timedKind!;
@@ -48,7 +48,7 @@ export const TIMED: Kind = {
     'protocol',
     'stream_timeout_ms',
     ...(samples.some(({ timedKind }) => !timedKind!.isWithoutItems) ? ['item_bytes'] : []),
-    // Smaller items meet no congestion window.
+    // The congestion window does not affect items that fit in one segment.
     ...(samples.some(({ settings }) => Number(settings.item_bytes) > SEGMENT_BYTES)
       ? ['streams']
       : []),

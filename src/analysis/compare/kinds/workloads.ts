@@ -1,4 +1,4 @@
-/** What the nodes of timed runs are given to do, in sentences. */
+/** Describes the workloads of timed runs in sentences. */
 import { anyOf, listText, settingAmount } from '../../answer/format.ts';
 import { FAULTS, hasFault, isSteady } from '../../results/faults.ts';
 import { generalCaveats } from '../described.ts';
@@ -6,10 +6,13 @@ import type { Design } from '../distinguish/variables.ts';
 import type { Sample } from '../samples.ts';
 import type { Statistic } from '../statistic.ts';
 
-/** Matches the settings that the sentences on workloads state. */
+/** Matches the settings that the workload sentences already mention. */
 export const OF_WORKLOAD = /^(peers|items|(item_interval|warm_up|max_duration|period)_ms)$/;
 
-/** Names what differs without a column, and states the workloads, since these decide what bytes mean. */
+/**
+ * Lists the settings that differ but have no column, and describes the workloads, which readers need in order to
+ * interpret byte counts.
+ */
 export function describeWorkloads({ following, placed }: Design): string[] {
   const canTimeOut = placed.some(
     ({ sample }) => sample.settings.loss || hasFault(sample, ...FAULTS),
@@ -30,7 +33,7 @@ export function describeWorkloads({ following, placed }: Design): string[] {
   ];
 }
 
-/** Returns the values that samples have of a setting, in ascending order if they are numbers. */
+/** Returns the distinct values of a setting across samples, as strings. Numbers are in ascending order. */
 function valuesOf(samples: readonly Sample[], name: string): string[] {
   const values = [...new Set(samples.flatMap(({ settings }) => settings[name] ?? []))];
   values.sort((a, b) => Number(a) - Number(b) || 0);
@@ -89,17 +92,18 @@ function exchangeText(samples: readonly Sample[]): string {
   return `With ${listText(valuesOf(samples, 'protocol'))}, each node ${knows}takes a turn every ${said('period_ms')}, and a run has one item, ${item}. It ends when the ${mayBeDown ? 'nodes that are up' : 'live nodes'} agree${joined}${isLate ? `, even before ${joined ? 'another' : 'a'} fault begins` : ''}, or else after ${said('max_duration_ms')}. Bytes per item count only until then; real nodes go on sending at their bytes per second.`;
 }
 
-/** What to say of rates unless `isSteady`. */
+/** The caveat about rates, for runs in which `isSteady` is false. */
 export const UNSTEADY =
   'Rates are means over whole runs, but a fault lasts only for a part of them, so they depend on the duration.';
 
-/** Says which of these statistics depend on the length of the runs, since a fault is passing. */
+/** Returns caveats for the statistics that depend on the run duration because a fault is transient. */
 export function durationSentences(
   statistics: readonly Pick<Statistic, 'kind' | 'outcome'>[],
   samples: readonly Pick<Sample, 'settings'>[],
 ): string[] {
   const isPassing = !samples.every(isSteady);
-  // A crash for good causes no false alarms, but views are wrong only until it is noticed.
+  // A permanent crash causes no false alarms, but it still counts for `wrong_views`, because views are wrong only until
+  // the crash is detected.
   const isOnce = isPassing || samples.some(({ settings }) => 'crash_at_ms' in settings);
   return [
     ...(isPassing && statistics.some(({ kind }) => kind === 'rate') ? [UNSTEADY] : []),

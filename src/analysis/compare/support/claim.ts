@@ -1,32 +1,47 @@
-/** What an answer wants to say about some runs, and why it may not. */
+/**
+ * Claims (statements that an answer would make about runs) and objections (reasons why the runs do not support a
+ * claim).
+ */
 
 import type { OutcomeDimension, Subject } from '../../../simulation/record/outcome-declaration.ts';
 import type { TimedKind } from '../../../simulation/record/timed-outcomes.ts';
 import type { ComparedRun, Sample } from '../samples.ts';
 
-/** The part of a sample that decides what it supports. */
+/** The fields of a sample that determine which claims it supports. */
 export interface Experiment extends Pick<Sample, 'settings'> {
   readonly timedKind?: Partial<TimedKind>;
   readonly conditions: Pick<Sample['conditions'], 'nodes'>;
   readonly runs: readonly ComparedRun[];
 }
 
-/** A statement about an outcome. Without `below` and `above`, it rests on the value itself, as a rank or a ratio does. */
+/**
+ * A statement about an outcome. Without `below` and `above`, the claim depends on the value itself, as a rank or a
+ * ratio does.
+ */
 export interface Claim {
-  /** As in a Statistic. The subject also tells a protocol's counter from an outcome of the same name. */
+  /**
+   * These three fields are the same as in `Statistic`. `subject` also distinguishes a protocol's counter from a
+   * built-in outcome with the same name.
+   */
   readonly outcome: string;
   readonly subject: Subject;
   readonly dimension: OutcomeDimension;
-  /** A limit that the true value is claimed to be below, or above, in the outcome's unit. */
+  /** A limit, in the outcome's unit, that the true value is claimed to be below or above. */
   readonly below?: number;
   readonly above?: number;
-  /** In a contest, the best of all candidates: the share delivered or detected, and `activeShare`. */
+  /**
+   * Set when candidates are compared: the highest delivered or detected share, and the highest `activeShare`, among all
+   * candidates.
+   */
   readonly standard?: { readonly completeShare: number; readonly activeShare: number };
-  /** Whether the question says itself how much must be delivered, so that a lower share is no objection. */
+  /**
+   * Whether the question itself specifies how much must be delivered, in which case incomplete delivery raises no
+   * objection.
+   */
   readonly acceptsMisses?: boolean;
 }
 
-/** Why runs do not support a claim. Plain JSON. */
+/** A reason why runs do not support a claim. Plain JSON. */
 export interface Objection {
   readonly reason:
     | 'late'
@@ -45,5 +60,5 @@ export interface Objection {
 /** An objection before its reason is attached. */
 export type Problem = Omit<Objection, 'reason'>;
 
-/** Shares delivered that differ by no more than this are comparable. Even p99 ignores this share of the nodes. */
+/** Delivered shares that differ by no more than this are comparable. Even p99 ignores this share of the nodes. */
 export const MISS_TOLERANCE = 0.01;

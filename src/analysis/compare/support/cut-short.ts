@@ -1,4 +1,7 @@
-/** Whether timed runs ended before an outcome had its final value. What they measured is then a lower bound. */
+/**
+ * Detects timed runs that ended before an outcome reached its final value. The measured value is then only a lower
+ * bound.
+ */
 
 import { mean } from '../../../base/statistics/index.ts';
 import { retransmissionTimeout } from '../../../model/time/congestion.ts';
@@ -16,13 +19,19 @@ import {
 } from './claim.ts';
 import { durationFlag, faultName, faultWindows, readWorkload, timeText } from './timeline.ts';
 
-/** An item may be repaired for the default tail of a run, and for this many periods of an exchange protocol. */
+/**
+ * A missed item may still be repaired within this many periods of an exchange protocol, or within `DEFAULT_TAIL_MS` if
+ * that is longer.
+ */
 const SETTLING_PERIODS = 50;
-/** Nodes that spread updates also sync their whole state, in memberlist every 30 to 60 s. That decides the last deliveries. */
+/**
+ * Nodes that spread updates also sync their full state periodically (every 30 to 60 s in memberlist). That sync
+ * determines when the last deliveries happen.
+ */
 const SYNC_MS = 60_000;
-/** Retries matter until a write is lost in all of them with no more than this probability. */
+/** Retries are considered until the probability that all attempts of a write are lost drops to this value. */
 const NEGLIGIBLE_LOSS = 1e-4;
-/** Stands in for a latency that is not constant. */
+/** The latency to assume if it is not constant. */
 const TYPICAL_LATENCY_MS = 100;
 
 /** Returns an objection if a longer run could overturn a claim. */
@@ -36,7 +45,7 @@ export function findCutShort(experiment: Experiment, claim: Claim): Objection | 
   return cut && { reason: 'cut-short', ...cut };
 }
 
-/** Checks whether the time, the share delivered or the traffic that some runs measured is only a lower bound. */
+/** Checks whether the measured time, delivered share or traffic of the given runs is only a lower bound. */
 export function isLowerBound(experiments: readonly Experiment[], claim: Claim): boolean {
   return experiments.some(
     (experiment) => experiment.timedKind && findUnsettledItems(experiment, claim),
@@ -46,7 +55,7 @@ export function isLowerBound(experiments: readonly Experiment[], claim: Claim): 
 function findUnsettledItems(experiment: Experiment, claim: Claim): Problem | null {
   const { subject } = claim;
   const isTraffic = subject === 'item cost' || subject === 'traffic rate';
-  // A lower bound does show that the true value is above a limit.
+  // A lower bound is enough to show that the true value is above a limit.
   if (claim.above !== undefined || !(isTraffic || subject.startsWith('delivery'))) return null;
   const { runs, timedKind } = experiment;
   const incomplete = runs.filter((run) => missingShare(experiment, run) > 0);
@@ -57,7 +66,8 @@ function findUnsettledItems(experiment: Experiment, claim: Claim): Problem | nul
   if (subject === 'traffic rate' || isNegligible) return null;
   const { items, lastItem, duration } = readWorkload(experiment);
   const stopped = incomplete.filter((run) => run.duration_ms! >= duration);
-  // With nothing delivered, the rumor was lost, unless its source only paused.
+  // Would nodes that are down have received the rumor later? If nothing was delivered, the rumor was lost, unless its
+  // source was only paused.
   const wouldReturn = (run: ComparedRun) =>
     hasFault(experiment, 'pause') || (hasReturns(experiment) && run.delivered! > 0);
   if (incomplete.some((run) => run.duration_ms! < duration && wouldReturn(run))) {
@@ -66,7 +76,7 @@ function findUnsettledItems(experiment: Experiment, claim: Claim): Problem | nul
       fix: 'cut these nodes off with --partition instead, since runs wait for those',
     };
   }
-  // A share is too low in any case if more is missing than can still arrive.
+  // If more is missing than can still arrive, the delivered share would be too low even in a longer run.
   const allowed = claim.outcome === 'delivered' ? 1 - (claim.below ?? 1) : 0;
   const sync = timedKind?.hasUpdates && claim.below !== undefined ? SYNC_MS : 0;
   const settlingOf = (run: ComparedRun) => Math.max(sync, settlingTime(experiment, run));
@@ -86,14 +96,14 @@ function findUnsettledItems(experiment: Experiment, claim: Claim): Problem | nul
   };
 }
 
-/** Returns the share of a run's pairs that were neither delivered nor superseded. */
+/** Returns the share of a run's (item, node) pairs that were neither delivered nor superseded. */
 export function missingShare({ timedKind }: Experiment, run: ComparedRun): number {
   const missing = 1 - (run.delivered ?? 1) - (timedKind?.hasUpdates ? run.superseded! : 0);
-  // Both shares are stored with 12 decimals.
+  // Ignore rounding errors: `delivered` and `superseded` are stored with 12 decimals.
   return missing < 1e-11 ? 0 : missing;
 }
 
-/** Says what became of the pairs that are not missing. */
+/** Returns the phrase for the (item, node) pairs that are not missing. */
 export function deliveredWord({ timedKind }: Experiment): string {
   return timedKind?.hasUpdates ? 'delivered or superseded' : 'delivered';
 }
@@ -111,12 +121,13 @@ function isUplinkBusy(experiment: Experiment, run: ComparedRun): boolean {
   return run.busiest_bytes_per_s! > 0.75 * uplinkRate(experiment);
 }
 
-/** Checks whether the senders held more at the end of a run than the few messages that are always leaving. */
+/** Checks whether the send backlog at the end of a run exceeded the few messages that are always being sent. */
 function isOverloaded(experiment: Experiment, run: ComparedRun): boolean {
   const { timedKind, settings } = experiment;
-  // Each of several rates is at least what its node sends.
+  // If uplink rates differ between nodes, use the measured send rate as a lower bound, since each uplink is at least as
+  // fast as its node sends.
   const rate = settings.upload === 'nodes' ? run.bytes_per_s! : uplinkRate(experiment);
-  // Live runs and those of earlier rules have no backlog, so the load of the busiest uplink must tell.
+  // Live runs and runs under earlier rules record no backlog, so use the load of the busiest uplink instead.
   if (!timedKind?.hasBacklog) return isUplinkBusy(experiment, run);
   const tolerated = timedKind.isBroadcast
     ? (MISS_TOLERANCE * run.bytes_per_s! * run.duration_ms!) / 1000
@@ -139,7 +150,7 @@ function describeOverload(experiment: Experiment, isRate: boolean): Problem {
         ? 'raise --upload'
         : 'raise --duration, or let nodes send less',
     };
-  // Without loss, a congestion window grows until a limited uplink is the bottleneck.
+  // Without loss, a congestion window grows until a limited uplink becomes the bottleneck.
   const rate = mean(runs.map((run) => run.bytes_per_s!));
   const isWindowLimited =
     hasWindow(experiment.settings.streams) &&
@@ -149,7 +160,8 @@ function describeOverload(experiment: Experiment, isRate: boolean): Problem {
   const canRaiseUpload = hasLimitedUplinks(experiment) && !isWindowLimited;
   if (isRate)
     return { problem, fix: `raise ${canRaiseUpload ? '--upload or ' : ''}--item-interval` };
-  // Nodes have yet to forward what they have not received, and some uplinks have more to send than the mean.
+  // Draining the backlog is not enough. Nodes must still forward the items they have not received yet, and some uplinks
+  // have more to send than the mean.
   const delivered = Math.max(0.05, mean(runs.map((run) => run.delivered!)));
   const drainTime = (1000 * backlog) / (isWindowLimited ? rate : uplinkRate(experiment) || rate);
   const drained = (2 * (duration + (drainTime || 0))) / delivered;
@@ -159,7 +171,7 @@ function describeOverload(experiment: Experiment, isRate: boolean): Problem {
   };
 }
 
-/** Returns for how many milliseconds after it is published an item may still arrive, unless a fault holds it. */
+/** Returns how many milliseconds after publication an item may still arrive, unless a fault delays it. */
 function settlingTime(experiment: Experiment, run: ComparedRun): number {
   const { settings } = experiment;
   const setting = (name: string) => Number(settings[`${name}_ms`] ?? 0);
@@ -171,7 +183,7 @@ function settlingTime(experiment: Experiment, run: ComparedRun): number {
   );
 }
 
-/** Returns for how many milliseconds the retries of a write can still succeed at the end of a run. */
+/** Returns how many milliseconds the retries of a write can still take to succeed at the end of a run. */
 function retryTime(experiment: Experiment): number {
   const {
     loss,
@@ -180,7 +192,8 @@ function retryTime(experiment: Experiment): number {
   } = experiment.settings;
   const timeout = Number(stream_timeout_ms);
   const firstWait = retransmissionTimeout(2000 * Number(latency)) / 1000;
-  // Waits double, so without loss the attempt after an outage comes within about half the timeout.
+  // The retry delay doubles each time, so without loss, the first attempt after an outage comes within about half the
+  // timeout.
   const afterOutage = loss ? timeout : Math.min(timeout, timeout / 2 + firstWait);
   const { duration } = readWorkload(experiment);
   const endsLate = faultWindows(experiment).some(
@@ -192,14 +205,17 @@ function retryTime(experiment: Experiment): number {
   return Math.min(timeout, firstWait * 2 ** attempts);
 }
 
-/** Returns the faults that can hold items back until they end. */
+/** Returns the faults that can block items for as long as the fault lasts. */
 function holdingFaults(experiment: Experiment) {
   return faultWindows(experiment).filter(
     ({ fault, meanWait }) => fault === 'partition' || (fault === 'pause' && meanWait === undefined),
   );
 }
 
-/** Returns the share of a run's items that may have been on their way at its end, if each takes `settling` ms. */
+/**
+ * Returns the share of a run's items that may still have been in transit when it ended, assuming that each item takes
+ * `settling` ms.
+ */
 function pendingShare(experiment: Experiment, settling: number): number {
   const { items, interval, duration } = readWorkload(experiment);
   const holding = holdingFaults(experiment).filter(({ until }) => until > duration - settling);
@@ -208,7 +224,10 @@ function pendingShare(experiment: Experiment, settling: number): number {
   return items === 1 ? 0 : Math.max(0, 1 - (Math.floor(settledBy / interval) + 1) / items);
 }
 
-/** A failure detector takes a while to raise a false alarm, so the part of a fault after the run may have them all. */
+/**
+ * Objects to an upper limit on false alarms if the runs end before a fault does. A failure detector takes a while to
+ * raise a false alarm, so all alarms may fall in the part of the fault that was not simulated.
+ */
 function findUnfinishedFault(experiment: Experiment, claim: Claim): Problem | null {
   if (claim.subject !== 'alarms' || claim.below === undefined) return null;
   const { duration } = readWorkload(experiment);
@@ -220,7 +239,10 @@ function findUnfinishedFault(experiment: Experiment, claim: Claim): Problem | nu
   };
 }
 
-/** A crash that goes unnoticed because it is too brief or too recent says nothing about a limit on the time to notice it. */
+/**
+ * Objects if crashes may have gone undetected only because they were too brief or too recent. Such crashes do not show
+ * that a limit on the detection time is exceeded.
+ */
 function findShortOutages(experiment: Experiment, claim: Claim): Problem | null {
   const { outcome, dimension, above } = claim;
   if (claim.subject !== 'detection' || dimension !== 'time' || above === undefined) return null;
@@ -240,14 +262,18 @@ function findShortOutages(experiment: Experiment, claim: Claim): Problem | null 
   };
 }
 
-/** A run that ended first counts as infinitely slow. That shows a limit to be exceeded only if it waited that long. */
+/**
+ * Objects if runs ended before views settled. Such a run counts as infinitely slow, but it shows that a time limit is
+ * exceeded only if it waited at least that long.
+ */
 function findUnsettledViews(experiment: Experiment, claim: Claim): Problem | null {
   const isAgreement = claim.outcome === 'agreed_ms';
-  // Such runs have no time at all, so they cannot meet a limit or win.
+  // Runs without agreement have no agreement time, so they can neither meet a limit nor win a ranking.
   if (isAgreement && claim.above === undefined) return null;
   const moments = faultWindows(experiment).flatMap(({ fault, from, until, meanWait }) => {
     if (isAgreement) return fault === 'join' ? from : until < Infinity ? until : [];
-    // No longer run would detect a crash whose node is back, or leave no recent crash undetected.
+    // Only a permanent crash at a fixed time counts. A longer run would not detect a crash whose node has returned, and
+    // with recurring crashes it would still end with recent ones undetected.
     return fault === 'crash' && meanWait === undefined && !hasReturns(experiment) ? from : [];
   });
   const { runs, timedKind } = experiment;

@@ -1,4 +1,4 @@
-/** Whether a mean over a timed run is mostly about time in which nothing of interest happened. */
+/** Detects means over timed runs that are dominated by time in which nothing of interest happened. */
 
 import { mean } from '../../../base/statistics/index.ts';
 import { DEFAULT_TAIL_MS } from '../../../model/time/settings.ts';
@@ -14,14 +14,20 @@ import {
   timeText,
 } from './timeline.ts';
 
-/** A run that publishes for a smaller share of its time has a long idle tail. The default workload has 6/7. */
+/**
+ * A run that publishes items for less than this share of its duration has a long idle tail. The default workload
+ * publishes for 6/7 of the run.
+ */
 const MIN_ACTIVE_SHARE = 0.75;
-/** A fault that can affect a smaller share of the items, or of a run, is diluted. */
+/** A fault counts as diluted if it can affect less than this share of the items, or of the run's duration. */
 const MIN_AFFECTED_SHARE = 0.6;
 /** False alarms within this many milliseconds after a fault still count as its effect. */
 const AFTERMATH_MS = 60_000;
 
-/** Returns the share of a run in which faults cause false alarms, if a claim is about these, or else in which items are published. */
+/**
+ * Returns the share of a run's duration that is relevant to a claim. For a claim about false alarms, this is the time
+ * in which faults can cause them. Otherwise, it is the time in which items are published.
+ */
 export function activeShare(experiment: Experiment, claim: Claim): number | null {
   if (claim.subject === 'alarms') return mostDiluted(experiment, true)?.share ?? null;
   const { items, interval, duration } = readWorkload(experiment);
@@ -32,7 +38,10 @@ function meanValue({ runs }: Experiment, { outcome }: Claim): number {
   return mean(runs.map((run) => run[outcome as OutcomeName] ?? 0));
 }
 
-/** Time without items lowers the traffic per second, and adds the upkeep of an overlay to the bytes per item. */
+/**
+ * Objects if a long period without items distorts the traffic. Idle time lowers the bytes per second, and adds overlay
+ * maintenance traffic to the bytes per item.
+ */
 export function findIdleTail(experiment: Experiment, claim: Claim): Objection | null {
   const { outcome, below = Infinity, above = 0, standard } = claim;
   const isRate = claim.subject === 'traffic rate';
@@ -50,7 +59,10 @@ export function findIdleTail(experiment: Experiment, claim: Claim): Objection | 
   };
 }
 
-/** Returns the fault that can affect the smallest share of the items, or of the time in which false alarms count. */
+/**
+ * Returns the fault that can affect the smallest share of the items or, if `isOfAlarms`, the smallest share of the
+ * run's duration.
+ */
 function mostDiluted(
   experiment: Experiment,
   isOfAlarms: boolean,
@@ -69,7 +81,10 @@ function mostDiluted(
   );
 }
 
-/** Any limit on a mean is met if enough healthy time precedes the fault. Objects if it might not be met without that. */
+/**
+ * Objects if a limit on a mean might be met only because of the fault-free time in a run. With enough such time before
+ * the fault, any limit on a mean is met.
+ */
 export function findDilutedFault(experiment: Experiment, claim: Claim): Objection | null {
   const { outcome, below = Infinity, above = -Infinity, standard } = claim;
   const { subject } = claim;

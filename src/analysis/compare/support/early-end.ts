@@ -1,12 +1,15 @@
-/** Whether runs in rounds look fast and cheap only because they end as soon as the nodes that are up agree. */
+/** Detects round-based runs that look fast and cheap only because they end as soon as the running nodes agree. */
 import { hasFault } from '../../results/faults.ts';
 import type { Claim, Experiment, Objection } from './claim.ts';
 
-/** Returns an objection to an upper limit on rounds or messages if runs lost the rumor, or did not wait for nodes that return. */
+/**
+ * Returns an objection to an upper limit on rounds or messages if runs lost the rumor, or did not wait for nodes that
+ * would have come back.
+ */
 export function findEarlyEnd(experiment: Experiment, claim: Claim): Objection | null {
   const { settings, runs, timedKind } = experiment;
   const isLimited = claim.below !== undefined && ['rounds', 'messages'].includes(claim.dimension);
-  // Another rule for the end says itself how many nodes are enough.
+  // A custom end rule already specifies how many nodes are enough.
   const hasOwnEnd = Object.keys(settings).some((name) => /^(until|interest)_/.test(name));
   if (timedKind || !isLimited || hasOwnEnd || claim.acceptsMisses || settings.aggregate === 'mean')
     return null;

@@ -1,4 +1,4 @@
-/** Whether runs met the faults of their simulation. */
+/** Detects runs that never encountered the faults configured in their simulation. */
 import { DEFAULT_TAIL_MS } from '../../../model/time/settings.ts';
 import type { Claim, Experiment, Objection, Problem } from './claim.ts';
 import {
@@ -11,18 +11,25 @@ import {
   timeText,
 } from './timeline.ts';
 
-/** With this many expected strikes of a random fault, at least one happens with a probability of 95 %. */
+/** If a random fault is expected to occur this many times, it occurs at least once with a probability of 95 %. */
 const MIN_EXPECTED_STRIKES = 3;
-/** How long a suggested experiment goes on after a fault, in milliseconds, and how many items it publishes then. */
+/**
+ * For suggested fixes: how long a run continues after a fault, in milliseconds, and how many items it publishes after
+ * the fault.
+ */
 const AFTER_FAULT_MS = 60_000;
 const ITEMS_AFTER_FAULT = 20;
 
 const OF_ITEMS: readonly Claim['subject'][] = ['delivery time', 'delivery share', 'item cost'];
 
-/** Returns an objection if most runs ended before a fault, or if the claim is about items and none met it. */
+/**
+ * Returns an objection if most runs ended before a fault began, or if the claim is about items and no item encountered
+ * the fault.
+ */
 export function findMissedFault(experiment: Experiment, claim: Claim): Objection | null {
   const { isBroadcast, isWithoutItems, views } = experiment.timedKind ?? {};
-  // The traffic and the beliefs of a membership protocol go on without items.
+  // A membership protocol keeps sending and updating its views without items, so only claims about items need an item
+  // to encounter the fault.
   const isOfItems = isBroadcast && !isWithoutItems && (!views || OF_ITEMS.includes(claim.subject));
   for (const window of faultWindows(experiment)) {
     const miss = isOfItems ? missedByItems(experiment, window) : missedByRuns(experiment, window);
@@ -39,7 +46,8 @@ function missedByRuns(experiment: Experiment, window: FaultWindow): Problem | nu
   const missed = runs.filter((run) =>
     timedKind ? from >= duration || run.duration_ms! < from : from > 1 && run.num_rounds! < from,
   );
-  // Where only the fastest runs escape a fault, that is part of its effect.
+  // If only the fastest runs finish before a fault, that is part of the fault's effect and not a flaw of the
+  // experiment.
   if (2 * missed.length <= runs.length) return null;
   const which =
     missed.length === runs.length ? 'the runs' : `${missed.length} of ${runs.length} runs`;
@@ -57,7 +65,7 @@ function missedByItems(experiment: Experiment, window: FaultWindow): Problem | n
   const { runs } = experiment;
   const { items, interval, lastItem, duration } = readWorkload(experiment);
   const { from, until } = window;
-  // Later items still meet a node that has lost its state.
+  // A restart also affects later items, because the node has lost its state.
   const effectEnd = window.fault === 'restart' ? Infinity : until;
   const latest = Math.min(items - 1, Math.ceil(effectEnd / interval) - 1) * interval;
   const missed = runs.filter((run) => latest + (run.max_ms ?? 0) < from);

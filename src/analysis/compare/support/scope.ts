@@ -1,10 +1,10 @@
-/** How far a supported claim reaches, where readers would take it for more. */
+/** Provisos that limit the scope of a supported claim, where readers might otherwise overgeneralize it. */
 import { mean } from '../../../base/statistics/index.ts';
 import type { Claim, Experiment } from './claim.ts';
 import { uplinkRate } from './cut-short.ts';
 import { faultName, faultWindows, readWorkload } from './timeline.ts';
 
-/** Returns clauses that say on what in the workload it depends that a limit is met. */
+/** Returns clauses that name the properties of the workload on which meeting a limit depends. */
 export function findProvisos(experiment: Experiment, claim: Claim): string[] {
   const { timedKind } = experiment;
   const { items, interval } = readWorkload(experiment);
@@ -29,11 +29,11 @@ export function findProvisos(experiment: Experiment, claim: Claim): string[] {
   return exceedsUplink(experiment) ? [...provisos, EXCESS_LOAD] : provisos;
 }
 
-/** The proviso for times of an experiment that `exceedsUplink`. */
+/** The proviso for delivery times if `exceedsUplink` is true. */
 export const EXCESS_LOAD =
   'items came faster than the busiest uplink could send them, so more --items may take longer';
 
-/** Checks whether a queue grew with each item, even if it drained afterward. */
+/** Checks whether a send queue grew with each item, even if it drained afterward. */
 export function exceedsUplink(experiment: Experiment): boolean {
   const { items, interval, duration } = readWorkload(experiment);
   const bytesPerSecond = mean(experiment.runs.map((run) => run.busiest_bytes_per_s!));

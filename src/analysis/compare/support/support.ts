@@ -1,6 +1,7 @@
 /**
- * Whether runs support a claim. Statistics say how far chance can move a value; this says whether the value is about what
- * was asked. Rankings, trends, ratios and requirements all ask `findObjection` before they conclude anything.
+ * Checks whether runs support a claim. Confidence intervals cover random error; this module checks whether the runs
+ * measured what the question is about at all. Rankings, trends, ratios and requirements all call `findObjection` before
+ * they draw a conclusion.
  */
 
 import { mean } from '../../../base/statistics/index.ts';
@@ -13,7 +14,7 @@ import { findEarlyEnd } from './early-end.ts';
 import { findMissedFault } from './missed-fault.ts';
 
 /**
- * Returns the first reason why runs do not support a claim; null if they do.
+ * Returns the first reason why the runs do not support a claim, or null if they support it.
  *
  * @param experiments the samples of one candidate, which differ at most in their graph
  */
@@ -33,8 +34,8 @@ export function findObjection(experiments: readonly Experiment[], claim: Claim):
 }
 
 /**
- * Returns the objection to the value of each candidate of a contest, or null. Only candidates whose values stand on their
- * own set the standard for the others.
+ * Returns the objection to each competing candidate's value, or null for a candidate without one. Candidates are first
+ * checked individually. Only those that pass set the standard that all candidates are then checked against.
  */
 export function findObjections(
   candidates: readonly (readonly Experiment[])[],
@@ -64,7 +65,10 @@ function findLateness({ timedKind, runs }: Experiment): Objection | null {
   };
 }
 
-/** A protocol without probes has no false suspicions, which must not make it the best in them. */
+/**
+ * Objects if the outcome does not apply to the protocol. For example, a protocol without probes has no false
+ * suspicions, but must not win on that outcome.
+ */
 function findInapplicable({ timedKind }: Experiment, { outcome }: Claim): Objection | null {
   const feature = findMissingFeature(timedKind, outcome);
   if (feature === undefined) return null;
@@ -75,7 +79,10 @@ function findInapplicable({ timedKind }: Experiment, { outcome }: Claim): Object
   return { reason: 'not-applicable', problem, fix: `ask about ${other} instead` };
 }
 
-/** Returns the mean share of the crashes, or else of the deliveries, that the outcome of a claim covers. */
+/**
+ * Returns the mean share of crashes that were detected if the claim is about detection, and otherwise the mean share
+ * that was delivered or superseded.
+ */
 function completeShare(experiments: readonly Experiment[], claim: Claim): number {
   const isOfCrashes = claim.subject === 'detection';
   return mean(
@@ -87,7 +94,10 @@ function completeShare(experiments: readonly Experiment[], claim: Claim): number
   );
 }
 
-/** What never arrived is in no time and costs no bytes, so delivering less looks faster and cheaper. */
+/**
+ * Objects to incomplete delivery or detection. Items that never arrive add neither time nor bytes, so delivering less
+ * looks faster and cheaper.
+ */
 function findIncomplete(experiments: readonly Experiment[], claim: Claim): Objection | null {
   const { outcome, dimension, below, standard, acceptsMisses } = claim;
   const { subject } = claim;

@@ -1,18 +1,21 @@
-/** Objections in words. The first is in the headline of an answer. */
+/** Formats objections as sentences. The first sentence goes into the headline of an answer. */
 
 import { listText } from '../../answer/format.ts';
 import type { Objection } from './claim.ts';
 
-/** A row, point or candidate, by the name that sentences give it. The name is empty if it is the only one. */
+/**
+ * A row, point or candidate that may have an objection, with its name for use in sentences. The name is empty if there
+ * is nothing else to distinguish it from.
+ */
 export interface Disputed {
   readonly name: string;
   readonly objection?: Objection | null;
 }
 
 /**
- * Returns a sentence for each reason among some objections, with the problem and the fix of its first case.
+ * Returns one sentence per objection reason, with the problem and the fix of the first row that has this reason.
  *
- * @param lead what is withheld: "No verdict"
+ * @param lead the start of each sentence, which says what is withheld, such as "No verdict"
  */
 export function objectionSentences(lead: string, rows: readonly Disputed[]): string[] {
   const disputed = rows.flatMap(({ name, objection }) => (objection ? { name, ...objection } : []));

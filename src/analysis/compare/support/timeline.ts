@@ -1,26 +1,26 @@
-/** When the items and the faults of an experiment happen. Times are milliseconds after the warm-up, or rounds from 1. */
+/** The timeline of an experiment's items and faults. Times are milliseconds after the warm-up, or 1-based rounds. */
 
 import { settingAmount } from '../../answer/format.ts';
 import { FAULTS, hasFault } from '../../results/faults.ts';
 import type { Experiment } from './claim.ts';
 
-/** The items of a timed run. An exchange protocol has one, at time 0. */
+/** The items of a timed run. An exchange protocol has a single item, at time 0. */
 export interface Workload {
   readonly items: number;
   readonly interval: number;
   readonly lastItem: number;
-  /** For an exchange protocol, only a limit. */
+  /** For an exchange protocol, this is only an upper limit. */
   readonly duration: number;
 }
 
-/** A fault other than loss, which every message meets. */
+/** The time span of a fault. Loss has no window, because it applies to every message. */
 export interface FaultWindow {
-  /** Its field in `faults`, and its flag. */
+  /** The fault's field name in `faults`, which is also the name of its flag. */
   readonly fault: string;
   readonly from: number;
-  /** Infinity if it names no end. */
+  /** Infinity if the fault specifies no end. */
   readonly until: number;
-  /** Only of a fault that strikes at random: the mean time until it first strikes some node. */
+  /** Set only for a fault that occurs at random: the mean time until it first affects any node. */
   readonly meanWait?: number;
 }
 
@@ -53,22 +53,22 @@ export function faultWindows(experiment: Experiment): FaultWindow[] {
   });
 }
 
-/** Returns milliseconds as a flag takes them: "57s". */
+/** Formats milliseconds as a flag value: "57s". */
 export function timeText(ms: number): string {
   return settingAmount(ms, 'ms');
 }
 
-/** Returns the flag for runs of at least this many milliseconds, in whole minutes. */
+/** Returns a `--duration` flag for at least this many milliseconds, rounded up to whole minutes. */
 export function durationFlag(ms: number): string {
   return `--duration ${Math.ceil(ms / 60_000)}min`;
 }
 
-/** Returns what sentences call a fault. */
+/** Returns the noun that sentences use for a fault. */
 export function faultName({ fault }: FaultWindow): string {
   return fault === 'slow' ? 'slowdown' : fault;
 }
 
-/** Says how to move a fault to the start of the runs. */
+/** Returns advice on how to move a fault to the start of the runs. */
 export function startEarlyText(
   { timedKind }: Experiment,
   { fault, from, until }: FaultWindow,

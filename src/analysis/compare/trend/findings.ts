@@ -1,4 +1,4 @@
-/** What a trend says: which combination is best, and what makes its points hard to compare. */
+/** The findings of a trend: which combination is best, and what makes its points hard to compare. */
 
 import { capitalized, listText } from '../../answer/format.ts';
 import { leadersOf, levelOf } from '../contrast.ts';
@@ -28,13 +28,17 @@ import type { Objection } from '../support/claim.ts';
 import { findObjections } from '../support/support.ts';
 import { objectionSentences } from '../support/texts.ts';
 
-/** Sentences list at most this many places or groups of leaders. */
+/** The maximum number of cases or groups of leaders that a sentence lists. */
 export const FEW = 3;
 
-/** The objections to the points of a trend, by each of their samples. */
+/** The objections to the points of a trend, keyed by each sample of the point. */
 export type Objections = ReadonlyMap<Sample, Objection>;
 
-/** Protocols on the axis still compete, but a number there asks how the outcome changes. */
+/**
+ * Splits the variables into those that define competitors and those that define the cases in which they compete. A
+ * categorical `by`, such as the protocol, still defines competitors. A numeric `by` does not, because the question is
+ * then how the outcome changes.
+ */
 function splitRoles({ variables }: Design, by: Variable | null) {
   const compared = variables.filter(
     (one) => one.role === 'compared' && !(one === by && by.isNumeric),
@@ -42,7 +46,7 @@ function splitRoles({ variables }: Design, by: Variable | null) {
   return { compared, ofPlaces: variables.filter((one) => !compared.includes(one)) };
 }
 
-/** Finds the points whose values cannot be compared with the others in their place, and says why. */
+/** Finds the points whose values are not comparable with those of their competitors, and explains why. */
 export function disputePoints(
   design: Design,
   statistic: Statistic,
@@ -70,10 +74,11 @@ export function disputePoints(
 }
 
 /**
- * States which combinations of the compared variables are best. They compete in each place, which is a combination of
- * `by` and all other variables. Empty if there is nothing short to say.
+ * States which combinations of the compared variables are best. They compete separately in each place, which is one
+ * combination of levels of `by` and the other variables that are not compared. Returns nothing if there is no short
+ * summary.
  *
- * @param tests gets the tests that were made
+ * @param tests receives the names of the tests that were applied
  */
 export function leadSentences(
   design: Design,
@@ -129,7 +134,10 @@ export function leadSentences(
   return texts;
 }
 
-/** Returns the combinations in a place that no other beats significantly; null without any to compare. */
+/**
+ * Returns the combinations in one place that no other combination beats significantly. Returns null if there is nothing
+ * to compare.
+ */
 function contestIn(
   { levels, placed }: Split,
   compared: readonly Variable[],
@@ -159,7 +167,10 @@ function contestIn(
   };
 }
 
-/** States the values at both ends of the lines of one combination, or of all lines; empty if they are many. */
+/**
+ * States the values at both ends of each line, either for the combination `only` or for all lines. Returns nothing if
+ * there are too many lines.
+ */
 function valuesText(
   { variables, placed }: Design,
   statistic: Statistic,
@@ -177,7 +188,7 @@ function valuesText(
     by === null ? [] : [{ ...by, role: by.isNumeric ? 'condition' : by.role } as const];
   const texts = lines.map((line) => {
     const all = splitBy(line.placed, ofPoints);
-    // Without a crash, there is no time to state.
+    // Skip points without a crash, which have no detection time.
     const crashed = all.filter((one) =>
       samplesIn(one).some(({ runs }) => runs.some((run) => run.crashes)),
     );
@@ -195,7 +206,7 @@ function valuesText(
   ];
 }
 
-/** Returns what makes points hard to compare, as a caption can say it. */
+/** Returns caption sentences on what makes the points of a trend hard to compare. */
 export function trendCaveats(design: Design, statistic: Statistic, by: Variable | null): string[] {
   const { variables, placed } = design;
   const samples = placed.map(({ sample }) => sample);

@@ -1,4 +1,4 @@
-/** How a statistic changes with a fault, as a ratio to the same line without it. */
+/** Measures how a fault changes a statistic, as a ratio to the same configuration without the fault. */
 
 import { sameRatioProbability } from '../../../base/statistics/index.ts';
 import { formatValue, listText, PLAIN } from '../../answer/format.ts';
@@ -22,9 +22,12 @@ import { findObjections } from '../support/support.ts';
 import { objectionSentences } from '../support/texts.ts';
 import { FEW } from './findings.ts';
 
-/** A statistic with a fault / the statistic without it. */
+/** The value of a statistic with a fault, divided by its value without the fault. */
 export interface Degradation extends Ratio {
-  /** The variable of the fault. Its highest level is compared with its lowest, which is usually no fault. */
+  /**
+   * The name of the fault's variable. Its highest level is compared with its lowest level, which usually means no
+   * fault.
+   */
   readonly fault: string;
   /** The name of the statistic. */
   readonly statistic: string;
@@ -37,7 +40,7 @@ export interface WithheldRatio extends Pick<Degradation, 'fault' | 'levels'> {
   readonly objection: Objection;
 }
 
-/** Returns the ratios of each fault that varies, and sentences on which combination degrades least. */
+/** For each fault that varies, returns the ratios, and sentences that say which combination degrades least. */
 export function robustnessOf(
   design: Design,
   asked: Statistic,
@@ -47,13 +50,13 @@ export function robustnessOf(
   readonly withheld: WithheldRatio[];
   readonly sentences: string[];
 }[] {
-  // The residue without faults is often 0, to which there is no ratio.
+  // Use `reached` instead of `residue`: without faults the residue is often 0, and the ratio would be undefined.
   const statistic = asked.name === 'residue' ? statisticOf('reached') : asked;
   return design.variables.flatMap((fault) => {
     if (fault.fault === undefined || statistic.lessIsBetter === null) return [];
     const { degradations, withheld } = degradationsOf(design, statistic, fault);
     const among = withheld.length > 0 ? ', among those that have a ratio' : '';
-    // The other objections are to single points, and the trend has stated them.
+    // Objections with other reasons apply to individual points, and the trend has already reported them.
     const unequal = withheld
       .filter(({ objection }) => ['incomplete', 'idle', 'diluted'].includes(objection.reason))
       .map(({ levels, objection }) => ({ name: nameText(levels, design.variables), objection }));
@@ -102,7 +105,10 @@ function groupBy(some: readonly Degradation[], variables: readonly Variable[]): 
   return [...Map.groupBy(some, ({ levels }) => JSON.stringify(pick(levels, variables))).values()];
 }
 
-/** Combinations compete on each graph, and within each panel of a compared variable, as they do in the figure. */
+/**
+ * States which combinations degrade least. As in the figure, combinations compete separately on each graph and within
+ * each panel of a compared variable.
+ */
 function describe(
   { variables }: Design,
   { label, lessIsBetter }: Statistic,
@@ -164,7 +170,10 @@ function describe(
   return `With ${faulty}${scope}${among}, relative to the ${label} ${control}, ${sentences.join('; ')}.`;
 }
 
-/** Returns those that no other beats significantly. Ratios without a test are taken as they are. */
+/**
+ * Returns the degradations that no other degradation beats significantly. Ratios that cannot be tested are compared by
+ * their point estimates.
+ */
 function leastOf(some: readonly Degradation[], lessIsBetter: boolean): Degradation[] {
   const ranked = some.toSorted((a, b) => (lessIsBetter ? 1 : -1) * (a.ratio - b.ratio));
   const leaders = leadersOf([...ranked.keys()], (one, other) => {

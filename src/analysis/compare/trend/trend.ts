@@ -1,4 +1,7 @@
-/** One outcome against one variable: the data of the figure and the table that answer a study's question. */
+/**
+ * Computes one outcome as a function of one variable. This is the data for the figure and the table that answer a
+ * study's question.
+ */
 
 import { inputError, nearest, quoted } from '../../../base/errors/index.ts';
 import { listText } from '../../answer/format.ts';
@@ -29,49 +32,58 @@ import type { Objection } from '../support/claim.ts';
 import { disputePoints, leadSentences, type Objections, trendCaveats } from './findings.ts';
 import { type Degradation, robustnessOf, type WithheldRatio } from './robustness.ts';
 
-/** What users ask of a comparison. Gossip chooses what is absent, from what varies. */
+/** The user's question about a comparison. Absent fields get defaults based on which variables vary. */
 export interface Question {
   /** An outcome, such as "messages" or "rounds:p90". */
   readonly outcome?: string;
   /** The variable on the horizontal axis. */
   readonly by?: string;
-  /** The variables that get a panel for each level; "none": one panel. */
+  /** The variables that get a separate panel for each level, or "none" for a single panel. */
   readonly panels?: readonly string[];
-  /** The values of `by`, if it is a measure of graphs. */
+  /** The values of `by`, if it is a graph measure. */
   readonly measured?: MeasuredGraphs['values'];
 }
 
-/** A statistic against a variable. Each sample is in a point, and a point's samples differ only in their graph. */
+/**
+ * A statistic as a function of a variable. Every sample belongs to a point, and the samples of a point differ only in
+ * their graph.
+ */
 export interface Trend {
-  /** False if Gossip chose all of the question. */
+  /** False if the user specified no part of the question. */
   readonly isAsked: boolean;
   readonly statistic: Statistic;
-  /** Null if lines have one point each. */
+  /** The variable on the horizontal axis. Null if each line has a single point. */
   readonly by: Variable | null;
-  /** The variables in which panels differ, and those in which the lines of a panel differ. */
+  /**
+   * `ofPanels` lists the variables in which panels differ. `ofLines` lists the variables in which the lines of a panel
+   * differ.
+   */
   readonly ofPanels: readonly Variable[];
   readonly ofLines: readonly Variable[];
   readonly panels: readonly TrendPanel[];
-  /** The name of the line that ratios `versus` are relative to; absent: there are none. */
+  /** The name of the line that the `versus` ratios are relative to. Absent if there are no such ratios. */
   readonly baseline?: string;
   readonly degradations: readonly Degradation[];
-  /** The ratios that `degradations` lacks because of an objection; absent: none. */
+  /** The ratios that are omitted from `degradations` because of an objection. Absent if there are none. */
   readonly withheldRatios?: readonly WithheldRatio[];
-  /** Sentences on the objections to points. `findings` begins with them, and a figure needs them too; absent: none. */
+  /**
+   * Sentences that state the objections to points. They are also the first entries of `findings`, and are repeated here
+   * for figure captions. Absent if there are none.
+   */
   readonly disputes?: readonly string[];
-  /** What the runs say, in sentences. */
+  /** The conclusions, as sentences. */
   readonly findings: readonly string[];
-  /** The tests by which the findings name the best combinations. */
+  /** The statistical tests that `findings` used to identify the best combinations. */
   readonly tests: readonly TestName[];
-  /** Sentences on the graphs and on the settings that do not vary. */
+  /** Sentences that describe the graphs and the settings that do not vary. */
   readonly setting: readonly string[];
-  /** Sentences on what makes points hard to compare. */
+  /** Sentences that say what makes points hard to compare. */
   readonly problems: readonly string[];
 }
 
 /** A panel of a trend. */
 export interface TrendPanel {
-  /** Empty if it is the only one. */
+  /** Empty if there is only one panel. */
   readonly title: string;
   readonly levels: Levels;
   readonly lines: readonly TrendLine[];
@@ -79,37 +91,40 @@ export interface TrendPanel {
 
 /** A line of a panel. Lines with the same levels have the same name in all panels. */
 export interface TrendLine {
-  /** Empty if no variable tells lines apart. */
+  /** Empty if no variable distinguishes the lines. */
   readonly name: string;
   readonly levels: Levels;
-  /** In the order of the levels of `by`. If `by` does not apply to the line, its one estimate stands at each level. */
+  /** Ordered by the levels of `by`. If `by` does not apply to this line, its single estimate is repeated at every level. */
   readonly points: readonly TrendPoint[];
-  /** Only without `by`: its statistic / that of the baseline in its panel. Absent for the baseline, and without a ratio. */
+  /**
+   * Set only if the trend has no `by`: this line's statistic divided by that of the baseline in the same panel. Absent
+   * for the baseline itself, and if there is no ratio.
+   */
   readonly versus?: Ratio;
 }
 
 /** A point of a line. */
 export interface TrendPoint extends Estimate {
-  /** The level of `by`; null without it. */
+  /** The level of `by`, or null if the trend has no `by`. */
   readonly at: Level | null;
-  /** Number of graphs whose runs it summarizes. */
+  /** The number of graphs whose runs this point summarizes. */
   readonly graphs: number;
-  /** Why no finding and no ratio rests on it; absent: its runs support them. */
+  /** Why this point is excluded from findings and ratios. Absent if its runs support them. */
   readonly objection?: Objection;
 }
 
-/** A panel with more lines is hard to read, and so is a figure with more panels. */
+/** Readability limits: the number of lines per panel, and the number of panels per figure. */
 const FEW_LINES = 6;
 const FEW_PANELS = 12;
 /** Maximum number of panels. */
 const MOST_PANELS = 100;
 
 /**
- * Answers a question. Returns null if nothing was asked and no number or fault varies, since the ranking by rounds is
- * then the answer.
+ * Computes the trend that answers a question. Returns null if the question is empty and no numeric variable or fault
+ * varies, because the ranking is then the answer.
  *
- * @param baseline a sample of the line that single points are compared with
- * @throws GossipError `input` if the runs lack the outcome, or do not differ in a variable that is named
+ * @param baseline a sample of the line that the other lines are compared with, if each line has a single point
+ * @throws GossipError `input` if the runs lack the outcome, or do not differ in a variable that the question names
  */
 export function trendOf(
   given: readonly Sample[],
@@ -127,7 +142,7 @@ export function trendOf(
   const isBase = (line: Split) =>
     samplesIn(line).some((one) => combinationOf(one) === combinationOf(baseline));
   const base = by === null ? splitBy(design.placed, ofLines).find(isBase) : undefined;
-  // In some panels, nothing that tells the other lines apart may apply.
+  // None of the variables that distinguish the other lines may apply to a line. Name such a line "without <variable>".
   const nameOf = ({ levels }: Split) =>
     levelsText(levels, ofLines) || ofLines.map(({ label }) => `without ${label}`).join(', ');
   const baseName = base && nameOf(base);
@@ -174,10 +189,10 @@ export function trendOf(
 }
 
 /**
- * Assigns the variables of samples to the axis, to panels and to lines. It needs no runs, so it can check a question
- * before any is played.
+ * Assigns the variables of samples to the axis, to panels and to lines. Needs no runs, so it can validate a question
+ * before anything is simulated.
  *
- * @throws GossipError `input` if the samples do not differ in a variable that is named
+ * @throws GossipError `input` if the samples do not differ in a variable that the question names
  */
 export function layoutOf(samples: readonly Sample[], question: Question) {
   const found = designFor(samples, question);
@@ -214,11 +229,14 @@ export function layoutOf(samples: readonly Sample[], question: Question) {
   };
 }
 
-/** Lets points pool graphs whose kinds are too many for panels, as if each has its own drawn parameters. */
+/**
+ * Drops graph variables until the remaining kinds of graph fit into panels, so that a point pools several graphs. This
+ * is needed, for example, if each graph has randomly drawn parameters.
+ */
 function pooled(design: Design, kept: readonly (Variable | null)[]): Design {
   const ofGraphs = design.variables.filter((one) => one.role === 'graph' && !kept.includes(one));
   const dropped: Variable[] = [];
-  // The family is first, and so the last to go.
+  // The family is the first graph variable, so it is dropped last.
   while (splitBy(design.placed, ofGraphs).length > FEW_PANELS) dropped.push(ofGraphs.pop()!);
   const variables = design.variables.filter((one) => !dropped.includes(one));
   const placed = design.placed.map((own) => ({ ...own, levels: pick(own.levels, variables) }));
@@ -230,12 +248,12 @@ export function pointsIn({ panels }: Trend): TrendPoint[] {
   return panels.flatMap(({ lines }) => lines.flatMap(({ points }) => points));
 }
 
-/** Checks whether a question names anything. */
+/** Checks whether a question specifies at least one of `outcome`, `by` and `panels`. */
 export function isAsked({ outcome, by, panels }: Question): boolean {
   return (outcome ?? by ?? panels) !== undefined;
 }
 
-/** Returns the design in which graphs differ as the question needs it, without graphs that have no value of `by`. */
+/** Returns the design, with graphs distinguished as the question requires. Excludes graphs that have no value of `by`. */
 function designFor(samples: readonly Sample[], { by = '', panels = [], measured }: Question) {
   const name = columnName(by);
   const graphs = [by, ...panels].includes('graph') ? 'graph' : 'family';
@@ -285,12 +303,12 @@ function variableOf({ variables, shared }: Design, given: string, flag: string):
   throw inputError(`${flag} ${quoted(given)}: ${why}; ${fix}`);
 }
 
-/** Chooses a fault, or else a number, that varies within every line. */
+/** Chooses the default horizontal axis: a fault, or else a numeric variable, that varies within the lines. */
 function defaultBy({ variables, placed }: Design, panels: readonly string[] = []): Variable | null {
   const isSwept = ({ isNumeric, levels, name, role }: Variable) =>
     isNumeric &&
     (role !== 'graph' || placed.every((one) => name in one.levels)) &&
-    // Two graphs, or two values of a strategy's parameter, are better served by their ranking.
+    // A ranking is more useful than a trend for just two graphs, or two values of a strategy parameter.
     (levels.length > 2 || placed.some(({ sample }) => name in sample.settings));
   const candidates = [
     ...variables.filter(({ role, isNumeric }) => role === 'fault' && isNumeric),
@@ -300,7 +318,7 @@ function defaultBy({ variables, placed }: Design, panels: readonly string[] = []
   const isCrossed = (by: Variable) => {
     const others = variables.filter((one) => one !== by);
     const counts = splitBy(placed, others).map((line) => splitBy(line.placed, [by]).length);
-    // With several kinds of faults, each has its own line.
+    // With several kinds of fault, each kind has a separate line, so a fault only needs to vary within one line.
     return by.role === 'fault' ? counts.some((count) => count > 1) : isMostly(counts);
   };
   return (
@@ -312,13 +330,13 @@ function isMostly(counts: readonly number[]): boolean {
   return 2 * counts.filter((count) => count > 1).length >= counts.length;
 }
 
-/** Chooses panels for the graphs, and then for further variables until each panel has few lines. */
+/** Chooses the panel variables: first the graph variables, then further variables until each panel has few lines. */
 function defaultPanels(
   placed: readonly Placed[],
   variables: readonly Variable[],
   by: Variable | null,
 ): Variable[] {
-  // Single points are compared under the same conditions.
+  // Without `by`, each panel holds the points that share the same conditions.
   if (by === null) return variables.filter(({ role }) => role !== 'compared');
   const ofGraphs = variables.filter(({ role }) => role === 'graph');
   const others = variables.filter(({ role }) => role !== 'graph');
@@ -341,10 +359,14 @@ function countLines(panels: readonly Split[], ofLines: readonly Variable[]): num
   return Math.max(...panels.map(({ placed }) => splitBy(placed, ofLines).length));
 }
 
-/** Returns the statistic that is named, or else the usual one. Throws GossipError `input` if the runs lack it. */
+/**
+ * Returns the statistic named by `outcome`, or else the default statistic for these samples.
+ *
+ * @throws GossipError `input` if the runs lack the outcome
+ */
 export function statisticFor(samples: readonly Sample[], outcome?: string): Statistic {
   const has = (setting: string) => samples.some(({ settings }) => setting in settings);
-  // Rounds say little if runs end before all nodes have the value, or in a fixed round.
+  // Rounds are uninformative if runs end before all nodes have the value, or after a fixed number of rounds.
   const usual = has('interest_k')
     ? 'residue'
     : has('until_fixed')

@@ -5,25 +5,27 @@ import { textWidth } from './canvas.ts';
 /** An axis of a panel. */
 export interface Axis {
   readonly isLog: boolean;
-  /** Its lowest and highest value. */
+  /** The lowest and highest value on the axis. */
   readonly ends: readonly [number, number];
   /** Returns the position of a value, from 0 to 1. */
   share(value: number): number;
-  /** Lists of ticks, from the best to the sparsest. */
+  /** Alternative tick sets, from the preferred one to the sparsest. */
   readonly ticks: readonly (readonly number[])[];
   /** Returns the label of a tick. */
   text(tick: number): string;
 }
 
-/** Font size of the labels of ticks. */
+/** The font size of tick labels. */
 export const TICK_SIZE = 10;
 /** An axis is logarithmic if its largest value is more than this many times its smallest. */
 const DECADES = 30;
 
 /**
- * Returns an axis for results. A linear one begins at 0 unless this would leave more than half of it empty.
+ * Returns an axis for result values. A linear axis starts at 0, unless that would leave more than half of the axis
+ * empty.
  *
- * @param isLog whether it is logarithmic if all values are positive (default: if they span decades)
+ * @param isLog whether to use a logarithmic scale, provided that all values are positive (default: if the largest value
+ * is more than `DECADES` times the smallest)
  */
 export function valueAxis(values: readonly number[], isLog?: boolean): Axis {
   const [least, most] = extentOf(values);
@@ -35,18 +37,21 @@ export function valueAxis(values: readonly number[], isLog?: boolean): Axis {
   return linearAxis(ends[0] * step, ends[1] * step, step);
 }
 
-/** Times get a logarithmic axis from this ratio on, since one slow protocol would hide how the others differ. */
+/**
+ * Times get a logarithmic axis if the largest exceeds the smallest by more than this factor, because one slow protocol
+ * would otherwise hide the differences between the others.
+ */
 export const TIMES_APART = 10;
 
-/** Returns an axis for the results of an outcome */
+/** Returns an axis for the values of an outcome. */
 export function outcomeAxis(values: readonly number[], { dimension }: Quantity): Axis {
   const [least, most] = extentOf(values);
   return valueAxis(values, dimension === 'time' ? most > TIMES_APART * least : undefined);
 }
 
 /**
- * Returns an axis for the ascending values of a setting or a measure. They are its ticks if their labels fit, unless it
- * is to be linear with round ticks.
+ * Returns an axis for the ascending values of a setting or a measure. The values themselves become the ticks if their
+ * labels fit. With `hasRoundTicks`, the axis is linear and has round ticks instead.
  */
 export function levelAxis(levels: readonly number[], { hasRoundTicks = false } = {}): Axis {
   const [least, most] = extentOf(levels);
@@ -63,10 +68,13 @@ export function levelAxis(levels: readonly number[], { hasRoundTicks = false } =
     : axis;
 }
 
-/** The quantity of an axis of milliseconds. */
+/** The quantity for an axis in milliseconds. */
 export const MILLISECONDS: Quantity = { dimension: 'time' };
 
-/** Returns an axis whose ticks are in a unit that suits them, and its label with that unit: "time (s)". Plain numbers have none. */
+/**
+ * Scales an axis's tick labels to a suitable unit, and appends that unit to the axis label: "time (s)". Plain numbers
+ * get no unit.
+ */
 export function withUnit(
   axis: Axis,
   label: string,
@@ -88,14 +96,14 @@ export function withUnit(
   return scaled(1000 ** step, symbols[step]);
 }
 
-/** Says which axes are logarithmic, given their labels. */
+/** Returns a caption sentence for each logarithmic axis. `axes` is keyed by axis label. */
 export function logSentences(axes: Readonly<Record<string, Axis>>): string[] {
   return Object.entries(axes).flatMap(([label, { isLog, ends }]) =>
     isLog ? `The axis of ${label} is logarithmic${ends[0] === 0 ? ', except for 0' : ''}.` : [],
   );
 }
 
-/** Math.min and Math.max fail with very many arguments. */
+/** Returns the smallest and largest finite value. Avoids Math.min and Math.max, which fail with very many arguments. */
 function extentOf(values: readonly number[]): [number, number] {
   const known = Float64Array.from(values.filter(Number.isFinite)).sort();
   return [known[0] ?? 0, known.at(-1) ?? 0];
@@ -124,7 +132,11 @@ function linearAxis(from: number, to: number, step: number): Axis {
   };
 }
 
-/** @param hasZero whether 0 stands in front, at the distance of a factor of 10 */
+/**
+ * Returns a logarithmic axis.
+ *
+ * @param hasZero whether to add a tick for 0, one decade before `from`
+ */
 function logAxis(from: number, to: number, hasZero = false): Axis {
   const [low, high] = [Math.log10(from) - Number(hasZero), Math.log10(to)];
   const first = Math.floor(Math.log10(from));
@@ -138,7 +150,7 @@ function logAxis(from: number, to: number, hasZero = false): Axis {
   ];
   const fine = [ticksAt([1, 2, 3, 4, 5, 6, 7, 8, 9]), ticksAt([1, 2, 5]), ticksAt([1, 3])];
   const ticks = [...fine.filter(({ length }) => length <= 7), ...thinned(ticksAt([1]))];
-  // A short axis may have no two such ticks.
+  // An axis that spans less than a decade may have fewer than two logarithmic ticks, so add linear ticks as a fallback.
   if (to / from < 10) ticks.push(...linearAxis(from, to, roundStep((to - from) / 6)).ticks);
   return {
     isLog: true,
@@ -149,12 +161,12 @@ function logAxis(from: number, to: number, hasZero = false): Axis {
   };
 }
 
-/** Returns all ticks, every second one, and so on, down to two. */
+/** Returns progressively sparser tick sets: all ticks, every second tick, and so on, down to two ticks. */
 function thinned(ticks: readonly number[]): (readonly number[])[] {
   return ticks.slice(1).map((_, skipped) => ticks.filter((_, at) => at % (skipped + 1) === 0));
 }
 
-/** Returns the best ticks that fit on an axis of this length, in pixels. */
+/** Returns the first tick set whose labels fit on an axis that is `length` pixels long. */
 export function fittingTicks(axis: Axis, length: number, isAcross: boolean): readonly number[] {
   const room = (tick: number) =>
     isAcross ? textWidth(axis.text(tick), TICK_SIZE) / 2 + 3 : 0.8 * TICK_SIZE;

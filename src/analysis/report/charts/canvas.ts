@@ -2,33 +2,33 @@ import { type Markish, type PlotOptions, plot } from '@observablehq/plot';
 import type { Interval } from '../../../base/statistics/index.ts';
 import type { FigurePalette } from './palette.ts';
 
-/** The target that a figure is drawn on. Its document only needs to create elements. */
+/** The target that a figure is drawn on. `document` is only used to create elements. */
 export interface Canvas {
   readonly document: Document;
   readonly palette: FigurePalette;
-  /** Whether the figure is as wide as one column of a paper, which also fits phones, or as two. */
+  /** Whether the figure is one column of a paper wide, which also fits phones, instead of two columns. */
   readonly isNarrow: boolean;
 }
 
 /** A figure of a report. */
 export interface Figure {
-  /** Name of its files: letters, digits, hyphens. */
+  /** The base name of the figure's files. Contains only letters, digits and hyphens. */
   readonly name: string;
   readonly title: string;
-  /** Explains the symbols, and names the graphs and the settings, so that it can stand in a paper. */
+  /** Explains the symbols and names the graphs and settings, so that the figure can be used in a paper as is. */
   readonly caption: string;
   readonly draw: (canvas: Canvas) => SVGSVGElement;
 }
 
-/** Returns a text as a part of a file name. */
+/** Converts a string to a form that is safe to use in a file name. */
 export function fileName(text: string): string {
   const words = text.replace(/[^A-Za-z0-9]+/g, '-').replace(/^-|-$/g, '');
   return words.slice(0, 60).replace(/-$/, '');
 }
 
 /**
- * Widths in pixels of 2/3 point, so that text of 12 pixels has 8 points in print. They are 88 and 180 mm, as journals
- * require.
+ * The figure widths in pixels, equal to the 88 mm and 180 mm that journals require. One pixel is 2/3 point, so 12-pixel
+ * text prints at 8 points.
  */
 const NARROW = 374;
 const WIDE = 765;
@@ -38,10 +38,13 @@ export const POINTS = 2 / 3;
 /** The font of figures, with fallbacks for viewers without it. */
 const FONT = 'Inter, system-ui, sans-serif';
 
-/** A channel of marks whose data have their own `color`. */
+/** An Observable Plot channel that takes each mark's color directly from the `color` field of its datum. */
 export const OWN_COLOR = { value: 'color', scale: null } as const;
 
-/** Returns a value with the ends of its interval, for marks. Without an interval, both ends are the value. */
+/**
+ * Returns a value and the bounds of its interval as a datum for marks. Without an interval, both bounds equal the
+ * value.
+ */
 export function withEnds(value: number, interval: Interval | null = null) {
   return { value, low: interval?.low ?? value, high: interval?.high ?? value };
 }
@@ -51,7 +54,7 @@ export function widthOf({ isNarrow }: Canvas): number {
   return isNarrow ? NARROW : WIDE;
 }
 
-/** Draws marks with Observable Plot, and adds the attributes that the SVG needs outside a page. */
+/** Draws marks with Observable Plot, and adds the attributes that the SVG needs as a standalone file. */
 export function drawPlot(
   canvas: Canvas,
   options: PlotOptions & { readonly marks: readonly Markish[] },
@@ -63,7 +66,7 @@ export function drawPlot(
     document,
     marks: [...options.marks],
   }) as SVGSVGElement;
-  // The style element of Plot is for pages, and a Content-Security-Policy may forbid it.
+  // Remove Plot's style element: it is meant for HTML pages, and a Content-Security-Policy may forbid it.
   svg.querySelector('style')?.remove();
   svg.removeAttribute('class');
   const attributes = {
@@ -89,14 +92,14 @@ export function svgText(svg: SVGSVGElement): string {
 /** Approximate width of a character relative to the font size. */
 const LETTER_WIDTH = 0.54;
 
-/** Returns the approximate width of a text, in pixels. */
+/** Returns the approximate width of a string, in pixels. */
 export function textWidth(text: string, size: number): number {
   return text.length * size * LETTER_WIDTH;
 }
 
 /**
- * Splits a name into at most `most` lines of `width` pixels, after spaces and underscores, or else hyphens, if possible.
- * A name that does not fit ends in "…".
+ * Wraps a name into at most `most` lines of `width` pixels. Prefers to break after spaces and underscores, then after
+ * hyphens. A name that does not fit is truncated with "…".
  */
 export function wrapName(name: string, size: number, width: number, most: number): string[] {
   const letters = Math.max(4, Math.floor(width / (size * LETTER_WIDTH)));

@@ -1,4 +1,4 @@
-/** Figures of an outcome against its cost: that of a choice, and that of a ranking. */
+/** Figures that plot an outcome against its cost, for a choice and for a ranking. */
 import { visibleLine } from '../../../base/errors/index.ts';
 import { capitalized } from '../../answer/format.ts';
 import { choiceCaption } from '../../compare/answers/choice.ts';
@@ -24,7 +24,7 @@ import {
 import { caveatText, pointLabels, shareSentence } from './point-labels.ts';
 import { isOftenLacking } from './trend.ts';
 
-/** Returns the figure of a choice, with a caption that can stand alone. */
+/** Returns the figure of a choice, with a self-contained caption. */
 export function choiceFigure(choice: Choice): Figure {
   const { cost, outcome, cases, ofCases, requirements } = choice;
   const all = cases.flatMap(({ candidates }) => candidates);
@@ -63,12 +63,12 @@ function isKnown({ cost, outcome }: Candidate): boolean {
   return cost.value !== null && outcome.value !== null;
 }
 
-/** Returns where an estimate is drawn. */
+/** Returns the axis value at which an estimate is drawn. */
 function placeOf(estimate: Estimate): number {
   return spotOf(null, estimate).y;
 }
 
-/** Returns the estimate whose share is written beside a dot. */
+/** Returns the estimate whose delivered or detected share labels the candidate's dot. */
 function markedOf({ cost, outcome }: Candidate): Estimate {
   return outcome.detected === undefined ? cost : outcome;
 }
@@ -77,7 +77,7 @@ function limitsOf({ requirements }: Choice, { name }: Statistic): number[] {
   return requirements.flatMap(({ statistic, limit }) => (statistic.name === name ? limit : []));
 }
 
-/** Lists the requirements on the two axes, or the others. */
+/** Lists the requirements on the two plotted statistics if `isDrawn` is true, and otherwise the remaining requirements. */
 function requirementsText({ requirements, cost, outcome }: Choice, isDrawn: boolean): string {
   return requirements
     .filter(({ statistic }) => [cost.name, outcome.name].includes(statistic.name) === isDrawn)
@@ -99,7 +99,7 @@ function drawChoice(canvas: Canvas, choice: Choice, x: Axis, y: Axis): SVGSVGEle
     const best = known.filter(({ isOnFrontier }) => isOnFrontier);
     const chosen = candidates.find(({ isChosen }) => isChosen);
     const bare = (at: number | null, value: number | null) => spotOf(at, { value, interval: null });
-    // Nothing lies between two combinations, so the frontier has steps.
+    // Draw the frontier as steps, because no combination exists between two neighboring points.
     const steps = best.flatMap((one, at) =>
       [best[at - 1] ?? one, one].map((level) => bare(placeOf(one.cost), placeOf(level.outcome))),
     );
@@ -172,13 +172,16 @@ function drawChoice(canvas: Canvas, choice: Choice, x: Axis, y: Axis): SVGSVGEle
   return drawGrid(canvas, { panels, columns, y: withUnit(y, outcome.label, outcome), key });
 }
 
-/** A row of a ranking as a point: its messages per node, and its rounds or the share of nodes that it reaches. */
+/** A ranking row as a point: x is its messages per node, and y is its rounds or the share of nodes that it reaches. */
 interface Cost {
   readonly name: string;
   readonly spot: Spot;
 }
 
-/** Returns the points of a table, from the cheapest. They have rounds, or the nodes reached (in %) if `isReach`. */
+/**
+ * Returns the points of a table, cheapest first. The y value is the percentage of nodes reached if `isReach`, and
+ * otherwise the rounds.
+ */
 export function costsOf(
   { rows, conditions: { nodes } }: ComparedGraph,
   isReach: boolean,

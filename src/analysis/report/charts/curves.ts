@@ -13,7 +13,7 @@ interface Panel {
   readonly spread: Exclude<Spread, { kind: 'delivery' }>;
 }
 
-/** Returns the algorithms of a graph that have curves, in the order of the table. */
+/** Returns a panel for each algorithm on a graph that has curves, in table order. */
 export function panelsOf({ rows }: ComparedGraph, spreads: readonly Spread[]): Panel[] {
   return rows.flatMap((row) => {
     const spread = spreadOf(row, spreads);
@@ -22,10 +22,10 @@ export function panelsOf({ rows }: ComparedGraph, spreads: readonly Spread[]): P
 }
 
 /**
- * Draws how a value spreads: one panel per algorithm, with the median and the 10th to 90th percentile of its runs, and
- * the median of the baseline.
+ * Draws how a value spreads, with one panel per algorithm. Each panel shows the median and the 10th to 90th percentile
+ * of the algorithm's runs, and the median of the baseline.
  *
- * @param nodes the number of nodes of the graph; null: unknown
+ * @param nodes the number of nodes in the graph, or null if unknown
  */
 export function drawCurves(
   canvas: Canvas,
@@ -67,7 +67,7 @@ export function drawCurves(
   });
 }
 
-/** Returns the vertical axis, the last round, and a function that puts a curve on this axis. */
+/** Returns the vertical axis, the last round, and a function that converts a curve to points on that axis. */
 function scaleOf(panels: readonly Panel[], nodes: number | null) {
   const isHolding = panels[0].spread.kind === 'holding';
   const isShare = isHolding && nodes !== null;
@@ -77,14 +77,15 @@ function scaleOf(panels: readonly Panel[], nodes: number | null) {
     ...median,
     ...high,
   ]);
-  // Distances shrink by the same factor each round, down to 0, which a logarithmic axis cannot show.
+  // The range of values shrinks by a constant factor each round and finally reaches 0. A logarithmic axis cannot show
+  // 0, so clamp it to the smallest positive value.
   const least = isHolding ? 0 : values.reduce((low, one) => (one > 0 && one < low ? one : low), 1);
   const scaled = (value: number) => Math.max(least, isShare ? (100 * value) / nodes : value);
   function spotsOf({ spread: { rounds, low, median, high } }: Panel): Spot[] {
     const spots = rounds.map((x, at) => ({
       ...{ x, y: scaled(median[at]), low: scaled(low[at]), high: scaled(high[at]) },
     }));
-    // The last value of a curve stays until the end of the axis.
+    // Extend each curve's last value to the end of the axis.
     return [...spots, { ...spots.at(-1)!, x: last }];
   }
   return {

@@ -7,7 +7,10 @@ import { drawRows } from './row-chart.ts';
 
 /** The axis is logarithmic if maximum / minimum is greater than this. */
 const WIDE_RANGE = 15;
-/** Maximum number of bins per row. Each bin has one number of rounds, or several if there are more than this. */
+/**
+ * The maximum number of bins per row. Each bin covers one round count, or several if the range has more counts than
+ * this.
+ */
 const MOST_BINS = 60;
 
 /** Draws the distribution of rounds per algorithm, with quartiles and the mean with its interval. */
@@ -17,7 +20,7 @@ export function drawDistribution(
   rowName: (row: ComparedRow) => string,
 ): SVGSVGElement {
   const { palette } = canvas;
-  // Math.min and Math.max fail with very many arguments.
+  // Sort to find the extremes, because Math.min and Math.max fail with very many arguments.
   const all = rows
     .flatMap(({ rounds }) => rounds.filter((count) => count !== null))
     .sort((a, b) => a - b);
@@ -76,7 +79,7 @@ export function drawDistribution(
   });
 }
 
-/** Counts the runs in bins. Each stands at the mean of its runs, and so among them. */
+/** Counts the runs in each bin. A bin is positioned at the mean of its runs, so it always lies within their range. */
 function binsOf({ rounds }: ComparedRow, binOf: (rounds: number) => number) {
   const bins = Map.groupBy(
     rounds.filter((count) => count !== null),

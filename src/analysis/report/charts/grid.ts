@@ -1,4 +1,7 @@
-/** Panels in a grid, with their axes and one legend. All positions are pixels of the whole figure. */
+/**
+ * Lays out panels in a grid, with their axes and a shared legend. All positions are in pixels, relative to the whole
+ * figure.
+ */
 import { link, type Markish, rect, type TextOptions, text } from '@observablehq/plot';
 import { visibleLine } from '../../../base/errors/index.ts';
 import { type Levels, levelsText, type Variable } from '../../compare/distinguish/variables.ts';
@@ -12,11 +15,11 @@ export type Box = Readonly<Record<'x1' | 'y1' | 'x2' | 'y2', number>>;
 /** A panel of a grid. */
 export interface GridPanel {
   readonly title: string;
-  /** Its cell, counted row by row (default: the next one). */
+  /** The panel's cell index, in row-major order (default: the next cell). */
   readonly cell?: number;
   readonly x: Axis;
   readonly xLabel: string;
-  /** The names of its rows, if the grid has no vertical axis. Row i is then at `y(i)`. */
+  /** The names of the panel's rows, if the grid has no vertical axis. Row i is then drawn at `y(i)`. */
   readonly rows?: readonly string[];
   marks(x: ToPixels, y: ToPixels, frame: Box): Markish[];
 }
@@ -30,12 +33,12 @@ interface KeyEntry {
 interface Grid {
   readonly panels: readonly GridPanel[];
   readonly columns: number;
-  /** The vertical axis of all panels; or the least height of their rows, in pixels. */
+  /** The vertical axis shared by all panels or, for panels with named rows, the minimum row height in pixels. */
   readonly y: { readonly axis: Axis; readonly label: string; readonly height?: number } | number;
   readonly key: readonly KeyEntry[];
 }
 
-/** A text of one or more lines. */
+/** A positioned text with one or more lines. */
 interface Label {
   readonly x: number;
   readonly y: number;
@@ -44,20 +47,23 @@ interface Label {
 
 const SIZE = 11;
 const LINE = 13;
-/** Room around the ends of an axis, for symbols. */
+/** The padding at the ends of an axis, which leaves room for symbols. */
 const INSET = 8;
 const GAP = 14;
-/** Width of a sample of a line in the legend, with its margin. */
+/** The width of a line swatch in the legend, including its margin. */
 const SAMPLE = 32;
-/** A text with more lines is cut. */
+/** Longer texts are truncated to this many lines. */
 const MOST_LINES = 8;
 
-/** Returns the number of columns, at most `most`, that leaves the fewest cells empty in the fewest rows. */
+/** Returns the number of columns, at most `most`, that needs the fewest rows and then leaves the fewest cells empty. */
 export function columnsFor(panels: number, most: number): number {
   return Math.ceil(panels / Math.ceil(panels / most));
 }
 
-/** Gives a column to each level of the variable that best fills `most` columns, or else fills row after row. */
+/**
+ * Assigns panels to grid cells. If possible, each column shows one level of the variable with the most levels that
+ * still fit in `most` columns. Otherwise, fills the grid row by row.
+ */
 export function cellsOf(
   panels: readonly { readonly levels: Levels }[],
   variables: readonly Variable[],
@@ -84,12 +90,12 @@ export function cellsOf(
   return { columns, cells };
 }
 
-/** Returns the legend for styles by name. The only series has no name, and needs none. */
+/** Returns the legend entries for styles keyed by series name. A lone series has an empty name and gets no entry. */
 export function keyOf(styles: ReadonlyMap<string, LineStyle>): KeyEntry[] {
   return [...styles].flatMap(([name, style]) => (name ? { name: visibleLine(name), style } : []));
 }
 
-/** Returns a mark of texts. `className` says what they are. */
+/** Returns a text mark for the non-empty labels. `className` identifies their role. */
 export function labels(className: string, all: readonly Label[], options: TextOptions): Markish {
   const shown = all.filter((label) => label.text !== '');
   return shown.length === 0
@@ -97,7 +103,7 @@ export function labels(className: string, all: readonly Label[], options: TextOp
     : text(shown, { x: 'x', y: 'y', text: 'text', lineHeight: 1.15, className, ...options });
 }
 
-/** Returns a text in lines that fit into `room` pixels. */
+/** Wraps a string into lines that fit into `room` pixels. */
 function wrapped(name: string, size: number, room: number): string {
   return name
     .split('\n')
@@ -114,7 +120,7 @@ function widest(texts: readonly string[]): number {
   return texts.reduce((most, one) => Math.max(most, textWidth(one, TICK_SIZE)), 0);
 }
 
-/** Gives each panel its frame, and returns the height of all. */
+/** Computes the frame of each panel, and the total height. */
 function framesOf(canvas: Canvas, { panels, columns, y }: Grid, margin: number, above: number) {
   const step = (widthOf(canvas) - margin + GAP - 10) / columns;
   const names = panels.flatMap(({ rows = [] }) => rows);
@@ -162,7 +168,10 @@ function framesOf(canvas: Canvas, { panels, columns, y }: Grid, margin: number, 
   return { frames, bottom, titleSize, isOneLabel };
 }
 
-/** Returns the label of the vertical axis in lines that fit beside the panels, and the room that it and the ticks need. */
+/**
+ * Wraps the vertical axis label to fit beside the panels, and returns it with the left margin that the label and the
+ * ticks need.
+ */
 function leftOf(canvas: Canvas, grid: Grid): { label: string; margin: number } {
   const { y } = grid;
   if (typeof y === 'number') return { label: '', margin: 0 };

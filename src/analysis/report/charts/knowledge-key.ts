@@ -9,18 +9,19 @@ interface Knowing {
   readonly knows: Knowledge | null;
 }
 
-/** Returns the kinds of knowledge that some rows need, from the least. */
+/** Returns the levels of graph knowledge that the given rows require, from least to most. */
 export function kindsOf(rows: readonly Knowing[]): (Knowledge | null)[] {
   return ORDER.filter((kind) => rows.some(({ knows }) => knows === kind));
 }
 
-/** Checks whether a figure needs the key, since its rows have several colors. */
+/** Checks whether a figure needs the legend, which is the case if its rows have different colors. */
 export function hasKnowledgeKey(rows: readonly Knowing[]): boolean {
   return kindsOf(rows).length > 1;
 }
 
 /**
- * Adds a key in the top left corner: the color of each kind of knowledge. Adds nothing if all rows have the same kind.
+ * Adds a legend in the top left corner with the color of each level of graph knowledge. Adds nothing if all rows have
+ * the same level.
  */
 export function addKnowledgeKey(
   svg: SVGSVGElement,

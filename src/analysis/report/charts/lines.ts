@@ -1,4 +1,4 @@
-/** Lines and dots with their intervals, in styles that differ also without color. */
+/** Draws lines and dots with their intervals, in styles that are distinguishable even without color. */
 import { area, arrow, dot, line, link, type Markish, type SymbolName } from '@observablehq/plot';
 import {
   byLevels,
@@ -12,10 +12,10 @@ import { type FigurePalette, SERIES } from './palette.ts';
 /** How a series looks. */
 export interface LineStyle {
   readonly color: string;
-  /** Absent: points have no symbols. */
+  /** If absent, points have no symbols. */
   readonly symbol?: SymbolName;
   readonly isHollow?: boolean;
-  /** A dash array of SVG, or "none" for a solid line. Absent: points are not connected. */
+  /** An SVG dash array, or "none" for a solid line. If absent, points are not connected. */
   readonly dash?: string;
   /** Width of a line without symbols, or radius of a ring, in pixels. */
   readonly width?: number;
@@ -24,13 +24,13 @@ export interface LineStyle {
 /** Converts a value to pixels. */
 export type ToPixels = (value: number) => number;
 
-/** A point, with the ends of its interval on the axis of results. What it lacks is NaN. */
+/** A point, with the bounds of its interval on the result axis. Missing values are NaN. */
 export interface Spot {
   readonly x: number;
   readonly y: number;
   readonly low: number;
   readonly high: number;
-  /** Whether the result is a rate without events, and the point its upper bound. */
+  /** Whether the result is a rate with no observed events, in which case the point shows its upper bound. */
   readonly isBound?: boolean;
 }
 
@@ -45,15 +45,18 @@ const DASHES = ['none', '5,3', '1.5,2.5', '7,2.5,1.5,2.5', '10,3'];
 /** Number of styles that differ in both color and symbol. */
 export const HUES = SYMBOLS.length;
 
-/** Distance of points that would else hide each other, in pixels. */
+/** The offset between points that would otherwise overlap, in pixels. */
 export const DODGE = 8;
-/** Length of the arrow of a bound, in pixels. */
+/** The length of the arrow that marks an upper bound, in pixels. */
 const ARROW = 13;
 
 /** The style of a ring around another symbol. */
 export const RING = { symbol: 'circle', width: 7 } as const;
 
-/** Returns a style. `hue` chooses color and symbol; `variant` the dashes, and whether the symbol is hollow. */
+/**
+ * Returns a line style. `hue` selects the color and the symbol. `variant` selects the dash pattern and whether the
+ * symbol is hollow.
+ */
 export function styleOf(palette: FigurePalette, hue: number, variant = 0): LineStyle {
   return {
     color: SERIES[hue] ?? palette.ink,
@@ -64,10 +67,10 @@ export function styleOf(palette: FigurePalette, hue: number, variant = 0): LineS
 }
 
 /**
- * Returns the styles of series by their names. If there are few, colors show the first variable in which they differ,
- * and dashes the others.
+ * Returns a style for each series, keyed by name. If there are only a few series, color encodes the first variable in
+ * which they differ, and the dash pattern encodes the other variables.
  *
- * @param areLines whether dashes are visible; if not, only symbols tell series apart without color
+ * @param areLines whether dashes are visible; if not, only symbols distinguish the series without color
  */
 export function stylesOf(
   palette: FigurePalette,
@@ -95,7 +98,10 @@ export function stylesOf(
   );
 }
 
-/** Returns an estimate as a point. Without events, it is not known to be 0, so the point is its upper bound. */
+/**
+ * Converts an estimate to a point. A rate with no observed events is not known to be 0, so its point is the upper
+ * bound.
+ */
 export function spotOf(
   x: number | null,
   { value, interval, events }: Pick<Estimate, 'value' | 'interval' | 'events'>,
@@ -106,7 +112,7 @@ export function spotOf(
   return interval !== null && interval.low < interval.high ? { ...spot, ...interval } : spot;
 }
 
-/** Explains the arrows, if one of these points is a bound. */
+/** Returns a caption sentence that explains the arrows, if any of these points is an upper bound. */
 export function boundSentence(spots: readonly Spot[]): string | false {
   return (
     spots.some(({ isBound }) => isBound) &&
@@ -119,7 +125,7 @@ export function withoutInterval({ x, y }: Pick<Spot, 'x' | 'y'>): Spot {
   return { x, y, low: Number.NaN, high: Number.NaN };
 }
 
-/** Returns the results of points and the ends of their intervals, which an axis must contain, with room for arrows. */
+/** Returns the values that an axis must cover for these points: their results and interval bounds, plus room for arrows. */
 export function numbersIn(spots: readonly Spot[]): number[] {
   return spots.flatMap(({ y, low, high, isBound }) => [y, isBound ? y / 2.5 : low, high]);
 }
@@ -139,8 +145,9 @@ export function inPixels(lines: readonly DrawnLine[], toX: ToPixels, toY: ToPixe
 }
 
 /**
- * Returns the marks of series in pixels, with all bands behind all lines. NaN interrupts a line or a band. An interval that is not
- * part of a band is a bar. A bound has an arrow toward 0, and is on no line.
+ * Returns the marks for series whose coordinates are in pixels, with all bands behind all lines. NaN interrupts a line
+ * or a band. An interval that is not part of a band is drawn as a bar. An upper bound gets an arrow toward 0 and is not
+ * connected to a line.
  *
  * @param isAcross whether intervals are horizontal
  */
@@ -199,7 +206,10 @@ export function lineMarks(
   return [0, 1, 2, 3, 4].flatMap((layer) => layers.map((marks) => marks[layer]));
 }
 
-/** Moves bounds at the same place side by side. Runs of the same length have the same bound. */
+/**
+ * Spreads out upper bounds that would be drawn at the same position. This happens because runs of the same length have
+ * the same bound.
+ */
 function dodged(lines: readonly DrawnLine[], isAcross: boolean): DrawnLine[] {
   const placeOf = ({ x, y }: Spot) => `${Math.round(x)} ${Math.round(y)}`;
   const bounds = lines.flatMap(({ spots }) => spots.filter(({ isBound }) => isBound));

@@ -1,4 +1,4 @@
-/** The figures of live runs beside their predictions. */
+/** Figures that compare live runs with their predictions. */
 import { ruleX } from '@observablehq/plot';
 import { visibleLine } from '../../../base/errors/index.ts';
 import { curveTime } from '../../../engine/events/measurements.ts';
@@ -47,7 +47,10 @@ export function liveFigures(summary: LiveSummary): Figure[] {
   );
 }
 
-/** Returns the styles of what is drawn, as symbols or as lines, and the legend of those that these rows need. */
+/**
+ * Returns the styles for measured and predicted values, as symbols or as lines, and the legend entries that these rows
+ * need.
+ */
 function stylesOf({ palette }: Canvas, parts: readonly LivePart[], areLines: boolean) {
   const styleOf = (color: string, symbol: LineStyle['symbol'], dash: string, isHollow = false) =>
     areLines ? { color, dash } : { color, symbol, isHollow };
@@ -66,9 +69,9 @@ function stylesOf({ palette }: Canvas, parts: readonly LivePart[], areLines: boo
   return { measuredOf, predicted, key: key.filter(({ style }) => used.includes(style)) };
 }
 
-/** The outcomes that only tables show, since they say much the same as another. */
+/** The outcomes that appear only in tables, because they largely duplicate another outcome. */
 const DETAILS: readonly OutcomeName[] = ['p50_ms', 'max_ms', 'duplicates'];
-/** Distance of a symbol from the middle of its row, in pixels, so that equal values do not hide each other. */
+/** The offset of a symbol from the center of its row, in pixels, so that equal values do not overlap. */
 const APART = 4;
 
 function outcomesFigure(parts: readonly LivePart[]): Drawing {

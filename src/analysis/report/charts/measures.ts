@@ -17,13 +17,13 @@ import {
   withoutInterval,
 } from './lines.ts';
 
-/** Minimum range of a measure's values, relative to the largest absolute value. */
+/** A measure gets a panel only if the range of its values exceeds this fraction of its largest absolute value. */
 const LEAST_DIFFERENCE = 0.05;
 /** Minimum number of graphs for a fitted line. With fewer graphs, lines connect the points. */
 export const FITTED = 5;
 /** Maximum number of rows in the figure, besides the baseline. */
 export const MOST_OTHERS = 11;
-/** Number of segments of a fit's band. */
+/** The number of segments in the confidence band of a fitted line. */
 const SEGMENTS = 12;
 
 /** Returns the measures whose values differ enough between the graphs of a series to be worth a panel. */
@@ -39,9 +39,10 @@ export function differing(
 }
 
 /**
- * Draws rounds, or a time, against graph measures: one panel per measure, with a line for the baseline and each of the fastest.
+ * Draws rounds or a time against graph measures. Each measure has a panel, with one line for the baseline and one for
+ * each of the fastest rows.
  *
- * @param time its label; null in rounds
+ * @param time the label of the time outcome, or null for round-based runs
  */
 export function drawMeasures(
   canvas: Canvas,

@@ -1,4 +1,4 @@
-/** The figures of membership protocols: for each question, its outcomes as dots, with a row for each combination. */
+/** Figures for membership protocols. Each question gets a dot plot of its outcomes, with one row per combination. */
 import {
   OUTCOME,
   OUTCOMES_IN_TIME,
@@ -19,16 +19,19 @@ import { pointLabels } from './point-labels.ts';
 import { type Drawing, layoutOf } from './timed.ts';
 
 interface Question {
-  /** The outcomes, which have one unit. Those that matter in the tables are drawn. */
+  /** The outcomes that answer the question, all in the same unit. Only the main outcomes of the tables are drawn. */
   readonly outcomes: readonly OutcomeName[];
-  /** Outcomes that are drawn beside them wherever rows have them. */
+  /** Additional outcomes that are drawn wherever rows have them. */
   readonly details?: readonly OutcomeName[];
   readonly label: string;
-  /** Checks whether the question arises for a row. A counter of another protocol can have the name of an outcome. */
+  /**
+   * Checks whether the question applies to a row. The outcome's name is not enough, because another protocol can have a
+   * counter with the same name.
+   */
   arises(row: ComparedRow): boolean;
-  /** Says what the dots of a row leave out, or why it has none. */
+  /** Returns a note on what the row's dots exclude, or on why the row has no dots. */
   note?(row: ComparedRow): string;
-  /** Explains the notes. */
+  /** A caption sentence that explains the notes. */
   readonly ofNotes?: string;
 }
 
@@ -71,12 +74,15 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
   },
 };
 
-/** Returns the mean share of crashes that became known to all; null without crashes. */
+/** Returns the mean share of crashes that all nodes detected, or null if there were no crashes. */
 export function detectedOf(row: Parameters<typeof knownMean>[0]): number | null {
   return knownMean(row, 'detected').value;
 }
 
-/** Returns the figures of tables with membership protocols by their titles, with that of the ranked outcome first. */
+/**
+ * Returns the figures for tables with membership protocols, keyed by title. The figure of the ranked outcome comes
+ * first.
+ */
 export function membershipFigures(
   tables: readonly ComparedGraph[],
 ): Record<string, Drawing | null> {
@@ -94,7 +100,7 @@ export function membershipFigures(
   );
 }
 
-/** Returns the rows for which a question arises, in panels that are not empty. Tables of one row share a panel. */
+/** Returns the non-empty panels, with the rows to which a question applies. Single-row tables share one panel. */
 function panelsOf(tables: readonly ComparedGraph[], { arises }: Question) {
   const { panels, names, nameOf } = layoutOf(tables);
   const all = panels.map(({ title, rows }) => ({
@@ -115,7 +121,10 @@ function dotOf(row: ComparedRow, name: OutcomeName): Spot {
   return spotOf(null, { value, interval, events: row.estimates[name]?.events });
 }
 
-/** Returns null without two dots, since the answer then says all. */
+/**
+ * Returns the dot plot for a question, or null if it would have fewer than two dots and so add nothing to the text of
+ * the answer.
+ */
 function dotsFigure(tables: readonly ComparedGraph[], question: Question): Drawing | null {
   if (question.outcomes.length === 0) return null;
   const panels = panelsOf(tables, question);

@@ -6,7 +6,7 @@ export interface FigurePalette {
   readonly ink: string;
   readonly quiet: string;
   readonly line: string;
-  /** The next three colors show what nodes must know. */
+  /** The next three colors encode how much of the graph nodes must know. */
   readonly nothing: string;
   readonly neighbors: string;
   readonly graph: string;
@@ -34,7 +34,7 @@ const DARK: FigurePalette = {
   graph: '#f28e4b',
 };
 
-/** CSS variables instead of colors, so that the page around the figure defines them. */
+/** A palette of CSS variables, so that the HTML page that embeds the figure defines the colors. */
 export const VARIABLES = Object.fromEntries(
   Object.keys(PAPER).map((name) => [name, `var(--${name})`]),
 ) as unknown as FigurePalette;
@@ -47,12 +47,12 @@ export const LIGHT_DARK = Object.fromEntries(
   ]),
 ) as unknown as FigurePalette;
 
-/** Returns the color for what nodes must know; null: unknown. */
+/** Returns the color for a level of graph knowledge. `knows` is null if the level is unknown. */
 export function knowledgeColor(knows: Knowledge | null, palette: FigurePalette): string {
   if (knows === null) return palette.quiet;
   const names = { nothing: 'nothing', 'its neighbors': 'neighbors', 'the whole graph': 'graph' };
   return palette[names[knows] as keyof FigurePalette];
 }
 
-/** Colors for individual algorithms, from the same palette; they are legible on light and dark backgrounds. */
+/** Colors for individual algorithms, also from the Okabe-Ito palette. They are legible on light and dark backgrounds. */
 export const SERIES = ['#0072b2', '#e69f00', '#009e73', '#cc79a7', '#56b4e9', '#d55e00'] as const;

@@ -1,4 +1,4 @@
-/** Texts beside points, each where it covers the least. All positions are pixels. */
+/** Places each point's label where it overlaps the least. All positions are in pixels. */
 
 import { link, type Markish } from '@observablehq/plot';
 import { percentText } from '../../answer/format.ts';
@@ -8,31 +8,40 @@ import { textWidth } from './canvas.ts';
 import { type Box, labels } from './grid.ts';
 import type { FigurePalette } from './palette.ts';
 
-/** A point with the ends of its bars, if it has some. With an empty text, it is only in the way of others. */
+/**
+ * A point, with the ends of its error bars if it has any. A point with an empty `text` gets no label, but is still an
+ * obstacle for other labels.
+ */
 export interface LabeledPoint {
   readonly x: number;
   readonly y: number;
   readonly text: string;
   readonly across?: readonly [number, number];
   readonly down?: readonly [number, number];
-  /** The point that a line joins it to. */
+  /** The next point on the same line. */
   readonly next?: { readonly x: number; readonly y: number };
 }
 
 const SIZE = 10;
 const HEIGHT = 12;
-/** Room around the middle of a symbol. */
+/** The clearance around the center of a symbol. */
 const RADIUS = 4.5;
-/** Distances from a point to its text. At all but the first, a line leads to it. */
+/** The distances to try between a point and its label. At all distances but the first, a leader line connects them. */
 const DISTANCES = [6, 14, 24, 36, 50, 68, 90, 120];
-/** Directions, from the most legible: right, left, the diagonals, up and down, and those between. */
+/**
+ * The directions to try, most legible first: right, left, the diagonals, up and down, and then the directions in
+ * between.
+ */
 const ANGLES = [0, 8, 2, 14, 6, 10, 4, 12, 1, 15, 7, 9, 3, 13, 5, 11].map(
   (at) => (at * Math.PI) / 8,
 );
-/** What a place costs, in pixels of distance, for each thing that it touches. */
+/** The penalty for each conflict of a label position, in equivalent pixels of distance. */
 const COST = { text: 10_000, bar: 30, leader: 60, doubt: 25 };
 
-/** Returns the marks of the texts, and whether all are near their points, and none covers or crosses another. */
+/**
+ * Returns the marks of the labels. `isLegible` is true if all labels are near their points and none covers or crosses
+ * another.
+ */
 export function pointLabels(
   given: readonly LabeledPoint[],
   frame: Box,
@@ -50,7 +59,7 @@ export function pointLabels(
   const leaders: Box[] = [];
   const crowd = (one: LabeledPoint) =>
     points.filter(({ x, y }) => Math.hypot(x - one.x, y - one.y) < 40).length;
-  // Points in a crowd have the fewest places, so they choose first.
+  // Points in crowded areas have the fewest free positions, so place their labels first.
   const order = points
     .filter(({ text }) => text !== '')
     .map((point) => ({ point, near: crowd(point) }));
@@ -72,7 +81,7 @@ export function pointLabels(
             ...leaders.filter((one) => crosses(one, box)),
             ...others.filter((one) => leader && crosses(leader, one)),
           ];
-          // Without a line, a text must be nearer to its own point than to any other.
+          // Without a leader line, a label must be closer to its point than to any other point.
           const isDoubtful =
             !leader && points.some((one) => one !== point && overlap(around(one, 9), box));
           const cost =
@@ -88,7 +97,7 @@ export function pointLabels(
       if (best.leader) leaders.push(best.leader);
       return { ...best, point };
     });
-  // Widths are estimates, so a text is anchored at its side toward the point.
+  // Text widths are only estimates, so anchor each label on the side that faces its point.
   const texts = (['end', 'middle', 'start'] as const).map((textAnchor, at) => {
     const own = placed
       .filter(({ side }) => side === at - 1)
@@ -111,7 +120,7 @@ export function pointLabels(
   };
 }
 
-/** Returns what must stand beside a point for it to be read right; empty if nothing. */
+/** Returns the caveats to print next to a point so that it is not misread. Empty if there are none. */
 export function caveatText(point: Estimate & { readonly objection?: Objection }): string {
   const caveats = [
     shareText(point),
@@ -121,13 +130,13 @@ export function caveatText(point: Estimate & { readonly objection?: Objection })
   return caveats.filter(Boolean).join(', ');
 }
 
-/** Returns the text of a point that did not deliver everything, or is a time without all crashes; else an empty one. */
+/** Returns the detected or delivered share of a point if it is below 100 %, and otherwise an empty string. */
 function shareText({ delivered, detected }: Estimate): string {
   if (detected !== undefined) return `${percentText(detected)} detected`;
   return delivered === undefined ? '' : percentText(delivered);
 }
 
-/** Explains `shareText`, if one of these estimates has it. */
+/** Returns caption sentences that explain the labels from `shareText`, if any of these estimates has such a label. */
 export function shareSentence(estimates: readonly Estimate[]): string | false {
   const drawn = estimates.filter((one) => one.value !== null && shareText(one) !== '');
   const sentences = [
@@ -139,7 +148,10 @@ export function shareSentence(estimates: readonly Estimate[]): string | false {
   return drawn.length > 0 && sentences.filter(Boolean).join(' ');
 }
 
-/** Returns the box of a text, whether it is left (-1) or right (1) of its point, and the line from the point to it. */
+/**
+ * Returns the box of a label, whether it is left (-1) or right (1) of its point, and the leader line from the point to
+ * the label.
+ */
 function placeOf({ x, y, text }: LabeledPoint, distance: number, angle: number) {
   const [right, down] = [Math.cos(angle), -Math.sin(angle)];
   const [x2, y2] = [x + distance * right, y + distance * down];
@@ -162,7 +174,10 @@ function overlap(a: Box, b: Box): boolean {
   return a.x1 < b.x2 && b.x1 < a.x2 && a.y1 < b.y2 && b.y1 < a.y2;
 }
 
-/** Checks whether a line goes through a box, which it does if the box has corners on both its sides. */
+/**
+ * Checks whether a line segment passes through a box. Within the segment's bounds, this is true if the box has corners
+ * on both sides of the line.
+ */
 function crosses({ x1, y1, x2, y2 }: Box, box: Box): boolean {
   const [left, top] = [Math.min(x1, x2), Math.min(y1, y2)];
   if (!overlap({ x1: left, x2: Math.max(x1, x2), y1: top, y2: Math.max(y1, y2) }, box))

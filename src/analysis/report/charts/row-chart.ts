@@ -14,7 +14,7 @@ interface PlacedRow<Row> {
 }
 
 interface RowChart<Row> {
-  /** One for each algorithm. */
+  /** One row per algorithm. */
   readonly rows: readonly Row[];
   readonly rowName: (row: Row) => string;
   /** Returns the value of a row as text, which is shown on the right. */
@@ -29,21 +29,21 @@ interface RowChart<Row> {
 }
 
 const SIZE = 11;
-/** 6 points in print. */
+/** The minimum font size, which prints at 6 points. */
 const SMALLEST = 9;
-/** Distance of a name's middle above its row, in pixels. */
+/** On a narrow canvas, the distance from the top of a row up to the center of its name, in pixels. */
 const NEAR = 5;
 const BOTTOM = 36;
-/** With more rows than this, rows are lower. */
+/** With more rows than this, the row height is reduced. */
 const MANY = 12;
 /** Maximum width of the column of names, in pixels. */
 const NAMES = 215;
-/** A name with more lines is cut. */
+/** Longer names are truncated to this many lines. */
 const MOST_LINES = 8;
 
 /**
- * Draws rows with their names on one axis. On a narrow canvas, names are above the rows instead of beside them, and
- * values are only in the table.
+ * Draws named rows along a shared horizontal axis. On a narrow canvas, names are above the rows instead of beside them,
+ * and the value column is omitted, since the table has the values.
  */
 export function drawRows<Row extends { readonly knows: Knowledge | null }>(
   canvas: Canvas,
@@ -93,7 +93,7 @@ export function drawRows<Row extends { readonly knows: Knowledge | null }>(
         : text([valueTitle], { y: [top - 14], fill: palette.quiet, ...onRight }),
       text(placed, {
         ...{ text: (_, index) => names[index].join('\n'), lineHeight: 1.05 },
-        // Above a row, further lines extend upward.
+        // If a name is above its row, additional lines extend upward.
         y: (row, index) => nameAt(row) - (isNarrow ? 5 * (names[index].length - 1) : 0),
         ...{ fontSize: size, fill: palette.ink, ...onLeft, dx: isNarrow ? -6 : -left },
       }),
@@ -122,7 +122,7 @@ function rowsLayout(rows: readonly string[], isNarrow: boolean, width: number) {
   return { size, above: 0, height: Math.max(isMany ? 32 : 44, 10.5 * linesIn(names)), names };
 }
 
-/** Below this ratio of its ends, a logarithmic axis has room for a label on every tick. */
+/** If the ratio of its ends is below this, a logarithmic axis has room for a label on every tick. */
 const SHORT = 5;
 
 /** The options of an axis. */
@@ -142,7 +142,10 @@ function ticksOf({ type, domain: [low, high], isWhole }: Axis, count: number) {
   return { interval: roundStep(Math.max(1, (high - low) / count)), text: tickText };
 }
 
-/** Formats 1, 2, 3, 5, 10 …, fewer on longer logarithmic axes, and leaves other ticks without a label. */
+/**
+ * Returns a tick formatter for a logarithmic axis. It labels 1, 2, 3, 5, 10 and so on, or fewer ticks on longer axes,
+ * and leaves the other ticks blank.
+ */
 function firstDigitIn(ratio: number): (value: number) => string {
   const digits = ratio < 20 ? '1235' : ratio < 200 ? '125' : '1';
   return (value) => (digits.includes(value.toExponential(0)[0]) ? tickText(value) : '');

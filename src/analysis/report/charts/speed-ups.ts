@@ -13,7 +13,7 @@ import { drawRows } from './row-chart.ts';
 /**
  * Draws each algorithm's speed-up over the baseline with its interval.
  *
- * @param onAxis the graphs whose speed-ups fit on the axis: figures with the same ones can be compared
+ * @param onAxis the graphs whose speed-ups the axis must cover. Figures drawn with the same list have the same scale.
  */
 export function drawSpeedUps(
   canvas: Canvas,

@@ -1,4 +1,4 @@
-/** The figures of runs in time: delivery over time, and time against bytes. Each table has a panel. */
+/** Figures for timed runs: delivery over time, and time against bytes. Each table gets a panel. */
 import { visibleLine } from '../../../base/errors/index.ts';
 import { curveTime } from '../../../engine/events/measurements.ts';
 import { OUTCOME } from '../../../simulation/record/outcomes.ts';
@@ -37,10 +37,10 @@ import { pointLabels } from './point-labels.ts';
 /** A figure without its name and its title. */
 export type Drawing = Pick<Figure, 'caption' | 'draw'>;
 
-/** With more combinations than this, each curve has a panel of its own. */
+/** With more combinations than this, each curve gets a separate panel. */
 export const MOST_CURVES = HUES + 1;
 
-/** Returns the titles of the panels, and the names and the order of the combinations, which are those of a trend. */
+/** Returns the panel titles, and the names and order of the combinations. Names and order match those of a trend. */
 export function layoutOf(tables: readonly ComparedGraph[]) {
   const design = distinguish(samplesInTables(tables));
   const { placed } = design;
@@ -48,7 +48,7 @@ export function layoutOf(tables: readonly ComparedGraph[]) {
   const compared = design.variables.filter((variable) => !given.includes(variable));
   const ordered = placed.toSorted(byLevels(compared));
   const isOneProtocol = compared.every(({ name }) => name !== 'protocol');
-  // The caption names a protocol that all have.
+  // If all combinations have the same protocol, the caption names it, so their names can omit it.
   const details = new Map(
     placed.map(({ sample, levels }) => [sample.name, levelsText(levels, compared)]),
   );
@@ -64,13 +64,13 @@ export function layoutOf(tables: readonly ComparedGraph[]) {
   });
   return {
     panels: panels.sort(byLevels(given)),
-    /** Puts what is drawn for the panels into a grid with at most this many columns. */
+    /** Arranges the drawn panels in a grid with at most `most` columns. */
     inGrid(drawn: readonly GridPanel[], most: number) {
       const { columns, cells } = cellsOf(panels, given, most);
       return { columns, panels: drawn.map((panel, at) => ({ ...panel, cell: cells[at] })) };
     },
     ...{ nameOf, names: [...groups.keys()] },
-    /** Of many combinations, those with the same level of the first variable look alike. */
+    /** With many combinations, those with the same level of the first variable share a hue. */
     hueOf: (name: string) =>
       groups.size > MOST_CURVES
         ? hues.indexOf(groups.get(name)!) % HUES
@@ -78,7 +78,10 @@ export function layoutOf(tables: readonly ComparedGraph[]) {
   };
 }
 
-/** Returns the share of pairs delivered against the time since publishing; null without curves. */
+/**
+ * Returns the figure of the share of (item, node) pairs delivered against the time since publishing. Returns null if
+ * there are no curves.
+ */
 export function deliveryFigure(
   tables: readonly ComparedGraph[],
   spreads: readonly Spread[],
@@ -165,7 +168,7 @@ export function deliveryFigure(
   return { caption: sentences.filter(Boolean).join(' '), draw };
 }
 
-/** Returns the part of a curve that is on an axis. Its last value stays until the end. */
+/** Returns the part of a curve that lies on an axis, with its last value extended to the end of the axis. */
 export function onAxis(spots: readonly Spot[], { ends: [from, to] }: Axis): Spot[] {
   return [
     ...spots.filter((spot) => spot.x >= from),
@@ -173,9 +176,12 @@ export function onAxis(spots: readonly Spot[], { ends: [from, to] }: Axis): Spot
   ];
 }
 
-/** Returns an axis on which all curves end. A logarithmic one begins where the first leaves 0. */
+/**
+ * Returns a time axis that covers the ends of all curves. A logarithmic axis starts where the earliest curve rises
+ * above 0.
+ */
 export function timeAxis(curves: readonly (readonly Spot[])[]) {
-  // Curves begin at 1 ms, where some also end.
+  // Curves start at 1 ms and some also end there, so extend the axis to at least 2 ms.
   const last = Math.max(2, ...curves.map((spots) => spots.at(-1)!.x));
   const rising = curves.filter((spots) => spots.at(-1)!.y > 0);
   const half = Math.min(...rising.map((all) => all.find(({ y }) => y >= all.at(-1)!.y / 2)!.x));
@@ -184,7 +190,10 @@ export function timeAxis(curves: readonly (readonly Spot[])[]) {
   return valueAxis([curveTime(Math.max(0, first - 1)), last], true);
 }
 
-/** Returns the mean time against the bytes per item, with a labeled point for each row; null without two such points. */
+/**
+ * Returns the figure of the mean time against the bytes per item, with a labeled point for each row. Returns null if
+ * there are fewer than two points.
+ */
 export function bytesFigure(tables: readonly ComparedGraph[]): Drawing | null {
   const { panels: titled, names, nameOf, hueOf, inGrid } = layoutOf(tables);
   const drawn = titled.map(({ title, rows }) => ({
@@ -209,7 +218,11 @@ export function bytesFigure(tables: readonly ComparedGraph[]): Drawing | null {
     MILLISECONDS,
   );
 
-  /** @param isNumbered whether points have numbers, which the legend explains, instead of their names */
+  /**
+   * Draws the figure, and redraws it with numbered points if the names are not legible.
+   *
+   * @param isNumbered whether to label points with numbers, which the legend explains, instead of names
+   */
   function draw(canvas: Canvas, isNumbered = false): SVGSVGElement {
     const { palette, isNarrow } = canvas;
     const lookOf = (name: string) => ({ ...styleOf(palette, hueOf(name)), dash: undefined });

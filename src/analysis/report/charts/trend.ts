@@ -22,18 +22,24 @@ import {
 } from './lines.ts';
 import { caveatText, pointLabels, shareSentence } from './point-labels.ts';
 
-/** Checks whether an outcome is one of membership that runs often lack: they had no crash, missed it, or did not agree. */
+/**
+ * Checks whether a statistic is a membership outcome that runs often lack, because they had no crash, missed the crash,
+ * or never reached agreement.
+ */
 export function isOftenLacking(statistic: Statistic): boolean {
   return statistic.subject === 'detection' || statistic.outcome === 'agreed_ms';
 }
 
-/** Returns the figure of a trend, with a caption that can stand alone; null if all runs lack such an outcome. */
+/**
+ * Returns the figure of a trend, with a self-contained caption. Returns null if `isOftenLacking` applies to the
+ * statistic and no point has a value.
+ */
 export function trendFigure(trend: Trend): Figure | null {
   const { statistic, by, ofPanels } = trend;
   const points = pointsIn(trend);
   const isKept = ({ value }: TrendPoint) => value !== null || !isOftenLacking(statistic);
   if (!points.some(isKept)) return null;
-  // Without `by`, a row says why it has no dot.
+  // Without `by`, keep empty panels, because each row explains why it has no dot.
   const panels = trend.panels.filter(
     ({ lines }) => by === null || lines.some((line) => line.points.some(isKept)),
   );
@@ -79,7 +85,7 @@ export function trendFigure(trend: Trend): Figure | null {
   };
 }
 
-/** Draws a line for each combination, against a number. */
+/** Draws a line for each combination, against a numeric variable. */
 function drawLines(canvas: Canvas, trend: Trend, axis: Axis): SVGSVGElement {
   const { by, statistic, ofLines, ofPanels } = trend;
   const { palette, isNarrow } = canvas;
@@ -118,7 +124,7 @@ function drawLines(canvas: Canvas, trend: Trend, axis: Axis): SVGSVGElement {
 /** Returns the axis of a numeric variable, and its label. */
 function axisOf(by: Variable): { axis: Axis; label: string } {
   const axis = levelAxis(by.levels as number[]);
-  // Users write sizes in multiples of 1,000 or of 1,024, so each tick has its own unit.
+  // Byte ticks each get their own unit (below), because users write sizes in multiples of either 1,000 or 1,024.
   if (by.unit === 'ms') return withUnit(axis, by.label, MILLISECONDS);
   if (by.unit !== 'bytes') return { axis, label: `${by.label}${by.unit ? ' (Mbit/s)' : ''}` };
   const ticks = [by.levels as number[], ...axis.ticks];
@@ -137,7 +143,7 @@ function drawDots(canvas: Canvas, given: Trend, axis: Axis): SVGSVGElement {
     trend.ofLines,
     false,
   );
-  // Named rows need styles only to be found again in other panels.
+  // Named rows need distinct styles only to help readers match them across panels.
   const isPlain = by === null && (trend.panels.length === 1 || styles.size > HUES);
   const [plain] = styles.values();
   const dots = by === null ? 1 : Math.max(...trend.panels.map(({ lines }) => lines.length));
@@ -195,7 +201,7 @@ function drawDots(canvas: Canvas, given: Trend, axis: Axis): SVGSVGElement {
   });
 }
 
-/** Turns panels of one point each into rows. */
+/** Merges panels that have a single point each into one panel with a row per point. */
 function asOnePanel(trend: Trend): Trend {
   const lines = trend.panels.map(({ title, levels, lines: [{ points }] }) => ({
     name: title,

@@ -13,18 +13,24 @@ import type { Figures } from '../figures.ts';
 import { breakable, drawnFigure, type Html, html, tableOf } from './html.ts';
 import { liveMethods, methodsOf, rankingMethods } from './methods.ts';
 
-/** More paragraphs of the answer, limitations or rows of a table than this are folded. */
+/** Beyond these counts, answer paragraphs, limitations and tables are collapsed, and a table's rows scroll. */
 const FEW = { paragraphs: 4, problems: 3, rows: 24, tables: 6 };
-/** The rankings get figures until these have this many rows. Each figure counts as 10 more, for its axes and caption. */
+/**
+ * Rankings get figures until the figures have this many rows in total. Each figure counts as 10 extra rows, for its
+ * axes and caption.
+ */
 const MOST_DRAWN = 1000;
 
-/** A comparison whose runs are all in rounds, or all in time. */
+/** A comparison whose runs are either all round-based or all timed, with its figures. */
 interface Part {
   readonly comparison: Comparison;
   readonly figures: Figures;
 }
 
-/** Returns the content of a report, from the answer to the sources. `command` reproduces the report. */
+/**
+ * Renders the content of a report, from the answer to the sources. `command` is the command line that reproduces the
+ * report.
+ */
 export function contentOf(
   parts: readonly Part[],
   { command, live }: { readonly command: string; readonly live?: LiveSummary },
@@ -71,7 +77,11 @@ ${live ? liveSection(live, parts.length === 0, document) : null}${parts.length =
 </main>`;
 }
 
-/** @param isAlone whether no comparison follows, whose methods describe the event engine */
+/**
+ * Renders the results and methods of live runs.
+ *
+ * @param isAlone whether the report has no comparison, in which case this section must also describe the event engine
+ */
 function liveSection(live: LiveSummary, isAlone: boolean, document: Document): Html {
   const answer = liveAnswer(live);
   const tables = answer.tables.map(shownTable);
@@ -99,7 +109,7 @@ function conclusionsIn(answer: Answer): Html {
 ${texts.length > FEW.paragraphs ? fold('More of the answer', paragraphs(texts.slice(FEW.paragraphs))) : null}`;
 }
 
-/** Returns the figures and tables of the first screens, and those that are folded. */
+/** Returns the figures and tables that are shown up front, and the collapsed details. */
 function sectionsOf({ comparison, figures }: Part, answer: Answer, document: Document) {
   const { answers, overviews } = figures;
   const problems = notesOf(answer, 'warning');
@@ -140,12 +150,12 @@ function listOf(texts: readonly string[]): Html {
   return html`<ul>${texts.map((text) => html`<li>${text}</li>`)}</ul>`;
 }
 
-/** Returns content that is folded. Prints have it all the same, except for rankings, which can take many pages. */
+/** Returns a collapsed section. Printouts include its content anyway, except for rankings, which can take many pages. */
 function fold(summary: string, content: Html, kind: 'ranking' | 'printed' = 'printed'): Html {
   return html`<details class="${kind}"><summary>${breakable(summary)}</summary>\n${content}</details>\n`;
 }
 
-/** Returns a table of the first screens. If it is long, it scrolls. */
+/** Renders a table that is shown up front. A long table scrolls. */
 function shownTable(table: Table): Html {
   const isLong = table.rows.length > FEW.rows;
   return html`<div class="${isLong ? 'shown long' : 'shown'}">
@@ -154,7 +164,7 @@ ${tableOf(table)}
 </div>\n`;
 }
 
-/** Returns the tables of the ranking with as many of their figures as keep the file small. */
+/** Returns the tables of the ranking, with as many of their figures as fit within `MOST_DRAWN`, to keep the file small. */
 function rankingsOf(comparison: Comparison, { rankings }: Figures) {
   let size = 0;
   return rankingTables(comparison).map((table, index) => {
@@ -165,7 +175,7 @@ function rankingsOf(comparison: Comparison, { rankings }: Figures) {
   });
 }
 
-/** Returns the methods and further limitations of a ranking that the answer does not rest on. */
+/** Returns the methods and additional limitations of a ranking that the answer is not based on. */
 function hiddenRanking(comparison: Comparison, said: readonly string[]): Html | null {
   if (comparison.isRanked) return null;
   const problems = notesOf(answerOf({ ...comparison, isRanked: true }), 'warning').filter(
@@ -217,7 +227,7 @@ function sourcesOf(rows: readonly DescribedSample[], command: string): Html {
   const graphTable = texts(
     'Graphs',
     ['graph', 'nodes', 'edges', 'SHA-256'],
-    // The graphs of a network follow from the settings of each folder.
+    // Omit networks: their graphs are generated from the settings in each folder.
     rows.flatMap(({ conditions: { graph, nodes, edges, sha256, isNetwork } }) =>
       isNetwork ? [] : [[graph, nodes, edges, sha256]],
     ),

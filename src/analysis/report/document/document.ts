@@ -15,7 +15,7 @@ export interface ReportData extends FigureData {
   readonly command: string;
 }
 
-/** Returns a comparison as one self-contained HTML document. It is null if all runs were late. */
+/** Returns a comparison as one self-contained HTML document. `comparison` is null if all runs were late. */
 export async function reportText(
   comparison: Comparison | null,
   reported: ReportData,

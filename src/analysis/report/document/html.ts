@@ -11,7 +11,7 @@ export interface Html {
 
 type Part = string | number | Html | null | readonly Part[];
 
-/** Template tag for HTML that escapes all texts; null is empty. */
+/** A template tag for HTML that escapes all interpolated strings. Null renders as nothing. */
 export function html(pieces: TemplateStringsArray, ...parts: readonly Part[]): Html {
   return { html: String.raw({ raw: pieces }, ...parts.map(written)) };
 }
@@ -22,7 +22,7 @@ function written(part: Part): string {
   return 'html' in part ? part.html : part.map(written).join('');
 }
 
-/** Returns a text that browsers may break after underscores. */
+/** Returns a string as HTML that browsers may wrap after underscores. */
 export function breakable(text: string): Html {
   const parts = text.split(/(?<=_)/);
   return html`${parts.map((part, index) => (index === 0 ? part : html`<wbr>${part}`))}`;
@@ -33,7 +33,8 @@ const FEW_COLUMNS = 8;
 
 /** Returns a sortable table. */
 export function tableOf({ title, columns, rows }: Table): Html {
-  // The class also decides how a column sorts, so ranks and levels beside "unlimited" count as numbers.
+  // The CSS class also determines how a column sorts. Treat a column as numeric if any cell is a number, as with ranks,
+  // or numeric levels mixed with "unlimited".
   const kinds = columns.map(({ type }, index): Column['type'] =>
     rows.some((cells) => typeof cells[index].value === 'number') ? 'number' : type,
   );
@@ -50,7 +51,7 @@ ${rows.map((cells) => html`<tr>${cells.map(cellOf)}</tr>\n`)}</tbody>
 </table></div>`;
 }
 
-/** Returns a figure with a wide and a narrow drawing, its title, its caption and its downloads. */
+/** Renders a figure with a wide and a narrow drawing, its title, its caption and its download buttons. */
 export function drawnFigure({ name, title, caption, draw }: Figure, document: Document): Html {
   const drawn = [false, true].map((isNarrow): Html => {
     const svg = draw({ document, palette: VARIABLES, isNarrow });

@@ -40,7 +40,7 @@ export function methodsOf(comparison: Comparison): string[] {
 }
 
 /**
- * Describes how live runs were measured and set beside their predictions.
+ * Describes how live runs were measured and compared with their predictions.
  *
  * @param hasModel whether to describe the event engine too
  */
@@ -81,7 +81,10 @@ const INTERVALS = {
   quantile: 'exact, from order statistics',
 };
 
-/** Describes the intervals of some estimates; false if none has one. Those of rates are part of the model of membership. */
+/**
+ * Describes the intervals of the given estimates, or returns false if none has an interval. The intervals of rates are
+ * described by `modelOfMembership` instead.
+ */
 function intervalsText({ kind }: Statistic, estimates: readonly Estimate[]): string | false {
   const has = estimates.some(({ interval }) => interval !== null);
   return has && kind !== 'rate' && `95 % confidence intervals of ${kind}s are ${INTERVALS[kind]}.`;
@@ -152,7 +155,10 @@ const TESTS: Readonly<Record<TestName, string>> = {
   overlap: 'whether their exact confidence intervals overlap',
 };
 
-/** Checks whether two ratios of means compete, since they differ only in what is compared. */
+/**
+ * Checks whether any two ratios of means were tested against each other, which happens if they differ only in compared
+ * variables.
+ */
 function areRatiosTested({ degradations, ofLines, ofPanels }: Trend): boolean {
   const given = [...ofPanels, ...ofLines].filter(({ role }) => role !== 'compared');
   const keys = degradations.flatMap(({ fault, levels, means }) =>

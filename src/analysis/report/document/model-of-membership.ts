@@ -3,11 +3,14 @@ import type { ComparedRow, DescribedSample } from '../../compare/index.ts';
 import { hasEndingFault } from '../../results/faults.ts';
 import { detectedOf } from '../charts/membership.ts';
 
-/** What the description of a model needs of a row. */
+/** The row fields needed to describe the simulation model. */
 export type ModeledRow = Omit<DescribedSample, 'conditions'> &
   Pick<ComparedRow, 'runs' | 'converged' | 'estimates'>;
 
-/** Describes the outcomes of the membership protocols of some rows, in paragraphs of sentences. */
+/**
+ * Describes the outcomes of the membership protocols in the given rows. Returns paragraphs, each as a list of
+ * sentences.
+ */
 export function modelOfMembership(all: readonly ModeledRow[]): (string | false)[][] {
   const rows = all.filter(({ timedKind }) => timedKind!.views !== undefined);
   if (rows.length === 0) return [];

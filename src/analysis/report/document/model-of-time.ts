@@ -4,7 +4,7 @@ import { hasWindow } from '../../../model/time/settings.ts';
 import { methodSentences } from '../../compare/described.ts';
 import { type ModeledRow, modelOfMembership } from './model-of-membership.ts';
 
-/** By the form of a latency, what it means. A constant one needs no words. */
+/** Sentences that explain each form of the latency setting. A constant latency needs no explanation. */
 const LATENCIES: readonly (readonly [form: RegExp, sentence: string])[] = [
   [
     /^[\d.].*\.\./,
@@ -26,7 +26,10 @@ const LATENCIES: readonly (readonly [form: RegExp, sentence: string])[] = [
   ],
 ];
 
-/** Returns a paragraph for each protocol that describes itself. What joined protocols share is said once. */
+/**
+ * Returns a paragraph for each protocol that has a description. Sentences that combined protocols (a+b) share appear
+ * only once.
+ */
 function describeProtocols(rows: readonly ModeledRow[]): (string | false)[][] {
   const said = new Set<string | false>();
   const isNew = (sentence: string | false) => !said.has(sentence) && Boolean(said.add(sentence));
@@ -44,7 +47,10 @@ function describeProtocols(rows: readonly ModeledRow[]): (string | false)[][] {
   );
 }
 
-/** Describes the network and the outcomes of runs in time, in paragraphs of sentences. Mentions only what the runs had. */
+/**
+ * Describes the network model and the outcomes of timed runs. Returns paragraphs, each as a list of sentences. Mentions
+ * only the features that the runs used.
+ */
 export function modelOfTime(rows: readonly ModeledRow[]): (string | false)[][] {
   if (!rows[0].timedKind) return [];
   const [broadcasts, exchanges] = [true, false].map((isBroadcast) =>
@@ -130,7 +136,7 @@ export function modelOfTime(rows: readonly ModeledRow[]): (string | false)[][] {
   ];
 }
 
-/** Says what the runs of some rows did if they converged, and if not. */
+/** Returns two verb phrases for the runs of these rows: one for runs that converged, and one for runs that did not. */
 export function describeEnds(rows: readonly ModeledRow[]): [done: string, undone: string] {
   const kinds = rows.flatMap(({ timedKind }) => timedKind ?? []);
   if (kinds.length === 0) return ['converged', 'did not converge'];

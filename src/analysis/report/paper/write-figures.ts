@@ -11,15 +11,16 @@ import { liveFigures } from '../charts/live.ts';
 import { PAPER } from '../charts/palette.ts';
 import { type FigureData, partsWithFigures } from '../figures.ts';
 
-/** File name endings for the widths of one column (88 mm) and two columns (180 mm) of a paper. */
+/** File name suffixes for figures that are one column (88 mm) and two columns (180 mm) wide. */
 const NARROW = '1-column';
 const WIDE = '2-columns';
 
 /**
- * Writes figures for a paper as SVG and PDF, and their captions as LaTeX and Markdown. Creates the folder if it is missing.
+ * Writes figures for a paper as SVG and PDF, and their captions as LaTeX and Markdown. Creates the folder if it is
+ * missing.
  *
- * @param comparison null if all runs were late
- * @param isAll whether to write all figures in both widths, instead of the main ones in the width of two columns
+ * @param comparison null if all runs were late (a host fell behind its clock)
+ * @param isAll whether to write every figure in both widths, instead of only the main figures at two-column width
  * @returns the names of the files
  * @throws GossipError if the files cannot be written
  */
@@ -73,7 +74,7 @@ function markdownFigure({ name, title, caption }: Figure): string {
 }
 
 async function filesOf({ title, draw }: Figure, isNarrow: boolean, font: Buffer) {
-  // This module loads slowly, and reports do not need it.
+  // Imported lazily: the PDF module is slow to load, and reports do not need it.
   const { pdfOf } = await import('./pdf.ts');
   const { document } = parseHTML('<html></html>');
   const drawn = draw({ document, palette: PAPER, isNarrow });

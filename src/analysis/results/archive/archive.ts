@@ -11,16 +11,16 @@ export interface ArchivedObject {
   readonly key: string;
   /** Size in bytes. */
   readonly size: number;
-  /** Content in pieces. Read it before the next object, or not at all. */
+  /** The content, in chunks. It can only be read before the iteration advances to the next object, and may be skipped. */
   readonly pieces: AsyncIterable<Uint8Array>;
 }
 
-/** Maximum size of an object in bytes, since storing it needs as much memory. */
+/** Maximum size of an object in bytes. Storing an object requires holding all of it in memory. */
 const LARGEST_OBJECT = 2 ** 30;
-/** Maximum number of bytes besides the objects: per entry for its header, and once for the zeros at the end. */
+/** Maximum tar overhead in bytes: for the header of each entry, and for the zero padding at the end of the archive. */
 const MOST_OF_ENTRY = 4096;
 const MOST_OF_END = 2 ** 20;
-/** File attributes in archives. They are constant, so that the same objects give the same archive. */
+/** Attributes of every file in an archive. They are constant, so that the same objects always produce the same archive. */
 const FILE = { mode: 0o644, mtime: new Date(0) };
 
 /** Writes objects to a .tar.gz, one at a time. */
@@ -43,24 +43,24 @@ export async function writeArchive(
     }
     tar.finalize();
   })();
-  // If one of the two fails, the other stops.
+  // If packing fails, abort the write pipeline as well.
   packed.catch((error) => tar.destroy(error));
   await Promise.all([written, packed]);
 }
 
 /**
- * Yields the objects in a .tar.gz, one at a time. The archive is untrusted: every entry must be a file with a valid key
- * as its name, and the unpacked size, the number of bytes besides the objects and the size of each object have limits.
+ * Yields the objects in a .tar.gz, one at a time. The archive is untrusted, so every entry must be a file whose name is
+ * a valid storage key. The total unpacked size, the tar overhead and the size of each object are limited.
  *
  * @param most maximum unpacked size, in bytes
- * @throws GossipError `input` with the invalid entry, or if the archive is incomplete
+ * @throws GossipError `input` if an entry is invalid or the archive is incomplete
  */
 export async function* readArchive(file: string, most: number): AsyncGenerator<ArchivedObject> {
   const tar = extract();
   const source = createReadStream(file);
   const room = { all: most, beyondObjects: MOST_OF_END };
   const read = pipeline(source, createGunzip(), limited(room, file, most), tar);
-  // The error is handled below. Without this line, it would be reported as unhandled before.
+  // The error is handled below. Without this handler, it would first be reported as an unhandled rejection.
   read.catch(() => {});
   try {
     for await (const entry of tar) {
@@ -98,7 +98,10 @@ export async function* readArchive(file: string, most: number): AsyncGenerator<A
   }
 }
 
-/** Passes bytes through up to the limits, since a small file can unpack to more than a disk can store. */
+/**
+ * Passes bytes through, and throws once a size limit is exceeded. A small archive can unpack to more than a disk can
+ * store.
+ */
 function limited(room: { all: number; beyondObjects: number }, file: string, most: number) {
   return async function* (source: AsyncIterable<Buffer>) {
     for await (const piece of source) {

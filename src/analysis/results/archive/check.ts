@@ -27,10 +27,11 @@ import {
 const MOST_OBJECTS = 2_000_000;
 
 /**
- * Checks the names and sizes in an archive, and returns the simulation that all its objects belong to.
+ * Validates the names and sizes of the entries in an archive, and returns the simulation that all its objects belong
+ * to.
  *
  * @param most maximum unpacked size of the archive, in bytes
- * @throws GossipError `input` with the invalid object
+ * @throws GossipError `input` that names the invalid object
  */
 export async function simulationInArchive(
   file: string,
@@ -116,8 +117,8 @@ function firstRun(keys: readonly string[]) {
 }
 
 /**
- * Checks the content of an object; `place` is its name in messages. Throws GossipError `input` if it does not match its
- * key.
+ * Validates the content of an object. `place` names the object in messages. Throws GossipError `input` if the content
+ * does not match the object's key.
  */
 type Check = (
   bytes: Uint8Array,
@@ -126,7 +127,7 @@ type Check = (
   simulation: ArchivedSimulation,
 ) => unknown;
 
-/** Checks for objects that list runs, for traces and for code. Other objects are only displayed. */
+/** Validators for objects that list runs, for traces and for code. Objects of other kinds are only displayed. */
 const CHECKS: Readonly<Partial<Record<ObjectKind, Check>>> = {
   run(bytes, key, place, simulation) {
     refuseOther([parseRunObject(bytes, place, runOfKey(key)!)], place, simulation);
@@ -155,10 +156,10 @@ const CHECKS: Readonly<Partial<Record<ObjectKind, Check>>> = {
 };
 
 /**
- * Checks the objects in an archive that list the runs of its simulation, its traces and its custom code.
+ * Validates the content of an archive's run records, traces and custom code.
  *
  * @param most maximum unpacked size of the archive, in bytes
- * @throws GossipError `input` with the object that does not match its key, or belongs to another simulation
+ * @throws GossipError `input` that names an object that does not match its key or belongs to another simulation
  */
 export async function checkObjects(
   file: string,

@@ -6,20 +6,20 @@ import { rebuiltGraph } from '../rebuilt-graph.ts';
 import type { StoredSimulation } from '../simulations.ts';
 import type { PackedObject } from './pack.ts';
 
-/** A run-time import of a local file, in code whose imports an earlier version did not record. */
+/** Matches a run-time import of a local file. Used for code whose imports an earlier version of Gossip did not record. */
 const IMPORT =
   /\b(?:import|export)\b(?!\s*type\b)(?:[\w\s{},*$]{0,1000}\bfrom)?[\s(]{0,9}['"]\.\.?\//;
 
-/** Options for completing an archive. */
+/** Options for adding missing source files to an archive. */
 interface MissingSourcesOptions {
-  /** Whether to omit graphs that are not stored. */
+  /** Whether to omit graphs that are not stored with the results. */
   readonly withoutGraphs: boolean;
   readonly notice: (text: string) => void;
 }
 
 /**
- * Yields the objects that repeating a simulation needs but its results do not contain: large graphs, and in format 1
- * the custom code. They are read from the files in the manifest. Missing files are reported to `notice`.
+ * Yields the objects that are needed to repeat a simulation but are not stored with its results: large graphs and, in
+ * format 1, the custom code. Reads them from the paths in the manifest, and reports missing files to `notice`.
  */
 export async function* missingSources(
   storage: Storage,
@@ -27,7 +27,7 @@ export async function* missingSources(
   { withoutGraphs, notice }: MissingSourcesOptions,
 ): AsyncGenerator<PackedObject> {
   if (manifest === null) return;
-  // The graph of `nodes` is generated again.
+  // A graph that was generated from `spec.nodes` can be generated again, so it needs no file.
   for (const [index, wanted] of manifest.spec.nodes ? [] : manifest.graphs.entries()) {
     const key = graphKey({ folder, graph: wanted.name });
     const isStored = (await storage.get(key)) !== null;
@@ -62,7 +62,10 @@ export async function* missingSources(
   }
 }
 
-/** Checks whether all imports are stored. They are never read from their paths, which an untrusted manifest chooses. */
+/**
+ * Checks whether all files that the code imports are stored. Imports are never read from their original paths, because
+ * those paths come from an untrusted manifest.
+ */
 async function hasImports(storage: Storage, folder: string, code: CustomCode): Promise<boolean> {
   const missing = new Set(Object.values(code.imports ?? {}));
   for (const [key, sha256] of codeObjects(folder, code)) {

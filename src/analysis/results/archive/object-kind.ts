@@ -45,15 +45,18 @@ export type ObjectKind = keyof typeof LARGEST;
 export interface ArchivedSimulation {
   readonly folder: string;
   readonly name: string;
-  /** Null for results of the published system, which have no manifest. */
+  /** Null for results of the original Python implementation, which have no manifest. */
   readonly manifest: Manifest | null;
 }
 
-/** Names are DNS-1123 subdomains, except that some end in the name of an algorithm. */
+/**
+ * Matches the graph name, execution number and run number in a key. Graph names are DNS-1123 subdomains, except that
+ * some end in the name of an algorithm.
+ */
 const PLACE =
   /^[^/]+\/(?:_gossip\/)?([a-z0-9][a-z0-9.-]*)(?:\/exec-([1-9]\d{0,8}))?(?:\/run-([1-9]\d{0,8}))?\//;
 
-/** Returns the run in whose folder an object is. */
+/** Returns the graph, execution and run of the folder that contains an object. */
 export function runOfObject(key: string): Pick<RunPlace, 'graph' | 'execution' | 'run'> {
   const [, graph, execution = 1, run = 1] = PLACE.exec(key)!;
   return { graph, execution: Number(execution), run: Number(run) };
@@ -79,7 +82,7 @@ export function createKindOf({
     const [, graph, execution, run] = PLACE.exec(key) ?? [];
     if (graph === undefined) return ofAll.get(key) ?? null;
     if (manifest !== null && !graphs.has(graph)) return null;
-    // Without a manifest, only the key shows whether there are several.
+    // Without a manifest, only the key shows whether there are several executions or repetitions.
     const several = (part: string | undefined) =>
       part === undefined ? 1 : Number.MAX_SAFE_INTEGER;
     const place: RunPlace = {

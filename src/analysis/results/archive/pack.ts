@@ -27,7 +27,7 @@ export interface PackOptions {
   readonly signal: AbortSignal;
   /** Additional objects that are not in the storage. */
   readonly more?: AsyncIterable<PackedObject>;
-  /** Is called for each object that is not packed. */
+  /** Receives a message for each object that is not packed. */
   readonly notice: (text: string) => void;
 }
 
@@ -80,13 +80,13 @@ export async function packInto(
 }
 
 /**
- * Order in which the objects of a simulation are written: lower ranks first. The manifest is first, because it
- * identifies the simulation. Objects that mark others as complete are written after these. So a partially written
- * simulation is recognized as incomplete, and its missing runs can be played.
+ * The order in which the objects of a simulation are written: lower ranks first. The manifest comes first, because it
+ * identifies the simulation. An object that marks other objects as complete is written after them. As a result, a
+ * partially written simulation is recognized as incomplete, and its missing runs can be executed later.
  */
 export const RANKS = [0, 1, 2, 3, 4] as const;
 
-/** Returns the rank of an object. */
+/** Returns the position of an object in the write order (see `RANKS`). */
 export function rankOf(folder: string, key: string): (typeof RANKS)[number] {
   if (key === manifestKey(folder)) return 0;
   if (key === runsCsvKey(folder)) return 4;
@@ -95,8 +95,8 @@ export function rankOf(folder: string, key: string): (typeof RANKS)[number] {
 }
 
 /**
- * Yields the keys of a simulation's results. Marks of finished runs are first, so that their runs are complete when
- * they are read, even while the simulation is being played.
+ * Yields the keys of a simulation's results. The markers of finished runs come first, so that every marked run is
+ * complete when its objects are read, even if the simulation is still running.
  */
 async function* keysOf(storage: Storage, folder: string): AsyncGenerator<string> {
   yield runsCsvKey(folder);

@@ -6,7 +6,8 @@ import { checkObjects, simulationInArchive } from './check.ts';
 import { RANKS, rankOf } from './pack.ts';
 
 /**
- * Maximum number of objects to write concurrently, which helps with a remote storage, and their approximate total size.
+ * Limits on a batch of concurrent writes: the number of objects, and their approximate total size in bytes. Concurrency
+ * helps with remote storage.
  */
 const MOST_AT_ONCE = 16;
 const MOST_HELD = 16 * 2 ** 20;
@@ -18,14 +19,14 @@ export interface Unpacked {
   readonly written: number;
   /** Number of objects that already existed with the same content. */
   readonly found: number;
-  /** Null for results of the published system, which have no manifest. */
+  /** Null for results of the original Python implementation, which have no manifest. */
   readonly manifest: Manifest | null;
 }
 
 /**
- * Restores a simulation from a file of packSimulation. The file is untrusted: nothing is written before all objects are
- * checked and compared with existing ones. Objects are written in the order of `RANKS`, so an interrupted import can be
- * repeated, or its missing runs can be played.
+ * Restores a simulation from a file written by `packSimulation`. The file is untrusted, so nothing is written until all
+ * objects have been validated and compared with existing objects. Objects are written in the order of `RANKS`, so after
+ * an interruption the import can be repeated, or the missing runs can be executed.
  *
  * @param most maximum unpacked size of the archive, in bytes
  * @throws GossipError `input` if the archive is invalid, or if an existing object differs
@@ -54,7 +55,7 @@ export async function unpackSimulation(
   return { folder, written, found, manifest };
 }
 
-/** Throws GossipError `input` if the storage has an object of the archive with different content. */
+/** Throws GossipError `input` if an object of the archive already exists in the storage with different content. */
 async function refuseDifferent(
   file: string,
   storage: Storage,
@@ -105,9 +106,9 @@ async function restore(storage: Storage, object: HeldObject, folder: string): Pr
   return false;
 }
 
-/** Throws GossipError `input` if an object differs from the existing one. */
+/** Throws GossipError `input` if an object differs from the stored object with the same key. */
 async function compare(storage: Storage, { key, pieces }: HeldObject, folder: string) {
-  // Times are measured, so they differ between two plays of a simulation.
+  // Timings are measured, so they differ each time a simulation is run.
   if (key === timingsCsvKey(folder) || isEqual(await storage.get(key), pieces)) return;
   throw inputError(
     `${storage.describe()}/${key} exists and differs from the archive; nothing was overwritten. Choose another --results`,

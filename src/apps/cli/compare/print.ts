@@ -15,11 +15,12 @@ export const COMPARISON_FORMATS = ['table', 'markdown', 'latex', 'csv', 'json'] 
 export type ComparisonFormat = (typeof COMPARISON_FORMATS)[number];
 
 /**
- * Returns a comparison, followed by live runs beside their predictions.
+ * Formats a comparison, followed by the live runs next to their predictions.
  *
- * @param comparison null if all runs were late
- * @param explain whether the format `table` also has all findings, settings and definitions, as the others always do
- * @param further answers that follow in the formats for people
+ * @param comparison null if all runs were late (a host fell behind its clock)
+ * @param explain whether the `table` format includes all findings, settings and definitions, as the other formats
+ * always do
+ * @param further additional answers to append in the human-readable formats
  */
 export function answerText(
   comparison: Comparison | null,
@@ -42,7 +43,7 @@ export function answerText(
   return answers.map(format === 'latex' ? renderLatex : renderMarkdown).join('\n');
 }
 
-/** Returns a comparison with the answer of each of its parts. */
+/** Adds an `answer` field to a comparison and to its nested comparison of timed runs. */
 function withAnswers({ inTime, ...comparison }: Comparison): object {
   return {
     ...comparison,
@@ -51,7 +52,10 @@ function withAnswers({ inTime, ...comparison }: Comparison): object {
   };
 }
 
-/** Checks whether a comparison only ranks one live row, whose table beside its prediction says the same. */
+/**
+ * Checks whether a comparison ranks only a single live row. The ranking would then repeat the table that compares the
+ * live runs with their prediction.
+ */
 function isOneLiveRow({ graphs, inTime, trend, choice, excluded }: Comparison): boolean {
   const [row, ...others] = graphs.flatMap(({ rows }) => rows);
   return (
@@ -59,7 +63,7 @@ function isOneLiveRow({ graphs, inTime, trend, choice, excluded }: Comparison): 
   );
 }
 
-/** Prints what answerText returns. */
+/** Prints the output of `answerText`. */
 export function printComparison(
   comparison: Comparison | null,
   { format, explain = false }: { readonly format: ComparisonFormat; readonly explain?: boolean },

@@ -23,7 +23,7 @@ import { notice } from '../terminal/print.ts';
 /** Names of the flags in QuestionFlags. Studies have fields of the same names. */
 export const QUESTION = ['outcome', 'by', 'panels', 'details', 'require', 'minimize'] as const;
 
-/** The flags that say what a comparison answers. */
+/** The flags that define the question that a comparison answers. */
 export type QuestionFlags = Pick<ComparisonRequest, (typeof QUESTION)[number]>;
 
 /** Adds the options of QuestionFlags. */
@@ -58,9 +58,9 @@ export function questionOptions(command: Command): Command {
 }
 
 /**
- * Checks the form of a question, and the names of its outcomes. Throws GossipError `input`.
+ * Validates the syntax of a question and the names of its outcomes. Throws GossipError `input`.
  *
- * @param plans what it is asked of (default: simulations in rounds)
+ * @param plans the simulations that the question is about (default: round-based simulations)
  */
 export function checkQuestion(
   { outcome, ...flags }: QuestionFlags,
@@ -70,7 +70,10 @@ export function checkQuestion(
   if (outcome !== undefined) statisticOf(outcome, '--outcome', plans);
 }
 
-/** Checks before any run that these plans have the outcomes, and vary what --by and --panels name. Throws GossipError `input`. */
+/**
+ * Checks, before any run starts, that the plans produce the requested outcomes and vary the settings that --by and
+ * --panels name. Throws GossipError `input`.
+ */
 export function checkAnswerable(plans: readonly SimulationPlan[], flags: QuestionFlags): void {
   const { by, panels, outcome, minimize, require = [] } = flags;
   checkQuestion(flags, plans);
@@ -85,22 +88,22 @@ export function checkAnswerable(plans: readonly SimulationPlan[], flags: Questio
       text === undefined ? null : statisticOf(text.replace(/[<>].*/, ''), flag, plans);
     if (statistic === null) continue;
     const name = statistic.outcome as OutcomeName;
-    // What is not in the table of outcomes follows from those of rounds.
+    // Outcomes that are not in the `OUTCOME` table are derived from the outcomes of round-based runs.
     const isImplied = hasRounds && (!Object.hasOwn(OUTCOME, name) || OUTCOME[name].implied);
     const isHad = had.has(name) || isImplied || statistic.outcome === 'converged';
     if (!isHad || !hasFaultsFor(statistic, () => plans.flatMap(samplesPlanned)))
       throw inputError(`${flag} ${quoted(text!)}: ${lackText(statistic, plans)}`);
   }
   if ((by ?? panels) === undefined) return;
-  // Of plans in rounds and in time, one kind may answer alone.
+  // If round-based and timed plans are mixed, it is enough that one of the two kinds can answer the question.
   if (hasRounds && had.has('mean_ms')) return;
   const samples = plans.flatMap(samplesPlanned);
-  // Until the graphs are measured, each has a value of its own.
+  // The graphs have not been measured yet, so give each graph a distinct placeholder value.
   const values = new Map(samples.map(({ conditions }, index) => [conditions.sha256, index]));
   layoutOf(samples, { by, panels, measured: measureNamed(by ?? '') && values });
 }
 
-/** Compares samples as the flags ask. If --by names a measure, the graphs are read from these storages. */
+/** Compares samples as the flags specify. If --by names a measure, the graphs are read from `storages`. */
 export async function answer(
   samples: readonly Sample[],
   flags: QuestionFlags & { readonly baseline?: string },

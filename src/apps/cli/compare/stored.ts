@@ -29,13 +29,13 @@ import { notice } from '../terminal/print.ts';
 /** Samples read from stored results. */
 export interface StoredResults {
   readonly samples: readonly Sample[];
-  /** Those of `samples` that are live. */
+  /** The subset of `samples` that comes from live runs. */
   readonly liveSamples: readonly LiveSample[];
-  /** The number of simulations that could not be read. Each was reported. */
+  /** The number of simulations that could not be read. Each failure has already been reported. */
   readonly failed: number;
 }
 
-/** Opens stored results. Returns null if there are none, as in a folder with graphs. */
+/** Opens stored results. Returns null if the location contains no results, for example if it is a folder of graphs. */
 export async function resultsIn(
   where: string,
   signal: AbortSignal,
@@ -69,7 +69,7 @@ export async function readSamples(
     for await (const simulation of chosenSimulations(place, flags, failed)) {
       signal.throwIfAborted();
       const { folder, algorithm, manifest } = simulation;
-      // The id does not tell whether runs end when they are cut off.
+      // Include in the key whether runs stop once they are cut off, because the simulation id does not reflect that.
       const key = `${folder} ${manifest !== null && endsCutOff(manifest)}`;
       if (seen.has(key)) {
         if (manifest?.spec.live) await refuseNamesakes(seen.get(key)!, place.storage, folder);
@@ -93,7 +93,10 @@ export async function readSamples(
   return { samples, liveSamples, failed: failed.count };
 }
 
-/** Reads the runs of a live simulation on some graphs, with their predictions if it can be played here. */
+/**
+ * Reads the runs of a live simulation on the given graphs. Adds their predictions if the simulation can be rebuilt on
+ * this machine.
+ */
 async function liveRuns(
   storage: Storage,
   simulation: StoredSimulation,
@@ -117,7 +120,10 @@ async function liveRuns(
   return withPredictions(storage, { folder, manifest, plan, rows }, options);
 }
 
-/** Refuses live folders of one name unless one is a copy of the other, since the results of both count. */
+/**
+ * Rejects two folders of live results that have the same name, unless the second is a copy of the first. Otherwise,
+ * skipping the second folder would drop distinct measurements.
+ */
 async function refuseNamesakes(first: Storage, second: Storage, folder: string): Promise<void> {
   for await (const key of second.list(`${folder}/_gossip/`)) {
     const [one, other] = await Promise.all([first.get(key), second.get(key)]);

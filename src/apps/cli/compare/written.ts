@@ -12,7 +12,7 @@ import { answerText } from './print.ts';
 /** Names of the flags in WrittenFlags. */
 export const WRITTEN = ['report', 'figures', 'allFigures', 'table'] as const;
 
-/** Matches files that tables can be written to. */
+/** Matches the file extensions that --table supports. */
 export const TABLE_FILE = /\.(tex|md|csv)$/;
 
 /** Adds the flags of all commands that write reports. */
@@ -30,19 +30,22 @@ export function writtenOptions(command: Command): Command {
     });
 }
 
-/** The files that are written for a comparison. */
+/** The flags that select the output files of a comparison. */
 export interface WrittenFlags {
   /** The file of the report. */
   readonly report?: string;
   /** The folder of the figures. */
   readonly figures?: string;
-  /** Whether the folder gets all figures in both widths. */
+  /** Whether to write every figure in both widths. */
   readonly allFigures?: boolean;
   /** The file of the tables. Its extension selects the format. */
   readonly table?: string;
 }
 
-/** Checks before any run that the files can be written. Throws GossipError `input` if a folder does not exist. */
+/**
+ * Checks, before any run starts, that the output files can be written. Throws GossipError `input` if a folder does not
+ * exist.
+ */
 export function checkWritten({ report, figures, allFigures, table }: WrittenFlags): void {
   if (allFigures && figures === undefined)
     throw inputError(
@@ -53,10 +56,11 @@ export function checkWritten({ report, figures, allFigures, table }: WrittenFlag
 }
 
 /**
- * Writes the requested report, figures and tables for a comparison, with data from the runs in these storages.
+ * Writes the requested report, figures and tables for a comparison, using run data from `storages`.
  *
- * @param comparison null if all runs were late
- * @param more arguments that the command line needs to repeat the same runs; the report prints them
+ * @param comparison null if all runs were late (a host fell behind its clock)
+ * @param more extra arguments that are needed to reproduce the runs; the report appends them to the command line that
+ * it shows
  */
 export async function writeAsked(
   comparison: Comparison | null,
@@ -76,7 +80,7 @@ export async function writeAsked(
   const { hasOverviews, readFigureData, writeFigures, writeReport } = await import(
     '../../../analysis/report/index.ts'
   );
-  // Only the figures of rankings and of runs in time need the curves of runs and the measures of graphs.
+  // Only the figures of rankings and of timed runs need the curves of the runs and the measures of the graphs.
   const isNeeded = partsOf(comparison).some((part) => part.isRanked || hasOverviews(part));
   const read =
     comparison !== null && (report !== undefined || allFigures || isNeeded)
@@ -96,7 +100,10 @@ export async function writeAsked(
   }
 }
 
-/** Returns the --seed flag that repeats these simulations, or nothing if the command line already has it. */
+/**
+ * Returns the --seed arguments that reproduce these simulations, or an empty array if the command line already
+ * determines the seed or the simulations have different seeds.
+ */
 export function drawnSeed(
   simulations: readonly PlayedSimulation[],
   { seed, from }: { readonly seed?: unknown; readonly from?: string },

@@ -10,13 +10,13 @@ export const PROTOCOLS_FLAG = [
   'load custom protocols from this folder (env: PROTOCOL_DIR)',
 ] as const;
 
-/** The values of these flags. */
+/** The parsed values of --strategies and --protocols. */
 export interface CodeFlags {
   readonly strategies?: string;
   readonly protocols?: string;
 }
 
-/** Returns the folders with custom code: those of the flags, and those of STRATEGY_DIR and PROTOCOL_DIR. */
+/** Returns the folders with custom code, from the flags and from STRATEGY_DIR and PROTOCOL_DIR. */
 export function codeFolders({ strategies, protocols }: CodeFlags): CodeFolders {
   return {
     strategies: given(strategies, process.env.STRATEGY_DIR),

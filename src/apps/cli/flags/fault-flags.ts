@@ -1,6 +1,6 @@
 /**
- * The flags of faults that affect some nodes. A value says which nodes, after a colon how much, and after an @ when. The
- * schema of the spec checks the numbers and units.
+ * Flags for faults that affect a subset of the nodes. A value starts with the affected nodes, followed by the details
+ * of the fault after a colon and its time after an @. The schema of the spec validates the numbers and units.
  */
 import { InvalidArgumentError } from 'commander';
 import { amountOf, amountText } from '../../../base/schema/units.ts';
@@ -8,15 +8,18 @@ import { numberFlag } from './flags.ts';
 
 type Time = number | string | undefined;
 
-/** A share, a count, or a selection such as class=home. */
+/** Matches the affected nodes: a fraction, a count, or a selection such as class=home. */
 const NODES = String.raw`([\d.]+|[^=:@]+=.+?)`;
 /** A round, or a duration such as 30s or 1m30s. */
 const TIME = String.raw`(\d+|(?:[\d.]+ ?[^\d\s.:@/-]+)+)`;
-/** From a time, and perhaps until another. */
+/** Matches a start time and an optional end time. */
 const OPEN_SPAN = `@${TIME}(?:-${TIME})?`;
 const SPAN = `@${TIME}-${TIME}`;
 
-/** Each flag with its help, and the parser of one of its values, which returns the fields of the fault. */
+/**
+ * The fault flags. Each entry has the flag, its help text, and a parser that converts one value to the fields of the
+ * fault.
+ */
 export const FAULT_FLAGS: readonly (readonly [string, string, (text: string) => object])[] = [
   [
     '--crash <nodes@round>',
@@ -39,7 +42,7 @@ export const FAULT_FLAGS: readonly (readonly [string, string, (text: string) => 
     'freeze nodes, which keep their state: once, as in 3@5-25, or in time 3@10s-15s; or again and again, as in 3:2s/30s, for 2s after a mean of 30s, and with @10s-40s only in that time; 0 is no pause',
     faultFlag(
       'nodes@from-until, such as 3@5-25, or in time 3@10s-15s; for repeated pauses, nodes:length/every, such as 3:2s/30s or 3:2s/30s@10s-5min',
-      // This form is tried first, since the value of a selection may have a colon.
+      // Try this form first, because the value in a selection may contain a colon.
       [
         `:${TIME}/${TIME}(?:${OPEN_SPAN})?`,
         (length, every, from, until) => ({ length, every, ...spanOf(from, until, length) }),
@@ -78,7 +81,10 @@ export const FAULT_FLAGS: readonly (readonly [string, string, (text: string) => 
   ],
 ];
 
-/** Returns the parser of values that have one of some forms after their nodes. `usage` describes them. */
+/**
+ * Creates a parser for values that consist of the affected nodes followed by one of `forms`. `usage` describes the
+ * forms in error messages.
+ */
 function faultFlag(usage: string, ...forms: [string, (...times: Time[]) => object][]) {
   return (text: string): object => {
     if (text === '0') return { count: 0 };
@@ -94,7 +100,7 @@ function faultFlag(usage: string, ...forms: [string, (...times: Time[]) => objec
   };
 }
 
-/** A number with a point is a share, and one without is a count. */
+/** Parses the affected nodes. A number with a decimal point is a fraction of the nodes, and an integer is a count. */
 function nodeFields(nodes: string): object {
   if (nodes.includes('=')) return { where: nodes };
   return nodes.includes('.') ? { share: numberFlag(nodes) } : { count: Number(nodes) };
@@ -106,7 +112,10 @@ const PARTITION_WORDS: ReadonlyMap<string, string> = new Map([
   ['datagrams', 'datagrams'],
 ]);
 
-/** Parses what follows the nodes of a partition, such as :inbound:region=east-us. A value may have colons of its own. */
+/**
+ * Parses the options that follow the nodes of a partition, such as :inbound:region=east-us. The value in a selection
+ * may itself contain colons.
+ */
 function partitionFields(text: string): object {
   const options = text.split(/:(?=(?:one-way|inbound|datagrams|all)(?::|$)|[^=:]+=)/).slice(1);
   const wrong = options.find(
@@ -126,7 +135,7 @@ function partitionFields(text: string): object {
   );
 }
 
-/** There is no round 0, so beside a duration it is one too. */
+/** Builds the `from` and `until` fields. There is no round 0, so a `from` of 0 means 0s if `beside` is a duration. */
 function spanOf(from: Time, until: Time, beside = until): object {
   return {
     ...(from !== undefined && { from: from === 0 && typeof beside === 'string' ? '0s' : from }),

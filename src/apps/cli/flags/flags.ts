@@ -11,7 +11,10 @@ export function integerFlag(minimum: number, maximum: number): (text: string) =>
   };
 }
 
-/** Returns a parser for a flag whose value is one of these words. It has them as `words`, for the list of the public interface. */
+/**
+ * Returns a parser for a flag whose value is one of `words`. The parser exposes the choices as its `words` property,
+ * for the listing of the public interface.
+ */
 export function wordFlag(words: readonly string[]): (text: string) => string {
   const parse = (text: string) => {
     if (words.includes(text)) return text;
@@ -21,9 +24,9 @@ export function wordFlag(words: readonly string[]): (text: string) => string {
 }
 
 /**
- * Creates an option whose value is one of these words. Help lists them after the description.
+ * Creates an option whose value is one of `allowed`. The help lists the choices after the description.
  *
- * @param fallback what help shows as the default, for an option that has no default value of commander's
+ * @param fallback the default to show in the help, for an option whose default is not set through commander
  */
 export function createChoiceOption(
   flags: string,
@@ -37,7 +40,7 @@ export function createChoiceOption(
   );
 }
 
-/** Parses a flag whose value is a comma-separated list of texts. A repeated flag adds to the list. */
+/** Parses a flag whose value is a comma-separated list of strings. A repeated flag adds to the list. */
 export function listFlag(text: string, before: readonly string[] = []): string[] {
   return [...before, ...text.split(',').map((item) => item.trim())];
 }
@@ -59,13 +62,16 @@ export function numberFlag(text: string): number {
   throw new InvalidArgumentError('It must be one number.');
 }
 
-/** Matches a range such as 1..10: its two ends, and a "?" if a value is to be drawn from it. */
+/** Matches a range such as 1..10. Captures both ends, and a trailing "?" that requests a random value from the range. */
 export const RANGE = /^([^.?]+(?:\.\d+)?)\.\.([^?]+)(\?)?$/;
 
 /** Maximum number of values of one setting. */
 export const MOST_VALUES = 1000;
 
-/** Returns the integers of a range such as 1..3, or the problem with it; null if the value is no range. */
+/**
+ * Expands a range such as 1..3 into its integers. Returns an error message if the range is invalid, or null if the
+ * value is not a range.
+ */
 export function rangeOf(value: unknown): number[] | string | null {
   const [, first, last, drawn] = (typeof value === 'string' && RANGE.exec(value.trim())) || [];
   const [from, to] = [Number(first), Number(last)];
@@ -78,7 +84,7 @@ export function rangeOf(value: unknown): number[] | string | null {
   return Array.from({ length }, (_, index) => from + index * Math.sign(to - from));
 }
 
-/** Returns the text with examples that ends the help of a command, for `addHelpText('after', …)`. */
+/** Formats the examples at the end of a command's help, for `addHelpText('after', …)`. */
 export function formatExamples(...commandLines: readonly string[]): string {
   return ['\nExamples:', ...commandLines].join('\n  ');
 }
@@ -86,7 +92,10 @@ export function formatExamples(...commandLines: readonly string[]): string {
 /** The default results folder. */
 export const DEFAULT_RESULTS = './results';
 
-/** The flag of all commands that write results, without a default that commander would set. */
+/**
+ * The flag shared by all commands that write results. The default appears only in the help text, so commander does not
+ * set it.
+ */
 export const RESULTS_FLAG = [
   '--results <where>',
   `results folder, or s3://bucket[/prefix] with MINIO_* or AWS_* variables (default: ${DEFAULT_RESULTS})`,

@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os';
 import { Option } from 'commander';
 import { integerFlag } from './flags.ts';
 
-/** Creates `--jobs`. Its help is the same on every machine, because the manual has a copy. */
+/** Creates `--jobs`. Its help text must not depend on the machine, because the manual contains a copy of the help. */
 export function createJobsOption(): Option {
   return new Option('--jobs <n>', 'number of worker threads')
     .argParser(integerFlag(1, 1024))

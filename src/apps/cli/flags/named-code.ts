@@ -3,8 +3,8 @@ import { openProtocols, openStrategies } from '../../../simulation/plugins/index
 import { type CodeFlags, codeFolders } from './code-folders.ts';
 
 /**
- * Finds the strategies and protocols in the folders that the user has named. Throws the errors of openStrategies and
- * openProtocols.
+ * Finds the custom strategies and protocols in the folders that the user has specified. Throws the same errors as
+ * `openStrategies` and `openProtocols`.
  */
 export function openNamedCode(flags: CodeFlags): Strategies {
   const { strategies, protocols } = codeFolders(flags);

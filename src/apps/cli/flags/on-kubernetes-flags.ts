@@ -17,7 +17,7 @@ export interface KubernetesFlags {
 /** Flags that require --on kubernetes. */
 const KUBERNETES_ONLY = ['namespace', 'context', 'deployment', 'parallelism'] as const;
 
-/** Flags that --on kubernetes does not support, each with what to do instead. */
+/** Flags that --on kubernetes does not support, each with the reason or an alternative. */
 const REFUSED: Readonly<Record<string, string>> = {
   jobs: 'use --deployment memory with --parallelism to set the number of workers',
   processes: 'use --nodes-per-host to set the number of nodes per pod',
@@ -58,10 +58,10 @@ export function kubernetesOptions(command: Command): Command {
 }
 
 /**
- * Rejects flags that --on kubernetes does not support, or, without it, flags that require it.
+ * With --on kubernetes, rejects the flags that it does not support. Without it, rejects the flags that require it.
  *
- * @param given whether a flag was on the command line; its value may also be a default
- * @param more further flags of this command that require --on kubernetes
+ * @param given returns whether a flag was set on the command line, as opposed to having a default value
+ * @param more additional flags of this command that require --on kubernetes
  * @throws GossipError `input`
  */
 export function refuseElsewhere(
@@ -91,7 +91,10 @@ export function deploymentFlags(flags: KubernetesFlags): DeploymentSpec {
   };
 }
 
-/** Returns the deployment of a Simulation with that of the flags. Throws GossipError `input` if it cannot be played so. */
+/**
+ * Returns the deployment of a Simulation, with the flags overriding its fields. Throws GossipError `input` if the
+ * simulation cannot run in that deployment.
+ */
 export function deploymentOf(
   { plan, simulation }: PlannedSimulation,
   flags: KubernetesFlags,

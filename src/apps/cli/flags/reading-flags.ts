@@ -10,7 +10,7 @@ import {
 } from '../../../graph/formats/index.ts';
 import { createChoiceOption } from './flags.ts';
 
-/** How help shows the values of the flags. */
+/** The placeholders that the help shows for the values of the flags. */
 const VALUES: Partial<Record<keyof Reading, string>> = {
   inputFormat: 'format',
   columns: 'columns',
@@ -19,7 +19,10 @@ const VALUES: Partial<Record<keyof Reading, string>> = {
   weight: 'column',
 };
 
-/** Adds the flags of a Reading, as a group of their own. pickReading gets it from the parsed flags. */
+/**
+ * Adds the flags for parsing graph files (the fields of `Reading`) as a separate help group. `pickReading` extracts
+ * them from the parsed flags.
+ */
 export function readingOptions(command: Command): Command {
   command.optionsGroup('Reading graph files (default: found from their content):');
   for (const field of READING_FIELDS) {

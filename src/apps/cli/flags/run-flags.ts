@@ -21,7 +21,7 @@ export interface RunFlags extends SettingFlags, Reading {
   readonly results?: string;
   readonly resume?: boolean;
   readonly history?: HistoryKind;
-  /** Only `gossip run` has these two. */
+  /** Only `gossip run` has `trace` and `overlay`. */
   readonly trace?: string;
   readonly overlay?: string;
   readonly format: 'table' | 'json' | 'csv';
@@ -31,7 +31,7 @@ export interface RunFlags extends SettingFlags, Reading {
   readonly saveLatency?: string;
 }
 
-/** The flag of all commands that print an answer. Formats for papers have the definitions anyway. */
+/** The flag shared by all commands that print an answer. The formats for papers always include the definitions. */
 export const EXPLAIN_FLAG = [
   '--explain',
   'with --format table, also print further findings, all settings, the definitions of the columns and the methods',

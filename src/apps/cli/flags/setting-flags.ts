@@ -1,4 +1,4 @@
-/** The flags that set the fields of a Simulation. They follow from the table of settings. */
+/** The flags that set the fields of a Simulation. They are derived from the `SETTINGS` table. */
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { z } from 'zod';
@@ -30,8 +30,8 @@ import {
 } from './flags.ts';
 
 /**
- * These flags, as commander parses them: a flag with several values has an array. The schema of the spec checks the
- * values later.
+ * The setting flags, as commander parses them. A flag with several values is an array. The schema of the spec validates
+ * the values later.
  */
 export interface SettingFlags
   extends OneOrMore<
@@ -40,7 +40,7 @@ export interface SettingFlags
     LatencyReading {
   readonly algorithm?: readonly string[];
   readonly parameter?: Record<string, (number | string)[]>;
-  /** These two may name a file or an attribute with commas, so they are split later. */
+  /** `communities` and `clock` may name a file or an attribute that contains commas, so they are split into lists later. */
   readonly communities?: string;
   readonly clock?: SimulationSpec['clock'];
 }
@@ -49,10 +49,10 @@ type OneOrMore<Fields> = {
   readonly [Name in keyof Fields]?: Fields[Name] | readonly NonNullable<Fields[Name]>[];
 };
 
-/** A flag with its value, its help and its parser. */
+/** The syntax, help text and parser of a flag. */
 type Flag = readonly [flag: string, help: string, parse: (text: string, before: never) => unknown];
 
-/** The settings whose flags have a syntax of their own, since their values are not one word or number. */
+/** The flags that need a special syntax, because the value of their setting is not a single word or number. */
 const SYNTAX: Readonly<Partial<Record<SettingName, readonly Flag[]>>> = {
   algorithm: [['--algorithm <a,b,…>', helpOf(SETTINGS.algorithm), listFlag]],
   parameters: [
@@ -76,7 +76,7 @@ const SYNTAX: Readonly<Partial<Record<SettingName, readonly Flag[]>>> = {
       (text) => ({ rate: text === '1' ? 1 : text }),
     ],
   ],
-  // A Simulation resource can describe more faults.
+  // A Simulation resource can describe more faults than these flags can.
   faults: [
     [
       '--loss <p>',
@@ -105,7 +105,7 @@ const SYNTAX: Readonly<Partial<Record<SettingName, readonly Flag[]>>> = {
 
 const WITH_FLAGS = settingsWhere(({ flag }) => flag !== null);
 
-/** The names of all these flags, as commander has them. */
+/** The attribute names under which commander stores the setting flags. */
 export const SETTING_FLAGS = WITH_FLAGS.flatMap(([name]) => namesOf(name));
 
 const TIME_GROUP =
@@ -126,8 +126,8 @@ export function settingOptions(command: Command): Command {
 }
 
 /**
- * Returns the fields of a spec that the flags set, except for the algorithms and their custom parameters. Each fault is a
- * field of its own, such as faults.loss.
+ * Returns the spec fields that the flags set, except for the algorithms and their custom parameters. Each fault is a
+ * separate field, such as faults.loss.
  */
 export function fieldsOf(flags: object): Record<string, unknown> {
   const faults = namesOf('faults');
@@ -146,7 +146,7 @@ function flagHelp(setting: Setting): string {
   return helpOf(setting).replace(/^with (\w+): /, 'with --$1 ');
 }
 
-/** Returns the flag that follows from the schema of a setting. */
+/** Derives a flag from the schema of a setting. */
 function plainFlag(name: string, setting: Setting): Flag {
   const values = valuesOf(setting);
   const named = flagOf(name);
@@ -176,7 +176,10 @@ function plainFlag(name: string, setting: Setting): Flag {
 /** Parses one value of a flag. */
 type Parse = (text: string) => unknown;
 
-/** Returns a parser for a comma-separated list. One value stays that value. */
+/**
+ * Returns a parser for a comma-separated list. For a single item, the parser returns the value itself instead of an
+ * array.
+ */
 function several(parse: Parse, split: (text: string) => string[] = listFlag) {
   return (text: string): unknown => {
     const items = split(text);
@@ -212,10 +215,10 @@ function withRanges(text: string): string[] {
   });
 }
 
-/** The beginning of a latency. What follows a list of regions and does not begin like this is another region. */
+/** Matches the start of a latency value. An item that follows a list of regions and does not match is another region. */
 const LATENCY = /^-?[\d.]+ ?[a-zµμ]*(\.\.|$)|^(\d+[hms]){2}|^(edges|regions)(:|$)|^distance$|^$/i;
 
-/** Splits a list of latencies, in which regions:A,B,C is one. */
+/** Splits a list of latencies, keeping regions:A,B,C together as one item. */
 function latencies(text: string): string[] {
   const values: string[] = [];
   for (const item of listFlag(text)) {
@@ -231,7 +234,7 @@ function sweepFlag(text: string, before?: readonly number[]): number[] {
   return numbersFlag(withRanges(text).join(), before);
 }
 
-/** Parses a flag name=value[,value…] into a record of lists. A repeated flag adds to them. */
+/** Parses name=value[,value…] into a record of lists. Repeating the flag appends to the lists. */
 function parameterFlag(
   text: string,
   before: Record<string, (number | string)[]> = {},
@@ -244,7 +247,7 @@ function parameterFlag(
   return { ...before, [name]: [...(Object.hasOwn(before, name) ? before[name] : []), ...more] };
 }
 
-/** Parses a flag after,by,k. The schema of the spec checks the words. */
+/** Parses a value of the form after,by,k. The schema of the spec validates `after` and `by`. */
 function interestFlag(text: string): { after: string; by: string; k: number } {
   const [after, by, k, ...others] = text.split(',').map((part) => part.trim());
   if (!k || others.length > 0 || rangeOf(k) !== null) {

@@ -42,12 +42,12 @@ export async function credentialsOf(flags: TlsFlags): Promise<Required<Credentia
       '--tls-cert, --tls-key and --tls-ca must be given together: hosts and their callers both present certificates',
     );
   }
-  // Loaded on demand, since hundreds of hosts may start at once.
+  // Imported lazily to keep startup fast, since hundreds of hosts may start at once.
   const { readCredentials } = await import('../../../cluster/tls/read-credentials.ts');
   return readCredentials({ tlsCert, tlsKey, tlsCa });
 }
 
-/** A token and the addresses that it is sent to or received at. */
+/** A token, and the addresses to which it is sent or at which it is received. */
 interface TokenPath {
   readonly token: string;
   /** The environment variable with the token, for messages. */

@@ -8,9 +8,9 @@ export function isList({ flags, variadic }: Option): boolean {
 }
 
 /**
- * Makes a command reject invalid flags and arguments: empty ones, flags that are given twice but take no list, and
- * flags without a value, for which commander would take the next flag. Each is a GossipError `input` that names the
- * flag.
+ * Makes a command reject empty flags and arguments, repeated flags that do not take a list, and flags whose value is
+ * missing (commander would use the next flag as the value). Each problem is thrown as a GossipError `input` that names
+ * the flag.
  */
 export function watchFlags(command: Command): void {
   const given = new Set<Option>();

@@ -28,19 +28,19 @@ import {
 
 /** The options for generating graphs that do not depend on the family. */
 interface GraphOptions {
-  /** N, MxN, K/N or K/MxN. Default: 1. */
+  /** The value of --count: N, MxN, K/N or K/MxN (see `parseCount`). Default: 1. */
   readonly count?: string;
   /** A measure and a value, such as transitivity=0.3. */
   readonly near?: string;
   /** The folder with custom measures. */
   readonly measures?: string;
-  /** The seed of the first graph. Each further graph uses the next seed. */
+  /** The seed of the first graph. Each later graph uses the next seed. */
   readonly seed: number;
   readonly connect: Connect;
 }
 
 /**
- * Returns a request for each graph to generate, and the measure that selected them, if any.
+ * Returns a request for each graph to generate, and the --near criterion that selected the graphs, if any.
  *
  * @throws GossipError `input` if parameters, count or measure are invalid or contradict each other
  */
@@ -67,16 +67,16 @@ export async function askedGraphs(
   return { requests: await chooseNearest(all, count.keep ?? 1, chosenBy), near: chosenBy };
 }
 
-/** A measure and the value that selected graphs should have. */
+/** A measure, and the target value that the selected graphs should be close to. */
 interface Near {
   readonly measure: string;
   readonly value: number;
-  /** The loaded measure, by its name. */
+  /** The loaded measure, keyed by its name. */
   readonly by: Measures;
 }
 
 /**
- * Reads --near: a measure and a value, such as transitivity=0.3.
+ * Parses --near: a measure and a value, such as transitivity=0.3.
  *
  * @param directory the folder with custom measures
  */
@@ -90,11 +90,11 @@ async function parseNear(text: string, directory?: string): Promise<Near> {
 }
 
 /**
- * Returns the requests whose graphs are nearest to the value, in their original order. Of equally near graphs, the
- * first wins. Graphs without the measure are never selected. Each graph is generated and measured once, and not kept in
- * memory.
+ * Returns the requests whose graphs are nearest to the target value, in their original order. Ties go to the earlier
+ * request. Graphs for which the measure has no value are never selected. Each graph is generated and measured once, and
+ * is not kept in memory.
  *
- * @throws GossipError `input` if no graph has the measure
+ * @throws GossipError `input` if the measure has no value for any graph
  */
 async function chooseNearest(
   requests: readonly GraphRequest[],
@@ -124,14 +124,14 @@ async function chooseNearest(
 
 /** The names, labels and start values of generated graphs. */
 export interface NamingFlags {
-  /** The name of all graphs. Default: a name made from the parameters. */
+  /** The base name of all graphs. Default: derived from the parameters. */
   readonly name?: string;
   readonly series?: string;
   /** Whether the graphs have start values. */
   readonly values?: boolean;
 }
 
-/** A generated graph, and the changes that connected it. */
+/** A generated graph, and the changes that were made to connect it. */
 export interface MadeGraph {
   readonly source: GraphSource;
   readonly addedEdges: number;
@@ -142,9 +142,9 @@ export interface MadeGraph {
 const LONGEST_NAME = 63;
 
 /**
- * Rejects an invalid name of graphs.
+ * Rejects an invalid graph name.
  *
- * @param written the flag or field with the name, for messages
+ * @param written the flag or field that has the name, for messages
  * @throws GossipError `input`
  */
 export function refuseName(written: string, name: string | undefined): void {
@@ -156,9 +156,9 @@ export function refuseName(written: string, name: string | undefined): void {
 
 /**
  * Generates graphs one after the other. Graphs with the same name become name, name-1, name-2 and so on, as in the
- * published system.
+ * original Python implementation.
  *
- * @param near the measure that selected the graphs, which becomes part of their origin
+ * @param near the criterion that selected the graphs, which is recorded in their origin
  */
 export function* makeGraphs(
   requests: readonly GraphRequest[],
@@ -189,12 +189,15 @@ function originOf(near: Near | null): Pick<Origin, 'near'> {
   return { near: { measure, value, ...(file && { sha256: file.sha256 }) } };
 }
 
-/** Returns the end of a long name, which starts with a letter or digit. `less` is the length to keep free. */
+/**
+ * Truncates a long name from the left, so that the result starts with a letter or digit. `less` is the number of
+ * characters to reserve for a suffix.
+ */
 function shortened(name: string, less: number): string {
   return name.slice(-(LONGEST_NAME - less)).replace(/^[^a-z0-9]+/, '');
 }
 
-/** Draws start values as the published system does: uniformly from 1 to the number of nodes. */
+/** Draws start values uniformly from 1 to the number of nodes, as the original Python implementation does. */
 function drawValues(nodeCount: number, seed: number): string {
   const { k0, k1 } = deriveKey([Purpose.start, ...seedWords(seed)]);
   return Array.from({ length: nodeCount }, (_, node) =>

@@ -17,11 +17,11 @@ export interface ParameterFlag {
   readonly written: string;
   readonly option: Option;
   readonly type: ParameterType;
-  /** Whether the family has no default for it. */
+  /** Whether the parameter is required, because the family has no default for it. */
   readonly isNeeded: boolean;
 }
 
-/** The placeholder in help for a value of each type. */
+/** The placeholder that the help shows for a value of each type. */
 const VALUES = { boolean: ' [true|false]', text: ' <text>', integer: ' <n>', real: ' <x>' };
 
 /** Returns the flags of a family's parameters. The parameter `newEdges` has the flag --new-edges. */
@@ -35,25 +35,25 @@ export function parameterFlags({ parameters }: Family): ParameterFlag[] {
   });
 }
 
-/** The given parameters by name: a text, or true for a flag without a value. */
+/** The parameters from the command line, by name. Each is a string, or true for a flag without a value. */
 export type GivenParameters = Readonly<Record<string, string | true | undefined>>;
 
-/** The streams of a user who can answer questions. */
+/** The input and output streams for prompting the user. */
 export interface Person {
   readonly input: NodeJS.ReadableStream;
   readonly output: NodeJS.WritableStream;
 }
 
-/** Returns the user at the terminal, or null if there is no terminal. */
+/** Returns the streams of the terminal, or null if the process is not interactive. */
 export function personAtTerminal(): Person | null {
   const { stdin, stderr } = process;
   return stdin.isTTY && stderr.isTTY ? { input: stdin, output: stderr } : null;
 }
 
 /**
- * Asks for the missing required parameters of a family.
+ * Prompts for the required parameters of a family that are missing.
  *
- * @throws GossipError `input` that names the first missing flag, if there is no user to ask
+ * @throws GossipError `input` that names the first missing flag, if there is no terminal to prompt on
  */
 export async function askMissing(
   flags: readonly ParameterFlag[],
@@ -83,15 +83,18 @@ export async function askMissing(
 export interface Count {
   readonly sets: number | null;
   readonly graphs: number;
-  /** How many of all graphs to keep; null keeps all. */
+  /** How many of the generated graphs to keep, or null to keep all. */
   readonly keep: number | null;
 }
 
-/** The random stream for parameters, which is separate from those of the graphs. */
+/** The id of the random stream for drawing parameters, which is separate from the streams that generate the graphs. */
 const PARAMETERS = 3;
 const MOST_GRAPHS = 100_000;
 
-/** Parses --count: N, MxN, K/N or K/MxN. */
+/**
+ * Parses --count. N means N graphs, and MxN means N graphs for each of M parameter sets. The prefix K/ keeps only K of
+ * the graphs.
+ */
 export function parseCount(text: string): Count {
   const [, keep, sets, graphs] = /^(?:(\d{1,6})\/)?(?:(\d{1,6})x)?(\d{1,6})$/.exec(text) ?? [];
   const numberOf = (digits: string | undefined) => (digits === undefined ? null : Number(digits));
@@ -104,10 +107,11 @@ export function parseCount(text: string): Count {
 }
 
 /**
- * Returns the parameters of each graph, in order. A number may be a list (1,2,3), a range that is divided evenly among
- * the sets (1..10), or a range to draw from (1..10?). If ranges vary, a plain --count is the number of sets.
+ * Returns the parameters of each graph, in order. A numeric parameter may be a list (1,2,3), a range that is spread
+ * evenly over the parameter sets (1..10), or a range to draw from at random (1..10?). If there are ranges but no lists,
+ * a plain --count N is the number of sets.
  *
- * @throws GossipError `input` with the flag, if a value is invalid or the length of a list contradicts --count
+ * @throws GossipError `input` that names the flag, if a value is invalid or the length of a list contradicts --count
  */
 export function parameterSets(
   flags: readonly ParameterFlag[],
@@ -169,7 +173,7 @@ function parseSweep(flag: ParameterFlag, text: string | true): Sweep {
   const range = RANGE.exec(String(text));
   const texts = range === null ? String(text).split(',') : [range[1], range[2]];
   const values = texts.map(Number);
-  // Number('') is 0, so empty items need their own check.
+  // Number('') is 0, so empty items need a separate check.
   if (values.some((value) => !Number.isFinite(value)) || texts.some((one) => one.trim() === ''))
     throw wrong('a number, a list such as 1,2,3, a range such as 1..10, or a random value: 1..10?');
   if (range === null) return { flag, values, range: null };
@@ -180,6 +184,6 @@ function parseSweep(flag: ParameterFlag, text: string | true): Sweep {
 function between({ from, to, isDrawn }: Range, share: number, isInteger: boolean): number {
   if (!isInteger) return Number((from + (to - from) * share).toPrecision(10));
   if (!isDrawn) return Math.round(from + (to - from) * share);
-  // This way both ends are as likely as all other values.
+  // Rounding down makes both ends of the range as likely as the values between them.
   return Math.min(from, to) + Math.floor((Math.abs(to - from) + 1) * share);
 }

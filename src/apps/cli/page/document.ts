@@ -5,25 +5,28 @@ import { EXPORTED_ID } from '../../page/web/offline/unpack.ts';
 
 /** The parts of the page that are the same in every export. */
 export interface PageParts {
-  /** A module without imports. */
+  /** A self-contained JavaScript module, without imports. */
   readonly script: string;
   readonly style: string;
-  /** The licenses of the bundled packages, which must be distributed with them. */
+  /** The licenses of the bundled packages, which must be distributed with the bundle. */
   readonly licenses: string;
 }
 
 /**
- * Returns the page as one HTML document. Its Content-Security-Policy allows only its own script, style and font, and
- * no connections.
+ * Returns the page as one HTML document. Its Content-Security-Policy allows only the embedded script, style and font,
+ * and no network connections.
  *
- * @throws Error if a part contains text that would end its HTML element early
+ * @throws Error if a part contains text that would close its HTML element early
  */
 export function exportedDocument(exported: Exported, parts: PageParts): string {
   const data = gzipSync(JSON.stringify(exported), { level: 9 }).toString('base64');
   return documentOf(parts, `<script type="text/plain" id="${EXPORTED_ID}">${data}</script>`, []);
 }
 
-/** Returns the playground as one HTML document. Its script may also start workers from its own text. */
+/**
+ * Returns the playground as one HTML document. Its policy also lets the script start workers from the script's own
+ * source text.
+ */
 export function playgroundDocument(parts: PageParts): string {
   return documentOf(parts, '', ['worker-src blob:']);
 }
@@ -31,7 +34,7 @@ export function playgroundDocument(parts: PageParts): string {
 function documentOf(parts: PageParts, data: string, allowed: readonly string[]): string {
   const script = insideScript(parts.script);
   const licenses = insideScript(parts.licenses);
-  // The font is in the file, so there is no reason to do without it.
+  // The font is embedded in the file and loads immediately, so there is no need for a fallback font.
   const style = parts.style.replaceAll('font-display:optional', 'font-display:block');
   if (/<\/style|\r/i.test(style)) {
     throw new Error('the style has an end tag, or a carriage return, in it');
@@ -68,7 +71,7 @@ function documentOf(parts: PageParts, data: string, allowed: readonly string[]):
 `;
 }
 
-/** Escapes a text for a script element, which an end tag closes even within a string. */
+/** Escapes a string for embedding in a script element. An end tag closes the element even inside a string literal. */
 function insideScript(text: string): string {
   if (/<!--|\r/.test(text)) {
     throw new Error('a script has the beginning of a comment, or a carriage return, in it');

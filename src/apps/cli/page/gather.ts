@@ -47,9 +47,12 @@ interface ExportSource {
   readonly openRun: OpenRun;
 }
 
-/** Maximum number of nodes of a graph that a browser replays within a moment. */
+/** Maximum number of nodes per graph, so that a browser can replay a run without noticeable delay. */
 const MOST_NODES = 20_000;
-/** Maximum numbers for all simulations together. More would exceed the maximum file size by far. */
+/**
+ * Limits on the total number of runs and weights across all simulations. Larger totals would far exceed the maximum
+ * file size.
+ */
 const MOST_RUNS = 100_000;
 const MOST_WEIGHTS = 4_000_000;
 const MEASURES = ['degree', 'betweenness', 'eigenvector', 'hubScore'] as const;
@@ -58,7 +61,7 @@ const MEASURES = ['degree', 'betweenness', 'eigenvector', 'hubScore'] as const;
  * Collects all data that a page needs to show these simulations and replay their runs without a server.
  *
  * @param folders the folders of the simulations
- * @throws GossipError `input` if one cannot be exported; ConnectError if its results cannot be read
+ * @throws GossipError `input` if a simulation cannot be exported; ConnectError if its results cannot be read
  */
 export async function gather(
   { client, openRun }: ExportSource,
@@ -140,7 +143,7 @@ export async function gather(
     return all;
   }
 
-  /** Returns the index of a graph in `graphs`, and adds it if it is new. */
+  /** Returns the index of a graph in `graphs`, adding the graph if it is new. */
   async function graphOf(folder: string, name: string, host: HostConfiguration): Promise<number> {
     const { graph: picture } = await client.getGraph({ folder, graph: name });
     const json = toJson(GraphPictureSchema, picture!);
@@ -170,7 +173,7 @@ export async function gather(
     }
   }
 
-  /** Returns the comparison data of all runs with the same graph and execution as this one. */
+  /** Returns the comparison data for all runs that have the same graph and execution as the given run. */
   async function contestantOf(
     simulation: SampledSimulation,
     { graph, execution }: Run,
@@ -212,7 +215,7 @@ function firstRuns(runs: readonly Run[]): Run[] {
   });
 }
 
-/** Opens the simulations of a storage through the service that the page of a server uses. */
+/** Opens the simulations of a storage through an in-process instance of the service that the web UI uses. */
 export function openSource(options: Omit<StoredReaderOptions, 'graphs' | 'ended'>) {
   const { handlers, openRun } = openStoredReader({ ...options, graphs: new Map(), ended: () => 0 });
   const transport = createRouterTransport(
@@ -224,7 +227,7 @@ export function openSource(options: Omit<StoredReaderOptions, 'graphs' | 'ended'
   return { client: createClient(SimulationService, transport), openRun };
 }
 
-/** Keeps the messages of GossipErrors, which the service would otherwise replace. */
+/** Preserves the messages of GossipErrors, which the service would otherwise replace. */
 const asConnectErrors: Interceptor = (next) => async (request) => {
   try {
     return await next(request);

@@ -15,13 +15,13 @@ export interface ClusterRoom {
   readonly fits: string;
 }
 
-/** Limits for a cluster that no flag names: one attempt, with a deadline in milliseconds. */
+/** Request options for when no flag names a cluster: a single attempt, with a deadline in milliseconds. */
 const BRIEFLY = { patience: 0, deadline: 5000 };
 
 /**
  * Reads the ResourceQuotas of a namespace and the machines of its cluster. Uses the same cluster as kubectl.
  *
- * @throws GossipError if the cluster does not answer, but only if flags name it or its namespace
+ * @throws GossipError if the cluster does not respond and --context or --namespace was given
  */
 export async function roomInCluster(flags: KubernetesFlags): Promise<ClusterRoom> {
   const isNamed = flags.namespace !== undefined || flags.context !== undefined;
@@ -44,7 +44,8 @@ async function ask(
     const where = namespace ?? cluster.namespace;
     const quotas = await quotasIn(cluster, where, options);
     const machines = await machinesOf(cluster, options);
-    // The namespace may not exist either. Finding that out takes the permission to list namespaces.
+    // No quotas may also mean that the namespace does not exist. Checking that would require permission to list
+    // namespaces.
     const inQuotas =
       quotas.length === 0
         ? `The namespace ${where} has no quota.`

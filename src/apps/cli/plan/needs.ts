@@ -27,7 +27,7 @@ export interface Planned {
   readonly way: Way;
 }
 
-/** Returns where each of these simulations will run. Throws GossipError `input` if one cannot run there. */
+/** Determines where each of these simulations will run. Throws GossipError `input` if any of them cannot run there. */
 export function waysOf(
   asked: readonly PlannedSimulation[],
   flags: WhereFlags & Pick<RunFlags, 'jobs'>,
@@ -43,7 +43,7 @@ export function waysOf(
   return plans.map((plan) => ({ plan, way }));
 }
 
-/** Returns how simulations will run on this machine. Throws as waysOf. */
+/** Determines how simulations will run on this machine. Throws the same errors as `waysOf`. */
 export function localWay(
   plans: readonly SimulationPlan[],
   flags: WhereFlags & Pick<RunFlags, 'jobs'>,
@@ -55,7 +55,7 @@ export function localWay(
   return { on: 'processes', cores: availableParallelism(), nodesPerHost, processes, runsAtOnce };
 }
 
-/** Estimates the needs of each simulation, from pilot runs in memory. */
+/** Estimates the resources that each simulation needs, from pilot runs in memory. */
 export async function* needsOfEach(
   all: readonly Planned[],
   {
@@ -80,7 +80,7 @@ export async function* needsOfEach(
   }
 }
 
-/** The flags for the available capacity. */
+/** The flags that describe the available capacity. */
 export interface RoomFlags {
   readonly mostPods?: number;
   readonly machines?: number;
@@ -88,7 +88,7 @@ export interface RoomFlags {
   readonly memory?: number;
 }
 
-/** Flags that limit a cluster, and their names on the command line. */
+/** The flags that limit the capacity of a cluster, each with its spelling on the command line. */
 const ROOM_GIVEN = [
   ['mostPods', '--most-pods'],
   ['cpu', '--cpu'],
@@ -102,7 +102,7 @@ export async function roomOf(
   const { on, mostPods: pods, machines, cpu, memory } = flags;
   if (on !== 'kubernetes')
     return { limits: memory === undefined ? memoryRoom() : { memory }, fits: 'It fits.' };
-  // Loaded on demand, since it is large.
+  // Imported lazily, because the module is large.
   const { roomInCluster } = await import('./cluster.ts');
   const found = await roomInCluster(flags);
   const given = ROOM_GIVEN.filter(([flag]) => flags[flag] !== undefined).map(

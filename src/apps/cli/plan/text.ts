@@ -16,7 +16,7 @@ import { plainTable } from '../terminal/table.ts';
 type Line = readonly [what: string, amount: string, details: string];
 
 /**
- * Formats the needs of a simulation as a table with notes.
+ * Formats the resource needs of a simulation as a table with notes.
  *
  * @param fits the sentences to print if there are no problems
  */
@@ -48,7 +48,7 @@ function holderLines(
   { cluster, processes, threads, memory, events }: Needs,
 ): Line[] {
   if (way.on === 'memory') {
-    // A protocol may keep any amount of state.
+    // For timed runs, this is not an upper bound, because a protocol may keep any amount of state.
     const how = events === undefined ? 'at most' : 'rough guess';
     return [
       ['memory', bytesText(memory), `${how}, with ${manyText(threads ?? way.jobs, 'thread')}`],

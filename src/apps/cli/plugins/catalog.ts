@@ -31,7 +31,7 @@ export function listStrategies(
   );
 }
 
-/** Returns a parameter of a strategy with its bounds and its default: "factor > 0 (1.5)". */
+/** Formats a parameter of a strategy with its bounds and its default: "factor > 0 (1.5)". */
 export function describeStrategyParameter([name, schema]: [string, ParameterSchema]): string {
   if (schema.type === 'string') return `${name} ${schema.enum.join('|')} (${schema.default})`;
   const low =
@@ -42,7 +42,7 @@ export function describeStrategyParameter([name, schema]: [string, ParameterSche
     : `${name} ${bounds} (${schema.default})`;
 }
 
-/** What a protocol can support, as on the command line. */
+/** The optional features of a protocol, and the flags that enable them. */
 const FEATURES = {
   synchronous: '--schedule synchronous',
   fanOut: '--fan-out',
@@ -78,7 +78,10 @@ export function describeFeatures({ aggregates, keepsMean, supports }: ProtocolRo
   };
 }
 
-/** An entry of `gossip protocols`. A timed protocol has no speakers, and computes and supports nothing of exchanges. */
+/**
+ * An entry of `gossip protocols`. For a timed protocol, `speakers` is null, `aggregates` is empty, and all fields of
+ * `supports` are false, because they only apply to exchange protocols.
+ */
 export interface ProtocolRow
   extends Pick<Protocol, 'summary' | 'aggregates' | 'keepsMean' | 'supports'> {
   readonly name: string;
@@ -87,7 +90,10 @@ export interface ProtocolRow
   readonly timed?: Required<
     Pick<TimedProtocol, 'parameters' | 'presets' | 'warmUp' | 'kinds' | 'counters'>
   > & {
-    /** Only for a membership protocol: its views, and its defaults without a preset and with each. */
+    /**
+     * Present only for a membership protocol: its kind of views, its defaults without a preset, and its defaults for
+     * each preset.
+     */
     readonly membership?: {
       readonly views: 'full' | 'partial';
       readonly defaults: TimedDefaults;
@@ -124,18 +130,18 @@ function timedRow(loaded: LoadedProtocol, protocol: TimedProtocol): ProtocolRow 
   };
 }
 
-/** Returns the description of a parameter, with the aliases that it does not mention itself. */
+/** Returns the description of a parameter, followed by any aliases that the description does not already mention. */
 function describeParameter({ description, aliases = [] }: TimedParameter): string {
   const words = description.split(/\W+/);
   const others = aliases.filter((alias) => !words.includes(alias));
   return others.length === 0 ? description : `${description}; also called ${others.join(', ')}`;
 }
 
-/** What can be set of a timed protocol, with values as `--parameter` and the flags take them. */
+/** The configurable settings of a timed protocol, with values in the syntax of `--parameter` and the flags. */
 export interface DescribedSettings {
   readonly parameters: readonly (readonly [setting: string, meaning: string])[];
   readonly presets: readonly (readonly [flag: string, values: string])[];
-  /** The defaults that a membership protocol gives to flags; empty for other protocols. */
+  /** The flag defaults that a membership protocol sets. Empty for other protocols. */
   readonly flags: string;
 }
 

@@ -32,7 +32,7 @@ export function choiceOptions(command: Command): Command {
     .option('--algorithm <a,b,…>', 'only these algorithms', listFlag);
 }
 
-/** Returns which simulations of a location the flags select. */
+/** Converts the flags to a filter for the simulations of a location. */
 export function filterOf(
   { folder }: ResultsLocation,
   { simulation, algorithm }: ChoiceFlags,
@@ -45,7 +45,7 @@ export function openLocation(where: string, signal: AbortSignal): Promise<Result
   return openResults(where, (name) => openStorage(name, process.env, { notice, signal }));
 }
 
-/** Runs an action that can stop in an orderly way on Ctrl-C, and passes its exit code on. */
+/** Runs an action that stops gracefully on Ctrl-C, and passes its exit code to `done`. */
 export async function runInterruptible(
   done: (code: number) => void,
   action: (signal: AbortSignal) => Promise<number>,
@@ -63,8 +63,8 @@ export async function runInterruptible(
 }
 
 /**
- * Runs an action that Ctrl-C may stop at once, since it leaves nothing half written. This also works if the reader of
- * the output is blocked or a strategy does not return. Passes the exit code on.
+ * Runs an action that Ctrl-C may kill immediately, because it leaves nothing partially written. Ctrl-C then works even
+ * if the reader of the output is blocked or a strategy does not return. Passes the exit code to `done`.
  */
 export async function runStoppable(
   done: (code: number) => void,
@@ -73,7 +73,7 @@ export async function runStoppable(
   done(await action(new AbortController().signal));
 }
 
-/** Creates a counter of simulations that cannot be read, which prints each problem. */
+/** Creates a counter for simulations that cannot be read. The counter prints each problem that is added. */
 export function createProblemCounter() {
   const found = {
     count: 0,
@@ -99,7 +99,7 @@ export function createNotFoundError(
   }
   const names = simulation === undefined ? '' : ` ${simulation.join(' or ')}`;
   const algorithms = algorithm === undefined ? '' : ` with ${algorithm.join(' or ')}`;
-  // By themselves, these names are subcommands.
+  // A bare `export` or `import` would be parsed as a subcommand.
   const argument = shellPath(['export', 'import'].includes(where) ? `./${where}` : where);
   const graphs = graph === undefined ? '' : ` on the graph ${graph.join(' or ')}`;
   return inputError(
@@ -108,7 +108,8 @@ export function createNotFoundError(
 }
 
 /**
- * Returns the only simulation, or the only one with this name. Throws GossipError `input` if there is none or several.
+ * Returns the only simulation, or the only simulation with the given name. Throws GossipError `input` unless exactly
+ * one matches.
  */
 export async function oneSimulation(
   location: ResultsLocation,
@@ -122,7 +123,10 @@ export async function oneSimulation(
   );
 }
 
-/** Returns the simulations with this name, or all. Throws GossipError `input` if there is none, or one is invalid. */
+/**
+ * Returns the simulations with the given name (default: all). Throws GossipError `input` if there is no match, or if a
+ * simulation is invalid.
+ */
 export async function simulationsNamed(
   location: ResultsLocation,
   name: string | undefined,
@@ -138,8 +142,8 @@ export async function simulationsNamed(
 }
 
 /**
- * Finds the simulations that flags select. Prints a notice for names without a match, and throws GossipError `input` at
- * the end if nothing matches at all.
+ * Yields the simulations that the flags select. Afterward, prints a notice for names that had no match, or throws
+ * GossipError `input` if nothing matched at all.
  */
 export async function* chosenSimulations(
   location: ResultsLocation,

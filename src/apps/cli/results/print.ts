@@ -46,7 +46,7 @@ export async function printSimulations(
     signal.throwIfAborted();
     const fields = new Map(fieldsOf({ manifest }));
     const measurement = manifest?.spec.live ? (manifest.spec.measurement ?? '') : null;
-    // The list has a column for them.
+    // The table shows these fields in its `live` column instead.
     if (measurement !== null) for (const name of LIVE_COLUMNS) fields.delete(name);
     simulations.push({ ...simulation, fields, measurement });
   }
@@ -112,11 +112,11 @@ async function* until<T>(signal: AbortSignal, items: AsyncIterable<T>): AsyncGen
 /** A listed simulation with the fields of its manifest. */
 export type ListedSimulation = Omit<StoredSimulation, 'manifest'> & {
   readonly fields: Fields;
-  /** Null if it is not live. */
+  /** The id of the measurement, or null if the simulation is not live. */
   readonly measurement: string | null;
 };
 
-/** Formats simulations as a table. A column names the fields in which simulations with the same name differ. */
+/** Formats simulations as a table. An extra column shows the fields in which simulations with the same name differ. */
 function simulationsTable(simulations: readonly ListedSimulation[]): string {
   const head = ['simulation', 'id', 'algorithm', 'graphs', 'runs', 'seed', 'when'];
   const hasLive = simulations.some(({ measurement }) => measurement !== null);
@@ -140,18 +140,22 @@ function simulationsTable(simulations: readonly ListedSimulation[]): string {
   ]);
 }
 
-/** Returns the graph of a simulation or their number, and what was left out or added. */
+/**
+ * Formats the name of a simulation's graph, or the number of its graphs, with a note on any nodes that were dropped or
+ * edges that were added.
+ */
 function graphsText(graphs: readonly string[], fields: Fields): string {
   const note = connectionNote((column) => fields.get(column)?.[0]);
   return `${graphs.length === 1 ? graphs[0] : `${graphs.length} graphs`}${note && ` (${note})`}`;
 }
 
 /**
- * Returns for each simulation the fields in which it differs from others with its name, such as "favor=inside". Leaves
- * out fields that it does not have.
+ * Returns, for each simulation, the fields in which it differs from other simulations of the same name, such as
+ * "favor=inside". Omits fields that the simulation does not have.
  */
 function differences(simulations: readonly ListedSimulation[]): string[] {
-  // In time, each protocol has its own settings and parameters, which would all be listed.
+  // Group timed simulations by protocol. Each protocol has different settings and parameters, which would otherwise all
+  // be listed.
   const kindOf = ({ name, fields }: ListedSimulation) =>
     fields.has('latency') ? `${name} ${textOf(fields.get('protocol'))}` : name;
   const fields = new Map<string, string[]>();
@@ -171,12 +175,13 @@ function differences(simulations: readonly ListedSimulation[]): string[] {
   );
 }
 
-/** Maximum number of rows per table. The next table repeats the head. */
+/** Maximum number of rows per table. Each further table repeats the header. */
 const ROWS = 1000;
 const TEXTS: readonly string[] = ['simulation', 'graph', 'algorithm'];
 
 /**
- * Formats runs as tables of at most 1,000 rows each, since the widths of columns are known only after all their rows.
+ * Formats runs as tables of at most 1,000 rows each. A table must be buffered, because its column widths depend on all
+ * its rows.
  */
 async function* runTables({ first, telling, rows }: RunsTable): AsyncGenerator<string> {
   const columns = [...first, ...telling.map(({ name }) => name)];
@@ -190,7 +195,7 @@ async function* runTables({ first, telling, rows }: RunsTable): AsyncGenerator<s
   if (batch.length > 0) yield `${tableOf(batch, columns)}\n`;
 }
 
-/** Does the same as plainTable, but a hundred times faster, since there can be many rows. */
+/** Formats a table like `plainTable`, but about a hundred times faster, which matters because there can be many rows. */
 function tableOf(rows: readonly DescribedRow[], columns: readonly string[]): string {
   const cells = rows.map((row) => columns.map((column) => visibleLine(cell(row, column))));
   const words = columns.map((column) => column.split('_'));

@@ -23,16 +23,16 @@ export interface AnswerSettings
   extends Pick<RunFlags, 'format' | 'explain' | 'jobs' | 'saveLatency'> {
   /** The algorithm that the others are compared with. */
   readonly baseline: string;
-  /** Whether a flag names it. Only then does a table in time have speed-ups. */
+  /** Whether --baseline was given. Tables of timed runs show speed-ups only in that case. */
   readonly isBaselineNamed: boolean;
   /** The measures to print for each graph. */
   readonly measures: readonly MeasureName[];
 }
 
 /**
- * Reads the settings from flags. Call this before any run, so that errors are reported first.
+ * Reads the settings from the flags. Call this before any run starts, so that errors are reported early.
  *
- * @throws GossipError `input` for an unknown baseline or measure, and a file that cannot be written
+ * @throws GossipError `input` for an unknown baseline or measure, or for a file that cannot be written
  */
 export function answerSettings(
   plans: readonly SimulationPlan[],
@@ -65,7 +65,10 @@ export function answerSettings(
   };
 }
 
-/** Measures are printed by the name of a graph, so all simulations must play the same of it. */
+/**
+ * Rejects simulations that use different components of the same graph. Measures are printed per graph name, so they
+ * would be ambiguous.
+ */
 function refuseSeveralParts(plans: readonly SimulationPlan[]): void {
   const graphs = plans.flatMap((plan) => plan.graphs);
   for (const [name, same] of Map.groupBy(graphs, ({ source }) => source.name)) {
@@ -80,7 +83,7 @@ function refuseSeveralParts(plans: readonly SimulationPlan[]): void {
 /**
  * Prints the results of simulations and the measures of their graphs.
  *
- * @param storage has the traces of live runs, from which their predictions are played
+ * @param storage contains the traces of live runs, from which their predictions are simulated
  */
 export async function printAnswer(
   simulations: readonly PlayedSimulation[],
@@ -89,7 +92,7 @@ export async function printAnswer(
   signal?: AbortSignal,
 ): Promise<void> {
   const { format, explain = false, jobs, baseline, isBaselineNamed, measures } = settings;
-  // Only live runs load the code of their predictions.
+  // Import the prediction code only if there are live runs.
   const live = simulations.some(({ plan }) => plan.spec.live)
     ? await (await import('./live-answer.ts')).predictLive(storage, simulations, settings, signal)
     : null;
@@ -123,7 +126,8 @@ export async function printAnswer(
     console.log(jsonOf({ simulations: names, baseline, rows: described, ...live?.json }));
     return;
   }
-  // Live runs have tables of their own, which lack only speed-ups.
+  // Live runs have separate tables that show everything except speed-ups, so include them here only if a baseline was
+  // given.
   const shown = timed.filter(
     (sample) => (isBaselineNamed || !isLive(sample)) && withoutLate(sample).length > 0,
   );

@@ -29,8 +29,8 @@ import { fileContext, notice, printRead } from '../terminal/print.ts';
 import { refuseLive } from './live.ts';
 
 /**
- * Plans the Simulations of the files. If the files have none, plans one simulation on all graphs, as defined by the
- * flags. Flags with several values give a simulation for each combination.
+ * Plans the Simulations in the given files. If the files contain none, plans a single simulation, defined by the flags,
+ * on all graphs. Flags with several values produce one simulation per combination.
  *
  * @throws GossipError `input` if a simulation cannot run
  */
@@ -109,7 +109,7 @@ async function planAll(
   });
 }
 
-/** Returns the values of --clock. Commas separate them, unless they are part of the name of an attribute. */
+/** Parses the values of --clock. Commas separate values, unless the whole string is the name of a node attribute. */
 function clocksOf({ clock }: RunFlags, graphs: readonly GraphSource[]) {
   const text = `${clock?.rate}`;
   if (!text.includes(',') || graphs.some((graph) => graph.numericAttributes?.has(text)))
@@ -117,7 +117,10 @@ function clocksOf({ clock }: RunFlags, graphs: readonly GraphSource[]) {
   return listFlag(text).map((rate) => ({ rate: rate === '1' ? 1 : rate }));
 }
 
-/** Returns the values of --source. Commas separate simulations if they stand between selections, and otherwise nodes. */
+/**
+ * Parses the values of --source. A list of selections produces one simulation per selection. Any other list names the
+ * source nodes of a single simulation.
+ */
 function sourcesOf({ source }: RunFlags, graphs: readonly GraphSource[]) {
   const items = typeof source === 'string' ? listFlag(source) : [];
   if (items.length < 2 || !items.every(parseSelection)) return source;
@@ -125,13 +128,13 @@ function sourcesOf({ source }: RunFlags, graphs: readonly GraphSource[]) {
   return [`${source}`, ...items].some(isName) ? source : items;
 }
 
-/** Returns a Simulation on all graphs. Flags override its other fields. */
+/** Creates a default Simulation that runs on all graphs. The flags later override its fields. */
 function simulationOf(
   [first]: readonly string[],
   { name, nodes, nodeTable }: RunFlags,
 ): SimulationSource {
   if (first === undefined) {
-    // Each of several values adds a word to the name.
+    // With several values, use a generic base name, because each value later adds its own suffix.
     const [value, ...more] = [nodes ?? nodeTable!].flat();
     const own = typeof value === 'number' ? nodesName(value) : nameFromGraphFile(basename(value));
     return plainSimulation(name ?? (more.length > 0 ? 'gossip' : own), 'the command line');
@@ -141,7 +144,7 @@ function simulationOf(
   return plainSimulation(name ?? nameFrom(basename(resolve(first))), 'the command line');
 }
 
-/** Values of --communities that name neither a file nor an attribute. */
+/** The keywords of --communities. Any other value names a file or an attribute. */
 const WORDS = ['louvain', 'planted'];
 
 const CHOICES = {
@@ -153,7 +156,7 @@ const CHOICES = {
 /**
  * Reads the files that --communities and --values name.
  *
- * @returns `complete`, which adds them to a graph, and the flags that they imply
+ * @returns `complete`, a function that adds the data to a graph, and `implied`, the flag values that the data implies
  * @throws GossipError `input` if a file is invalid, or if --start would not use the values
  */
 async function nodeDataOf({ communities: which, values, start = 'values' }: RunFlags) {

@@ -20,17 +20,17 @@ import { type RunFlags, simulationFlags } from '../flags/run-flags.ts';
 import { notice, printRead } from '../terminal/print.ts';
 import { refuseLive } from './live.ts';
 
-/** A simulation to repeat. Unless it is live, its results will have the same bytes. */
+/** A simulation to repeat. Unless it is live, its results will be byte-identical to the original results. */
 export interface Repetition {
   readonly plan: SimulationPlan;
   readonly manifest: Manifest;
 }
 
 /**
- * Reads a manifest and its graphs. Graphs are taken from the given paths, or else from the results beside the manifest,
- * or else from the files that it names.
+ * Reads a manifest and its graphs. Looks for each graph in the given paths, then in the results next to the manifest,
+ * then in the file that the manifest names.
  *
- * @throws GossipError `input` that names whatever has changed since
+ * @throws GossipError `input` that names the input that has changed since the manifest was written
  */
 export async function repetitionOf(
   file: string,
@@ -67,8 +67,9 @@ export async function repetitionOf(
 }
 
 /**
- * Returns where and how a live manifest is played. Its measurement is continued only in its own folder, which is the
- * default. Anywhere else it is a new one, since two measurements must not have one id.
+ * Determines where the simulation of a live manifest stores its results, and whether it is a new measurement. The
+ * existing measurement continues only in the manifest's folder, which is the default. In any other location a new
+ * measurement starts, because two measurements must not share an id.
  */
 export async function measurementFrom(
   file: string,

@@ -1,4 +1,4 @@
-/** What `gossip run` and `gossip compare` print and write of live runs. */
+/** The output of `gossip run` and `gossip compare` for live runs. */
 import { writeFile } from 'node:fs/promises';
 import { samplesPlayed } from '../../../analysis/compare/index.ts';
 import {
@@ -15,7 +15,10 @@ import { type Storage, writeWhole } from '../../../simulation/storage/index.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { notice } from '../terminal/print.ts';
 
-/** Predicts the live ones among simulations and writes their latencies. Returns what they add to the answer of `gossip run`. */
+/**
+ * Computes predictions for the live simulations and writes their measured latencies. Returns the additional output for
+ * `gossip run`.
+ */
 export async function predictLive(
   storage: Storage,
   simulations: readonly PlayedSimulation[],
@@ -34,12 +37,12 @@ export async function predictLive(
   return { json: liveJson(summary), answers: samples.length > 0 ? [liveAnswer(summary)] : [] };
 }
 
-/** Returns the field that JSON output has if there are live runs. */
+/** Returns the `live` field of the JSON output, or false if there are no live runs. */
 export function liveJson({ parts }: LiveSummary) {
   return parts.length > 0 && { live: parts.map(({ row }) => row) };
 }
 
-/** Tells of late runs on standard error, for output that programs read. */
+/** Reports late runs on standard error. Used with machine-readable output formats. */
 export function noticeLate(summary: LiveSummary): void {
   const sentences = lateSentences(summary);
   if (sentences.length > 0) notice(sentences.join('\n'));

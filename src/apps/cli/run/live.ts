@@ -1,4 +1,4 @@
-/** What the command line adds to live simulations: its refusals, and the real time that is left. */
+/** Command-line support for live simulations: flag validation, and a countdown of the remaining wall-clock time. */
 import { accessSync, constants, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { inputError } from '../../../base/errors/index.ts';
@@ -13,7 +13,7 @@ import { type SimulationPlan, sizeOfPart, wholeOf } from '../../../simulation/pl
 import { blockOfKey, checkFolderOf, type Storage } from '../../../simulation/storage/index.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 
-/** Throws GossipError `input` for live plans that cannot be played with these flags, wherever their hosts are. */
+/** Throws GossipError `input` if live plans cannot run with these flags, regardless of where their hosts are. */
 export function refuseLive(plans: readonly SimulationPlan[], { trace, overlay }: RunFlags): void {
   if (!plans.some(({ spec }) => spec.live)) return;
   if (trace !== undefined) {
@@ -29,7 +29,7 @@ export function refuseLive(plans: readonly SimulationPlan[], { trace, overlay }:
   refuseLongTraces(plans);
 }
 
-/** Checks the file of --save-latency before any run. Throws GossipError `input`. */
+/** Checks, before any run starts, that the file of --save-latency can be written. Throws GossipError `input`. */
 export function checkSaveLatency(file: string | undefined, hasLiveRuns: boolean): void {
   if (file === undefined) return;
   if (!hasLiveRuns)
@@ -48,17 +48,23 @@ export function checkSaveLatency(file: string | undefined, hasLiveRuns: boolean)
   throw inputError(`--save-latency: "${file}" names no file: use one such as latency.csv`);
 }
 
-/** Counts down the real time of the live runs that are missing. */
+/** Counts down the wall-clock time that the remaining live runs will take. */
 interface Countdown {
-  /** How long they take, as a sentence without a period; null if there are none. */
+  /** A sentence, without a final period, that says how long the remaining runs take. Null if no runs remain. */
   readonly sentence: string | null;
-  /** Counts one more run as played. */
+  /** Marks one more run as finished. */
   step(): void;
-  /** Returns the time that is left when a share of the next run has passed; undefined unless all runs are live. */
+  /**
+   * Formats the remaining time, given the fraction of the current run that has elapsed. Returns undefined unless all
+   * runs are live.
+   */
   left(share: number): string | undefined;
 }
 
-/** Looks up which runs are missing in the storage. They must be played one after the other, in the order of the plans. */
+/**
+ * Creates a countdown for the runs that are not in the storage yet. It assumes that they run one after the other, in
+ * the order of the plans.
+ */
 export async function openCountdown(
   plans: readonly SimulationPlan[],
   storage: Storage,
@@ -67,7 +73,7 @@ export async function openCountdown(
   const missing = new Map<SimulationPlan, number>();
   for (const plan of live) {
     let runs = sizeOfPart(wholeOf(plan));
-    // In time, each block is one run.
+    // In a timed simulation, each block holds exactly one run.
     for await (const key of storage.list(`${plan.folder}/`)) if (blockOfKey(key) !== null) runs--;
     missing.set(plan, runs);
   }

@@ -25,10 +25,10 @@ export interface MeasuredGraphs {
 }
 
 /**
- * Measures each graph once, with the seed of the first simulation on it.
+ * Measures each graph once, with the seed of the first simulation that uses it.
  *
- * @param notice called with the reason if a number is missing or an estimate
- * @throws GossipError as measureGraph
+ * @param notice called with the reason if a value is missing or estimated
+ * @throws GossipError the errors of `measureGraph`
  */
 export async function measureGraphs(
   plans: readonly Pick<SimulationPlan, 'graphs' | 'seed'>[],
@@ -40,7 +40,7 @@ export async function measureGraphs(
     measures.length === 0 ? [] : graphs.map(({ source }) => ({ ...source, seed })),
   );
   for (const [name, [first, ...others]] of Map.groupBy(graphs, ({ name }) => name)) {
-    // Only --nodes gives one name to several generated graphs.
+    // Several different graphs can share a name only if --nodes generated them.
     if (others.some((other) => kindOf(other) !== kindOf(first))) {
       notice(
         `${name} is not measured, since it stands for several graphs: gossip results --with-measures measures that of each run`,
@@ -61,7 +61,8 @@ function kindOf({ graphType, properties, origin }: GraphSource): string {
 }
 
 /**
- * Returns the values of a graph by measure name. A value is null if it is undefined, or if a row covers several graphs.
+ * Returns the measured values of a graph, keyed by measure name. A value is null if the measure is undefined for the
+ * graph, or if the name refers to several graphs.
  */
 export function valuesOf(
   { measures, findings }: MeasuredGraphs,

@@ -47,10 +47,10 @@ import { answerSettings, printAnswer, printResults } from './answer.ts';
 const FIELD_MANAGER = 'gossip-run';
 
 /**
- * Runs simulations in a cluster with the operator, as for `gossip run --on kubernetes`. Follows them, downloads their
- * results, and returns the exit code.
+ * Implements `gossip run --on kubernetes`: submits simulations to the operator of a cluster, follows them, and
+ * downloads their results. Returns the exit code.
  *
- * @param print prints the results; by default as `gossip run` does
+ * @param print prints the results; defaults to the output of `gossip run`
  */
 export async function playOnKubernetes(
   asked: readonly PlannedSimulation[],
@@ -70,7 +70,7 @@ export async function playOnKubernetes(
   };
   const namespace = flags.namespace ?? cluster.namespace;
   const folders = codeFolders(flags);
-  // A login comes first, because the progress bar would overwrite its prompts.
+  // Log in first, because the progress bar would overwrite any login prompts.
   await connection.withAccess(async () => {});
   const progress = await createProgress(countRuns(asked.map(({ plan }) => plan)));
   const notice = (text: string) => progress.say(`gossip: ${text}`);
@@ -82,7 +82,7 @@ export async function playOnKubernetes(
   const begun: Submitted[] = [];
   const ended: Ended[] = [];
   try {
-    // Reports problems with the storage before anything runs.
+    // Open the storage now, so that problems with it are reported before anything runs.
     const storage = await openStorageToWrite(flags.results ?? DEFAULT_RESULTS, process.env, {
       notice,
       signal,
@@ -90,7 +90,7 @@ export async function playOnKubernetes(
     const beginning = { cluster, namespace, deployment, ...folders, signal, notice };
     await submit(asked, beginning, begun);
     await follow(begun, cluster, namespace, { progress, signal, ended });
-    // In the order of the command line.
+    // Keep the order of the command line, not the order of completion.
     const complete = begun.flatMap(({ name }) =>
       ended.filter((one) => one.name === name && one.problem === null),
     );
@@ -114,7 +114,7 @@ export async function playOnKubernetes(
   } catch (error) {
     progress.stop();
     if (!signal.aborted) throw error;
-    // The deadline after a signal must not apply while the user answers a question.
+    // Cancel the shutdown deadline that the signal started, because the user may be prompted next.
     interruption.stop();
     await interrupted(begun, ended, cluster, namespace, signal.reason === 'SIGINT');
     return exitCodeOf(signal);
@@ -124,7 +124,7 @@ export async function playOnKubernetes(
   }
 }
 
-/** Returns 0 if all are complete, 1 if one failed, and 2 if all problems are invalid input. */
+/** Returns 0 if all simulations completed, 1 if any failed, and 2 if the only problems are invalid input. */
 function exitCode(ended: readonly Ended[]): number {
   const codes = ended.flatMap(({ problem }) => (problem === null ? [] : [problem.code]));
   if (codes.length === 0) return 0;
@@ -166,9 +166,9 @@ async function readFinished(
 }
 
 /**
- * Leaves unfinished simulations running, or deletes them if the user wants that.
+ * Handles an interruption: leaves unfinished simulations running, or deletes them if the user chooses to.
  *
- * @param byHand whether Ctrl-C was pressed, so that there is a user to ask
+ * @param byHand whether Ctrl-C was pressed, which means that there is a user to prompt
  */
 async function interrupted(
   begun: readonly Submitted[],

@@ -1,4 +1,4 @@
-/** The overlay at the end of a run of a membership protocol with partial views, as a graph file. */
+/** Writes the final overlay of a run as a graph file, for membership protocols with partial views. */
 import { closeSync, writeFileSync } from 'node:fs';
 import { extname } from 'node:path';
 import { stringify } from 'yaml';
@@ -19,7 +19,10 @@ const OVERLAY: Output = {
   beginning: '# The overlay at the end of ',
 };
 
-/** The formats by ending. All have comments, so that the first line can say what the file is. */
+/**
+ * The output formats by file extension. All of them support comments, so the first line can identify the file as an
+ * overlay.
+ */
 const FORMATS = new Map(
   Object.entries({
     ...{ '.yaml': 'yaml', '.yml': 'yaml', '.adjlist': 'adjlist' },
@@ -27,15 +30,15 @@ const FORMATS = new Map(
   }),
 );
 
-/** A label that stands for itself between blanks. */
+/** Matches a label that can be written unquoted in a whitespace-separated list. */
 const WORD = /^[\p{L}\p{N}_.@/-]+$/u;
 
 /**
- * Plays the first run of the first simulation with partial views, writes its overlay, and says which run that is, and
- * what the file lacks. Nothing is stored in the results.
+ * Simulates the first run of the first simulation with partial views, and writes its overlay. Reports which run that is
+ * and what the file omits. Nothing is stored in the results.
  *
- * @throws GossipError `input` if no simulation has partial views, or the file has an unknown ending, cannot hold the
- * labels, cannot be written or has something else than an overlay; the errors of the run
+ * @throws GossipError `input` if no simulation has partial views, or if the file has an unknown extension, cannot
+ * represent the node labels, cannot be written, or exists and is not an overlay. Also throws the errors of the run.
  */
 export async function writeOverlay(
   file: string,
@@ -99,7 +102,7 @@ function formatOf(file: string, { labels }: Graph): string {
 
 const nodesOf = ({ nodeCount }: Graph) => Array.from({ length: nodeCount }, (_, node) => node);
 
-/** Returns the nodes that are up, with an edge where at least one of two has the other in its view. */
+/** Builds the graph of the running nodes. Two nodes are connected if at least one of them has the other in its view. */
 function overlayOf(graph: Graph, viewOf: TimedRun['viewOf']) {
   const views = nodesOf(graph).map(viewOf);
   const up = nodesOf(graph).filter((node) => views[node] !== null);
@@ -116,7 +119,10 @@ function overlayOf(graph: Graph, viewOf: TimedRun['viewOf']) {
   return { overlay, oneSided: 2 * overlay.edgeCount - links.length };
 }
 
-/** The writers of `gossip generate` would write numbers in place of labels. */
+/**
+ * Serializes a graph. The writers of `gossip generate` are not used, because they would replace the labels with
+ * numbers.
+ */
 function textOf(graph: Graph, format: string): string {
   if (format === 'yaml') {
     const resource = graphResourceOf({
@@ -132,7 +138,7 @@ function textOf(graph: Graph, format: string): string {
       .filter((peer) => peer > node);
     return format === 'adjlist' ? [[node, ...later]] : Array.from(later, (peer) => [node, peer]);
   });
-  // Without names for the columns, a first edge between nodes such as "from" and "to" would be read as a header.
+  // Without column names, a first edge between nodes labeled "from" and "to", for example, would be read as a header.
   const columns = format === 'edgelist' ? '# source target\n' : '';
   const texts = lines.map((line) => `${line.map((node) => labelOf(graph, node)).join(' ')}\n`);
   return columns + texts.join('');

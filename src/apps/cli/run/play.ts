@@ -22,7 +22,7 @@ import { askedFor } from './asked.ts';
 import { openCountdown } from './live.ts';
 import { type Asked, isNewMeasurement, resumePlans } from './resume.ts';
 
-/** Returns the settings for other processes that run these plans, or null to run them in memory. */
+/** Returns the settings for the host processes that run these plans, or null to run them in memory. */
 export type ProcessesOf = (
   plans: readonly SimulationPlan[],
   notice: (text: string) => void,
@@ -31,13 +31,13 @@ export type ProcessesOf = (
 /** The simulations to run, and how. */
 export interface PlayRequest {
   readonly asked: readonly Asked[];
-  /** The manifests of repeated simulations; empty for new ones. */
+  /** The manifests of the simulations that are being repeated. Empty for new simulations. */
   readonly manifests: readonly Manifest[];
   readonly processesOf: ProcessesOf;
   readonly print: typeof printAnswer;
-  /** The time in manifests of new simulations, as YYYY-MM-DD-HH-MM-SS. Default: now. */
+  /** The timestamp for the manifests of new simulations, as YYYY-MM-DD-HH-MM-SS. Default: now. */
   readonly timestamp?: string;
-  /** A sentence on how to continue after an interruption. Default: with the seed, or with --resume. */
+  /** A sentence that tells the user how to continue after an interruption. The default suggests --seed or --resume. */
   readonly goingOn?: string;
 }
 
@@ -45,8 +45,9 @@ export interface PlayRequest {
  * Runs the simulations that the flags of `gossip run` or `gossip runner` define, prints the results, and returns the
  * exit code.
  *
- * @param print prints the results; by default as `gossip run` does
- * @param check throws before any run if `print` cannot answer for new simulations
+ * @param print prints the results; defaults to the output of `gossip run`
+ * @param check validates the plans of new simulations before any run starts, and throws if `print` could not handle
+ * their results
  */
 export async function play(
   paths: readonly string[],
@@ -157,7 +158,10 @@ export async function playAsked(
 
 const SAME_COMMAND = 'To continue, run the same command again.';
 
-/** Returns a sentence on how to complete a measurement. Before it has begun, --resume would find an earlier one. */
+/**
+ * Returns a sentence that explains how to complete an interrupted measurement. If no run has finished yet, it does not
+ * suggest --resume, which would find an earlier measurement.
+ */
 function goingOnLive(
   [{ folder }]: readonly SimulationPlan[],
   finished: number,
@@ -172,7 +176,7 @@ function goingOnLive(
   return `To continue, run the same command with --from ${shellWord(join(results, manifestKey(folder)))}`;
 }
 
-/** Returns a sentence on how to run what is missing. */
+/** Returns a sentence that explains how to execute the missing runs. */
 function goingOn(plans: readonly SimulationPlan[], { seed }: RunFlags): string {
   if (Array.isArray(seed)) return SAME_COMMAND;
   const seeds = new Set(plans.map(({ seed }) => seed));
@@ -181,7 +185,7 @@ function goingOn(plans: readonly SimulationPlan[], { seed }: RunFlags): string {
 }
 
 const LARGE_OUTPUT = 1e9;
-/** Assumptions for the size of histories: bytes per value, and rounds per run. */
+/** Assumptions for estimating the size of histories: bytes per value, and rounds per run. */
 const BYTES_A_VALUE = 17;
 const ROUNDS_A_RUN = 30;
 

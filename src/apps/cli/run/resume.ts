@@ -21,25 +21,29 @@ import { MOST_NAMED } from './answer.ts';
 /** A simulation to resume. */
 export type Asked = Pick<PlannedSimulation, 'plan' | 'drawn'> & Partial<PlannedSimulation>;
 
-/** What a stored simulation has drawn. `measurement` is absent unless the command draws one. */
+/**
+ * The randomly drawn values that a stored simulation was started with. `measurement` is present only if the command
+ * draws a measurement id.
+ */
 interface Start {
   readonly seed: number;
   readonly measurement?: string;
-  /** Its plan, if an earlier version started it with other rules or defaults. */
+  /** The original plan, if an earlier version of Gossip started the simulation with different rules or defaults. */
   readonly earlier?: SimulationPlan;
 }
 
-/** Checks whether a simulation is live, and its Simulation names no measurement. */
+/** Checks whether a simulation is live and its Simulation resource does not specify a measurement id. */
 export function isNewMeasurement({ plan, simulation }: Asked): boolean {
   return plan.spec.live === true && simulation?.spec.measurement === undefined;
 }
 
 /**
- * Returns the simulations with the seed that they were started with. The seed comes from stored manifests with the same
- * name, spec and graphs. One command draws one seed, so simulations that were not started yet use the seed of the
- * others. Live ones continue the latest measurement. What an earlier version started continues as it was recorded.
+ * Returns the plans with the seed that the simulations were started with. The seed comes from stored manifests with the
+ * same name, spec and graphs. A command draws a single seed, so simulations that have not started yet use the same seed
+ * as those that have. Live simulations continue the latest measurement. A simulation that an earlier version of Gossip
+ * started continues with its recorded rules and defaults.
  *
- * @throws GossipError `input` if none was started, or if there are several seeds
+ * @throws GossipError `input` if none of the simulations was started, or if there are several seeds
  */
 export async function resumePlans(
   asked: readonly Asked[],
@@ -50,7 +54,7 @@ export async function resumePlans(
   const stored = await Promise.all(
     asked.map((simulation) => startsOf(simulation, storage, hasMembership)),
   );
-  // Simulations begin in order, so a measurement without the first one is that of another command.
+  // Simulations start in order, so a measurement that lacks the first simulation belongs to another command.
   const latest = stored[asked.findIndex(isNewMeasurement)]?.starts
     .map(({ measurement }) => measurement)
     .sort()
@@ -114,13 +118,13 @@ function describeEarlier(earlier: SimulationPlan, current: SimulationPlan): stri
   return `--resume: ${earlier.folder} continues as it was started, with ${new Intl.ListFormat('en').format(differences.filter((text) => typeof text === 'string'))}. Without --resume, this command starts a new simulation`;
 }
 
-/** Returns a plan with these values in place of those that it has drawn. */
+/** Returns the plan with its randomly drawn seed and measurement id replaced by the given values. */
 function planWith(asked: Asked, { seed, measurement }: Partial<Start>): SimulationPlan {
   const plan = asked.drawn && seed !== undefined ? withSeed(asked.plan, seed) : asked.plan;
   return isNewMeasurement(asked) && measurement ? withMeasurement(plan, measurement) : plan;
 }
 
-/** Finds what a simulation was started with, and counts the other simulations with its name. */
+/** Finds the stored starts of a simulation, and counts the other stored simulations that have the same name. */
 async function startsOf(
   asked: Asked,
   storage: Storage,
@@ -139,7 +143,7 @@ async function startsOf(
   for await (const folder of storage.folders(`${name}-`)) {
     if (!/^[0-9a-f]{8}$/.test(folder.slice(name.length + 1))) continue;
     const bytes = await storage.get(manifestKey(folder));
-    // A command was killed before it wrote anything that counts.
+    // A folder without a manifest is left over from a command that was killed before it stored any results.
     if (bytes === null) continue;
     const manifest = manifestIn(bytes, folder);
     const { measurement = '' } = manifest?.spec ?? {};
@@ -155,7 +159,7 @@ async function startsOf(
   return { starts: current.length > 0 ? current : starts, others };
 }
 
-/** Returns the manifest of a folder; null if this version cannot read it. */
+/** Parses the manifest of a folder. Returns null if this version cannot read it. */
 function manifestIn(bytes: Uint8Array, folder: string): Manifest | null {
   try {
     return parseManifest(bytes, folder);

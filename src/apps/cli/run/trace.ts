@@ -1,4 +1,7 @@
-/** The trace of a run in time: a JSON object per line for each message, in the order in which they leave their nodes. */
+/**
+ * Writes the trace of a timed run: one JSON object per line for each message, in the order in which the messages leave
+ * their nodes.
+ */
 import { closeSync, openSync, readSync, statSync, writeFileSync } from 'node:fs';
 import { parametersText } from '../../../analysis/compare/index.ts';
 import { inputError } from '../../../base/errors/index.ts';
@@ -10,19 +13,19 @@ import { setupOf } from '../../../simulation/run/interruptible-setup.ts';
 import { playInTime } from '../../../simulation/run/players/play-run.ts';
 import type { RunOptions } from '../../../simulation/run/run-options.ts';
 
-/** A kind of file that a flag writes about one run, and how each such file begins. */
+/** A kind of file that a flag writes for a single run. `beginning` is the text that every such file starts with. */
 export type Output = Readonly<Record<'flag' | 'noun' | 'beginning', string>>;
 
 const TRACE: Output = { flag: '--trace', noun: 'a trace', beginning: '{"sent_ms":' };
-/** Lines are written when they have this many characters together. */
+/** Buffered lines are flushed once they reach this many characters. */
 const PIECE = 2 ** 16;
 
 /**
- * Plays the first run of the first simulation in time, writes its trace, and says which run that is. Nothing is stored in
- * the results. If the run throws, the file has the messages until then.
+ * Simulates the first run of the first timed simulation, writes its trace, and reports which run that is. Nothing is
+ * stored in the results. If the run throws, the file contains the messages up to that point.
  *
- * @throws GossipError `input` if all simulations are in rounds, or the file cannot be written or has something else than
- * a trace; the errors of the run
+ * @throws GossipError `input` if no simulation is timed, or if the file cannot be written or exists and is not a trace.
+ * Also throws the errors of the run.
  */
 export async function traceFirstRun(
   file: string,
@@ -40,7 +43,10 @@ export async function traceFirstRun(
   const descriptor = openOutput(TRACE, file);
   let text = '';
   let count = 0;
-  /** Thrown between two slices of the run, so that it is not taken for an error of the handler that sends. */
+  /**
+   * Aborts the run on a write error. The error is then thrown between two slices of the run, so it is not mistaken for
+   * an error in the protocol handler that sent the message.
+   */
   const failed = new AbortController();
   const flush = () => {
     try {
@@ -66,7 +72,7 @@ export async function traceFirstRun(
   options.notice(`${file} has the ${manyText(count, 'message')} of ${firstRunText(plan)}`);
 }
 
-/** Says which run is the first of a simulation. */
+/** Describes the first run of a simulation, for messages. */
 export function firstRunText({ folder, graphs, executions }: SimulationPlan): string {
   const execution = executions.length > 1 ? ` with ${parametersText(executions[0])}` : '';
   return `run 1 of ${folder} on ${graphs[0].source.name}${execution}`;
@@ -87,12 +93,15 @@ function lineOf(traced: TracedMessage, graph: Graph): string {
   return `${head.slice(0, -1)},"message":${JSON.stringify(message ?? null, withLists)}}\n`;
 }
 
-/** JSON would make an object of a typed array. */
+/** Converts typed arrays to plain arrays, because JSON.stringify would serialize them as objects. */
 function withLists(_key: string, value: unknown): unknown {
   return ArrayBuffer.isView(value) ? Array.from(value as Uint8Array) : value;
 }
 
-/** Opens a file to write. Of the files that exist, it replaces only those of its kind, so that no input can be lost. */
+/**
+ * Opens a file for writing. Overwrites an existing file only if it is empty or of the same kind, so that an input file
+ * cannot be lost.
+ */
 export function openOutput(output: Output, file: string): number {
   const { flag, noun, beginning } = output;
   try {

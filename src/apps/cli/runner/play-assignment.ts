@@ -36,15 +36,15 @@ export interface AssignmentFlags extends TlsFlags, CodeFlags {
   readonly port?: number;
 }
 
-/** The folder in which custom strategies are mounted, unless --strategies names another one. */
+/** The folder in which custom strategies are mounted, unless --strategies overrides it. */
 const STRATEGIES = '/etc/gossip-strategies';
 
-/** Functions that close resources, called in reverse order. If the pod failed, they get the error message. */
+/** Cleanup functions, called in reverse order. If the pod failed, they receive the error message. */
 type Open = ((failure?: string) => unknown)[];
 
 /**
- * Runs the assignment of an operator in this pod and returns the exit code. Serves its progress over HTTP. Logs the
- * result and leaves it as the termination message of the pod.
+ * Runs an operator's assignment in this pod and returns the exit code. Serves the progress over HTTP. Logs the result
+ * and writes it as the termination message of the pod.
  */
 export async function playAssigned(file: string, flags: AssignmentFlags): Promise<number> {
   const progress = createProgressTracker();
@@ -86,7 +86,7 @@ async function play(
   const tracing = await openTracing('gossip-runner', log);
   const trace = tracing && traceRunner(tracing, assignment.simulation.uid, progress);
   open.push((failure) => trace?.end(failure));
-  // Loaded on demand, since it is large.
+  // Imported lazily, because the module is large.
   const { openGraphs } = await import('../../../cluster/kubernetes/api/graphs.ts');
   const graphs = await openGraphs();
   open.push(() => graphs.close());
@@ -138,7 +138,7 @@ async function textOf(file: string): Promise<string> {
   }
 }
 
-/** Returns a function that logs each message once, since many runs may cause the same one. */
+/** Returns a function that logs each distinct message only once, since many runs may produce the same message. */
 function noticeOnce(log: Log): (text: string) => void {
   const said = new Set<string>();
   return (text) => {
@@ -155,7 +155,7 @@ function workerOf(text = '0'): number {
 /**
  * Serves /progress (as JSON), /metrics and /healthz of a runner on all addresses of this machine.
  *
- * @param port the port; 0 selects a free one
+ * @param port the port to listen on; 0 selects a free port
  * @throws GossipError `input` if the port is not available
  */
 export function serveRunnerPages(progress: ProgressTracker, port: number): Promise<ServedPages> {

@@ -12,7 +12,7 @@ import {
 import { forReader } from '../terminal/print.ts';
 import { watchRuns } from '../terminal/progress.ts';
 
-/** The flags that complement the published environment. */
+/** The flags that supplement the environment variables of the original Python runner. */
 interface PublishedFlags {
   readonly results: string;
   readonly maxRounds: number | null;
@@ -21,8 +21,8 @@ interface PublishedFlags {
 }
 
 /**
- * Runs the simulation that the environment of the published runner defines, prints its rounds, and returns the exit
- * code.
+ * Runs the simulation that the environment variables of the original Python runner define, prints the number of rounds,
+ * and returns the exit code.
  */
 export async function playPublished({
   results,

@@ -17,7 +17,7 @@ const MOST_LOG = 2 ** 20;
 export interface PodReport {
   readonly log: Log;
   finished(played: PlayedAssignment): number;
-  /** Reports that a signal of onSignals stopped the pod. */
+  /** Reports that the pod was stopped by a process signal. `signal` comes from `onSignals`. */
   interrupted(signal: AbortSignal): number;
   failed(error: Error): number;
   /** Stores the log beside the results, where it remains after the pod is deleted. Never throws. */
@@ -65,12 +65,12 @@ export function createPodReport(progress: ProgressTracker): PodReport {
 /** Maximum size of a termination message on Kubernetes, in bytes. */
 const MOST_BYTES = 4096;
 
-/** Formats a termination as JSON within the limit of Kubernetes. Shortens long errors. */
+/** Formats a termination message as JSON, truncating a long error to fit the size limit of Kubernetes. */
 export function terminationMessage(termination: RunnerEnding): string {
   const text = JSON.stringify(termination);
   if (Buffer.byteLength(text) <= MOST_BYTES || !('error' in termination)) return text;
   const { error, ...rest } = termination;
-  // Characters take different numbers of bytes in JSON, so the text is shortened step by step.
+  // Characters vary in their encoded size in JSON, so shorten the error repeatedly until it fits.
   const shorter = error.slice(0, Math.floor(0.9 * error.length)).toWellFormed();
   return terminationMessage({ error: `${shorter.replace(/…$/, '')}…`, ...rest });
 }
@@ -86,7 +86,7 @@ function leaveMessage(termination: RunnerEnding): void {
   }
 }
 
-/** Timeout in milliseconds. A pod has little time to exit, and the storage may be unreachable. */
+/** Timeout for storing the log, in milliseconds. A pod has little time to exit, and the storage may be unreachable. */
 const PATIENCE = 5000;
 
 /**

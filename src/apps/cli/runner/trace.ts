@@ -4,11 +4,11 @@ import type { Storage } from '../../../simulation/storage/index.ts';
 
 /** Records the spans of one runner or worker. */
 export interface RunnerTrace {
-  /** Wraps the progress, and records a span for each phase. */
+  /** Wraps the progress tracker, and records a span for each phase. */
   readonly progress: ProgressTracker;
-  /** Wraps a storage, and records one span from its first to its last written object. */
+  /** Wraps a storage, and records a single span that lasts from the first write to the last. */
   storage(storage: Storage): Storage;
-  /** Records the open spans, and sends all spans. */
+  /** Ends the open spans, and exports all spans. */
   end(error?: string): Promise<void>;
 }
 

@@ -5,7 +5,11 @@ import { runsCsvKey } from '../../../simulation/storage/layout.ts';
 import { begunStudy, studyId, studyKey } from './manifest.ts';
 import type { PlannedStudy } from './simulations.ts';
 
-/** Returns a study as a version without a congestion window left it unfinished; null if none did, or if this one has begun it. */
+/**
+ * If an earlier version of Gossip, without a congestion window, started this study and left it unfinished, returns the
+ * study as that version planned it. Returns null otherwise, and also if the current version has already started the
+ * study.
+ */
 export async function findEarlierStudy(
   { study, simulations: current }: PlannedStudy,
   storage: Storage,

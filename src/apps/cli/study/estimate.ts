@@ -12,7 +12,7 @@ import type { PlannedStudy } from './simulations.ts';
 
 const BAD_INPUT = 2;
 
-/** Prints the estimated needs of a study, as gossip plan does, without running it. Returns the exit code. */
+/** Prints the estimated resource needs of a study, as gossip plan does, without running it. Returns the exit code. */
 export async function estimateStudy(
   { study, simulations }: PlannedStudy,
   flags: StudyFlags,
@@ -27,7 +27,7 @@ export async function estimateStudy(
   const problems = [...new Set(all.flatMap(({ needs }) => needs.problems))];
   const runs = sumOf(all, ({ runs }) => runs);
   const bytes = sumOf(all, ({ results }) => results.bytes);
-  // All simulations share one start of the program.
+  // Count the startup time only once, because all simulations run in the same invocation.
   const starting = Math.max(...all.map(({ needs }) => needs.time.starting));
   const seconds = starting + sumOf(all, ({ time }) => time.total - time.starting);
   if (flags.format === 'json') {

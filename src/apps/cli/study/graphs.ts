@@ -13,7 +13,7 @@ import type { GeneratedGraphs, Study, StudyGraphs } from './spec.ts';
 /**
  * Reads and generates the graphs of a study. Paths are relative to the folder of the study.
  *
- * @param errors gets the problems of all graphs that are left out
+ * @param errors receives an error for each graph that cannot be loaded; such graphs are omitted from the result
  */
 export async function graphsOfStudy(
   { file, spec }: Study,
@@ -41,7 +41,7 @@ export async function graphsOfStudy(
   return all;
 }
 
-/** Reads the graphs of a file or folder, and adds the communities and start values that are named. */
+/** Reads the graphs of a file or folder, and adds the communities and start values that the study specifies. */
 async function read(
   { file = '', communities, values, ...fields }: StudyGraphs,
   folder: string,
@@ -67,8 +67,8 @@ async function read(
 }
 
 /**
- * Joins a path with the folder that it is relative to. The result stays relative if the folder is, since manifests
- * contain it and must be equal on all machines.
+ * Resolves a path against a folder. If the folder is relative, the result stays relative, because manifests contain the
+ * path and must be identical on all machines.
  */
 export function pathFrom(folder: string, path: string): string {
   return isAbsolute(path) ? path : join(folder, path);

@@ -4,7 +4,7 @@ import { createInterface } from 'node:readline/promises';
 import { inputError, shellPath } from '../../../base/errors/index.ts';
 import type { Person } from '../generate/parameters.ts';
 
-/** The questions at a terminal. An empty answer selects the default. */
+/** The interactive prompts. An empty answer selects the default. */
 const QUESTIONS = {
   graphs: 'Graphs: files and folders, separated by commas (default: generate one)',
   algorithms: 'Algorithms, separated by commas (gossip strategies lists them all)',
@@ -16,7 +16,7 @@ const DEFAULT_ALGORITHMS = 'default, default_complex_memory, betweenness_weighte
 /**
  * Writes a new study file.
  *
- * @param person answers the questions; null selects all defaults
+ * @param person the streams for prompting the user, or null to use all defaults
  * @throws GossipError `input` if the file already exists
  */
 export async function initStudy(file: string, person: Person | null): Promise<void> {
@@ -32,7 +32,7 @@ export async function initStudy(file: string, person: Person | null): Promise<vo
 
 /** Returns the command line that runs a study. */
 export function studyCommandLine(file: string): string {
-  // By itself, this name is the subcommand.
+  // A bare `init` would be parsed as the subcommand.
   return `gossip study ${shellPath(file === 'init' ? './init' : file)}`;
 }
 
@@ -100,7 +100,7 @@ function itemsOf(list: string): string[] {
     .filter((item) => item !== '');
 }
 
-/** Quotes a text for YAML if YAML would read it as another type. */
+/** Quotes a string for YAML, unless YAML would already read it as the same string. */
 function quoted(text: string): string {
   const isPlain = /^[a-z./][\w./ -]*$/i.test(text) && !/^(true|false|null)$/i.test(text);
   return isPlain ? text : JSON.stringify(text);

@@ -10,7 +10,7 @@ type Values<T> = z.ZodType<readonly T[], unknown>;
 
 const TOO_MANY = `it has more than ${MOST_VALUES} values: use fewer`;
 
-/** Returns the schema of a field that takes one item or a list. An item may stand for several values. */
+/** Returns the schema of a field that takes one item or a list of items. Each item may expand to several values. */
 function eachOf<T>(
   item: Values<T>,
   isSingle = (value: unknown) => !Array.isArray(value),
@@ -30,7 +30,7 @@ function eachOf<T>(
   return withFieldsOf(item, schema);
 }
 
-/** Parses a part of a value, and adds its problems to those of the whole. */
+/** Parses a nested value, and adds its issues to the enclosing value's `context`, under `path`. */
 export function parseAt<T>(
   schema: z.ZodType<T>,
   input: unknown,
@@ -39,14 +39,14 @@ export function parseAt<T>(
 ): T | undefined {
   const { data, error } = schema.safeParse(input);
   for (const issue of error?.issues ?? []) {
-    // A text that stands for a map has no fields.
+    // A string that is shorthand for a map has no fields to point to.
     const inner = typeof input === 'string' ? [] : issue.path;
     context.issues.push({ ...issue, path: [...path, ...inner], input } as z.core.$ZodRawIssue);
   }
   return data;
 }
 
-/** Lets messages about unknown fields of a schema find the known ones in another. */
+/** Makes `schema` unwrap to `known`, so that errors about unknown fields can list the fields of `known`. */
 export function withFieldsOf<S extends z.ZodType>(known: z.ZodType, schema: S): S {
   return Object.assign(schema, { unwrap: () => known });
 }
@@ -54,7 +54,7 @@ export function withFieldsOf<S extends z.ZodType>(known: z.ZodType, schema: S): 
 /**
  * Returns the schema of a field that takes one value or a list. Its output is always a list.
  *
- * @param shorthand the field of an item that a plain text sets
+ * @param shorthand the field to set if an item is a plain string instead of a map
  */
 export function oneOrMore<T>(item: z.ZodType<T>, shorthand?: string): Values<T> {
   const whole = (one: unknown) =>
@@ -64,10 +64,10 @@ export function oneOrMore<T>(item: z.ZodType<T>, shorthand?: string): Values<T> 
 }
 
 /**
- * Returns the schema of a setting in a study, whose output is the list of its values. Numbers may be ranges. A map stands
- * for every combination of the values of its fields, and gets no defaults yet.
+ * Returns the schema of a setting in a study, whose output is the list of the setting's values. Numbers may be ranges.
+ * A map expands to every combination of the values of its fields; its defaults are not applied yet.
  *
- * @param mayBeZero whether 0 is a value too
+ * @param mayBeZero whether to accept 0 even if `schema` rejects it
  */
 export function variedOf<T>(schema: z.ZodType<T>, mayBeZero = false): Values<T> {
   if (schema instanceof z.ZodOptional || schema instanceof z.ZodDefault)
@@ -83,12 +83,13 @@ export function variedOf<T>(schema: z.ZodType<T>, mayBeZero = false): Values<T> 
       .find((error) => error !== undefined);
     if (typeof range === 'string') context.addIssue(range);
     const isDuration = typeof value === 'string' && /^[\d.]+ ?\p{L}+$/u.test(value);
-    // The schema's own message says how to write a duration, and the start of a run.
+    // For a duration or for round 0, keep the message of the full schema, which explains how to write a duration and
+    // the start of a run.
     const form = isDuration || (value === 0 && rounds?.isInt) ? schema : (rounds ?? schema);
     if (wrong !== undefined) context.addIssue(formOf(form, value) ?? wrong.issues[0].message);
     return values as T[];
   });
-  // If one value is a list, only a list of lists has several.
+  // If a single value of the setting is itself a list, only a list of lists counts as several values.
   return isList(schema)
     ? eachOf(item, (value) => !Array.isArray(value) || !value.some(Array.isArray))
     : eachOf(item);
@@ -109,7 +110,10 @@ function variedMap({ shape }: z.ZodObject): Values<unknown> {
   return withFieldsOf(map, combined);
 }
 
-/** Returns how to write the values of a schema; null if its own message says it. */
+/**
+ * Returns an error message that explains how to write the values of a schema, or null if the schema's message already
+ * does.
+ */
 function formOf(schema: z.ZodType, value: unknown): string | null {
   const asList =
     typeof value === 'string' && /^[^,]{1,40}(,[^,]{1,40}){1,9}$/.test(value)

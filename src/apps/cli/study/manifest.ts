@@ -12,13 +12,16 @@ import { MEASURE_NAMES } from './spec.ts';
 
 const name = z.string().regex(/^[a-z0-9][a-z0-9.-]{0,252}$/, 'it must be a name');
 
-/** The manifest of a study, stored beside its simulations. It lists them and what was decided at the start. */
+/**
+ * The manifest of a study, stored next to its simulations. It lists the simulations and the decisions that were made
+ * when the study started.
+ */
 const studyManifest = z.strictObject({
   format: z.literal(1),
   study: name,
   /** A hash of everything that the study runs. */
   id: z.string().regex(/^[0-9a-f]{8}$/, 'it must be 8 hex digits'),
-  /** The time of the first start, which all its simulations share. */
+  /** The time at which the study was first started. All its simulations share this timestamp. */
   timestamp: z.string().regex(/^\d{4}(-\d\d){5}$/, 'it must be YYYY-MM-DD-HH-MM-SS'),
   baseline: z.string().nullable(),
   measures: z.array(z.enum(MEASURE_NAMES)),
@@ -41,7 +44,7 @@ export function studyKey({ study, id }: Pick<StudyManifest, 'study' | 'id'>): st
   return `${study}-${id}${ENDING}`;
 }
 
-/** Returns the id of a study. `most` are its simulations with the maximum number of repetitions. */
+/** Returns the id of a study. `most` must be its simulations as planned with the maximum number of repetitions. */
 export function studyId({ spec }: Study, most: readonly PlannedSimulation[]): string {
   const content = [
     ...[spec.until ?? null, spec.baseline ?? null, spec.measures ?? null],
@@ -51,9 +54,9 @@ export function studyId({ spec }: Study, most: readonly PlannedSimulation[]): st
 }
 
 /**
- * Reads the manifest of a study that was started before, or returns null.
+ * Reads the manifest of a study, or returns null if the study has not been started.
  *
- * @throws GossipError `input` if the object is not a manifest
+ * @throws GossipError `input` if the object is not a valid manifest
  */
 export async function begunStudy(storage: Storage, key: string): Promise<StudyManifest | null> {
   const bytes = await storage.get(key);
@@ -66,7 +69,7 @@ export async function keepStudy(storage: Storage, manifest: StudyManifest): Prom
   await storage.put(studyKey(manifest), text, { contentType: 'application/json' });
 }
 
-/** Reads the manifest of a study and of its simulations, which are in the same folder, to repeat them. */
+/** Reads the manifest of a study and the manifests of its simulations from the same folder, in order to repeat them. */
 export async function repetitionOfStudy(
   file: string,
   { jobs, strategies, protocols }: Pick<RunFlags, 'jobs' | 'strategies' | 'protocols'>,
@@ -88,7 +91,7 @@ function parse(bytes: Uint8Array, place: string): StudyManifest {
   try {
     if (bytes.length <= LARGEST) json = JSON.parse(new TextDecoder().decode(bytes));
   } catch {
-    // Invalid JSON is reported below, as any other invalid manifest.
+    // Invalid JSON is reported below, like any other invalid manifest.
   }
   const { success, data, error } = studyManifest.safeParse(json);
   if (success) return data;

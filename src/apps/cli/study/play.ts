@@ -47,7 +47,7 @@ export interface StudyFlags extends WhereFlags, QuestionFlags, WrittenFlags {
   readonly explain?: boolean;
 }
 
-/** Runs what is missing of a study, prints its results, and returns the exit code. */
+/** Executes the missing runs of a study, prints its results, and returns the exit code. */
 export async function playStudy(planned: PlannedStudy, flags: StudyFlags): Promise<number> {
   const { study } = planned;
   const { until, history, baseline } = study.spec;
@@ -67,7 +67,8 @@ export async function playStudy(planned: PlannedStudy, flags: StudyFlags): Promi
   checkWritten(written);
   if (flags.on !== 'kubernetes') checkRunnable(plans, flags);
   const storage = await storageOf(flags);
-  // A cluster plans its Simulations itself, with current defaults.
+  // The operator of a cluster plans Simulations itself, with the current defaults, so it cannot continue an earlier
+  // version's study.
   const earlier = flags.on === 'kubernetes' ? null : await findEarlierStudy(planned, storage);
   if (earlier !== null) {
     notice(
@@ -98,7 +99,7 @@ export async function playStudy(planned: PlannedStudy, flags: StudyFlags): Promi
   );
 }
 
-/** Repeats the study of a manifest, which writes the same bytes. Returns the exit code. */
+/** Repeats the study of a manifest, which produces byte-identical results. Returns the exit code. */
 export async function repeatStudy(file: string, flags: StudyFlags): Promise<number> {
   checkWritten(flags);
   const { manifest, simulations } = await repetitionOfStudy(file, flags);
@@ -121,17 +122,20 @@ export async function repeatStudy(file: string, flags: StudyFlags): Promise<numb
   return playAsked(playing, { ...flags, format: 'table', baseline });
 }
 
-/** Refuses what cannot run on this machine with these flags, before the study's manifest is written. */
+/** Rejects plans that cannot run on this machine with these flags. Called before the study's manifest is written. */
 function checkRunnable(plans: readonly SimulationPlan[], flags: StudyFlags): void {
   refuseTooLarge(plans);
   const processes = processesOf(plans, flags, notice);
   if (processes === null) return;
-  // The default advice is --live, which a study does not have.
+  // Override the default advice, which suggests --live. Studies do not support that flag.
   for (const plan of plans) refuseTimeOnHosts(plan, 'remove --on processes and its flags');
   refuseOnProcesses(plans, processes);
 }
 
-/** Returns the report, figures and tables that a study file asks for. Their paths are relative to its folder. */
+/**
+ * Returns the output files (report, figures and tables) that a study file requests. Their paths are relative to the
+ * study's folder.
+ */
 function writtenBy({ file, spec: { report, figures, allFigures, table } }: Study): WrittenFlags {
   const folder = dirname(file);
   return {
@@ -142,7 +146,7 @@ function writtenBy({ file, spec: { report, figures, allFigures, table } }: Study
   };
 }
 
-/** Returns the manifest of a study that was started before, or creates one. */
+/** Returns the stored manifest of a study that was started before, or creates and stores a new manifest. */
 async function begin(
   { study, simulations }: PlannedStudy,
   storage: Storage,
@@ -184,7 +188,7 @@ function ways(flags: StudyFlags): Pick<PlayRequest, 'processesOf' | 'goingOn'> {
   };
 }
 
-/** The settings of a study for its results. */
+/** The settings for printing the results of a study. */
 interface Asked {
   /** The algorithm that the others are compared with. */
   readonly baseline: string;

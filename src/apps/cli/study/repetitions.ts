@@ -25,9 +25,9 @@ interface Deciding {
 }
 
 /**
- * Finds the number of repetitions that gives all ratios to the baseline the accuracy of `until`, up to `atMost`. It
- * depends only on the plans. The runs are played in memory, where they have the same outcomes as anywhere else, and are
- * not stored. So the size of each simulation is known before it starts.
+ * Finds the number of repetitions, up to `atMost`, at which all ratios to the baseline reach the accuracy that `until`
+ * requests. The number depends only on the plans. The trial runs are simulated in memory, which gives the same outcomes
+ * as any other deployment, and are not stored. This way, the size of each simulation is known before it starts.
  */
 export async function enoughRepetitions(
   plans: readonly SimulationPlan[],
@@ -52,7 +52,7 @@ export async function enoughRepetitions(
   }
 }
 
-/** Returns a sentence on the accuracy that was reached. */
+/** Returns a sentence that reports the accuracy that was reached. */
 export function untilText(until: Accuracy, repetitions: number, comparison: Comparison): string {
   const confidence = `with ${percent(until.confidence)} confidence`;
   const others = tablesIn(comparison).flatMap(({ rows }) => rows.filter((row) => !row.isBaseline));
@@ -87,7 +87,10 @@ function tablesIn(comparison: Comparison): Comparison['graphs'] {
   return partsOf(comparison).flatMap(({ graphs }) => graphs);
 }
 
-/** Returns the outcome that a table is ranked by, if it is no time, so that there are no speed-ups. */
+/**
+ * Returns the outcome that a table is ranked by if that outcome is not a time, in which case the table has no
+ * speed-ups. Returns null otherwise.
+ */
 function plainOutcome({ main }: ComparedGraph) {
   return main && OUTCOME[main.ranked].dimension !== 'time' ? main.ranked : null;
 }
@@ -97,9 +100,10 @@ function percent(share: number): string {
 }
 
 /**
- * Returns the accuracy of the ratios to the baseline: half the width of the widest interval, as a fraction of its
- * ratio. The intervals hold for all comparisons of a table together, as the printed ones do. Returns 0 if no run
- * differs from another. Ignores algorithms whose runs did not converge. Where a table has no speed-ups, its values count.
+ * Returns the accuracy of the ratios to the baseline: the largest half-width of their confidence intervals, as a
+ * fraction of the ratio. Like the printed intervals, these hold simultaneously for all comparisons of a table. Returns
+ * 0 if no run differs from another. Ignores algorithms whose runs did not converge. For a table without speed-ups, uses
+ * the intervals of the outcome values instead.
  */
 export function exactness(comparison: Comparison, confidence: number): number {
   const halves = tablesIn(comparison).flatMap(({ rows, comparisons }) =>
@@ -120,7 +124,7 @@ function plainHalves(table: ComparedGraph, confidence: number): number[] {
   return table.rows.map(({ outcomes, runs }) => {
     const { mean, interval } = outcomes![name]!;
     if (mean === null || interval === null || interval.high === interval.low) return 0;
-    // Rows have 95 % intervals.
+    // Rows have 95 % intervals, so rescale them to the requested confidence.
     const [asked, given] = [confidence, 0.95].map((one) =>
       studentQuantile((1 + one) / 2, runs - 1),
     );
@@ -136,9 +140,9 @@ function halfWidth(means: TwoMeans, level: number): number {
 }
 
 /**
- * Returns the next number of repetitions to try, or null if `count` is enough or the maximum. The width of an interval
- * falls with the square root of the number of runs. An estimate from few runs can be far off, so the number at most
- * doubles.
+ * Returns the next number of repetitions to try, or null if `count` is enough or is the maximum. The width of an
+ * interval is inversely proportional to the square root of the number of runs. An estimate from few runs can be far
+ * off, so the number at most doubles in each step.
  */
 export function nextRepetitions(count: number, known: number, until: Accuracy): number | null {
   if (known <= until.ratioCI || count >= until.atMost) return null;

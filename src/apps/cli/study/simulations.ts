@@ -37,16 +37,17 @@ import {
 /** A fixed seed, so that a study file alone determines the results. */
 const DEFAULT_SEED = 1;
 
-/** A study and its simulations. With `until`, these have the maximum number of repetitions. */
+/** A study and its simulations. With `until`, the simulations are planned with the maximum number of repetitions. */
 export interface PlannedStudy {
   readonly study: Study;
   readonly simulations: readonly PlannedSimulation[];
 }
 
 /**
- * Reads a study and plans its simulations. They have the same ids and folders as those of gossip run with the same lists.
+ * Reads a study and plans its simulations. They get the same ids and folders as with gossip run and the same lists of
+ * values.
  *
- * One problem may hide another. So after a problem, the study is planned again without the field that has it.
+ * One problem may hide another, so after an error the study is planned again without the offending field.
  *
  * @throws GossipError `input` with all problems
  */
@@ -58,7 +59,7 @@ export async function planStudy(file: string, strategies: Strategies): Promise<P
   let graphs: readonly GraphSource[] | undefined;
   for (;;) {
     const found: GossipError[] = [];
-    // The other fields can be checked without graphs.
+    // Use a placeholder, so that the other fields can still be checked without graphs.
     const given =
       graphs?.length === 0 && (fields.nodes ?? fields.nodeTable) === undefined
         ? { ...fields, graphs: 'none' }
@@ -79,7 +80,7 @@ export async function planStudy(file: string, strategies: Strategies): Promise<P
       return { study, simulations };
     }
     const placed = found.map((error) => (study ? inStudy(error, read) : error));
-    // The absence of a field causes problems that the file does not have.
+    // Removing a field can cause follow-up errors that the file itself does not have. Skip them.
     const isCaused = ({ words, field }: GossipError) =>
       removed.some((name) => `${field} ${words}`.includes(name));
     for (const error of placed) if (!study || !isCaused(error)) errors.push(error);
@@ -97,7 +98,7 @@ export async function planStudy(file: string, strategies: Strategies): Promise<P
   throw joinErrors(errors.toSorted((a, b) => lineOf(a) - lineOf(b) || 0));
 }
 
-/** Gives a problem of planning the line of the field that causes it. */
+/** Attaches to a planning error the location of the study field that causes it. */
 function inStudy(error: GossipError, { file, fields, locate }: StudyFile): GossipError {
   const { place, words, message } = error;
   const path = error.field?.replace(/^spec\./, '') ?? '';
@@ -108,11 +109,11 @@ function inStudy(error: GossipError, { file, fields, locate }: StudyFile): Gossi
   );
   if (Object.hasOwn(fields, keys[0])) {
     const isListed = Array.isArray(fields[keys[0]]);
-    // One value stands for a list of one.
+    // A single value is treated as a list of one item, so drop the list index from the path.
     const known = isListed || typeof keys[1] !== 'number' ? keys : keys.toSpliced(1, 1);
     return inputError(text, { place: placeOf(file, known, locate) });
   }
-  // A default is the problem, or a parameter of one algorithm.
+  // The field is not in the file, so the cause is a default value or a parameter of one algorithm.
   const named = text.match(/\w+/g)?.find((word) => Object.hasOwn(fields, word));
   const other = /^(parameters|factor|favor|prior|weighting)/.test(path) ? 'algorithm' : named;
   if (path === '' || other === undefined) return inputError(text, { place: file });
@@ -136,7 +137,7 @@ async function simulationsOf(
       value.includes(',') && !['outcome', 'by', 'minimize'].includes(field)
         ? `; write a list as [${listFlag(value).join(', ')}]`
         : '';
-    // The field stands in place of the flag.
+    // Remove the flag from the start of the message, because the error names the study field instead.
     for (const { message } of found)
       errors.push(inputError(`${message.replace(/^--\w+ /, '')}${hint}`, { field }));
   }
@@ -145,7 +146,7 @@ async function simulationsOf(
       await check(`algorithm[${index}]`, one, (it) => strategies.load(it));
   for (const [index, one] of spec.protocol?.entries() ?? [])
     await check(`protocol[${index}]`, one, (it) => strategies.protocols.load(it));
-  /** Checks each field of the question alone, so that all its problems are found. */
+  /** Checks each field of the question separately, so that all problems are found. */
   async function checkEach(test: (question: QuestionFlags) => void) {
     for (const field of ['outcome', 'by', 'minimize'] as const)
       if (spec[field] !== undefined) await check(field, spec[field], (it) => test({ [field]: it }));
@@ -154,7 +155,8 @@ async function simulationsOf(
         await check(`${field}[${index}]`, one, (it) => test({ [field]: [it] }));
     }
   }
-  // In time, the outcomes depend on the protocols, so the question is checked once these are planned.
+  // In a timed simulation, the available outcomes depend on the protocols, so the question is checked only after
+  // planning.
   if ((spec.protocol ?? spec.latency ?? spec.period) === undefined) await checkEach(checkQuestion);
   const isProtocol = (name: string) => spec.protocol?.includes(name) ?? name === 'push-pull';
   if (spec.baseline !== undefined && !names.includes(spec.baseline) && !isProtocol(spec.baseline)) {
@@ -190,10 +192,10 @@ const FIELDS = ['factor', 'favor', 'priorPartnerFactor', 'weightingParamA'] as c
 type WithParameters = Pick<StudySpec, (typeof FIELDS)[number] | 'parameters'>;
 
 /**
- * Groups the algorithms of a study. Algorithms without their own parameters form one group, and each other algorithm is
- * a group by itself. Parameters of the whole study apply to all algorithms that have them.
+ * Groups the algorithms of a study. Algorithms without parameter overrides form one group, and each entry with
+ * overrides forms a separate group. Study-wide parameters apply to all algorithms that accept them.
  *
- * @param errors gets a problem for each of these parameters that no algorithm has
+ * @param errors receives an error for each study-wide parameter that no algorithm accepts
  */
 async function groupsOf(
   spec: StudySpec,

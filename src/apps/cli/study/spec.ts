@@ -36,13 +36,13 @@ const { shape } = simulationSpec;
 /** The names of all measures of graphs. */
 export const MEASURE_NAMES = Object.keys(MEASURES) as [MeasureName, ...MeasureName[]];
 const text = z.string().min(1).max(1000);
-/** A seed for graphs. The limit leaves room for the seeds of further graphs. */
+/** A seed for graphs. The upper limit leaves room for the consecutive seeds of additional graphs. */
 const seed = z
   .int()
   .min(0)
   .max(2 ** 52);
 
-/** A parameter of a family: one value, or several in the syntax of gossip generate. */
+/** A parameter of a graph family: one value, or several in the syntax of gossip generate. */
 const swept = z
   .union(
     [z.number(), z.boolean(), text, z.array(z.number()).min(1).max(1000)],
@@ -128,7 +128,10 @@ const percent = (example: string) =>
     .transform((written) => Number(written.replace(/ *%$/, '')) / 100)
     .refine((share) => share > 0, 'it must be above 0 %');
 
-/** Minimum number of runs. With fewer, the intervals miss the true value too often (e2e/statistics/until.ts). */
+/**
+ * Minimum number of runs. With fewer runs, the confidence intervals miss the true value too often
+ * (e2e/statistics/until.ts).
+ */
 const FEWEST = 20;
 const runs = z.int().min(FEWEST, `it must be at least ${FEWEST}`).max(1_000_000);
 /** The accuracy that determines the number of repetitions. */
@@ -146,7 +149,7 @@ const accuracy = z
 export type Accuracy = z.output<typeof accuracy>;
 
 const ends = variedOf(untilSpec);
-/** The field `until` says when a study has enough runs, and when runs end, as in a Simulation. */
+/** The field `until` has two purposes: it says when a study has enough runs and, as in a Simulation, when each run ends. */
 const until = withFieldsOf(
   z.object({ ...accuracy.shape, ...untilSpec.shape }),
   z.unknown().transform((value, context) => {
@@ -234,7 +237,10 @@ const studySpec = z
     error: 'it needs speed-ups, which do not exist if nodes lose interest: set repetitions instead',
   });
 type Parsed = z.output<typeof studySpec>;
-/** The fields of a study. `until` is its accuracy, and `ends` are the rules for the end of its runs. */
+/**
+ * The parsed fields of a study. The file's `until` is split into `until`, the requested accuracy, and `ends`, the rules
+ * for when a run ends.
+ */
 export type StudySpec = Omit<Parsed, 'until'> & {
   readonly until?: Accuracy;
   readonly ends?: readonly SettingValue<'until'>[];
@@ -254,7 +260,7 @@ export interface StudyFile {
   readonly locate: Locate;
 }
 
-/** Reads a study file. Throws GossipError `input` if it is none. */
+/** Reads a study file. Throws GossipError `input` if the file is not a study. */
 export async function readStudy(file: string): Promise<StudyFile> {
   const [{ value, locate }, ...more] = await readDocuments(file);
   const place = placeOf(file, [], locate);
@@ -269,7 +275,7 @@ export async function readStudy(file: string): Promise<StudyFile> {
   return { file, fields: { ...value }, locate };
 }
 
-/** Returns the field of studies that a user may have meant. */
+/** Returns the study field that the user probably meant by a field name. */
 export function meantField(written: string): string {
   if (Object.hasOwn(faultSpec.shape, written)) return 'faults';
   return nearest(written, Object.keys(studySpec.shape)) ?? written;
@@ -296,7 +302,10 @@ export function parseStudy({ file, fields, locate }: StudyFile): Study {
   });
 }
 
-/** Explains fields that are known from flags. Those such as --loss are fields of `faults` in a file. */
+/**
+ * Improves the error for an unknown field that the user may know as a flag. For example, --loss is a field of `faults`
+ * in a file.
+ */
 function withHint(error: GossipError): GossipError {
   const { field, place } = error;
   if (field === 'live') {
@@ -320,7 +329,7 @@ function withPlanted(spec: StudySpec, place: Place): StudySpec {
   );
 }
 
-/** Selects the start `values` if a graph names start values, as gossip run --values does. */
+/** Defaults `start` to `values` if a graph specifies start values, as gossip run --values does. */
 function withValues(spec: StudySpec, place: Place): StudySpec {
   const { graphs, start = ['values'] } = spec;
   if (graphs.every((one) => one.values === undefined)) return spec;

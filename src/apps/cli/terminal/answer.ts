@@ -1,4 +1,4 @@
-/** Answers for a terminal. */
+/** Renders answers as text for a terminal. */
 import {
   type Answer,
   type Column,
@@ -16,11 +16,11 @@ import { fits, plainTable } from './table.ts';
 export interface TerminalOptions {
   /** The maximum length of a line in characters (default: none, so that each row is one line). */
   readonly width?: number;
-  /** Whether to print all findings, settings and definitions too. */
+  /** Whether to also print all findings, settings and definitions. */
   readonly explain?: boolean;
 }
 
-/** Returns answers one after the other. What one has said, the next does not repeat. */
+/** Renders answers one after the other. A sentence that appears in several answers is printed only once. */
 export function renderAnswers(
   answers: readonly Answer[],
   { width = Number.POSITIVE_INFINITY, explain = false }: TerminalOptions = {},
@@ -62,8 +62,8 @@ export function renderAnswers(
 }
 
 /**
- * Fits a table into a width. First its cells and heads take several lines, then it loses the columns that matter least, and
- * then its remaining ones are spread over several tables.
+ * Fits a table into a width, in three steps. First it wraps cells and headers onto several lines, then it drops the
+ * least important columns, and finally it splits the remaining columns across several tables.
  */
 function fitTable(whole: Table, width: number): { table: Table; text: string } {
   const wide = layOut(whole, false);
@@ -79,7 +79,10 @@ function fitTable(whole: Table, width: number): { table: Table; text: string } {
   return { table, text: split(table, width).join('\n\n') };
 }
 
-/** Returns a narrow table, or several that each repeat the names of the rows. */
+/**
+ * Lays out a table in the narrow style. If it is still too wide, splits it into several tables that each repeat the row
+ * names.
+ */
 function split(table: Table, width: number): string[] {
   const text = layOut(table, true);
   const values = table.columns.filter(({ type }) => type !== 'name');
@@ -114,9 +117,9 @@ function layOut(table: Table, isNarrow: boolean): string {
   );
 }
 
-/** Keeps "(95 % CI)" on one line. */
+/** Minimum width of a header, which keeps "(95 % CI)" on one line. */
 const MIN_HEAD_WIDTH = 9;
-/** Longer names and remarks are broken in narrow tables. */
+/** In narrow tables, names and remarks that are longer than this are wrapped. */
 const MAX_LINE_LENGTH = 22;
 
 function stack([first, ...details]: readonly string[], { type }: Column): string {

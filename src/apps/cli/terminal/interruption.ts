@@ -1,16 +1,16 @@
 import { constants } from 'node:os';
 
-/** Maximum time for an orderly exit, in milliseconds. */
+/** Maximum time for a graceful shutdown, in milliseconds. */
 const DEADLINE = 2000;
 /**
- * Signals within this time count as one, in milliseconds. The timeout command signals both a process and its group, as
- * do a terminal and npx together.
+ * Signals that arrive within this many milliseconds of the first count as duplicates. The timeout command signals both
+ * a process and its group, and under npx a process gets Ctrl-C from both the terminal and npx.
  */
 const ECHO = 300;
 
 /**
- * Aborts at the first SIGINT or SIGTERM, with the name of the signal as the reason. A second signal or the deadline
- * terminates the process at once.
+ * Returns an AbortSignal that aborts on the first SIGINT or SIGTERM, with the name of the signal as the reason. A
+ * second signal or the deadline terminates the process immediately.
  *
  * @param lastWords called before the deadline terminates the process
  */
@@ -45,7 +45,7 @@ export function onSignals(lastWords = () => console.error('gossip: interrupted')
   };
 }
 
-/** Returns the exit code of a process that a signal of `onSignals` stopped, by the convention of shells. */
+/** Returns the conventional shell exit code (128 plus the signal number) for an AbortSignal from `onSignals`. */
 export function exitCodeOf({ reason }: AbortSignal): number {
   return 128 + constants.signals[reason as 'SIGINT' | 'SIGTERM'];
 }

@@ -6,7 +6,10 @@ import { bytesText, countText } from '../../../simulation/estimate/words.ts';
 const LATE = `This host is late: its timers exceed ${MOST_LATENESS.p99} ms at the 99th percentile or ${MOST_LATENESS.max} ms at most, so the times
 describe a busy host as well as the protocol. Use more cores or machines, or fewer nodes or items.`;
 
-/** Checks whether a message of a host is worth a line: every round is, and of a live run each second and the end. */
+/**
+ * Checks whether to print a watch message from a host. Every round is printed. For a live run, one message per second
+ * is printed, plus the final message.
+ */
 export function isNews(now: WatchResponse, before: WatchResponse | undefined): boolean {
   const moment = ({ epoch, repetition, live }: WatchResponse) =>
     live && [epoch, repetition, Math.floor(live.time / 1e6), live.isOver].join();
@@ -19,7 +22,7 @@ export function liveLine(status: LiveStatus): string {
   return `${timeText(status)}: ${facts.join(', ')}${status.isLate ? '; LATE' : ''}`;
 }
 
-/** Formats a status with a line for each fact. */
+/** Formats a status with one line per metric. */
 export function liveText(status: LiveStatus): string {
   const facts = factsOf(status).map(([name, text]) => `${name.padEnd(11)}${text}`);
   return [`Live ${timeText(status)}`, ...facts, ...(status.isLate ? ['', LATE] : [])].join('\n');

@@ -1,11 +1,11 @@
 import { once } from 'node:events';
 import type { FileContext } from '../../../graph/formats/tables/table-file.ts';
 
-/** Writes to standard output at the speed of its reader. */
+/** Writes to standard output, respecting backpressure from its reader. */
 export interface Printer {
-  /** Aborts when the reader closes the output, as head does. */
+  /** Aborts when the reader closes the output, as the `head` command does. */
   readonly gone: AbortSignal;
-  /** Resolves when more text can be printed. Concurrent texts are not mixed. */
+  /** Resolves when more text can be printed. The output of concurrent calls is not interleaved. */
   print(text: string | Uint8Array): Promise<void>;
   close(): void;
 }
@@ -31,12 +31,15 @@ export function createPrinter(): Printer {
   };
 }
 
-/** Returns data as bytes for programs, or as text for a terminal, where control characters are made visible. */
+/**
+ * Prepares data for standard output. For a terminal, returns the string, whose control characters are then made
+ * visible. For a pipe or file, returns bytes, which are written unchanged.
+ */
 export function forReader(text: string): string | Uint8Array {
   return process.stdout.isTTY ? text : Buffer.from(text);
 }
 
-/** Prints texts. Stops when the reader closes the output. */
+/** Prints a stream of strings. Stops when the reader closes the output. */
 export async function printAll(texts: AsyncIterable<string>): Promise<void> {
   const { gone, print, close } = createPrinter();
   try {
@@ -49,10 +52,10 @@ export async function printAll(texts: AsyncIterable<string>): Promise<void> {
   }
 }
 
-/** The approximate length of a piece, since single lines would be slow. */
+/** The approximate length of an output chunk. Writing one line at a time would be slow. */
 const PIECE = 1 << 16;
 
-/** Joins short texts into longer pieces. */
+/** Joins short strings into larger chunks. */
 export async function* inPieces(texts: AsyncIterable<string>): AsyncGenerator<string> {
   let piece = '';
   for await (const text of texts) {
@@ -67,7 +70,10 @@ export async function* inPieces(texts: AsyncIterable<string>): AsyncGenerator<st
 /** The indentation of all lines of a message but the first. */
 const INDENT = ' '.repeat('gossip: '.length);
 
-/** Indents a message, so that quoted text from files cannot look like a message of this program. */
+/**
+ * Indents the continuation lines of a message, so that text quoted from a file cannot pose as a separate message of
+ * this program.
+ */
 export function indented(message: string): string {
   return message.replace(/\n */g, `\n${INDENT}`);
 }
@@ -77,12 +83,15 @@ export function notice(message: string): void {
   console.error(`gossip: ${indented(message)}`);
 }
 
-/** Prints lines that say what was read to standard error. Unlike warnings, they do not begin with the program's name. */
+/**
+ * Prints, to standard error, lines that describe the input that was read. Unlike warnings, they do not start with the
+ * program's name.
+ */
 export function printRead(lines: readonly string[]): void {
   for (const line of lines) console.error(line);
 }
 
-/** Returns the context for reading tables on the command line. `pathOf` returns the path of a file that a value names. */
+/** Returns the context for reading the tables that flags refer to. `pathOf` resolves the value of a flag to a file path. */
 export function fileContext(pathOf: (text: string) => string): FileContext {
   return { pathOf, onRead: (line) => printRead([line]), warn: notice };
 }

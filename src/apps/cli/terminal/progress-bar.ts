@@ -3,7 +3,7 @@ import { visible } from '../../../base/errors/index.ts';
 import { indented } from './print.ts';
 import { openTerminal } from './visible-output.ts';
 
-/** Creates a bar on the terminal that counts to `total` runs, and shows the remaining time. */
+/** Creates a terminal progress bar that counts up to `total` runs and shows the remaining time. */
 export function createProgressBar(total: number) {
   const bars = new MultiBar(
     {

@@ -1,14 +1,15 @@
 import { exitCodeOf, onSignals } from './interruption.ts';
 import { indented } from './print.ts';
 
-/** The progress on standard error while simulations run. */
+/** Shows progress on standard error while simulations run. */
 export interface TerminalProgress {
   /** Counts one more finished run. */
   step(): void;
   /**
-   * Shows how much of the unfinished runs is done, in runs.
+   * Updates the partial progress of the runs that are still in progress. `runs` is the sum of their completed
+   * fractions.
    *
-   * @param left the remaining time, if it is known; by default it is estimated from the pace
+   * @param left the remaining time, if it is known; by default it is estimated from the rate of progress
    */
   move(runs: number, left?: string): void;
   /** Prints a line without breaking the bar. */
@@ -20,7 +21,7 @@ export interface TerminalProgress {
 export async function createProgress(total: number): Promise<TerminalProgress> {
   if (!process.stderr.isTTY)
     return { step() {}, move() {}, say: (line) => console.error(indented(line)), stop() {} };
-  // Loaded on demand, so that commands in scripts start sooner.
+  // Imported lazily, so that commands in scripts start faster.
   const { createProgressBar } = await import('./progress-bar.ts');
   return createProgressBar(total);
 }
@@ -34,18 +35,18 @@ export interface WatchedRuns {
   step(): void;
   readonly move: TerminalProgress['move'];
   /**
-   * Hides the progress after all results are stored. From then on, a signal terminates the process at once, even if the
-   * reader of the output is blocked.
+   * Hides the progress bar. Call it after all results are stored. From then on, a signal terminates the process
+   * immediately, even if the reader of the output is blocked.
    */
   end(): void;
 }
 
 /**
- * Plays runs and shows their progress. If they stop early, prints how many are stored. Returns the exit code.
+ * Executes runs and shows their progress. If they stop early, prints how many runs are stored. Returns the exit code.
  *
  * @param total the number of runs
  * @param results where the results are stored
- * @param goingOn returns a sentence on how to continue after an interruption
+ * @param goingOn returns a sentence that tells the user how to continue after an interruption
  */
 export async function watchRuns(
   total: number,

@@ -2,13 +2,13 @@ import stringWidth from 'string-width';
 import { wrap as wrapLines } from '../../../analysis/answer/format.ts';
 import { visible } from '../../../base/errors/index.ts';
 
-/** Formats a table whose only border is a line below the head. */
+/** Formats a table whose only border is a line below the header. */
 export function plainTable(
   head: readonly string[],
   rows: readonly (readonly string[])[],
   colAligns: ('left' | 'right')[],
 ): string {
-  // Visible control characters are longer, so they must be replaced before the layout.
+  // Escaping control characters makes a cell longer, so do it before computing the layout.
   const cells = [head, ...rows.map((row) => row.map(visible))].map((row) =>
     row.map((cell) => cell.split('\n')),
   );
@@ -34,9 +34,9 @@ export function plainTable(
 }
 
 /**
- * Formats a table with a border around each cell, for long texts. Lines that are too long are broken between words.
+ * Formats a table with a border around each cell, which suits long text. Long lines are wrapped between words.
  *
- * @param widths of the columns in characters, with a blank on each side
+ * @param widths the column widths in characters, including one space of padding on each side
  */
 export function boxedTable(
   rows: readonly (readonly string[])[],
@@ -62,7 +62,10 @@ export function boxedTable(
   );
 }
 
-/** Returns the columns that a line takes in a terminal. The search for emoji is slow to compile, so ASCII skips it. */
+/**
+ * Returns the display width of a line in a terminal. ASCII takes a fast path, because the emoji regular expression in
+ * `stringWidth` is slow to compile.
+ */
 function widthOf(line: string): number {
   return /^[ -~]*$/.test(line) ? line.length : stringWidth(line);
 }
@@ -72,7 +75,7 @@ export function fits(table: string, width: number): boolean {
   return table.split('\n').every((line) => line.length <= width);
 }
 
-/** Breaks a line between words into lines of at most `width` characters. Longer words stay whole. */
+/** Wraps a line between words into lines of at most `width` characters. Longer words are not split. */
 export function wrap(line: string, width: number): string {
   return wrapLines(line, width).join('\n');
 }

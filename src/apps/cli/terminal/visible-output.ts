@@ -4,8 +4,9 @@ import { visible } from '../../../base/errors/index.ts';
 const CONSOLE = { log: 'stdout', info: 'stdout', warn: 'stderr', error: 'stderr' } as const;
 
 /**
- * Makes control characters visible in all text that this process prints from now on. Messages quote names and files
- * from untrusted sources, which could otherwise control the terminal. Bytes are data and pass unchanged.
+ * Escapes control characters in all strings that this process prints from now on. Messages quote names and files from
+ * untrusted sources, which could otherwise control the terminal. Byte buffers are treated as data and are written
+ * unchanged.
  */
 export function makeOutputVisible(): void {
   for (const stream of [process.stdout, process.stderr]) {
@@ -13,7 +14,7 @@ export function makeOutputVisible(): void {
     stream.write = (chunk: unknown, ...more: unknown[]) =>
       write(typeof chunk === 'string' ? visible(chunk) : chunk, ...more);
   }
-  // On Deno, the console does not use these streams.
+  // On Deno, the console bypasses these streams, so redirect it to them.
   for (const [method, stream] of Object.entries(CONSOLE)) {
     Object.assign(console, {
       [method]: (...values: unknown[]) => process[stream].write(`${format(...values)}\n`),
@@ -22,7 +23,8 @@ export function makeOutputVisible(): void {
 }
 
 /**
- * Returns standard error for output that moves the cursor, such as a progress bar. Escape quoted text before writing.
+ * Returns a view of standard error that does not escape control characters, for output that moves the cursor, such as a
+ * progress bar. The caller must escape any quoted text before writing it.
  */
 export function openTerminal(): NodeJS.WriteStream {
   return Object.create(process.stderr, {

@@ -8,7 +8,7 @@ import { inPieces, printAll } from './print.ts';
 export const OUTPUT_FLAG = ['--output <file>', 'write to this file instead of printing'] as const;
 
 /**
- * Writes texts to a file, or prints them if no file is named. The file is complete or not written at all, and
+ * Writes a stream of strings to a file, or prints them if `output` is undefined. The file is written atomically, and is
  * compressed if its name ends in .gz.
  */
 export async function writeTexts(

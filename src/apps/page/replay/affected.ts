@@ -1,7 +1,7 @@
 import type { AffectedNodes } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { RoundFaults } from '../../../model/index.ts';
 
-/** The sets of nodes that simulated faults affect in a round. `hasNode` reads them. */
+/** The sets of nodes that simulated faults affect in a round, as bitsets. Use `hasNode` to query them. */
 export type Affected = Pick<AffectedNodes, 'down' | 'cutOff' | 'restarted'>;
 
 /** Lists the affected nodes of a round; undefined if there are none. */
@@ -14,7 +14,7 @@ export function listAffected(faults: RoundFaults, nodeCount: number): Affected |
   return countBytes(affected) === 0 ? undefined : affected;
 }
 
-/** Returns the size of all sets. */
+/** Returns the total size of the sets, in bytes. */
 export function countBytes(affected: Affected | undefined): number {
   if (affected === undefined) return 0;
   return affected.down.length + affected.cutOff.length + affected.restarted.length;

@@ -12,19 +12,22 @@ import { createHistoryEncoder, type HistoryEncoder } from './history-encoder.ts'
 import type { Replay } from './replay.ts';
 import { yielding } from './yield.ts';
 
-/** An open run from which runHandlers answer. It does not change while it is open. */
+/** An opened run, which is the data source of `runHandlers`. It does not change while it is open. */
 export interface OpenedRun {
   /** The labels of the nodes in order, as in GetGraph. */
   readonly names: readonly string[];
   readonly aggregate: Aggregate;
-  /** The tolerance for mean, as a share of max - min at the start; otherwise unused. */
+  /**
+   * For the aggregate mean, the tolerance as a fraction of the initial range of values (max - min). Unused for other
+   * aggregates.
+   */
   readonly tolerance: number;
-  /** The last round; null if it is unknown. It is then found by reading the history. */
+  /** The last round, or null if it is unknown and must be found by reading the history. */
   readonly lastRound: number | null;
   /**
    * Yields the values of all nodes at the start and after each round. Each array is valid until the next one is
-   * requested. It can be called several times, also in parallel, and callers can stop early. Long computations let
-   * other tasks run, and throw the signal's reason once it aborts.
+   * requested. The method can be called several times, even concurrently, and callers can stop early. Long computations
+   * yield to other tasks, and throw the signal's reason once it aborts.
    */
   history(signal: AbortSignal): AsyncIterable<Float64Array> | Iterable<Float64Array>;
   /** The replay of the run, or the reason why it cannot be replayed. */
@@ -32,8 +35,8 @@ export interface OpenedRun {
 }
 
 /**
- * Opens a run; place.execution and place.run are 1 or more. The result is cached for several callers, so it takes no
- * signal.
+ * Opens a run. `place.execution` and `place.run` are at least 1. The result is cached and shared between callers, so
+ * the function takes no abort signal.
  *
  * @throws ConnectError NotFound if the run does not exist, GossipError `input` if it cannot be read
  */
@@ -53,7 +56,7 @@ export function openReplay(
   return { names, aggregate, tolerance, lastRound, history: replay.history, replay };
 }
 
-/** Maximum number of runs that stay open, the most recent ones: users switch between a few. */
+/** Maximum number of recently used runs to keep open. Users typically switch between only a few runs. */
 const MOST_OPEN = 8;
 
 type RunHandlers = Pick<
@@ -64,9 +67,9 @@ type RunHandlers = Pick<
 /**
  * Creates the handlers of SimulationService for single runs.
  *
- * @param open opens a run; the handlers pass on its errors
- * @throws ConnectError InvalidArgument for an unknown node, OutOfRange for a round after the last one,
- * FailedPrecondition if a call needs a replay that is not possible
+ * @param open opens a run; the handlers propagate its errors
+ * @throws ConnectError InvalidArgument for an unknown node, OutOfRange for a round after the last round,
+ * FailedPrecondition if a call needs a replay but the run cannot be replayed
  */
 export function runHandlers({ open }: { readonly open: OpenRun }): RunHandlers {
   const opened = createCache<OpenedRun>({ most: MOST_OPEN, weigh: () => 1 });

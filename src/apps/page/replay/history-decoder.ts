@@ -10,28 +10,31 @@ import { type CodeScale, scaleOf, type ValueCodes } from './scale.ts';
 /** Decodes a history that arrives in parts. Its rounds can be read in any order at any time. */
 export interface HistoryDecoder {
   /**
-   * Adds the next part. A part with a beginning replaces all earlier ones. Throws GossipError `failed` if the part is
-   * invalid.
+   * Adds the next part. A part that has a `beginning` starts a new history and discards all earlier parts. Throws
+   * GossipError `failed` if the part is invalid.
    */
   add(part: HistoryPart): void;
   /** Null before the first part. */
   readonly beginning: HistoryBeginning | null;
-  /** The received rounds, ascending; some may be left out. The array grows with each part or is replaced. */
+  /**
+   * The received rounds in ascending order, possibly with gaps. Adding a part either appends to this array or replaces
+   * it.
+   */
   readonly rounds: readonly RoundFigures[];
   /**
-   * Returns the codes of all nodes after this round, or after the last received round before it. They are valid until
-   * the next call, and empty before the first round.
+   * Returns the value codes of all nodes after the given round or, if that round is missing, after the closest earlier
+   * round. The array is valid until the next call. It is empty if no such round has been received.
    */
   codes(round: number): ValueCodes;
-  /** Returns the value of a code; for steps, the middle of the possible values. */
+  /** Returns the value that a code represents. If values are quantized into steps, returns the midpoint of the step. */
   valueOf(code: number): number;
 }
 
 /**
  * Creates a decoder.
  *
- * @param most approximate limit for the memory of the rounds, in bytes. Above it, every second round is dropped, except
- * for the first and the last.
+ * @param most approximate memory limit for the rounds, in bytes. When it is exceeded, every second round is dropped,
+ * except for the first and the last.
  */
 export function createHistoryDecoder(most = 2 ** 27): HistoryDecoder {
   let beginning: HistoryBeginning | null = null;
@@ -102,7 +105,7 @@ export function createHistoryDecoder(most = 2 ** 27): HistoryDecoder {
   };
 }
 
-/** Returns the index of a round, or of the last one before it; -1 if there is none. */
+/** Returns the index of a round, or of the closest earlier round. Returns -1 if there is neither. */
 function indexOf({ figures }: RoundCache, round: number): number {
   let low = -1;
   let high = figures.length;
@@ -118,34 +121,35 @@ function broken(what: string): GossipError {
   return new GossipError('failed', `invalid run history: ${what}`);
 }
 
-/** Figures of all nodes after a round. */
+/** Summary statistics over all nodes after a round. */
 export interface RoundFigures {
   readonly round: number;
-  /** Number of nodes that hold the final value; for mean, of nodes within the tolerance. */
+  /** Number of nodes that have the final value. For the aggregate mean, the number of nodes within the tolerance. */
   readonly holding: number;
   /** Number of distinct values. */
   readonly distinct: number;
-  /** max - min of the values. */
+  /** The largest value minus the smallest. */
   readonly spread: number;
-  /** The nodes that simulated faults affected in the round; absent: none. */
+  /** The nodes that simulated faults affected in the round. Absent if no node was affected. */
   readonly affected?: Affected;
 }
 
-/** A compact store for the codes of many rounds, with access in any order. */
+/** A compact, random-access store for the value codes of many rounds. */
 interface RoundCache {
   /** Ascending by round. */
   readonly figures: readonly RoundFigures[];
   /** Approximate size of all rounds, in bytes. */
   readonly bytes: number;
-  /** Adds a round: the nodes whose codes have changed, and all codes. */
+  /** Adds a round. `changed` lists the nodes whose codes have changed, and `codes` contains the codes of all nodes. */
   add(figures: RoundFigures, changed: Uint32Array, codes: ValueCodes): void;
   /**
-   * Returns the codes of all nodes after the round with this index in `figures`. They are valid until the next call.
+   * Returns the codes of all nodes after the round with this index in `figures`. The array is valid until the next
+   * call.
    */
   codes(index: number): ValueCodes;
 }
 
-/** The codes of these nodes, or of all nodes if null. */
+/** A stored round: the codes of the listed `nodes`, or of all nodes if `nodes` is null. */
 interface CachedRound {
   readonly nodes: Uint32Array | null;
   readonly codes: ValueCodes;
@@ -155,14 +159,15 @@ interface CachedRound {
 const OVERHEAD = 300;
 
 /**
- * Creates an empty store. It keeps the changes of each round, and all codes whenever as many changes have added up as
- * there are nodes. This limits both the steps to reach a round and the memory for complete rounds.
+ * Creates an empty store. It keeps only the changes of each round, plus a full snapshot whenever the number of changes
+ * since the last snapshot reaches the number of nodes. This bounds both the work to reconstruct a round and the memory
+ * for snapshots.
  */
 function createRoundCache(): RoundCache {
   const figures: RoundFigures[] = [];
   const cached: CachedRound[] = [];
   let bytes = 0;
-  /** Number of changes since all codes were last stored. */
+  /** Number of changes since the last full snapshot. */
   let changes = 0;
   /** The codes after the round with the index `at`. */
   let shown: ValueCodes = new Uint8Array(0);
@@ -204,7 +209,7 @@ function createRoundCache(): RoundCache {
   };
 }
 
-/** Returns a copy without every second round, except for the first and the last. */
+/** Returns a copy that omits every second round, but keeps the first and the last. */
 function thinned(rounds: RoundCache): RoundCache {
   const thinner = createRoundCache();
   const last = rounds.figures.length - 1;

@@ -25,24 +25,27 @@ import { scaleOf, type ValueCodes } from './scale.ts';
 export interface EncodedRun {
   readonly place?: RunPlace;
   readonly aggregate: AggregateName;
-  /** The tolerance for mean, as in HostConfiguration. */
+  /** The tolerance for the aggregate mean, as in HostConfiguration. */
   readonly tolerance: number;
   /** The start values of the run, even if its first rounds are not encoded. */
   readonly start: Float64Array;
-  /** The last round; absent if the run is not over. */
+  /** The last round. Absent if the run is still in progress. */
   readonly lastRound?: number;
-  /** For mean, encodes exact values instead of steps. Minimum and maximum are always exact. */
+  /** For the aggregate mean, encodes exact values instead of quantized steps. Minimum and maximum are always exact. */
   readonly exact?: boolean;
-  /** What decides the simulated faults of the run at `place`; absent: rounds do not list affected nodes. */
+  /**
+   * The configuration that determines the simulated faults of the run at `place`. If absent, rounds do not list
+   * affected nodes.
+   */
   readonly simulation?: FaultsConfiguration;
 }
 
 /** Encodes the rounds of one run as HistoryPart messages. */
 export interface HistoryEncoder {
   /**
-   * Adds the values of all nodes after a round. Rounds must ascend, and any of them may be left out. Returns a part
-   * once it is large enough, otherwise null. Throws GossipError `input` for minimum and maximum if a value is not one
-   * of the start values.
+   * Adds the values of all nodes after a round. Rounds must be added in ascending order, but may be skipped. Returns a
+   * part once enough data has accumulated, and null otherwise. For the aggregates minimum and maximum, throws
+   * GossipError `input` if a value is not one of the start values.
    */
   add(round: number, values: Float64Array): HistoryPart | null;
   /** Returns a part with the remaining rounds; null if there are none. */
@@ -50,8 +53,9 @@ export interface HistoryEncoder {
 }
 
 /**
- * Approximate size of a part in bytes. A part has at least one round, whose changes take 2 bytes each (steps), 3 to 5
- * (levels) or 9 (exact). The first part also has the levels, 8 bytes each.
+ * Approximate size of a part in bytes. A part contains at least one round. Each changed node takes 2 bytes (steps), 3
+ * to 5 bytes (levels) or 9 bytes (exact values). The first part also contains the table of levels, at 8 bytes per
+ * level.
  */
 const PART_BYTES = 65_536;
 
@@ -65,7 +69,7 @@ export function createHistoryEncoder(run: EncodedRun): HistoryEncoder {
     scale.kind === 'levels' ? distinctCodes(beginning.levels.length) : distinctNumbers(nodes);
   const { final } = beginning;
   const ends = { values: start, final, allowed: tolerance * spread(start) };
-  /** The codes that were written last. */
+  /** The most recently written code of each node. */
   const codes: ValueCodes = scale.codes(nodes);
   const last = new Float64Array(nodes);
   const faults = run.simulation && createFaults(run.simulation);
@@ -121,7 +125,7 @@ export function createHistoryEncoder(run: EncodedRun): HistoryEncoder {
   };
 }
 
-/** Approximate size of a change with its node, in bytes. */
+/** Approximate encoded size of one change, including its node index, in bytes. */
 const BYTES = { levels: 3, steps: 2, values: 9 };
 
 function beginningOf(run: EncodedRun): HistoryBeginning {
@@ -143,7 +147,7 @@ function beginningOf(run: EncodedRun): HistoryBeginning {
 /** Counts the distinct values. */
 type CountDistinct = (values: ArrayLike<number>) => number;
 
-/** Creates a counter for codes below `range`. It makes one lookup per node in a small table. */
+/** Creates a counter of distinct codes below `range`. It does one lookup per node in a small table. */
 function distinctCodes(range: number): CountDistinct {
   const seen = new Uint32Array(range);
   let time = 0;
@@ -160,8 +164,9 @@ function distinctCodes(range: number): CountDistinct {
 }
 
 /**
- * Creates a counter for up to `count` arbitrary numbers. It uses an open-addressed table that is at most half full. The
- * table is never cleared, since entries of earlier calls count as free. Unlike a Set per round, it allocates nothing.
+ * Creates a counter of distinct values among up to `count` arbitrary numbers. It uses an open-addressing hash table
+ * that is at most half full. The table is never cleared: entries are stamped with the call that wrote them, and older
+ * entries count as free. Unlike a new Set per round, this allocates nothing.
  */
 function distinctNumbers(count: number): CountDistinct {
   const places = 2 ** Math.ceil(Math.log2(Math.max(1, 2 * count)));

@@ -1,11 +1,11 @@
 /**
- * Single runs, on the server and in browsers.
+ * Replays single runs, both on the server and in browsers.
  *
- * replay.ts plays a run again from its seed, and handlers.ts answers the calls about it. A run's history travels in parts,
- * from history-encoder.ts to history-decoder.ts.
+ * replay.ts simulates a run again from its seed, and handlers.ts implements the RPCs for inspecting it. A run's history
+ * is streamed in parts, which history-encoder.ts encodes and history-decoder.ts decodes.
  *
- * The decoder and affected.ts are imported by their paths: this file would bring the model and its schemas into the
- * first view of the page.
+ * Import the decoder and affected.ts directly by path. Importing them through this file would pull the model and its
+ * schemas into the initial bundle of the web UI.
  */
 export { type OpenedRun, type OpenRun, openReplay, runHandlers } from './handlers.ts';
 export { createHistoryEncoder, type EncodedRun, type HistoryEncoder } from './history-encoder.ts';

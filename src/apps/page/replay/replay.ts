@@ -16,19 +16,22 @@ export interface ReplaySettings {
 }
 
 /**
- * A run that is played again from its seed for users who explore it. Going forward costs only the rounds in between.
- * Going back, or to another node's history, starts over. Long computations let other tasks run, and throw the signal's
- * reason once it aborts. Parallel calls are answered one after the other, except for histories.
+ * A run that is simulated again from its seed, so that users can explore it. Seeking forward costs only the rounds in
+ * between. Seeking backward, or switching to another node's history, restarts the run. Long computations yield to other
+ * tasks, and throw the signal's reason once it aborts. Concurrent calls are serialized, except for calls of `history`.
  */
 export interface Replay {
   readonly configuration: HostConfiguration;
-  /** Yields the values of all nodes at the start and after each round. Each array is valid until the next one. */
+  /**
+   * Yields the values of all nodes at the start and after each round. Each array is valid until the next one is
+   * requested.
+   */
   history(signal?: AbortSignal): AsyncGenerator<Float64Array>;
-  /** Returns the values after a round; null if the run ends before it. */
+  /** Returns the values after a round, or null if the run ends before that round. */
   values(round: number, signal?: AbortSignal): Promise<Float64Array | null>;
-  /** Returns the exchanges of a round (from 1); null if the run ends before it. */
+  /** Returns the exchanges of a round (numbered from 1), or null if the run ends before that round. */
   exchanges(round: number, signal?: AbortSignal): Promise<RoundExchanges | null>;
-  /** Returns the history of a node up to a round; null if the run ends before it. */
+  /** Returns the history of a node up to a round, or null if the run ends before that round. */
   node(
     node: number,
     round: number,
@@ -45,7 +48,10 @@ export function createReplay({ host, maxRounds }: ReplaySettings, repetition: nu
   let hasEnded = false;
   let last: Promise<unknown> = Promise.resolve();
 
-  /** A run has at least one round, even if all values are equal. */
+  /**
+   * Checks whether the run ends after this many rounds. A run has at least one round, even if all start values are
+   * equal.
+   */
   const endsAfter = (played: number, progress: Progress) =>
     played > 0 && (isOver(progress) || played >= maxRounds);
 
@@ -58,7 +64,10 @@ export function createReplay({ host, maxRounds }: ReplaySettings, repetition: nu
     return steps;
   }
 
-  /** Plays up to a round and records the history of a node if one is given. Returns null if the run ends before it. */
+  /**
+   * Advances the run to a round, and records the history of `node` if it is not null. Returns null if the run ends
+   * before that round.
+   */
   async function reach(target: number, node: number | null, signal?: AbortSignal) {
     const isHere = steps !== null && round <= target && (node === null || recorder?.node === node);
     const playing = isHere ? steps! : begin(node ?? recorder?.node ?? null);
@@ -72,7 +81,7 @@ export function createReplay({ host, maxRounds }: ReplaySettings, repetition: nu
     return round === target ? playing : null;
   }
 
-  /** Runs one call at a time, since each moves the run to another round. */
+  /** Serializes calls, since each call moves the shared run to another round. */
   function inTurn<T>(work: () => Promise<T>): Promise<T> {
     const done = last.then(work);
     last = done.catch(() => {});
@@ -121,21 +130,21 @@ function copyOf(seen: RoundExchanges): RoundExchanges {
 
 /** The history of one node up to a round. */
 export interface NodeHistory {
-  /** The values by round, from the start. */
+  /** The node's value at the start and after each round. */
   readonly values: readonly number[];
   readonly participations: number;
-  /** The weights for its next pick, one per neighbor. */
+  /** The weights for the node's next choice of partner, one per neighbor. */
   readonly weights: Float64Array;
-  /** The neighbors that it has exchanged with, ascending. */
+  /** The neighbors that the node has had exchanges with, ordered by node index. */
   readonly meetings: readonly NeighborExchanges[];
-  /** Its last pick; null before the first. */
+  /** The node's last choice of partner, or null if it has not chosen yet. */
   readonly choice: ExplainedPick | null;
 }
 
 /** The exchanges between a node and one neighbor. */
 interface NeighborExchanges {
   readonly node: number;
-  /** Number of exchanges initiated by the node, and by the neighbor. */
+  /** `initiated` counts the exchanges that the node initiated, and `answered` counts those that the neighbor initiated. */
   readonly initiated: number;
   readonly answered: number;
   readonly lastRound: number;
@@ -164,7 +173,7 @@ function createNodeRecorder(steps: Steps, node: number): NodeRecorder {
   function meet({ initiators, partners, fates }: RoundExchanges, round: number): void {
     for (let turn = 0; turn < initiators.length; turn++) {
       if (initiators[turn] === node) meetingWith(partners[turn], round).initiated++;
-      // A partner whose request was lost knows of nothing.
+      // If the request was lost, the partner never learns of the exchange.
       else if (partners[turn] === node && fates[turn] !== 'request lost')
         meetingWith(initiators[turn], round).answered++;
     }

@@ -1,10 +1,10 @@
 import { inputError } from '../../../base/errors/index.ts';
 import type { HistoryBeginning } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 
-/** The codes of all nodes; for exact scales, their values. */
+/** The value codes of all nodes. With an exact scale, the codes are the values themselves. */
 export type ValueCodes = Uint8Array | Uint16Array | Uint32Array | Float64Array;
 
-/** How values are encoded. `kind` is the name of the field of a Round that contains the codes. */
+/** Maps node values to codes and back. `kind` is the name of the field of a Round that contains the codes. */
 export interface CodeScale {
   readonly kind: 'levels' | 'steps' | 'values';
   codes(count: number): ValueCodes;
@@ -13,10 +13,10 @@ export interface CodeScale {
   valueOf(code: number): number;
 }
 
-/** The code of the last step. */
+/** The code of the highest quantization step. */
 const LAST_STEP = 255;
 
-/** Returns the scale of a history from its beginning. */
+/** Creates the scale of a history from its HistoryBeginning. */
 export function scaleOf(
   beginning: Pick<HistoryBeginning, 'levels' | 'least' | 'greatest' | 'exact'>,
 ): CodeScale {
@@ -42,7 +42,7 @@ function levelScale(levels: readonly number[]): CodeScale {
 }
 
 function stepScale(least: number, greatest: number): CodeScale {
-  // Halves avoid an overflow when the numbers are very large.
+  // Halving the values avoids an overflow when they are very large.
   const half = greatest / 2 - least / 2;
   return {
     kind: 'steps',

@@ -1,9 +1,9 @@
-/** Longest time for which the event loop is blocked, in milliseconds: nearly two frames of a page. */
+/** Maximum time to block the event loop, in milliseconds. This is almost two browser frames. */
 const LONGEST_BLOCK = 30;
 
 /**
- * Creates a function that long computations should await now and then. It lets other tasks run if they have waited long
- * enough.
+ * Creates a function that long computations should await regularly. It yields to the event loop if the loop has been
+ * blocked for too long.
  *
  * @throws the signal's reason once it has aborted
  */

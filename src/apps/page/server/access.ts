@@ -10,7 +10,7 @@ import { TOKEN_HEADER } from '../../../cluster/transport/token.ts';
 /** The addresses of a server, and the token that it requires. */
 export interface AccessSettings extends NameSettings {
   readonly publicUrls: readonly URL[];
-  /** The token that callers need to start and cancel simulations, from any address; null: none. */
+  /** The token that callers need to start and cancel simulations, from any address. Null if the server has no token. */
   readonly token: string | null;
 }
 
@@ -22,7 +22,7 @@ export interface Access extends GateRules {
 
 const START = '/gossip.v1.SimulationService/StartSimulations';
 const PREVIEW = '/gossip.v1.SimulationService/PreviewGraph';
-/** The methods that change something, or read the files of a caller. */
+/** The methods that change state or parse files uploaded by the caller. */
 const STARTING = [START, PREVIEW, '/gossip.v1.SimulationService/CancelSimulation'];
 /** Maximum size of a request that starts simulations, in bytes. It contains the user's files. */
 export const LARGEST_START = 64 * 2 ** 20;

@@ -16,7 +16,11 @@ export interface CallCounter extends CallFigures {
   readonly interceptor: Interceptor;
 }
 
-/** @param log receives internal errors */
+/**
+ * Creates a call counter.
+ *
+ * @param log receives internal errors
+ */
 export function createCalls(log: Log): CallCounter {
   const ended = new Map<string, number>();
   const logged = atMostOneASecond(log);
@@ -69,7 +73,10 @@ export function createCalls(log: Log): CallCounter {
   };
 }
 
-/** Returns the error for the caller: details of invalid requests, but none of internal errors. */
+/**
+ * Returns the error to send to the caller. It includes the details of an invalid request, but hides the details of
+ * internal errors.
+ */
 function callerError(error: unknown, signal: AbortSignal): ConnectError {
   if (error instanceof ConnectError) return error;
   if (error instanceof GossipError && error.code === 'input') {

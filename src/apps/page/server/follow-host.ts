@@ -10,20 +10,20 @@ import { createInspector } from '../../../cluster/host/client/inspector.ts';
 
 /** The nodes of a host. */
 export interface HostNodes {
-  /** 0: no runner has configured the host. */
+  /** The configuration epoch of the host. It is 0 if no runner has configured the host. */
   readonly epoch: bigint;
   /** The number of nodes in the whole graph. */
   readonly nodeCount: number;
   readonly aggregate: Aggregate;
-  /** Empty: no run in rounds has started. */
+  /** Empty if no round-based run has started. */
   readonly nodes: readonly InspectedNode[];
   /** Whether a live run has started in this epoch. */
   readonly isLive: boolean;
 }
 
-/** Events of a host that is followed. */
+/** Callbacks for the events of a followed host. */
 export interface HostEvents {
-  /** Called with the host's nodes, at first and after each change. */
+  /** Called with the host's nodes, initially and after each change. */
   onHeld(held: HostNodes): void;
   /** Called for each round. */
   onRound(round: WatchResponse): void;
@@ -33,11 +33,11 @@ export interface HostEvents {
 
 /** The environment variable with the hosts' token. GOSSIP_TOKEN is the token for starting simulations. */
 const TOKEN_VARIABLE = 'GOSSIP_HOSTS_TOKEN';
-/** Maximum size of a graph that is drawn. */
+/** Maximum number of nodes in a graph that is drawn. */
 const MOST_NODES = 20_000;
-/** Interval at which the host is asked for its nodes, in milliseconds. It also detects lost hosts. */
+/** Interval at which the host is polled for its nodes, in milliseconds. Polling also detects lost hosts. */
 const LOOK = 2000;
-/** Pauses between attempts, in milliseconds. */
+/** The initial and the maximum backoff between connection attempts, in milliseconds. */
 const FIRST_PAUSE = 250;
 const LONGEST_PAUSE = 5000;
 
@@ -87,7 +87,7 @@ async function connect(
     answered();
     if (held !== null && held.epoch === epoch && (epoch === 0n || held.nodes.length > 0)) return;
     const inspected = await inspector.inspect();
-    // Otherwise the host was just configured again, and the next look returns the new nodes.
+    // If the epochs differ, the host was just reconfigured, and the next poll returns the new nodes.
     if (inspected.epoch !== epoch || ended.aborted) return;
     held = { epoch, nodeCount, aggregate, nodes: inspected.nodes, isLive: !!inspected.live };
     onHeld(held);
@@ -109,7 +109,7 @@ async function connect(
 
   async function watch(fail: (error: unknown) => void): Promise<never> {
     for await (const round of inspector.watch(ended)) {
-      // Not awaited, since unread rounds would block the response.
+      // Do not await the poll, because unread rounds would block its response.
       if (round.epoch !== held?.epoch || held.nodes.length === 0) lookOnce().catch(fail);
       onRound(round);
     }

@@ -10,7 +10,7 @@ import { type Graph, graphFromEdges } from '../../../graph/index.ts';
 import { edgesOf } from '../replay/edges.ts';
 import type { WorkOnGraph } from './stored/graph-analyzer.ts';
 
-/** The graph whose nodes several hosts hold. */
+/** A graph whose nodes are distributed over several hosts. */
 export interface HostsGraph {
   readonly graph: Graph;
   /** The names of the nodes. */
@@ -20,7 +20,7 @@ export interface HostsGraph {
 /**
  * Builds the graph from the hosts' nodes and their neighbors.
  *
- * @throws GossipError `input` if no host has some of the nodes, `failed` if the hosts contradict each other
+ * @throws GossipError `input` if a node is on none of the hosts, `failed` if the hosts contradict each other
  */
 export function graphOfHosts(
   hosts: readonly { readonly nodes: readonly InspectedNode[] }[],
@@ -54,7 +54,7 @@ function doNotFit(): GossipError {
   return new GossipError('failed', 'the hosts name nodes that their graph does not have');
 }
 
-/** Returns a function that draws the hosts' graph, with the communities of seed 0. */
+/** Returns a function that lays out the hosts' graph and detects its communities, using seed 0. */
 export function drawHosts(work: WorkOnGraph): (held: HostsGraph) => Promise<GraphPicture> {
   return async ({ graph, names }) => {
     const words = wordsOfHash(contentHash(graph));

@@ -4,7 +4,7 @@ import type { WatchResponse } from '../../../base/gen/gossip/v1/host_pb.ts';
 export interface WholeRound {
   readonly repetition: number;
   readonly round: number;
-  /** By node. */
+  /** The values, by node index. */
   readonly values: Float64Array;
 }
 
@@ -14,14 +14,15 @@ export interface RoundJoiner {
   add(piece: Pick<WatchResponse, 'repetition' | 'round' | 'nodes'>): WholeRound | null;
 }
 
-/** Maximum number of values in incomplete rounds. */
+/** Maximum number of values to buffer for incomplete rounds. */
 const MOST_WAITING = 1 << 20;
-/** A run without new rounds for this time counts as finished, in milliseconds. */
+/** A run counts as finished if it has no new rounds for this many milliseconds. */
 const QUIET = 1000;
 
 /**
- * Creates a joiner for a graph of `nodeCount` nodes. It returns rounds in order, and skips rounds that a host omitted.
- * If several runs are in progress, it shows one until its values agree or it has no new rounds, and then another.
+ * Creates a joiner for a graph of `nodeCount` nodes. The joiner returns rounds in order, and skips rounds that a host
+ * omitted. If several runs are in progress, it follows one run until its values agree or it produces no new rounds, and
+ * then switches to another run.
  */
 export function createRoundJoiner(nodeCount: number, now = () => performance.now()): RoundJoiner {
   const waiting = new Map<string, { values: Float64Array; missing: number }>();

@@ -20,16 +20,16 @@ type Message = MessageInitShape<typeof WatchHostsResponseSchema>;
 
 /** Maximum number of rounds buffered for a slow watcher. Older ones are dropped. */
 const MOST_WAITING = 64;
-/** The default tolerance of simulations, since hosts do not know theirs. */
+/** The default tolerance of simulations. It is used because hosts do not know the tolerance of their simulation. */
 const TOLERANCE = 0.001;
 
 /** The hosts to watch. */
 export interface HostsOptions {
   /** Addresses as "host:port". */
   readonly addresses: readonly string[];
-  /** Token and certificate for the connections to them. */
+  /** The token and certificate for connecting to the hosts. */
   readonly identity: Identity;
-  /** Stops threads. */
+  /** Stops the worker threads when it aborts. */
   readonly signal: AbortSignal;
 }
 
@@ -55,7 +55,7 @@ export function hosts({
   };
 }
 
-/** Drops the oldest round if too many wait. Graphs and problems are never dropped. */
+/** Drops the oldest round if too many events are queued. Graphs and problems are never dropped. */
 function dropRound(waiting: HostsEvent[]): void {
   if (waiting.length <= MOST_WAITING) return;
   const oldest = waiting.findIndex((event) => 'round' in event);
@@ -69,7 +69,8 @@ function createWriter(): (event: HostsEvent) => Message {
   let run: { encoder: HistoryEncoder; repetition: number } | null = null;
 
   function begin({ repetition, values }: WholeRound): HistoryEncoder {
-    // The first round replaces the start values, since later rounds have no new values, except for mean.
+    // Use the first received round as the start values. Except for the aggregate mean, later rounds contain no new
+    // values.
     const encoder = createHistoryEncoder({
       aggregate: wordOf(AGGREGATE_CODES, aggregate) ?? 'mean',
       tolerance: TOLERANCE,

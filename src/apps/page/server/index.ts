@@ -1,8 +1,9 @@
 /**
- * The server of the page: its files, and gossip.v1.SimulationService on the same port.
+ * The server of the web UI. It serves the static files and gossip.v1.SimulationService on the same port.
  *
- * server.ts listens, and access.ts decides who may call what. simulation-service.ts collects the handlers: stored/ reads
- * results, jobs/ starts simulations and follows them, and hosts.ts watches the hosts of a cluster.
+ * server.ts listens, and access.ts decides who may call which method. simulation-service.ts collects the handlers:
+ * stored/ reads results, jobs/ starts simulations and tracks their progress, and hosts.ts watches the hosts of a
+ * cluster.
  */
 export { offlineFolder, pageFolder, playgroundFolder } from './page-folder.ts';
 export { serveSimulations } from './server.ts';

@@ -4,37 +4,39 @@ import { GossipError } from '../../../base/errors/index.ts';
 import { ownFile } from '../../../base/runtime/index.ts';
 
 const DIST = 'src/apps/page/web/dist/';
-/** Imported by a variable, so that the bundle does not include it: the bundle contains the built page. */
+/** The module name is in a variable so that the bundler leaves Vite out. The bundle already contains the built web UI. */
 const BUILDER = 'vite';
 
 /**
- * Returns the folder of the page's files. In a checkout, it builds the page if necessary.
+ * Returns the folder with the web UI's static files. In a source checkout, builds the web UI first if necessary.
  *
- * @throws GossipError if the page cannot be built
+ * @throws GossipError if the web UI cannot be built
  */
 export function pageFolder(notice: (text: string) => void): Promise<URL> {
   return folderWith('index.html', 'src/apps/page/web/vite.config.ts', notice);
 }
 
 /**
- * Returns the same folder with the parts of an exported page: offline.js, offline.css and offline.licenses.md.
+ * Returns the web UI's folder, after ensuring that it has the files for exported pages: offline.js, offline.css and
+ * offline.licenses.md.
  *
- * @throws GossipError if they cannot be built
+ * @throws GossipError if these files cannot be built
  */
 export function offlineFolder(notice: (text: string) => void): Promise<URL> {
   return folderWith('offline.js', 'src/apps/page/web/offline/vite.config.ts', notice);
 }
 
 /**
- * Returns the same folder with the parts of the playground: playground.js, playground.css and playground.licenses.md.
+ * Returns the web UI's folder, after ensuring that it has the playground's files: playground.js, playground.css and
+ * playground.licenses.md.
  *
- * @throws GossipError if they cannot be built
+ * @throws GossipError if these files cannot be built
  */
 export function playgroundFolder(notice: (text: string) => void): Promise<URL> {
   return folderWith('playground.js', 'src/apps/page/web/playground/vite.config.ts', notice);
 }
 
-/** Returns the folder, and builds it with the configuration `sources` if `file` is missing. */
+/** Returns the build output folder. If `file` is missing there, first runs Vite with the configuration file `sources`. */
 async function folderWith(
   file: string,
   sources: string,

@@ -33,34 +33,37 @@ import { readStaticFiles, type StaticFiles } from './static-files.ts';
 export interface ServerOptions extends SimulationsOptions {
   /** The address to listen on. */
   readonly host: string;
-  /** 0: a free one. */
+  /** The port to listen on, or 0 to pick a free port. */
   readonly port: number;
-  /** The certificate and key for TLS; absent: the server does not use TLS. */
+  /** The TLS certificate and key. Without them, the server does not use TLS. */
   readonly credentials?: Omit<Credentials, 'ca'>;
   /** The public URLs of this server behind a proxy. */
   readonly publicUrls: readonly URL[];
-  /** The token for starting and canceling; null: both are allowed on the loopback address only, without a token. */
+  /**
+   * The token that callers need to start and cancel simulations. If null, these calls need no token, but are allowed
+   * only when the server listens on a loopback address.
+   */
   readonly token: string | null;
-  /** The folder of the page's files. */
+  /** The folder with the web UI's static files. */
   readonly page: URL;
   readonly log: Log;
 }
 
-/** A running server of simulations. */
+/** A running server for the web UI and SimulationService. */
 export interface Server {
   readonly port: number;
   /** Whether callers may start and cancel simulations. */
   readonly mayStart: boolean;
   /**
-   * Stops streams and running simulations, completes other calls, and closes all sockets within `deadline`
+   * Aborts streams and running simulations, lets other calls finish, and closes all sockets within `deadline`
    * milliseconds.
    */
   stop(deadline: number): Promise<void>;
 }
 
 /**
- * Serves the page and gossip.v1.SimulationService on one port: gRPC, gRPC-web and Connect, with health, reflection,
- * /healthz and /metrics.
+ * Serves the web UI and gossip.v1.SimulationService on one port, over gRPC, gRPC-web and Connect. The same port serves
+ * gRPC health checks, gRPC reflection, /healthz and /metrics.
  *
  * @throws GossipError `input` if the server cannot listen on the address
  */
@@ -103,7 +106,7 @@ export async function serveSimulations(options: ServerOptions): Promise<Server> 
   };
 }
 
-/** Security headers of all responses. Browsers load and run only content of this server. */
+/** The security headers sent with every response. They let browsers load and run content from this server only. */
 export const HEADERS: Readonly<Record<string, string>> = {
   'Content-Security-Policy': [
     "default-src 'none'",
@@ -124,7 +127,10 @@ export const HEADERS: Readonly<Record<string, string>> = {
   'Permissions-Policy': 'camera=(), geolocation=(), microphone=(), payment=(), usb=()',
 };
 
-/** Serves the page's files and the site on one port. The gate checks each request first. */
+/**
+ * Creates the HTTP handler for the web UI's static files and the routes of `site`. Every request first passes the
+ * access checks of `createGate`.
+ */
 function pageHandler(site: Site, files: StaticFiles, access: Access): HttpHandler {
   const call = nodeHandler(site);
   const gate = createGate(access, (request, response, message) => {

@@ -12,11 +12,11 @@ import { openStoredReader } from './stored/index.ts';
 
 /** The simulations to serve, and the options for starting new ones. */
 export interface SimulationsOptions extends Omit<JobsOptions, 'graphOf'> {
-  /** The storage of `results`. */
+  /** The opened storage for the `results` folder or bucket. */
   readonly storage: Storage;
-  /** Addresses of the hosts that the page can watch, as "host:port". */
+  /** The addresses of the hosts that the web UI can watch, as "host:port". */
   readonly hosts: readonly string[];
-  /** Token and certificate for the connections to them. */
+  /** The token and certificate for connecting to those hosts. */
   readonly identity: Identity;
 }
 
@@ -32,7 +32,7 @@ interface Simulations {
 /**
  * Creates all handlers of SimulationService.
  *
- * @param signal stops threads
+ * @param signal stops the worker threads when it aborts
  * @throws GossipError if a folder with custom code cannot be read
  */
 export function openSimulations(
@@ -80,9 +80,10 @@ export function openSimulations(
 export type Handlers = Partial<ServiceImpl<typeof SimulationService>>;
 
 /**
- * Registers gossip.v1.SimulationService. The gate in front of it checks who may start simulations.
+ * Registers gossip.v1.SimulationService. It does not check who may start simulations: `createGate` does that before a
+ * request gets here.
  *
- * @param handlers the handlers of its methods
+ * @param handlers the handlers of the service's methods
  */
 export function simulationService(
   router: ConnectRouter,
@@ -92,7 +93,7 @@ export function simulationService(
   router.service(SimulationService, handlers, options);
   const { startSimulations, previewGraph } = handlers;
   const large = { ...options, readMaxBytes: LARGEST_START };
-  // The second registration of a method replaces the first one.
+  // Register the two methods that accept uploads again, with a higher size limit. The later registration wins.
   if (startSimulations !== undefined)
     router.rpc(SimulationService.method.startSimulations, startSimulations, large);
   if (previewGraph !== undefined)

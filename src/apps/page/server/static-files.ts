@@ -7,7 +7,8 @@ import { brotliCompress, constants, gzip } from 'node:zlib';
 import { GossipError } from '../../../base/errors/index.ts';
 import type { HttpHandler } from '../../../cluster/http/index.ts';
 
-// Not sirv, which leaks files when clients disconnect and throws for some ranges. Not send, which does not compress.
+// Existing libraries do not fit: `sirv` leaks open files when clients disconnect and throws on some range requests, and
+// `send` does not compress.
 
 /** Static files, served from memory. */
 export interface StaticFiles {
@@ -80,7 +81,7 @@ function staticFile(path: string, bytes: Buffer): StaticFile {
     'Cache-Control': path.startsWith('/assets/')
       ? 'public, max-age=31536000, immutable'
       : 'no-cache',
-    // Weak, since compressed responses have the same ETag.
+    // The ETag is weak because all encodings of a file share it.
     ETag: `W/"${hash}"`,
     Vary: 'Accept-Encoding',
   };
@@ -95,17 +96,20 @@ type Encoded = (
   encoding: Encoding | null,
 ) => Promise<{ readonly bytes: Buffer; readonly name: Encoding | null }>;
 
-/** Minimum size for compression, in bytes. */
+/** Files smaller than this are not compressed, in bytes. */
 const LEAST = 1024;
 
-/** The compression functions. Their quality takes milliseconds for a script; the best takes seconds. */
+/**
+ * The compression function for each encoding. At these quality levels a script compresses in milliseconds; the highest
+ * quality would take seconds.
+ */
 const COMPRESS: Readonly<Record<Encoding, (bytes: Buffer) => Promise<Buffer>>> = {
   br: (bytes) =>
     promisify(brotliCompress)(bytes, { params: { [constants.BROTLI_PARAM_QUALITY]: 9 } }),
   gzip: (bytes) => promisify(gzip)(bytes, { level: 9 }),
 };
 
-/** Returns the best encoding that an Accept-Encoding header allows; null: none. */
+/** Returns the best encoding that an Accept-Encoding header allows, or null if it allows no supported encoding. */
 export function encodingFor(accepted: string): Encoding | null {
   const offers = accepted.split(',').map((offer) =>
     offer
@@ -119,9 +123,9 @@ export function encodingFor(accepted: string): Encoding | null {
 }
 
 /**
- * Returns content that is compressed at the first request and then cached.
+ * Returns a function that compresses `bytes` on the first request for each encoding and caches the result.
  *
- * @param gains whether compression reduces the size, as for text
+ * @param gains whether the content benefits from compression, as text does
  */
 function encodable(bytes: Buffer, gains: boolean): Encoded {
   const compressed = new Map<Encoding, Promise<Buffer>>();

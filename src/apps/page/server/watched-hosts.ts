@@ -6,14 +6,17 @@ import { followHost, type HostNodes } from './follow-host.ts';
 import { graphOfHosts, type HostsGraph } from './host-graph.ts';
 import { createRoundJoiner, type RoundJoiner, type WholeRound } from './host-rounds.ts';
 
-/** Events for watchers: first the current state, then changes. */
+/** An event for watchers. A watcher first receives the current state, and then each change. */
 export type HostsEvent =
   | { readonly picture: GraphPicture; readonly aggregate: Aggregate }
   | { readonly round: WholeRound }
-  /** All current problems. */
+  /** The complete list of current problems. */
   | { readonly problems: readonly string[] };
 
-/** Hosts that are followed while at least one watcher exists, over one connection to each. */
+/**
+ * A set of hosts that the server follows while there is at least one watcher. All watchers share one connection per
+ * host.
+ */
 export interface WatchedHosts {
   /** Sends events to a watcher. Returns a function that removes the watcher. */
   watch(emit: (event: HostsEvent) => void): () => void;
@@ -23,13 +26,16 @@ export interface WatchedHosts {
 export interface WatchedHostsOptions {
   /** Addresses as "host:port". */
   readonly addresses: readonly string[];
-  /** Token and certificate for the connections to them. */
+  /** The token and certificate for connecting to the hosts. */
   readonly identity: Identity;
   /** Computes the layout of the graph. */
   readonly draw: (graph: HostsGraph) => Promise<GraphPicture>;
 }
 
-/** Maximum number of rounds per host that are buffered until the graph is drawn. Hosts buffer as many. */
+/**
+ * The maximum number of rounds per host that are buffered while the graph's layout is computed. It matches the size of
+ * a host's own buffer.
+ */
 const MOST_EARLY = 16;
 
 /** Creates the shared state of all watchers. */
@@ -70,14 +76,17 @@ function followAll(
       drawn: null as Extract<HostsEvent, { picture: unknown }> | null,
       joiner: null as RoundJoiner | null,
       last: null as WholeRound | null,
-      /** The reason why there is no graph. */
+      /** Why the graph cannot be drawn, or null. */
       incomplete: null as string | null,
       isDrawing: false,
     };
   }
   const early = new Map<string, WatchResponse[]>();
 
-  /** Returns the latest epoch. Ignores unreachable hosts, since all hosts may have been restarted. */
+  /**
+   * Returns the latest epoch among the reachable hosts. The epoch of an unreachable host may be stale, because all
+   * hosts may have restarted since.
+   */
   function newestEpoch(): bigint {
     const present = [...held].filter(([address]) => !unreachable.has(address));
     return present.reduce((newest, [, { epoch }]) => (epoch > newest ? epoch : newest), 0n);
@@ -97,7 +106,7 @@ function followAll(
   function emitProblems(): void {
     const reported = addresses.every((address) => held.has(address) || unreachable.has(address));
     const now = addresses.map(problemOf).filter((problem) => problem !== null);
-    // Missing nodes are reported only after all hosts have responded, since another host may have them.
+    // Report missing nodes only after every host has responded or failed, because a remaining host may hold them.
     if (reported && simulation.incomplete !== null) now.push(simulation.incomplete);
     if (now.join('\n') === problems.join('\n')) return;
     problems = now;
@@ -146,7 +155,7 @@ function followAll(
       identity,
       {
         onHeld(holds) {
-          // After an outage, the host may have other nodes with the same epoch.
+          // A host that reconnects after an outage may hold different nodes under the same epoch, so start over.
           const isBack = (held.get(address)?.nodes.length ?? 0) > 0;
           held.set(address, holds);
           const epoch = newestEpoch();

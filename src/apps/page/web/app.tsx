@@ -43,7 +43,7 @@ const TITLES: Readonly<Record<ViewName, string>> = {
 
 interface AppProps {
   readonly client: SimulationClient;
-  /** Loads the questions. An exported page has none, since it would have to contain the event engine. */
+  /** Loads the Questions view. An exported page omits this view, because it would have to include the event engine. */
   readonly loadQuestions?: () => Promise<{ default: PageView }>;
 }
 
@@ -66,7 +66,7 @@ function Page({ questions }: { questions: PageView | undefined }) {
   const view = named === 'ask' && questions === undefined ? 'simulations' : named;
   const server = useCall('getServer', {});
   const [isHelpOpen, setHelpOpen] = useState(false);
-  // Runs before the effects of the view, which may set a more specific title.
+  // A layout effect runs before the view's own effects, which may then set a more specific title.
   useLayoutEffect(() => showTitle(TITLES[view]), [view]);
   useHeadingFocus(view);
   const Shown = view === 'ask' ? questions! : VIEWS[view];
@@ -90,7 +90,10 @@ function Page({ questions }: { questions: PageView | undefined }) {
   );
 }
 
-/** Moves the focus to the content. The page's URLs use the fragment, so a link to #main would leave the view. */
+/**
+ * Moves the focus to the main content. A plain link to #main would leave the view, because routing uses the URL
+ * fragment.
+ */
 function skip(): void {
   document.getElementById('main')?.focus();
 }
@@ -103,12 +106,15 @@ function part(load: () => Promise<{ default: PageView }>): PageView {
   );
 }
 
-/** Thrown if code of the page cannot be loaded: the server is unreachable or has a newer version of the page. */
+/**
+ * Thrown if a view's code cannot be loaded, because the server is unreachable or now serves a newer version of the web
+ * UI.
+ */
 class PartMissing extends Error {
   override readonly name = 'PartMissing';
 }
 
-/** Shows an error of the components below it, and ways to continue. */
+/** An error boundary: shows an error thrown by its descendants, and ways to recover. */
 function Boundary({ children }: { children: ComponentChildren }) {
   const [error, tryAgain] = useErrorBoundary((error) => console.error(error));
   if (error === undefined) return <>{children}</>;

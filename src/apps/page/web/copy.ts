@@ -1,4 +1,4 @@
-/** Copies a text to the clipboard, and returns a sentence that says whether it worked. */
+/** Copies a string to the clipboard, and returns a status message for the user. */
 export async function copyText(text: string): Promise<string> {
   try {
     await navigator.clipboard.writeText(text);
@@ -8,7 +8,7 @@ export async function copyText(text: string): Promise<string> {
   return 'Copied.';
 }
 
-/** execCommand is deprecated, but navigator.clipboard exists only in secure contexts. */
+/** Copies with the deprecated `execCommand`, as a fallback: `navigator.clipboard` exists only in secure contexts. */
 function copyWithCommand(text: string): boolean {
   const setText = (event: ClipboardEvent) => {
     event.clipboardData?.setData('text/plain', text);

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import { goTo, parsePlace, placeLink } from './place.ts';
 
-/** The files that the user dropped on the page or opened, for the start view. */
+/** The files that the user opened or dropped onto the page. The start view reads them. */
 let given: readonly File[] = [];
 const listeners = new Set<() => void>();
 
@@ -9,12 +9,12 @@ const listeners = new Set<() => void>();
 export function giveFiles(files: readonly File[]): void {
   given = files;
   for (const changed of [...listeners]) changed();
-  // Navigating again would clear the form.
+  // Do not navigate if the start view is already shown, because that would clear its form.
   const isThere = parsePlace(location.hash).view === 'start';
   if (files.length > 0 && !isThere) goTo(placeLink('start'));
 }
 
-/** Returns the files opened last. */
+/** Returns the most recently opened files. */
 export function useFiles(): readonly File[] {
   const [files, setFiles] = useState(given);
   useEffect(() => {

@@ -9,12 +9,12 @@ export interface KeyGroup {
 
 const groups = new Set<KeyGroup>();
 
-/** Returns the shortcuts of the components shown now, in the order in which they were mounted. */
+/** Returns the shortcuts of the currently mounted components, in mount order. */
 export function keyGroups(): KeyGroup[] {
   return [...groups];
 }
 
-/** Lists shortcuts in the dialog while a component is shown. `group` must be a constant. */
+/** Lists shortcuts in the help dialog while the calling component is mounted. `group` must be a constant. */
 export function useKeyHelp(group: KeyGroup): void {
   useEffect(() => {
     groups.add(group);
@@ -24,7 +24,10 @@ export function useKeyHelp(group: KeyGroup): void {
   }, [group]);
 }
 
-/** Returns whether a key press belongs to a field, a dialog or the browser instead of the page. */
+/**
+ * Returns whether a key press is meant for a form field, a dialog or the browser rather than for the web UI's
+ * shortcuts.
+ */
 export function isTaken(event: KeyboardEvent): boolean {
   if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return true;
   const { target } = event;
@@ -32,7 +35,7 @@ export function isTaken(event: KeyboardEvent): boolean {
   return target.closest('input, select, textarea, dialog, [contenteditable]') !== null;
 }
 
-/** Calls the handler of the latest render for each key press on the page. */
+/** Calls `handler` for each key press on the page. It always uses the handler from the latest render. */
 export function useKeyDown(handler: (event: KeyboardEvent) => void): void {
   const latest = useRef(handler);
   latest.current = handler;

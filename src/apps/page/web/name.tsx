@@ -12,7 +12,7 @@ export function Name({ text }: { text: string }) {
   );
 }
 
-/** The title of a simulation, with its details in lighter letters. */
+/** The title of a simulation, with its details in a lighter font. */
 export function TitleLine({ title, graph = '' }: { title: Title; graph?: string }) {
   return (
     <span class="title-line" title={titleText(title, graph)}>

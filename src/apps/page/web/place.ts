@@ -6,13 +6,13 @@ const VIEWS = ['simulations', 'run', 'time', 'compare', 'trend', 'start', 'hosts
 
 export type ViewName = (typeof VIEWS)[number];
 
-/** A location within the page. It determines what a view shows, so links reproduce it. */
+/** A route within the web UI. It fully determines what a view shows, so a link reproduces the view. */
 interface PagePlace {
   readonly view: ViewName;
   readonly params: URLSearchParams;
 }
 
-/** A view. The parameters determine what it shows. Its heading is an h1. */
+/** A view component. The URL parameters determine what it shows. It must render its heading as an h1. */
 export type PageView = ComponentType<Pick<PagePlace, 'params'>>;
 
 /** Parses a URL's fragment, such as "#/run?simulation=club-1a2b3c4d&graph=karate&round=2". */
@@ -37,7 +37,10 @@ export function placeLink(
   return `#/${view}${text === '' ? '' : `?${text}`}`;
 }
 
-/** Navigates to a link of placeLink. `replace` replaces the entry in the browser's history, for frequent changes. */
+/**
+ * Navigates to a link created by `placeLink`. With `replace`, it replaces the current browser history entry instead of
+ * adding one, which suits frequent changes.
+ */
 export function goTo(link: string, { replace = false } = {}): void {
   if (link === location.hash) return;
   if (replace) history.replaceState(null, '', link);
@@ -45,7 +48,7 @@ export function goTo(link: string, { replace = false } = {}): void {
   dispatchEvent(new HashChangeEvent('hashchange'));
 }
 
-/** Returns the current place, and renders the component again when it changes. */
+/** Returns the current route, and rerenders the component when the route changes. */
 export function usePlace(): PagePlace {
   const [fragment, setFragment] = useState(location.hash);
   useEffect(() => {
@@ -60,7 +63,7 @@ export function usePlace(): PagePlace {
   return parsePlace(fragment);
 }
 
-/** The new value or values of a URL parameter; null or empty removes it. */
+/** The new value or values of a URL parameter. Null or an empty value removes the parameter. */
 type Change = string | readonly string[] | null;
 
 /** Returns a link to a view with some parameters changed and the others kept. */
@@ -75,13 +78,14 @@ export function linkWith(
   return placeLink(view, all);
 }
 
-/** Delay before the URL changes, in milliseconds. Browsers allow about 100 changes in 30 seconds. */
+/** The debounce delay for URL updates, in milliseconds. Browsers allow only about 100 updates in 30 seconds. */
 const URL_DELAY = 350;
 
 /**
- * Replaces the URL after a pause, unless the user has left the view by then. Returns a function that cancels it.
+ * Replaces the URL after a delay, unless the user has left the view by then. Returns a function that cancels the
+ * update.
  *
- * @param linkOf returns the new link, from the URL's parameters at that time
+ * @param linkOf builds the new link from the URL parameters that are current when the delay ends
  */
 export function replaceAfterPause(
   view: ViewName,
@@ -96,11 +100,12 @@ export function replaceAfterPause(
 }
 
 /**
- * Keeps a fast-changing value, such as typed text, in the URL. The value changes at once, and the URL changes when the
- * value has been stable for a moment. If the URL changes otherwise, for example by a link, the value follows.
+ * Keeps a fast-changing value, such as typed text, in sync with the URL. The returned value updates immediately, and
+ * the URL updates once the value has been stable for a moment. If something else changes the URL, such as a link, the
+ * value follows.
  *
- * @param inUrl the value in the URL now
- * @param changesOf returns the URL parameters of a value, for linkWith; equal values must have equal parameters
+ * @param inUrl the value that the URL currently contains
+ * @param changesOf converts a value to URL parameters for `linkWith`. Equal values must yield equal parameters.
  */
 export function useInUrl<T>(
   view: ViewName,
@@ -119,7 +124,7 @@ export function useInUrl<T>(
   useEffect(() => {
     const changed = textOf(value);
     if (changed === written.current) return;
-    // Other components may change other parameters during the pause.
+    // Build the link from the latest parameters, because other components may change theirs during the delay.
     return replaceAfterPause(view, (params) => {
       written.current = changed;
       return linkWith(view, params, changesOf(value));

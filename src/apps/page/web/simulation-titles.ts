@@ -1,25 +1,31 @@
-/** Titles of simulations for people, in rounds and in time. Commands and details have the exact names and seeds. */
+/**
+ * Builds human-readable titles for round-based and timed simulations. Titles simplify names and shorten seeds; commands
+ * and detail views show the exact values.
+ */
 
 import type { Simulation } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import { SETTING_DEFAULTS } from '../../../model/setting-defaults.gen.ts';
 import { count, counted } from './format.ts';
 
-/** What a title is made of. Simulations have all of it. */
+/** The fields from which a title is built. A `Simulation` message has all of them. */
 export type Titled = Pick<Simulation, 'algorithm' | 'fields'> &
   Partial<Pick<Simulation, 'graphs' | 'seed' | 'name' | 'folder' | 'faults'>>;
 
-/** A title in parts, which `titleText` joins. */
+/** The parts of a title, which `titleText` joins. */
 export interface Title {
   /** The strategy, or a timed protocol: "Default with memory", "Gossipsub". */
   readonly subject: string;
-  /** Such as "10 % loss" and "d = 4". */
+  /** The settings that follow the subject, such as "10 % loss" and "d = 4". */
   readonly details: readonly string[];
 }
 
-/** The value of a field that a simulation does not have. */
+/** The placeholder value for a field that a simulation does not have. */
 const NONE = '-';
 
-/** Settings that a title names whenever they do not have their default, in the order of titles. */
+/**
+ * The settings that a title mentions whenever they differ from their default, mapped to that default. They appear in
+ * titles in this order.
+ */
 const NAMED = new Map(
   [
     'protocol',
@@ -41,13 +47,17 @@ const NAMED = new Map(
   ].map((name) => [name, SETTING_DEFAULTS[name] ?? NONE]),
 );
 
-/** Fields that mostly follow from others. A title names them only if nothing else tells it from another. */
+/**
+ * Matches fields that are mostly derived from other fields. A title mentions them only if it would otherwise be
+ * identical to another title.
+ */
 const MINOR =
   /^(graph .*|redraw|tolerance|max_rounds|measure_decimals|betweenness_sample|warm_up_ms|max_duration_ms|stream_timeout_ms|measurement)$/;
 
 /**
- * Returns a distinct title for each simulation, which can stand alone: it names faults and other unusual settings, and
- * whatever else the simulations differ in. Graphs count as a difference, but `titleText` names them.
+ * Returns a distinct, self-contained title for each simulation. A title mentions faults, other non-default settings,
+ * and any field in which the simulations differ. Different graphs also make titles distinct, but the graph's name is
+ * added later by `titleText`.
  */
 export function titlesOf(all: readonly Titled[]): Title[] {
   return titles(all, (name, value) =>
@@ -55,17 +65,25 @@ export function titlesOf(all: readonly Titled[]): Title[] {
   );
 }
 
-/** Like `titlesOf`, for the rows of one comparison: they omit what all share, and name usual values, such as "no faults". */
+/**
+ * Like `titlesOf`, but for the rows of one comparison. These titles omit settings that all rows share, and spell out
+ * default values where the rows differ, such as "no faults".
+ */
 export function contrastsOf(all: readonly Titled[]): Title[] {
   return titles(all, () => undefined);
 }
 
-/** Joins a title: "Default with memory on karate · 10 % loss". */
+/** Joins the parts of a title: "Default with memory on karate · 10 % loss". */
 export function titleText({ subject, details }: Title, graph = ''): string {
   return [graph === '' ? subject : `${subject} on ${graph}`, ...details].join(' · ');
 }
 
-/** @param isSaid whether a title names a value; undefined: if the simulations differ in it */
+/**
+ * Builds a distinct title for each simulation.
+ *
+ * @param isSaid returns whether a title mentions a field's value, or undefined to mention it only if the simulations
+ * differ in that field
+ */
 function titles(
   all: readonly Titled[],
   isSaid: (name: string, value: string) => boolean | undefined,
@@ -109,7 +127,10 @@ function titles(
   return drafts.map(({ subject, details }) => ({ subject, details }));
 }
 
-/** Checks whether a field has several values. That another strategy lacks a parameter is no difference. */
+/**
+ * Checks whether the simulations have different values for a field. A parameter that only some strategies have does not
+ * count as a difference for that reason alone.
+ */
 function differs(all: readonly Titled[], name: string): boolean {
   const values = new Set(all.map((one) => valueIn(one, name)));
   if (!NAMED.has(name)) values.delete(NONE);
@@ -117,8 +138,9 @@ function differs(all: readonly Titled[], name: string): boolean {
 }
 
 /**
- * Returns the fields in which simulations of one subject differ, and whether titles name them. They omit what follows
- * from another field: dLow from d, and all parameters from a preset.
+ * Returns the fields in which simulations with the same subject differ, each mapped to whether titles should mention
+ * it. Titles omit a field that is determined by another field: for example, `dLow` follows from `d`, and all parameters
+ * follow from a preset.
  */
 function differingIn(kin: readonly Titled[], names: readonly string[]): Map<string, boolean> {
   const ways = (...some: string[]) =>
@@ -139,35 +161,47 @@ function valueIn({ fields }: Titled, name: string): string {
   return Object.hasOwn(fields, name) ? fields[name] : (NAMED.get(name) ?? NONE);
 }
 
-/** Timed protocols have no turns, so they have no schedule. */
+/**
+ * Checks whether a simulation uses a timed protocol. Such protocols have no turns, so they are recognized by the
+ * missing `schedule` field.
+ */
 function isTimedProtocol({ fields }: Titled): boolean {
   return 'protocol' in fields && 'latency' in fields && !('schedule' in fields);
 }
 
-/** Returns the subject of a title. */
+/** Returns the subject of a title: the timed protocol, the strategy, or both. */
 export function subjectOf(one: Titled): string {
   const strategy = one.algorithm === 'default' ? [] : [nameText(one.algorithm)];
   const protocol = isTimedProtocol(one) ? [nameText(one.fields.protocol)] : [];
   const text = [...protocol, ...strategy].join(', ') || 'default strategy';
-  // A name such as "eDonkey" keeps its letters.
+  // Capitalize the first letter, except in a mixed-case name such as "eDonkey".
   return text.replace(/^[a-z](?![a-z]*[A-Z])/, (first) => first.toUpperCase());
 }
 
-/** Returns the name of a strategy or protocol in words: "default with complex memory". All its words stay. */
+/**
+ * Formats the name of a strategy or protocol for display: "default with complex memory". No word of the name is
+ * dropped.
+ */
 export function nameText(name: string): string {
   if (name === 'swim') return 'SWIM';
   const words = name.replace(/(?<=.)(?<!_with)_((complex_)?memory)$/, '_with_$1');
   return words.replaceAll(/_+/g, ' ').trim() || name;
 }
 
-/** Rewrites the names and long seeds in a text of the terminal for people. Values of flags stay, since they are typed. */
+/**
+ * Rewrites command-line output for display: formats snake_case names as words, and shortens long seeds. Flag values are
+ * left unchanged, because users must type them exactly.
+ */
 export function inWords(text: string): string {
   return text
     .replaceAll(/(?<![\w/=-]|--[\w-]+ )[a-z]\w*_\w+/gi, nameText)
     .replaceAll(/(?<!-)\bseed (\d+)/g, (_, seed) => [...seedTexts([BigInt(seed)]).values()][0]);
 }
 
-/** Returns a simulation with the parameters of one execution, such as "factor=2 favor=inside", instead of those of all. */
+/**
+ * Returns a copy of a simulation whose fields hold the parameters of one execution, such as "factor=2 favor=inside",
+ * rather than the values of all executions.
+ */
 export function withParameters<T extends Titled>(one: T, parameters = ''): T {
   const own = [...parameters.matchAll(/([^\s=]+)=(.*?)(?= [^\s=]+=|$)/g)].map(([, name, value]) => [
     `parameter_${name}` in one.fields ? `parameter_${name}` : name,
@@ -176,7 +210,10 @@ export function withParameters<T extends Titled>(one: T, parameters = ''): T {
   return { ...one, fields: { ...one.fields, ...Object.fromEntries(own) } };
 }
 
-/** Returns a text for each seed: "seed 7", and of a long one as many digits as tell it from the others, "seed 4821…". */
+/**
+ * Returns a label for each seed, such as "seed 7". A long seed is shortened to as many digits as are needed to
+ * distinguish it from the other seeds: "seed 4821…".
+ */
 function seedTexts(
   seeds: readonly (bigint | undefined)[],
 ): ReadonlyMap<bigint | undefined, string> {
@@ -198,7 +235,7 @@ const STARTS = new Map([
   ['random', 'random values'],
 ]);
 
-/** The words for fields whose names and values do not speak for themselves. */
+/** Formatters for the fields whose raw names and values are not self-explanatory. */
 const WORDS = new Map<string, (value: string) => string>(
   Object.entries({
     protocol: nameText,
@@ -226,7 +263,7 @@ const WORDS = new Map<string, (value: string) => string>(
   } satisfies Record<string, (value: string) => string>),
 );
 
-/** The words for settings that are absent. */
+/** The text that describes the absence of a setting. */
 const WITHOUT = new Map([
   ['faults', 'no faults'],
   ['interest', 'interest never lost'],
@@ -240,7 +277,10 @@ const UNITS = new Map([
   ['bytes', 'bytes'],
 ]);
 
-/** Returns any field of `Simulation.fields` in words: "upload 20 Mbit/s". Faults have texts of their own. */
+/**
+ * Describes any field of `Simulation.fields` in words: "upload 20 Mbit/s". Faults have separate descriptions in
+ * `Simulation.faults`.
+ */
 export function fieldTexts(name: string, value: string): string[] {
   if (value === NONE) return WITHOUT.has(name) ? [WITHOUT.get(name)!] : [];
   if (WORDS.has(name)) return [WORDS.get(name)!(value)];
@@ -259,7 +299,7 @@ export function fieldName(name: string): string {
     .replaceAll('_', ' ');
 }
 
-/** Separates durations from their units: "50 ms". */
+/** Inserts a space between the number and the unit of each duration: "50 ms". */
 function spaced(text: string): string {
   return text.replaceAll(/(?<=(?:^| )[\d.]+)(?=(?:us|ms|s|min|h)\b)/g, ' ');
 }

@@ -1,14 +1,14 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 
-/** A scrollable box for wide content, which the keyboard can scroll too. */
+/** A scrollable container for wide content. It is focusable, so it can also be scrolled with the keyboard. */
 export function Scroll({
   label,
   isTall = false,
   children,
 }: {
   label: string;
-  /** Whether it has a limited height and scrolls vertically too. */
+  /** Whether the container has a limited height and also scrolls vertically. */
   isTall?: boolean;
   children: ComponentChildren;
 }) {
@@ -94,9 +94,9 @@ function Chunk({
     const element = body.current!;
     const observer = new IntersectionObserver(
       (entries) => {
-        // A busy browser reports several changes at once, oldest first.
+        // A busy browser reports several changes at once, oldest first, so use the last entry.
         const { isIntersecting, boundingClientRect } = entries[entries.length - 1];
-        // Removing the row that has the keyboard focus would lose the focus.
+        // Keep a chunk rendered while it contains the keyboard focus, which would otherwise be lost.
         if (!isIntersecting && element.contains(document.activeElement)) return;
         if (!isIntersecting) height.current = boundingClientRect.height;
         setNear(isIntersecting);

@@ -44,7 +44,7 @@ function show(theme: Theme): void {
 
 const NAMES: Readonly<Record<Theme, string>> = { system: 'System', light: 'Light', dark: 'Dark' };
 
-/** Selects the color theme. */
+/** A dropdown that selects the color theme. */
 export function ThemeSwitch() {
   const [chosen, setChosen] = useState(storedTheme);
   return (

@@ -1,18 +1,19 @@
 import { defineConfig } from 'vite';
 
 /**
- * The server behind the page in development (scripts/dev.ts). It accepts only its own page, so requests get its origin.
+ * The backend of the web UI during development (scripts/dev.ts). It accepts only same-origin requests, so the proxy
+ * rewrites their origin.
  */
 const server = 'http://localhost:8080';
 
 /**
- * Builds the page into src/apps/page/web/dist (`npm run page`), from where `gossip serve` serves it. `npm run dev` serves the
- * page with live reload.
+ * Builds the web UI into src/apps/page/web/dist (`npm run page`), from which `gossip serve` serves it. `npm run dev`
+ * serves the web UI with live reload.
  */
 export default defineConfig({
   plugins: [
     {
-      // The script applies the theme, so nothing may be painted before it.
+      // The script applies the theme, so it must run before the first paint.
       name: 'script-before-paint',
       transformIndexHtml: {
         order: 'post',
@@ -36,7 +37,7 @@ export default defineConfig({
     target: 'es2022',
     // These browsers support light-dark(), which must not be transpiled: charts read its colors.
     cssTarget: ['chrome123', 'firefox120', 'safari17.5'],
-    // The Content-Security-Policy allows assets only as files.
+    // Do not inline assets: the Content-Security-Policy allows them only as separate files.
     assetsInlineLimit: 0,
     modulePreload: { polyfill: false },
     chunkSizeWarningLimit: 300,

@@ -26,7 +26,8 @@ const ENDED = { code: status.UNAVAILABLE, details: '', metadata: new Metadata() 
 const LARGEST_MESSAGE = 256 * 2 ** 20;
 
 /**
- * Calls a method of a service. The request is a message or its encoded bytes, and the deadline is in milliseconds.
+ * Calls a unary method of a service. The request is a message or its encoded bytes. `deadline` is a timeout in
+ * milliseconds.
  *
  * @throws GossipError `failed`, which names the called host
  */
@@ -45,7 +46,7 @@ export interface Stream<M extends DescMethod> {
 /** Listeners for a stream. */
 export interface StreamEvents<M extends DescMethod> {
   onAnswer(answer: MessageShape<M['output']>): void;
-  /** The stream was closed for this reason. */
+  /** Called with the reason when the stream ends. */
   onEnd(error: GossipError): void;
 }
 
@@ -59,12 +60,12 @@ export interface Caller {
 
 /** Settings of a caller. */
 export interface CallerSettings {
-  /** The name of the called host for messages: "the host at 10.0.0.7:50051". */
+  /** Describes the called host in error messages, such as "the host at 10.0.0.7:50051". */
   readonly whom: string;
   readonly metadata?: Readonly<Record<string, string>>;
-  /** The default deadline of a call, in milliseconds. */
+  /** The default timeout of a call, in milliseconds. */
   readonly deadline: number;
-  /** If present, calls use TLS, and the server must show the certificate of a host. */
+  /** If present, calls use TLS, and the server must present a certificate with the host role. */
   readonly credentials?: Required<Credentials>;
 }
 
@@ -73,9 +74,9 @@ export function createCaller(address: string, settings: CallerSettings): Caller 
   const client = new Client(address, channelOf(settings.credentials), {
     'grpc.max_receive_message_length': LARGEST_MESSAGE,
     'grpc.max_send_message_length': LARGEST_MESSAGE,
-    // Proxies from the environment are for remote servers, not for hosts.
+    // Ignore proxy environment variables: they are meant for remote servers, not for simulation hosts.
     'grpc.enable_http_proxy': 0,
-    // With a shared pool, a new caller would inherit the backoff of an earlier one that was refused.
+    // With a shared pool, a new caller would inherit the backoff of an earlier caller whose connection was refused.
     'grpc.use_local_subchannel_pool': 1,
     ...(settings.credentials && { 'grpc.ssl_target_name_override': ROLE_NAMES.host }),
   });
@@ -159,7 +160,7 @@ function failure(whom: string, call: string, error: ServiceError): GossipError {
   return new GossipError('failed', `${whom} did not answer ${call}: ${said}`, { cause: error });
 }
 
-/** Returns the text of a server's error. Some servers escape more of its characters than the client decodes. */
+/** Percent-decodes a server's error message. Some servers escape more characters than the gRPC client decodes. */
 export function decoded(message: string): string {
   try {
     return decodeURIComponent(message);
@@ -169,7 +170,7 @@ export function decoded(message: string): string {
 }
 
 /**
- * Looks up the names in all addresses "host:port".
+ * Checks that the host name of each "host:port" address resolves.
  *
  * @throws GossipError `input`, naming the first address that is invalid or does not resolve
  */

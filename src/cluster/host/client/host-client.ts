@@ -9,22 +9,25 @@ import { createCaller, type Stream, type StreamEvents, type Unary } from './call
 type Methods = typeof HostService.method;
 type Played = MessageShape<Methods['play']['output']>;
 
-/** The identity that callers show to hosts. */
+/** The credentials that a caller presents to hosts. */
 export interface Identity {
-  /** The token of the hosts; empty: none. */
+  /** The token that the hosts require, or an empty string if they require none. */
   readonly token: string;
   /** If present, calls use TLS. */
   readonly credentials?: Required<Credentials>;
 }
 
-/** A gRPC client for a host. Calls throw GossipError `failed` with the address and the message of the host. */
+/** A gRPC client for a host. Calls throw GossipError `failed` with the host's address and error message. */
 export interface HostClient {
   readonly address: string;
   /** Checks whether a host is serving. This is the cheapest call, since the host loads nothing for it. */
   readonly check: Unary<typeof Health.method.check>;
   readonly describe: Unary<Methods['describe']>;
   readonly configure: Unary<Methods['configure']>;
-  /** Plays rounds, with one request per concurrent run (`lane`) at a time. The deadline is in milliseconds. */
+  /**
+   * Runs rounds. Each concurrent run (`lane`) may have only one pending request. `deadline` is a timeout in
+   * milliseconds.
+   */
   play(request: MessageInitShape<Methods['play']['input']>, deadline?: number): Promise<Played>;
   /** Opens the stream of one live run. */
   playLive(events: StreamEvents<Methods['playLive']>): Stream<Methods['playLive']>;
@@ -39,7 +42,7 @@ interface Waiting {
   readonly timer: ReturnType<typeof setTimeout>;
 }
 
-/** Creates a client for the host at "host:port". Deadlines are in milliseconds. */
+/** Creates a client for the host at "host:port". `deadline` is the default timeout of a call, in milliseconds. */
 export function createHostClient(
   address: string,
   { token, credentials }: Identity,

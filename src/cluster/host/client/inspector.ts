@@ -15,25 +15,29 @@ import { formatAddress, parseAddress } from '../../transport/address.ts';
 import { TOKEN_HEADER } from '../../transport/token.ts';
 import type { Identity } from './host-client.ts';
 
-/** Reads the state of a host for users. Calls throw GossipError. */
+/** A read-only client for inspecting the state of a host. Calls throw GossipError. */
 export interface Inspector {
   describe(): Promise<DescribeResponse>;
   inspect(): Promise<InspectResponse>;
-  /** @param node the index of the node */
+  /**
+   * Explains how a node picked its partner.
+   *
+   * @param node the index of the node
+   */
   explain(node: number): Promise<ExplainResponse>;
-  /** Ends without an error when the host stops or the signal aborts. */
+  /** Streams the host's updates. Ends without an error when the host stops or the signal is aborted. */
   watch(signal: AbortSignal): AsyncGenerator<WatchResponse>;
   close(): void;
 }
 
-/** Deadline for a call, in milliseconds. */
+/** The timeout of a call, in milliseconds. */
 const DEADLINE = 20_000;
 
 /**
- * Creates an inspector for the host at "host:port". It uses connect-node, which delivers streams completely on Node and
- * Deno. Its higher cost does not matter at the rate at which users ask.
+ * Creates an inspector for the host at "host:port". It uses connect-node, which delivers streams completely on both
+ * Node and Deno. connect-node has more overhead per call, which does not matter for interactive use.
  *
- * @param variable the environment variable with the token, for messages
+ * @param variable the name of the environment variable that holds the token, for messages
  */
 export function createInspector(
   address: string,
@@ -61,7 +65,7 @@ export function createInspector(
 
   async function named<T>(call: Promise<T>): Promise<T> {
     const answer = await call.catch(fail);
-    // A host that has answered has no mismatch.
+    // The host has answered, so later failures cannot be caused by a TLS mismatch.
     mismatch = Promise.resolve(null);
     return answer;
   }
@@ -85,17 +89,20 @@ export function createInspector(
 }
 
 /**
- * Checks the certificate for the name of the host role. Setting `servername` would do the same, but HTTP/2 would also
- * request that name from the server.
+ * Checks that the certificate is issued for the name of the host role. Setting `servername` would perform the same
+ * check, but HTTP/2 would then also request that name from the server.
  */
 function checkHost(_: string, certificate: PeerCertificate): Error | undefined {
   return checkServerIdentity(ROLE_NAMES.host, certificate);
 }
 
-/** Error codes for names that cannot be looked up. */
+/** The error codes of a failed DNS lookup. */
 const UNRESOLVED = ['ENOTFOUND', 'EAI_AGAIN'];
 
-/** Returns the error for a call that was wrong, or null if the host did not answer. */
+/**
+ * Converts an error that the user can fix, such as a missing token or a wrong address, to an `input` error. Returns
+ * null for any other error, which means that the host did not answer.
+ */
 function refusalOf(address: string, variable: string, error: ConnectError): GossipError | null {
   const cause = { cause: error };
   const said = error.rawMessage;

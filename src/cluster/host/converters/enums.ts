@@ -13,14 +13,14 @@ import type {
   Schedule as ScheduleName,
 } from '../../../model/index.ts';
 
-/** The codes in messages for the aggregates. Specs and hosts use words instead. */
+/** Maps aggregate names, which specs and hosts use, to their protobuf enum values. */
 export const AGGREGATE_CODES = {
   minimum: Aggregate.MINIMUM,
   maximum: Aggregate.MAXIMUM,
   mean: Aggregate.MEAN,
 } as const satisfies Record<AggregateName, Aggregate>;
 
-/** The codes in messages for the schedules. */
+/** Maps schedule names to their protobuf enum values. */
 export const SCHEDULE_CODES = {
   ascending: Schedule.ASCENDING,
   shuffled: Schedule.SHUFFLED,
@@ -29,21 +29,21 @@ export const SCHEDULE_CODES = {
   asynchronous: Schedule.ASYNCHRONOUS,
 } as const satisfies Record<ScheduleName, Schedule>;
 
-/** The codes in messages for the kinds of memory. */
+/** Maps the kinds of memory to their protobuf enum values. */
 export const MEMORY_CODES = {
   none: Memory.NONE,
   plain: Memory.PLAIN,
   complex: Memory.COMPLEX,
 } as const satisfies Record<MemoryKind, Memory>;
 
-/** The codes in messages for the fates of an exchange. */
+/** Maps the fates of an exchange (delivered or lost) to their protobuf enum values. */
 export const FATE_CODES = {
   delivered: Fate.UNSPECIFIED,
   'request lost': Fate.REQUEST_LOST,
   'reply lost': Fate.REPLY_LOST,
 } as const satisfies Record<FateName, Fate>;
 
-/** The codes in messages for the kinds of durations. */
+/** Maps the kinds of duration distributions to their protobuf enum values. */
 export const DURATION_CODES = {
   fixed: DurationKind.FIXED,
   exponential: DurationKind.EXPONENTIAL,
@@ -51,7 +51,7 @@ export const DURATION_CODES = {
   pareto: DurationKind.PARETO,
 } as const satisfies Record<Duration['kind'], DurationKind>;
 
-/** Returns the word for a code, or undefined if there is none, as for the unspecified code. */
+/** Returns the name that `codes` maps to an enum value, or undefined if there is none, as for `UNSPECIFIED`. */
 export function wordOf<Word extends string>(
   codes: Readonly<Record<Word, number>>,
   code: number,

@@ -1,4 +1,7 @@
-/** A message between two nodes of a live run as bytes: the field `message` of proto/gossip/v1/peer.proto. */
+/**
+ * The header size of an envelope, in bytes. An envelope is the binary encoding of a message between two nodes in a live
+ * run; see the field `message` in proto/gossip/v1/peer.proto.
+ */
 import type { Envelope } from '../../../engine/live/hosted-run.ts';
 import { LARGEST_LIVE_MESSAGE } from '../../../model/time/settings.ts';
 import { garbage } from '../../transport/transport.ts';
@@ -8,10 +11,13 @@ const HEAD = 22;
 
 let scratch = Buffer.alloc(4096);
 
-/** Returns the bytes of a message in the run with this id. They are valid until the next call. Throws if it is too large. */
+/**
+ * Encodes a message of the run `id`. The returned bytes are valid only until the next call. Throws if the message is
+ * too large.
+ */
 export function encodeEnvelope(id: number, { from, to, left, message }: Envelope): Uint8Array {
   const text = plainDataText(message);
-  // A unit of UTF-16 takes up to 3 bytes.
+  // A UTF-16 code unit takes up to 3 bytes in UTF-8.
   if (HEAD + 3 * text.length > scratch.length) {
     const length = HEAD + Buffer.byteLength(text);
     if (length > LARGEST_LIVE_MESSAGE) {
@@ -31,7 +37,7 @@ export function encodeEnvelope(id: number, { from, to, left, message }: Envelope
 }
 
 /**
- * Returns the message in these bytes; null if it belongs to another run than the one with this id.
+ * Decodes a message. Returns null if it does not belong to the run `id`.
  *
  * @throws TransportError `garbage`
  */

@@ -9,7 +9,7 @@ import type { Graph } from '../../../graph/index.ts';
 
 import { FATE_CODES } from './enums.ts';
 
-/** A graph with the names of its nodes. Null means that their indexes are the names. */
+/** A graph with the names of its nodes. If `names` is null, nodes are named by their indices. */
 export interface NamedGraph {
   readonly graph: Graph;
   readonly names: readonly string[] | null;
@@ -34,7 +34,7 @@ export function neighborsOf(
 }
 
 /**
- * Returns the message for an exchange of a node.
+ * Converts an exchange of a node to its protobuf message.
  *
  * @param initiated the last exchange that the node initiated
  */
@@ -56,7 +56,7 @@ export function exchangeOf(
   };
 }
 
-/** Returns the message that explains how a node picked its partner. */
+/** Builds the `Explain` response, which shows how a node picked its partner. */
 export function explanationOf(
   named: NamedGraph,
   node: number,

@@ -1,33 +1,36 @@
 /**
- * Plain data as JSON. What JSON lacks becomes a string that begins with U+0000, followed by its type, a colon and its
- * text. JSON is used since the runtime parses it fastest.
+ * Plain data is encoded as JSON, because that is what the runtime parses fastest. A value that JSON cannot represent is
+ * encoded as a string: this marker (U+0000), the type, a colon, and the value as text.
  */
 
 const MARK = '\0';
-/** Maximum nesting of a text. The engine allows messages 32 levels. */
+/** The maximum nesting depth that the parser accepts. The engine limits messages to 32 levels. */
 const DEEPEST = 64;
 const ARRAYS = new Map(
   [
     ...[Int8Array, Uint8Array, Uint8ClampedArray, Int16Array, Uint16Array, Int32Array, Uint32Array],
     ...[Float32Array, Float64Array, BigInt64Array, BigUint64Array],
-    // Node 22 lacks it.
+    // Float16Array is missing in Node 22.
     Object(globalThis).Float16Array ?? Float32Array,
   ].map((type) => [type.name, type as new (buffer: ArrayBuffer) => unknown]),
 );
 
-/** Returns the text of numbers, strings, booleans, null, arrays, typed arrays and plain objects. */
+/** Serializes plain data: numbers, strings, booleans, null, arrays, typed arrays and plain objects. */
 export function plainDataText(data: unknown): string {
-  // A replacer makes it several times as slow.
+  // Avoid the replacer where possible, because it makes JSON.stringify several times slower.
   return isJson(data) ? JSON.stringify(data) : JSON.stringify(data, replace);
 }
 
-/** Returns the data of such a text. Throws if it is invalid. */
+/** Parses a string produced by `plainDataText`. Throws if it is invalid. */
 export function parsePlainData(text: string): unknown {
   if (text.length > DEEPEST) refuseDeep(text);
   return text.includes('"\\u0000') ? revive(JSON.parse(text)) : JSON.parse(text);
 }
 
-/** Comes before parsing, which would take hundreds of megabytes for a long text of brackets. */
+/**
+ * Throws if the JSON is nested too deeply. This runs before parsing, because parsing a long run of opening brackets
+ * would take hundreds of megabytes.
+ */
 function refuseDeep(text: string): void {
   for (let at = 0, depth = 0, isQuoted = false; at < text.length; at++) {
     const sign = text[at];
@@ -51,7 +54,8 @@ function isJson(value: unknown): boolean {
 }
 
 function replace(this: Record<string, unknown>, field: string): unknown {
-  // The second argument is the result of toJSON, which a Buffer has.
+  // Read the original value from the holder. The replacer's second argument has already been through toJSON, which
+  // Buffer defines.
   const value = this[field];
   if (ArrayBuffer.isView(value)) {
     const bytes = Buffer.from(value.buffer, value.byteOffset, value.byteLength);
@@ -59,12 +63,15 @@ function replace(this: Record<string, unknown>, field: string): unknown {
   }
   if (typeof value === 'object' || isJson(value)) return value;
   if (typeof value === 'symbol') throw new Error('a message contains a symbol: use a string');
-  // Decimal digits would take more than linear time.
+  // Use hexadecimal, because converting a bigint to decimal takes superlinear time.
   if (typeof value === 'bigint') return `${MARK}bigint:${value.toString(16)}`;
   return `${MARK}${typeof value}:${Object.is(value, -0) ? '-0' : String(value)}`;
 }
 
-/** As a reviver of JSON.parse, it would delete the fields that are undefined. */
+/**
+ * Restores the marked values in parsed JSON. This is a separate pass, because JSON.parse deletes any field for which a
+ * reviver returns undefined.
+ */
 function revive(value: unknown): unknown {
   if (typeof value === 'object' && value !== null) {
     const fields = value as Record<string, unknown>;

@@ -1,4 +1,4 @@
-/** A setup as the fields of a Configure request, and back. The schema of setups checks what a host reads. */
+/** Converts a setup to and from the fields of a Configure request. The setup schema validates what a host receives. */
 import { inputError, wordsOf } from '../../../base/errors/index.ts';
 import type * as proto from '../../../base/gen/gossip/v1/host_pb.ts';
 import { type Graph, numberOf } from '../../../graph/index.ts';
@@ -15,15 +15,16 @@ import { AGGREGATE_CODES, DURATION_CODES, MEMORY_CODES, SCHEDULE_CODES, wordOf }
 import { parsePlainData, plainDataText } from './plain-data.ts';
 
 /**
- * Returns the part of a Configure request that is the same for all hosts. The nodes of each host and the addresses of
- * its peers are added later.
+ * Returns the part of a Configure request that is the same for all hosts. Each host's nodes and the addresses of its
+ * peers are added later.
  *
- * @param secret the token that hosts send each other
+ * @param secret the token with which hosts authenticate to each other
  */
 export function configureRequest(configuration: HostConfiguration, epoch: number, secret: string) {
   const { graph, graphWords, seed, weights, memory, priorPartnerFactor, ...others } =
     toSetup(configuration);
-  // In rounds, the runner sends the start values of each run, and decides when it ends.
+  // For round-based runs, the start and stop settings are not sent: the runner sends the start values of each run, and
+  // decides when the run ends.
   const {
     start,
     redraw,
@@ -41,7 +42,7 @@ export function configureRequest(configuration: HostConfiguration, epoch: number
   unsent satisfies Record<string, never>;
   if (time !== undefined && !time.isLive)
     throw inputError('hosts play only rounds and live runs: play this simulation in memory');
-  // The graph of a host lacks the numbers of its nodes.
+  // A host's copy of the graph has no node ids, so start values that derive from them are sent explicitly.
   const numbers = () =>
     Float64Array.from({ length: graph.nodeCount }, (_, at) => numberOf(graph, at));
   const listed = () => (start.kind === 'numbers' ? { kind: 'values', values: numbers() } : start);
@@ -70,7 +71,7 @@ export function configureRequest(configuration: HostConfiguration, epoch: number
 }
 
 /**
- * Returns the setup of a Configure request.
+ * Parses and validates the setup in a Configure request.
  *
  * @throws GossipError `input`, naming the invalid field
  */
@@ -86,7 +87,7 @@ export function setupOfRequest(request: proto.ConfigureRequest): Setup {
     priorPartnerFactor,
     aggregate: wordOf(AGGREGATE_CODES, request.aggregate),
     schedule: wordOf(SCHEDULE_CODES, request.schedule),
-    // Shards do not read these three.
+    // Placeholders: shards do not read these three fields.
     ...{ start: { kind: 'numbers' }, redraw: 'graph', tolerance: 0 },
     ...(rates.length > 0 && { rates: numbersOf(rates) }),
     ...(behavior !== undefined && { behavior: behaviorOf(behavior) }),
@@ -101,16 +102,17 @@ function liveOf(text: string): object {
     const { time, start, redraw, tolerance, faults } = Object(parsePlainData(text));
     if (time.isLive) return { time, start, redraw, tolerance, ...(faults && { faults }) };
   } catch {
-    // Has the same message.
+    // Fall through to the error below.
   }
   throw inputError('live must be plain data with the field time.isLive');
 }
 
-/** Returns the field of the request for a field of the setup. */
+/** Maps the path of a setup field to the name of the corresponding request field, for error messages. */
 function fieldOf(path: readonly PropertyKey[]): string {
   const field = path.filter((name) => typeof name === 'string').join('.');
   if (path[0] === 'faults') return field.replace(/\.(rounds|mean|minimum)$/, '.scale');
-  // Users name the measures and attributes.
+  // Paths under `learning` contain user-defined names of measures and attributes, so they are not converted to snake
+  // case.
   return path[1] === 'learning'
     ? field.replace('strategy.name', 'strategy').replace('.edgeAttributes', '.edge_attributes')
     : wordsOf(field.replace('protocol.name', 'protocol'), '_');
@@ -160,7 +162,7 @@ function settingsOf(json: string): object {
     const settings = json.length > LONGEST_SETTINGS ? null : JSON.parse(json || '{}');
     if (settings instanceof Object) return settings;
   } catch {
-    // Has the same message.
+    // Fall through to the error below.
   }
   throw inputError(
     `behavior.settings must be a JSON object of at most ${LONGEST_SETTINGS} characters`,
@@ -295,7 +297,8 @@ function parseGraph(graph: proto.Graph | undefined): Graph {
       }
     }
   }
-  // Rows are in ascending order. Therefore the reverse edges of a row are met in the row's order too.
+  // Check that every edge is listed in both directions. Adjacency lists are sorted, so this loop reaches the reverse
+  // edges of each node in the order of that node's list, and one cursor per node suffices.
   const next = offsets.slice();
   for (let node = 0; node < nodeCount; node++) {
     for (let slot = offsets[node]; slot < offsets[node + 1]; slot++) {

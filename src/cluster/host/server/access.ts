@@ -8,22 +8,25 @@ import {
 import { TOKEN_HEADER } from '../../transport/token.ts';
 
 const SERVICE = '/gossip.v1.HostService/';
-/** Large enough for a graph with a million edges and weights, in bytes. */
+/** The upper limit of a request in bytes: large enough for a weighted graph with a million edges. */
 const LARGEST = 256 * 2 ** 20;
 /** How many times larger a graph can be in memory than in a message. */
 const UNPACKED = 8;
 
-/** Maximum size of a Configure request in bytes: its content must fit into memory. */
+/** The maximum size of a Configure request in bytes, limited so that the decoded request fits in the heap. */
 export const LARGEST_CONFIGURE = Math.min(
   LARGEST,
   Math.floor(getHeapStatistics().heap_size_limit / UNPACKED),
 );
 
-/** The owner of a host, who may control it. */
+/** The settings that determine who owns a host, and may therefore control it. */
 export interface HostOwner extends NameSettings {
-  /** The owner's token; empty: none. */
+  /** The owner's token, or an empty string if none is required. */
   readonly token: string;
-  /** Whether callers must show the certificate of a runner. Without a token, that makes them owners. */
+  /**
+   * Whether callers must present a runner certificate. If there is no token, that certificate alone makes a caller an
+   * owner.
+   */
   readonly certified: boolean;
 }
 
@@ -44,7 +47,7 @@ export function hostRules(owner: HostOwner): GateRules {
         message: `this host requires its owner's token: send it in the header ${TOKEN_HEADER}`,
       };
     },
-    // Runs begin with one value per node.
+    // Reset requests are large too, because they carry one start value per node.
     methods: {
       [`${SERVICE}Configure`]: 'large message',
       [`${SERVICE}Reset`]: 'large message',

@@ -1,25 +1,28 @@
-/** The clock of a host, and how it compares with that of a peer. Times are microseconds. */
+/** The clock of a host, and the measurement of its offset from a peer's clock. Times are in microseconds. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { LiveLink } from '../../../base/gen/gossip/v1/host_pb.ts';
 import { exchange, type Transport } from '../../transport/index.ts';
 
 const ORIGIN = performance.timeOrigin;
 
-/** Returns the time since 1970. It runs evenly, also if the time of the machine is set. */
+/** Returns the time since the Unix epoch, in microseconds. The clock is monotonic, even if the system time is changed. */
 export function clock(): number {
   return (ORIGIN + performance.now()) * 1000;
 }
 
-/** The number of round trips that count. One more comes first, since it may open the connection. */
+/** The number of round trips to measure. An extra warm-up trip comes first, since it may have to open the connection. */
 const TRIPS = 11;
-/** Between them both hosts fall idle, as they mostly are when a message arrives; in milliseconds. */
+/**
+ * The pause between round trips, in milliseconds. It lets both hosts go idle, as they usually are when a message
+ * arrives.
+ */
 const PAUSE = 3;
-/** A request may wait behind the last messages of a run; in milliseconds. */
+/** The timeout of a probe, in milliseconds. It is long because a probe may be queued behind the last messages of a run. */
 const DEADLINE = 20_000;
 
 /**
- * Measures the link to a peer. As in NTP (RFC 5905), the offset is taken from the shortest round trip, and is wrong by
- * at most half of it.
+ * Measures the round-trip time and clock offset to a peer. As in NTP (RFC 5905), the offset is taken from the shortest
+ * round trip, so its error is at most half of that round trip.
  *
  * @throws TransportError
  */

@@ -1,4 +1,4 @@
-/** One live run on a host: the nodes of a hosted run, joined with the host's clock, timers and connections. */
+/** Executes one live run on a host, by connecting the nodes of a hosted run to the host's clock, timers and sockets. */
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import { GossipError, inputError } from '../../../base/errors/index.ts';
 import type * as proto from '../../../base/gen/gossip/v1/host_pb.ts';
@@ -21,24 +21,30 @@ export interface LiveStatus
 
 /** A run that has been prepared. */
 export interface ClockedRun {
-  /** Starts the nodes at a time of `clock`. Returns false if they were started before, or it is more than a minute away. */
+  /**
+   * Schedules the nodes to start at `time`, as measured by `clock`. Returns false if the run was already started, or if
+   * `time` is more than a minute from now.
+   */
   start(time: number): boolean;
-  /** Takes a message of a peer. */
+  /** Handles a message from a peer. */
   readonly receive: MessageHandler;
-  /** Waits for some milliseconds or the end. Returns whether the run is over, and throws if it has failed. */
+  /** Waits until the run ends or the timeout expires. Returns whether the run is over, and throws if it has failed. */
   wait(milliseconds: number): Promise<boolean>;
-  /** Returns the facts since the last call, in at least one message. */
+  /** Returns the facts (events) recorded since the previous call, as one or more messages. */
   take(isLast: boolean): MessageInitShape<typeof proto.LiveFactsSchema>[];
-  /** Returns undefined for a rehearsal. */
+  /** Returns the status of the run, or undefined for a rehearsal (repetition 0). */
   status(): LiveStatus | undefined;
-  /** Ends the run, unless it is over. With an error, it fails. */
+  /** Stops the run if it is not already over. If `error` is given, the run fails with it. */
   stop(error?: unknown): void;
 }
 
-/** The longest real time of a rehearsal, in microseconds. */
+/** The maximum wall-clock duration of a rehearsal, in microseconds. Longer runs are sped up to fit. */
 const REHEARSAL = 200_000;
 
-/** Returns the processes of a configuration, in the order of their nodes. Throws GossipError `input` if they do not fit. */
+/**
+ * Returns the address and node range of each process in a configuration, ordered by node. Throws GossipError `input` if
+ * a process's nodes are not contiguous, or if there are too many processes.
+ */
 export function processesOf({ peers }: Configured): (NodeRange & { readonly address: string })[] {
   const sorted = peers.toSorted((a, b) => a.first - b.first);
   const groups = [...Map.groupBy(sorted, ({ address }) => address)];
@@ -54,7 +60,10 @@ export function processesOf({ peers }: Configured): (NodeRange & { readonly addr
   throw inputError(`peers: a live run has at most ${MOST_LIVE_HOSTS} processes`);
 }
 
-/** Creates a run that takes messages, and plays once it is started. Throws GossipError `input` for a wrong preparation. */
+/**
+ * Creates a run that accepts messages immediately and executes once it is started. Throws GossipError `input` if
+ * `preparation` is invalid.
+ */
 export function createClockedRun(
   tcp: TcpTransport,
   configuration: Configured,
@@ -105,13 +114,13 @@ export function createClockedRun(
     if (endedAt < Infinity) return;
     [endedAt, failure] = [Math.max(0, now()), error];
     clearTimeout(timer);
-    // Frees the facts, even if the runner never reads again.
+    // Discard the recorded facts to free their memory, since the runner may never read them.
     if (error !== undefined) hosted.take();
     onStop();
     onEnd();
   }
 
-  /** Plays what is due, and has itself called again. */
+  /** Processes the events that are due, and schedules the next call. */
   function advance(): void {
     if (endedAt < Infinity || begin === Infinity) return;
     try {
@@ -134,7 +143,7 @@ export function createClockedRun(
     advance();
   }
 
-  /** Advances after the sockets have been read. */
+  /** Schedules `advance` to run after pending socket reads have been handled. */
   function wake(): void {
     if (isWoken) return;
     isWoken = true;

@@ -17,29 +17,32 @@ import { exchangedOf, linkToPeers, readInto } from './peers.ts';
 import { createPlayedRounds, type HostRound, joinRound } from './rounds.ts';
 import { createTrafficMeter, type RunTraffic } from './run-traffic.ts';
 
-/** Rounds with their traffic. */
+/** Completed rounds, with the network traffic that they caused. */
 export interface RoundsWithTraffic {
   readonly rounds: readonly HostRound[];
   readonly traffic: RunTraffic;
 }
 
-/** One of the runs that a process plays at a time. It is reused for later repetitions. Messages name it by `lane`. */
+/**
+ * One of the runs that a process executes concurrently. The object is reused for later repetitions. Messages identify
+ * it by its index, `lane`.
+ */
 export interface ConcurrentRun {
-  /** The repetition of the current run; 0 before the first. */
+  /** The repetition of the current run, or 0 before the first run. */
   readonly repetition: number;
-  /** The last round played; null before the first of a run. */
+  /** The last completed round, or null if the run has not completed any. */
   readonly last: HostRound | null;
   /** The nodes of this process in the current run. */
   readonly shards: Shards;
   /** Begins a run. Throws GossipError `input` if the request is invalid. */
   begin(request: Pick<ResetRequest, 'repetition' | 'start'>): void;
-  /** Plays rounds. If the request has start values, it begins the run first. Rejects if an exchange fails. */
+  /** Runs the requested rounds. If the request has start values, begins the run first. Rejects if an exchange fails. */
   play(request: PlayRequest): Promise<RoundsWithTraffic>;
   /** Like SimulationHost.history, for a node of this process. */
   history(node: number): Float64Array;
-  /** Answers an exchange of a peer. */
+  /** Answers an exchange request from a peer. */
   answer(request: ExchangeRequest): ExchangeResult | Promise<ExchangeResult>;
-  /** Fails the rounds in progress and refuses exchanges of peers that wait for their turn. */
+  /** Fails the rounds in progress, and rejects the exchange requests from peers that are still waiting for their turn. */
   abandon(reason: RefusalReason, message: string): void;
 }
 
@@ -52,13 +55,13 @@ export interface ConcurrentRunSettings {
 }
 
 const MOST_ROUNDS = 1024;
-/** Maximum number of exchanges that wait for a run to begin. */
+/** The maximum number of exchange requests that may wait for a run to begin. */
 const MOST_EARLY = 100_000;
 
 /**
  * Creates a concurrent run that has not begun.
  *
- * @param index its index, from 0
+ * @param index the run's lane, from 0
  */
 export function createConcurrentRun(index: number, settings: ConcurrentRunSettings): ConcurrentRun {
   const { configured, transport, onBegin } = settings;
@@ -67,12 +70,12 @@ export function createConcurrentRun(index: number, settings: ConcurrentRunSettin
   const filter = createDuplicateFilter();
   filter.begin(Number(configured.epoch), graph.nodeCount);
   let repetition = 0;
-  /** Number of runs so far, so that late replies of an earlier run are ignored. */
+  /** The number of runs so far, used to ignore late replies that belong to an earlier run. */
   let run = 0;
-  /** The first round that is in progress or has failed; 0: none. */
+  /** The first round that is in progress or has failed, or 0 if there is none. */
   let unfinished = 0;
   let fail: (error: unknown) => void = () => {};
-  /** Exchanges of a run that has begun on other hosts but not here. */
+  /** Callbacks for the exchange requests of a run that has begun on other hosts but not yet on this one. */
   let early: ((refusal?: TransportError) => void)[] = [];
   /** Exchanges that are waiting for their turn. */
   const waiting = new Set<(result: ExchangeResult) => void>();
@@ -87,7 +90,7 @@ export function createConcurrentRun(index: number, settings: ConcurrentRunSettin
   });
   const shards: Shards = createShards(configured, link);
 
-  /** Ends the current run: its rounds fail, and waiting exchanges of peers are refused. */
+  /** Aborts the current run: fails its rounds, and rejects the waiting exchange requests from peers. */
   function end(reason: RefusalReason, message: string): void {
     run++;
     fail(new GossipError('failed', message));
@@ -198,8 +201,8 @@ export function createConcurrentRun(index: number, settings: ConcurrentRunSettin
 }
 
 /**
- * Returns the reply to a request, at once or when it is the exchange's turn. Until then it is in `waiting`, through which
- * it can be refused.
+ * Returns the reply to a request, either immediately or, as a promise, once the exchange's turn comes. A pending reply
+ * is registered in `waiting`, so that it can be rejected if the run is aborted.
  */
 function answerInTime(
   waiting: Set<(result: ExchangeResult) => void>,
@@ -222,7 +225,7 @@ function answerInTime(
   });
 }
 
-/** Returns why an exchange does not belong to this run, or null if it does. `last` is the last round played. */
+/** Returns why an exchange does not belong to this run, or null if it does. `last` is the last completed round. */
 function problemOf(
   { round, turn, initiator, partner }: ExchangeRequest,
   shards: Shards,

@@ -6,32 +6,32 @@ import type { Setup } from '../../../model/setup.ts';
 import { parseAddress } from '../../transport/address.ts';
 import { setupOfRequest } from '../converters/setup-message.ts';
 
-/** The part of a Configure request that says where nodes are. */
+/** The part of a Configure request that assigns nodes to hosts. */
 interface Placement {
   /** The nodes of this process. */
   readonly ranges: readonly NodeRange[];
   readonly epoch: bigint;
   readonly token: string;
-  /** Maximum number of parallel runs, from 1. */
+  /** The maximum number of concurrent runs; at least 1. */
   readonly runsAtOnce: number;
-  /** The labels of the nodes; null: their indices. */
+  /** The labels of the nodes, or null if nodes are named by their indices. */
   readonly names: readonly string[] | null;
-  /** All hosts in the order of their nodes. Together they hold each node once. */
+  /** All hosts, ordered by their nodes. Every node belongs to exactly one host. */
   readonly peers: readonly (NodeRange & { readonly address: string })[];
 }
 
-/** A valid Configure request whose code is loaded. */
+/** A validated Configure request whose custom code has been loaded. */
 export interface Configured extends HostConfiguration, Placement {}
 
 const MOST_RUNS_AT_ONCE = 64;
 /**
- * Maximum lead of an epoch over this host's clock, in milliseconds. A later epoch would lock out runners that use the
- * current time.
+ * How far an epoch may be ahead of this host's clock, in milliseconds. An epoch further in the future would lock out
+ * runners that use the current time as their epoch.
  */
 const DAY = 86_400_000;
 
 /**
- * Validates a request.
+ * Parses and validates a Configure request.
  *
  * @throws GossipError `input`, naming the invalid field
  */

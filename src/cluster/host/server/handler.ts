@@ -14,21 +14,23 @@ import { createLiveHost } from './live-host.ts';
 import { hostMetrics } from './metrics.ts';
 import { createSimulationHost } from './simulation-host.ts';
 
-/** A host that answers on both of its ports. */
+/** A host that serves both of its ports: the runner's and the peers'. */
 export interface OpenedHost {
-  /** Handles the requests of its runner. */
+  /** Handles requests from the runner. */
   readonly answer: AdmittedHandler;
   /**
-   * Fails the rounds in progress and closes all connections to peers and their port, within a deadline in milliseconds.
+   * Fails the rounds in progress, and closes the peer port and all connections to peers. `deadline` is a timeout in
+   * milliseconds.
    */
   close(deadline: number): Promise<void>;
 }
 
 /**
- * Creates a host without nodes, whose peers connect to this server. This module is loaded on the first connection.
+ * Creates a host that has no nodes yet and accepts peer connections on the server `peers`. This module is loaded
+ * lazily, on the first connection.
  *
- * @param code the code that its runner can name; by default only what is built in
- * @param credentials the host's certificate, and the authority of its peers
+ * @param code the strategies and protocols that the runner may select; by default only the built-in ones
+ * @param credentials the host's certificate, and the certificate authority of its peers
  */
 export async function openHost(
   peers: Server,
@@ -57,7 +59,7 @@ export async function openHost(
   const isServing = () => !process.stopping.aborted;
   const metrics = metricsText(hostMetrics(transport, live));
   return {
-    // Compressing would take time from the nodes.
+    // Disable compression, which would take CPU time away from the nodes.
     answer: nodeHandler({ routes, pages: { isServing, metrics } }, { compressMinBytes: Infinity }),
     async close(deadline) {
       host.stop();

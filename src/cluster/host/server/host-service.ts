@@ -20,23 +20,23 @@ import type { LiveHost } from './live-host.ts';
 import type { HostRound } from './rounds.ts';
 import type { SimulationHost } from './simulation-host.ts';
 
-/** Properties of the process that the service needs in addition to the nodes. */
+/** What the service needs from the surrounding process, apart from the nodes. */
 export interface HostProcess {
   readonly version: string;
   readonly peerPort: number;
-  /** Called with the token that peers must show from now on; empty: none. */
+  /** Called with the token that peers must present from now on, or with an empty string if none is required. */
   readonly useToken: (token: string) => void;
-  /** Aborts when the process starts to stop. */
+  /** Aborted when the process begins to shut down. */
   readonly stopping: AbortSignal;
-  /** Called by Stop, with the deadline in milliseconds. */
+  /** Called by the `Stop` RPC, with the timeout in milliseconds. */
   readonly stop: (deadline: number) => void;
 }
 
 const STOP_DEADLINE = 5000;
-/** Maximum number of rounds that wait for a slow watcher. Older rounds are dropped. */
+/** The maximum number of updates that are buffered for a slow watcher. Older updates are dropped. */
 const MOST_WAITING = 16;
 
-/** Adds gossip.v1.HostService for the nodes of this process. The gate in front of it checks access. */
+/** Registers gossip.v1.HostService for the nodes of this process. Access control is done earlier, by the gate. */
 export function hostService(
   router: ConnectRouter,
   host: SimulationHost,
@@ -68,7 +68,8 @@ export function hostService(
           : AGGREGATE_CODES[host.configured.aggregate],
     })),
     configure: withConnectErrors(async (request) => {
-      // Watchers get the end of a live run with the epoch that it had.
+      // Reset the live run before the new configuration applies, so that watchers see the run end with its original
+      // epoch.
       await host.configure(request, () => live.reset('the host was reconfigured'));
       process.useToken(request.token);
       return {};
@@ -112,7 +113,8 @@ export function hostService(
     async *watch(_, context) {
       const ended = AbortSignal.any([context.signal, process.stopping]);
       for await (const news of newsOf(host, live, ended)) yield news();
-      // An end without an error says that the host has stopped.
+      // Throw if the call was canceled, because a stream that ends without an error tells the client that the host has
+      // stopped.
       context.signal.throwIfAborted();
     },
     stop: withConnectErrors(({ deadlineMilliseconds }) => {
@@ -121,7 +123,8 @@ export function hostService(
     }),
   };
   router.service(HostService, handlers);
-  // The last registration of a method replaces earlier ones. These requests contain one or more numbers per node.
+  // Register these methods again with a higher size limit, because their requests contain one or more numbers per node.
+  // The last registration of a method wins.
   const large = { readMaxBytes: LARGEST_CONFIGURE };
   const { configure, reset, playEach } = HostService.method;
   router.rpc(configure, handlers.configure, large);
@@ -129,7 +132,7 @@ export function hostService(
   router.rpc(playEach, handlers.playEach, large);
 }
 
-/** The counters that have no field of their own in a round's message. */
+/** The counters that have no dedicated field in a round's message, and are sent by name in `counts`. */
 const BY_NAME = COUNTERS.filter((name) => !(name in PlayedRoundSchema.field));
 
 function playedOf({
@@ -175,10 +178,13 @@ function nodesOf({
   }));
 }
 
-/** Returns a message for watchers. Those that they miss are never made. */
+/** Builds an update for watchers lazily, so that dropped updates are never built. */
 type News = () => MessageInitShape<typeof WatchResponseSchema>;
 
-/** Yields the last round or status, and then each new one until the signal aborts. A slow reader misses older ones. */
+/**
+ * Yields the latest round or live status, and then each new one until the signal is aborted. If the reader is slow,
+ * older updates are dropped.
+ */
 function newsOf(host: SimulationHost, live: LiveHost, signal: AbortSignal): AsyncGenerator<News> {
   return slowReader<News>(
     (tell) => {
@@ -221,7 +227,7 @@ export async function* answerEach<Request, Response>(
 ): AsyncGenerator<Response> {
   const ready: Response[] = [];
   let failure: { readonly error: unknown } | null = null;
-  let pending = 1; // the reading of requests itself
+  let pending = 1; // starts at 1 for the task that reads the requests
   let wake = () => {};
   const settle = (promise: Promise<unknown>) =>
     promise

@@ -1,4 +1,7 @@
-/** The part of a host that plays live runs: it answers the steps of its runner, and the probes of its peers. */
+/**
+ * The part of a host that executes live runs. It handles the runner's steps (probe, prepare, start) and the link probes
+ * of peers.
+ */
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import { GossipError, inputError } from '../../../base/errors/index.ts';
 import type * as proto from '../../../base/gen/gossip/v1/host_pb.ts';
@@ -17,21 +20,24 @@ import type { Configured } from './configuration.ts';
 
 type Answer = MessageInitShape<typeof proto.PlayLiveResponseSchema>;
 
-/** Plays the live runs of a process, one at a time. */
+/** Executes the live runs of a process, one at a time. */
 export interface LiveHost {
-  /** Answers the steps of PlayLive. Throws GossipError `input` for a wrong step or a protocol that throws, else `failed`. */
+  /**
+   * Handles the steps of a `PlayLive` stream. Throws GossipError `input` if a step is invalid or the protocol throws,
+   * and GossipError `failed` for other errors.
+   */
   play(requests: AsyncIterable<proto.PlayLiveRequest>): AsyncGenerator<Answer>;
-  /** Takes a message of a peer. Those of other runs are dropped. */
+  /** Handles a message from a peer. Messages that belong to other runs are dropped. */
   readonly receive: MessageHandler;
-  /** Answers a peer that probes its link; undefined if the host is not configured for live runs. */
+  /** Answers a peer's link probe. Returns undefined if the host is not configured for live runs. */
   answer(request: ExchangeRequest): ExchangeResult | undefined;
-  /** Returns the state of the latest run; undefined if there is none. */
+  /** Returns the status of the latest run, or undefined if there is none. */
   status(): LiveStatus | undefined;
   /** Returns the number of runs since the process started, and the sums of their counts. */
   totals(): Readonly<HostedCounts & { runs: number }>;
-  /** Calls `onStatus` about ten times a second during runs, and at their ends. Returns a function that removes it. */
+  /** Calls `onStatus` about ten times a second during a run, and when a run ends. Returns a function that unsubscribes. */
   watch(onStatus: () => void): () => void;
-  /** Fails the run in progress for this reason, and forgets it. */
+  /** Fails the run in progress with this reason, and clears the last status. */
   reset(reason: string): void;
 }
 
@@ -41,9 +47,9 @@ const WRONG_STEP =
   "step must be probe, or once prepare and then once start, within a minute of this host's clock";
 
 /**
- * Creates the live part of a host with this configuration.
+ * Creates the part of a host that executes live runs.
  *
- * @param patience how long a runner may leave facts unread before its run fails, in milliseconds
+ * @param patience how long the runner may leave recorded facts unread before the run fails, in milliseconds
  */
 export function createLiveHost(
   tcp: TcpTransport,
@@ -51,7 +57,7 @@ export function createLiveHost(
   patience = 60_000,
 ): LiveHost {
   const watchers = new Set<() => void>();
-  /** The run in progress. Of earlier ones, only the last status and the totals are kept. */
+  /** The run in progress. For earlier runs, only the last status and the totals are kept. */
   let latest: ClockedRun | undefined;
   let last: LiveStatus | undefined;
   let past = { runs: 0, sent: 0, sentBytes: 0, received: 0, delivered: 0 };
@@ -67,7 +73,7 @@ export function createLiveHost(
   }
 
   function onStop(): void {
-    // The next run must not wait behind the messages of this one.
+    // Drop the queued messages, so that they do not delay the next run.
     tcp.dropMessages();
     [past, last, latest] = [totals(), latest!.status(), undefined];
     for (const watcher of watchers) watcher();
@@ -120,7 +126,7 @@ export function createLiveHost(
           if (done) return;
           const { step, epoch } = value as proto.PlayLiveRequest;
           next = steps.next();
-          // The stream may fail while nothing waits for the next step.
+          // Handle the rejection here, because the stream may fail while nothing is awaiting the next step.
           next.catch(stop);
           const configuration = configuredFor(epoch);
           if (step.case === 'probe') {

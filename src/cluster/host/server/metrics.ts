@@ -1,10 +1,10 @@
-/** The metrics of a host for Prometheus. */
+/** The Prometheus metrics of a host. */
 import type { Metric } from '../../telemetry/metrics.ts';
 import type { Transport } from '../../transport/index.ts';
 import type { LiveStatus } from './clocked-run.ts';
 import type { LiveHost } from './live-host.ts';
 
-/** The name and the help of a counter, by its field. */
+/** Maps a field to the name and help text of its counter. */
 type Counters<Field extends string> = Readonly<Record<Field, readonly [string, string]>>;
 
 const TRAFFIC = {
@@ -40,7 +40,10 @@ const GAUGES: readonly (readonly [string, string, (status: LiveStatus) => number
   ['late', '1 if this host is late in the latest live run.', ({ isLate }) => +isLate],
 ];
 
-/** Returns the metrics of a host: the traffic of its transport, the totals of its live runs, and the state of the latest. */
+/**
+ * Returns the metrics of a host: its transport's traffic, the totals of its live runs, and the state of the latest live
+ * run.
+ */
 export function hostMetrics(transport: Pick<Transport, 'traffic'>, live: LiveHost): Metric[] {
   const gauges = GAUGES.map(([name, help, of]): Metric => {
     const read = () => {

@@ -14,23 +14,23 @@ import type { TrafficMeter } from './run-traffic.ts';
 
 /** The current run, and listeners for its exchanges. */
 export interface CurrentRun {
-  /** Its index among the concurrent runs. */
+  /** The index of this run among the concurrent runs. */
   readonly lane: number;
   /** Returns the number of runs so far. Replies to an earlier run are ignored. */
   run(): number;
   repetition(): number;
-  /** Creates an empty message of the length that these nodes exchange. */
+  /** Creates an empty message of the length that this simulation's nodes exchange. */
   createMessage(): Message;
-  /** Returns the meter of the rounds in progress. */
+  /** Returns the traffic meter for the rounds in progress. */
   meter(): TrafficMeter;
-  /** Called when an exchange fails for good. */
+  /** Called when an exchange fails permanently. */
   fail(error: GossipError): void;
 }
 
-/** Deadline of an attempt, in milliseconds. It is long, since an exchange may wait for the partner's turn. */
+/** The timeout of one attempt, in milliseconds. It is long because an exchange may have to wait for the partner's turn. */
 const EXCHANGE_DEADLINE = 20_000;
 
-/** Creates a link to the hosts of all nodes by their addresses. */
+/** Creates a link that sends each exchange to the host of the partner node. */
 export function linkToPeers(transport: Transport, to: Configured, current: CurrentRun): Link {
   const peerOf = addresses(to);
 
@@ -85,7 +85,7 @@ export function linkToPeers(transport: Transport, to: Configured, current: Curre
   };
 }
 
-/** Returns the error of a run whose exchange failed after all retries. */
+/** Creates the error for an exchange that has failed permanently, which fails the run. */
 function unsettled(
   { initiator, partner, round }: ExchangeRequest,
   error: TransportError,
@@ -105,8 +105,9 @@ function addresses({ peers, graph }: Configured): (node: number) => string {
 }
 
 /**
- * Returns the peers to which a pick must be announced: all hosts of the initiator's neighbors. The partner's host is
- * left out if the exchange itself informs it. This is not the case within one host, or if the request is lost.
+ * Returns the addresses of the hosts that must be notified of a pick: the hosts of all the initiator's neighbors. The
+ * partner's host is omitted if the exchange request itself informs it, which is the case unless the request is lost or
+ * both nodes are on the same host.
  */
 function peersToTell(
   { peers, graph }: Configured,
@@ -124,13 +125,16 @@ function peersToTell(
   return [...told];
 }
 
-/** Returns a message of a node as the numbers and flags that hosts send each other. */
+/** Converts a node's message to the numbers and flags that hosts send each other. */
 export function exchangedOf({ numbers, flags }: Message): ExchangeReply {
   const [value = 0, ...further] = numbers;
   return { value, ...(further.length > 0 && { further }), ...(flags !== 0 && { flags }) };
 }
 
-/** Fills `message` with received numbers and flags. Returns an error if it has another length. */
+/**
+ * Copies received numbers and flags into `message`. Returns an error if the count of numbers does not match the
+ * message's length.
+ */
 export function readInto(
   message: Message,
   { value, further = [], flags = 0 }: ExchangeReply,

@@ -8,7 +8,7 @@ export interface HostRound extends PlayedPart {
   readonly ranges: readonly NodeRange[];
   readonly repetition: number;
   readonly round: number;
-  /** By node, in the order of the ranges. */
+  /** The value of each node, in the order of `ranges`. */
   readonly values: Float64Array;
   readonly participations: Uint32Array;
   /** See ShardRound. */
@@ -16,7 +16,7 @@ export interface HostRound extends PlayedPart {
   readonly missing: Float64Array;
 }
 
-/** Combines the parts of a round, one per range. */
+/** Combines the results of one round from all shards, one per node range. */
 export function joinRound(
   { epoch, ranges }: Configured,
   repetition: number,
@@ -59,10 +59,10 @@ export function indexOf(node: number, ranges: readonly NodeRange[]): number {
 
 /** Maximum number of rounds whose values are kept. */
 const MOST_HISTORY = 10_000;
-/** Maximum number of values kept for all nodes and concurrent runs. */
+/** The maximum total number of values to keep, across all nodes and concurrent runs. */
 const MOST_VALUES = 200 * MOST_HISTORY;
 
-/** The last rounds of a run. */
+/** The most recent rounds of a run. */
 interface PlayedRounds {
   /** The last round; null before the first. */
   readonly last: HostRound | null;
@@ -71,13 +71,13 @@ interface PlayedRounds {
   /** Adds the next rounds. */
   add(rounds: readonly HostRound[]): void;
   /**
-   * Returns the values of a node of this process after each kept round. The start value comes first as long as all
-   * rounds are kept.
+   * Returns the values of a local node after each retained round. The start value is included first, unless earlier
+   * rounds have been dropped.
    */
   valuesOf(node: number): Float64Array;
 }
 
-/** Creates an empty list of rounds. */
+/** Creates an empty round history. */
 export function createPlayedRounds({ ranges, runsAtOnce }: Configured): PlayedRounds {
   let rounds: HostRound[] = [];
   let start: Float64Array = new Float64Array(0);

@@ -1,17 +1,20 @@
 import { countIn, createHistogram, type Histogram } from '../../../base/statistics/index.ts';
 import type { ExchangeCost } from '../../transport/index.ts';
 
-/** The cost of the exchanges with other hosts that the nodes of this process initiated in some rounds of one run. */
+/**
+ * The network cost of a batch of rounds in one run. It covers the exchanges that this process's nodes initiated with
+ * other hosts.
+ */
 export interface RunTraffic {
   /** One entry per round, in order. */
   readonly costs: readonly ExchangeCost[];
-  /** Histogram of their latencies, in microseconds. */
+  /** A histogram of the exchange latencies, in microseconds. */
   readonly latencies: Histogram;
 }
 
-/** Measures the traffic of some rounds of one run. Other runs may share the transport. */
+/** Measures the traffic of a batch of rounds in one run, separately from other runs that share the transport. */
 export interface TrafficMeter extends RunTraffic {
-  /** Returns the entry of `costs` to which the exchanges of a round add. */
+  /** Returns the entry of `costs` that accumulates the exchanges of a round. */
   costOf(round: number): ExchangeCost | undefined;
   /** Must be called when an exchange is answered, with the time at which it was sent (performance.now()). */
   onReply(sentAt: number): void;

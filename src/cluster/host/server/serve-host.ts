@@ -8,20 +8,20 @@ import type { OpenedHost } from './handler.ts';
 
 /** Options of a host that a runner configures. */
 export interface HostOptions {
-  /** The port for the runner; 0: a free port. */
+  /** The port for the runner. 0 picks a free port. */
   readonly port: number;
-  /** The port for the hosts of other nodes; 0: a free port. */
+  /** The port for other hosts. 0 picks a free port. */
   readonly peerPort: number;
   /** The address to listen on, for both ports. */
   readonly host: string;
-  /** The token of the host's owner; empty: none. */
+  /** The token of the host's owner, or an empty string if none is required. */
   readonly token: string;
   /** If present, both ports use TLS and require a certificate from callers. Otherwise nothing is encrypted. */
   readonly credentials?: Required<Credentials>;
-  /** The code that its runner can name; by default only what is built in. */
+  /** The strategies and protocols that the runner may select; by default only the built-in ones. */
   readonly code?: NodeCode;
   readonly version: string;
-  /** Origins whose pages may call the host from a browser. */
+  /** The origins that may call the host from a browser (CORS). */
   readonly allowOrigins: readonly string[];
   readonly log: Log;
 }
@@ -29,19 +29,19 @@ export interface HostOptions {
 /** A running host. */
 export interface ServedHost {
   readonly port: number;
-  /** The address for its peers, "host:port". */
+  /** The address at which peers reach the host, as "host:port". */
   readonly peerAddress: string;
-  /** Finishes pending requests and closes all sockets, within a deadline in milliseconds. */
+  /** Finishes pending requests and closes all sockets. `deadline` is a timeout in milliseconds. */
   stop(deadline: number): Promise<void>;
-  /** Resolves when the host has stopped after a call to Stop. */
+  /** Resolves when the host has shut down in response to the `Stop` RPC. */
   readonly stopped: Promise<void>;
 }
 
 /**
- * Starts a host without nodes, which a runner configures. Its ports are open when this resolves. The code that answers
- * is loaded on the first connection, so that many hosts can start at the same time.
+ * Starts a host that has no nodes until a runner configures it. Its ports are open when the promise resolves. The
+ * request handlers are loaded on the first connection, so that many hosts can start at the same time.
  *
- * @throws GossipError `input` if it cannot listen on the address
+ * @throws GossipError `input` if the host cannot listen on the address
  */
 export async function serveHost(options: HostOptions): Promise<ServedHost> {
   const { host: address, token, credentials, code, version, allowOrigins, log } = options;
@@ -63,7 +63,7 @@ export async function serveHost(options: HostOptions): Promise<ServedHost> {
     return openHost(peers, process, code, credentials);
   }
 
-  /** Holds a peer that connects before the host is loaded. */
+  /** Holds the connection of a peer that connects before the handlers are loaded, and passes it on once they are. */
   async function wait(socket: Socket): Promise<void> {
     socket.on('error', () => {}); // the peer has disconnected
     opened ??= open();

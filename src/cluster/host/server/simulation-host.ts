@@ -27,44 +27,45 @@ import {
 import { type Configured, parseConfiguration } from './configuration.ts';
 import { type HostRound, indexOf } from './rounds.ts';
 
-/** The nodes of one process: one or more hosts of a simulation, controlled by its runner. */
+/** The nodes in one process, which acts as one or more hosts of a simulation and is controlled by the runner. */
 export interface SimulationHost {
   /** The current configuration; null before the first Configure. */
   readonly configured: Configured | null;
-  /** The last round of the latest run; null before its first. */
+  /** The last completed round of the latest run, or null if there is none yet. */
   readonly last: HostRound | null;
   /**
-   * Replaces the configuration, right after a call of `onValid`. Rejects with GossipError `input` if the request is
-   * invalid, or its code is missing.
+   * Replaces the configuration. `onValid` is called after validation, just before the new configuration takes effect.
+   * Rejects with GossipError `input` if the request is invalid or names code that this host does not have.
    */
   configure(request: ConfigureRequest, onValid?: () => void): Promise<void>;
   reset(request: ResetRequest): void;
-  /** Plays rounds; rejects if an exchange fails. */
+  /** Runs the requested rounds. Rejects if an exchange fails. */
   play(request: PlayRequest): Promise<RoundsWithTraffic>;
   /**
-   * Returns the values of a node after each round of the latest run, with the start value first. In long runs only the
-   * last rounds are kept. Throws GossipError for a node on another host.
+   * Returns the values of a node after each round of the latest run, with the start value first. For long runs, only
+   * the most recent rounds are kept. Throws GossipError if the node is on another host.
    */
   history(node: number): Float64Array;
-  /** Returns the current state of the nodes in the latest run, as a message of HostService. */
+  /** Returns the current state of the nodes in the latest run, as the response to the `Inspect` RPC. */
   inspect(): MessageInitShape<typeof InspectResponseSchema>;
   /**
-   * Explains the last pick of a node. Throws GossipError if the node is on another host or has not picked in this run.
+   * Explains how a node picked its most recent partner. Throws GossipError if the node is on another host or has not
+   * picked a partner in this run.
    */
   explain(node: number): MessageInitShape<typeof ExplainResponseSchema>;
   /** Calls `onRound` after each round of any run. Returns a function that removes the listener. */
   watch(onRound: (round: HostRound) => void): () => void;
-  /** Answers an exchange of a peer. */
+  /** Answers an exchange request from a peer. */
   answer(request: ExchangeRequest): ExchangeResult | Promise<ExchangeResult>;
-  /** Fails the rounds in progress and refuses exchanges of peers that wait for their turn. */
+  /** Fails the rounds in progress, and rejects the exchange requests from peers that are still waiting for their turn. */
   stop(): void;
 }
 
 /**
- * Creates a process without nodes.
+ * Creates a host that has no nodes until it is configured.
  *
- * @param transport must retry failed exchanges (createReliable)
- * @param code the code that requests can name; by default only what is built in
+ * @param transport must retry failed exchanges (see `createReliable`)
+ * @param code the strategies and protocols that requests may select; by default only the built-in ones
  */
 export function createSimulationHost(
   transport: Transport,
@@ -73,7 +74,7 @@ export function createSimulationHost(
   const watchers = new Set<(round: HostRound) => void>();
   let configured: Configured | null = null;
   let runs: readonly ConcurrentRun[] = [];
-  /** The run that began last. */
+  /** The most recently started run. */
   let latest: ConcurrentRun | null = null;
 
   function runOf({ epoch, lane }: Pick<PlayRequest, 'epoch' | 'lane'>): ConcurrentRun {
@@ -86,7 +87,7 @@ export function createSimulationHost(
     throw inputError(`lane ${lane} does not exist: this host has ${runs.length}, numbered from 0`);
   }
 
-  /** Returns the run that users inspect. Throws for a node on another host. */
+  /** Returns the latest run, for inspecting a node. Throws if the node is on another host. */
   function runWith(node: number): ConcurrentRun {
     if (indexOf(node, configured?.ranges ?? []) < 0) {
       throw inputError(`node ${node} is not on this host`);
@@ -143,7 +144,7 @@ export function createSimulationHost(
       return () => watchers.delete(onRound);
     },
     answer(request) {
-      // The first run refuses requests for unknown ones, after it has checked everything else.
+      // Pass requests for unknown lanes to the first run, which rejects them after its other checks.
       const run = runs[request.lane] ?? runs[0];
       return run?.answer(request) ?? refused('not-configured', 'this host is not configured');
     },
@@ -178,9 +179,9 @@ function inspectNodes(
 }
 
 /**
- * Explains the last pick of a node.
+ * Explains how a node picked its most recent partner.
  *
- * @throws GossipError `input` if the node has not picked yet or is on another host
+ * @throws GossipError `input` if the node has not picked a partner yet or is on another host
  */
 function explainNode(
   configured: Configured,

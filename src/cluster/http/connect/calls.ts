@@ -6,7 +6,10 @@ import { LONGEST_DELAY } from '../../../base/runtime/longest-delay.ts';
 import { SMALL } from '../gate/message.ts';
 import type { Site } from '../pages.ts';
 
-/** Returns the handlers of a site's methods, by path. Requests are small, unless a method sets its own limit. */
+/**
+ * Returns the handlers of a site's RPC methods, by path. Requests are limited to `SMALL` bytes, unless a method sets
+ * its own limit.
+ */
 export function callsOf(
   routes: Site['routes'],
   options: ConnectRouterOptions,
@@ -21,13 +24,16 @@ export function callsOf(
   );
 }
 
-/** Removes a deadline that no timer can hold. Clients send such values for "no deadline", and keep the time themselves. */
+/**
+ * Removes a timeout header that exceeds the maximum timer delay. Clients send such values to mean "no deadline", and
+ * enforce the deadline on their side anyway.
+ */
 function withoutLongDeadline(request: UniversalServerRequest): UniversalServerRequest {
-  // gRPC-web has the header of gRPC.
+  // gRPC-web uses the same header as gRPC.
   for (const { headerTimeout, parseTimeout } of [grpc, connect]) {
     const { timeoutMs = 0 } = parseTimeout(request.header.get(headerTimeout), Infinity);
     if (timeoutMs <= LONGEST_DELAY) continue;
-    // A copy, because the headers of a fetch request are immutable.
+    // Copy the headers, because those of a fetch request are immutable.
     request = { ...request, header: new Headers(request.header) };
     request.header.delete(headerTimeout);
   }

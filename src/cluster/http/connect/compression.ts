@@ -1,6 +1,7 @@
 /**
- * Decompression of requests in bounded memory. The gate counts only compressed bytes, which can grow a thousandfold, and its
- * queue covers neither streams nor the work that continues after a caller has disconnected.
+ * Decompresses requests in bounded memory. The gate's limits are not enough for this: it counts only compressed bytes,
+ * which can expand a thousandfold, and its queue covers neither streams nor work that continues after a caller has
+ * disconnected.
  */
 import { promisify } from 'node:util';
 import { brotliDecompress, gunzip } from 'node:zlib';
@@ -9,14 +10,23 @@ import type { Compression } from '@connectrpc/connect/protocol';
 import { compressionBrotli, compressionGzip } from '@connectrpc/connect-node';
 import { NO_ROOM, SMALL } from '../gate/message.ts';
 
-/** How many times larger a message may always become. Without a limit, tiny requests make garbage faster than it is collected. */
+/**
+ * The compression ratio that is always allowed. Without a limit, tiny requests could create garbage faster than it is
+ * collected.
+ */
 const MAX_RATIO = 100;
-/** Up to this size, any ratio is allowed: it holds the equal start values of two million nodes. */
+/**
+ * Up to this decompressed size, any ratio is allowed. It is enough for two million nodes with identical start values,
+ * which compress extremely well.
+ */
 const MAX_BYTES_AT_ANY_RATIO = 16 * 2 ** 20;
-/** One message may exceed both in this many milliseconds, since a valid one can consist of equal numbers. */
+/**
+ * One message per interval (in milliseconds) may exceed both limits above, because a valid message can consist of
+ * identical numbers.
+ */
 const EXCESS_INTERVAL_MS = 10_000;
 
-/** Creates gzip and Brotli for a server. Messages that grow beyond 64 KiB are decompressed one at a time. */
+/** Creates the gzip and Brotli codecs for a server. Messages that expand beyond 64 KiB are decompressed one at a time. */
 export function createCompressions(): Compression[] {
   let queue: Promise<void> = Promise.resolve();
   let queuedBytes = 0;
@@ -64,7 +74,8 @@ export function createCompressions(): Compression[] {
 
 async function decompressLarge(codec: typeof gunzip, bytes: Uint8Array, limit: number) {
   try {
-    // A single chunk takes memory only where it is written. Small chunks would be joined in a second copy.
+    // Use a single output chunk, whose memory is committed only as it is written. Small chunks would have to be
+    // concatenated into a second copy.
     return await promisify(codec)(bytes, { chunkSize: limit + 1, maxOutputLength: limit });
   } catch (error) {
     throw (error as NodeJS.ErrnoException).code === 'ERR_BUFFER_TOO_LARGE'

@@ -4,7 +4,7 @@ import type { Cors } from '../gate/gate.ts';
 
 /** How long a browser may cache the response to a preflight request, in seconds. */
 const MAXIMUM_AGE = 7200;
-/** The headers that a page adds to its calls if it is traced (W3C Trace Context and Baggage). */
+/** The headers that an instrumented web page adds to its calls (W3C Trace Context and Baggage). */
 const TRACE_HEADERS = ['traceparent', 'tracestate', 'baggage'];
 const PREFLIGHT_HEADERS = {
   'Access-Control-Allow-Methods': cors.allowedMethods.join(', '),
@@ -14,17 +14,18 @@ const PREFLIGHT_HEADERS = {
   'Access-Control-Max-Age': String(MAXIMUM_AGE),
 };
 
-/** Returns the CORS rules that let pages of these origins, and no others, call a server and read its responses. */
+/** Returns CORS rules that allow web pages from these origins, and no others, to call a server and read its responses. */
 export function createCors(allowOrigins: readonly string[]): Cors {
   return (method, header) => {
     const origin = header('origin');
-    // The response depends on the origin, which caches must know.
+    // Tell caches that the response depends on the origin.
     const headers: Record<string, string> = allowOrigins.length > 0 ? { Vary: 'Origin' } : {};
     if (!origin || !allowOrigins.includes(origin)) return { headers, isPreflight: false };
     headers['Access-Control-Allow-Origin'] = origin;
     headers['Access-Control-Expose-Headers'] = cors.exposedHeaders.join(', ');
     if (method !== 'OPTIONS') return { headers, isPreflight: false };
-    // Private Network Access. Its successor, Local Network Access, asks the user instead of the server.
+    // Support Private Network Access. Its successor, Local Network Access, needs no header, because it asks the user
+    // instead of the server.
     if (header('access-control-request-private-network') === 'true') {
       headers['Access-Control-Allow-Private-Network'] = 'true';
     }

@@ -7,17 +7,17 @@ import { callsOf } from './calls.ts';
 import { createCors } from './cors.ts';
 import { NOT_FOUND } from './node-handler.ts';
 
-/** A site without a gate in front of it. */
+/** A site that is served as a fetch handler, without a gate in front of it. */
 export interface FetchSite extends Site {
-  /** Origins whose pages may call the services from a browser. */
+  /** The origins that may call the services from a browser (CORS). */
   readonly allowOrigins: readonly string[];
 }
 
 const LATE = 'the message took too long to arrive, or too many calls are waiting\n';
 
 /**
- * Returns the site as a fetch handler, for `deno serve` and edge runtimes. These send no trailers, so it supports gRPC-web
- * and Connect, but not gRPC.
+ * Returns the site as a fetch handler, for `deno serve` and edge runtimes. These runtimes cannot send trailers, so the
+ * handler supports gRPC-web and Connect, but not gRPC.
  *
  * @param patience how long a message may take to arrive, in milliseconds
  */
@@ -30,7 +30,7 @@ export function fetchHandler(
 
   let waiting = 0;
 
-  /** Answers a call if its message arrives in time. */
+  /** Answers a call, unless its message does not arrive before the timeout or too many calls are waiting. */
   async function answerCall(call: (request: Request) => Promise<Response>, request: Request) {
     if (request.body === null) return call(request);
     if (waiting >= GATE_LIMITS.unauthenticated) return new Response(LATE, { status: 503 });
@@ -72,7 +72,10 @@ export function fetchHandler(
   };
 }
 
-/** Reads a message. Stops reading when it is clearly too large, so that the call is refused. */
+/**
+ * Reads a message. Stops reading once the message is clearly too large; the truncated body still exceeds the limit, so
+ * the call is rejected.
+ */
 async function readMessage(reader: ReadableStreamDefaultReader<Uint8Array>): Promise<Blob> {
   const pieces: Uint8Array<ArrayBuffer>[] = [];
   let size = 0;

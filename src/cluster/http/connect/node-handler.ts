@@ -17,7 +17,7 @@ import { page, type Site, textPage } from '../pages.ts';
 import { callsOf } from './calls.ts';
 import { createCompressions } from './compression.ts';
 
-/** Returns the site as a handler for Node's servers, behind a gate. It supports gRPC, gRPC-web and Connect. */
+/** Returns the site as a handler for Node's HTTP servers, for use behind a gate. It supports gRPC, gRPC-web and Connect. */
 export function nodeHandler(
   { routes, pages }: Site,
   options?: Pick<ConnectRouterOptions, 'compressMinBytes'>,
@@ -31,7 +31,8 @@ export function nodeHandler(
   return async (request, response, message) => {
     const { method, url = '', headers } = request;
     const [path] = url.split('?', 1);
-    // The gate has answered the preflights of allowed origins.
+    // The gate has already answered preflights from allowed origins, so any other OPTIONS request gets an empty
+    // response.
     if (method === 'OPTIONS') {
       response.writeHead(204);
       return response.end();
@@ -66,14 +67,14 @@ export function nodeHandler(
 /** The response for an unknown path. */
 export const NOT_FOUND = textPage('not found\n', 404);
 
-/** Content types of protobuf messages in frames with a prefix of five bytes. */
+/** The content types in which protobuf messages are framed with a five-byte prefix. */
 const FRAMED = /^application\/(grpc|grpc-web|connect)(\+proto)?$/;
 /** The flag of an uncompressed frame. */
 const PLAIN = 0;
 
 /**
- * Whether the bytes are not a valid message for a method. Compressed messages are not checked. Without this check, Connect
- * would report an internal error of the server.
+ * Returns whether the bytes are not a valid input message for a method. Compressed messages are not checked. Without
+ * this check, Connect would report a malformed message as an internal server error.
  */
 function isMalformed(
   { input }: DescMethod,
@@ -90,7 +91,7 @@ function isMalformed(
   }
 }
 
-/** Reports invalid messages of a stream as invalid arguments. */
+/** Reports malformed messages in a stream as InvalidArgument rather than Internal. */
 const refuseMalformed: Interceptor = (next) => (request) =>
   next(request.stream ? { ...request, message: wellFormed(request.message) } : request);
 

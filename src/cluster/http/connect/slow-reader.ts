@@ -1,9 +1,9 @@
 /**
- * Yields news in order until the signal aborts, for a reader that may be slow. The queue is shortened after each addition,
- * so it stays small, and the sender never waits.
+ * Yields updates in order until the signal is aborted, for a reader that may be slow. The queue is trimmed after each
+ * addition, so it stays small and the producer never has to wait.
  *
- * @param subscribe starts to send news, and returns a function that stops it
- * @param shorten removes news from the queue that the reader can miss
+ * @param subscribe starts sending updates, and returns a function that unsubscribes
+ * @param shorten trims the queue by removing updates that the reader can afford to miss
  */
 export async function* slowReader<T>(
   subscribe: (tell: (news: T) => void) => () => void,

@@ -12,9 +12,10 @@ import {
 } from '../../../base/gen/grpc/reflection/v1/reflection_pb.ts';
 
 /**
- * Adds the service grpc.health.v1.Health. The process and all of the services are SERVING until `stopping` aborts.
+ * Registers the service grpc.health.v1.Health. The process and all of the services are SERVING until `stopping` is
+ * aborted.
  *
- * @param services full names of the services
+ * @param services the fully qualified names of the services
  */
 export function healthService(
   router: ConnectRouter,
@@ -38,8 +39,9 @@ export function healthService(
 }
 
 /**
- * Adds the service grpc.reflection.v1.ServerReflection, so that clients need no proto files. It serves the files and their
- * imports. It also answers as v1alpha, which has the same messages and is all that Python's client knows.
+ * Registers the service grpc.reflection.v1.ServerReflection, so that clients need no proto files. It serves the given
+ * files and their imports. It is also registered as v1alpha, which has the same messages and is the only version that
+ * Python's client supports.
  *
  * @param files the files that declare the served services
  */

@@ -12,33 +12,39 @@ import {
   SMALL,
 } from './message.ts';
 
-/** Answers an admitted request. See `CallMessage` for `message`. */
+/** Handles a request that the gate has admitted. See `CallMessage` for `message`. */
 export type AdmittedHandler = (
   ...call: [...Parameters<HttpHandler>, message: CallMessage]
 ) => unknown;
 
 type Methods = Readonly<Record<string, 'large message' | 'stream'>>;
 
-/** Returns the CORS headers of the response to a request, and whether it is the preflight of an allowed origin. */
+/**
+ * Returns the CORS headers for the response to a request, and whether the request is a preflight from an allowed
+ * origin.
+ */
 export type Cors = (
   method: string | undefined,
   header: (name: string) => string | null | undefined,
 ) => { readonly headers: Readonly<Record<string, string>>; readonly isPreflight: boolean };
 
-/** The callers that a gate admits, and what they may send. */
+/** Defines which callers a gate admits, and what they may send. */
 export interface GateRules {
-  /** Whether callers need the certificate of a runner, except for /healthz. */
+  /** Whether callers must present a runner certificate. /healthz is exempt. */
   readonly certified?: boolean;
-  /** Lets pages of other origins call the server, and read its responses and refusals. */
+  /** Allows web pages from other origins to call the server and read its responses, including rejections. */
   readonly cors?: Cors;
-  /** Classifies a caller, or refuses it. */
+  /** Classifies a caller as authenticated or unauthenticated, or rejects it. */
   readonly judge: (
     request: HttpRequest,
     path: string,
   ) => 'authenticated' | 'unauthenticated' | Refusal;
-  /** The methods, by path, whose input is not a single message of at most 64 KiB. */
+  /**
+   * The methods that take a large message or a stream, by path. All other methods take a single message of at most 64
+   * KiB.
+   */
   readonly methods?: Methods;
-  /** Maximum size of a large message, and of all current ones together, in bytes. */
+  /** The maximum size of one large message, and of all large messages in progress together, in bytes. */
   readonly largest?: number;
 }
 
@@ -46,7 +52,7 @@ export interface GateRules {
 interface GateLimits {
   /** Maximum number of open calls from unauthenticated callers. */
   readonly unauthenticated: number;
-  /** How long the next 64 KiB of a message, or its end, may take to arrive, in milliseconds. */
+  /** The read timeout in milliseconds: how long the next 64 KiB of a message, or its remainder, may take to arrive. */
   readonly patience: number;
 }
 
@@ -60,8 +66,9 @@ const REFLECTION: Methods = {
 };
 
 /**
- * Creates the gate in front of a server's handler. Before any part of a message is decoded, it checks the caller and its
- * rights, the size of the message, the time that it takes, and the number of open calls.
+ * Creates the gate: the admission control in front of a server's handler. Before any part of a message is decoded, it
+ * checks the caller's identity and permissions, the size of the message, how long the message takes to arrive, and the
+ * number of open calls.
  */
 export function createGate(
   rules: GateRules,
@@ -93,13 +100,14 @@ export function createGate(
     const cors = rules.cors?.(request.method, (name) => request.headers[name]?.toString());
     for (const [name, value] of Object.entries(cors?.headers ?? {}))
       response.setHeader(name, value);
-    // Browsers send a preflight without credentials. Its response is the same for all paths.
+    // Do not authenticate preflights: browsers send them without credentials, and the response is the same for all
+    // paths.
     const who = cors?.isPreflight ? 'unauthenticated' : judge(request, path);
     const endConnection = () => {
       if ('stream' in response) response.stream.session?.destroy();
       else response.destroy();
     };
-    // A refused caller may continue to send, so its call counts until it has ended.
+    // A rejected caller may keep sending, so its call counts toward the limit until it ends.
     const call =
       who === 'authenticated'
         ? null
@@ -124,7 +132,7 @@ export function createGate(
   };
 }
 
-/** Returns the refusal for a caller without the certificate of a runner. */
+/** Returns the rejection for a caller that has no valid runner certificate. */
 function uncertified({ authorized }: TLSSocket): Refusal {
   const problem = authorized
     ? 'this one has another role; use runner.pem and runner-key.pem'
@@ -135,23 +143,29 @@ function uncertified({ authorized }: TLSSocket): Refusal {
   };
 }
 
-/** Whether a request has this token. */
+/** Returns whether a request carries this token. */
 export function showsToken({ headers }: HttpRequest, token: string): boolean {
   const shown = headers[TOKEN_HEADER];
   return shown !== undefined && isToken(token, `${shown}`);
 }
 
-/** An open call of an unauthenticated caller. */
+/** An open call from an unauthenticated caller. */
 interface UnauthenticatedCall {
-  /** Marks that the message has arrived. Calls without a message are closed before this one. */
+  /** Records that the call's message has arrived. Calls that are still waiting for their message are evicted first. */
   received(): void;
   /** Removes the call when it is over. */
   leave(): void;
 }
 
-/** The open calls of unauthenticated callers. Their number is limited, and no address can use up the limit. */
+/**
+ * Tracks the open calls from unauthenticated callers. Their total number is limited, and no single address can crowd
+ * out the others.
+ */
 export interface UnauthenticatedCalls {
-  /** Adds a call, and may close another one for it. `drop` closes this call if it has to make room later. */
+  /**
+   * Adds a call, evicting another call if the limit is reached. `drop` is called to close this call if it is evicted
+   * later.
+   */
   enter(address: string, drop: () => void): UnauthenticatedCall;
 }
 
@@ -161,8 +175,9 @@ interface Call {
 }
 
 /**
- * Creates room for `most` calls. When it is full, an address with at least its fair share loses a call: the oldest without a
- * message, or else the oldest. So a call that sends its message at once is answered, however many others are silent.
+ * Limits the open calls to `most`. At the limit, a call is evicted from an address that has at least its fair share:
+ * that address's oldest call that is still waiting for its message, or else its oldest call. A call that sends its
+ * message promptly is therefore answered, no matter how many other calls are silent.
  */
 function limitUnauthenticatedCalls(most: number): UnauthenticatedCalls {
   const byAddress = new Map<string, Set<Call>>();

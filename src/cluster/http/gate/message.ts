@@ -1,9 +1,12 @@
 import type { HttpHandler, HttpRequest } from '../handler.ts';
 
-/** The complete message of a call. Null for a stream of messages, which is read from the request. */
+/** The complete message of a call, or null for a streaming call, whose messages the handler reads from the request. */
 export type CallMessage = Buffer | null;
 
-/** Maximum size of a small message, and size of the parts of a large one, in bytes. */
+/**
+ * The maximum size of a small message, in bytes. A large message must arrive at a rate of this many bytes per read
+ * timeout.
+ */
 export const SMALL = 1 << 16;
 /** Length of the prefix of a message in gRPC and gRPC-web, in bytes. */
 export const HEAD = 5;
@@ -12,21 +15,21 @@ export const HEAD = 5;
 interface MessageLimits {
   /** Maximum size of the message, in bytes. */
   readonly largest: number;
-  /** How long the next 64 KiB of it, or its end, may take to arrive, in milliseconds. */
+  /** The read timeout in milliseconds: how long the next 64 KiB of the message, or its remainder, may take to arrive. */
   readonly patience: number;
 }
 
 const LATE: Refusal = { code: 'deadline_exceeded', message: 'the message took too long to arrive' };
-/** The refusal of a large message that does not fit beside the current ones. */
+/** The rejection of a large message that would exceed the total limit for the large messages in progress. */
 export const NO_ROOM: Refusal = {
   code: 'resource_exhausted',
   message: 'the server is processing too many large messages: try again later',
 };
 
 /**
- * Reads the single message of a call, or returns a refusal. Never settles if the caller has disconnected.
+ * Reads the single message of a call, or returns a rejection. Never settles if the caller disconnects.
  *
- * @param take reserves room for a number of bytes, and returns whether there was enough
+ * @param take reserves capacity for a number of bytes, and returns whether there was enough
  */
 export function readMessage(
   request: HttpRequest,
@@ -63,8 +66,9 @@ export function readMessage(
 }
 
 /**
- * Returns a function that reads large messages. `most` limits each message, and all current ones together, in bytes. A
- * message is passed on only after the previous call has ended, because decompression can enlarge it a thousand times.
+ * Returns a function that reads large messages. `most` is the limit in bytes both for each message and for all messages
+ * in progress together. A message is passed on only after the previous call has ended, because decompression can expand
+ * it a thousandfold.
  */
 export function largeMessages(most: number, patience: number) {
   let taken = 0;
@@ -87,7 +91,10 @@ export function largeMessages(most: number, patience: number) {
   };
 }
 
-/** Waits for the first bytes of a stream of messages, and leaves them unread. Returns a refusal if none arrive. */
+/**
+ * Waits for the first bytes of a streaming call, without consuming them. Returns a rejection if none arrive before the
+ * timeout.
+ */
 export function firstBytes(request: HttpRequest, patience: number): Promise<Refusal | null> {
   return new Promise((resolve) => {
     const timer = setTimeout(resolve, patience, LATE);
@@ -99,13 +106,13 @@ export function firstBytes(request: HttpRequest, patience: number): Promise<Refu
   });
 }
 
-/** The reason why a request is refused: a gRPC code and a message. */
+/** The reason why a request is rejected: a gRPC code and a message. */
 export interface Refusal {
   readonly code: keyof typeof CODES;
   readonly message: string;
 }
 
-/** The numbers of the codes in gRPC and HTTP. */
+/** The gRPC status number and the HTTP status for each code. */
 const CODES = {
   invalid_argument: [3, 400],
   deadline_exceeded: [4, 504],
@@ -118,8 +125,8 @@ const CODES = {
 const END_OF_STREAM = 2;
 
 /**
- * Answers a request with a refusal, in the protocol of the request. Connect could do this too, but loading and running it
- * would cost too much for unauthenticated callers.
+ * Sends a rejection in the protocol of the request. Connect could do this too, but loading and running it for
+ * unauthenticated callers would be too expensive.
  */
 export function refuse(
   ...[request, response, { code, message }]: [...Parameters<HttpHandler>, Refusal]

@@ -1,24 +1,27 @@
 import { isLoopback } from '../../transport/address.ts';
 import type { HttpRequest } from '../handler.ts';
 
-/** The names by which a server can be called, and the pages that may call it. */
+/** The host names under which a server may be called, and the origins that may call it. */
 export interface NameSettings {
   /** The address that the server listens on. */
   readonly host: string;
-  /** Returns the port that the server listens on. If absent, callers may use any port and address of this machine. */
+  /** Returns the port that the server listens on. If absent, any loopback name is accepted, with any port. */
   readonly port?: () => number;
   /** The public URLs of the server behind a proxy, with http or https. */
   readonly publicUrls?: readonly URL[];
-  /** Other origins whose pages may call the server. */
+  /** Additional origins that may call the server from a browser. */
   readonly allowOrigins?: readonly string[];
 }
 
-/** Paths for programs that know only the address of a server, such as the kubelet and Prometheus. */
+/** The paths used by monitoring clients that know only a server's address, such as the kubelet and Prometheus. */
 const FIGURES = ['/healthz', '/metrics'];
-/** Maximum number of characters that a message quotes from a request. */
+/** The maximum number of characters from a request that an error message quotes. */
 const MOST_SAID = 200;
 
-/** Whether only this machine can reach a server, unless an unknown proxy forwards requests. */
+/**
+ * Returns whether a server is reachable only from this machine, assuming that no undeclared proxy forwards requests to
+ * it.
+ */
 export function isLocal({
   host,
   publicUrls = [],
@@ -27,11 +30,13 @@ export function isLocal({
 }
 
 /**
- * Returns a function that explains why a request is refused, or returns null to admit it.
+ * Returns a function that checks the Host and Origin headers of a request. It returns the reason for rejecting the
+ * request, or null to admit it.
  *
- * Pages of other websites can reach even a server on the loopback address, through a browser on this machine. They either
- * call its address, which their Origin header reveals, or a name of theirs that resolves to it (DNS rebinding), which the
- * Host header reveals. For other servers, the Host header is checked only if their names are known.
+ * Through a browser on this machine, other websites can reach even a server on the loopback address. They either call
+ * its address directly, which the Origin header reveals, or call one of their own names that resolves to it (DNS
+ * rebinding), which the Host header reveals. For a server that is not local, the Host header is checked only if its
+ * public URLs are known.
  */
 export function createNameCheck(
   settings: NameSettings,
@@ -62,7 +67,7 @@ export function createNameCheck(
   return ({ headers, socket }, path) => {
     if (!local && FIGURES.includes(path)) return null;
     const { ':authority': authority, origin } = headers;
-    // HTTP/2 requests can have both.
+    // An HTTP/2 request can have both an :authority and a Host header.
     const named = [authority, headers.host].flatMap((name) =>
       name ? `${name}`.toLowerCase() : [],
     );
@@ -70,7 +75,7 @@ export function createNameCheck(
       const strange = named.find((name) => !isOwn(name));
       if (strange !== undefined || named.length === 0) {
         const own = port === undefined ? host : ownHosts(port())[0];
-        // Only servers of pages have the flag --public-url.
+        // Only the server of the web UI has the flag --public-url.
         const hint = settings.publicUrls
           ? " (--public-url adds another name, such as a proxy's)"
           : '';
@@ -81,7 +86,7 @@ export function createNameCheck(
     const schemes = 'encrypted' in socket ? ['https'] : local ? ['http'] : ['http', 'https'];
     if (named.some((name) => schemes.some((scheme) => origin === `${scheme}://${name}`)))
       return null;
-    // Only hosts have the flag --allow-origin, and they have no page.
+    // Only hosts have the flag --allow-origin, and they do not serve a web UI.
     const allowed = settings.allowOrigins
       ? '--allow-origin adds an origin'
       : 'only its own page is';

@@ -5,7 +5,8 @@ import { KubernetesError } from './kubernetes-error.ts';
 const FORBIDDEN = 403;
 
 /**
- * Lists the ResourceQuotas of a namespace, with their limits (`hard`), and whether they apply to some pods only (`scoped`).
+ * Lists the ResourceQuotas of a namespace, with their limits (`hard`) and whether they apply only to a subset of pods
+ * (`scoped`).
  */
 export async function quotasIn(cluster: Cluster, namespace: string, options?: RequestOptions) {
   const { items } = await cluster.list(RESOURCE_QUOTA, namespace, options);
@@ -17,8 +18,9 @@ export async function quotasIn(cluster: Cluster, namespace: string, options?: Re
 }
 
 /**
- * Lists the machines of a cluster, with the fields that its scheduler uses. Returns null if listing them is forbidden, or if
- * there are none yet, because an autoscaler then adds some for the pods.
+ * Lists the machines (Kubernetes nodes) of a cluster, with the fields that the scheduler uses. Returns null if the
+ * capacity is unknown: either listing is forbidden, or there are no machines yet, in which case an autoscaler will add
+ * them for the pods.
  */
 export async function machinesOf(cluster: Cluster, options?: RequestOptions) {
   try {

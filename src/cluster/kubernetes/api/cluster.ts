@@ -3,11 +3,14 @@ import type { Kind, KubernetesObject, Metadata } from './kinds.ts';
 /** The name and namespace of an object. */
 export interface ObjectKey {
   readonly name: string;
-  /** Absent for kinds without a namespace. */
+  /** Absent for cluster-scoped kinds. */
   readonly namespace?: string;
 }
 
-/** A key that also identifies the object and its version. If they do not match, the request does nothing. */
+/**
+ * An object key with optional preconditions. If the object's uid or resourceVersion does not match, the request has no
+ * effect.
+ */
 export interface ExactKey extends ObjectKey {
   readonly uid?: string;
   readonly resourceVersion?: string;
@@ -15,9 +18,9 @@ export interface ExactKey extends ObjectKey {
 
 /** Options of a single request. */
 export interface RequestOptions {
-  /** Aborts the request and its retries. Its reason is thrown. */
+  /** Aborts the request and its retries. The signal's reason is thrown. */
   readonly signal?: AbortSignal;
-  /** Deadline of one attempt, in milliseconds. It starts after a login. */
+  /** The timeout of one attempt, in milliseconds. Time spent logging in does not count. */
   readonly deadline?: number;
   /** How long to retry after the first failure, in milliseconds. 0 means a single attempt. */
   readonly patience?: number;
@@ -41,7 +44,7 @@ export interface Listed<T> {
 }
 
 interface DeleteOptions extends RequestOptions {
-  /** How to delete the objects that it owns; by default after the object itself (Background). */
+  /** How to delete the object's dependents. By default, they are deleted after the object itself (Background). */
   readonly propagation?: 'Background' | 'Foreground' | 'Orphan';
   readonly gracePeriodSeconds?: number;
 }
@@ -58,17 +61,18 @@ export interface RequestCount {
 }
 
 /**
- * A client of the API server. Requests are retried for a while (`patience`) if the server is busy, fails or is unreachable,
- * with growing pauses or those that the server requests. All methods throw KubernetesError, or the signal's reason.
+ * A client for the Kubernetes API server. If the server is busy, fails or is unreachable, requests are retried for a
+ * limited time (`patience`), with exponential backoff or after the delay that the server requests. All methods throw
+ * KubernetesError, or the signal's reason.
  */
 export interface Cluster {
   /** The address of the server, for messages. */
   readonly server: string;
-  /** The default namespace: that of the context, or of this pod. */
+  /** The default namespace, from the kubeconfig context or from this pod. */
   readonly namespace: string;
-  /** The context that the user chose instead of the current one, for messages. */
+  /** The kubeconfig context, if the user selected one explicitly. Used in messages. */
   readonly context?: string;
-  /** All requests of this client. */
+  /** The counts of all requests that this client has made. */
   readonly requests: readonly RequestCount[];
   /** Reads an object. Returns null if it does not exist. */
   get<T extends KubernetesObject>(
@@ -88,20 +92,20 @@ export interface Cluster {
     namespace: string | null,
     selection?: ListOptions,
   ): Promise<Listed<{ readonly metadata: Metadata }>>;
-  /** Creates an object. Returns null if the name exists already, possibly from an earlier attempt. */
+  /** Creates an object. Returns null if an object with that name already exists, possibly created by an earlier attempt. */
   create<T extends KubernetesObject>(
     kind: Kind<T>,
     object: T,
     options?: RequestOptions,
   ): Promise<T | null>;
   /**
-   * Applies an object (server-side apply, with force): sets the given fields, and removes fields that an earlier call has
-   * set but this one does not. If nothing changes, the object keeps its resourceVersion.
+   * Applies an object (server-side apply, with force): sets the given fields, and removes the fields that an earlier
+   * call set but this call omits. If nothing changes, the object keeps its resourceVersion.
    */
   apply<T extends KubernetesObject>(kind: Kind<T>, object: T, options?: RequestOptions): Promise<T>;
   /**
-   * Changes only the given fields (JSON merge patch). Returns null if the object no longer exists, or no longer has the uid
-   * and version of the key.
+   * Changes only the given fields (JSON merge patch). Returns null if the object no longer exists, or if its uid or
+   * resourceVersion no longer matches the key.
    */
   patch<T extends KubernetesObject>(
     kind: Kind<T>,
@@ -110,9 +114,9 @@ export interface Cluster {
     options?: RequestOptions,
   ): Promise<T | null>;
   /**
-   * Applies the whole status (server-side apply): fields that an earlier call has set but this one does not are removed.
-   * Returns null if the object no longer exists or has another version. So no status is written for an outdated object, or
-   * for another one of the same name. The API server does not check a uid here.
+   * Applies the whole status (server-side apply): fields that an earlier call set but this call omits are removed.
+   * Returns null if the object no longer exists or has a different resourceVersion, so a status is never written to an
+   * object that has since been changed or recreated. The API server does not check the uid for this request.
    */
   patchStatus<T extends KubernetesObject>(
     kind: Kind<T>,
@@ -128,18 +132,18 @@ export interface Cluster {
   ): Promise<T | null>;
   /** Deletes an object. Returns whether it existed and matched the key. */
   delete(kind: Kind, key: ExactKey, options?: DeleteOptions): Promise<boolean>;
-  /** Yields the changes of a single stream. Use `watchAll` instead, which restarts streams. */
+  /** Yields the events of a single watch request. Prefer `watchAll`, which restarts the watch when it ends. */
   watch(kind: Kind, namespace: string | null, options: WatchOptions): AsyncGenerator<WatchEvent>;
-  /** Yields the lines of a container's log, oldest first, with their times: `2026-01-02T03:04:05.678901234Z text`. */
+  /** Yields the lines of a container's log, oldest first, with timestamps: `2026-01-02T03:04:05.678901234Z text`. */
   logs(pod: ObjectKey, container: string, options?: LogOptions): AsyncGenerator<string>;
-  /** Closes connections, and ends a credential plugin that is running. */
+  /** Closes the connections, and stops any running credential plugin. */
   close(): void;
 }
 
 interface LogOptions extends Pick<RequestOptions, 'signal'> {
   /** Whether to wait for further lines until the container exits. */
   readonly follow?: boolean;
-  /** Yield only lines from this second on (ISO 8601). */
+  /** Yields only the lines from this time on (ISO 8601, with a resolution of one second). */
   readonly since?: string;
 }
 

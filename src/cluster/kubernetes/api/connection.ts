@@ -16,7 +16,7 @@ export interface ApiRequest {
   readonly body?: string;
 }
 
-/** What a request or a WebSocket needs to reach the API server as the user. */
+/** The authentication headers and the agent with which a request or a WebSocket reaches the API server as the user. */
 export interface ApiAccess {
   readonly headers: ApiCredentials['headers'];
   readonly agent: Agent;
@@ -27,27 +27,30 @@ export interface ApiConnection {
   readonly server: string;
   /** The proxy in front of the server, for messages. */
   readonly proxy?: string;
-  /** The namespace of the context or of this pod; `default` if there is none. */
+  /** The namespace from the kubeconfig context or from this pod, or `default` if there is none. */
   readonly namespace: string;
   /**
-   * Calls `use` with the current credentials, which may take a login first. If it throws a KubernetesError with status 401
-   * and a plugin can issue others, calls it once more.
+   * Calls `use` with the current credentials, logging in first if necessary. If `use` throws a KubernetesError with
+   * status 401 and a credential plugin can issue new credentials, `use` is retried once.
    *
    * @throws GossipError `input` if there are no credentials; or the signal's reason
    */
   withAccess<T>(use: (access: ApiAccess) => Promise<T>, signal?: AbortSignal): Promise<T>;
-  /** Sends a request. Rejects with the system's errors, or with the signal's reason. The signal also aborts the response. */
+  /**
+   * Sends a request. Rejects with the underlying system error, or with the signal's reason. The signal also aborts
+   * reading the response.
+   */
   send(request: ApiRequest, access: ApiAccess, signal: AbortSignal): Promise<IncomingMessage>;
-  /** Closes connections, and ends a plugin that is running. */
+  /** Closes the connections, and stops any running credential plugin. */
   close(): void;
 }
 
 /**
- * Connects to the cluster in KUBECONFIG (which can name several files, as for kubectl), in ~/.kube/config, or of this pod.
- * Sends no request yet.
+ * Creates a connection to the cluster configured in KUBECONFIG (which can name several files, as for kubectl) or in
+ * ~/.kube/config, or to the cluster that this pod runs in. Does not send any request yet.
  *
- * @param context the context of the kubeconfig; by default the current one
- * @throws GossipError `input` if there is no cluster, or its configuration is invalid
+ * @param context the kubeconfig context; by default the current one
+ * @throws GossipError `input` if no cluster is configured, or its configuration is invalid
  */
 export async function connectKubernetes(
   environment: Environment = process.env,
@@ -93,12 +96,13 @@ export async function connectKubernetes(
       // Without Content-Length, Node would not frame the body of a DELETE request.
       const headers = { ...request.headers, ...access.headers, 'Content-Length': bytes.length };
       const isSecure = url.protocol === 'https:';
-      // Proxies forward plain HTTP, but most open tunnels only to the ports of HTTPS.
+      // Send plain HTTP to the proxy as an ordinary request, because most proxies allow tunnels only to HTTPS ports.
       const started =
         isSecure || proxy === null || proxy.isSocks
           ? (isSecure ? https : http).request(url, { method, headers, agent })
           : askProxy(proxy, { method, path: url.href, headers: { ...headers, Host: url.host } });
-      // Over TLS, Deno encodes such bytes of headers twice if it writes them together with the body.
+      // Flush the headers separately if they contain non-ASCII bytes. Over TLS, Deno double-encodes those bytes when it
+      // writes the headers together with the body.
       if (/[\x80-\xff]/.test(Object.values(access.headers).join()))
         started.write('', 'latin1', () => started.end(bytes));
       else started.end(bytes);
@@ -114,10 +118,14 @@ export async function connectKubernetes(
   };
 }
 
-/** Checks a client certificate and its key. Otherwise their errors would look like those of the server. */
+/**
+ * Checks that a client certificate and its key are valid and match. Otherwise, a problem with them would look like a
+ * server error.
+ */
 function checkCertificate({ cert, key }: ApiCredentials['tls'], server: string): void {
   if (cert === undefined || key === undefined) return;
-  // One file may have both, and Deno reads only the first block.
+  // Extract the right PEM block, because one file may contain both the certificate and the key, and Deno reads only the
+  // first block.
   const block = (pem: Buffer | string, label: string) =>
     new RegExp(`-----BEGIN [A-Z0-9 ]*${label}-----[^]*?-----END .*`).exec(String(pem))?.[0] ?? '';
   let problem = 'belong to different pairs';
@@ -134,7 +142,7 @@ function checkCertificate({ cert, key }: ApiCredentials['tls'], server: string):
 
 /** Maximum size of a response, in bytes. */
 const MOST_BYTES = 2 ** 28;
-/** Maximum length of a line, such as an object of a watch, in characters. */
+/** The maximum length of a line, such as one event of a watch, in characters. */
 const LONGEST_LINE = 2 ** 26;
 
 /** Resolves when the response begins. The signal aborts the request and the response at any time. */
@@ -156,7 +164,7 @@ function responseTo(request: ClientRequest, signal: AbortSignal): Promise<Incomi
   });
 }
 
-/** Reads the whole body as text. */
+/** Reads the whole response body as a string. */
 export async function textOf(response: IncomingMessage): Promise<string> {
   const chunks: Buffer[] = [];
   let size = 0;
@@ -169,9 +177,9 @@ export async function textOf(response: IncomingMessage): Promise<string> {
 }
 
 /**
- * Yields the lines of a body as they arrive.
+ * Yields the lines of a response body as they arrive.
  *
- * @param unfinished whether to yield a last line without a line end
+ * @param unfinished whether to yield a final line that has no trailing newline
  */
 export async function* linesOf(
   response: IncomingMessage,
@@ -194,16 +202,16 @@ export async function* linesOf(
   if (unfinished && length > 0) yield begun.join('');
 }
 
-/** A time limit, combined with another signal. */
+/** An abort signal that fires on a timeout or when an outer signal is aborted. */
 export interface Deadline {
   readonly signal: AbortSignal;
-  /** Starts the time limit again, with a new duration. */
+  /** Restarts the timeout with a new duration. */
   restart(milliseconds: number): void;
-  /** Releases the timer and the other signal. */
+  /** Clears the timer and removes the listener from the outer signal. */
   end(): void;
 }
 
-/** Creates a signal that aborts with a TimeoutError after a time, or when `outer` aborts. */
+/** Creates a signal that aborts with a TimeoutError after `milliseconds`, or when `outer` is aborted. */
 export function createDeadline(milliseconds: number, outer?: AbortSignal): Deadline {
   const controller = new AbortController();
   const late = () => controller.abort(new DOMException('no answer in time', 'TimeoutError'));

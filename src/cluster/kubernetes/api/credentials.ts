@@ -4,9 +4,9 @@ import { GossipError, inputError, visibleLine } from '../../../base/errors/index
 import { type IssuedCredential, runPlugin } from './exec-plugin.ts';
 import type { Environment, KubeContext } from './kube-config.ts';
 
-/** How a request proves who sends it, and which server it trusts. */
+/** The headers and TLS settings with which a request authenticates itself and verifies the server. */
 export interface ApiCredentials {
-  /** Authorization and Impersonate-*. A list stands for several headers of one name. */
+  /** The Authorization and Impersonate-* headers. Each value in a list is sent as a separate header. */
   readonly headers: Readonly<Record<string, string[]>>;
   readonly tls: {
     readonly ca?: Buffer;
@@ -15,23 +15,27 @@ export interface ApiCredentials {
     readonly rejectUnauthorized?: boolean;
     readonly servername?: string;
   };
-  /** Drops these credentials after the server has refused them. Returns whether others can be issued. */
+  /** Discards these credentials after the server has rejected them. Returns whether new credentials can be issued. */
   renew(): boolean;
 }
 
-/** The credentials of a context over time. */
+/** Provides the current credentials of a kubeconfig context, which may change over time. */
 interface CredentialSource {
   /**
-   * Returns the current ones. Reads files each time, because tokens and certificates of a pod are replaced while it runs.
+   * Returns the current credentials. Files are read on every call, because a pod's tokens and certificates are rotated
+   * while it runs.
    *
-   * @throws GossipError `input` if there are none; or the signal's reason
+   * @throws GossipError `input` if there are no credentials; or the signal's reason
    */
   get(signal?: AbortSignal): Promise<ApiCredentials>;
-  /** Ends a plugin that is running. */
+  /** Stops any running credential plugin. */
   stop(): void;
 }
 
-/** Returns the credentials of a context, which are chosen as by kubectl. Reads and runs nothing yet. */
+/**
+ * Creates the credential source for a kubeconfig context, using the same precedence as kubectl. No file is read and no
+ * plugin is run until `get` is called.
+ */
 export function credentialsOf(
   { cluster, user }: KubeContext,
   environment: Environment,
@@ -54,12 +58,16 @@ export function credentialsOf(
       `the auth-provider ${user['auth-provider']?.name} has no valid token; log in again, let a kubectl command refresh it, or use an exec plugin`,
     );
   });
-  // kubectl runs no plugin for a user with a certificate. We do so once the server has refused the certificate.
+  // kubectl never runs a plugin for a user that has a client certificate. Here, the plugin is run once the server has
+  // rejected that certificate.
   let usesIssuer = exec ? !hasCertificate : Boolean(user['auth-provider']);
 
   const tokenFile = user.tokenFile ?? (user.token ? undefined : user['token-file']);
   let token = user.token;
-  /** Returns the token of the file. While that cannot be read, the last one is used, at first that of the field token. */
+  /**
+   * Returns the token, rereading the token file if there is one. If the file cannot be read, falls back to the last
+   * known token, which is initially the kubeconfig's `token` field.
+   */
   function currentToken(): string | undefined {
     if (tokenFile === undefined) return token;
     try {
@@ -82,7 +90,7 @@ export function credentialsOf(
       const values = [given ?? []].flat().map((value) => value.trim());
       if (values.some((value) => /\p{Cc}/u.test(value)))
         throw wrong(`the value for the header ${name} has a line break or a control character`);
-      // Node sends each character as one byte, and the server reads UTF-8.
+      // Pass the UTF-8 bytes as Latin-1, because Node sends each character as one byte and the server expects UTF-8.
       if (values.length > 0) headers[name] = values.map((v) => Buffer.from(v).toString('latin1'));
     }
     const hasKey = user['client-key'] ?? user['client-key-data'] ?? issued?.certificate;
@@ -113,7 +121,7 @@ export function credentialsOf(
       get(signal).catch((error) => {
         signal?.throwIfAborted();
         if (error instanceof GossipError) throw error;
-        // The first line names the file that cannot be read, or is the error of an auth-provider.
+        // Keep only the first line, which names the unreadable file or states the auth-provider's error.
         throw wrong(String(error.message).trim().split('\n', 1)[0]);
       }),
   };
@@ -122,7 +130,7 @@ export function credentialsOf(
 const bearer = (token?: string) => token && `Bearer ${token}`;
 
 function impersonation(user: KubeContext['user']) {
-  // Bytes that the name of a header cannot have are encoded as in a URL.
+  // Percent-encode the bytes that are not allowed in a header name.
   const encoded = (key: string) =>
     key.replace(/[^\w!#$&'*+.^`|~-]+/g, (others) =>
       Buffer.from(others).toString('hex').toUpperCase().replace(/../g, '%$&'),
@@ -136,7 +144,7 @@ function impersonation(user: KubeContext['user']) {
   };
 }
 
-/** Keeps a credential until it expires. All who need a new one wait for the same call of `issue`. */
+/** Caches a credential until it expires. Concurrent callers that need a new credential share one call to `issue`. */
 function createIssuer(issue: (signal: AbortSignal) => Promise<IssuedCredential>) {
   let cached: IssuedCredential | undefined;
   let call: { result: Promise<IssuedCredential>; stop: AbortController; waiting: number } | null =
@@ -161,7 +169,7 @@ function createIssuer(issue: (signal: AbortSignal) => Promise<IssuedCredential>)
       joined.waiting++;
       const { promise: left, reject } = Promise.withResolvers<never>();
       const leave = () => {
-        // A login outlasts the time limit of a request, so that the next request can use it.
+        // If the request merely timed out, let the login continue, so that the next request can use its result.
         const isCanceled = signal?.reason?.name !== 'TimeoutError';
         if (--joined.waiting === 0 && isCanceled) joined.stop.abort(signal?.reason);
         reject(signal?.reason);
@@ -178,7 +186,7 @@ function createIssuer(issue: (signal: AbortSignal) => Promise<IssuedCredential>)
   };
 }
 
-/** Hands an auth-provider (oidc, gcp, azure) to the library. */
+/** Sets up an auth-provider (oidc, gcp, azure), which is delegated to @kubernetes/client-node. */
 async function openProvider({
   name,
   config,
@@ -189,7 +197,8 @@ async function openProvider({
   // Loaded lazily, because the library is large.
   const { KubeConfig } = await import('@kubernetes/client-node');
   const kubeConfig = new KubeConfig();
-  // Gossip contacts no issuer: a refresh could invalidate the refresh token in the file, which kubectl needs.
+  // Withhold the refresh token, so that the library never contacts the issuer. A refresh could invalidate the refresh
+  // token in the kubeconfig, which kubectl needs.
   const authProvider = { name, config: { ...(config as object), 'refresh-token': undefined } };
   kubeConfig.loadFromClusterAndUser(
     { name: 'cluster', server: 'https://unused', skipTLSVerify: false },
@@ -205,7 +214,7 @@ async function askProvider(kubeConfig: KubeConfig): Promise<IssuedCredential> {
   return {
     token: headers?.Authorization?.replace('Bearer ', ''),
     certificate: cert && key ? { cert, key } : undefined,
-    // The library has its own cache.
+    // Do not cache the result, because the library has its own cache.
     expires: 0,
   };
 }

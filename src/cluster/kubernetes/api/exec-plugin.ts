@@ -1,4 +1,5 @@
-// Our own implementation, because that of @kubernetes/client-node hides a plugin's prompts, tells it nothing, and cannot end it.
+// Runs exec credential plugins. The implementation in @kubernetes/client-node is not used, because it hides a plugin's
+// prompts, passes it no information, and cannot stop it.
 // The protocol: https://kubernetes.io/docs/reference/access-authn-authz/authentication/#client-go-credential-plugins
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -9,12 +10,12 @@ import { z } from 'zod';
 import { inputError, visibleLine } from '../../../base/errors/index.ts';
 import type { Environment, KubeContext } from './kube-config.ts';
 
-/** What a plugin or an auth-provider has issued. */
+/** A credential issued by an exec plugin or an auth-provider. */
 export interface IssuedCredential {
   readonly token?: string;
   /** A client certificate and its key, as PEM. */
   readonly certificate?: { readonly cert: string; readonly key: string };
-  /** When it expires, in milliseconds since 1970. */
+  /** The expiration time, in milliseconds since the Unix epoch. */
   readonly expires: number;
 }
 
@@ -27,13 +28,16 @@ interface ExecPlugin {
   readonly environment: Environment;
 }
 
-/** How long a plugin may run, in milliseconds. People log in with a browser or a second device in this time. */
+/**
+ * How long a plugin may run, in milliseconds. This must leave the user time to log in with a browser or a second
+ * device.
+ */
 const LONGEST_LOGIN = 600_000;
 /** How long a plugin may take to exit after SIGTERM, in milliseconds. */
 const GRACE = 1000;
 /** Maximum length of a plugin's output, in characters. */
 const LONGEST_OUTPUT = 2 ** 20;
-/** Number of characters that are kept from the end of its standard error. */
+/** The number of characters that are kept from the end of the plugin's standard error. */
 const MOST_SAID = 1000;
 const GROUP = 'client.authentication.k8s.io';
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
@@ -48,11 +52,12 @@ const outputSchema = z.object({
 });
 
 /**
- * Runs the exec plugin of a user once. Its standard error goes to ours, and it gets our terminal if its interactiveMode
- * allows that. It has exited when this function settles.
+ * Runs a user's exec plugin once. The plugin's standard error is forwarded to this process's, and the plugin gets
+ * access to the terminal if its interactiveMode allows that. The plugin has always exited by the time the promise
+ * settles.
  *
- * @param longest how long it may run, in milliseconds
- * @throws GossipError `input` if it issues no credential; or the signal's reason
+ * @param longest how long the plugin may run, in milliseconds
+ * @throws GossipError `input` if the plugin issues no credential; or the signal's reason
  */
 export async function runPlugin(
   plugin: ExecPlugin,
@@ -131,7 +136,10 @@ function clusterInfo({ exec, cluster, ca }: ExecPlugin): object | undefined {
   };
 }
 
-/** Waits for a child and its output. Ends it if the signal aborts, and then throws the reason; also if this process ends. */
+/**
+ * Waits for a child process to exit and close its output. If the signal is aborted, stops the child and then throws the
+ * signal's reason. The child is also killed if this process exits.
+ */
 async function supervise(child: ChildProcess, signal: AbortSignal): Promise<void> {
   const closed = new Promise((resolve) => child.once('close', resolve));
   const done = Promise.all([once(child, 'exit'), once(child.stdout!, 'close')]);
@@ -142,7 +150,8 @@ async function supervise(child: ChildProcess, signal: AbortSignal): Promise<void
     child.stdout!.destroy();
     timer ??= setTimeout(kill, GRACE);
   };
-  // A signal that nothing else handles would end this process at once, and leave the child behind.
+  // Intercept SIGINT and SIGTERM if nothing else handles them. They would otherwise terminate this process immediately
+  // and orphan the child.
   let fatal: NodeJS.Signals | undefined;
   const listeners = SIGNALS.map((name) => () => {
     if (process.listenerCount(name) > 1) return;
@@ -155,7 +164,8 @@ async function supervise(child: ChildProcess, signal: AbortSignal): Promise<void
   if (signal.aborted) stop();
   try {
     await done;
-    // A browser that the plugin has opened may keep its standard error open for hours.
+    // Wait only briefly for standard error to close, because a browser that the plugin opened may keep it open for
+    // hours.
     await Promise.race([closed, sleep(100)]);
     (child.stderr as Socket | null)?.unref?.();
   } finally {
@@ -168,7 +178,10 @@ async function supervise(child: ChildProcess, signal: AbortSignal): Promise<void
   signal.throwIfAborted();
 }
 
-/** Parses a plugin's output, or returns null. No error may quote it, because it is secret. */
+/**
+ * Parses a plugin's output, or returns null if it is invalid. Errors must never quote the output, because it contains
+ * secrets.
+ */
 function credentialIn(output: string): IssuedCredential | null {
   try {
     const { status } = outputSchema.parse(JSON.parse(output));

@@ -13,7 +13,7 @@ interface Container {
   readonly container: string;
 }
 
-/** How long a command may be silent, in milliseconds. */
+/** How long a command may go without producing output, in milliseconds. */
 const LONGEST_SILENCE = 300_000;
 /** How long the server may take to accept the WebSocket, in milliseconds. */
 const HANDSHAKE = 30_000;
@@ -56,7 +56,8 @@ export async function execute(
 
   function open(access: ApiAccess) {
     const refused = Promise.withResolvers<never>();
-    // The library only carries the streams. It takes the options of its WebSocket from this method.
+    // The library is used only to multiplex the streams. It gets its WebSocket options from `applyToHTTPSOptions`, so
+    // that method is overridden to supply the credentials.
     const kubeConfig = new KubeConfig();
     kubeConfig.loadFromClusterAndUser(
       { name: 'cluster', server, skipTLSVerify: false },
@@ -118,7 +119,7 @@ export async function execute(
 
 function failed(command: readonly string[], said: string): GossipError {
   // The output is shown to users, so control characters must not reach their terminal.
-  // biome-ignore lint/suspicious/noControlCharactersInRegex: these are what is removed.
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: control characters are exactly what is being removed.
   const words = said.replace(/[\x00-\x1f\x7f-\x9f]+/g, ' ');
   return new GossipError('failed', `${command.join(' ')}, in the cluster: ${words}`);
 }

@@ -6,18 +6,21 @@ import { openCluster } from './open-cluster.ts';
 /** Reads Graphs from a cluster. */
 export interface Graphs {
   /**
-   * Reads a Graph, not yet parsed. Throws GossipError `input` if the Graph does not exist or reading it is forbidden,
-   * `failed` if the server is unavailable for too long, or the signal's reason.
+   * Reads a Graph resource without parsing it. Throws GossipError `input` if the Graph does not exist or reading it is
+   * forbidden, GossipError `failed` if the server is unavailable for too long, or the signal's reason.
    */
   read(namespace: string, name: string, signal: AbortSignal): Promise<unknown>;
-  /** Aborts current reads, and closes connections. */
+  /** Aborts the reads in progress, and closes the connections. */
   close(): void;
 }
 
-/** How long the API server may be unavailable, in milliseconds. An upgrade can take this long. */
+/** How long to keep retrying while the API server is unavailable, in milliseconds. An upgrade can take this long. */
 const PATIENCE = 120_000;
 
-/** Opens the cluster in KUBECONFIG, or that of this pod. Throws GossipError `input` if there is none. */
+/**
+ * Connects to the cluster in KUBECONFIG, or to the cluster that this pod runs in. Throws GossipError `input` if no
+ * cluster is configured.
+ */
 export async function openGraphs(): Promise<Graphs> {
   const connection = await connectKubernetes();
   const cluster = openCluster(connection, { fieldManager: 'gossip-runner', patience: PATIENCE });

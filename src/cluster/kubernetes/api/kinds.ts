@@ -15,8 +15,8 @@ import type {
 } from '@kubernetes/client-node';
 
 /**
- * Converts a type of the client library to its JSON form. Times are texts, and reserved words of JavaScript have no
- * underscore prefix.
+ * Converts a type from the client library to its JSON form: dates become strings, and fields named after JavaScript's
+ * reserved words lose their underscore prefix.
  */
 export type Json<T> = T extends Date
   ? string
@@ -26,7 +26,7 @@ export type Json<T> = T extends Date
       ? { [Key in keyof T as Key extends `_${infer Name}` ? Name : Key]: Json<T[Key]> }
       : T;
 
-/** The fields that all objects of the API have. */
+/** The fields that all Kubernetes objects have. */
 export interface KubernetesObject {
   readonly apiVersion?: string;
   readonly kind?: string;
@@ -35,7 +35,7 @@ export interface KubernetesObject {
 
 export type Metadata = Json<V1ObjectMeta>;
 
-/** A kind of object, with everything that its URLs consist of. So no discovery requests are necessary. */
+/** A kind of object. It holds everything needed to build the kind's URLs, so no discovery requests are necessary. */
 export interface Kind<T extends KubernetesObject = KubernetesObject> {
   /** The API version, such as `v1` or `batch/v1`. */
   readonly apiVersion: string;
@@ -44,7 +44,7 @@ export interface Kind<T extends KubernetesObject = KubernetesObject> {
   /** The plural in URLs, such as `jobs`. */
   readonly plural: string;
   readonly namespaced: boolean;
-  /** Only for the compiler: the type of the objects. This field is never set. */
+  /** A phantom field that carries the type of the objects for the compiler. It is never set. */
   readonly shape?: T;
 }
 

@@ -1,4 +1,5 @@
-// Our own reader, because that of @kubernetes/client-node drops fields, and refuses names that several files share.
+// Reads kubeconfig files. The reader in @kubernetes/client-node is not used, because it drops fields and rejects names
+// that occur in several files.
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { isIPv6 } from 'node:net';
 import { homedir } from 'node:os';
@@ -18,12 +19,12 @@ const WHAT_WOULD_BE_RIGHT = 'set KUBECONFIG to the kubeconfig file of a cluster'
 const scalar = z.union([z.string(), z.number(), z.boolean()], 'must be text').transform(String);
 const list = <T extends z.ZodType>(item: T) => z.array(item, 'must be a list').nullish();
 const mapping = <T extends z.ZodRawShape>(shape: T) => z.object(shape, 'must be a mapping');
-/** As for kubectl, an empty text is the same as none. */
+/** An optional string. As in kubectl, an empty string counts as absent. */
 const text = scalar.nullish().transform((value) => value || undefined);
-/** kubectl reads YAML 1.1, which has more words for true. */
+/** A boolean. kubectl reads YAML 1.1, in which `y`, `yes` and `on` also mean true. */
 const flag = text.transform((value) => /^(true|y|yes|on)$/i.test(value ?? ''));
 
-/** A path, which is relative to the folder of the file that names it. */
+/** A path, resolved against the folder of the kubeconfig file that contains it. */
 const pathIn = (folder: string) => text.transform((path) => path && resolve(folder, path));
 
 const contextSchema = () => mapping({ cluster: text, user: text, namespace: text });
@@ -44,7 +45,7 @@ const userSchema = (folder: string) =>
   mapping({
     token: text,
     tokenFile: pathIn(folder),
-    // The spelling of @kubernetes/client-node, which is relative to the working directory.
+    // The spelling that @kubernetes/client-node uses. This path is relative to the working directory.
     'token-file': text,
     username: text,
     password: text,
@@ -70,7 +71,7 @@ const userSchema = (folder: string) =>
 
 /** The entries of one context of a kubeconfig, with absolute paths. */
 export interface KubeContext {
-  /** The server has a valid address without a slash at its end. */
+  /** `server` is a valid URL without a trailing slash. */
   readonly cluster: Partial<z.output<ReturnType<typeof clusterSchema>>> & { server: string };
   readonly user: Partial<z.output<ReturnType<typeof userSchema>>>;
   readonly namespace: string;
@@ -83,12 +84,13 @@ interface ConfigFile {
 }
 
 /**
- * Loads a context from the files in KUBECONFIG, from ~/.kube/config, or of this pod. As for kubectl, the first file that has
- * a current-context decides it, and the first entry of a name hides later ones as a whole.
+ * Loads a context from the files in KUBECONFIG, from ~/.kube/config, or from this pod's service account. Files are
+ * merged as in kubectl: the first file that sets current-context wins, and the first entry with a given name completely
+ * overrides later ones.
  *
- * @param context the context to use; by default the current one of the files
+ * @param context the context to use; by default the files' current-context
  * @param account the folder of a pod's service account
- * @throws GossipError `input` if there is no cluster, or its configuration is invalid
+ * @throws GossipError `input` if no cluster is configured, or its configuration is invalid
  */
 export function loadKubeConfig(
   environment: Environment,
@@ -131,10 +133,16 @@ export function loadKubeConfig(
   return { cluster: { ...cluster, server }, user, namespace: chosen.namespace ?? 'default' };
 }
 
-/** Quotes a whole name. Those of cloud providers are long, and differ only at their end. */
+/**
+ * Quotes a name without truncating it, because the names that cloud providers generate are long and differ only at the
+ * end.
+ */
 const inQuotes = (name: string) => `"${visibleLine(name)}"`;
 
-/** Returns the files of KUBECONFIG that exist. Like kubectl, it skips missing files if there is at least one. */
+/**
+ * Returns the kubeconfig files to read: those in KUBECONFIG, or else ~/.kube/config. Like kubectl, it skips missing
+ * files in KUBECONFIG as long as at least one exists.
+ */
 function pathsOf(environment: Environment): { paths: string[]; source: string } {
   const source = 'KUBECONFIG';
   const named = (environment.KUBECONFIG ?? '').split(delimiter).filter((file) => file !== '');
@@ -166,7 +174,7 @@ function contextOfPod(environment: Environment, account: string): KubeContext {
   };
 }
 
-/** Reads the first document of a file. */
+/** Reads the first YAML document of a file. */
 function read(path: string, source: string): ConfigFile['content'] {
   const wrong = (why: string): GossipError =>
     inputError(`cannot read the kubeconfig ${path} (${source}): ${why}; ${WHAT_WOULD_BE_RIGHT}`);
@@ -177,7 +185,7 @@ function read(path: string, source: string): ConfigFile['content'] {
     const [document] = parseAllDocuments(decode(readFileSync(path)), options);
     const [error] = document?.errors ?? [];
     if (error === undefined) return document?.toJS({ maxAliasCount: 10_000 }) ?? null;
-    // The parser's message quotes the file, which may contain a key.
+    // Report only the error code. The parser's message quotes the file, which may contain a private key.
     const problem = error.code.toLowerCase().replaceAll('_', ' ');
     throw wrong(`line ${lineCounter.linePos(error.pos[0]).line}: invalid YAML (${problem})`);
   } catch (error) {
@@ -186,7 +194,10 @@ function read(path: string, source: string): ConfigFile['content'] {
   }
 }
 
-/** Decodes UTF-8, or UTF-16 as `>` writes it in Windows PowerShell. A carriage return alone also ends a line. */
+/**
+ * Decodes UTF-8, or the UTF-16 that `>` redirection writes in Windows PowerShell. Normalizes line endings, including
+ * lone carriage returns.
+ */
 function decode(bytes: Buffer): string {
   const encoding = { fffe: 'utf-16le', feff: 'utf-16be' }[bytes.toString('hex', 0, 2)];
   return new TextDecoder(encoding).decode(bytes).replace(/\r\n?/g, '\n');
@@ -203,7 +214,10 @@ function entriesOf(files: readonly ConfigFile[], kind: EntryKind) {
   });
 }
 
-/** Returns the first entry of a name. Only this one is checked, so that a broken entry does not lock users out of others. */
+/**
+ * Returns the first entry with the given name. Only that entry is validated, so that one broken entry does not prevent
+ * the use of the others.
+ */
 function find<T>(
   files: readonly ConfigFile[],
   kind: EntryKind,
@@ -220,7 +234,10 @@ function find<T>(
   );
 }
 
-/** Resolves a command with a slash against the folder. One that only the working directory has is still found there. */
+/**
+ * Resolves a command that contains a slash against the kubeconfig's folder. Falls back to the working directory if the
+ * command exists only there.
+ */
 function commandIn(folder: string, command: string): string {
   if (basename(command) === command) return command;
   const beside = resolve(folder, command);

@@ -6,29 +6,32 @@ const TEMPORARY = [408, 429, 500, 502, 503, 504];
 const WRONG_MANIFEST = /failed to create typed patch object/;
 const LONGEST_MESSAGE = 2000;
 
-/** The subject of a request, for messages. */
+/** Describes a request, for use in error messages. */
 export interface RequestSubject {
-  /** What was tried, if the verb and the resource do not say it well. */
+  /** The attempted action, if the verb and the resource do not describe it well. */
   readonly task?: string;
-  /** The verb in RBAC, or several, such as `get and create`. */
+  /** The RBAC verb, or several verbs, such as `get and create`. */
   readonly verb: string;
-  /** The resource in RBAC, such as `jobs.batch` or `simulations.gossip.io/status`. */
+  /** The RBAC resource, such as `jobs.batch` or `simulations.gossip.io/status`. */
   readonly resource: string;
   readonly name?: string;
   readonly namespace?: string;
   /** The address of the API server. */
   readonly server: string;
-  /** The proxy in front of it. */
+  /** The proxy in front of the API server, if any. */
   readonly proxy?: string;
 }
 
-/** The error of a request that the API server refused, or that failed. */
+/** The error for a request that failed or that the API server rejected. */
 export class KubernetesError extends GossipError {
   /** The status of the HTTP response, or of an event in a watch; 0 if there was no response. */
   readonly status: number;
-  /** The reason of the API, such as `Forbidden` or `Conflict`, or of the system, such as `ECONNREFUSED`. */
+  /** The API's reason, such as `Forbidden` or `Conflict`, or a system error code, such as `ECONNREFUSED`. */
   override readonly reason: string;
-  /** Milliseconds to wait before a retry; 0 if the server did not say. Null if a retry cannot succeed. */
+  /**
+   * How long to wait before a retry, in milliseconds, or 0 if the server did not specify a delay. Null if a retry
+   * cannot succeed.
+   */
   readonly retryAfter: number | null;
 
   constructor(
@@ -44,7 +47,7 @@ export class KubernetesError extends GossipError {
   }
 }
 
-/** The response of the API server to a failed request (its kind `Status`). All fields are optional. */
+/** The API server's response to a failed request (a `Status` object). All fields are optional. */
 export interface ApiStatus {
   readonly code?: number;
   readonly reason?: string;
@@ -106,7 +109,7 @@ export function refusal(
   return because('failed', `${server} says: ${said} (status ${status})`);
 }
 
-/** Returns the error of a request without a response, or with one that is not from the API. */
+/** Converts the error of a request that got no response from the API server, such as a network, TLS or proxy error. */
 export function failure(subject: RequestSubject, error: unknown): KubernetesError {
   if (error instanceof KubernetesError) return error;
   const { server, proxy } = subject;
@@ -130,7 +133,8 @@ export function failure(subject: RequestSubject, error: unknown): KubernetesErro
       `the certificate of ${whose} is for another name (${said}); server or tls-server-name of its entry in KUBECONFIG must be a name in it`,
       null,
     );
-  // Some codes of certificate errors do not contain the word, such as UNABLE_TO_VERIFY_LEAF_SIGNATURE.
+  // Also match the message, because some certificate error codes do not contain "CERT", such as
+  // UNABLE_TO_VERIFY_LEAF_SIGNATURE.
   if (/certificate|CERT_|_CERT|ERR_TLS/i.test(`${reason} ${said}`))
     return because(
       'input',

@@ -12,7 +12,7 @@ import { type ApiStatus, KubernetesError, refusal } from './kubernetes-error.ts'
 import { type ApiAction, createSender, requestOf, selectionQuery } from './request.ts';
 
 export interface OpenOptions {
-  /** The owner of the fields that `apply` sets, and the user agent of requests. */
+  /** The field manager for server-side apply. It is also sent as the user agent. */
   readonly fieldManager: string;
   /** How long to retry after the first failure, in milliseconds; by default 30 s. */
   readonly patience?: number;
@@ -26,7 +26,7 @@ const METADATA = {
   Accept: 'application/json;as=PartialObjectMetadataList;g=meta.k8s.io;v=v1',
 };
 
-/** Opens a client for a connection. Sends no request yet. */
+/** Creates a client on top of a connection. Does not send any request yet. */
 export function openCluster(connection: ApiConnection, options: OpenOptions): Cluster {
   const { server, namespace } = connection;
   const { fieldManager, patience = PATIENCE } = options;
@@ -40,7 +40,7 @@ export function openCluster(connection: ApiConnection, options: OpenOptions): Cl
     options?: RequestOptions,
   ) => sender.send(requestOf(kind, action, fieldManager), options) as Promise<T>;
 
-  /** Reads all pages of a list. Starts again once if the server has expired the list in between. */
+  /** Reads all pages of a list. Starts over once if the continue token expires in the meantime (410). */
   async function list<T extends KubernetesObject>(
     kind: Kind,
     namespace: string | null,
@@ -142,11 +142,14 @@ export function openCluster(connection: ApiConnection, options: OpenOptions): Cl
 
 interface Page<T> {
   readonly metadata?: { readonly continue?: string; readonly resourceVersion?: string };
-  /** Null for an empty list of metadata. */
+  /** Null if a metadata-only list is empty. */
   readonly items?: readonly T[] | null;
 }
 
-/** Adds apiVersion and kind, which lists omit, and removes managedFields, which are half of a small object. */
+/**
+ * Adds apiVersion and kind, which list items lack, and removes managedFields, which make up half the size of a small
+ * object.
+ */
 function slim<T extends KubernetesObject>(object: T, { apiVersion, kind }: Kind): T {
   delete object.metadata?.managedFields;
   return Object.assign(object, { apiVersion, kind });

@@ -1,4 +1,5 @@
-// Our own implementation, because Node's support of HTTPS_PROXY is missing before 22.21 and has other rules than kubectl.
+// Proxy support for API requests. Node's built-in support for HTTPS_PROXY is not used, because it is missing before
+// 22.21 and follows different rules than kubectl.
 import http, { type Agent, type ClientRequest, type OutgoingHttpHeaders } from 'node:http';
 import https from 'node:https';
 import { BlockList, isIP } from 'node:net';
@@ -11,7 +12,7 @@ import type { Environment, KubeContext } from './kube-config.ts';
 /** The proxy between this process and an API server. */
 export interface ApiProxy {
   readonly url: URL;
-  /** Its address without a password, and what names it; for messages. */
+  /** The proxy's address without the password, and the setting that it came from. Used in messages. */
   readonly name: string;
   readonly isSocks: boolean;
 }
@@ -19,9 +20,10 @@ export interface ApiProxy {
 const LOOPBACK = ['127.0.0.0/8', '::1'];
 
 /**
- * Returns the proxy for a cluster: its proxy-url, or else that of HTTPS_PROXY or HTTP_PROXY, by the rules of Go.
+ * Returns the proxy for a cluster: the cluster's proxy-url, or else HTTPS_PROXY or HTTP_PROXY, following the same rules
+ * as Go.
  *
- * @throws GossipError `input` if its address is invalid
+ * @throws GossipError `input` if the proxy's address is invalid
  */
 export function proxyOf(
   cluster: KubeContext['cluster'],
@@ -45,7 +47,7 @@ function parseProxy(address: string, source: string): ApiProxy {
       `${source} is not the address of a proxy, such as http://host:port, https://host:port or socks5://host:port`,
     );
   const name = `${url.protocol}//${url.host} (${source})`;
-  // kubectl lets the proxy resolve names, which is how people reach a private cluster through ssh -D.
+  // Like kubectl, let the proxy resolve host names. Users rely on this to reach a private cluster through ssh -D.
   if (url.protocol === 'socks5:') url.protocol = 'socks5h:';
   return { url, name, isSocks: url.protocol.startsWith('socks') };
 }
@@ -54,14 +56,17 @@ const withoutBrackets = (host: string) => host.replace(/^\[(.*)\]$/, '$1');
 const familyOf = (address: string) => (isIP(address) === 6 ? 'ipv6' : 'ipv4');
 const portOf = (url: URL) => url.port || (url.protocol === 'https:' ? '443' : '80');
 
-/** Whether an entry of NO_PROXY covers a server: `*`, a range, or an address or a domain with an optional port. */
+/**
+ * Returns whether a NO_PROXY entry matches a server. An entry is `*`, a CIDR range, or an address or domain with an
+ * optional port.
+ */
 function covers(entry: string, server: URL): boolean {
   if (entry === '*') return true;
   const host = withoutBrackets(server.hostname);
   const [, named = entry, port] = /^(\[.*\]|[^:]*):(\d+)$/.exec(entry) ?? [];
   if (named === '' || (port !== undefined && port !== portOf(server))) return false;
   if (isIP(host) === 0) {
-    // With a dot in front, a domain stands for its subdomains only.
+    // A domain with a leading dot matches only its subdomains.
     const domain = named.replace(/^\*\./, '.');
     return domain.startsWith('.') ? host.endsWith(domain) : `.${host}`.endsWith(`.${domain}`);
   }
@@ -77,7 +82,7 @@ function covers(entry: string, server: URL): boolean {
 /**
  * Creates an agent for the connections to a server, which go through a tunnel if there is a proxy.
  *
- * @param closed ends tunnels that the proxy has not answered yet
+ * @param closed aborts the tunnel requests that the proxy has not answered yet
  */
 export async function createAgent(
   server: URL,
@@ -116,7 +121,7 @@ export async function createAgent(
   return agent;
 }
 
-/** Starts a request to an HTTP proxy itself, with the user and password of its address. */
+/** Starts a request to the HTTP proxy itself, authenticated with the user name and password in the proxy's URL. */
 export function askProxy(
   { url }: ApiProxy,
   { headers, ...options }: { method: string; path: string; headers: OutgoingHttpHeaders },
@@ -128,7 +133,7 @@ export function askProxy(
     ...options,
     host,
     port: portOf(url),
-    // By default, the proxy's certificate would be checked against the header Host, which names the server.
+    // Without this, the proxy's certificate would be checked against the Host header, which names the API server.
     servername: isIP(host) === 0 ? host : '',
     agent: false,
     headers: { ...headers, ...(user !== ':' && { 'Proxy-Authorization': basic }) },

@@ -22,7 +22,7 @@ import {
   refusal,
 } from './kubernetes-error.ts';
 
-/** The HTTP method of each verb in RBAC. */
+/** The HTTP method for each RBAC verb. */
 const METHODS = {
   get: 'GET',
   list: 'GET',
@@ -36,7 +36,10 @@ const METHODS = {
 /** An action on objects of a kind. */
 export interface ApiAction {
   readonly verb: keyof typeof METHODS;
-  /** The object. Without a name, all objects in the namespace; without a namespace, in all namespaces. */
+  /**
+   * The target object. Without a name, the action applies to all objects in the namespace, and without a namespace, to
+   * all namespaces.
+   */
   readonly key: Partial<ExactKey>;
   readonly subresource?: string;
   readonly query?: Readonly<Record<string, unknown>>;
@@ -44,11 +47,11 @@ export interface ApiAction {
   readonly body?: object;
 }
 
-/** A request with its description. */
+/** A request with the metadata for error messages and metrics. */
 export interface DescribedRequest extends ApiRequest {
   /** The subject of the request, for messages. */
   readonly subject: Omit<RequestSubject, 'server'>;
-  /** The kind for metrics, such as `Simulation/status`. */
+  /** The kind under which the request is counted in metrics, such as `Simulation/status`. */
   readonly counted: string;
 }
 
@@ -80,29 +83,32 @@ export function requestOf(kind: Kind, action: ApiAction, userAgent: string): Des
   };
 }
 
-/** Default deadline of one attempt, in milliseconds. */
+/** The default timeout of one attempt, in milliseconds. */
 const DEADLINE = 30_000;
 const FIRST_PAUSE = 100;
-/** Maximum pause between attempts, in milliseconds. It also limits the pauses that the server requests. */
+/** The maximum backoff between attempts, in milliseconds. It also caps the delays that the server requests. */
 const LONGEST_PAUSE = 10_000;
 /** How much longer than requested a stream may last, in milliseconds. */
 const GRACE = 10_000;
 
-/** Sends requests with deadlines and retries, and counts them. Failures are KubernetesErrors. */
+/** Sends requests with timeouts and retries, and counts them. Failures are thrown as KubernetesError. */
 export interface Sender {
   readonly requests: readonly RequestCount[];
   /** Sends a request, and returns the JSON object in the response. */
   send(request: DescribedRequest, options?: RequestOptions): Promise<object>;
   /** Yields the objects of a stream that lasts the given number of seconds. Does not retry. */
   stream(request: DescribedRequest, seconds: number, signal?: AbortSignal): AsyncGenerator<object>;
-  /** Yields the lines of a text as they arrive, including an unfinished last line. Has no time limit, and does not retry. */
+  /**
+   * Yields the lines of a text response as they arrive, including a final line without a newline. Has no time limit,
+   * and does not retry.
+   */
   lines(request: DescribedRequest, signal?: AbortSignal): AsyncGenerator<string>;
 }
 
 /**
  * Creates a Sender.
  *
- * @param patience default time for retries after the first failure, in milliseconds
+ * @param patience how long to keep retrying after the first failure, in milliseconds, unless a request overrides it
  */
 export function createSender(connection: ApiConnection, patience: number): Sender {
   const { server, proxy } = connection;
@@ -142,7 +148,7 @@ export function createSender(connection: ApiConnection, patience: number): Sende
     }
   }
 
-  /** Yields the lines of one response, which may last `lasting` milliseconds. */
+  /** Yields the lines of one response, which may stay open for up to `lasting` milliseconds. */
   async function* read(
     request: DescribedRequest,
     { lasting, ...how }: { readonly lasting: number; readonly unfinished: boolean },
@@ -183,7 +189,7 @@ export function createSender(connection: ApiConnection, patience: number): Sende
     requests,
     send(request, options = {}) {
       const { signal } = options;
-      // The deadline starts after a login.
+      // Start the timeout only once credentials are available, so that time spent logging in does not count.
       const once = async (access: ApiAccess) => {
         const deadline = createDeadline(options.deadline ?? DEADLINE, signal);
         try {
@@ -214,7 +220,7 @@ export function createSender(connection: ApiConnection, patience: number): Sende
   };
 }
 
-/** Reads an unsuccessful response, and returns its error. */
+/** Reads an unsuccessful response, and converts it to an error. */
 export async function refusalIn(
   response: IncomingMessage,
   subject: RequestSubject,
@@ -224,7 +230,7 @@ export async function refusalIn(
   return refusal(subject, response.statusCode ?? 0, said, response.headers['retry-after']);
 }
 
-/** Parses a JSON object. Returns null if the text is something else. */
+/** Parses a JSON object. Returns null for any other input. */
 function parsed(text: string): object | null {
   try {
     const value: unknown = JSON.parse(text);
@@ -241,7 +247,7 @@ export function resourceOf({ apiVersion, plural }: Kind, subresource?: string): 
   return subresource === undefined ? resource : `${resource}/${subresource}`;
 }
 
-/** Returns the path of all objects of a kind, in a namespace or in all (null). */
+/** Returns the path of the collection of a kind in one namespace, or in all namespaces if `namespace` is null. */
 function collectionPath({ apiVersion, plural, namespaced }: Kind, namespace: string | null) {
   const root = apiVersion.includes('/') ? `/apis/${apiVersion}` : `/api/${apiVersion}`;
   if (!namespaced || namespace === null) return `${root}/${plural}`;
@@ -256,7 +262,7 @@ function objectPath(kind: Kind, { name, namespace }: ObjectKey, subresource?: st
   return subresource === undefined ? path : `${path}/${subresource}`;
 }
 
-/** Appends query parameters to a path. Undefined ones are omitted. */
+/** Appends query parameters to a path, omitting those whose value is undefined. */
 function withQuery(path: string, query: Readonly<Record<string, unknown>>): string {
   const given = Object.entries(query).filter(([, value]) => value !== undefined);
   if (given.length === 0) return path;
@@ -274,7 +280,7 @@ export function selectionQuery({ labels, fields }: Pick<ListOptions, 'labels' | 
   return { labelSelector, fieldSelector: fields };
 }
 
-/** Encodes a segment of a path. An empty segment, or one of dots, would lead to another path. */
+/** Encodes a path segment. Rejects "", "." and "..", which would change the meaning of the path. */
 function segment(text: string, what: string): string {
   if (/^(|\.|\.\.)$/.test(text)) throw inputError(`"${text}" is not a valid ${what}`);
   return encodeURIComponent(text);

@@ -1,4 +1,5 @@
-// Our own implementation, because the informer of @kubernetes/client-node stops at the first error and never resyncs.
+// A list-and-watch cache. The informer in @kubernetes/client-node is not used, because it stops at the first error and
+// never resyncs.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster, ListOptions } from './cluster.ts';
 import type { Kind, KubernetesObject } from './kinds.ts';
@@ -9,9 +10,9 @@ import { resourceOf } from './request.ts';
 export interface WatchTiming {
   /** Maximum duration of one stream. */
   readonly stream: number;
-  /** Time after which all objects are listed again, even if no change seems to be missing. */
+  /** The interval at which all objects are listed again, even if no event appears to have been missed. */
   readonly resync: number;
-  /** The pause after the first failure. It doubles with each failure, up to `longestPause`. */
+  /** The backoff after the first failure. It doubles with each failure, up to `longestPause`. */
   readonly firstPause: number;
   readonly longestPause: number;
 }
@@ -21,11 +22,11 @@ export interface WatchAllOptions<T> {
   readonly namespaces: readonly string[] | null;
   readonly labels?: ListOptions['labels'];
   /**
-   * Called for each object that was created, changed, replaced by another one of the same name, or deleted (null). Each
-   * resync calls it for all existing objects. Must not throw.
+   * Called for each object that was created, changed, recreated under the same name, or deleted (in which case `object`
+   * is null). A resync calls it for all existing objects. Must not throw.
    */
   readonly onChange: (key: string, object: T | null) => void;
-  /** Logs once when the watch fails, with the reason, and once when it works again. */
+  /** Called once with the reason when the watch starts failing, and once when it recovers. */
   readonly notice?: (text: string) => void;
   readonly signal: AbortSignal;
   readonly timing?: Partial<WatchTiming>;
@@ -42,7 +43,7 @@ const TIMING: WatchTiming = {
 interface WatchedObjects<T> {
   /** The objects by `namespace/name`, without `metadata.managedFields`. */
   readonly objects: ReadonlyMap<string, T>;
-  /** Resolves when all objects have been listed once. Rejects with the signal's reason if it aborts before. */
+  /** Resolves when all objects have been listed once. Rejects with the signal's reason if the signal is aborted first. */
   readonly synced: Promise<void>;
   /** Resolves after the signal has aborted and all work has finished. */
   readonly ended: Promise<void>;
@@ -54,8 +55,8 @@ export function keyOf({ metadata }: KubernetesObject): string {
 }
 
 /**
- * Watches all objects of a kind until the signal aborts. Lists them first, and then follows their changes. Lists them again
- * if a stream ended early, if the server has expired the version (410), or for a resync.
+ * Watches all objects of a kind until the signal is aborted. Lists the objects first, and then follows their changes.
+ * Lists them again if a stream ends early, if the resource version has expired (410), or when a resync is due.
  */
 export function watchAll<T extends KubernetesObject>(
   cluster: Cluster,
@@ -75,9 +76,12 @@ export function watchAll<T extends KubernetesObject>(
     if (objects.delete(key)) onChange(key, null);
   }
 
-  /** Lists the objects of one namespace, or of all. Returns the version from which to watch. */
+  /**
+   * Lists the objects of one namespace, or of all namespaces, and updates the cache. Returns the resource version from
+   * which to watch.
+   */
   async function list(namespace: string | null, tellAll: boolean): Promise<string> {
-    // The watch has its own retries.
+    // Disable the client's retries, because the watch loop retries on its own.
     const selection = { labels, signal, patience: 0 };
     const { items, resourceVersion } = await cluster.list(kind, namespace, selection);
     const there = new Set(items.map(keyOf));

@@ -8,44 +8,47 @@ import type { Processes } from '../../processes/processes.ts';
 import type { RemoteProcess } from '../../processes/remote-process.ts';
 import { formatAddress } from '../../transport/address.ts';
 
-/** The hosts of a cluster to wait for. */
+/** Describes the hosts in a cluster that the runner waits for. */
 export interface ClusterHosts extends Identity {
-  /** Absolute DNS names, by index. */
+  /** The absolute DNS name of each host, by host index. */
   readonly names: readonly string[];
-  /** The port on which all of them listen for their runner. */
+  /** The port on which every host listens for the runner. */
   readonly port: number;
-  /** How long it may take until all hosts are ready, in milliseconds. */
+  /** How long to wait for all hosts to be ready, in milliseconds. */
   readonly deadline: number;
   /** Returns the IPv4 or IPv6 address of a name; rejects if there is none (yet). */
   readonly lookup: (name: string) => Promise<string>;
   /**
-   * How long to keep the address of a host that does not answer before its name is looked up again, in milliseconds; by
-   * default 5000.
+   * How long to keep trying an address that does not answer before the host's name is resolved again, in milliseconds.
+   * Defaults to 5000.
    */
   readonly addressLifetime?: number;
-  /** Called with the number of hosts that are ready, from 0. */
+  /** Called with the number of hosts that are ready, starting with 0. */
   readonly onReady: (ready: number) => void;
 }
 
-/** Number of hosts to wait for at a time: they start in order. */
+/** The number of hosts to wait for concurrently. Hosts start in index order. */
 const AT_ONCE = 16;
 const FIRST_PAUSE = 100;
 /** Maximum pause between two attempts to reach a host, in milliseconds. */
 const LONGEST_PAUSE = 1000;
 const ADDRESS_LIFETIME = 5000;
-/** An idle host must answer within this time, in milliseconds. */
+/** The timeout for calls to an idle host, in milliseconds. */
 const SHORT_DEADLINE = 10_000;
-/** Long enough for a batch of rounds of many runs on a busy machine, in milliseconds. */
+/**
+ * The timeout for other calls, in milliseconds. It is long enough for a batch of rounds from many runs on a busy
+ * machine.
+ */
 const CALL_DEADLINE = 600_000;
-/** Maximum number of hosts that a message names. */
+/** The maximum number of hosts that an error message lists. */
 const MOST_NAMED = 5;
 
 /**
- * Waits until all hosts answer. A name is looked up until it resolves, and again only if its address does not answer.
- * Hosts get each other's addresses, so they look up no names.
+ * Waits until all hosts answer. Each name is looked up until it resolves, and is looked up again only if its address
+ * does not answer. Hosts are given each other's IP addresses, so they need no DNS lookups themselves.
  *
- * @throws GossipError `failed`, naming the hosts that did not answer within the deadline, or one that runs another
- * version; the signal's reason if it aborts
+ * @throws GossipError `failed`, naming the hosts that did not answer before the deadline, or a host that runs a
+ * different version; the signal's reason if the signal is aborted
  */
 export async function openClusterHosts(
   hosts: ClusterHosts,
@@ -77,7 +80,8 @@ export async function openClusterHosts(
       await pMap(wanted, reach, { concurrency: AT_ONCE });
       refuseLate(late, names.length);
       const silent = new Set<number>();
-      // Describe is called only when all hosts are running: a host takes longer to load the code for it than to start.
+      // Call Describe only once all hosts are running, because loading the code for that call takes a host longer than
+      // starting up.
       const ask = async (index: number) => {
         const reason = await describe(found[index]!);
         if (reason === null) return;
@@ -107,14 +111,17 @@ interface Late {
 }
 
 interface Found {
-  /** Its IP address. */
+  /** The host's IP address. */
   readonly address: string;
   readonly client: HostClient;
-  /** Absent until it has answered Describe. */
+  /** Absent until the host has answered Describe. */
   remote?: RemoteProcess;
 }
 
-/** Waits for the host of a name. Returns the reason if it does not answer before `end` (a time of `performance`). */
+/**
+ * Waits for the host with the given DNS name. Returns the reason for the failure if the host does not answer before
+ * `end`, a `performance.now()` timestamp.
+ */
 async function find(
   name: string,
   hosts: ClusterHosts,
@@ -150,7 +157,7 @@ async function pauseFor(milliseconds: number, signal: AbortSignal): Promise<void
   signal.throwIfAborted();
 }
 
-/** Connects to the host at "host:port". Throws if it does not serve. */
+/** Connects to the host at "host:port". Throws if its health check does not report SERVING. */
 async function connectTo(
   address: string,
   identity: Identity,
@@ -172,9 +179,9 @@ async function connectTo(
 }
 
 /**
- * Calls Describe. Returns the reason if the host did not answer, or null.
+ * Calls Describe on a host. Returns the error message if the host did not answer, otherwise null.
  *
- * @throws GossipError `failed` if it runs another version
+ * @throws GossipError `failed` if the host runs a different version
  */
 async function describe(host: Found): Promise<string | null> {
   const { client } = host;
@@ -185,8 +192,8 @@ async function describe(host: Found): Promise<string | null> {
 }
 
 /**
- * Returns the hosts that share an address with another one. A name can resolve to the address of a deleted pod for a
- * while, and another pod may have that address now.
+ * Returns the indices of the hosts that share an address with another host. This happens when a name still resolves to
+ * the address of a deleted pod, and another pod has since been given that address.
  */
 function sharingAnAddress(found: readonly (Found | undefined)[]): number[] {
   const byAddress = Map.groupBy(found.keys(), (index) => found[index]?.address);

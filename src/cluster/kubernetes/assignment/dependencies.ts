@@ -5,21 +5,21 @@ import type { ClusterHosts } from './cluster-hosts.ts';
 import type { ReadGraph } from './graphs.ts';
 import type { ProgressTracker } from './progress.ts';
 
-/** What playing an assignment needs. */
+/** The dependencies and settings needed to execute an assignment. */
 export interface AssignmentDependencies {
   readonly readGraph: ReadGraph;
   /** The storage for the assignment's results. */
   readonly storage: Storage;
   readonly strategies: Strategies;
-  /** The index of this worker, from 0; not used with hosts. */
+  /** The zero-based index of this worker. Unused if the nodes run on hosts. */
   readonly worker: number;
   /** Number of threads. */
   readonly jobs: number;
-  /** Minimum time for which other workers may hold a part of the runs, in milliseconds; by default 5000. */
+  /** Minimum time to wait before taking over runs that another worker has leased, in milliseconds. Defaults to 5000. */
   readonly patience?: number;
-  /** The identity for calls to hosts. */
+  /** The credentials with which the runner calls its hosts. */
   readonly identity: Identity;
-  /** The domain of the cluster. */
+  /** The cluster's DNS domain, such as cluster.local. */
   readonly domain: string;
   /** The port on which hosts listen for their runner. */
   readonly hostPort: number;

@@ -1,12 +1,12 @@
 import { Resolver } from 'node:dns/promises';
 import { readFile } from 'node:fs/promises';
 
-/** The default domain, if resolv.conf does not contain it. */
+/** The cluster domain to assume if resolv.conf does not name one. */
 const USUAL_DOMAIN = 'cluster.local';
 
 /**
- * Returns the domain of a cluster from a pod's /etc/resolv.conf: its search line contains the pod's namespace, the
- * Services (`svc.<domain>`) and the domain.
+ * Extracts the cluster's DNS domain from a pod's /etc/resolv.conf, whose search line lists `<namespace>.svc.<domain>`,
+ * `svc.<domain>` and `<domain>`.
  */
 export function clusterDomain(resolvConf: string): string {
   const lines = resolvConf.split(/\r?\n/).map((line) => line.trim().split(/\s+/));
@@ -14,19 +14,22 @@ export function clusterDomain(resolvConf: string): string {
   const [, ...searched] = lines.findLast(([keyword]) => keyword === 'search') ?? [];
   const ofServices = searched
     .filter((entry) => entry.startsWith('svc.'))
-    // A namespace may also be called svc: svc.svc.cluster.local.
+    // Prefer the shortest match: a namespace named "svc" adds the entry svc.svc.cluster.local.
     .sort((a, b) => a.length - b.length);
   return ofServices[0]?.slice('svc.'.length).replace(/\.$/, '') || USUAL_DOMAIN;
 }
 
-/** The Job and the headless Service of hosts. */
+/** Identifies the host pods by their Job, headless Service and namespace. */
 interface HostPods {
   readonly job: string;
   readonly service: string;
   readonly namespace: string;
 }
 
-/** Returns the DNS names of `count` hosts by index. They are absolute, so that a lookup takes one query. */
+/**
+ * Returns the DNS names of `count` hosts, ordered by index. The names are fully qualified, so each lookup needs only
+ * one query.
+ */
 export function hostNames(
   { job, service, namespace }: HostPods,
   count: number,
@@ -39,11 +42,11 @@ export function hostNames(
 }
 
 /**
- * Creates a function that looks up the IP address of a name. In an IPv4 cluster it takes one query. Rejects with the
- * error of the name server.
+ * Creates a function that resolves a DNS name to an IP address, with a single query in an IPv4 cluster. If the lookup
+ * fails, the function rejects with the name server's error.
  */
 export function createLookup(): (name: string) => Promise<string> {
-  // Unlike lookups by the system, these run in parallel and send only the necessary queries.
+  // Unlike the operating system's lookups, `Resolver` lookups run in parallel and send only the necessary queries.
   const resolver = new Resolver({ timeout: 2000, tries: 2 });
   return async (name) => {
     const [address] = await resolver.resolve4(name).catch((error: NodeJS.ErrnoException) => {

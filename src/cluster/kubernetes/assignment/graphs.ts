@@ -21,12 +21,12 @@ import type { Storage } from '../../../simulation/storage/index.ts';
 /** Reads a Graph resource from the API server. */
 export type ReadGraph = (namespace: string, name: string) => Promise<unknown>;
 
-/** Number of graphs that are read at a time. */
+/** Maximum number of graphs to read concurrently. */
 const AT_ONCE = 8;
 
 /**
- * Reads the graphs of an assignment, in its order. Graphs with `spec.source.object` are read from the storage of the
- * results.
+ * Reads the graphs of an assignment, in the order in which it lists them. Graphs with `spec.source.object` are read
+ * from the results storage.
  *
  * @throws GossipError `input` if a graph has changed since the operator accepted the Simulation
  */
@@ -35,7 +35,8 @@ export async function readAssignedGraphs(
   readGraph: ReadGraph,
   storage: Storage,
 ): Promise<GraphSource[]> {
-  // The operator's hash has the attributes that the Simulation uses, as far as it knows: it loads no custom strategy.
+  // Compute the hash as the operator does. Its hash covers the attributes that the Simulation uses, except those that
+  // only a custom strategy declares, because the operator never loads custom code.
   const strategy = BUILTIN_STRATEGIES[parseAlgorithmName(spec.algorithm).base] ?? {};
   const used = {
     usedAttributes: namedAttributes(spec, strategy).map(({ name }) => name),
@@ -54,7 +55,8 @@ export async function readAssignedGraphs(
         : graphFromObject(unlisted, await readObject(unlisted.object, unlisted, storage));
     const isPlayedWith = (connect: typeof spec.connect) =>
       hashOf(playedGraph(source, { ...spec, connect }).source) === sha256;
-    // sha256 is null for graphs that the operator has not read. A membership protocol plays all parts.
+    // `sha256` is null for graphs that the operator has not read. Also try `connect: none`, because a membership
+    // protocol runs on all connected components.
     if (sha256 !== null && !isPlayedWith('none') && !isPlayedWith(spec.connect)) {
       throw inputError(
         `${place} was edited after the Simulation was accepted: its SHA-256 differs. Undo the edit or create a new Simulation, so that runs on two graphs are not mixed`,
@@ -65,7 +67,7 @@ export async function readAssignedGraphs(
   return pMap(graphs, read, { concurrency: AT_ONCE });
 }
 
-/** Reads a graph's object like a file with the same extension. */
+/** Reads a graph from a storage object. The format is inferred from the object's extension, as for a file. */
 async function readObject(
   object: string,
   { file, reading }: UnlistedGraph,
@@ -74,7 +76,7 @@ async function readObject(
   const place = `${storage.describe()}/${object}`;
   const bytes = await storage.get(object);
   if (bytes === null) throw inputError(`${file}: spec.source.object: ${place} does not exist`);
-  // Only the extension matters: the resource names the graph.
+  // Only the extension of this name matters, because the graph's name comes from the Graph resource.
   const name = `${place}/graph${/\.[^./]+(\.gz)?$/i.exec(object)?.[0] ?? ''}`;
   const named = (text: string) => text.replaceAll(name, place);
   try {

@@ -8,19 +8,19 @@ import type { Processes } from '../../processes/processes.ts';
 import type { AssignmentDependencies } from './dependencies.ts';
 import { hostNames } from './dns.ts';
 
-/** Pods are often replaced, and each lost pod fails all runs in progress. */
+/** Maximum number of retries. It is high because pods are often replaced, and each lost pod fails all runs in progress. */
 const RETRIES = 10;
 /**
- * How long a host may be silent, in milliseconds: many hosts may share a busy machine. A dead host is noticed
- * immediately by its closed connections.
+ * How long a host may go without responding, in milliseconds. The timeout is long because many hosts may share a busy
+ * machine. A dead host is still detected immediately, because its connections close.
  */
 const SIGN_OF_LIFE = 120_000;
 
 /**
- * Starts to wait for the hosts of an assignment; returns null if it has none. If a host is lost, it waits for all hosts
- * again.
+ * Starts waiting for an assignment's hosts to become ready. Returns null if the assignment has no hosts. After a host
+ * is lost, the next start waits for all hosts again.
  *
- * @param fail called if the hosts are not ready in time
+ * @param fail called if the hosts are not ready before the start deadline
  */
 export function waitForHosts(
   { play, simulation: { namespace } }: Assignment,
@@ -39,11 +39,11 @@ export function waitForHosts(
   const either = AbortSignal.any([signal, ended.signal]);
   const open = () => {
     const begin = performance.now();
-    // Loaded on demand: runs in memory do not need the host client.
+    // Imported lazily, because in-memory runs do not need the host client.
     const opened = import('./cluster-hosts.ts').then(({ openClusterHosts }) =>
       openClusterHosts({ ...identity, names, port, deadline, lookup, onReady }, either),
     );
-    // The player may not have awaited them yet.
+    // Handle the outcome here, because the executor may not be awaiting `opened` yet.
     opened.then(
       () => {
         const seconds = (performance.now() - begin) / 1000;

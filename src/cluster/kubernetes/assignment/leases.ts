@@ -1,18 +1,20 @@
 /**
- * Workers share the runs of a simulation. They coordinate only through the storage.
+ * Distributes the runs of a simulation among workers, which coordinate only through the storage.
  *
- * All runs are divided into stretches, and each worker has an equal share of them. A worker first plays its own
- * stretches in order, and then stretches of others that nobody has begun. Before it begins a stretch, it writes a
- * lease: an empty object whose name identifies the worker and the stretch. A worker skips stretches that another worker
- * holds, unless they were held for too long: that worker was killed, hangs or is slow. When all stretches are finished,
- * one worker reads all rows and writes the objects that need them.
+ * The runs are divided into stretches (contiguous ranges of runs), and each worker is assigned an equal number of
+ * stretches. A worker first executes its own stretches in order, and then any stretches of other workers that nobody
+ * has started. Before it starts a stretch, it writes a lease: an empty object whose name identifies the worker and the
+ * stretch. A worker skips a stretch that another worker has leased, unless the lease has been held too long, which
+ * means that the holder was killed, hangs or is slow. When all stretches are finished, one worker reads all rows and
+ * writes the objects that are derived from them.
  *
- * Leases only save work; no result depends on them. Every object is a pure function of the manifest, so a run that two
- * workers play leaves the same bytes. The storage therefore needs no conditional writes. A lease contains no time,
- * since the clocks of two machines may differ. Each worker measures with its own clock how long it has seen a lease.
+ * Leases only avoid duplicate work; no result depends on them. Every stored object is a pure function of the manifest,
+ * so two workers that execute the same run write the same bytes. The storage therefore needs no conditional writes. A
+ * lease has no timestamp, because the clocks of two machines may differ. Instead, each worker uses its own clock to
+ * measure the time since it first saw the lease.
  *
- * The worker that completes the simulation deletes all leases. A worker that was suspended meanwhile finds its own
- * leases deleted, and stops.
+ * The worker that completes the simulation deletes all leases. A worker that was suspended in the meantime finds that
+ * its leases are gone, and stops.
  */
 
 import { randomUUID } from 'node:crypto';
@@ -42,37 +44,41 @@ import {
 export interface LeaseOptions {
   readonly plan: SimulationPlan;
   readonly storage: Storage;
-  /** The index of this worker, from 0. */
+  /** The zero-based index of this worker. */
   readonly worker: number;
   readonly workers: number;
-  /** Minimum time for which others may hold a lease, in milliseconds. */
+  /** Minimum time to wait before taking over another worker's lease, in milliseconds. */
   readonly patience: number;
   readonly signal: AbortSignal;
-  /** Called with runs that other workers have finished. */
+  /** Called with each range of runs that another worker has finished. */
   readonly onFound: (part: Part) => void;
 }
 
 /** The leases of one worker. */
 export interface Leases {
   /**
-   * Yields the parts that this worker plays. Some of their runs may already be finished. After the last part the
-   * simulation is complete. Throws the signal's reason if it aborts.
+   * Yields the ranges of runs that this worker should execute. A range may include runs that are already finished.
+   * After the last range, the simulation is complete. Throws the signal's reason if the signal aborts.
    *
-   * @param size number of runs per object; null: each run has its own object
+   * @param size number of runs per storage object, or null if each run has its own object
    */
   parts(size: number | null): AsyncGenerator<Part>;
-  /** Deletes the leases of this worker, or all leases if the simulation is complete. The signal must have aborted. */
+  /**
+   * Deletes this worker's leases, or all leases if the simulation is complete (`isOver`). Call it only after the signal
+   * has aborted.
+   */
   end(isOver: boolean): Promise<void>;
 }
 
-/**
- * Minimum number of stretches in total and per worker. Short stretches let all workers finish at about the same time.
- */
+/** Minimum number of stretches, in total and per worker. Short stretches let all workers finish at about the same time. */
 const STRETCHES = 128;
 const STRETCHES_OF_EACH = 8;
-/** Others may hold a lease for this share of the time that this worker has played. A stretch takes far less. */
+/**
+ * Another worker's lease expires after this fraction of the time that this worker has been running. A stretch normally
+ * takes far less time.
+ */
 const PATIENCE = 1 / 8;
-/** The pause between two checks for finished stretches, as a share of `patience`. */
+/** The interval between checks for finished stretches, as a fraction of `patience`. */
 const CHECK_PAUSE = 1 / 20;
 const AT_ONCE = 16;
 
@@ -81,11 +87,11 @@ export function createLeases(options: LeaseOptions): Leases {
   const { plan, storage, worker, workers, signal, onFound } = options;
   const { folder } = plan;
   const each = Math.max(STRETCHES_OF_EACH, Math.ceil(STRETCHES / workers));
-  /** The stretch after all others stands for reading all rows and writing the objects that need them. */
+  /** The index of an extra, final stretch, which represents reading all rows and writing the objects derived from them. */
   const last = each * workers;
   const holder = randomUUID().slice(0, 8);
   const begin = performance.now();
-  /** When this worker first saw the leases of others, by key. */
+  /** When this worker first saw each lease of another worker, by lease key. */
   const firstSeen = new Map<string, number>();
   const mine = new Set<string>();
   let writing: Promise<unknown> = Promise.resolve();
@@ -102,7 +108,10 @@ export function createLeases(options: LeaseOptions): Leases {
     await writing;
   }
 
-  /** Returns since when others hold stretches, by the latest lease of each; null if the simulation is complete. */
+  /**
+   * Maps each stretch that another worker has leased to the time when its newest lease was first seen. Returns null if
+   * the simulation is complete.
+   */
   async function held(): Promise<Map<number, number> | null> {
     const since = new Map<number, number>();
     let present = 0;
@@ -122,7 +131,7 @@ export function createLeases(options: LeaseOptions): Leases {
     );
   }
 
-  /** Checks whether others have held a stretch for too long. */
+  /** Whether a lease that was first seen at `since` has expired. */
   function isLate(since: number): boolean {
     const now = performance.now();
     return now - since > Math.max(options.patience, (now - begin) * PATIENCE);
@@ -130,8 +139,8 @@ export function createLeases(options: LeaseOptions): Leases {
 
   return {
     async *parts(size) {
-      // A complete simulation has nothing left to play. Its leases may remain if all workers were stopped, and `end`
-      // deletes them.
+      // A complete simulation has no runs left to execute. It may still have leases if all workers were stopped; `end`
+      // deletes those leases.
       if (await isComplete()) return yield wholeOf(plan);
       const partOf = (stretch: number) => alignPart(plan, shareOf(plan, stretch, last), size);
       const isOwn = (stretch: number) => Math.floor(stretch / each) === worker;
@@ -139,7 +148,7 @@ export function createLeases(options: LeaseOptions): Leases {
       for (let i = 0; i < last; i++) if (sizeOfPart(partOf(i)) > 0) left.add(i);
       const found: Part[] = [];
 
-      /** Finds stretches that others have finished. Returns whether there are new ones. */
+      /** Checks which remaining stretches other workers have finished. Returns whether it found any. */
       async function find(): Promise<boolean> {
         const before = found.length;
         const check = async (stretch: number) => {
@@ -159,12 +168,12 @@ export function createLeases(options: LeaseOptions): Leases {
         if (since === null) return onFound(wholeOf(plan));
         let next = [...left].find((stretch) => isOwn(stretch) && !since.has(stretch));
         if (next === undefined) {
-          // Others may have taken stretches meanwhile.
+          // Other workers may have finished stretches in the meantime.
           if (await find()) continue;
           const open = left.size > 0 ? [...left] : [last];
           const unheld = open.filter((stretch) => !since.has(stretch));
           const free = unheld.length > 0 ? unheld : open.filter((one) => isLate(since.get(one)!));
-          // Workers that choose at the same time choose different stretches.
+          // Offset the choice by worker index, so that workers that choose at the same time pick different stretches.
           next = free[Math.floor(((worker + 0.5) / workers) * free.length)];
         }
         if (next === undefined) {
@@ -188,7 +197,7 @@ export function createLeases(options: LeaseOptions): Leases {
           if (!mine.has(key)) others.push(key);
         }
       }
-      // Its own leases are deleted last: until then no other worker checks all stretches.
+      // Delete this worker's leases last: as long as they exist, no other worker starts to check all stretches.
       for (const keys of [others, mine]) {
         await pMap(keys, (key) => storage.remove(key), { concurrency: AT_ONCE });
       }

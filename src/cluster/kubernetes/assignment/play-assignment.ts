@@ -33,24 +33,28 @@ import { countFinishedRuns } from './progress.ts';
 
 /** The result of an assignment. */
 export interface PlayedAssignment {
-  /** The simulation's folder in the results. */
+  /** The simulation's folder in the results storage. */
   readonly folder: string;
-  /** Number of finished runs of this runner's share, whichever worker played them. */
+  /** Number of finished runs in this runner's share, including runs that other workers executed. */
   readonly runs: number;
-  /** Number of runs of the whole simulation that were cut off, once it is complete; absent: none. */
+  /**
+   * Number of runs that were cut off in the whole simulation. Absent if there are none, or if the simulation is not
+   * complete yet.
+   */
   readonly cutOff?: number;
-  /** Number of late runs of a live simulation, once it is complete. */
+  /** Number of late runs in a live simulation. Absent until the simulation is complete. */
   readonly late?: number;
 }
 
 const PATIENCE = 5000;
 
 /**
- * Plays an assignment: either the runs on one graph, on hosts that start while the graphs are measured; or all runs in
- * memory, together with other workers. A worker returns when all runs are finished, whichever worker played them. Runs
- * that are already finished are not played again, and finished runs stay in the storage if it throws.
+ * Executes an assignment. A runner executes the runs of one graph on hosts, which start up while the graphs are being
+ * measured. A worker executes the runs of all graphs in memory, sharing them with other workers, and returns once every
+ * run has been finished by some worker. Runs that are already finished are skipped. If this function throws, finished
+ * runs remain in the storage.
  *
- * @throws GossipError, and the signal's reason if it aborts
+ * @throws GossipError, or the signal's reason if the signal aborts
  */
 export async function playAssignment(
   assignment: Assignment,
@@ -75,8 +79,8 @@ export async function playAssignment(
   try {
     await runSimulations([plan], {
       storage,
-      // `exact` is set because the Simulation asked for this algorithm, and no user can confirm a long computation
-      // here.
+      // Set `exact`, because the Simulation explicitly requested this algorithm and there is no user here to confirm a
+      // long computation.
       measurer: createMeasurer({ jobs, exact: true, sample: null, signal, notice }),
       jobs,
       processes: hosts && onProcesses(hosts.settings),
@@ -114,7 +118,10 @@ function lateText(row: RunRow, { executions }: SimulationPlan): string {
   return `run ${row.run} on ${row.graph}${execution} was late: timers fired up to ${row.lateness_max_ms} ms late, and 99 % within ${row.lateness_p99_ms} ms; ${LATE_FIX}`;
 }
 
-/** Counts the runs in which an outcome is above 0, whoever played them; undefined until the simulation is complete. */
+/**
+ * Counts the runs of all runners and workers in which `outcome` is greater than 0. Returns undefined until the
+ * simulation is complete.
+ */
 async function countRunsWith(outcome: string, storage: Storage, folder: string) {
   const table = await storage.get(runsCsvKey(folder));
   if (table === null) return undefined;
@@ -125,7 +132,7 @@ async function countRunsWith(outcome: string, storage: Storage, folder: string) 
   return runs;
 }
 
-/** Creates the leases by which workers share the runs; undefined if there are no other workers. */
+/** Creates the leases through which workers share the runs. Returns undefined if there are no other workers. */
 function leasesOf(
   { play }: Assignment,
   plan: SimulationPlan,

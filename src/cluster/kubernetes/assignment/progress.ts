@@ -1,30 +1,30 @@
 import { overlapOf, type Part } from '../../../simulation/plan/index.ts';
 import type { Metric } from '../../telemetry/metrics.ts';
 
-/** The phases of a runner: it measures graphs, waits for its hosts, plays. */
+/** The phases of a runner: measuring graphs, waiting for its hosts, and executing runs. */
 const PHASES = ['measuring', 'waiting', 'playing'] as const;
 type Phase = (typeof PHASES)[number];
 
 /** A problem that prevents a runner from using its storage. */
 export interface StorageTrouble {
   readonly message: string;
-  /** The reason of its error. */
+  /** The machine-readable reason of the underlying error. */
   readonly reason: string | null;
-  /** ISO 8601. */
+  /** When the problem began, in ISO 8601. */
   readonly since: string;
 }
 
-/** The progress of a runner's own share. */
+/** A runner's progress on its share of the runs. */
 export interface RunnerProgress {
   readonly phase: Phase;
-  /** Number of hosts that are ready, and of all hosts; 0 if it plays in memory. */
+  /** Number of ready hosts and total number of hosts. Both are 0 for in-memory runs. */
   readonly hostsReady: number;
   readonly hosts: number;
   readonly runsDone: number;
   readonly runs: number;
-  /** Runs of the whole simulation that are known to be finished, whichever worker played them. There may be more. */
+  /** Number of runs in the whole simulation that are known to be finished, by any worker. This is a lower bound. */
   readonly runsKnown: number;
-  /** The simulation's folder in the results; null until it is known. */
+  /** The simulation's folder in the results storage, or null until it is known. */
   readonly folder: string | null;
   /** Absent if the storage works or has not been used yet. */
   readonly trouble?: StorageTrouble | undefined;
@@ -33,12 +33,12 @@ export interface RunnerProgress {
 /** Tracks a runner's progress. */
 export interface ProgressTracker {
   now(): RunnerProgress;
-  /** Returns the time that it has spent in each phase, in seconds. */
+  /** Returns the time that the runner has spent in each phase, in seconds. */
   seconds(): Record<Phase, number>;
   update(changes: Partial<Omit<RunnerProgress, 'phase'>> & { readonly measured?: true }): void;
 }
 
-/** Creates the progress of a runner that begins now. */
+/** Creates a progress tracker. The time of the first phase counts from this call. */
 export function createProgressTracker(): ProgressTracker {
   let known: Omit<RunnerProgress, 'phase'> = {
     hostsReady: 0,
@@ -75,14 +75,14 @@ export function createProgressTracker(): ProgressTracker {
   };
 }
 
-/** Counts finished runs, each once even if it is reported again. */
+/** Counts finished runs. A run that is reported repeatedly counts only once. */
 export interface FinishedRuns {
   add(part: Part): void;
   /** Returns the number of finished runs, in total and in this worker's share. */
   now(): { readonly all: number; readonly ofShare: number };
 }
 
-/** Creates a count for `runs` runs, none of them finished. */
+/** Creates a counter for `runs` runs, all initially unfinished. `share` is the range assigned to this worker. */
 export function countFinishedRuns(runs: number, share: Part): FinishedRuns {
   const isFinished = new Uint8Array(runs);
   let all = 0;
@@ -109,7 +109,7 @@ const COUNTS = {
   hostsReady: ['gossip_runner_hosts_ready', 'Hosts that are ready.'],
 } as const;
 
-/** Returns the metrics of the progress of a runner or worker. */
+/** Returns the metrics that expose the progress of a runner or worker. */
 export function runnerMetrics(progress: ProgressTracker): Metric[] {
   return [
     ...Object.entries(COUNTS).map(

@@ -4,19 +4,19 @@ import { type Cluster, EVENT, type Event, type KubernetesObject } from '../api/i
 
 /** An Event to record about an object. */
 export interface NewEvent {
-  /** Warning means that it needs attention. */
+  /** `Warning` marks an Event that needs the user's attention. */
   readonly type: 'Normal' | 'Warning';
   /** One word in CamelCase, such as a condition's reason. */
   readonly reason: string;
-  /** An explanation for people. It is cut if it is too long for an Event. */
+  /** A human-readable explanation. It is truncated if it is too long for an Event. */
   readonly message: string;
 }
 
 /** Writes Events, which `kubectl describe` and `kubectl get events` show. */
 export interface EventRecorder {
   /**
-   * Schedules an Event, and never throws. Repetitions increase the count of the first Event. If too many Events wait, new
-   * ones are dropped. The object needs its apiVersion, kind and metadata.
+   * Queues an Event for writing. Never throws. Recording the same Event again increments its count. New Events are
+   * dropped while the queue is full. `object` must have its apiVersion, kind and metadata.
    */
   record(object: KubernetesObject, event: NewEvent): void;
   /** Resolves when all Events are written or have failed. */
@@ -25,7 +25,7 @@ export interface EventRecorder {
 
 export interface EventRecorderOptions {
   readonly cluster: Cluster;
-  /** The name of the program, such as gossip-operator, and of its process, such as the name of the pod. */
+  /** `component` names the program, such as gossip-operator. `instance` names the process, for example by its pod name. */
   readonly component: string;
   readonly instance: string;
   /** Logs why an Event could not be written. */
@@ -39,24 +39,28 @@ export interface EventRecorderOptions {
 /** An Event that was recorded in this process. */
 interface Recorded {
   event: Event;
-  /** When it was last written, by this process's clock in milliseconds. */
+  /** When the Event was last written, in milliseconds on this process's clock. */
   written: number;
 }
 
-/** Maximum length of a message, in bytes. The API's limit is a little higher, which leaves room for the "…" of a cut one. */
+/**
+ * Maximum length of a message, in bytes. The API's limit is slightly higher, which leaves room for the "…" that ends a
+ * truncated message.
+ */
 const LONGEST_MESSAGE = 1000;
 const LONGEST_NAME = 200;
-/** Maximum number of Events that wait, and of those that are remembered to count repetitions. */
+/** Maximum number of queued Events, and maximum number of Events that are remembered in order to count repeats. */
 const MOST_WAITING = 200;
 const MOST_REMEMBERED = 1000;
 /** How long to retry the request for one Event, in milliseconds. */
 const PATIENCE = 10_000;
 
-/** Creates a recorder that writes one Event after the other. */
+/** Creates a recorder that writes Events one at a time. */
 export function createRecorder(options: EventRecorderOptions): EventRecorder {
   const { cluster, component, instance, notice = () => {} } = options;
   const { pause = 100, repeatPause = 10_000 } = options;
-  // The counts of an earlier process are unknown, so each process uses its own names for Events.
+  // Hashed into Event names to make them unique to this process, which does not know the counts that an earlier process
+  // wrote.
   const begun = `${instance} ${Date.now()} ${Math.random()}`;
   const remembered = new Map<string, Recorded>();
   const waiting = new Set<string>();
@@ -87,7 +91,7 @@ export function createRecorder(options: EventRecorderOptions): EventRecorder {
       lastTimestamp: now,
       count: (before?.event.count ?? 0) + 1,
     };
-    // Moves it to the end of the map, so that it is forgotten last.
+    // Move the Event to the end of the map, so that it is evicted last.
     remembered.delete(name);
     remembered.set(name, { event, written: before?.written ?? -Infinity });
     for (const oldest of remembered.keys()) {
@@ -100,9 +104,12 @@ export function createRecorder(options: EventRecorderOptions): EventRecorder {
     });
   }
 
-  /** Writes one Event after the other until none waits. A recently written one waits, to collect repetitions. */
+  /**
+   * Writes queued Events one at a time until the queue is empty. An Event that was written recently is held back, so
+   * that its repeats are batched.
+   */
   async function write(): Promise<void> {
-    // Events that are recorded in the same tick are counted first.
+    // Yield first, so that repeats recorded in the same tick are counted before the write.
     await null;
     for (; waiting.size > 0; await sleep(hurry ? 0 : pause)) {
       const now = performance.now();
@@ -131,11 +138,11 @@ export function createRecorder(options: EventRecorderOptions): EventRecorder {
   };
 }
 
-/** Cuts a text to the maximum length of an Event's message. */
+/** Truncates a string to the maximum length of an Event's message. */
 function cut(text: string): string {
   const bytes = Buffer.from(text);
   if (bytes.length <= LONGEST_MESSAGE) return text;
-  // A character that was cut in the middle becomes U+FFFD.
+  // A multibyte character that was split decodes to U+FFFD, so remove it.
   return `${bytes
     .subarray(0, LONGEST_MESSAGE)
     .toString()

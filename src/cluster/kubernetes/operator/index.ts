@@ -1,9 +1,10 @@
 /**
- * The operator, which plays Simulations in a cluster.
+ * The operator, which runs Simulations in a Kubernetes cluster.
  *
- * lead/ elects a leader, which watches Simulations and reconciles one at a time. decide/ is a pure function from an
- * observation to a decision. It may first need a lookup: accept/ checks a new Simulation, and diagnose/ finds out why
- * pods do not run. objects/ makes the pods, through Jobs, with their Secret, Service and NetworkPolicy.
+ * lead/ elects a leader, which watches Simulations and reconciles them one at a time. decide/ is a pure function from
+ * an observation to a decision. A decision may first require a lookup: accept/ validates a new Simulation, and
+ * diagnose/ finds out why pods are not running. objects/ creates the Jobs that run the pods, along with their Secret,
+ * Service and NetworkPolicy.
  */
 export { readGraphs } from './accept/read-graphs.ts';
 export { graphOf } from './jobs.ts';

@@ -28,20 +28,20 @@ export function isReleased(job: Job): boolean {
   return isComplete(job) || isDeleting(job) || job.spec?.suspend === true;
 }
 
-/** Whether a Job has failed. Its pods may still exist. */
+/** Whether a Job has failed or is about to be marked as failed. Unlike with `isFailed`, its pods may still exist. */
 export function isFailing(job: Job): boolean {
   return isFailed(job) || holds(job, 'FailureTarget');
 }
 
-/** Whether a Job was ever suspended: it is in a queue of Kueue, or has the condition. */
+/** Whether a Job was ever suspended: it is in a Kueue queue, or it has a Suspended condition, true or false. */
 export function wasSuspended({ metadata, status }: Job): boolean {
   const isTold = status?.conditions?.some(({ type }) => type === 'Suspended') === true;
   return isTold || queueOf(metadata?.labels) !== null;
 }
 
 /**
- * Returns when a Job could first have pods, in ISO 8601: when it was created or last resumed. Undefined if it is suspended,
- * or was resumed just now.
+ * Returns the time from which a Job could have pods, in ISO 8601: when it was created or last resumed. Returns
+ * undefined if the Job is suspended or has only just been resumed.
  */
 export function startOf(job: Job | undefined): string | undefined {
   if (job === undefined || holds(job, 'Suspended')) return undefined;
@@ -80,7 +80,7 @@ export function graphOf({ metadata }: KubernetesObject): number {
   return /^\d{1,5}$/.test(text) ? Number(text) : 0;
 }
 
-/** Reads seed and start time of a Simulation from the annotations of its Jobs. They restore a lost status. */
+/** Reads a Simulation's seed and start time from the annotations of its Jobs, in order to restore a lost status. */
 export function beginningOf(jobs: readonly Job[]): { seed?: number; startTime?: string } {
   for (const { metadata } of jobs) {
     const { [SEED_ANNOTATION]: seed = '', [START_ANNOTATION]: startTime = '' } =
@@ -107,13 +107,13 @@ export function isOwner({ uid, namespace }: ParsedSimulation, { metadata = {} }:
   return metadata.namespace === namespace && ownerReferences.some((owner) => owner.uid === uid);
 }
 
-/** The Jobs that play a graph, if they exist. */
+/** The Jobs that run a graph, if they exist. */
 export interface GraphJobs {
-  /** The index of the graph among the accepted ones; 0 if workers play all graphs. */
+  /** The graph's index in `status.accepted`. Always 0 for workers, which run all graphs. */
   readonly graph: number;
   /** The Job of hosts, or of workers. */
   readonly hosts: Job | undefined;
-  /** The Job that completes when all runs are played: the runner, or the workers. */
+  /** The Job that executes the runs and completes when all are finished: the runner's Job, or the workers' Job. */
   readonly player: Job | undefined;
 }
 
@@ -128,7 +128,7 @@ export function currentJobs(simulation: ParsedSimulation, jobs: readonly Job[]):
   return { graph, hosts, player: hosted ? named(names.runner) : hosts };
 }
 
-/** Returns the image and the storage's Secret of a Job of a runner or of workers; undefined for any other Job. */
+/** Returns the image and the storage Secret that a runner or worker Job uses. Returns undefined for any other Job. */
 export function runnerOf(job: Job | undefined): SimulationStatus['runner'] {
   const { containers = [], imagePullSecrets } = job?.spec?.template?.spec ?? {};
   const { image, imagePullPolicy, envFrom } =

@@ -10,7 +10,7 @@ import type { Lookup, Observation } from './observation.ts';
 import type { OperatorContext } from './settings.ts';
 import { measurementOf } from './simulation.ts';
 
-/** Looks up in the cluster what a decision needs. */
+/** Fetches from the cluster the information that a decision has requested. */
 export async function lookUp(
   lookup: Lookup,
   observed: Observation,
@@ -50,7 +50,8 @@ async function acceptance(
       ? { graphs: [], unlisted: [] }
       : await readGraphs(cluster, namespace, matchLabels, signal);
     const quotas = await quotasIn(cluster, namespace, { signal });
-    // A Simulation that has pods is not refused because machines were removed.
+    // Skip the capacity check for a Simulation that already has pods, so that it is not rejected because machines were
+    // removed.
     const checksMachines = !settings.autoscaled && jobs.length === 0;
     const machines = checksMachines ? await machinesOf(cluster, { signal }) : null;
     const limits = { hosts: settings.mostHosts, quotas, cluster: machines ?? undefined };
@@ -58,7 +59,7 @@ async function acceptance(
     return await accept({ name, namespace, ...requested, spec, selected, limits });
   } catch (error) {
     if (error instanceof KubernetesError || !(error instanceof GossipError)) throw error;
-    // Errors without a reason are about a Graph.
+    // An error that has no reason of its own is about a Graph.
     return refusal(error, 'InvalidGraph');
   }
 }

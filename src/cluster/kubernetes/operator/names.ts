@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 
-/** Maximum length of a label, of a Service's name, and of a pod's host name, which is the Job's name, a dash and an index. */
+/** Maximum length of a label value, a Service name, and a pod's hostname (`<job name>-<index>`). */
 const LONGEST_LABEL = 63;
 /** Length of "-" and an index up to 99999. */
 const INDEX = 6;
@@ -15,22 +15,34 @@ export const LABELS = {
   graph: 'gossip.io/graph-index',
 } as const;
 
-/** The label with the Job of a pod, and the annotation with its index in an Indexed Job. Kubernetes sets both. */
+/**
+ * The label that names a pod's Job, and the annotation that holds the pod's index in an Indexed Job. Kubernetes sets
+ * both.
+ */
 export const JOB_NAME = 'batch.kubernetes.io/job-name';
 export const JOB_INDEX = 'batch.kubernetes.io/job-completion-index';
 
 /** The value of the label LABELS.managedBy. */
 export const MANAGER = 'gossip-operator';
 
-/** If this annotation is "true", a Simulation is played although it is older than the operator. */
+/**
+ * Setting this annotation to "true" lets the operator run a Simulation that was created before the operator was
+ * installed.
+ */
 export const PLAY_ANNOTATION = 'gossip.io/play';
 
-/** When the operator last requested pods of a Job. Changing it makes Kubernetes retry at once after a quota refused pods. */
+/**
+ * The annotation that records when the operator last requested a Job's pods. Changing it makes Kubernetes immediately
+ * retry pods that a quota rejected.
+ */
 export const REQUESTED_ANNOTATION = 'gossip.io/pods-asked-for';
 
 /** The names of the objects for a graph of a Simulation. */
 interface ObjectNames {
-  /** The Job of the hosts, their headless Service, and the NetworkPolicy; or the Job of the workers. */
+  /**
+   * The name shared by the hosts' Job, their headless Service and the NetworkPolicy. The workers' Job also uses this
+   * name.
+   */
   readonly hosts: string;
   readonly runner: string;
   /** The Secret with the token, the certificates and the runner's assignment. */
@@ -38,8 +50,9 @@ interface ObjectNames {
 }
 
 /**
- * Returns the names of the objects for the graph at an index. They consist of the Simulation's name, cut if it is too long,
- * and a hash of its UID. So objects of a new Simulation never share a name with those of a deleted one.
+ * Returns the names of the objects for the graph at the given index. The names combine the Simulation's name, truncated
+ * if necessary, with a hash of its UID, so the objects of a new Simulation never collide with those of a deleted
+ * Simulation.
  */
 export function namesOf(
   { name, uid }: { readonly name: string; readonly uid: string },
@@ -60,7 +73,7 @@ const QUEUE = `${PREFIX}queue-name`;
 
 type Labels = Readonly<Record<string, string>>;
 
-/** Returns the labels for Kueue among an object's labels. */
+/** Returns the subset of an object's labels that belong to Kueue. */
 export function kueueLabels(labels: Labels = {}): Labels {
   return Object.fromEntries(Object.entries(labels).filter(([name]) => name.startsWith(PREFIX)));
 }
@@ -81,7 +94,7 @@ export const PROGRESS_PORT = 8080;
 export const SEED_ANNOTATION = 'gossip.io/seed';
 export const START_ANNOTATION = 'gossip.io/start-time';
 
-/** Returns a Simulation's name as the value of a label. A name that is too long is cut and gets a hash. */
+/** Converts a Simulation's name to a label value. A name that is too long is truncated and suffixed with a hash. */
 export function simulationLabel(name: string): string {
   if (name.length <= LONGEST_LABEL) return name;
   const hash = createHash('sha256').update(name).digest('hex').slice(0, HASH);

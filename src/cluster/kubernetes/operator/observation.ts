@@ -15,34 +15,34 @@ export interface Observation
     'simulationsAtOnce' | 'results' | 'storageSecret' | 'installedAt'
   > {
   readonly simulation: ParsedSimulation;
-  /** The Jobs that it owns. */
+  /** The Jobs that the Simulation owns. */
   readonly jobs: readonly Job[];
   /** All other Simulations. */
   readonly others: readonly ParsedSimulation[];
-  /** The last progress of its runner or workers; null if there is none. */
+  /** The latest progress reported by the Simulation's runner or workers, or null if there is none. */
   readonly progress: PlayProgress | null;
   readonly now: Date;
   /** The seed to use if the spec has none. */
   readonly drawnSeed: number;
-  /** The results of the lookups that earlier decisions needed. */
+  /** The results of the lookups that were requested earlier in this reconciliation. */
   readonly lookups: {
     readonly acceptance?: Acceptance;
     /** Why hosts (or workers) are missing. */
     readonly missing?: string;
-    /** What prevents pods from starting, other than a lack of room; null if nothing does. */
+    /** What prevents pods from starting, other than insufficient capacity. Null if there is no obstacle. */
     readonly obstacle?: Obstacle | null;
-    /** Whether hosts wait for machines. */
+    /** Whether hosts are waiting to be scheduled. */
     readonly unscheduled?: Unscheduled;
-    /** The last message of the runner or the workers; null if there is none. */
+    /** The termination message of the runner or the workers, or null if there is none. */
     readonly ending?: RunnerEnding | null;
-    /** Why their pods have failed, if there is no such message. */
+    /** Why the runner or worker pods failed, if they left no termination message. */
     readonly crash?: string;
-    /** Why the API server refused an object. */
+    /** Why the API server rejected an object. */
     readonly refusal?: string;
   };
 }
 
-/** Something that has to be looked up before a decision. */
+/** The kinds of information that a decision can request from the cluster. */
 export type Lookup = 'acceptance' | 'missing' | 'obstacle' | 'unscheduled' | 'ending' | 'crash';
 
 /** The objects of a graph to remove, if they exist. */
@@ -57,14 +57,14 @@ export interface Removal {
 
 /** The actions to take for a Simulation, in this order: removals, the status, new objects. */
 export interface Decision {
-  /** The whole new status; null if it stays the same. */
+  /** The complete new status, or null if it is unchanged. */
   readonly status: SimulationStatus | null;
-  /** What to look up before deciding again. All other fields are empty then. */
+  /** What to look up before deciding again. If this is set, all other fields are empty. */
   readonly lookup?: Lookup;
   readonly removals: readonly Removal[];
-  /** The index of the graph whose missing objects are created. */
+  /** The index of the graph whose missing objects should be created. */
   readonly make?: number;
-  /** A Job that may run more pods at once. */
+  /** A Job whose parallelism should be updated so that it can run more pods. */
   readonly widen?: { readonly job: Job; readonly parallelism: number };
   readonly event?: NewEvent;
   /** Milliseconds until the next reconciliation if nothing changes. */

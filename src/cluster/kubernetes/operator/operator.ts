@@ -17,22 +17,22 @@ export interface OperatorOptions {
   readonly cluster: Cluster;
   /** The operator's own namespace and Deployment. */
   readonly installation: Installation;
-  /** The namespaces whose Simulations it plays. */
+  /** The namespaces whose Simulations the operator runs. */
   readonly namespaces: readonly string[];
-  /** A label selector. Simulations of matching namespaces are played too. */
+  /** A label selector. Simulations in matching namespaces are also run. */
   readonly namespaceSelector?: string;
   readonly settings: Omit<OperatorSettings, InstalledSetting>;
   /** Port of /metrics, /healthz and /readyz. */
   readonly port: number;
-  /** A unique name of this process, which the Lease shows. */
+  /** A unique name for this process, shown as the holder of the Lease. */
   readonly identity: string;
   readonly notice: (text: string, fields?: Readonly<Record<string, unknown>>) => void;
-  /** Stops the operator after its current work. Playing Simulations continue without it. */
+  /** Stops the operator after its current work. Running Simulations continue without the operator. */
   readonly signal: AbortSignal;
 }
 
 /**
- * Runs the operator until the signal aborts. While it is the leader, it plays the Simulations of its namespaces.
+ * Runs the operator until the signal aborts. While it is the leader, it runs the Simulations in its namespaces.
  *
  * @throws GossipError `input` if its Deployment is missing, a permission is missing, or it cannot listen on the port
  */

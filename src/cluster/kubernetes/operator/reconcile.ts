@@ -16,14 +16,16 @@ export interface Reconciled {
 
 /** The decision to reconcile again soon, because the Simulation has changed meanwhile. */
 const STALE: Decision = { status: null, removals: [], again: 500 };
-/** Status codes with which the API server refuses an object permanently. */
+/** Status codes with which the API server permanently rejects an object. */
 const REFUSALS = [400, 403, 422];
 
 /**
- * Reconciles a Simulation once: decides, looks up what the decision needs, and carries it out.
+ * Reconciles a Simulation once: makes a decision, performing any lookups that it requests, and then carries out the
+ * decision.
  *
- * @param resourceVersion the observed version of the Simulation; if it has changed, nothing is created
- * @param tell called for each Event, after it has happened
+ * @param resourceVersion the observed version of the Simulation; if the Simulation has changed since, nothing is
+ * created
+ * @param tell called with each Event, after the change that it describes has been made
  */
 export async function reconcile(
   observation: Observation,
@@ -63,7 +65,7 @@ export async function reconcile(
   return { written: last.written ?? written, decision: last.decision };
 }
 
-/** Creates the objects that play a graph. Returns the API server's message if it refuses one, or else null. */
+/** Creates the objects that run a graph. Returns the API server's message if it rejects an object, and null otherwise. */
 async function tryToCreate(
   { simulation, jobs }: Observation,
   graph: number,

@@ -21,17 +21,17 @@ export interface Trouble {
   readonly reason?: string | null | undefined;
 }
 
-/** The progress of a runner, or of several workers together. */
+/** The progress of a runner, or the combined progress of several workers. */
 export interface PlayProgress {
   readonly phase: 'measuring' | 'waiting' | 'playing';
-  /** Number of their finished runs, and of all their runs. */
+  /** Number of finished runs and total number of runs assigned to the reporting pods. */
   readonly runsDone: number;
   readonly runs: number;
-  /** Number of runs of the whole Job that they know to be finished. */
+  /** Number of runs in the whole Job that the reporting pod knows to be finished. */
   readonly runsKnown?: number;
   /** The folder of the results in the storage; null if it is not known yet. */
   readonly folder: string | null;
-  /** Why they cannot reach the storage, and since when (ISO 8601); absent if they can. */
+  /** Why the storage is unreachable, and since when (ISO 8601). Absent if it is reachable. */
   readonly trouble?: Trouble & { readonly since: string };
 }
 
@@ -40,14 +40,14 @@ const ending = z.union([
   z.object({ folder: words, runs: count, cutOff: count.optional(), late: count.optional() }),
 ]);
 
-/** The last message of a runner or worker: its results, or why it failed. */
+/** The termination message of a runner or worker: its results, or why it failed. */
 export type RunnerEnding = z.infer<typeof ending>;
 
-/** What to change if hosts were too busy to keep time. */
+/** The suggested fix for late runs, in which overloaded hosts fell behind their clocks. */
 export const LATE_FIX =
   'give the hosts more CPU (spec.pod.resources.requests.cpu, and no limit), fewer nodes each (nodesPerHost) or machines of their own (spec.pod.nodeSelector), or send less';
 
-/** Parses a pod's response at /progress. Returns null if it is something else. */
+/** Parses a pod's response from /progress. Returns null if the response is not valid progress. */
 export function parseProgress(text: string): PlayProgress | null {
   const parsed = progress.safeParse(json(text));
   if (!parsed.success) return null;
@@ -62,7 +62,10 @@ export function parseProgress(text: string): PlayProgress | null {
   };
 }
 
-/** Parses a pod's termination message. Returns null if it is something else, such as the last lines of the log. */
+/**
+ * Parses a pod's termination message. Returns null if the text has another format, such as the last lines of the pod's
+ * log.
+ */
 export function parseEnding(text: string): RunnerEnding | null {
   const parsed = ending.safeParse(json(text));
   return parsed.success ? parsed.data : null;

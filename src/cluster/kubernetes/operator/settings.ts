@@ -9,17 +9,20 @@ export interface OperatorSettings {
   readonly pullPolicy: string | undefined;
   /** Secrets to pull the image with, if a Simulation names none. */
   readonly pullSecrets?: Json<V1PodSpec>['imagePullSecrets'];
-  /** Simulations that are older than this are not played. Null: all are played. */
+  /**
+   * When the operator was installed. Simulations created before this time are not run. If null, all Simulations are
+   * run.
+   */
   readonly installedAt: string | null;
-  /** Maximum number of Simulations that play at once. */
+  /** Maximum number of Simulations that run concurrently. */
   readonly simulationsAtOnce: number;
   /** Maximum number of hosts (or workers) of a Simulation. */
   readonly mostHosts: number;
-  /** Whether an autoscaler adds machines. The current room is no limit then. */
+  /** Whether an autoscaler adds machines. If so, the cluster's current capacity does not limit Simulations. */
   readonly autoscaled?: boolean;
   /** Where results go, such as s3://simulations. */
   readonly results: string;
-  /** The name of the Secret with the settings of that storage, in each namespace. */
+  /** The name of the Secret, in each namespace, that holds the settings of the results storage. */
   readonly storageSecret: string;
   /** Environment variables that runners and workers get from the operator, such as the address for traces. */
   readonly environment?: Readonly<Record<string, string>>;
@@ -29,7 +32,7 @@ export interface OperatorSettings {
 export interface OperatorContext {
   readonly cluster: Cluster;
   readonly settings: OperatorSettings;
-  /** Aborts open requests. */
+  /** Aborts in-flight requests. */
   readonly signal: AbortSignal;
 }
 

@@ -18,19 +18,22 @@ export interface ParsedSimulation {
   readonly namespace: string;
   readonly uid: string;
   readonly generation: number;
-  /** ISO 8601. */
+  /** The creation time, in ISO 8601. */
   readonly created: string;
-  /** Whether it is being deleted. */
+  /** Whether the Simulation is being deleted. */
   readonly deleting: boolean;
-  /** Whether its annotation allows it to be played although it is older than the operator. */
+  /** Whether an annotation allows the Simulation to run even though it was created before the operator was installed. */
   readonly mayPlay: boolean;
-  /** Its labels for Kueue, which are copied to its Jobs. */
+  /** The Simulation's Kueue labels, which are copied to its Jobs. */
   readonly kueue: Readonly<Record<string, string>>;
   /** The parsed spec, or a message that explains why it is invalid. */
   readonly requested:
     | { readonly spec: SimulationSpec; readonly deployment: DeploymentSpec }
     | string;
-  /** The valid fields of the status. Others were edited, or written by another version. */
+  /**
+   * The valid fields of the status. Invalid fields, which were edited by hand or written by another operator version,
+   * are dropped.
+   */
   readonly status: SimulationStatus;
 }
 
@@ -52,7 +55,10 @@ export function parseRawSimulation(resource: RawSimulation): ParsedSimulation {
   };
 }
 
-/** Returns the valid fields of a status. Others were edited, or written by another version. */
+/**
+ * Returns the valid fields of a status. Invalid fields, which were edited by hand or written by another operator
+ * version, are dropped.
+ */
 function statusOf(status: unknown): SimulationStatus {
   const fields = typeof status === 'object' && status !== null ? status : {};
   const known = Object.entries(simulationStatus.shape).flatMap(([name, schema]) => {
@@ -70,7 +76,7 @@ function requestedOf(resource: RawSimulation): ParsedSimulation['requested'] {
   return error instanceof GossipError ? error.message : String(error);
 }
 
-/** Returns a Graph or a Simulation in the form that it has in a file. */
+/** Reduces a Graph or Simulation from the API server to the fields that it has in a YAML file. */
 export function asInFile({ apiVersion, kind }: Kind, { metadata, spec }: RawGraph): unknown {
   return { apiVersion, kind, metadata, spec };
 }
@@ -84,8 +90,9 @@ export function isLive({ requested }: Pick<ParsedSimulation, 'requested'>): bool
 }
 
 /**
- * Returns the token of a live Simulation, and no field for any other. By default it follows from the resource, so every
- * operator and runner finds the same one, and a resource that is created again gets another.
+ * Returns the `measurement` field for a live Simulation, or an empty object for any other Simulation. The default
+ * measurement name is derived from the resource's creation time and UID, so every operator and runner computes the same
+ * name, and a recreated resource gets a new name.
  */
 export function measurementOf(simulation: ParsedSimulation): Pick<SimulationSpec, 'measurement'> {
   const { requested, status, created, uid } = simulation;
@@ -94,7 +101,7 @@ export function measurementOf(simulation: ParsedSimulation): Pick<SimulationSpec
   return { measurement: given ?? drawMeasurement(new Date(Date.parse(created) || 0), uid) };
 }
 
-/** Whether the nodes of a Simulation live on hosts, which is the default. */
+/** Whether a Simulation's nodes run on hosts, which is the default. */
 export function hasHosts({ requested }: Pick<ParsedSimulation, 'requested'>): boolean {
   return typeof requested === 'string' || onHosts(requested.deployment);
 }

@@ -16,8 +16,8 @@ const part = {
 };
 
 /**
- * The observedGeneration of a Simulation that no operator has seen. The API server sets it by default, because kstatus
- * considers a resource without a status to be ready.
+ * The `observedGeneration` of a Simulation that no operator has seen. The API server sets this value as a default,
+ * because kstatus considers a resource without a status to be ready.
  */
 export const UNSEEN = -1;
 
@@ -131,7 +131,7 @@ export const simulationStatus = z.strictObject({
 /** The type of `simulationStatus`. */
 export type SimulationStatus = z.infer<typeof simulationStatus>;
 
-/** Whether a Simulation has pods, or waits for them to start. */
+/** Whether a Simulation's pods are starting or running. */
 export function holdsPods({ state }: { readonly state?: string }): boolean {
   return state === 'Starting' || state === 'Running';
 }
@@ -140,7 +140,7 @@ export function holdsPods({ state }: { readonly state?: string }): boolean {
 export type AcceptedStatus = SimulationStatus &
   Required<Pick<SimulationStatus, 'seed' | 'startTime' | 'accepted' | 'graphs'>>;
 
-/** Whether a status has all fields that are needed to play the Simulation. */
+/** Whether a status has all the fields that are needed to run the Simulation. */
 export function isAccepted(status: SimulationStatus): status is AcceptedStatus {
   const { seed, startTime, accepted = [], graphs } = status;
   return (
@@ -151,10 +151,13 @@ export function isAccepted(status: SimulationStatus): status is AcceptedStatus {
   );
 }
 
-/** Whether a Simulation will not be played further: it is complete, has failed or is refused. */
+/** Whether a Simulation will not run any further: it is complete, has failed or was rejected. */
 export function isFinal({ state }: SimulationStatus): boolean {
   return state === 'Complete' || state === 'Failed' || state === 'Refused';
 }
 
-/** The reason of a Simulation between two graphs. It is not reported, because it occurs for every graph. */
+/**
+ * The status reason of a Simulation that has finished one graph and is queued for the next. No Event is recorded for
+ * this reason, because it occurs for every graph.
+ */
 export const NEXT_GRAPH = 'NextGraph';

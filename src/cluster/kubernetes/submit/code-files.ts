@@ -5,7 +5,7 @@ import { inputError } from '../../../base/errors/index.ts';
 import type { Plugin } from '../../../base/plugins/registry.ts';
 import type { ConfigMap } from '../api/index.ts';
 
-/** The kinds of custom code, as the fields of Simulations that name their ConfigMaps. */
+/** The kinds of custom code. Each value is also the Simulation field that names the ConfigMap with that code. */
 export type CodeField = 'strategies' | 'protocols';
 
 /** Extensions of files with custom code and of the modules that they import. */
@@ -15,14 +15,17 @@ const KEY = /^[-._a-zA-Z0-9]{1,253}$/;
 /** Maximum size of a ConfigMap, in bytes. */
 const MOST_BYTES = 2 ** 20;
 
-/** The files of custom code and its imports, by name. */
+/** The contents of the custom code files and the modules they import, by file name. */
 export interface CodeFiles {
   readonly field: CodeField;
   readonly data: Readonly<Record<string, string>>;
   readonly hash: string;
 }
 
-/** Reads the files in these folders, without subfolders. Throws GossipError `input` if a ConfigMap cannot hold them. */
+/**
+ * Reads the code files in the given directories, ignoring subdirectories. Throws GossipError `input` if a ConfigMap
+ * cannot hold the files.
+ */
 export function readCodeFiles(field: CodeField, directories: readonly string[]): CodeFiles {
   const data: Record<string, string> = {};
   let bytes = 0;
@@ -53,12 +56,15 @@ export function readCodeFiles(field: CodeField, directories: readonly string[]):
   return { field, data, hash: hash.digest('hex').slice(0, 8) };
 }
 
-/** Throws GossipError `input` if code imports a file that its ConfigMap would lack, so that every pod would fail. */
+/**
+ * Throws GossipError `input` if custom code imports a file that its ConfigMap would not contain, which would make every
+ * pod fail.
+ */
 export function refuseUnsentImports(
   field: CodeField,
   { file, imports = {} }: Pick<Plugin<unknown>, 'file' | 'imports'>,
 ): void {
-  // The image may have a file with an absolute path.
+  // Absolute paths are allowed, because the image may contain those files.
   const unsent = Object.keys(imports).find(
     (path) => !path.startsWith('/') && (path.includes('/') || !ENDINGS.includes(extname(path))),
   );
@@ -68,12 +74,12 @@ export function refuseUnsentImports(
   );
 }
 
-/** Returns the name of the ConfigMap with custom code of a Simulation. */
+/** Returns the name of the ConfigMap that holds a Simulation's custom code. */
 export function configMapName(simulation: string, { field, hash }: CodeFiles): string {
   return `${simulation}-${field}-${hash}`;
 }
 
-/** Returns the ConfigMap with custom code of a Simulation, which is deleted together with it. */
+/** Returns the ConfigMap that holds a Simulation's custom code. The ConfigMap is deleted with the Simulation. */
 export function configMapOf(
   simulation: { readonly name: string; readonly namespace: string; readonly uid: string },
   files: CodeFiles,

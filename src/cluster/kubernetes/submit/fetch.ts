@@ -27,11 +27,11 @@ import { RESTRICTED } from '../operator/objects/pod.ts';
 export interface StoredInCluster {
   readonly name: string;
   readonly uid: string;
-  /** The place of its results, such as s3://simulations/name-0123abcd. */
+  /** The location of the results, such as s3://simulations/name-0123abcd. */
   readonly results: string;
-  /** Its spec.pod. */
+  /** The Simulation's `spec.pod`. */
   readonly pod?: DeploymentSpec['pod'];
-  /** Its status.runner, which older operators did not write. */
+  /** The Simulation's `status.runner`. Older operator versions did not write this field. */
   readonly runner?: SimulationStatus['runner'];
 }
 
@@ -43,7 +43,7 @@ export interface FetchOptions {
   readonly notice: (text: string) => void;
 }
 
-/** Maximum time until the pod runs, in milliseconds. */
+/** How long to wait for the download pod to start, in milliseconds. */
 const DEADLINE = 300_000;
 const POLL = 200;
 /** Number of download attempts, since connections can break. */
@@ -52,9 +52,9 @@ const ATTEMPTS = 3;
 const NO_LIMIT = Number.POSITIVE_INFINITY;
 
 /**
- * Downloads the results of simulations. A pod in the cluster, which can reach the storage, packs them and sends them
- * through the API server. Existing files are not overwritten. The pod is deleted at the end, or at the latest with the
- * Simulations.
+ * Downloads the results of simulations. A temporary pod in the cluster, which can reach the storage, packs the results
+ * and streams them through the API server. Existing files are not overwritten. The pod is deleted afterward or, failing
+ * that, together with the Simulations.
  */
 export async function fetchResults(
   sources: readonly StoredInCluster[],
@@ -122,13 +122,19 @@ async function download(
 
 /** The ENTRYPOINT of the image. */
 const PROGRAM: readonly string[] = ['node', '/gossip/bin/gossip.js'];
-/** The pod waits for requests. It exits after an hour, in case nobody deletes it. */
+/**
+ * The pod's command, which idles while downloads run through exec requests. It exits after an hour in case the pod is
+ * never deleted.
+ */
 const SLEEP = ['node', '-e', 'setTimeout(() => {}, 3_600_000)'];
 const LONGEST_LIFE_SECONDS = 3600;
 /** The default of the operator's --storage-secret. */
 const STORAGE_SECRET = 'gossip-storage';
 
-/** Fields that the pod copies from existing pods: the image, its environment, and where it may be scheduled. */
+/**
+ * The fields that the download pod copies from existing pods: the image, the environment and the scheduling
+ * constraints.
+ */
 type Template = Pick<
   Json<V1PodSpec>,
   'nodeSelector' | 'tolerations' | 'priorityClassName' | 'imagePullSecrets'
@@ -136,10 +142,10 @@ type Template = Pick<
   Pick<Json<V1PodSpec>['containers'][number], 'image' | 'imagePullPolicy' | 'envFrom'>;
 
 /**
- * Returns the template from a Job of one of these simulations. Once the Jobs are gone, it is put together from the first
- * Simulation and the operator's Deployment.
+ * Returns the template for the download pod, copied from a Job of one of these simulations. If the Jobs are gone, the
+ * template is assembled from the first Simulation and the operator's Deployment.
  *
- * @throws GossipError `input` if none of these names an image
+ * @throws GossipError `input` if none of these sources names an image
  */
 export async function templateOf(
   simulations: readonly Pick<StoredInCluster, 'uid' | 'pod' | 'runner'>[],
@@ -158,7 +164,7 @@ export async function templateOf(
   }
   const [{ pod = {}, runner }] = simulations;
   const operator = await findOperator(cluster, namespace, signal);
-  // After an upgrade, the runner's image may be gone from the registry.
+  // Prefer the operator's image: after an upgrade, the image that the runner used may be gone from the registry.
   const source = operator ?? runner;
   if (source === undefined) {
     throw inputError(
@@ -172,7 +178,10 @@ export async function templateOf(
   );
 }
 
-/** Returns what the operator gives its runners now; undefined if the user can see no operator. */
+/**
+ * Returns the image and storage Secret that the operator currently gives its runners, or undefined if no operator is
+ * visible to the user.
+ */
 async function findOperator(
   cluster: Cluster,
   namespace: string,
@@ -181,7 +190,7 @@ async function findOperator(
   const labels = { [LABELS.name]: 'gossip', [LABELS.component]: 'operator' };
   for (const where of [namespace, null]) {
     const found = await cluster.list(DEPLOYMENT, where, { labels, signal }).catch((error) => {
-      // The Role gossip-user ends at the namespace.
+      // The gossip-user Role grants access only within the namespace, so a 403 is expected.
       if (error instanceof KubernetesError && error.status === 403) return null;
       throw error;
     });
@@ -211,7 +220,10 @@ function taken(
   };
 }
 
-/** Returns a pod that waits for requests to pack results. It is deleted with the Simulations. */
+/**
+ * Returns the download pod, which idles until exec requests make it pack results. The Simulations own the pod, so it is
+ * deleted with them.
+ */
 export function fetchPod(
   name: string,
   namespace: string,
@@ -253,7 +265,7 @@ export function fetchPod(
   };
 }
 
-/** Returns why a pod does not run, in the words of Kubernetes, or null if its status has no reason. */
+/** Returns Kubernetes' explanation of why a pod is not running, or null if the pod's status gives none. */
 export function troubleOf({ status = {} }: Pod): string | null {
   const states = status.containerStatuses?.map(({ state }) => state) ?? [];
   const container = states

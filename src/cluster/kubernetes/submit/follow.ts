@@ -8,8 +8,9 @@ import { deleteCommand } from './kubectl.ts';
 import type { Submitted } from './submit.ts';
 
 /**
- * How long to wait for an operator to process a Simulation, in milliseconds: until a warning, and until the command
- * fails. A running operator reacts within a second, and a replacement takes 15 seconds to start.
+ * How long to wait for an operator to process a Simulation, in milliseconds: `told` until a warning is printed, and
+ * `longest` until the command fails. A running operator reacts within a second, and a replacement operator takes 15
+ * seconds to start.
  */
 const SILENCE = { told: 5000, longest: 30_000 };
 
@@ -25,7 +26,10 @@ export interface Ended extends Submitted, End {
   readonly status: SimulationStatus;
 }
 
-/** Follows simulations until all are finished. Adds each to `ended` as soon as it is finished. */
+/**
+ * Watches simulations and reports their progress until all have finished. Appends each simulation to `ended` as soon as
+ * it finishes.
+ */
 export async function follow(
   begun: readonly Submitted[],
   cluster: Cluster,
@@ -124,10 +128,10 @@ function remedy(namespace: string): string {
   return `check that one is installed and runs Simulations of the namespace ${namespace} (see "Several namespaces" in docs/operate/kubernetes/install.md)`;
 }
 
-/** Number of reports until all hosts are ready. */
+/** Number of progress lines to print while the hosts become ready. */
 const STEPS = 4;
 
-/** The result of a Simulation: its problem, or null if it is complete. */
+/** The result of a Simulation. `problem` is null if the Simulation completed. */
 export interface End {
   readonly problem: { readonly code: ErrorCode; readonly message: string } | null;
 }
@@ -148,9 +152,10 @@ export function endOf(status: SimulationStatus): End | null {
 }
 
 /**
- * Returns the lines to print after a change of status. Does not report the result and finished runs.
+ * Returns the lines to print after a status change. The final result and the number of finished runs are reported
+ * elsewhere.
  *
- * @param pods the name of the pods: hosts or workers
+ * @param pods what to call the pods: "hosts" or "workers"
  */
 export function describeChange(
   before: SimulationStatus,
@@ -166,7 +171,8 @@ export function describeChange(
     state !== before.state ||
     reason !== known.reason ||
     (state === 'Queued' && message !== known.message);
-  // Prints "hosts are ready" before the line about running.
+  // Keep the lines in chronological order: "hosts are ready" comes after the line about starting, and before the line
+  // about running.
   const ready = readyOf(before, now, pods);
   if (state === 'Running') lines.push(...ready);
   if (changed && reason !== NEXT_GRAPH) lines.push(sentence(now, message));
@@ -186,7 +192,7 @@ function sentence({ state, graphs }: SimulationStatus, message: string): string 
   return `graph ${Math.min(graphs.done + 1, graphs.total)} of ${graphs.total}: ${words}`;
 }
 
-/** Returns a line if another quarter of the hosts is ready. */
+/** Returns a progress line each time another quarter of the hosts has become ready, and an empty list otherwise. */
 function readyOf(before: SimulationStatus, now: SimulationStatus, pods: string): string[] {
   if (now.hosts === undefined) return [];
   const { ready, total } = now.hosts;
@@ -202,14 +208,14 @@ function conditionOf({ conditions = [] }: SimulationStatus, type: string) {
 }
 
 /**
- * Asks at the terminal whether to leave simulations running in the cluster. Returns true by default, and without a
- * terminal.
+ * Asks on the terminal whether to leave the simulations running in the cluster. Returns true unless the user answers
+ * no, and always if there is no terminal.
  *
- * @param question the question; "[Y/n]" is added
+ * @param question the prompt, to which "[Y/n]" is appended
  */
 export function isLeftRunning(question: string): Promise<boolean> {
   if (!process.stdin.isTTY || !process.stderr.isTTY) return Promise.resolve(true);
-  // In its normal mode, the terminal turns Ctrl-C into a signal, which terminates the process.
+  // Leave the terminal in its normal mode, so that Ctrl-C still sends a signal that terminates the process.
   const lines = createInterface({ input: process.stdin, terminal: false });
   process.stderr.write(`${question} [Y/n] `);
   return new Promise((resolve) => {

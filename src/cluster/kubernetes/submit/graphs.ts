@@ -16,12 +16,12 @@ interface Destination {
   readonly signal: AbortSignal;
 }
 
-/** Number of attempts to update an object that others change at the same time. */
+/** Maximum number of attempts to update an object that other clients modify concurrently. */
 const ATTEMPTS = 5;
-/** Maximum size of an existing Graph that is generated to compare it, in bytes. */
+/** Memory limit for generating an existing Graph locally in order to compare it, in bytes. */
 const LARGEST = 2 ** 30;
 
-/** A graph for the cluster. */
+/** A graph to create in the cluster. */
 export interface GraphToSubmit {
   readonly source: GraphSource;
   /** The labels by which Simulations select it. */
@@ -58,7 +58,8 @@ export function labeledGraphs(
 }
 
 /**
- * Finds the Graph with this name in the cluster. Returns null if there is none and it can be created.
+ * Finds the cluster's Graph with the same name as this graph. Returns null if none exists, after checking that the
+ * graph can be created.
  *
  * @throws GossipError `input` if an existing Graph differs, or if the graph is too large for a cluster
  */
@@ -75,7 +76,8 @@ export async function findGraph(
   const place = `the namespace ${namespace} already has a Graph ${name}`;
   const hint = `rename the file or the graph, use another --namespace, or delete the existing one (${deleteCommand(cluster, namespace, 'graph', name)})`;
   const existing = sourceOf(found);
-  // It may have more attributes than these Simulations use.
+  // Compare only the attributes in use, because the existing Graph may have more attributes than these Simulations
+  // need.
   const isSame = (used: UsedAttributes) =>
     existing !== null &&
     sourceHash(useAttributes(existing, used)) === sourceHash(useAttributes(source, used));
@@ -91,7 +93,7 @@ export async function findGraph(
   return found;
 }
 
-/** Returns an existing Graph, or null if it is invalid or too large to generate on this machine. */
+/** Parses an existing Graph. Returns null if it is invalid or too large to generate on this machine. */
 function sourceOf(graph: RawGraph): GraphSource | null {
   try {
     const value = asInFile(GRAPH, graph);
@@ -103,9 +105,9 @@ function sourceOf(graph: RawGraph): GraphSource | null {
 }
 
 /**
- * Rejects a Simulation whose labels select further Graphs of the namespace.
+ * Rejects a Simulation whose labels also select Graphs in the namespace other than `graphs`.
  *
- * @throws GossipError `input` that names them
+ * @throws GossipError `input` that names the extra Graphs
  */
 export async function refuseFurther(
   simulation: string,

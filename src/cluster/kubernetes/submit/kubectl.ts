@@ -1,7 +1,10 @@
 import { shellWord } from '../../../base/errors/index.ts';
 import type { Cluster } from '../api/index.ts';
 
-/** Returns the command that deletes objects. It names a chosen context, or else it would delete them in another cluster. */
+/**
+ * Returns the kubectl command that deletes the given objects. If the user chose a context, the command includes it,
+ * because it would otherwise delete objects in a different cluster.
+ */
 export function deleteCommand(
   { context }: Pick<Cluster, 'context'>,
   namespace: string,

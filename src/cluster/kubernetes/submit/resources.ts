@@ -19,16 +19,16 @@ import {
 import type { Metadata, RawSimulation } from '../api/index.ts';
 
 const API_VERSION = 'gossip.io/v1';
-/** Maximum size of a Graph, in bytes. etcd accepts 1.5 MiB, and the API server needs a part of that. */
+/** Maximum size of a Graph, in bytes. etcd accepts 1.5 MiB, and the API server needs some of that for its own fields. */
 const LARGEST_GRAPH = 1.4 * 2 ** 20;
 /** Maximum length of a Simulation's name that the API server accepts. */
 const LONGEST_NAME = 63;
-/** Minimum size of an edge in bytes: a space and a digit. */
+/** Minimum size of a serialized edge, in bytes: a space and a digit. */
 const SMALLEST_EDGE = 2;
 
 /**
- * Returns the Graph resource of a source. For a generated graph it has only the parameters, and the cluster generates
- * it.
+ * Converts a graph to a Graph resource for the cluster. The resource for a generated graph contains only the
+ * generator's parameters, and the cluster regenerates the graph from them.
  *
  * @throws GossipError `input` if the graph is too large for a cluster
  */
@@ -41,7 +41,10 @@ export function clusterGraphOf(source: GraphSource): GraphResource {
   return resource;
 }
 
-/** Returns whether a resource describes this source, since the origin in a file may be wrong. */
+/**
+ * Whether `resource` generates exactly the graph in `source`. This must be checked because the origin recorded in a
+ * file may be wrong.
+ */
 function isOf(source: GraphSource, resource: GraphResource): boolean {
   const read = parseGraphResource(resource, source.file, () => undefined);
   return sourceHash(read) === sourceHash(source);
@@ -54,7 +57,8 @@ function tooLarge({ name, file, graph }: GraphSource): Error {
 }
 
 /**
- * Returns the label by which a Simulation selects several graphs without a common label. Each set of names has its own.
+ * Returns the label through which a Simulation selects several graphs that have no label in common. Each set of graph
+ * names gets a distinct label.
  */
 export function setLabel(names: readonly string[]): string {
   const hash = createHash('sha256')
@@ -65,8 +69,8 @@ export function setLabel(names: readonly string[]): string {
 }
 
 /**
- * Returns the labels by which a Simulation selects its graphs: its own, or else the name of the graph or the label of
- * the set.
+ * Returns the labels by which a Simulation selects its graphs: its own selector if it has one, otherwise the name of
+ * its only graph, or the `setLabel` of its graphs.
  */
 export function selectorOf(
   { spec }: SimulationSource,
@@ -82,13 +86,13 @@ export function selectorOf(
 interface ClusterFields {
   readonly matchLabels: Readonly<Record<string, string>>;
   readonly deployment: DeploymentSpec;
-  /** If null and the spec has no seed, the operator draws one. */
+  /** If this is null and the spec has no seed, the operator picks a random seed. */
   readonly seed: number | null;
 }
 
 /**
- * Returns the Simulation resource without fields that have their default value. Throws GossipError `input` if it is
- * invalid.
+ * Builds the Simulation resource, omitting fields that have their default value. Throws GossipError `input` if the
+ * resource is invalid.
  */
 export function simulationResourceOf(
   { name, spec, labels }: SimulationSource,
@@ -101,7 +105,7 @@ export function simulationResourceOf(
   }
   const graphSelector = { matchLabels: { ...matchLabels } };
   const defaults: Record<string, unknown> = simulationSpec.parse({ graphSelector });
-  // A live Simulation has another default.
+  // Always keep `repetitions` for a live Simulation, where its default differs from the one computed here.
   if (spec.live) delete defaults.repetitions;
   const fields = Object.entries({ ...spec, graphSelector, ...(seed !== null && { seed }) }).filter(
     ([field, value]) =>

@@ -57,7 +57,7 @@ export interface SubmitOptions {
   readonly notice: (text: string) => void;
 }
 
-/** A simulation in the cluster. */
+/** A simulation that has been submitted to the cluster. */
 export interface Submitted {
   readonly asked: PlannedSimulation;
   readonly name: string;
@@ -65,14 +65,14 @@ export interface Submitted {
   readonly deployment: DeploymentSpec;
 }
 
-/** How long to retry the first request if the cluster does not answer, in milliseconds. */
+/** How long to retry the first request if the cluster does not respond, in milliseconds. */
 const PATIENCE = 5000;
 
 /**
- * Creates simulations and their graphs in the cluster, and adds each to `begun`. Reuses an existing Simulation or Graph
- * with the same name if it is equal, and changes no other objects.
+ * Creates simulations and their graphs in the cluster, and appends each simulation to `begun`. An existing Simulation
+ * or Graph with the same name is reused if it is identical. No other objects are modified.
  *
- * @throws GossipError before it creates anything, if an existing object conflicts
+ * @throws GossipError if an existing object conflicts; nothing has been created at that point
  */
 export async function submit(
   all: readonly PlannedSimulation[],
@@ -84,7 +84,8 @@ export async function submit(
   const seed = commonSeed(all, existing);
   const wanted = all.map((asked) => {
     const { simulation, plan, drawn } = asked;
-    // The graphs as they were read, since the cluster orders their nodes itself. It generates that of `nodes`.
+    // Submit the graphs as they were read, because the cluster orders their nodes itself. With `spec.nodes` there is no
+    // graph to submit, because the cluster generates it.
     const graphs = plan.spec.nodes ? [] : plan.graphs.map(({ given }) => given);
     const matchLabels = selectorOf(simulation, graphs);
     const deployment = deploymentOf(asked, options);
@@ -127,8 +128,8 @@ export async function submit(
 }
 
 /**
- * Rejects simulations with the same name. A study can have one algorithm twice with different parameters. Its results
- * folders differ by their ids, but a cluster needs unique names.
+ * Rejects simulations with the same name. A study can list the same algorithm twice with different parameters. The
+ * results folders are then distinguished by their ids, but a cluster needs unique names.
  */
 function refuseDoubles(all: readonly PlannedSimulation[]): void {
   const names = all.map(({ plan }) => plan.name);
@@ -192,9 +193,9 @@ async function simulationsIn({ cluster, namespace, signal }: SubmitOptions) {
 }
 
 /**
- * Returns the common seed of all simulations without a given seed, so that they can be compared. It is the seed of
- * existing ones, or else the one that was drawn for this command. Returns null for a single simulation, whose seed the
- * operator draws.
+ * Returns one seed for all simulations that do not specify a seed, so that their results can be compared. If any of
+ * them already exists in the cluster, its seed is reused; otherwise the seed drawn for this command is used. Returns
+ * null if fewer than two simulations need a seed, in which case the operator draws it.
  */
 function commonSeed(
   all: readonly PlannedSimulation[],
@@ -232,7 +233,10 @@ function deploymentOf(
   });
 }
 
-/** Returns which custom code of a simulation is not in an existing ConfigMap. */
+/**
+ * Returns the kinds of custom code that a simulation uses and that must be uploaded, because it names no existing
+ * ConfigMap for them.
+ */
 function neededCode({ simulation, plan }: PlannedSimulation): CodeField[] {
   const used = { strategies: plan.algorithm, protocols: plan.protocol };
   return (['strategies', 'protocols'] as const).filter(
@@ -263,13 +267,14 @@ async function refuseOther(
 }
 
 /**
- * Names the first graph that differs from the one the operator accepted. Returns null if none does, or if nothing was
- * accepted yet.
+ * Describes the first graph that differs from the version that the operator accepted. Returns null if no graph differs,
+ * or if the Simulation has not been accepted yet.
  */
 function otherGraph(accepted: SimulationStatus['accepted'], { graphs }: SimulationPlan) {
   for (const { name, sha256 } of accepted ?? []) {
     const own = graphs.find(({ source }) => source.name === name);
-    // The operator does not know which edge attributes a custom strategy reads.
+    // Also accept the hash without edge attributes, because the operator does not know which edge attributes a custom
+    // strategy reads.
     if (sha256 !== undefined && ![own?.sha256, own?.unweightedSha256].includes(sha256))
       return `its graph ${name} differs`;
   }
@@ -279,11 +284,14 @@ function otherGraph(accepted: SimulationStatus['accepted'], { graphs }: Simulati
 /** The parts of a spec, including defaults. */
 type Parts = { readonly spec: SimulationSpec; readonly deployment: DeploymentSpec };
 
-/** Adds the defaults of `nodes`, which a requested Simulation has, but one that kubectl has applied lacks. */
+/**
+ * Fills in the defaults implied by `spec.nodes`. A Simulation submitted by this command has them, but a Simulation
+ * applied with kubectl does not.
+ */
 function asPlanned(parts: Parts): Promise<Parts> {
   return withNodes({ name: '', place: '', spec: parts.spec }, openStrategies()).then(
     ({ simulation: { spec } }) => ({ ...parts, spec }),
-    // Its code is custom, or its spec is invalid.
+    // Planning fails if the Simulation uses custom code or its spec is invalid. Compare the spec as it is.
     () => parts,
   );
 }
@@ -307,7 +315,7 @@ export function differenceOf(
   for (const name of names) {
     if (ignored.includes(name)) continue;
     const texts = [one[name], other[name]].map((value) =>
-      // The id of a node can be a number or a text.
+      // A node id can be a number or a string, so compare ids as strings.
       name === 'source' && value !== undefined ? String(value) : value,
     );
     if (isDeepStrictEqual(texts[0], texts[1])) continue;

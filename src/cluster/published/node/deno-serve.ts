@@ -1,6 +1,6 @@
 /*
- * `deno serve --port 50051 src/cluster/published/node/deno-serve.ts` serves the node in the environment variables as a fetch handler.
- * StopApplication ends the process, like that of `gossip node`.
+ * `deno serve --port 50051 src/cluster/published/node/deno-serve.ts` serves the node that the environment variables
+ * describe, as a fetch handler. As with `gossip node`, StopApplication exits the process.
  */
 import process from 'node:process';
 import { fetchHandler } from '../../http/connect/index.ts';
@@ -9,7 +9,10 @@ import { readNodeEnvironment } from './environment.ts';
 import { hostWithPeers } from './serve-node.ts';
 import { publishedSite } from './site.ts';
 
-/** Time for sending the response to StopApplication, in milliseconds. There is no event when it has been sent. */
+/**
+ * How long to wait before exiting, so that the response to StopApplication can be sent, in milliseconds. No event
+ * signals that it has been sent.
+ */
 const FAREWELL = 200;
 
 const { host, peers } = await hostWithPeers(readNodeEnvironment(process.env), { log: jsonLog });

@@ -12,7 +12,7 @@ import {
 import { wordsOfHash } from '../../../graph/content-hash.ts';
 import type { Measure } from '../../../model/strategies/index.ts';
 
-/** The limits of values, which are int32 in the published protocol. */
+/** The range of node values, which are int32 in the original Python implementation's protocol. */
 export const LEAST_VALUE = -(2 ** 31);
 export const GREATEST_VALUE = 2 ** 31 - 1;
 
@@ -24,8 +24,9 @@ const port = (what: string) =>
   z.string().transform(integerText(0, 65535)).optional().describe(what);
 
 /**
- * The environment variables of a published node, and our additions (from SEED on, all optional). Lists have one item per
- * item of NEIGHBORS, except COMMUNITY_NEIGHBORS. Which of them are required depends on the algorithm.
+ * The environment variables of a node in the original Python implementation, plus optional additions (`SEED` and
+ * later). Each per-neighbor list has one item for each item of `NEIGHBORS`, except `COMMUNITY_NEIGHBORS`. Which lists
+ * are required depends on the algorithm.
  */
 const publishedNodeVariables = z.object({
   HOSTNAME: required('the name of this node, as its neighbors know it')
@@ -98,7 +99,10 @@ const publishedNodeVariables = z.object({
 /** The parsed variables. Contradictions between them are not checked yet. */
 type PublishedNodeVariables = z.output<typeof publishedNodeVariables>;
 
-/** Converts a graph's hash to the integers that are an input of every random draw: its first 16 bytes, little-endian. */
+/**
+ * Converts a graph's hash to the integers that feed into every random draw: the hash's first 16 bytes, read as
+ * little-endian words.
+ */
 function graphWords(text: string, context: z.RefinementCtx): number[] {
   if (!/^[0-9a-f]{64}$/i.test(text)) return refuse(context, text, '64 hexadecimal digits');
   return wordsOfHash(Buffer.from(text, 'hex'));
@@ -135,7 +139,7 @@ const nodeEnvironment = publishedNodeVariables
 /** The settings of a node from its environment variables. */
 export type NodeEnvironment = z.output<typeof nodeEnvironment>;
 
-/** The variable of each measure, for messages. */
+/** The environment variable that provides each measure, for error messages. */
 export const VARIABLE_OF_MEASURE: Readonly<Record<Measure, string>> = {
   degree: 'DEGREES_NEIGHBORS',
   sameCommunity: 'COMMUNITY_NEIGHBORS',
@@ -149,7 +153,7 @@ export const VARIABLE_OF_MEASURE: Readonly<Record<Measure, string>> = {
 /**
  * Reads the environment variables of a node.
  *
- * @throws GossipError with each invalid variable, and its valid values
+ * @throws GossipError that lists each invalid variable and its valid values
  */
 export function readNodeEnvironment(
   variables: Readonly<Record<string, string | undefined>>,
@@ -163,7 +167,7 @@ export function readNodeEnvironment(
   );
 }
 
-/** Yields contradictions between variables that are valid by themselves, as [variable, message]. */
+/** Yields a `[variable, message]` pair for each conflict between variables that are individually valid. */
 function* contradictions(
   variables: PublishedNodeVariables,
 ): Generator<[variable: string, message: string]> {

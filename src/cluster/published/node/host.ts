@@ -4,36 +4,40 @@ import type { Address } from '../../transport/address.ts';
 import type { PublishedNode } from './node.ts';
 import { type Counters, createCounters, exchangeWith } from './peer.ts';
 
-/** A node that carries out the calls of its runner, one after the other. Throws ConnectErrors, which the runner receives. */
+/**
+ * Wraps a node and executes its runner's calls one at a time. Methods throw `ConnectError`s, which are sent to the
+ * runner.
+ */
 export interface PublishedHost {
   readonly node: PublishedNode;
   readonly counters: Counters;
   /** Aborts as soon as the host begins to stop. */
   readonly stopping: AbortSignal;
   /**
-   * Plays one exchange with a neighbor that the node picks. An unreachable neighbor is logged, and nothing changes. Throws
-   * `aborted` if the neighbor may have taken part but did not answer, and `unavailable` if the host is stopping.
+   * Performs one exchange with a neighbor that the node picks. If the neighbor is unreachable, this is logged and
+   * nothing changes. Throws `aborted` if the neighbor may have taken part but did not respond, and `unavailable` if the
+   * host is stopping.
    */
   gossip(): Promise<void>;
   /** Starts the next run. Throws `unavailable` if the host is stopping. */
   reset(): Promise<void>;
-  /** Refuses further calls, and resolves when the current one has finished. */
+  /** Rejects further calls, and resolves when the current call has finished. */
   stop(): Promise<void>;
 }
 
-/** Maximum number of waiting calls, which is more than any runner sends at once. */
+/** Maximum number of queued calls. No runner sends this many at once. */
 const MOST_CALLS = 1000;
 
 /**
  * Creates a host for a node.
  *
- * The node finishes an exchange before it initiates the next one. While it waits for a reply, it still answers other nodes.
- * Otherwise, two nodes that initiate exchanges with each other at the same time would wait forever. This does not affect the
- * final values, because the minimum of several values does not depend on their order. It never happens if the runner
- * controls one node at a time.
+ * The node finishes one exchange before it initiates the next. While it waits for a reply, it still responds to other
+ * nodes; otherwise, two nodes that contact each other at the same time would deadlock. Such overlapping exchanges do
+ * not affect the final values, because the minimum of several values does not depend on their order. They never occur
+ * if the runner drives one node at a time.
  *
- * @param addressOf returns the address where a node listens to its peers
- * @param deadline the deadline of one exchange, in milliseconds
+ * @param addressOf returns the address at which a node listens for its peers
+ * @param deadline the deadline for one exchange, in milliseconds
  */
 export function createPublishedHost(
   node: PublishedNode,

@@ -12,10 +12,13 @@ import { drawSeed } from '../../../simulation/plan/draw-seed.ts';
 import type { NodeEnvironment } from './environment.ts';
 import { loadWeights } from './weights.ts';
 
-/** A node of the published system. It picks partners, and takes the smaller of two values. Does no I/O. */
+/**
+ * A node compatible with the original Python implementation. It picks partners and keeps the smaller of two values. It
+ * does no I/O.
+ */
 export interface PublishedNode {
   readonly name: string;
-  /** The seed of its random numbers: SEED, or a random seed. */
+  /** The node's random seed: the value of `SEED`, or a randomly drawn seed. */
   readonly seed: number;
   /** Returns the current value, an int32. */
   value(): number;
@@ -26,34 +29,36 @@ export interface PublishedNode {
   /** Takes the next turn of the run, and returns the name of the picked neighbor. */
   pick(): string;
   /**
-   * Takes part in an exchange with a partner that has the given value, and returns the new value. A partner that is not a
-   * neighbor changes the value too, but has no weight for memory to lower.
+   * Applies an exchange with a partner that has the given value, and returns this node's new value. A partner that is
+   * not a neighbor can change the value too, but it has no weight for the algorithm's memory to lower.
    */
   meet(partner: string, value: number): number;
   /**
-   * Starts the next run, with the start value and the original weights. After REPETITIONS runs, it uses the next combination
-   * of parameters, and stays with the last one.
+   * Starts the next run, restoring the start value and the original weights. After `REPETITIONS` runs, the node
+   * advances to the next combination of parameters. After the last combination, it keeps using that combination.
    */
   reset(): void;
 }
 
 /**
- * Creates the node that environment variables describe.
+ * Creates the node that the environment variables describe.
  *
- * It uses the code of src/engine for picks and memory, on a graph that consists only of the node's own neighbors. They have
- * the indexes 0..degree-1, in the order of NEIGHBORS. As in memory, a random draw depends on (seed, graph, repetition,
- * round, node), and each call of `pick` is a round. So picks and start value are the same as for a host in memory, if
+ * The node uses src/engine for partner selection and memory, on a graph that consists only of its own neighbors. The
+ * neighbors have the indexes 0 to degree - 1, in the order of NEIGHBORS. As in an in-memory simulation, each random
+ * draw depends on (seed, graph, repetition, round, node), and each call to `pick` counts as one round. The node
+ * therefore has the same start value and picks the same partners as in an in-memory simulation, provided that:
  *
- * - SEED and GRAPH_HASH are set, and NODE_INDEX, or the number in HOSTNAME if the graph's numbers are 0, 1, 2 …,
- * - NEIGHBORS are in ascending order, and
+ * - SEED and GRAPH_HASH are set,
+ * - NODE_INDEX is set, or the graph's node ids are 0, 1, 2 … so that the number in HOSTNAME is the index,
+ * - NEIGHBORS is in ascending order, and
  * - each node has one turn per round.
  *
- * There is one exception. If all nodes of a graph have uniform weights, a host in memory draws with fewer bits. A single
- * node does not know this. A strategy with measures but without memory may then pick another partner, with a probability of
- * degree / 2^32 per draw.
+ * There is one exception. If all nodes of a graph have uniform weights, an in-memory simulation uses fewer random bits
+ * per draw, but a single node cannot detect that case. A strategy that uses measures but no memory may then pick a
+ * different partner, with a probability of degree / 2^32 per draw.
  *
  * @param warn logs warnings about the settings
- * @throws GossipError with the invalid variable, if the algorithm does not match the neighbors and parameters
+ * @throws GossipError that names the invalid variable, if the algorithm does not match the neighbors and parameters
  */
 export async function createPublishedNode(
   environment: NodeEnvironment,
@@ -93,7 +98,7 @@ export async function createPublishedNode(
     const weights = weigh(execution);
     const factor = executions[execution].priorPartnerFactor;
     const priorPartnerFactor = typeof factor === 'number' ? factor : 1;
-    // Only other nodes would need the reverse edges.
+    // Pass placeholder reverse edges, because only other nodes would need them.
     return createChoice(
       row,
       { weights, memory, priorPartnerFactor },

@@ -11,9 +11,10 @@ import { GREATEST_VALUE, LEAST_VALUE } from './environment.ts';
 import type { PublishedNode } from './node.ts';
 
 /*
- * The published protocol between nodes uses one TCP connection per exchange. The initiator sends `name:value`. The partner takes
- * the smaller value, and replies with `name:value`. The initiator takes this value. Each side writes once, reads once, and closes
- * the connection. Exchanges have no id in this protocol, so they cannot be retried safely.
+ * The node-to-node protocol of the original Python implementation uses one TCP connection per exchange. The initiator
+ * sends `name:value`. The partner keeps the smaller of the two values and replies with `name:value`, and the initiator
+ * adopts that value. Each side writes once, reads once, and closes the connection. Exchanges have no id in this
+ * protocol, so they cannot be retried safely.
  */
 
 /** The outcome of an exchange for its initiator. */
@@ -27,15 +28,16 @@ export type PublishedReply =
 /** A server for exchanges that other nodes initiate. */
 interface PublishedPeer {
   readonly port: number;
-  /** Closes the server at once. Replies that were already given are still sent. */
+  /** Closes the server immediately. Replies that have already been written are still sent. */
   close(): Promise<void>;
 }
 
 /**
- * Answers exchanges as the partner. An exchange is a single synchronous step from the message to the reply, so exchanges
- * cannot overlap. Connections that are silent or send an invalid message are closed without a reply, and change nothing.
+ * Listens for exchanges and responds as the partner. Handling an exchange is a single synchronous step from message to
+ * reply, so exchanges cannot overlap. Connections that stay idle or send an invalid message are closed without a reply,
+ * and change nothing.
  *
- * @param deadline how long a connection may be silent, in milliseconds
+ * @param deadline how long a connection may be idle, in milliseconds
  * @throws GossipError `input` if it cannot listen on the address
  */
 export async function listenToPeers(
@@ -78,8 +80,9 @@ export async function listenToPeers(
 /**
  * Initiates an exchange with the partner at an address, and returns the outcome. Never throws.
  *
- * @param message called when the connection is open, so that it contains the current value
- * @param deadline the deadline of the whole exchange, in milliseconds
+ * @param message creates the message; called only once the connection is open, so that the message has the node's
+ * current value
+ * @param deadline the deadline for the whole exchange, in milliseconds
  */
 export function exchangeWith(
   address: Address,
@@ -116,7 +119,7 @@ export function exchangeWith(
   });
 }
 
-/** Maximum length of a message that published nodes read, in bytes. */
+/** Maximum message length that nodes of the original Python implementation read, in bytes. */
 const LONGEST_MESSAGE = 1024;
 
 /** The message of a node in an exchange: its name and its value. */
@@ -126,14 +129,14 @@ export interface PublishedMessage {
   readonly value: number;
 }
 
-/** Encodes a message as `name:value` in UTF-8, with a decimal value and no line end. */
+/** Encodes a message as `name:value` in UTF-8, with a decimal value and no trailing newline. */
 export function encodePublishedMessage({ name, value }: PublishedMessage): Buffer {
   return Buffer.from(`${name}:${value}`);
 }
 
 const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
-/** Parses a message. Ignores blanks and line ends around the value. Returns null if the message is invalid. */
+/** Parses a message, ignoring whitespace around the value. Returns null if the message is invalid. */
 export function parsePublishedMessage(bytes: Uint8Array): PublishedMessage | null {
   if (bytes.length > LONGEST_MESSAGE) return null;
   let text: string;
@@ -151,7 +154,7 @@ export function parsePublishedMessage(bytes: Uint8Array): PublishedMessage | nul
     : null;
 }
 
-/** The number of exchanges since the start of a host, by outcome. */
+/** The number of exchanges since the host started, by outcome. */
 export interface Counters {
   /** Initiated by this node, and complete. */
   initiated: number;

@@ -6,28 +6,34 @@ import { createPublishedHost, type PublishedHost } from './host.ts';
 import { createPublishedNode } from './node.ts';
 import { listenToPeers } from './peer.ts';
 
-/** The ports of the published system. */
+/** The ports that the original Python implementation uses. */
 const PUBLISHED_PORT = 50051;
 const PUBLISHED_PEER_PORT = 90;
 
-/** How long an exchange may take, and how long a connected peer may be silent, in milliseconds. */
+/** How long an exchange may take, and how long a connected peer may be idle, in milliseconds. */
 const EXCHANGE_DEADLINE = 5000;
-/** How long a stop may take, in milliseconds. This is longer than an exchange. */
+/** How long shutdown may take, in milliseconds. This is longer than `EXCHANGE_DEADLINE`. */
 const STOP_DEADLINE = 8000;
-/** Minimum time for sending the last responses, in milliseconds, even if the deadline has passed. */
+/**
+ * Minimum time allowed for sending the last responses during shutdown, in milliseconds, even if the deadline has
+ * passed.
+ */
 const FAREWELL = 200;
 
-/** Options of the command line. They override the environment variables. */
+/** Command-line options, which override the environment variables. */
 export interface ServeOptions {
   /** The port for runners. */
   readonly port?: number;
-  /** The port for peers, which all nodes share. */
+  /** The port for peers, which is the same for all nodes. */
   readonly peerPort?: number;
-  /** The address for both ports. By default, HOSTNAME for peers, and all addresses for runners. */
+  /**
+   * The address to bind both ports to. By default, the peer port binds to HOSTNAME, and the runner port binds to all
+   * addresses.
+   */
   readonly host?: string;
   /** Origins whose pages may call the services from a browser. */
   readonly allowOrigins?: readonly string[];
-  /** Returns the address of a node. By default, its name and the same peer port. */
+  /** Returns the address of another node. Defaults to that node's name, with this node's peer port. */
   readonly addressOf?: (name: string) => Address;
   readonly log: Log;
 }
@@ -38,8 +44,8 @@ export interface ServedNode {
   readonly port: number;
   readonly peerPort: number;
   /**
-   * Finishes the current exchange, refuses new ones, and closes all sockets. The deadline is in milliseconds (default: 8 s).
-   * Further calls wait for the first one.
+   * Finishes the current exchange, rejects new exchanges, and closes all sockets. `deadline` is in milliseconds
+   * (default: 8 s). Repeated calls wait for the first call to finish.
    */
   stop(deadline?: number): Promise<void>;
   /** Resolves when the node has stopped after a call of StopApplication. */
@@ -47,7 +53,8 @@ export interface ServedNode {
 }
 
 /**
- * Serves the node that environment variables describe: gossip.Gossip for its runner, and published exchanges for its peers.
+ * Serves the node that the environment variables describe: the gossip.Gossip service for its runner, and the original
+ * Python implementation's exchange protocol for its peers.
  *
  * @throws GossipError if the algorithm does not match the variables, or if it cannot listen on a port or address
  */

@@ -14,7 +14,7 @@ import { type Metric, metricsText } from '../../telemetry/metrics.ts';
 import type { PublishedHost } from './host.ts';
 
 /**
- * Returns all services and pages of a host: gossip.Gossip, health, reflection, /healthz and /metrics.
+ * Returns all services and HTTP endpoints of a host: gossip.Gossip, health, reflection, /healthz and /metrics.
  *
  * @param stop called for StopApplication
  */
@@ -41,7 +41,7 @@ export function publishedSite(
   };
 }
 
-/** Returns the handler for all requests to a published node. This module is loaded when the first request arrives. */
+/** Returns the handler for all requests to a node. This module is loaded lazily, when the first request arrives. */
 export function publishedHandler(
   host: PublishedHost,
   stop: () => void,
@@ -53,9 +53,9 @@ export function publishedHandler(
 }
 
 /**
- * Adds the published service gossip.Gossip of a node.
+ * Registers a node's gossip.Gossip service, as defined by the original Python implementation.
  *
- * @param stop called for StopApplication; the response does not wait for it
+ * @param stop called for StopApplication; the response does not wait for the node to stop
  */
 function gossipService(router: ConnectRouter, host: PublishedHost, stop: () => void): void {
   const { node } = host;
@@ -84,7 +84,7 @@ function gossipService(router: ConnectRouter, host: PublishedHost, stop: () => v
   });
 }
 
-/** Returns the metrics of a published node. */
+/** Returns the metrics of a node. */
 export function nodeMetrics({ node, counters }: PublishedHost): Metric[] {
   return [
     {

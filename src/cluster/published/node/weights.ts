@@ -15,13 +15,16 @@ import { type NodeEnvironment, VARIABLE_OF_MEASURE } from './environment.ts';
 /** An algorithm, applied to the neighbors of a node. */
 export interface NodeWeights {
   readonly memory: MemoryKind;
-  /** The combinations of parameters to sweep, in the order in which they are played. */
+  /** The parameter combinations to sweep, in the order in which they are run. */
   readonly executions: readonly Parameters[];
-  /** Returns the weights of the neighbors for one combination. Null means that all weights are 1, at all nodes. */
+  /**
+   * Returns the neighbors' weights for one parameter combination. Null means that the weights are uniform at every
+   * node.
+   */
   weigh(execution: number): Float64Array | null;
 }
 
-/** The swept parameters and their variables. The last one varies fastest. */
+/** The swept parameters and their environment variables. The last parameter varies fastest. */
 const SWEPT = [
   ['factor', 'FACTOR'],
   ['priorPartnerFactor', 'PRIOR_PARTNER_FACTOR'],
@@ -29,9 +32,9 @@ const SWEPT = [
 ] as const;
 
 /**
- * Loads the algorithm of a node, and tests it on the node's neighbors with all combinations of parameters.
+ * Loads a node's algorithm, and validates it by weighing the node's neighbors with every parameter combination.
  *
- * @throws GossipError with the invalid variable
+ * @throws GossipError that names the invalid variable
  */
 export async function loadWeights(
   environment: NodeEnvironment,

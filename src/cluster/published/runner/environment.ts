@@ -22,13 +22,16 @@ import { formatAddress, parseAddress } from '../../transport/address.ts';
 /** A node in NODES. */
 interface PublishedNodeName {
   readonly name: string;
-  /** The number at the end of its name. */
+  /** The node id, which is the number at the end of the name. */
   readonly number: number;
-  /** The address for its runner, "host:port"; null for its name and the default port. */
+  /** The "host:port" address at which the runner calls the node. Null means the node's name with the default port. */
   readonly address: string | null;
 }
 
-/** Maximum length of a simulation's name. With an id of 100 characters, the name of the folder has at most 255. */
+/**
+ * Maximum length of a simulation's name. Together with an id of up to 100 characters, the folder name then stays within
+ * 255 characters.
+ */
 const LONGEST_NAME = 150;
 
 const sweep = () => numberList('numbers', () => true).describe('one value, or several to sweep');
@@ -50,7 +53,8 @@ const properties = () =>
     .transform((text, context) => jsonObject(text ?? '', context));
 
 /**
- * The environment variables of the published runner, and our additions. Optional ones may be empty.
+ * The environment variables of the original Python implementation's runner, plus a few additions. Optional variables
+ * may be empty.
  */
 const publishedRunnerVariables = z.object({
   SIMULATION: name("the simulation's name")
@@ -139,7 +143,7 @@ function nodeName(text: string): PublishedNodeName | null {
   }
 }
 
-/** Returns pairs [number, community] in the order of the text. JSON.parse would sort the numbers. */
+/** Parses `[node id, community]` pairs, preserving their order in the text. `JSON.parse` would sort the numeric keys. */
 function communities(
   text: string | undefined,
   context: z.RefinementCtx,
@@ -170,7 +174,7 @@ function jsonObject(text: string, context: z.RefinementCtx): Readonly<Record<str
   return refuse(context, text, 'a JSON object, such as {"nodeCount": "20"}');
 }
 
-/** The settings of a runner from the published environment variables. */
+/** A runner's settings, read from the environment variables of the original Python implementation. */
 export interface PublishedEnvironment {
   readonly variables: PublishedRunnerVariables;
   /** The results folder, `<SIMULATION>-<SIMULATION_ID>`. */
@@ -178,16 +182,16 @@ export interface PublishedEnvironment {
   readonly graph: Graph;
   /** The text of ADJ_LIST without the last comma. */
   readonly adjacencyText: string;
-  /** The nodes in the order in which they play. */
+  /** The nodes, in the order in which they take their turns. */
   readonly nodes: readonly PublishedNodeName[];
   /** The combinations of parameters, in the order in which the nodes use them. */
   readonly executions: readonly Parameters[];
 }
 
 /**
- * Reads the environment variables of the published runner.
+ * Reads the runner's environment variables, as defined by the original Python implementation.
  *
- * @throws GossipError `input` with each invalid variable, and its valid values
+ * @throws GossipError `input` that lists each invalid variable and its valid values
  */
 export function readPublishedEnvironment(
   variables: Readonly<Record<string, string | undefined>>,
@@ -231,7 +235,7 @@ function parseAdjacency({ ADJ_LIST, GRAPH_NAME }: PublishedRunnerVariables): Gra
   return parseGraphResource(resource, 'ADJ_LIST', () => undefined);
 }
 
-/** Yields contradictions between variables that are valid by themselves. */
+/** Yields an issue for each conflict between variables that are individually valid. */
 function* contradictions(
   { NODES, NODE_COMMUNITIES }: PublishedRunnerVariables,
   graph: Graph,
@@ -271,7 +275,10 @@ function* contradictions(
   }
 }
 
-/** Returns all combinations of the given parameters. Only the nodes know which ones the algorithm has, so all count here. */
+/**
+ * Returns all combinations of the given parameters. Only the nodes know which parameters the algorithm uses, so every
+ * given parameter is included.
+ */
 function executionsOf(variables: PublishedRunnerVariables): Parameters[] {
   const { FACTOR, PRIOR_PARTNER_FACTOR, WEIGHTING_PARAM_A } = variables;
   const given = Object.entries({

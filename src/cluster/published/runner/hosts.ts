@@ -5,21 +5,24 @@ import { type Beginning, countHolding, progressOf } from '../../../model/index.t
 import { NO_COUNTS } from '../../../model/node/counters.ts';
 import { createCaller, type Unary } from '../../host/client/index.ts';
 
-/** All published nodes of a graph. Each is a host, and together they are played like one. */
+/**
+ * All nodes of a graph that use the original Python implementation's protocol. Each node is a separate host, but
+ * together they are driven as a single `Host`.
+ */
 export interface PublishedHosts extends Host {
-  /** Number of exchanges in the run that changed a value. It is known after a call of `participations`. */
+  /** Number of exchanges in the run that changed a value. Valid only after `participations` has been called. */
   readonly useful: number;
-  /** Stops all nodes. Returns a message for each node that did not answer. */
+  /** Stops all nodes. Returns an error message for each node that did not respond. */
   stopAll(): Promise<string[]>;
 }
 
 /**
- * Combines the nodes of a graph, in the order in which they play. Published nodes take the smaller of two values. They know
- * their neighbors, weights and parameters from their own environment, and each reset starts their next run. So `configure`
- * does nothing, and the first `reset` only reads the values.
+ * Combines the nodes of a graph, given in turn order, into one host. These nodes always keep the smaller of two values.
+ * They read their neighbors, weights and parameters from their own environment, and each reset starts their next run.
+ * `configure` therefore does nothing, and the first `reset` only reads the values.
  *
- * `participations` throws if the nodes took part in more or less than two exchanges per turn. Then an exchange was lost, or
- * another runner uses the same nodes.
+ * `participations` throws unless the nodes report exactly two participations per turn. Any other count means that an
+ * exchange was lost, or that another runner is using the same nodes.
  */
 export function createPublishedHosts(nodes: readonly PublishedClient[]): PublishedHosts {
   let begun = false;
@@ -28,7 +31,7 @@ export function createPublishedHosts(nodes: readonly PublishedClient[]): Publish
   let beginning: Beginning = { values, final: 0, allowed: 0 };
   let useful = 0;
 
-  /** Calls all nodes at once. Errors name the round. */
+  /** Calls all nodes concurrently. Errors are prefixed with the current round. */
   const all = <T>(call: (node: PublishedClient) => Promise<T>) =>
     inRound(() => Promise.all(nodes.map(call)));
 
@@ -113,7 +116,7 @@ export function createPublishedHosts(nodes: readonly PublishedClient[]): Publish
 
 type Methods = typeof Gossip.method;
 
-/** A client of a node with the service gossip.Gossip. Calls throw GossipError `failed` with the node and its address. */
+/** A client for a node's gossip.Gossip service. Calls throw a GossipError `failed` that names the node and its address. */
 export interface PublishedClient {
   readonly name: string;
   readonly number: number;
@@ -122,7 +125,7 @@ export interface PublishedClient {
   readonly history: Unary<Methods['history']>;
   readonly currentValue: Unary<Methods['currentValue']>;
   readonly stopApplication: Unary<Methods['stopApplication']>;
-  /** Cancels current calls, and closes the connection. */
+  /** Cancels in-flight calls and closes the connection. */
   close(): void;
 }
 

@@ -23,19 +23,22 @@ import { resolveAll } from '../../host/client/index.ts';
 import type { PublishedEnvironment } from './environment.ts';
 import { createPublishedClient, createPublishedHosts } from './hosts.ts';
 
-/** Options for playing published nodes. */
+/** Options for running a simulation on nodes that use the original Python implementation's protocol. */
 export interface PublishedRunOptions {
   readonly storage: Storage;
   /** The port of nodes without a port in NODES. */
   readonly port: number;
-  /** The round after which a run stops without convergence. Null means 10,000, and refuses graphs in several parts. */
+  /**
+   * The number of rounds after which a run stops even if it has not converged. Null means 10,000, and also rejects
+   * disconnected graphs.
+   */
   readonly maxRounds: number | null;
   /** The timestamp for summaries: YYYY-MM-DD-HH-MM-SS. */
   readonly timestamp: string;
   readonly signal: AbortSignal;
   readonly notice: (text: string) => void;
   readonly onRun: (row: RunRow) => void;
-  /** The deadline of one call, in milliseconds. The default, 30 s, is longer than a node waits for its neighbor. */
+  /** The deadline for one call, in milliseconds. The default, 30 s, is longer than a node waits for its neighbor. */
   readonly callDeadline?: number;
 }
 
@@ -43,13 +46,14 @@ const DEFAULT_MAX_ROUNDS = 10_000;
 const CALL_DEADLINE = 30_000;
 
 /**
- * Plays all executions and repetitions of a published environment on its nodes, and writes the published objects. It calls
- * Reset between two runs, and StopApplication at the end. Returns the rows of runs.csv.
+ * Runs all executions and repetitions of an environment on its nodes, and writes the same result objects as the
+ * original Python implementation. Calls Reset between runs, and StopApplication at the end. Returns the rows of
+ * runs.csv.
  *
- * Runs are not repeated and calls are not retried, because only the nodes know which run they are in.
+ * Failed runs and calls are not retried, because only the nodes know which run they are in.
  *
- * @throws GossipError `input` if a name does not resolve, or `failed` with node and round if a call fails; or the signal's
- *   reason. The nodes then keep running.
+ * @throws GossipError `input` if a name does not resolve; `failed`, naming the node and round, if a call fails; or the
+ * signal's reason. In these cases, the nodes keep running.
  */
 export async function playPublishedNodes(
   environment: PublishedEnvironment,
@@ -138,7 +142,7 @@ async function drawerOf(
   });
 }
 
-/** Sorts values by the order of the graph's nodes, which can differ from the order in which they play. */
+/** Reorders values from turn order to the graph's node order, which can differ. */
 function byNode({ graph, nodes }: PublishedEnvironment, values: Float64Array): Float64Array {
   const known = new Map(nodes.map(({ number }, index) => [number, values[index]]));
   return Float64Array.from({ length: graph.nodeCount }, (_, i) => known.get(numberOf(graph, i))!);
@@ -172,7 +176,7 @@ function recordedPublishedExecution(
       adjacencyText,
       graphMetadata: {
         properties: variables.GRAPH_PROPERTIES,
-        graphType: null, // part of the properties
+        graphType: null, // included in `properties`
         nodeCommunities: variables.NODE_COMMUNITIES,
       },
       algorithmMetadata: variables.SIMULATION_PROPERTIES,

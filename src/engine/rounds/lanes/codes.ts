@@ -2,34 +2,40 @@ import type { HostConfiguration } from '../../../model/configuration.ts';
 import { beginningOf } from '../../../model/node/progress.ts';
 import { RANDOM_START_MAXIMUM } from '../../../model/node/start.ts';
 
-/** The start of a run. */
+/** The encoded start values of a run. */
 export interface CodedStart {
-  /** The codes of the nodes. */
+  /** The code of each node's start value. */
   readonly codes: Uint32Array;
-  /** The greatest of them, which all nodes hold in the end. */
+  /** The greatest code, which all nodes hold once the run has converged. */
   readonly final: number;
-  /** Number of nodes that hold it at the start. */
+  /** Number of nodes that hold the final code at the start. */
   readonly holding: number;
 }
 
-/** Numbers for the start values of a simulation. In each exchange, the greater code wins. */
+/** An encoding of a simulation's start values as integer codes. In each exchange, the greater code wins. */
 export interface Codes {
-  /** The values by code. */
+  /** The value that each code stands for. */
   readonly values: Float64Array;
-  /** Returns the start of a repetition (from 1): the same object for all repetitions if they have the same values. */
+  /**
+   * Returns the encoded start values of a repetition (1-based). If all repetitions have the same start values, always
+   * returns the same object.
+   */
   begin(repetition: number): CodedStart;
 }
 
-/** Ranking more different values than this takes longer than the kernel saves. */
+/** Ranking more distinct values than this takes more time than the kernel saves. */
 const MOST_RANKS = 2 ** 16;
 
-/** Creates the codes for a minimum or maximum; null if the start values are too many to rank, or include -0. */
+/**
+ * Creates the codes for a minimum or maximum aggregate. Returns null if the start values include -0 or are too many to
+ * rank.
+ */
 export function createCodes(configuration: HostConfiguration): Codes | null {
   const { start, aggregate, redraw } = configuration;
   const isDrawn = start.kind === 'random' || start.kind === 'source';
   const startOf = (repetition: number) => beginningOf(configuration, repetition).values;
   const first = startOf(1);
-  // Drawn values are the integers from 0, and each repetition may have others.
+  // Random start values are integers from 0 up, and may differ between repetitions.
   const range = isDrawn
     ? listIntegers(0, start.kind === 'source' ? 1 : RANDOM_START_MAXIMUM)
     : findRange(first);
@@ -49,7 +55,10 @@ function listIntegers(least: number, most: number): Float64Array {
   return integers;
 }
 
-/** Lists the integers from the least to the greatest start value; null if one is no integer, or if they outnumber the nodes. */
+/**
+ * Lists all integers from the smallest to the largest start value. Returns null if a start value is not an integer, or
+ * if the range has more integers than there are nodes.
+ */
 function findRange(start: Float64Array): Float64Array | null {
   let least = start[0];
   let most = least;
@@ -62,7 +71,7 @@ function findRange(start: Float64Array): Float64Array | null {
   return most - least < start.length ? listIntegers(least, most) : null;
 }
 
-/** Lists the different start values in ascending order; null as for createCodes. */
+/** Lists the distinct start values in ascending order. Returns null if they include -0 or are too many to rank. */
 function listValues(start: Float64Array): Float64Array | null {
   if (start.some((value) => Object.is(value, -0))) return null;
   const different = new Set<number>();
@@ -70,7 +79,10 @@ function listValues(start: Float64Array): Float64Array | null {
   return Float64Array.from(different).sort();
 }
 
-/** Returns the codes of values: their ranks if these are given, otherwise their distances from the value of code 0. */
+/**
+ * Encodes start values. The code of a value is its rank if `ranks` is given, and otherwise its distance from `origin`,
+ * the value of code 0.
+ */
 function encode(
   values: Float64Array,
   origin: number,

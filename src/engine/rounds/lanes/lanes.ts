@@ -7,10 +7,10 @@ import { type CodedStart, createCodes } from './codes.ts';
 import type { RoundsKernel } from './layout.ts';
 import { BLOCK, layOut, MOST_LANES, measureRecord } from './layout.ts';
 
-/** The numbers of lanes that the kernel has loops for. */
+/** The lane counts that the kernel supports. */
 export type LaneCount = 1 | 16 | 32;
 
-/** The state of the lanes after a round, by lane. That of a lane without a run means nothing. */
+/** The results of a round, indexed by lane. Entries for lanes without a run are meaningless. */
 export interface LaneRounds {
   /** Exchanges of the round that changed a value. */
   readonly useful: ArrayLike<number>;
@@ -18,7 +18,7 @@ export interface LaneRounds {
   readonly holding: ArrayLike<number>;
 }
 
-/** Plays several repetitions of a simulation at once, each in its own lane. Their runs are the same as those of a Host. */
+/** Simulates several repetitions at once, one per vector lane. Each run has the same results as on a `Host`. */
 export interface Lanes {
   /** The number of lanes. */
   readonly count: number;
@@ -26,33 +26,37 @@ export interface Lanes {
   /** Exchanges per round, in every lane. */
   readonly exchanges: number;
   /**
-   * Changes to a configuration that has other weights, and is otherwise the same. No run may be in progress. Returns false
-   * and changes nothing if it differs in more.
+   * Switches to a configuration that differs only in its weights. No run may be in progress. Returns false, and changes
+   * nothing, if the configuration also differs in another field.
    */
   reweigh(configuration: HostConfiguration): boolean;
-  /** Begins a repetition (from 1) in a lane. Returns the number of nodes that hold the final value. */
+  /** Begins a repetition (1-based) in a lane. Returns the number of nodes that start with the final value. */
   begin(lane: number, repetition: number): number;
-  /** Plays the next round of all runs. The result is valid until the next call. */
+  /** Simulates the next round of all runs. The result is valid until the next call. */
   play(): LaneRounds;
-  /** Returns the value that all nodes of a lane hold in the end. */
+  /** Returns the value that all nodes hold once the lane's run has converged. */
   finalOf(lane: number): number;
-  /** Returns the current values of a lane by node, valid until the next call. */
+  /** Returns the current value of each node in a lane. The array is valid until the next call. */
   valuesOf(lane: number): Float64Array;
-  /** Returns for each of these lanes the largest number of exchanges in which a node took part. */
+  /** Returns, for each of the given lanes, the largest number of exchanges in which any node took part. */
   busiest(lanes: readonly number[]): number[];
-  /** Ends the run of a lane, so that later rounds skip its draws. */
+  /** Ends the run in a lane, so that later rounds skip the lane's random draws. */
   end(lane: number): void;
 }
 
-/** Above this degree, the loops in JavaScript round a product that is exact in the kernel. */
+/**
+ * Above this degree, the JavaScript loops round a product that the kernel computes exactly, so their results could
+ * differ.
+ */
 const MOST_DEGREE = 2 ** 21;
 
 /**
- * Creates the lanes of a simulation that chooseLoop gives to lanes, in the kernel's memory: earlier lanes of the same kernel
- * become invalid. Returns null if the kernel cannot hold the graph or its start values.
+ * Creates the lanes for a simulation that `chooseLoop` assigns to the `lanes` loop. They use the kernel's memory, so
+ * lanes created earlier on the same kernel become invalid. Returns null if the kernel cannot hold the graph or its
+ * start values.
  *
- * @param wanted number of lanes. There are at most 16 with more than 256 start values, and one with more than 65,536 or if
- * nodes have memory.
+ * @param wanted the requested number of lanes. The result has at most 16 lanes if there are more than 256 possible
+ * start values, and one lane if there are more than 65,536 or if nodes have memory.
  */
 export function createLanes(
   kernel: RoundsKernel,
@@ -78,7 +82,8 @@ export function createLanes(
   const choices = keyOf(configuration, Purpose.choice);
   const values = new Float64Array(nodeCount);
   let start: CodedStart | null = null;
-  // Bits by lane. Runs with the same start begin together, in one pass over the records.
+  // Bit masks with one bit per lane. Runs with the same start values are initialized together, in one pass over the
+  // records.
   let playing = 0;
   let beginning = 0;
   let exchanges = 0;
@@ -156,7 +161,10 @@ export function createLanes(
   };
 }
 
-/** Whether two configurations share all their other fields, and both have weights or both have none. */
+/**
+ * Checks whether two configurations are equal in all fields except `weights`, and either both have weights or neither
+ * does.
+ */
 function isSameButWeights(first: HostConfiguration, second: HostConfiguration): boolean {
   const [a, b] = [first, second].map(({ graph, weights, ...rest }): Record<string, unknown> => {
     return { ...graph, ...rest, hasWeights: weights !== null };

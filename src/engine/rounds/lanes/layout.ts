@@ -4,49 +4,52 @@ import type { Choice } from '../../../model/partners/choice.ts';
 import { type AliasTables, largestDegree } from '../../../model/partners/sampling.ts';
 
 /**
- * The functions of kernel/rounds. They read and write the areas that layout.ts describes. `bits` has a bit
- * for each lane that is meant.
+ * The functions exported by kernel/rounds. They read and write the memory areas listed in `measureAreas`. `bits` is a
+ * mask with one bit for each lane to process.
  */
 interface KernelFunctions {
-  /** Gives the nodes their start codes, and clears their counters. */
+  /** Sets each node to its start code and clears its counters. */
   begin(bits: number): void;
-  /** The three steps of a round for a block: the nodes from `from` to `to` - 1. */
+  /** The three steps of a round, for the block of nodes `from` to `to` - 1. */
   draw(from: number, to: number, bits: number): void;
   pick(from: number, to: number, bits: number): void;
   exchange(from: number, to: number, bits: number): void;
-  /** Takes the place of `pick` and `exchange` if nodes have memory. */
+  /** Replaces `pick` and `exchange` if nodes have memory. */
   remember(from: number, to: number): void;
-  /** Adds to the area `holding`. */
+  /** Adds the number of nodes with the final code to the `holding` area. */
   countHolding(): void;
-  /** Writes the area `busiest`. */
+  /** Writes the largest number of exchanges that a node received to the `busiest` area. */
   findBusiest(bits: number): void;
 }
 
-/** The kernel that plays rounds. */
+/** The kernel that simulates rounds in lanes. */
 export type RoundsKernel = Kernel<KernelFunctions>;
 
-/** Loads the kernel that plays rounds; null as for loadKernel. */
+/** Loads the kernel that simulates rounds in lanes. Returns null if `loadKernel` does. */
 export function loadRoundsKernel(): RoundsKernel | null {
   return loadKernel(ROUNDS);
 }
 
 /** Size of a vector in bytes. */
 const VECTOR = 16;
-/** With codes of one byte, the record of a node then fills a cache line. */
+/** With this many lanes and one-byte codes, a node's record fills one cache line. */
 export const MOST_LANES = 2 * VECTOR;
-/** Number of draws that are prepared at a time. They fill a quarter of a first-level cache. */
+/** Number of random draws prepared per block. A block fills a quarter of an L1 cache. */
 export const BLOCK = 2048;
 const ARRAYS = { 1: Uint8Array, 2: Uint16Array, 4: Uint32Array };
 
-/** The form of the nodes' records. */
+/** The parameters that determine the layout of a node's record. */
 export interface Shape {
-  /** 1; 16 if a code has at most two bytes; or 32 if it has one. */
+  /** Number of lanes: 1, 16 (for codes of at most two bytes), or 32 (for one-byte codes). */
   readonly lanes: number;
   readonly codeBytes: keyof typeof ARRAYS;
   readonly isSynchronous: boolean;
 }
 
-/** Returns the size of a node's record in bytes. A counter has one byte, or in a single lane the size of the code. */
+/**
+ * Returns the size of a node's record in bytes. Each lane has a code and a one-byte counter. With a single lane, the
+ * counter is as wide as the code.
+ */
 export function measureRecord({ lanes, codeBytes }: Shape): number {
   return lanes === 1 ? 2 * codeBytes : lanes * (codeBytes + 1);
 }
@@ -59,42 +62,51 @@ function measureAreas({ offsets, neighbors, tables, memory }: Choice, shape: Sha
   const aliased = tables === null ? 0 : neighbors.length;
   const remembered = memory === null ? 0 : neighbors.length;
   return {
-    /** k0 by lane, then k1 by lane. */
+    /** The random keys: `k0` for each lane, then `k1` for each lane. */
     keys: 8 * MOST_LANES,
-    /** By lane: the code that all nodes hold in the end. */
+    /** Per lane: the code that all nodes hold once the run has converged. */
     finals: MOST_LANES,
-    /** By lane: exchanges that changed a code, nodes with the final code, and the most exchanges that a node received. */
+    /**
+     * Per lane: the number of exchanges that changed a code, the number of nodes with the final code, and the largest
+     * number of exchanges that a node received.
+     */
     useful: 4 * lanes,
     holding: 4 * lanes,
     busiest: 4 * lanes,
-    /** For moving numbers between vectors and lanes. */
+    /** Scratch space for moving values between vectors and individual lanes. */
     scratch: MOST_LANES,
-    /** The draws and the picks of a block. */
+    /** The random words and the partner picks of a block. */
     words: 4 * BLOCK,
     lowWords: memory === null ? 0 : 4 * BLOCK,
     picks: BLOCK,
-    /** By node: its codes by lane, then its counters for the exchanges that it received. */
+    /** Per node: its code in each lane, then its count of received exchanges in each lane. */
     records,
     /** The records at the start of a synchronous round. */
     before: isSynchronous ? records : 0,
-    /** By node: the start code. */
+    /** Per node: the start code. */
     codes: 4 * nodeCount,
-    /** The graph. A neighbor is the address of its record. */
+    /** The graph. Each neighbor is stored as the address of its record. */
     offsets: 4 * (nodeCount + 1),
     neighbors: 4 * neighbors.length,
-    /** The alias tables, and the same in bytes: 256ths, and positions among a node's neighbors. */
+    /**
+     * The alias tables, and one-byte copies of them: probabilities in units of 1/256, and aliases as positions among
+     * the node's neighbors.
+     */
     keep: 8 * aliased,
     alias: 4 * aliased,
     keepBytes: aliased,
     aliasBytes: aliased,
-    /** The arrays of a Memory, and the running sums of one node's weights. A scan reads up to 3 weights too many. */
+    /** The arrays of a `Memory`, and the running sums of one node's weights. A scan reads up to 3 weights past the end. */
     weights: memory === null ? 0 : 8 * (remembered + 3),
     startWeights: 8 * remembered,
     reverse: 4 * remembered,
     sums: memory === null ? 0 : 8 * (largestDegree(offsets) + 3),
-    /** By node: the address of its entry in `spills`, or 0. */
+    /** Per node: the address of its entry in `spills`, or 0 if it has none. */
     spillOf: 4 * nodeCount,
-    /** For each node whose counters were too small: the address of its record, then 32-bit counters. Mostly untouched. */
+    /**
+     * For each node whose counters overflowed: the address of its record, then 32-bit counters. Most of this area is
+     * never touched.
+     */
     spills: 4 * nodeCount * (1 + lanes),
   };
 }
@@ -125,7 +137,10 @@ export function layOut(kernel: RoundsKernel, choice: Choice, shape: Shape) {
     view('reverse').set(memory.reverse);
   }
 
-  /** Copies the weights of a choice that differs from the first one in nothing else. */
+  /**
+   * Copies the weights of a `Choice` into the kernel's memory. It may differ from the original `choice` only in its
+   * weights.
+   */
   function writeWeights({ tables, memory }: Choice): void {
     if (memory !== null) new Float64Array(buffer, at.startWeights).set(memory.start);
     if (tables === null) return;

@@ -3,33 +3,47 @@ import { isIdle, type Message } from '../../../model/node/message.ts';
 import { UNDECIDED } from './round-plan.ts';
 import type { Moves, ShardNodes, Side } from './shard-nodes.ts';
 
-/** A node in a synchronous round. Its lists are parallel to the exchanges that may concern it. */
+/**
+ * A node's state during a synchronous round. The arrays have one entry for each planned exchange that may involve the
+ * node.
+ */
 interface Entered {
-  /** Number of exchanges that it is waiting for. */
+  /** Number of exchanges that the node is still waiting for. */
   missing: number;
-  /** The position of the next exchange that it may have to start. */
+  /** The index of the next exchange that the node may have to initiate. */
   next: number;
-  /** Whether one of its requests is on the way. A later one could overtake it. */
+  /** Whether a request of this node is in flight. The next request must wait, or it could overtake that request. */
   isSending: boolean;
-  /** Its requests, by its state at the start of the round; undefined for exchanges that others initiate. */
+  /**
+   * The node's requests, written from its state at the start of the round; undefined for exchanges that other nodes
+   * initiate.
+   */
   readonly requests: readonly (Message | undefined)[];
-  /** The exchanges that are over: null if one does not concern the node. */
+  /**
+   * The completed exchanges. An entry is undefined while pending, and null if the exchange turned out not to involve
+   * the node.
+   */
   readonly sides: (Side | null | undefined)[];
 }
 
 /**
- * Creates the moves for synchronous rounds. All messages are written by the state of nodes at the start of the round, so
- * exchanges happen in any order, and a node finishes the round when it has all of them. It then hears them in the order
- * of turns, as in memory. If picks depend on exchanges, a node announces its picks to the hosts of its neighbors, and
- * finishes when it knows all of theirs. A mean cannot be played this way, since it needs the number of exchanges of the
- * other node.
+ * Creates the `Moves` for synchronous rounds. All messages are written from the nodes' state at the start of the round,
+ * so exchanges can happen in any order, and a node finishes the round once all its exchanges are complete. It then
+ * processes the received messages in turn order, as an in-memory run does.
+ *
+ * If picks depend on earlier exchanges, a node announces its picks to its neighbors' hosts, and finishes only when it
+ * knows all its neighbors' picks. A mean cannot be simulated in that case, because it needs the other node's number of
+ * exchanges.
  */
 export function createMovesAtOnce(nodes: ShardNodes): Moves {
   const { first, last, behavior, plan, roundOf, telling, holds, slotOf } = nodes;
-  /** By node: its round, once it has entered it. */
+  /** Per node: its state in the current round, or null until it enters the round. */
   const entered: (Entered | null)[] = new Array(last - first).fill(null);
 
-  /** Returns a node of the shard in its round; null if it has not entered this round, or has left it. */
+  /**
+   * Returns the state of a local node in the given round, or null if the node has not entered that round or has already
+   * left it.
+   */
   function findIn(node: number, round: number): Entered | null {
     return roundOf[node - first] === round ? entered[node - first] : null;
   }
@@ -50,7 +64,7 @@ export function createMovesAtOnce(nodes: ShardNodes): Moves {
     return state;
   }
 
-  /** Handles an exchange that may concern a node in its current round, except for requests to other hosts. */
+  /** Handles an exchange that may involve a node in its current round. Requests to other hosts are left to `send`. */
   function look(node: number, round: number, turn: number): void {
     const { initiators, partners } = plan(round);
     const [initiator, partner] = [initiators[turn], partners[turn]];
@@ -97,7 +111,7 @@ export function createMovesAtOnce(nodes: ShardNodes): Moves {
     return firstAbove(exchanges, turn, begin[node] + 1, begin[node + 1]) - 1 - begin[node];
   }
 
-  /** Ends an exchange for a node; null: it does not concern the node. */
+  /** Marks an exchange as complete for a node. `side` is null if the exchange does not involve the node. */
   function end(node: number, round: number, turn: number, side: Side | null): void {
     const state = findIn(node, round)!;
     const position = positionOf(node, round, turn);
@@ -106,7 +120,7 @@ export function createMovesAtOnce(nodes: ShardNodes): Moves {
     if (--state.missing === 0) nodes.wake(node);
   }
 
-  /** Announces the picks of a node and sends its requests to other hosts, one after the other. */
+  /** Announces a node's picks and sends its requests to other hosts, one at a time. */
   function send(node: number, round: number, state: Entered): void {
     const { begin, exchanges, partners } = plan(round);
     for (; state.next < state.requests.length; state.next++) {
@@ -117,7 +131,8 @@ export function createMovesAtOnce(nodes: ShardNodes): Moves {
       if (partners[turn] === UNDECIDED) nodes.announce(node, round, turn);
       const partner = partners[turn];
       const fate = nodes.fateOf(round, turn);
-      // The partner was unknown when the node entered the round, and no message will end this exchange.
+      // The partner was unknown when the node entered the round, and no message will arrive to complete this exchange,
+      // so complete it here.
       if (fate === 'request lost') look(node, round, turn);
       if (holds(partner) || fate === 'request lost') continue;
       state.isSending = true;
@@ -150,7 +165,7 @@ export function createMovesAtOnce(nodes: ShardNodes): Moves {
   };
 }
 
-/** Makes a node hear all messages of its round, in order. */
+/** Makes a node process all messages that it received in the round, in turn order. */
 function hearAll(nodes: ShardNodes, node: number, round: number, { sides }: Entered): void {
   const { behavior, plan, slotOf } = nodes;
   const { values, hasReplies, balance } = behavior;

@@ -15,7 +15,7 @@ export function createShard(
   const { values, balance } = behavior;
   const own = last - first;
   const roundOf = new Uint32Array(own);
-  /** By node, the last round that it has begun. */
+  /** Per node: the last round that it has begun. */
   const begun = new Uint32Array(own);
   const telling = new Uint8Array(own);
   const picks = createPicks(settings);
@@ -28,7 +28,7 @@ export function createShard(
   const holds = (node: number) => node >= first && node < last;
   const nameOf = (round: number, turn: number) => `${round} ${turn}`;
 
-  /** Informs all local nodes that may be waiting for a pick. */
+  /** Notifies all local nodes that may be waiting for the initiator's pick. */
   function spread({ round, turn, initiator }: Meeting): void {
     for (let slot = offsets[initiator]; slot < offsets[initiator + 1]; slot++) {
       if (holds(neighbors[slot])) moves.hear(neighbors[slot], round, turn);
@@ -154,15 +154,16 @@ export function createShard(
   };
 }
 
-/** The nodes of a shard that may be able to advance. */
+/** The queue of a shard's nodes that may be able to advance. */
 interface Awake {
   add(node: number): void;
   /**
-   * Takes in a message, and then advances all nodes that it has woken. Strategies and protocols can throw, which fails the
-   * rounds: the caller may be a socket that knows nothing of them.
+   * Calls `takeIn` to handle a message, then advances all nodes that were woken. An error thrown by a strategy or
+   * protocol fails the rounds in progress instead of propagating, because the caller may be a socket handler that knows
+   * nothing about them.
    */
   run(takeIn: () => void): void;
-  /** Calls `fail` with the errors of the next rounds. */
+  /** Sets the callback that receives errors from the upcoming rounds. */
   begin(fail: (error: unknown) => void): void;
 }
 
@@ -179,7 +180,7 @@ function createAwake(advance: (node: number) => void): Awake {
     run(takeIn) {
       try {
         takeIn();
-        // Replies may arrive while nodes are being advanced. They then only add nodes to the queue.
+        // Replies may arrive while nodes are being advanced. Such a nested call only adds nodes to the queue.
         if (isRunning) return;
         isRunning = true;
         while (nodes.length > 0) advance(nodes.pop()!);

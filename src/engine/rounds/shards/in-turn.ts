@@ -4,20 +4,20 @@ import type { Meeting } from './shard.ts';
 import type { Moves, ShardNodes } from './shard-nodes.ts';
 
 /**
- * Creates the moves for exchanges in the order of turns. There is no global signal for whose turn it is. From the plan,
- * each node knows its own exchanges and the earlier ones of its neighbors, and makes its exchanges in that order. This
- * fixes the trace, whatever the order in which messages arrive. Nodes that do not meet can proceed in parallel, also
- * into later rounds.
+ * Creates the `Moves` for schedules in which exchanges happen in turn order. There is no global signal for whose turn
+ * it is. Instead, each node knows from the plan its own exchanges and the earlier exchanges of its neighbors, and
+ * performs its exchanges in that order. This makes the run deterministic, regardless of the order in which messages
+ * arrive. Nodes that do not exchange with each other can proceed in parallel, even into later rounds.
  */
 export function createMovesInTurn(nodes: ShardNodes): Moves {
   const { first, last, behavior, plan, roundOf, telling, holds, slotOf } = nodes;
   const { values, hasReplies, balance } = behavior;
-  /** By node: number of exchanges of its current round that are done. */
+  /** Per node: the number of completed exchanges in its current round. */
   const passed = new Uint32Array(last - first);
-  /** By node: whether its next request has been sent. */
+  /** Per node: whether it has sent a request and is waiting for the reply. */
   const sent = new Uint8Array(last - first);
 
-  /** Checks whether a node of the shard is waiting for an exchange. */
+  /** Checks whether the given exchange is the next one that a local node is waiting for. */
   function isAt(node: number, round: number, turn: number): boolean {
     if (roundOf[node - first] !== round) return false;
     const { begin, exchanges } = plan(round);

@@ -1,19 +1,19 @@
 import type { Fate } from '../../../model/faults/faults.ts';
 
-/** An exchange from the view of one of its two nodes. */
+/** An exchange as seen by one of its two nodes. */
 export interface LastExchange {
-  /** From 1. */
+  /** The round number, starting at 1. */
   readonly round: number;
-  /** Its place in the round's order, from 0. */
+  /** The position of the exchange within the round, starting at 0. */
   readonly turn: number;
   readonly other: number;
-  /** The node's value before and after; in a synchronous round, at the start and the end of the round. */
+  /** The node's value before and after the exchange or, in a synchronous round, at the start and end of the round. */
   readonly before: number;
   readonly after: number;
   readonly fate: Fate;
 }
 
-/** The last exchange of each node in a run, for users who inspect them. */
+/** The most recent exchange of each node in a run, kept so that users can inspect nodes. */
 export interface LastExchanges {
   note(
     node: number,
@@ -24,11 +24,11 @@ export interface LastExchanges {
     after: number,
     fate: Fate,
   ): void;
-  /** Returns the last exchange of a node; null before its first. */
+  /** Returns a node's most recent exchange, or null if it has not had one yet. */
   of(node: number): LastExchange | null;
 }
 
-/** Creates the store for `count` nodes, counted from 0. */
+/** Creates the store for nodes 0 to `count` - 1. */
 export function createLastExchanges(count: number): LastExchanges {
   const rounds = new Uint32Array(count);
   const turns = new Uint32Array(count);

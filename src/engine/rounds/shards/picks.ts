@@ -4,11 +4,11 @@ import type { ShardNodes, ShardSettings } from './shard-nodes.ts';
 
 /** The partners that the nodes of a shard pick. */
 export interface Picks extends Pick<ShardNodes, 'slotOf' | 'partnerOf'> {
-  /** Whether the plan of a round already has all partners. */
+  /** Whether all partners are known in advance, and so are already in the round's plan. */
   readonly areFixed: boolean;
-  /** Must be called when a node has made an exchange with a partner that it picked. */
+  /** Must be called when a node has completed an exchange with a partner that it picked. */
   confirm(node: number): void;
-  /** Returns the weights by which a node picked its last partner; null if they are always the same. */
+  /** Returns the weights that a node used to pick its last partner, or null if the weights never change. */
   pickedBy(node: number): Float64Array | null;
 }
 
@@ -20,7 +20,7 @@ export function createPicks({
   last,
   plan,
 }: ShardSettings): Picks {
-  /** By node of the shard: the partners of its current turn, and the weights by which it picked them. */
+  /** Per local node: the partners of its current turn, and the weights that it used to pick them. */
   const picked: number[][] = new Array(last - first);
   const weights: Float64Array[] = new Array(last - first);
   const confirmed: Float64Array[] = new Array(last - first);

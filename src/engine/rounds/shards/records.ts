@@ -4,14 +4,14 @@ import type { Picks } from './picks.ts';
 import type { Rounds } from './rounds.ts';
 import type { ShardSettings, Side } from './shard-nodes.ts';
 
-/** The exchanges of a shard's nodes in the current run. */
+/** The bookkeeping for the exchanges of a shard's nodes in the current run. */
 export interface Records {
-  /** By node of the shard, the number of exchanges in which it took part. */
+  /** Per local node: the number of exchanges in which it took part. */
   readonly participations: Uint32Array;
-  /** The last exchange of each node, and the last one that it initiated. */
+  /** Each node's last exchange, and the last exchange that it initiated. */
   readonly last: LastExchanges;
   readonly initiated: LastExchanges;
-  /** See ShardNodes.record. */
+  /** Records exchanges of a node. See `ShardNodes.record`. */
   add(rounds: Rounds, node: number, before: number, sides: readonly Side[], useful: number): void;
 }
 

@@ -4,33 +4,33 @@ import type { Choice } from '../../../model/partners/choice.ts';
 import type { Partners } from '../../../model/partners/partners.ts';
 import type { Order } from '../../../model/schedule/turns.ts';
 
-/** Stands for a partner that is not picked yet. */
+/** Placeholder for a partner that has not been picked yet. */
 export const UNDECIDED = 0xffffffff;
 
 /**
- * The exchanges of one round. A turn has one exchange per partner. If no weight depends on exchanges, the plan depends
- * only on seed and round. Every host can then compute it, and hosts need no coordinator to play their exchanges in
- * order. Otherwise, all partners are undecided at first, and the plan contains all exchanges in which a node may have to
- * take part.
+ * The exchanges of one round. A turn has one exchange per partner. If no weight depends on earlier exchanges, the plan
+ * depends only on the seed and the round. Every host can then compute it, so hosts need no coordinator to perform their
+ * exchanges in order. Otherwise, all partners start as `UNDECIDED`, and the plan lists for each node all exchanges in
+ * which it may have to take part.
  */
 export interface RoundPlan {
-  /** The key for the picks of the round. */
+  /** The random key for the round's partner picks. */
   readonly key: Key;
-  /** The initiators and the picked partners, by exchange. */
+  /** The initiator of each exchange. `partners` holds the picked partner. */
   readonly initiators: Uint32Array;
-  /** The counters that identify the draws of each exchange's turn. */
+  /** Per exchange: the counter that identifies the random draws of its turn. */
   readonly counters: Uint32Array;
-  /** The place of each exchange among those of its turn, from 0. */
+  /** Per exchange: its position among the exchanges of its turn, starting at 0. */
   readonly ordinals: Uint32Array;
   readonly partners: Uint32Array;
-  /** The exchanges that concern node i are exchanges[begin[i]..begin[i + 1]), ascending. */
+  /** The exchanges that may involve node i are exchanges[begin[i]..begin[i + 1]), in ascending order. */
   readonly begin: Uint32Array;
   readonly exchanges: Uint32Array;
-  /** The faults of the round; null: none. Nodes that are down have no turns. */
+  /** The faults of the round, or null if none are simulated. Nodes that are down have no turns. */
   readonly faults: RoundFaults | null;
 }
 
-/** Creates the plan of a round with this number of partners per turn. `isFixed` tells whether picks are known ahead. */
+/** Creates the plan of a round with up to `fanOut` partners per turn. `isFixed` is true if picks are known in advance. */
 export function planRound(
   choice: Choice,
   order: Order,
@@ -44,7 +44,7 @@ export function planRound(
   const nodeCount = offsets.length - 1;
   const { key } = order.turnsOf(round);
   const nodes = order.draw(round);
-  /** The number of exchanges by turn. Each turn is decided once, so that the model can count it. */
+  /** The number of exchanges in each turn. Each turn is evaluated only once, so that the model can count it. */
   const sizes = nodes.map((node) => {
     if (faults?.isDown(node)) return 0;
     return Math.min(fanOut, offsets[node + 1] - offsets[node]);
@@ -62,7 +62,7 @@ export function planRound(
     if (sizes[turn] === 0) continue;
     const node = nodes[turn];
     const counter = order.drawsByPlace ? turn : node;
-    // Fixed weights depend neither on the value nor on the round.
+    // Fixed weights do not depend on the node's value or on the round.
     if (isFixed) partners.choose(node, 0, round, counter, key);
     for (let ordinal = 0; ordinal < sizes[turn]; ordinal++, exchange++) {
       plan.initiators[exchange] = node;
@@ -76,7 +76,7 @@ export function planRound(
   const sorted = sortByNode(nodeCount, count, (exchange, add) => {
     const node = plan.initiators[exchange];
     add(node);
-    // A partner whose request is lost knows nothing of it.
+    // If the request is lost, the partner never learns of the exchange.
     if (isFixed) {
       if (!isRequestLost(exchange)) add(plan.partners[exchange]);
     } else for (let slot = offsets[node]; slot < offsets[node + 1]; slot++) add(neighbors[slot]);
@@ -84,7 +84,7 @@ export function planRound(
   return { ...plan, ...sorted, faults };
 }
 
-/** Groups exchanges by the nodes that they concern and keeps their order. */
+/** Groups exchanges by the nodes that they involve, preserving their order. */
 function sortByNode(
   nodeCount: number,
   count: number,

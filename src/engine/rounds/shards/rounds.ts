@@ -7,23 +7,24 @@ interface LeavingNode {
   readonly participations: number;
   readonly isSpreading: boolean;
   readonly isStuck: boolean;
-  /** See Balance; 0 without one. */
+  /** The node's `Balance.heldBy` and `Balance.missingAt`; 0 if no balance is tracked. */
   readonly held: number;
   readonly missing: number;
 }
 
 /** Collects the results of rounds in progress. */
 export interface Rounds {
-  /** Must be called when a node has come to hold the awaited value, with the place in the order of the round. */
+  /** Must be called when a node reaches the awaited value. `place` is the position of the turn within the round. */
   arrive(round: number, place: number): void;
-  /** Must be called when a node of the shard (counted from its first) has finished a round. */
+  /** Must be called when a local node has finished a round. `node` is relative to the shard's first node. */
   leave(node: number, round: number, state: LeavingNode): void;
 }
 
 /**
- * Creates the rounds from..to of `own` nodes. `onEnd` is called when all nodes have finished all of them.
+ * Creates the result collector for rounds `from` to `to` of a shard with `own` nodes. `onEnd` is called when every node
+ * has finished every round.
  *
- * @param hasBalance whether nodes tell what they hold of a sum
+ * @param hasBalance whether nodes report their share of the sum (see `Balance`)
  */
 export function createRounds(
   own: number,

@@ -2,7 +2,7 @@ import type { Message } from '../../../model/node/message.ts';
 import type { PlayedPart } from '../../../model/node/progress.ts';
 import type { LastExchange } from './last-exchanges.ts';
 
-/** An exchange or its announcement, as hosts identify it to each other. */
+/** Identifies an exchange, or the announcement of one, in messages between hosts. */
 export interface Meeting {
   readonly round: number;
   readonly turn: number;
@@ -15,21 +15,25 @@ export interface Link {
   /** Sends the initiator's request. `onReply` is called once, with the partner's reply. */
   exchange(meeting: Meeting, request: Message, onReply: (reply: Message) => void): void;
   /**
-   * Announces a pick to the other hosts of the initiator's neighbors if they cannot compute it. `onTold` is called
-   * once.
+   * Announces a pick to the other hosts that hold neighbors of the initiator, for picks that they cannot compute
+   * themselves. `onTold` is called once, when the announcement is complete.
    *
-   * @param isAsked whether the partner also gets the request, which informs its host; false if a simulated fault loses it
+   * @param isAsked whether the partner also receives the request, which already informs its host; false if a simulated
+   * fault drops the request
    */
   announce(meeting: Meeting, isAsked: boolean, onTold: () => void): void;
 }
 
-/** A shard's part of one round. Exchanges and messages are those of exchanges that its nodes initiated. */
+/** A shard's share of one round's results. Exchanges and messages are counted by the shard that holds the initiator. */
 export interface ShardRound extends PlayedPart {
   readonly round: number;
-  /** The values of this shard's nodes after the round, and their participations in the run so far. */
+  /** Per local node: its value after the round, and the number of exchanges in which it has taken part so far. */
   readonly values: Float64Array;
   readonly participations: Uint32Array;
-  /** What its nodes hold of a sum and what faults have lowered it by (see Balance); empty without a balance. */
+  /**
+   * Per local node: its share of the sum, and the amount by which faults have lowered the sum there (see `Balance`).
+   * Empty if no balance is tracked.
+   */
   readonly held: Float64Array;
   readonly missing: Float64Array;
 }
@@ -38,21 +42,21 @@ export interface ShardRound extends PlayedPart {
 export interface NodeState {
   readonly value: number;
   readonly participations: number;
-  /** The last exchange of the run, and the last one that the node initiated; null before the first. */
+  /** The node's last exchange in this run, and the last exchange that it initiated; null if there has been none. */
   readonly last: LastExchange | null;
   readonly initiated: LastExchange | null;
-  /** The weights for the pick of the latter, if contacts change them. */
+  /** The weights used to pick the partner of `initiated`; null unless exchanges change the weights. */
   readonly pickedBy: Float64Array | null;
 }
 
-/** Some nodes of a graph, which play their part of each round in the order of the plan. */
+/** A range of a graph's nodes, which perform their exchanges of each round in the order of the plan. */
 export interface Shard {
-  /** Plays the rounds from..to and resolves when this shard's part is done. Only one call at a time. */
+  /** Simulates rounds `from` to `to`, and resolves when this shard's nodes have finished them. Calls must not overlap. */
   play(from: number, to: number): Promise<ShardRound[]>;
-  /** Takes the request of a node of another host. `reply` is called when it is the exchange's turn. */
+  /** Receives a request from a node on another host. `reply` is called when the exchange's turn comes. */
   receive(meeting: Meeting, request: Message, reply: (reply: Message) => void): void;
-  /** Takes a pick by a node of another host. */
+  /** Receives the announcement of a pick by a node on another host. */
   hear(meeting: Meeting): void;
-  /** Returns the current state of a node. During play, nodes may be in different rounds. */
+  /** Returns the current state of a node. While rounds are in progress, nodes may be in different rounds. */
   look(node: number): NodeState;
 }

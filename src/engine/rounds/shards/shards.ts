@@ -21,18 +21,21 @@ export interface NodeRange {
   readonly end: number;
 }
 
-/** The configuration of shards. Start values are given with each run. */
+/** The configuration of shards. Start values are passed separately for each run. */
 export type ShardsConfiguration = Omit<HostConfiguration, 'start' | 'redraw' | 'tolerance'> & {
   readonly ranges: readonly NodeRange[];
 };
 
-/** The shards of one process. Each range of nodes is a separate host, and all of them share the plans of rounds. */
+/** The shards of one process. Each range of nodes acts as a separate host, but all share the same round plans. */
 export interface Shards {
-  /** Begins a run with these start values of all nodes. */
+  /** Begins a run. `start` has the start values of all nodes in the graph. */
   reset(repetition: number, start: Float64Array): void;
-  /** Plays rounds and returns the results by range, then by round. */
+  /** Simulates rounds `from` to `to`. The results are indexed by range, then by round. */
   play(from: number, to: number): Promise<ShardRound[][]>;
-  /** Returns the shard that holds a node; undefined if it is in another process, or before the first reset. */
+  /**
+   * Returns the shard that holds a node, or undefined if the node is in another process or `reset` has not been called
+   * yet.
+   */
   shardOf(node: number): Shard | undefined;
   /** Informs all shards of a pick by a node of another host. */
   hear(meeting: Meeting): void;
@@ -42,11 +45,11 @@ export interface Shards {
   createMessage(): Message;
   /** Returns the weights for the next pick of a node, one per neighbor. */
   weightsOf(node: number): Float64Array;
-  /** Explains the last pick of a node; null before its first. */
+  /** Explains a node's last pick. Returns null if the node has not picked a partner yet. */
   explain(node: number, nameOf: (node: number) => string): ExplainedPick | null;
 }
 
-/** Number of earlier rounds whose plans are kept, for late messages. */
+/** Number of earlier rounds whose plans are kept, because messages can arrive late. */
 const EARLIER_PLANS = 2;
 
 /** Creates the shards for these ranges. `link` reaches all nodes, including those of the same process. */

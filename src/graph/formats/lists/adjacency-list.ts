@@ -10,9 +10,9 @@ import { createComments } from './comments.ts';
 const AS_EDGES = 'If each line is an edge, use --input-format edgelist';
 
 /**
- * Reads lines that each begin with a node, and have its neighbors from the cell `first` on.
+ * Reads lines that begin with a node and list its neighbors, starting at cell index `first`.
  *
- * @param prepare checks or trims a row of `cells` cells, which are not all empty
+ * @param prepare validates or trims each non-empty row; `cells` is its number of cells
  */
 async function readNeighbors(
   sample: Sample,
@@ -43,10 +43,11 @@ async function readNeighbors(
 /** Reads an adjacency list, as networkx writes it: each line has a node, then its neighbors. */
 export async function readAdjacencyList(sample: Sample, into: Collector): Promise<About> {
   const { file, lines, reading, warn } = sample;
-  // networkx writes labels as they are, so their quotes are their own.
+  // networkx writes labels without quoting, so any quote characters are part of the label.
   const hasQuotes = !/\.adj(list)?(\.gz)?$/i.test(file);
   const separator = sample.givenSeparator ?? findSeparator(sample, hasQuotes);
-  // networkx writes its command in line 1, such as "#write.py". Later such lines are counted as comments.
+  // networkx writes its command on line 1, such as "#write.py". Similar lines further down are passed to the comment
+  // handler, which counts them.
   const marked = sample.comments.find(({ text, line }) => line > 1 && /^[#%][^\s#%]/.test(text));
   const dialect = { separator, hasQuotes, firstLine: marked?.line ?? sample.firstLine };
   const hasColons = lines.every((line) => /^[^\s:]+:(\s|$)/.test(line));
@@ -68,7 +69,7 @@ export async function readAdjacencyList(sample: Sample, into: Collector): Promis
     format: 'adjacency list',
     mayBeArcs: true,
     review({ labels, nodeCount }) {
-      // networkx writes one line for each node, so a neighbor without one may be half of a label.
+      // networkx writes one line per node, so a neighbor without a line may be a fragment of a label that was split.
       const half = labels?.find((label) => !isInteger(label) && !withLine.has(label));
       if (reading.inputFormat !== undefined) return;
       if (half !== undefined)
@@ -80,7 +81,10 @@ export async function readAdjacencyList(sample: Sample, into: Collector): Promis
   };
 }
 
-/** Prefers the separators that give every neighbor its own line, and of these the one that gives most cells. */
+/**
+ * Guesses the separator. Prefers separators with which every neighbor also has its own line, and among those the
+ * separator that yields the most cells.
+ */
 function findSeparator(sample: Sample, hasQuotes: boolean): string {
   const present = ['\t', ';', ',', ' ', '|', ':']
     .map((separator) => {
@@ -105,7 +109,7 @@ function findSeparator(sample: Sample, hasQuotes: boolean): string {
   if (found === undefined) return ' ';
   const { separator, rows, cells } = found;
   refuseBadSplit(sample, rows, separator);
-  // In "Doe, Ann,Bob", only some commas separate.
+  // Detect inconsistent use: in "Doe, Ann,Bob", only some of the commas are separators.
   const follows = (next: string) =>
     sample.lines.some((line) => line.match(`[${separator}]${next}`));
   const isOdd =
@@ -123,7 +127,7 @@ function findSeparator(sample: Sample, hasQuotes: boolean): string {
 /** Reads Cytoscape's SIF: each line has a node, a kind of interaction, and the nodes that it interacts with. */
 export async function readSif(sample: Sample, into: Collector): Promise<About> {
   const { lines, firstLine, reading, givenSeparator, error } = sample;
-  // As in Cytoscape, labels may have blanks if the file has tabs.
+  // As in Cytoscape, labels may contain spaces if the file is tab-separated.
   const separator = givenSeparator ?? (lines.some((line) => /\S\t/.test(line)) ? '\t' : ' ');
   const form = 'a line of SIF has a node, an interaction and further nodes, such as "a pp b"';
   await readNeighbors(sample, { separator, hasQuotes: true, firstLine }, 2, into, (row, cells) => {

@@ -7,26 +7,31 @@ import { ATTRIBUTE, isHeader, namedEnds } from './names.ts';
 
 /** A table and the meaning of its columns. */
 export interface Layout extends Table {
-  /** The names in the header or in the last comment before the table; null if there are none. */
+  /** The column names, from the header or from the last comment before the table; null if there are none. */
   readonly names: readonly string[] | null;
   readonly hasHeader: boolean;
   /** Number of cells in a row. */
   readonly width: number;
-  /** The first rows below the header. */
+  /** The sampled rows below the header. */
   readonly edges: readonly SampleRow[];
-  /** The columns with nodes, from 0. The first is joined with each of the others. */
+  /**
+   * The 0-based indices of the columns that contain nodes. The node in the first of these columns is connected to the
+   * node in each of the others.
+   */
   readonly ends: readonly number[];
 }
 
 type Named = Omit<Layout, 'ends'>;
 
-/** Matches what stands between the ends in "a -> b" and "a -- b". */
+/** Matches the arrow between the endpoints in "a -> b" and "a -- b". */
 const ARROW = /^(<?[-=]+>?|→|↔|–|—|:)$/;
 
 /**
- * Finds the columns with nodes: those that the user gives, those that their names tell, or else the first two.
+ * Finds the columns that contain nodes: the columns that the user specifies, otherwise the columns identified by their
+ * names, otherwise the first two.
  *
- * @throws GossipError `input` with the flags for each meaning, if the values in the columns speak against that
+ * @throws GossipError `input` if the values in the columns contradict that choice; the message gives the flags for each
+ * interpretation
  */
 export function findLayout(table: Table): Layout {
   const { rows, reading, comments, separator } = table;
@@ -52,7 +57,10 @@ export function findLayout(table: Table): Layout {
   };
 }
 
-/** Returns the index of a column that a flag gives by its name or number. Throws GossipError `input` if there is none. */
+/**
+ * Returns the index of the column that a flag specifies by name or 1-based number. Throws GossipError `input` if there
+ * is no such column.
+ */
 export function columnOf(
   { names, rows, error }: Pick<Layout, 'names' | 'rows' | 'error'>,
   column: string | number,
@@ -87,7 +95,8 @@ function endsByNames(table: Named, names: readonly string[]): readonly number[] 
       `${called}, which does not tell the ends of edges. ${ifNodes(likely)}, or name others`,
     );
   }
-  // In "ego, alter1, alter2", the pair are not the ends. In "id, node1, node2" they are.
+  // In "ego, alter1, alter2", the two numbered columns are not the endpoints of an edge. In "id, node1, node2", they
+  // are.
   const stem = /^(.+)1$/.exec(names[ends[0]])?.[1] ?? '\n';
   const chosen = all.filter((column) => names[column].replace(/\d+$/, '') === stem);
   const isAlike = alike.includes(ends[0]) && alike[0] < ends[0];
@@ -109,19 +118,20 @@ function endsByValues({ edges, width, separator, error, warn }: Named): readonly
   // Python writes weights with a decimal point.
   if (c.every((cell) => /^(-?\d+[.,]\d+(e-?\d+)?|\{.*\}|)$/.test(cell))) return [0, 1];
   const isText = !c.every((cell) => cell === '' || isNumber(cell));
-  // A weighted path, 0–1–2, looks like numbered lines except for its second column.
+  // In a weighted path such as 0–1–2, the first column looks like row numbers. Only the second column distinguishes the
+  // two cases.
   const start = isText && a[0] === '1' ? 1 : 0;
   const isIndex = (isText || separator !== ' ') && a.every((cell, at) => cell === `${start + at}`);
   const steps = b.filter((cell, at) => cell === `${start + at + 1}`).length;
   const isNumbered = isIndex && edges.length > 1 && steps <= edges.length / 2;
   const alike = isNumbered ? [1, 2] : alikeColumns(edges, [...Array(width).keys()]);
   const isTimed = areTimes(a);
-  // After a time, one node that both columns have is enough.
+  // If the first column is a timestamp, one value shared by the next two columns is enough to treat them as nodes.
   const isLinked = b.some((cell) => c.includes(cell)) && b.every((cell, at) => cell !== c[at]);
   if (isTimed && (alike.length > 0 ? alike.join() === '1,2' : isLinked)) return [1, 2];
   if (alike.some((column) => column > 1)) {
     const words = `the nodes may be in the columns ${alike.map((column) => column + 1).join(', ')}. If so, use ${columnFlags(alike)}${alike[1] === 1 ? '. If the first is a time, use --columns 2,3' : ''}`;
-    // Weights look like nodes if there are few lines, or if the first two columns have nodes too.
+    // Weights can be mistaken for nodes if there are few lines, or if the first two columns also look like nodes.
     const mayBeWeights =
       !isText && !isNumbered && isNumber(b[0]) && (edges.length < 5 || alike[0] === 0);
     if (!mayBeWeights) throw error(`${words}. If they are in the first two, use --columns 1,2`);
@@ -133,8 +143,9 @@ function endsByValues({ edges, width, separator, error, warn }: Named): readonly
 }
 
 /**
- * Returns the columns that seem to have nodes, or none. Such columns have many values in common, but hardly ever within
- * a line, as weights and categories would by chance. It looks at the first 20 columns.
+ * Returns the columns that appear to contain nodes, or an empty list. Node columns share many values, but almost never
+ * within the same row, whereas weights and categories do match within a row by chance. Only the first 20 columns are
+ * checked.
  */
 function alikeColumns(edges: readonly SampleRow[], columns: readonly number[]): number[] {
   const some = columns.slice(0, 20).map((column) => {
@@ -153,7 +164,10 @@ function alikeColumns(edges: readonly SampleRow[], columns: readonly number[]): 
   return some.filter((one) => found.has(one)).map(({ column }) => column);
 }
 
-/** Checks for ascending Unix times, or for multiples of one step, such as the 20 seconds of SocioPatterns. */
+/**
+ * Checks whether cells look like ascending timestamps: Unix times, or multiples of a fixed step, such as the 20 seconds
+ * in SocioPatterns data sets.
+ */
 function areTimes(cells: readonly string[]): boolean {
   const times = cells.map(Number);
   if (!cells.every(isInteger) || times.some((time, at) => time < times[at - 1])) return false;
@@ -162,12 +176,12 @@ function areTimes(cells: readonly string[]): boolean {
   return (times[0] >= 1e9 && times[0] < 2e9) || (step >= 10 && new Set(times).size > 2);
 }
 
-/** Returns the flags that choose these columns, which count from 0. */
+/** Returns the flags that select the given 0-based columns. */
 export function columnFlags(ends: readonly number[], hasHeader = false): string {
   return readingFlags({ columns: ends.map((end) => end + 1), header: hasHeader || undefined });
 }
 
-/** Lists the first of some cells for a message. */
+/** Formats up to 12 cells as a quoted list for a message. */
 export function quotedList(cells: readonly string[], between = ', '): string {
   const shown = cells.slice(0, 12).map((cell) => quoted(cell));
   return shown.join(between) + (cells.length > 12 ? ' …' : '');

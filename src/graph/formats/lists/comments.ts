@@ -2,24 +2,26 @@ import { quoted } from '../../../base/errors/index.ts';
 import { isQuoted, type Row, SURE_COMMENT, textAt } from '../tables/rows.ts';
 import type { Sample } from '../tables/sample.ts';
 
-/** What is known about the rows of a file. */
+/** The known structure of a file's rows. */
 interface RowForm {
   readonly separator: string;
-  /** Number of cells of a row; -1 if rows differ. */
+  /** Number of cells per row, or -1 if it varies. */
   readonly width: number;
-  /** The columns with nodes, if rows have such columns. */
+  /** The indices of the columns that contain nodes; empty if the format has no such columns. */
   readonly ends: readonly number[];
-  /** Whether the first labels are all integers, so that "#3" is none. */
+  /** Whether all sampled labels are integers, in which case "#3" cannot be a label. */
   readonly areIntegers: boolean;
 }
 
 const MARK = /(?<=^|\s)[#%]/;
 
 /**
- * A line that begins with # or %, and text after such a mark behind an edge, are comments. But if labels are texts,
- * "#ann,bob" looks like an edge. It is one if both ends have a mark, and is refused otherwise.
+ * Creates the comment handler for a file. A comment is a line that begins with # or %, or the text after such a marker
+ * following an edge. With text labels, however, "#ann,bob" also looks like an edge. Such a line is read as an edge if
+ * both endpoints have a marker, and is otherwise rejected as ambiguous.
  *
- * @returns `strip` removes the comment of a row, which may leave no cell. `finish` warns if there were any
+ * @returns `strip`, which removes a row's comment and may leave it without cells, and `finish`, which warns if any
+ * comments were skipped
  */
 export function createComments(
   { reading, warn, error }: Sample,
@@ -30,7 +32,10 @@ export function createComments(
   let count = 0;
   let first = '';
 
-  /** Returns undefined if a mark at this position of a cell may begin a comment or be part of a label. */
+  /**
+   * Checks whether the marker at offset `at` of a cell begins a comment. Returns undefined if it could also be part of
+   * a label.
+   */
   function isComment(row: Row, cell: number, at: number): boolean | undefined {
     const isSure = SURE_COMMENT.test(textAt(row, cell).slice(at));
     const isFirst = cell === 0 && at === 0;
@@ -41,7 +46,8 @@ export function createComments(
       return false;
     if (isFirst) return areIntegers || row.count !== width ? true : undefined;
     if (byBlanks) return isSure || areIntegers || cell > lastEnd ? true : undefined;
-    // With other separators, a comment begins in the last cell. "Item # 3,Item # 4" and "ann,#bob" have none.
+    // With separators other than whitespace, a trailing comment can begin only in the last cell. "Item # 3,Item # 4"
+    // and "ann,#bob" contain no comment.
     if (width > 0 && (cell !== width - 1 || marked.some((end) => end !== cell))) return false;
     if (isSure || at === 0) return isSure;
     return areIntegers || (ends.includes(cell) ? undefined : false);

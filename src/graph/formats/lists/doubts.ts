@@ -1,4 +1,4 @@
-/** Lines of an edge list that may not be edges. */
+/** Checks for lines of an edge list that may not be edges. */
 import { quoted } from '../../../base/errors/index.ts';
 import type { Graph } from '../../graph.ts';
 import { readingFlags } from '../reading.ts';
@@ -8,10 +8,10 @@ import { type Layout, quotedList } from './columns.ts';
 import { namedEnds } from './names.ts';
 
 /**
- * Checks the rows above a table without a header. They must be a title, or give the numbers of nodes and edges.
+ * Checks the rows above a table that has no header. They must be a title, or state the node and edge counts.
  *
  * @param count number of edges that were read
- * @throws GossipError `input` if they may be part of the graph
+ * @throws GossipError `input` if the rows may be part of the graph
  */
 export function checkAbove(layout: Layout, count: number): void {
   const { above, rows, names, firstLine, reading, warn, error } = layout;
@@ -29,12 +29,15 @@ export function checkAbove(layout: Layout, count: number): void {
     );
 }
 
-/** Checks whether "34 78" or "34 34 78" gives the number of edges. Some files list or count each at both of its ends. */
+/**
+ * Checks whether a row such as "34 78" or "34 34 78" ends with the edge count. Half or twice the count also matches,
+ * because some files list or count each edge in both directions.
+ */
 function announces(cells: readonly string[], count: number): boolean {
   return [count, count / 2, count * 2].includes(Number(cells.at(-1)));
 }
 
-/** Checks whether the first row looks like an edge, but could be the numbers of nodes and edges of the others. */
+/** Checks whether the first row looks like an edge but could instead be the node and edge counts of the remaining rows. */
 export function mayBeCounts({ rows, above, ends, reading }: Layout): boolean {
   const [first, ...others] = rows.map(({ cells }) => cells);
   const isNode = (cell: string) => /^(0|[1-9]\d{0,9})$/.test(cell) && +cell <= +first[0];
@@ -48,7 +51,10 @@ export function mayBeCounts({ rows, above, ends, reading }: Layout): boolean {
   );
 }
 
-/** Decides whether such a row has counts, from the number of the other edges and their largest node. Warns if it may. */
+/**
+ * Decides whether a first row that passed `mayBeCounts` really holds the counts, given the number of other edges and
+ * their largest node id. Warns whenever the counts match, because the row is then ambiguous.
+ */
 export function areCounts(
   { rows, firstLine, warn }: Layout,
   count: number,
@@ -57,7 +63,7 @@ export function areCounts(
   const [first, ...others] = rows.map(({ cells }) => cells);
   const nodes = Number(first[0]);
   if (!announces(first, count) || largest > nodes) return false;
-  // In a small file, the numbers may fit by chance.
+  // In a small file, the counts may match by chance.
   const labels = new Set(others.flatMap((cells) => cells.slice(0, 2)));
   const hasAll = count > 100 || (labels.size === nodes && others[0].some((cell) => +cell <= 1));
   const isSure = hasAll && nodes - largest <= 1 && Number(first.at(-1)) <= count;
@@ -69,7 +75,7 @@ export function areCounts(
   return isSure;
 }
 
-/** Warns about guesses that nothing in the file confirms, and about nodes that do not look like the others. */
+/** Warns about guesses that nothing in the file confirms, and about node labels that stand out from the rest. */
 export function reviewEdges(
   layout: Layout,
   { labels, offsets, neighbors, nodeCount }: Graph,
@@ -87,12 +93,12 @@ export function reviewEdges(
       `line ${firstLine} was split into ${both}. If ${name}s separate cells, use --separator ${name}.`,
     );
   }
-  // Text labels are numbered in the order of the file, so the first nodes are those of the first line.
+  // Text labels are indexed in file order, so the first nodes are the nodes of the first line.
   const isAlone =
     labels !== null &&
     nodeCount > ends.length &&
     neighbors.subarray(0, offsets[ends.length]).every((node) => node < ends.length);
-  // pandas calls columns without names 0, 1, 2 …
+  // pandas names unnamed columns 0, 1, 2 …
   const isNumbering =
     separator !== ' ' && firstLine === 1 && cells.every((cell, at) => cell === `${at}`);
   if (names === null && reading.header === undefined && (isAlone || isNumbering))

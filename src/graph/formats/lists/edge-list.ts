@@ -17,14 +17,15 @@ import { columnFlags, columnOf, findLayout, type Layout } from './columns.ts';
 import { createComments } from './comments.ts';
 import { areCounts, checkAbove, mayBeCounts, reviewEdges } from './doubts.ts';
 
-/** Matches a name in networkx's data, and its value if that is a number. */
+/** Matches a key in networkx's edge data, and its value if the value is a number. */
 const DATA_ENTRY = /['"]([^'"]*)['"]\s*:\s*(?:np\.\w+\()?(-?[\d.]+(?:e[-+]?\d+)?)?/g;
 
 /**
- * Reads an edge list: a table with an edge in each row. Its other numbers, and those in networkx's {'weight': 3}, are
- * attributes of the edge.
+ * Reads an edge list: a table with one edge per row. Other numeric columns, and numbers in networkx edge data such as
+ * {'weight': 3}, become edge attributes.
  *
- * @param isBipartite whether the two ends are different kinds of nodes. Their labels then begin with "a" and "b"
+ * @param isBipartite whether the two endpoints are different kinds of nodes. Their labels then get the prefixes "a" and
+ * "b"
  */
 export async function readEdgeList(
   table: Table,
@@ -74,19 +75,19 @@ export async function readEdgeList(
         continue;
       }
       if (source !== null || target !== null) into.node(source ?? target!);
-      // A person may name fewer others than there are columns.
+      // Empty trailing columns are not reported: in a survey, a person may name fewer people than there are columns.
       if (index === 1 && (source === null || ends.length === 2) && lacking++ === 0)
         firstLacking = row.line;
     }
   }
 
-  // "#ann,bob" before the first edge may be an edge too.
+  // A line such as "#ann,bob" before the first edge may also be an edge.
   const isMarked = ({ text }: { text: string }) =>
     /^[#%][^\s#%]/.test(text) && table.split(text.slice(1), separator).length === width;
   const marked = names === null && !areIntegers ? table.comments.find(isMarked) : undefined;
   const firstLine = marked?.line ?? table.firstLine;
   const refusesTabs = separator === ' ' && !areIntegers && table.givenSeparator === undefined;
-  // Only the end of the file shows whether its first line has counts.
+  // Hold back the first row: whether it contains the node and edge counts is known only at the end of the file.
   const isHeld = mayBeCounts(layout);
   let held: Row | undefined;
   await table.forEachRow({ ...table, firstLine }, (row) => {
@@ -137,20 +138,26 @@ function unevenError(
   );
 }
 
-/** Returns the texts that mean no node if they are not in quotes: none, unless the nodes are numbers or in quotes. */
+/**
+ * Returns the unquoted values that mean "no node". The list is empty unless all other labels are integers or are
+ * quoted.
+ */
 function missingTexts({ rows, ends, edges }: Layout): readonly string[] {
   const bare = edges.flatMap(({ cells, quoted }) =>
     ends.map((end) => (quoted[end] ? '' : cells[end])),
   );
   const nodes = [...new Set(bare)].filter((cell) => cell && !MISSING.includes(cell));
-  // R quotes all texts; other programs quote only those that need it.
+  // R quotes all strings, whereas other programs quote only strings that need it.
   const isOfR = rows.some((row) =>
     ends.some((end) => row.quoted[end] && /^\w+$/.test(row.cells[end])),
   );
   return nodes.every(isInteger) && (isOfR || nodes.length > 3) ? MISSING : [];
 }
 
-/** Returns a function that adds the numbers of a row to its edge, and the name of the weights if it is an unusual one. */
+/**
+ * Returns `addNumbers`, which adds a row's numeric cells to its edge as attributes, and `weight`, the name of the
+ * weight column if that column was selected by position.
+ */
 function findNumbers(layout: Layout, into: Collector) {
   const { names, ends, edges, width, konect, hasQuotes, reading } = layout;
   const nameOf = (column: number) => names?.[column] || `column${column + 1}`;
@@ -170,7 +177,8 @@ function findNumbers(layout: Layout, into: Collector) {
     layout.warn(
       `the point in ${pointed[0]} was read as a decimal point. If it is none, remove it.`,
     );
-  // A third column is rather a time if pairs are repeated, and a kind of relation if it can be negative.
+  // The third column is probably not a weight if node pairs repeat (then it is likely a time), or if it has negative
+  // values (then it is likely a relation type).
   const pairs = new Set(edges.map(({ cells }) => `${cells[0]}\n${cells[1]}`));
   const isOther =
     pairs.size < edges.length || edges.some(({ cells }) => /^(-|1\d{9}$)/.test(cells[2]));
@@ -192,7 +200,10 @@ function findNumbers(layout: Layout, into: Collector) {
   };
 }
 
-/** Finds what KONECT, SNAP's comment, Gephi's column Type or arrows say about direction; undefined if nothing. */
+/**
+ * Infers the direction of edges from a KONECT header, a SNAP comment, Gephi's Type column, or arrows. `isDirected` is
+ * undefined if the file does not specify it.
+ */
 function findDirection({ names, ends, edges, comments, konect }: Layout) {
   const type = names?.findIndex((name) => /^type$/i.test(name)) ?? -1;
   const column = names === null && ends[1] === 2 ? 1 : type;

@@ -13,10 +13,12 @@ import { isMatrix, readEdgeIndex, readMatrix } from './matrix.ts';
 import { namedEnds } from './names.ts';
 
 /**
- * Reads a text with rows of cells. Its first lines decide the format, unless the user gives the format or the columns.
+ * Reads a graph from a text file with rows of cells. The format is inferred from the first lines, unless the user
+ * specifies the format or the columns.
  *
- * @param named the format that the file's extension names, if any
- * @throws GossipError `input` with file and line, and with the flags for each meaning if the text is ambiguous
+ * @param named the format that the file's extension implies, if any
+ * @throws GossipError `input` with file and line; if the file is ambiguous, the message gives the flags for each
+ * interpretation
  */
 export async function readList(
   chunks: AsyncGenerator<Uint8Array>,
@@ -37,7 +39,7 @@ export async function readList(
   return readEdgeList(table, into, format === 'bipartite');
 }
 
-/** Returns the format if it shows before the lines are split. */
+/** Returns the format if it can be recognized before the lines are split into cells. */
 function formatOfLines(sample: Sample, named: InputFormat | undefined): InputFormat | undefined {
   const { lines, konect, reading } = sample;
   if (konect === 'bip') return 'bipartite';
@@ -45,7 +47,8 @@ function formatOfLines(sample: Sample, named: InputFormat | undefined): InputFor
   if (/^[cp]\b/.test(lines[0]) && lines.some((line) => /^p\s+[a-z]+\s+\d+\s+\d+\s*$/.test(line)))
     return 'dimacs';
   if (isMetis(sample, named === 'metis')) return 'metis';
-  // A node and the number of its neighbors, "a 2", then each neighbor with its data, "b {}".
+  // networkx's multiline format has a node and its neighbor count, "a 2", then one line per neighbor with its data, "b
+  // {}".
   const plain = lines.filter((line) => line.search(EDGE_DATA) <= 0);
   if (
     plain[0] === lines[0] &&
@@ -55,7 +58,8 @@ function formatOfLines(sample: Sample, named: InputFormat | undefined): InputFor
     throw sample.error('this is a multiline adjacency list of networkx: use write_adjlist');
   if (lines.every((line) => /^[^\s,;:]+:(\s|$)/.test(line))) return 'adjlist';
   if (named !== 'adjlist') return named === 'sif' ? named : undefined;
-  // Edges with weights or arrows, or the rows of a matrix, several of which begin with the same number.
+  // Ignore the adjacency-list extension if the lines are edges with weights or arrows, or the rows of a square matrix,
+  // several of which begin with the same number.
   const rows = lines.map((line) => line.trim().split(/[\s,;]+/));
   const isTable = rows.every((cells) => cells.length === rows[0].length && cells.length > 2);
   const isSquare =
@@ -66,7 +70,7 @@ function formatOfLines(sample: Sample, named: InputFormat | undefined): InputFor
     : named;
 }
 
-/** Refuses a table that could be read as an edge list, but as a wrong one. */
+/** Rejects a table that could be parsed as an edge list but would produce the wrong graph. */
 function refuseOtherTable(table: Table, isGuess: boolean): void {
   const { rows, separator, rival, lines, reading, error } = table;
   const all = rows.map(({ cells }) => cells);

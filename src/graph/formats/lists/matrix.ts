@@ -10,7 +10,10 @@ import { namedEnds } from './names.ts';
 const NO_ENTRY = /^(NA|NaN|-|)$/i;
 const isEntry = (cell: string): boolean => isNumber(cell) || NO_ENTRY.test(cell);
 
-/** Splits the first rows of a table into the names of columns, those of rows (each empty if it has none), and entries. */
+/**
+ * Splits the sampled rows of a table into column names, row names and entries. A list of names is empty if the matrix
+ * has no such names.
+ */
 function matrixOf({ rows, reading }: Table) {
   const isPadded = rows.every(({ cells }) => cells.at(-1) === '' && cells.length > rows.length);
   const all = rows.map(({ cells }) => (isPadded ? cells.slice(0, -1) : cells));
@@ -32,11 +35,14 @@ function matrixOf({ rows, reading }: Table) {
   };
 }
 
-/** Checks whether a table is an adjacency matrix. Throws GossipError `input` if it may be one, or is another matrix. */
+/**
+ * Checks whether a table is an adjacency matrix. Throws GossipError `input` if the table is ambiguous, or is a
+ * different kind of matrix.
+ */
 export function isMatrix(table: Table): boolean {
   const { columns, rows, size, offset, entries } = matrixOf(table);
   const { length } = entries;
-  // With the same words for rows and columns it is a matrix, even if a cell is wrong or a row has totals.
+  // If rows and columns share names, the table is a matrix, even if a cell is invalid or a row has totals.
   const named = new Set(columns.some(isEntry) ? [] : columns).intersection(new Set(rows));
   const cells = entries.flat();
   if (named.size > 1 && 2 * cells.filter(isEntry).length > cells.length) return true;
@@ -70,11 +76,11 @@ export function isMatrix(table: Table): boolean {
   );
 }
 
-/** Reads an adjacency matrix. An entry other than 0 is an arc and its weight. Nodes without names are 0, 1, 2 … */
+/** Reads an adjacency matrix. Each nonzero entry is an arc with that weight. Unnamed nodes are numbered 0, 1, 2 … */
 export async function readMatrix(table: Table, into: Collector): Promise<About> {
   const { file, firstLine, error } = table;
   const { columns, rows, size, offset } = matrixOf(table);
-  // R writes X1 for a column named 1, and a point for a blank.
+  // R writes X1 for a column named 1, and replaces spaces with periods.
   const plain = (name = '') => name.replace(/^[XV](?=\d)|\W/g, '');
   const isInOrder =
     rows.length === size && rows.every((name, at) => plain(name) === plain(columns[at] ?? name));

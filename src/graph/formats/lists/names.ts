@@ -2,11 +2,11 @@ import { isFraction, isInteger, isNumber } from '../tables/cells.ts';
 import { EDGE_DATA } from '../tables/rows.ts';
 import type { Rows } from '../tables/sample.ts';
 
-/** Names of columns that are never the ends of an edge. */
+/** Matches names of columns that are never the endpoints of an edge. */
 export const ATTRIBUTE =
   /^(|id|key|index|unnamed: 0|weight|w|t|value|count|type|kind|relation|label|time\w*|created\w*|date|day|year|rating|sign|distance|length|cost|capacity|color)$/i;
 
-/** Names of the two ends of an edge. The first pair that occurs is used. */
+/** Pairs of column names for the two endpoints of an edge. The first pair that matches is used. */
 const KNOWN_ENDS: readonly (readonly [RegExp, RegExp])[] = [
   [/^(source|src|from|tail)$/i, /^(target|dst|dest|to|head)$/i],
   [/^(source|src|from)[ _-]?(node)?[ _-]?(id)?$/i, /^(target|dst|to)[ _-]?(node)?[ _-]?(id)?$/i],
@@ -16,11 +16,17 @@ const KNOWN_ENDS: readonly (readonly [RegExp, RegExp])[] = [
   [/^(ego|follower|citing)$/i, /^(alter|followee|cited)$/i],
 ];
 
-/** Matches the mark of the first of two names that are otherwise equal, such as "protein1" and "Gene A". */
+/**
+ * Matches the suffix that marks the first of two otherwise equal column names, such as the "1" in "protein1" or the "A"
+ * in "Gene A".
+ */
 const FIRST_OF_TWO = /(?<=[a-z][ _-]?)1(?=\D*$)|(?<=[a-z][ _-]|node|id)a$/i;
 const SECOND: Readonly<Record<string, string>> = { 1: '2', a: 'b', A: 'B' };
 
-/** Finds the two columns that the first row names as the ends of edges, in the file's order; null if it names none. */
+/**
+ * Finds the two columns whose names in the first row identify them as edge endpoints. Returns their indices in file
+ * order, or null if there is no such pair.
+ */
 export function namedEnds([{ cells: names }, ...rows]: Rows): number[] | null {
   for (const patterns of KNOWN_ENDS) {
     const ends = patterns.map((pattern) => names.findIndex((name) => pattern.test(name)));
@@ -30,20 +36,23 @@ export function namedEnds([{ cells: names }, ...rows]: Rows): number[] | null {
   const pairs = names.flatMap((name, a) => {
     if (rows.length === 0 || name.length > 100 || !FIRST_OF_TWO.test(name)) return [];
     const b = names.indexOf(name.replace(FIRST_OF_TWO, (mark) => SECOND[mark]));
-    // Nodes may have names such as "node1", "node2", "node3".
+    // The first row may be data instead of a header, because nodes can have names such as "node1", "node2", "node3".
     const isNoEnd = (cell = '') => formOf(cell.slice(0, 101)) === formOf(name) || isFraction(cell);
     if (b < 0 || rows.some(({ cells }) => isNoEnd(cells[a]) || isNoEnd(cells[b]))) return [];
     return [a < b ? [a, b] : [b, a]];
   });
   const ids = pairs.filter(([a]) => /node|id/i.test(names[a]));
   const [found, ...more] = ids.length > 0 ? ids : pairs;
-  // STRING begins with node1 and node2, and has their ids in further columns.
+  // Exports of the STRING database begin with node1 and node2, and have the nodes' ids in later columns.
   return found === undefined || (more.length > 0 && !(ids.length > 0 && found[1] === 1))
     ? null
     : found;
 }
 
-/** Checks whether the first row names the ends, has words above numbers, or the name of an attribute above values. */
+/**
+ * Checks whether the first row is a header: it names the endpoints, has words above numbers, or has a known attribute
+ * name above other values.
+ */
 export function isHeader(all: Rows): boolean {
   if (namedEnds(all) !== null) return true;
   const [{ cells: first }, ...rows] = all;
@@ -52,7 +61,7 @@ export function isHeader(all: Rows): boolean {
   const areWords = (cells: readonly string[]) =>
     cells.every((cell) => cell !== '' && !isNumber(cell) && cell.search(EDGE_DATA) !== 0);
   if (first[0] === '') {
-    // The index column of pandas has no name. Columns without names are called 0, 1, 2 …
+    // pandas leaves its index column unnamed, and names other unnamed columns 0, 1, 2 …
     const named = first.slice(1);
     return (
       isAbove(0, isInteger) && (areWords(named) || named.every((cell, at) => cell === String(at)))

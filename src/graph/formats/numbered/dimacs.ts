@@ -4,8 +4,9 @@ import type { Sample } from '../tables/sample.ts';
 import { addNodes, integerAt, refuseCount } from './nodes.ts';
 
 /**
- * Reads the format of the DIMACS and PACE challenges: "p edge NODES EDGES", then edges ("e 1 2" or "1 2") or arcs
- * ("a 1 2"), each with an optional weight. Lines that begin with c are comments, and those with n describe nodes.
+ * Reads the format of the DIMACS and PACE challenges: "p edge NODES EDGES", then edges ("e 1 2" or "1 2") or arcs ("a 1
+ * 2"), each with an optional weight. Lines that begin with "c" are comments, and lines that begin with "n" describe
+ * nodes.
  */
 export async function readDimacs(sample: Sample, into: Collector): Promise<About> {
   let nodes = 0;
@@ -29,7 +30,7 @@ export async function readDimacs(sample: Sample, into: Collector): Promise<About
       count++;
     },
   );
-  // Some files count each edge at both of its ends, and some list it at both.
+  // Some files count each edge twice, and some list each edge in both directions.
   if (![count, 2 * count, count / 2].includes(announced))
     refuseCount(into, 'edges', announced, count);
   addNodes(into, nodes, count);

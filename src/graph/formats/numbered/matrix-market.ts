@@ -8,8 +8,8 @@ const BANNER =
   /^%+\s*matrixmarket\s+matrix\s+coordinate\s+(?:pattern|real|double|integer)\s+(general|symmetric)\b/i;
 
 /**
- * Reads a Matrix Market file in coordinate format. The entries of a general matrix are arcs. One that is not square
- * joins two kinds of nodes, whose labels are a1, a2 … for rows and b1, b2 … for columns.
+ * Reads a Matrix Market file in coordinate format. The entries of a general matrix are arcs. A non-square matrix is
+ * read as a bipartite graph, with the labels a1, a2 … for rows and b1, b2 … for columns.
  */
 export async function readMatrixMarket(
   chunks: AsyncGenerator<Uint8Array>,

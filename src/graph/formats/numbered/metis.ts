@@ -3,13 +3,13 @@ import { numberAt, textAt } from '../tables/rows.ts';
 import type { Sample } from '../tables/sample.ts';
 import { integerAt, refuseCount } from './nodes.ts';
 
-/** The first line of a METIS file, and where the neighbors are in the others. */
+/** The header line of a METIS file, which also determines where the neighbors are in the remaining lines. */
 interface Header {
   readonly nodes: number;
   readonly edges: number;
-  /** Number of sizes and weights of the node before its first neighbor. */
+  /** Number of cells (node size and weights) before the first neighbor in a line. */
   readonly offset: number;
-  /** 2 if each neighbor is followed by a weight. */
+  /** Number of cells per neighbor: 2 if each neighbor is followed by an edge weight. */
   readonly step: 1 | 2;
 }
 
@@ -23,9 +23,10 @@ function headerOf(line: string): Header | null {
 }
 
 /**
- * Checks whether a text is METIS: its first nodes list each other, and its size fits the first line.
+ * Checks whether a file is in METIS format: the sampled nodes list each other as neighbors, and the size matches the
+ * header.
  *
- * @param isNamed whether the extension says so. Lines of different lengths are then enough
+ * @param isNamed whether the file extension indicates METIS. If so, lines of different lengths are sufficient evidence
  */
 export function isMetis(sample: Sample, isNamed: boolean): boolean {
   const header = headerOf(sample.lines[0]);
@@ -87,7 +88,7 @@ export async function readMetis(sample: Sample, into: Collector): Promise<About>
     },
   );
   if (count !== 2 * edges) refuseCount(into, 'edges', edges, count / 2);
-  // Editors remove blank lines at the end.
+  // Editors remove trailing blank lines, so allow up to 1,000 nodes without a line.
   if (nodes - node > 1000) refuseCount(into, 'nodes', nodes, node);
   while (node < nodes) into.node(++node);
   return { format: 'METIS', mayBeArcs: true };

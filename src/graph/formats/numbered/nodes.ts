@@ -1,4 +1,4 @@
-/** METIS, DIMACS and Matrix Market announce their size, and number their nodes from 1. */
+/** Helpers for METIS, DIMACS and Matrix Market, which declare their size up front and number their nodes from 1. */
 import { excerpt, inputError } from '../../../base/errors/index.ts';
 import type { Collector } from '../collector.ts';
 import { isEmpty, labelAt, type Row, textAt } from '../tables/rows.ts';
@@ -6,7 +6,7 @@ import { isEmpty, labelAt, type Row, textAt } from '../tables/rows.ts';
 /**
  * Returns the integer in a cell.
  *
- * @throws GossipError `input` if it has none from `least` to `most`
+ * @throws GossipError `input` if the cell is not an integer from `least` to `most`
  */
 export function integerAt(
   row: Row,
@@ -23,10 +23,11 @@ export function integerAt(
 }
 
 /**
- * Adds the nodes 1 to `nodes`, since some may have no edge.
+ * Adds the nodes 1 to `nodes`, since some may have no edges.
  *
- * @param edges number of edges that the file has listed
- * @throws GossipError `input` if there are far more nodes: a small file must not be able to claim any amount of memory
+ * @param edges number of edges listed in the file
+ * @throws GossipError `input` if there are far more nodes than edges, so that a small file cannot allocate unbounded
+ * memory
  */
 export function addNodes(into: Collector, nodes: number, edges: number, prefix?: string): void {
   if (nodes > 1_000_000 && nodes > 10 * edges)
@@ -35,7 +36,7 @@ export function addNodes(into: Collector, nodes: number, edges: number, prefix?:
     into.node(prefix === undefined ? node : `${prefix}${node}`);
 }
 
-/** Refuses a file that lists another number of things than it announces. */
+/** Throws the error for a file whose declared count of nodes, edges or entries differs from the actual count. */
 export function refuseCount(
   { file }: Collector,
   what: string,

@@ -14,8 +14,8 @@ export function withoutComma(line: string): string {
 /**
  * Parses a resource's adjacencyList. Nodes are integers, and each has its own line.
  *
- * @returns the graph, and phrases about edges that were removed
- * @throws GossipError with the line of the file and the line of the list
+ * @returns the graph, and phrases that describe the edges that were removed
+ * @throws GossipError with the line number in the file and the offending line of the list
  */
 export function parseAdjacency(
   lines: readonly string[],

@@ -17,13 +17,13 @@ import { fieldError, type Locate, placeOf } from '../field-error.ts';
 /** The `spec.generate` of a Graph resource. */
 type Asked = z.output<typeof generateSpec>;
 
-/** The memory that remains for graphs requested by untrusted callers. */
+/** The remaining memory budget for graphs requested by untrusted callers. */
 export interface Room {
   bytes: number;
 }
 
 /**
- * Generates the graph that a resource requests, if there is enough room.
+ * Generates the graph that a resource requests, if it fits in the memory budget.
  *
  * @throws GossipError with the file, line and field
  */
@@ -43,9 +43,9 @@ export function makeAsked(
 }
 
 /**
- * Estimates the size of that graph without generating it.
+ * Estimates the size of the graph that a resource requests, without generating it.
  *
- * @throws GossipError as makeAsked does
+ * @throws GossipError as `makeAsked` does
  */
 export function sizeOfAsked(asked: Asked, file: string, locate: Locate): Size {
   const request = checkRequest(asked, file, locate);
@@ -53,7 +53,7 @@ export function sizeOfAsked(asked: Asked, file: string, locate: Locate): Size {
 }
 
 /**
- * Returns the request of a resource after checking its family's parameters.
+ * Validates the family's parameters in `spec.generate`, and returns the graph request.
  *
  * @throws GossipError with the field
  */
@@ -67,10 +67,10 @@ function checkRequest(asked: Asked, file: string, locate: Locate): GraphRequest 
   return request;
 }
 
-/** Limits time as well as memory: this number of steps counts as one byte. */
+/** Makes the memory budget limit time as well: this many generator steps count as one byte. */
 const STEPS_A_BYTE = 8;
 
-/** Subtracts the memory that a graph needs from the remaining room. */
+/** Subtracts the cost of a graph from the budget, and throws if the budget is exceeded. */
 function takeRoom(room: Room, { nodes, edges, steps = 0 }: Size): void {
   room.bytes -= 4 * nodes + 8 * edges + steps / STEPS_A_BYTE;
   if (room.bytes >= 0) return;
@@ -79,7 +79,7 @@ function takeRoom(room: Room, { nodes, edges, steps = 0 }: Size): void {
   );
 }
 
-/** Calls a function and adds this place to the errors that have none. */
+/** Calls `read`, and rethrows any GossipError with `place` as its location. */
 function placed<T>(place: Place, read: () => T): T {
   try {
     return read();

@@ -4,7 +4,7 @@ import type { GraphSource } from '../../source.ts';
 import { usedEdgeValues, usedTexts } from '../../source.ts';
 import type { graphResource } from './graph-resource.ts';
 
-/** A Graph resource made by gossip. */
+/** A Graph resource as Gossip writes it. */
 export type GraphResource = z.output<typeof graphResource>;
 
 /**
@@ -25,8 +25,8 @@ export function graphResourceOf(source: GraphSource): GraphResource {
 }
 
 /**
- * Creates a Graph resource that generates this source when it is read. Returns null if the source was read from a list
- * of edges, or if no such resource would give it.
+ * Creates a Graph resource that regenerates this source when it is read. Returns null if the source was read from a
+ * list of edges, or if no `spec.generate` can reproduce it.
  */
 export function generatedResourceOf(source: GraphSource): GraphResource | null {
   const { name, labels, valueList, origin, adjacencyText } = source;
@@ -58,7 +58,7 @@ export function besideList(source: GraphSource): Omit<GraphResource['spec'], 'ad
   };
 }
 
-/** Returns the fields with the used attributes of nodes and edges. */
+/** Returns the spec fields for the node and edge attributes that a simulation uses. */
 function attributeFields(source: GraphSource) {
   const ofEdges = usedEdgeValues(source).map(
     ([name, values]) => [name, values.join(',').replaceAll('NaN', '')] as const,

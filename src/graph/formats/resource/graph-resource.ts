@@ -22,7 +22,7 @@ const longestList = 1 << 28;
 const longestObject = 512;
 
 const text = z.string().max(longestText);
-/** No segment begins with a dot, so none is "..". */
+/** One segment of an object key. It cannot begin with a dot, which rules out "..". */
 const segment = '[A-Za-z0-9_-][A-Za-z0-9._-]*';
 const objectKey = `^${segment}(/${segment})*$`;
 
@@ -116,7 +116,7 @@ export const graphResource = z.strictObject({
   ),
 });
 
-/** A Graph resource that does not list its edges. */
+/** A Graph resource without an adjacency list: its graph is either generated or kept in object storage. */
 export interface UnlistedGraph
   extends AttributeTexts,
     Omit<
@@ -126,16 +126,16 @@ export interface UnlistedGraph
   readonly nodes: number;
   /** Approximate number of edges, if the graph is generated. */
   readonly edges?: number;
-  /** The key in a storage. Null if the graph is generated. */
+  /** The key of the graph's file in object storage; null if the graph is generated. */
   readonly object: string | null;
 }
 
 /**
- * Converts a Graph resource to a source. Generates the graph if the resource requests it. Does not compare the length
- * of a valueList with the graph.
+ * Converts a Graph resource to a source, generating the graph if the resource has `spec.generate`. Does not check the
+ * length of `valueList` against the graph.
  *
  * @param value the parsed YAML document
- * @throws GossipError with the file, line and field, also if the graph is in a storage
+ * @throws GossipError with the file, line and field if the resource is invalid, or if its graph is in object storage
  */
 export function parseGraphResource(
   value: unknown,
@@ -169,9 +169,9 @@ export function parseGraphResource(
 }
 
 /**
- * Returns the description of a graph that the resource does not list, or null if it does.
+ * Describes the graph of a resource that has no adjacency list. Returns null if the resource has one.
  *
- * @throws GossipError as parseGraphResource does
+ * @throws GossipError as `parseGraphResource` does
  */
 export function unlistedGraph(value: unknown, file: string, locate: Locate): UnlistedGraph | null {
   const { described, spec } = parse(value, file, locate);
@@ -194,9 +194,9 @@ export function unlistedGraph(value: unknown, file: string, locate: Locate): Unl
 }
 
 /**
- * Combines a Graph resource with the graph that was read from its object.
+ * Combines a Graph resource with the graph that was read from its storage object.
  *
- * @throws GossipError if the number of nodes differs
+ * @throws GossipError if the graph's node count differs from `spec.source.nodes`
  */
 export function graphFromObject(resource: UnlistedGraph, read: GraphSource): GraphSource {
   const { object, nodes, nodeAttributes, edgeAttributes, ...described } = resource;

@@ -1,19 +1,26 @@
-/** Tables of GitHub Flavored Markdown. Those that psql and Org mode print differ only in their rule, and are read too. */
+/**
+ * Reads GitHub Flavored Markdown tables. Tables printed by psql and Org mode differ only in the delimiter row, and are
+ * also supported.
+ */
 import { inputError } from '../../../base/errors/index.ts';
 
 const LINE_END = /\r\n|\r|\n/;
 
-/** Checks for the rule below a header, such as "| --- | :-: |". A row of single hyphens has missing values. */
+/**
+ * Checks for the delimiter row below a header, such as "| --- | :-: |". A row of single hyphens does not count, because
+ * those are missing values.
+ */
 function isRule(line: string): boolean {
   return /^[-+|:\s]+$/.test(line) && /[|+]/.test(line) && /--|:-|-:/.test(line);
 }
 
 /**
- * Converts a text with a Markdown table to one with tabs between cells. Each line keeps its number. Text above the table
+ * Converts text that contains a Markdown table to tab-separated text, preserving line numbers. Text above the table
  * becomes comments, and text below it is dropped.
  *
  * @param start the beginning of the text
- * @returns null if the beginning has no such table. The blocks throw GossipError `input` at a second table
+ * @returns the converted blocks, or null if `start` contains no table. The generator throws GossipError `input` if it
+ * finds a second table
  */
 export function fromMarkdown(
   file: string,
@@ -23,7 +30,7 @@ export function fromMarkdown(
   const first = start.includes('|') ? start.split(LINE_END) : [];
   const isBelowHeader = (text: string, index: number) =>
     isRule(text) && first[index - 1]?.includes('|');
-  // Lines count from 1, so the index of the rule is the line of the header.
+  // Line numbers are 1-based, so the 0-based index of the delimiter row is the line number of the header.
   const headerLine = first.findIndex(isBelowHeader);
   if (headerLine < 0) return null;
   let line = 0;
@@ -50,7 +57,7 @@ export function fromMarkdown(
   })();
 }
 
-/** Returns the cells of a row without their markup, in quotes where the scanner needs them. */
+/** Returns the cells of a row without Markdown markup, quoted where the scanner requires it. */
 function splitRow(text: string): string[] {
   const inner = text.trim().replace(/^\||(?<!\\)\|$/g, '');
   return inner.split(/(?<!\\)\|/).map((cell) => {

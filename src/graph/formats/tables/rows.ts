@@ -8,23 +8,26 @@ import { checkLabel } from '../label.ts';
 export interface Row {
   readonly file: string;
   text: string;
-  /** The characters of `text`, with 255 for those above. Reading them here is twice as fast. */
+  /** The character codes of `text`, clamped to 255. Reading this array is twice as fast as reading the string. */
   codes: Uint8Array;
-  /** The line in which the row begins, from 1. */
+  /** The 1-based line on which the row begins. */
   line: number;
-  /** Number of line ends within its quotes. */
+  /** Number of line breaks inside the row's quoted cells. */
   breaks: number;
   /** Number of cells; 0 for a blank line. */
   count: number;
-  /** Cell i is text[cells[3 * i]..cells[3 * i + 1]). cells[3 * i + 2] is its value if it is a small integer, or QUOTED or OTHER. */
+  /**
+   * Three entries per cell. Cell i is text[cells[3 * i]..cells[3 * i + 1]). cells[3 * i + 2] is the cell's value if it
+   * is a small integer, and otherwise `QUOTED` or `OTHER`.
+   */
   cells: Int32Array;
-  /** False if the row certainly has no # and no %. */
+  /** False if the row is known to contain neither # nor %. */
   mayHaveComment: boolean;
 }
 
 /** How the lines of a file are split. */
 export interface Dialect {
-  /** One character. A blank stands for any number of spaces and tabs. */
+  /** A single character. A space stands for any run of spaces and tabs. */
   readonly separator: string;
   /** Whether cells can be in quotes, as in RFC 4180. */
   readonly hasQuotes: boolean;
@@ -32,12 +35,12 @@ export interface Dialect {
   readonly firstLine: number;
 }
 
-/** networkx's data of an edge at the end of a line, such as {'weight': 3}. It is one cell. */
+/** Matches networkx edge data at the end of a line, such as {'weight': 3}, which is treated as a single cell. */
 export const EDGE_DATA = /(?<=^|[ \t,;])\{(?:['"(\d].*)?\}\s*$/;
-/** "# 2019" and "#" begin a comment and hardly ever a label. */
+/** Matches text such as "# 2019" or "#", which begins a comment and almost never a label. */
 export const SURE_COMMENT = /^[#%](?:[\s#%]|$)/;
 
-/** The message for a quote that is not closed, or that text follows. */
+/** The message for an unclosed quote, or for text directly after a closing quote. */
 export const MISPLACED_QUOTE =
   'misplaced quote: write quotes within a label twice, as in "say ""hi"""';
 
@@ -52,14 +55,15 @@ const ZERO = 48;
 const BRACE = 123;
 const OTHER = -1;
 const QUOTED = -2;
-/** Characters in a row whose quote is still open at the end of a block. */
+/** Maximum number of characters in a row whose quote is still open at the end of a block. */
 const LONGEST_OPEN = 1 << 20;
 
 /**
- * Creates a function that splits blocks of whole lines into rows. Blanks around a cell are not part of it. It is one
- * scanner for all separators and for lines with and without quotes, since a CSV library takes ten times as long.
+ * Creates a function that splits blocks of whole lines into rows, trimming whitespace around cells. This one scanner
+ * handles all separators, with and without quotes, because a CSV library takes ten times as long.
  *
- * @returns a function to call with each block, and with null at the end. It throws GossipError `input` for a bad quote
+ * @returns a function to call with each block, and with null at the end. It throws GossipError `input` for a misplaced
+ * quote
  */
 export function createScanner(
   file: string,
@@ -83,7 +87,7 @@ export function createScanner(
   return (block) => {
     if (open.length > (block === null ? 0 : LONGEST_OPEN)) throw quoteError(row);
     if (block === null) return;
-    // With a line end after each row, no loop needs to look for the end of the text.
+    // Ensure that the text ends with a line break, so that no loop has to check for the end of the text.
     const text = open + block + (isLineEnd(block.charCodeAt(block.length - 1)) ? '' : '\n');
     const codes = codesOf(text, row.codes);
     Object.assign(row, { text, codes });
@@ -104,20 +108,21 @@ export function createScanner(
   };
 }
 
-/** Returns the codes of a text and a 0 after them, in the given array if that is long enough. */
+/** Returns the character codes of a string followed by a 0. Reuses the array `used` if it is long enough. */
 function codesOf(text: string, used: Uint8Array): Uint8Array {
   const codes = used.length > text.length ? used : new Uint8Array(text.length + 4096);
-  // ASCII is its own UTF-8.
+  // For ASCII text, the UTF-8 bytes are already the character codes. Other text needs the slower loop.
   if (new TextEncoder().encodeInto(text, codes.subarray(0, text.length)).read < text.length)
     for (let at = 0; at < text.length; at++) codes[at] = Math.min(255, text.charCodeAt(at));
   return codes.fill(0, text.length, text.length + 1);
 }
 
-/** Splits the row that begins at `at`. Returns its end, or -1 if a quote is not closed in this block. */
+/** Splits the row that begins at `at`. Returns the position of its end, or -1 if a quote is not closed in this block. */
 function scanRow(row: Row, at: number, between: number, hasQuotes: boolean): number {
   const { codes } = row;
   for (; ; at++) {
-    // Most cells are small integers, which are parsed on the way. 9 digits fit in 32 bits, and "007" is a text.
+    // Most cells are small integers, so parse them while scanning. Up to 9 digits fit in 32 bits, and "007" stays a
+    // string.
     const start = at;
     let code = codes[at];
     let value = 0;
@@ -134,14 +139,17 @@ function scanRow(row: Row, at: number, between: number, hasQuotes: boolean): num
   }
 }
 
-/** Adds a cell that is empty, or has blanks, quotes or a comment. Returns the separator or line end after it, or -1. */
+/**
+ * The slow path for a cell that is empty or contains whitespace, quotes or a comment. Returns the position of the
+ * separator or line break after the cell, or -1 if a quote is not closed.
+ */
 function scanCell(row: Row, at: number, between: number, hasQuotes: boolean): number {
   const { text, codes } = row;
   const byBlanks = between === SPACE;
   const begin = at;
   while (isPadding(codes[at], between)) at++;
   if (isLineEnd(codes[at]) && (byBlanks || row.count === 0)) return at;
-  // The cell may be plain after its padding, so scanRow tries again.
+  // The cell may be simple once its leading whitespace is skipped, so let `scanRow` try again.
   if (at > begin) return at - 1;
   const start = at;
   if (codes[at] === QUOTE && hasQuotes) {
@@ -168,7 +176,10 @@ function scanCell(row: Row, at: number, between: number, hasQuotes: boolean): nu
   return at;
 }
 
-/** Checks for networkx's data, or a comment, whose quotes and separators mean nothing. */
+/**
+ * Checks whether the rest of the line is networkx edge data or a comment, in which quotes and separators have no
+ * special meaning.
+ */
 function isRestOfLine({ text, codes, count }: Row, at: number, byBlanks: boolean): boolean {
   const code = codes[at];
   if (code === BRACE)
@@ -226,21 +237,21 @@ export function isEmpty({ cells, count }: Row, cell: number): boolean {
   return cell >= count || cells[3 * cell] === cells[3 * cell + 1];
 }
 
-/** Returns the number of cells up to the last that is not empty. Spreadsheets pad rows with empty cells. */
+/** Returns the number of cells, not counting trailing empty cells, with which spreadsheets pad rows. */
 export function filledCount(row: Row): number {
   let { count } = row;
   while (count > 0 && isEmpty(row, count - 1)) count--;
   return count;
 }
 
-/** Returns the text of a cell without its quotes; an empty text beyond the end of the row. */
+/** Returns the text of a cell without its quotes, or an empty string if the cell is beyond the end of the row. */
 export function textAt(row: Row, cell: number): string {
   if (cell >= row.count) return '';
   const text = row.text.slice(row.cells[3 * cell], row.cells[3 * cell + 1]);
   return isQuoted(row, cell) ? text.replaceAll('""', '"') : text;
 }
 
-/** Returns the texts of all cells. */
+/** Returns the text of each cell in a row. */
 export function textsOf(row: Row): string[] {
   const texts: string[] = [];
   for (let cell = 0; cell < row.count; cell++) texts.push(textAt(row, cell));
@@ -248,9 +259,9 @@ export function textsOf(row: Row): string[] {
 }
 
 /**
- * Returns the label in a cell that is not empty. An integer in its usual form is returned as a number.
+ * Returns the label in a non-empty cell. An integer in canonical form is returned as a number.
  *
- * @throws GossipError `input` if it is no valid label
+ * @throws GossipError `input` if the cell is not a valid label
  */
 export function labelAt(row: Row, cell: number): Label {
   const value = row.cells[3 * cell + 2];
@@ -259,7 +270,10 @@ export function labelAt(row: Row, cell: number): Label {
   return text.length <= 15 && /^(0|[1-9]\d*)$/.test(text) ? Number(text) : text;
 }
 
-/** Returns the finite number in a cell, or NaN. A comma is a decimal comma, except in quotes: "1,234" is ambiguous. */
+/**
+ * Returns the finite number in a cell, or NaN. A comma is read as a decimal comma, except in a quoted cell, where
+ * "1,234" is ambiguous.
+ */
 export function numberAt(row: Row, cell: number): number {
   if (isEmpty(row, cell)) return Number.NaN;
   const plain = parseDecimal(row.codes, row.cells[3 * cell], row.cells[3 * cell + 1]);

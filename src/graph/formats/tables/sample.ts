@@ -5,35 +5,38 @@ import { peek, textBlocks } from '../text.ts';
 import { fromMarkdown } from './markdown.ts';
 import { createScanner, type Dialect, isQuoted, type Row, SURE_COMMENT, textsOf } from './rows.ts';
 
-/** A row at the beginning of a file. */
+/** A row from the sample at the beginning of a file. */
 export interface SampleRow {
   readonly cells: readonly string[];
   readonly quoted: readonly boolean[];
   readonly line: number;
 }
 
-/** Rows, as far as tests of their content need them. */
+/** Rows reduced to their cells, which is all that content checks need. */
 export type Rows = readonly Pick<SampleRow, 'cells'>[];
 
-/** A text with rows, and its beginning, from which its layout is found. */
+/** An open tabular file, with a sample of its first lines from which the layout is inferred. */
 export interface Sample extends Pick<Collector, 'file' | 'reading' | 'warn'> {
-  /** The comments before the first other line. */
+  /** The comments before the first data line. */
   readonly comments: readonly { readonly text: string; readonly line: number }[];
-  /** The kind of network, if the first comment names it as KONECT does. */
+  /** The kind of network (`sym`, `asym` or `bip`), if the file begins with a KONECT header comment. */
   readonly konect: string | undefined;
-  /** The first line after them and after the lines that the user skips. */
+  /** The number of the first line after the leading comments and any lines that the user skips. */
   readonly firstLine: number;
-  /** The first lines from there on, without blank lines and comments. */
+  /** The sampled lines, starting at `firstLine`, without blank lines and comments. */
   readonly lines: readonly string[];
   /** Whether the sample has all lines of the file. */
   readonly isWhole: boolean;
-  /** The separator that the user gives, that of the line "sep=;" of Excel, or a tab for a Markdown table. */
+  /** The separator, if it need not be guessed: from the user, from Excel's "sep=;" line, or a tab for a Markdown table. */
   readonly givenSeparator: string | undefined;
-  /** Splits the first lines, without empty rows and comments. A row with a misplaced quote has no cells, and is the last. */
+  /**
+   * Splits the sampled lines into rows, skipping empty rows and comments. A row with a misplaced quote has no cells and
+   * ends the list.
+   */
   rowsBy(separator: string, hasQuotes?: boolean): SampleRow[];
-  /** Splits any text as one row. */
+  /** Splits an arbitrary string as a single row. */
   split(text: string, separator: string): readonly string[];
-  /** Splits the whole file. It can be called once. */
+  /** Splits the whole file and calls `onRow` for each row. May be called only once. */
   forEachRow(dialect: Dialect, onRow: (row: Row) => void): Promise<void>;
   /** Creates the error for a line, by default `firstLine`. */
   error(words: string, line?: number): GossipError;
@@ -43,10 +46,10 @@ const MOST_CHARACTERS = 1 << 18;
 const MOST_LINES = 1000;
 
 /**
- * Reads the beginning of a text: 1,000 lines after its first comments, within 256 KiB.
+ * Samples the beginning of a file: up to 1,000 lines after the leading comments, within the first 256 KiB.
  *
- * @param empty the message for a text without rows
- * @throws GossipError `input` if it has only comments there
+ * @param empty the error message for a file without rows
+ * @throws GossipError `input` if the sample contains only comments
  */
 export async function openSample(
   chunks: AsyncGenerator<Uint8Array>,
@@ -59,7 +62,7 @@ export async function openSample(
     : fromMarkdown(file, plain.first.join(''), plain.stream);
   const { first, isAll, stream } = markdown ? await peek(markdown, MOST_CHARACTERS) : plain;
   const text = first.join('');
-  // The sample ends with a line, and does not depend on the size of chunks.
+  // End the sample at a line break, so that it does not depend on the chunk size.
   const rest = isAll ? -1 : text.slice(MOST_CHARACTERS).search(/[\r\n]/);
   const all = text.slice(0, rest < 0 ? undefined : MOST_CHARACTERS + rest).split(/\r\n|\r|\n/);
   const declared = /^"?sep=(.)"?[,;\t]*$/i.exec(all[0])?.[1];
@@ -69,7 +72,7 @@ export async function openSample(
     all.findIndex(
       (line, index) => index >= skipped && !isBlank(line) && !comment.test(line.trimStart()),
     );
-  // If all lines are like "#ann,#bob", they are edges.
+  // If every line looks like "#ann,#bob", the lines are edges instead of comments.
   const comment = reading.comments === false || firstWithout(/^[#%]/) < 0 ? SURE_COMMENT : /^[#%]/;
   const start = firstWithout(comment);
   if (start < 0) {

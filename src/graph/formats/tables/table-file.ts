@@ -1,6 +1,6 @@
 /**
- * Reads the tables that come beside a graph: latencies, node tables, communities and start values. They go through the same
- * steps as edge lists, so each kind only interprets its columns.
+ * Reads the tables that accompany a graph: latencies, node tables, communities and start values. They are parsed the
+ * same way as edge lists, so each kind of table only has to interpret its columns.
  */
 import { chunksOf, readChunks } from '../read-chunks.ts';
 import { joinBytes } from '../read-text.ts';
@@ -10,23 +10,26 @@ import { filledCount, isQuoted, type Row, SURE_COMMENT, textAt, textsOf } from '
 import { openSample } from './sample.ts';
 import { findTable, type HeaderTest, separatorName, type Table } from './table.ts';
 
-/** What the reader needs to know of a kind of table. */
+/** Describes a kind of table to the reader. */
 export interface TableKind {
-  /** Tells users what to write, such as "write rows of from,to,ms". */
+  /** A hint about the expected format, for error messages, such as "write rows of from,to,ms". */
   readonly form: string;
   readonly isHeader: HeaderTest;
 }
 
-/** Where files are, and who hears what was read. */
+/** Resolves file paths, and receives messages about the files that are read. */
 export interface FileContext {
-  /** Returns the path of the file that a value names. */
+  /** Resolves a file name given in a setting to a path. */
   pathOf(text: string): string;
-  /** Receives one line for each file. */
+  /** Receives a one-line summary of each file that was read. */
   onRead(line: string): void;
   warn(text: string): void;
 }
 
-/** Begins a comment or the fence of a code block, unless its row has as many cells as the others. */
+/**
+ * Matches the start of a comment or a code fence. A matching row is still treated as data if it has as many cells as
+ * the other rows.
+ */
 const MARKED = /^([#%]|```)/;
 const MAX_ROWS = 10_000_000;
 const MAX_COLUMNS = 1000;
@@ -34,7 +37,7 @@ const MAX_COLUMNS = 1000;
 /**
  * Finds the table in a text file or in the first sheet of a workbook, and passes it to `read` while the file is open.
  *
- * @param warn receives doubts about the file, each with its name
+ * @param warn receives warnings about the file, each prefixed with the file's name
  * @throws GossipError `input` with the file and the line
  */
 export async function withTableFile<Result>(
@@ -50,7 +53,7 @@ export async function withTableFile<Result>(
     const bytes = isSheet
       ? chunksOf(file, await (await import('./xlsx.ts')).sheetAsCsv(file, stream))
       : stream;
-    // "#ann" may be a name.
+    // Do not treat "#ann" as a comment, because it may be a name.
     const reading = { comments: false, ...(isSheet && { separator: 'comma' }) };
     const origin = { file, reading, warn: (text: string) => warn(`${file}: ${text}`) };
     const sample = await openSample(bytes, origin, `the file is empty: ${form}`);
@@ -66,10 +69,10 @@ export async function withTableFile<Result>(
 }
 
 /**
- * Passes on the rows of a table that are neither empty nor comments.
+ * Calls `onRow` for each row of a table that is neither empty nor a comment.
  *
- * @param model a row of the sample that has the right number of cells; the rows from there on are passed on
- * @throws GossipError `input` if a row has another number
+ * @param model a sampled row with the expected number of cells; iteration starts at this row
+ * @throws GossipError `input` if a row has a different number of cells
  */
 export function forEachFilledRow(
   table: Table,
@@ -93,7 +96,10 @@ function isComment(row: Row, width: number): boolean {
   return SURE_COMMENT.test(text) || (MARKED.test(text) && row.count !== width);
 }
 
-/** Reads all cells of a table into memory. Throws GossipError `input` beyond 1,000 columns or ten million rows. */
+/**
+ * Reads all cells of a table into memory. Throws GossipError `input` if the table has more than 1,000 columns or ten
+ * million rows.
+ */
 export async function readColumns(table: Table, { form }: TableKind): Promise<Columns> {
   const { file, separator, rows } = table;
   if (rows[0].cells.length > MAX_COLUMNS)

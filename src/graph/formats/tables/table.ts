@@ -3,34 +3,38 @@ import { isInteger, isNumber } from './cells.ts';
 import { type Dialect, EDGE_DATA } from './rows.ts';
 import type { Rows, Sample, SampleRow } from './sample.ts';
 
-/** A text whose rows should have the same length. `firstLine` is that of its first row. */
+/** A file whose rows should all have the same number of cells. `firstLine` is the line of the table's first row. */
 export interface Table extends Sample, Dialect {
-  /** The first rows, with the header if there is one. There is at least one. */
+  /** The sampled rows, including the header if there is one. Never empty. */
   readonly rows: readonly SampleRow[];
-  /** The rows above the table: a title, or the numbers of nodes and edges. */
+  /** The rows above the table: a title, or the node and edge counts. */
   readonly above: readonly SampleRow[];
-  /** Another separator that fits too. */
+  /** An alternative separator that would also fit. */
   readonly rival?: string;
 }
 
-/** Checks whether the first of some rows is clearly the header of a kind of table. Rows above it are then its title. */
+/**
+ * Checks whether the first of the given rows is clearly the header of a certain kind of table. Any rows above that
+ * header are then treated as a title.
+ */
 export type HeaderTest = (rows: Rows) => boolean;
 
 const MOST_ABOVE = 10;
 
-/** Returns the name of a separator, as --separator takes it. */
+/** Returns the name of a separator as accepted by --separator. */
 export function separatorName(separator: string): string {
   return Object.entries(SEPARATORS).find(([, one]) => one === separator)?.[0] ?? separator;
 }
 
 /**
- * Finds the separator and the first row of a table. It prefers a separator that gives all rows the same number of cells,
- * in the order of SEPARATORS. Otherwise it takes one that occurs in the first row, and a later row is then refused.
+ * Finds the separator and the first row of a table. Prefers a separator that gives all rows the same number of cells,
+ * in the order of `SEPARATORS`. Otherwise uses a separator that occurs in the first row, in which case a later row is
+ * rejected when it is read.
  */
 export function findTable(sample: Sample, isHeader: HeaderTest): Table {
   const { lines, reading } = sample;
   const beforeData = lines[0].slice(0, Math.max(0, lines[0].search(EDGE_DATA)));
-  // networkx writes labels as they are, so their quotes are their own.
+  // networkx writes labels without quoting, so any quote characters are part of the label.
   const hasQuotes = !/[\s,;]./.test(beforeData);
   const tableOf = (separator: string): Table => {
     const all = sample.rowsBy(separator, hasQuotes);
@@ -42,9 +46,9 @@ export function findTable(sample: Sample, isHeader: HeaderTest): Table {
     return { ...sample, separator, hasQuotes, above: all, rows, firstLine: rows[0].line, error };
   };
   if (sample.givenSeparator !== undefined) return tableOf(sample.givenSeparator);
-  // networkx writes the separator before the data, too. In "a; b {}", the semicolon is part of a label.
+  // networkx also writes the separator before the edge data. In "a; b {}", the semicolon is therefore part of a label.
   if (!hasQuotes) return tableOf(/([,;]).*\1 $/.exec(beforeData)?.[1] ?? beforeData.at(-1)!);
-  // KONECT mixes tabs and blanks.
+  // KONECT mixes tabs and spaces.
   if (sample.konect !== undefined && !lines[0].includes(',')) return tableOf(' ');
 
   const present = Object.values(SEPARATORS)
@@ -73,7 +77,7 @@ function isEven(rows: readonly SampleRow[]): boolean {
   return rows.every(({ cells }) => cells.length === rows[0].cells.length);
 }
 
-/** Counts the rows above a table. They differ from it in length or have empty cells, so they cannot be its rows. */
+/** Counts the rows above a table. Such rows have a different length or empty cells, so they cannot belong to the table. */
 function countAbove(rows: readonly SampleRow[], isHeader: HeaderTest, hasHeader = false): number {
   const filled = ({ cells }: SampleRow) => cells.filter((cell) => cell !== '').length;
   const width = rows[rows.length >> 1].cells.length;
@@ -90,7 +94,10 @@ function countAbove(rows: readonly SampleRow[], isHeader: HeaderTest, hasHeader 
   return hasHeader || areTitles || (below.length > 0 && areNumbers && isEven(below)) ? count : 0;
 }
 
-/** Checks whether all rows except the header begin with their number, as R's write.table and pandas' to_string write. */
+/**
+ * Checks whether every row except the header begins with a row name or number, as written by R's write.table and
+ * pandas' to_string.
+ */
 export function hasRowNames([header, ...rows]: readonly SampleRow[]): boolean {
   const start = rows[0]?.cells[0] === '0' ? 0 : 1;
   const hasName = ({ cells, quoted }: SampleRow, index: number) =>
@@ -105,7 +112,7 @@ function cutsBrackets({ cells, quoted }: SampleRow): boolean {
   return open >= 0 && cells.slice(open + 1).some((cell) => /^[^([]*[)\]]/.test(cell));
 }
 
-/** Checks whether a line ends in numbers such as 0,5, after at least two other cells. */
+/** Checks whether a line ends in numbers with a decimal comma, such as 0,5, after at least two other cells. */
 function hasDecimalComma(line: string): boolean {
   const comma = line.indexOf(',');
   if (comma < 0 || !/^\d+([;\t]-?\d*(,\d+)?)*$/.test(line.slice(comma + 1))) return false;
@@ -113,7 +120,7 @@ function hasDecimalComma(line: string): boolean {
   return before.length > 2 && /^-?\d+$/.test(before.at(-1)!);
 }
 
-/** Refuses rows in which a guessed separator has split labels, or has left two labels in a cell. */
+/** Rejects rows in which a guessed separator has split a label, or has left two labels in one cell. */
 export function refuseBadSplit(
   sample: Sample,
   rows: readonly SampleRow[],

@@ -2,19 +2,19 @@ import { SaxesParser } from 'saxes';
 import { GossipError, inputError } from '../../../base/errors/index.ts';
 import { joinBytes } from '../read-text.ts';
 
-/** The limit of the file, of the XML in it, and of the CSV. */
+/** The size limit for the file, for the unpacked XML in it, and for the resulting CSV. */
 const MOST_BYTES = 64 << 20;
-/** The library fills the rectangle from A1 to the last row and column. */
+/** Limits the cell count, because read-excel-file fills the whole rectangle from A1 to the last row and column. */
 const MOST_CELLS = 1 << 23;
 const MOST_ROWS = 1 << 20;
-/** Deflate expands a piece to at most 1,032 times its size. */
+/** The archive is inflated in small pieces, because Deflate can expand data by a factor of up to 1,032. */
 const PIECE_BYTES = 1 << 14;
 
 /**
- * Returns the first sheet of an Excel workbook as CSV in UTF-8, with one line for each row. Texts and dates are in
- * quotes, numbers are bare, and errors such as #N/A are empty.
+ * Returns the first sheet of an Excel workbook as UTF-8 CSV, with one line per row. Strings and dates are quoted,
+ * numbers are not, and errors such as #N/A become empty cells.
  *
- * @throws GossipError `input` if the file is another zip archive, damaged, or too large
+ * @throws GossipError `input` if the file is a zip archive but not a workbook, is damaged, or is too large
  */
 export async function sheetAsCsv(
   file: string,
@@ -34,7 +34,7 @@ export async function sheetAsCsv(
       );
     }
     for (const bytes of parts.values()) checkExtent(file, new TextDecoder().decode(bytes));
-    // The library has no limits, so it gets only what has been checked.
+    // read-excel-file enforces no limits, so give it a new archive with only the checked parts.
     rows = await readSheet(zipSync(Object.fromEntries(parts), { level: 0 }).buffer as ArrayBuffer);
   } catch (cause) {
     if (cause instanceof GossipError) throw cause;
@@ -47,7 +47,7 @@ export async function sheetAsCsv(
   const textOf = (cell: unknown): string => {
     if (cell === null || typeof cell === 'number') return String(cell ?? '');
     const text = String(cell instanceof Date ? cell.toJSON() : cell);
-    // Any number of cells may share one long text.
+    // Limit the total length, because any number of cells can refer to the same long shared string.
     length += text.length;
     if (length > MOST_BYTES) throw sizeError(file);
     return `"${text.replace(/[\r\n]+/g, ' ').replaceAll('"', '""')}"`;
@@ -58,7 +58,10 @@ export async function sheetAsCsv(
   return new TextEncoder().encode(lines.join(''));
 }
 
-/** Returns the XML files of a workbook by path. It counts their bytes, because the sizes in an archive may be false. */
+/**
+ * Returns the XML files of a workbook by path. Counts the bytes actually unpacked, because the sizes declared in an
+ * archive may be false.
+ */
 async function unpack(
   file: string,
   chunks: AsyncIterable<Uint8Array>,
@@ -83,7 +86,7 @@ async function unpack(
   for await (const chunk of chunks) {
     for (let at = 0; at < chunk.length; at += PIECE_BYTES) {
       unzip.push(chunk.subarray(at, at + PIECE_BYTES));
-      // A large archive without a workbook needs no further reading.
+      // Stop reading a large archive in which no workbook has been found.
       if (packed + at > MOST_BYTES && unpacked === 0) return parts;
       if (packed + at > MOST_BYTES) throw sizeError(file);
     }
@@ -93,7 +96,7 @@ async function unpack(
   return parts;
 }
 
-/** Refuses a sheet whose values are too far from A1. Cells that only have a style do not count. */
+/** Rejects a sheet whose values extend too far from A1. Cells that only have a style do not count. */
 function checkExtent(file: string, xml: string): void {
   if (!xml.includes('sheetData')) return;
   const parser = new SaxesParser();

@@ -8,43 +8,49 @@ export interface XmlFormat {
   readonly name: string;
   /** The name of the root element. */
   readonly outermost: string;
-  /** The namespaces of all versions. */
+  /** Matches the namespace of any version of the format. */
   readonly namespace: RegExp;
-  /** The child elements of each element. Elements that are not listed contain data. */
+  /** The allowed child elements of each element. Elements that are not listed here contain only data. */
   readonly content: Readonly<Record<string, readonly string[]>>;
-  /** The attribute of <graph> that tells whether its edges are directed. */
+  /** The attribute of <graph> that specifies whether its edges are directed. */
   readonly graphType: string;
-  /** The attribute of <edge> that tells whether this edge is directed. */
+  /** The attribute of <edge> that specifies whether that edge is directed. */
   readonly edgeType: string;
-  /** Maps the values of these two attributes, in lowercase, to whether an edge is directed. */
+  /** Maps the lowercase values of the `graphType` and `edgeType` attributes to whether an edge is directed. */
   readonly directed: ReadonlyMap<string, boolean>;
 }
 
-/** Receives the content of a graph's file. */
+/** Receives the elements of an XML graph file. */
 interface XmlPlaces {
-  /** Receives an element in a place that its format allows, and the name of its parent. */
+  /** Called for each element in a position that the format allows, with the name of its parent. */
   open(element: XmlElement, around: string): void;
-  /** Receives the text of such an element at its end, and that of a label of yEd as `NodeLabel`. */
+  /**
+   * Called at the end of an element with its name and text. The name is empty for a misplaced element, and `NodeLabel`
+   * for a yEd label.
+   */
   close(local: string, text: string): void;
 }
 
 const MOST_MISPLACED = 20;
 
-/** Reads an XML file, and warns of elements in wrong places that may be nodes or edges. It must have one <graph>. */
+/**
+ * Reads an XML graph file, which must have exactly one <graph>. Warns about misplaced elements that may be nodes or
+ * edges.
+ */
 export async function readXmlPlaces(
   chunks: AsyncIterable<Uint8Array>,
   { file, warn }: Collector,
   format: XmlFormat,
   listener: XmlPlaces,
 ): Promise<void> {
-  // The name of each open element; empty for an element in a wrong place.
+  // The name of each open element; empty for a misplaced element.
   const places: string[] = [];
   const misplaced = new Map<string, number>();
   let namespace = '';
   let graphs = 0;
   let nodes = 0;
 
-  // Some files have the right namespace only from <graph> on.
+  // Some files declare the correct namespace only on <graph>, not on the root element.
   const belongs = (element: XmlElement): boolean =>
     element.namespace === namespace || (graphs === 0 && format.namespace.test(element.namespace));
 
@@ -79,7 +85,8 @@ export async function readXmlPlaces(
       }
       if (counts && local === 'node') nodes++;
       if (counts) return listener.open(element, around);
-      // Colors, spells and ports belong to a node or an edge. Other unknown elements may contain nodes or edges.
+      // Children such as colors, spells (GEXF time intervals) and ports only describe their node or edge, and are
+      // skipped silently. Other unknown elements may contain nodes or edges.
       const isData =
         /^(node|edge|key|att.*)$/.test(around) && !/^(graph|nodes?|(hyper)?edges?)$/.test(local);
       if (content === undefined || isData) return;

@@ -4,25 +4,25 @@ import { addValue, collectListed, type ListedEdge, type ListedNode } from '../li
 import { readXmlPlaces, type XmlFormat } from './format.ts';
 import type { XmlElement } from './xml.ts';
 
-/** A <node> or an <edge> has its values in a map. */
+/** A <node> or an <edge> whose attribute values are collected in a map. */
 interface Mapped {
   readonly values: Map<string, unknown>;
 }
 
-/** A <key> or an <attribute>, which declares an attribute for the class `node`, `edge` or `all`. */
+/** An attribute declaration (<key> or <attribute>) for the class `node`, `edge` or `all`. */
 interface Column {
   readonly of: string;
   readonly title: string;
   default?: string;
 }
 
-/** A small file must not be able to claim any amount of memory. */
+/** Limits how many default values are filled in, so that a small file cannot allocate unbounded memory. */
 const MOST_DEFAULTS = 1 << 22;
 
 /**
  * Reads the graph in an XML file. Nodes are named by their ids.
  *
- * @throws GossipError `input` with the line for hyperedges, second graphs and edges to missing nodes
+ * @throws GossipError `input` with the line, for a hyperedge, a second graph, or an edge to a missing node
  */
 export async function readXmlGraph(
   chunks: AsyncIterable<Uint8Array>,
@@ -32,13 +32,14 @@ export async function readXmlGraph(
   const { file } = into;
   const nodes: (ListedNode & Mapped)[] = [];
   const edges: (ListedEdge & Mapped)[] = [];
-  // By class and id.
+  // The attribute declarations, keyed by class and id.
   const columns = new Map<string, Column>();
   let column: Column | undefined;
   let columnsOf = 'all';
-  // The open nodes and edges. `own` is a label or a weight in the element itself, which an attribute may replace.
+  // The open <node> and <edge> elements. `own` is the label or weight given on the element itself, which a declared
+  // attribute may override.
   const open: (Mapped & { local: string; own: string | undefined })[] = [];
-  // The attribute whose text follows.
+  // The name of the attribute whose value is the text of the current element.
   let begun: string | undefined;
   let directed = false;
   let isWeighted = false;

@@ -1,6 +1,6 @@
 import { type GossipError, inputError, type Place } from '../../../base/errors/index.ts';
 
-/** The first bytes of files that reveal their encoding: a byte order mark, or a "<" of two bytes. */
+/** Leading bytes that reveal a file's encoding: a byte order mark, or a "<" encoded in two bytes. */
 const beginnings: readonly [encoding: string, ...bytes: number[]][] = [
   ['utf-8', 0xef, 0xbb, 0xbf],
   ['utf-16le', 0xff, 0xfe],
@@ -38,7 +38,7 @@ function isWide(encoding: string): boolean {
 
 function createDecoder(file: string, name: string): TextDecoder {
   try {
-    // Python declares its own names, such as latin-1 and utf_8.
+    // Python writes nonstandard encoding names, such as latin-1 and utf_8.
     const known = name.replaceAll('_', '-').replace(/^latin-/i, 'latin');
     return new TextDecoder(known, { fatal: true });
   } catch (cause) {
@@ -50,8 +50,9 @@ function createDecoder(file: string, name: string): TextDecoder {
 }
 
 /**
- * Checks whether bytes may be text in an encoding that the file calls `name`. TextDecoder is less strict: it replaces
- * ASCII and ISO-8859 by the larger Windows encodings, and reads UTF-8 as any of these, with "Ã©" for "é".
+ * Checks whether the bytes are plausible text in the encoding that the file declares as `name`. TextDecoder is less
+ * strict: it treats ASCII and ISO-8859 as their Windows supersets, and decodes UTF-8 in any of these encodings without
+ * an error, producing "Ã©" for "é".
  */
 function fits(encoding: string, name: string, bytes: Uint8Array): boolean {
   if (isAscii(bytes)) return true;

@@ -22,7 +22,10 @@ export interface XmlElement {
 /** Receives the elements of a document in order. */
 export interface XmlListener {
   open(element: XmlElement): void;
-  /** Called at the end of an element. `text` is the text after its last child, and `first` that before its first. */
+  /**
+   * Called at the end of an element. `text` is the text after its last child, and `first` is the text before its first
+   * child.
+   */
   close(text: string, first: string): void;
 }
 
@@ -39,7 +42,7 @@ export async function readXml(
 ): Promise<void> {
   const document = decodeXml(file, await readBytes(file, chunks));
   const parser = new SaxesParser();
-  // The namespaces by prefix for each open element. Each object inherits from that of the parent element.
+  // For each open element, the namespaces by prefix. Each object inherits from the parent element's object.
   const scopes: Record<string, string>[] = [Object.create(null)];
   const firstTexts: (string | undefined)[] = [];
   let line = 1;

@@ -6,8 +6,8 @@ import { nodeCount, realText } from '../parameters.ts';
 
 /**
  * Preferential attachment (A.-L. Barabási, R. Albert: Emergence of scaling in random networks, Science 286, 1999). The
- * graph begins as a star. Each new node is joined with different nodes, drawn in proportion to their degrees: the end
- * of a random edge is such a node.
+ * graph begins as a star. Each new node is connected to distinct nodes drawn in proportion to their degrees, by picking
+ * an endpoint of a random edge.
  */
 export default createFamily({
   summary: 'adds nodes one by one; new nodes prefer neighbors of high degree',

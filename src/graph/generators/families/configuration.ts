@@ -54,7 +54,7 @@ export default createFamily({
   },
 });
 
-/** Rounds the degrees of a power law up or down at random, which keeps their mean, and makes the sum even. */
+/** Rounds power-law degrees up or down at random, which preserves their mean, and makes their sum even. */
 function drawDegrees(nodeCount: number, law: PowerLaw, draw: () => number): Uint32Array {
   const degrees = Uint32Array.from(powerLawDegrees(nodeCount, law), (degree) =>
     Math.floor(degree + draw()),
@@ -67,11 +67,12 @@ function drawDegrees(nodeCount: number, law: PowerLaw, draw: () => number): Uint
 function isGraphical(degrees: Uint32Array): boolean {
   const ascending = degrees.toSorted();
   const nodeCount = ascending.length;
-  // For each k, the k highest degrees must not need more edge ends than these nodes and the others can provide.
+  // For each k, the sum of the k highest degrees must not exceed the edges available among those k nodes and to the
+  // remaining nodes.
   let needed = 0;
   let rest = ascending.reduce((sum, degree) => sum + degree, 0);
   if (rest % 2 === 1) return false;
-  // The sum of the degrees below k, and their number.
+  // The sum and the count of the degrees below k.
   let below = 0;
   let low = 0;
   for (let k = 1; k <= nodeCount; k++) {

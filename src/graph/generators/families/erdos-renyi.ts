@@ -44,11 +44,11 @@ export function erdosRenyi(nodeCount: number, probability: number, key: Key): Gr
 }
 
 /**
- * Joins a node with each of the nodes first..end-1 with the same probability. Takes time in proportion to the edges,
- * because it draws the number of nodes to skip until the next edge (V. Batagelj, U. Brandes: Efficient generation of
- * large random networks, Phys. Rev. E 71, 2005).
+ * Connects a node to each of the nodes first..end-1 with the given probability. Runs in time linear in the number of
+ * edges, because it draws the number of nodes to skip until the next edge (V. Batagelj, U. Brandes: Efficient
+ * generation of large random networks, Phys. Rev. E 71, 2005).
  *
- * @param key the key for this node's draws; each range that a node is joined with needs its own key
+ * @param key the key for this node's random draws; calls for the same node with different ranges need different keys
  */
 export function joinWithEach(
   edges: EdgeList,
@@ -77,8 +77,8 @@ export function passScale(probability: number): number {
 }
 
 /**
- * Draws a G(n, m) graph: all graphs with this number of edges are equally likely. Pairs are drawn until there are
- * enough different ones. For more than half of all pairs, the pairs without an edge are drawn instead.
+ * Draws a G(n, m) graph: all graphs with this number of edges are equally likely. Node pairs are drawn until there are
+ * enough distinct pairs. If more than half of all pairs are edges, the pairs without an edge are drawn instead.
  *
  * @throws GossipError if the number of edges exceeds the number of pairs
  */

@@ -8,14 +8,15 @@ import { nodeCount, probability, realText } from '../parameters.ts';
  * Preferential attachment with triangles (P. Holme, B. J. Kim: Growing scale-free networks with tunable clustering,
  * Phys. Rev. E 65, 026107, 2002). A new node's first edge leads to a node drawn in proportion to its degree. With the
  * given probability, each further edge closes a triangle: it leads to a neighbor of the last node that was drawn by
- * degree. Otherwise, or if all those neighbors are already joined with the new node, another node is drawn by degree.
- * The graph begins with as many nodes without edges as a new node has edges. These nodes are drawn as if they had one
- * more edge.
+ * degree. Otherwise, or if all those neighbors are already connected to the new node, another node is drawn by degree.
+ *
+ * The graph begins with `newEdges` isolated nodes, rounded at random. When drawing by degree, these initial nodes count
+ * as having one extra edge.
  */
 export default createFamily({
   summary: 'like barabasi-albert, but new edges also close triangles: hubs and high clustering',
   parameters: z.strictObject({
-    // The data of each node is indexed by 32 bits.
+    // Limited so that the per-node data can be addressed with 32-bit indices.
     nodeCount: nodeCount(2, 2 ** 27),
     newEdges: newEdges(),
     triangleProbability: probability(

@@ -52,9 +52,9 @@ function diskRadius(nodeCount: number, averageDegree: number, growth: number): n
 
 /** Points in a disk of the hyperbolic plane. */
 interface Disk {
-  /** e to the power of each point's distance from the center. */
+  /** For each point, e raised to its distance from the center. */
   readonly powers: Float64Array;
-  /** The direction of each point from the center, as [x, y, x, y, …] of length 1. */
+  /** The direction of each point from the center, as unit vectors [x, y, x, y, …]. */
   readonly directions: Float64Array;
 }
 
@@ -68,7 +68,8 @@ export function drawDisk(nodeCount: number, radius: number, growth: number, { k0
   for (let node = 0; node < nodeCount; node++) {
     const c = 1 + outmost * unit(k0, k1, node, 0);
     powers[node] = pow(c + Math.sqrt(c * c - 1), 1 / growth);
-    // A random point in the unit disk gives a uniform direction. Cosines would differ between engines.
+    // A random point in the unit disk gives a uniform direction. Trigonometric functions are avoided because their
+    // results differ between JavaScript engines.
     for (let attempt = 1, square = 0; square === 0 || square > 1; attempt += 2) {
       const x = 2 * unit(k0, k1, node, attempt) - 1;
       const y = 2 * unit(k0, k1, node, attempt + 1) - 1;
@@ -81,10 +82,10 @@ export function drawDisk(nodeCount: number, radius: number, growth: number, { k0
 }
 
 /**
- * Joins points whose distance is at most the radius. The disk is divided into rings, and the rings into cells of about
- * one point. A point is compared only with cells of its own and outer rings that can be near enough, so there are few
- * more comparisons than neighbors (M. von Looz, H. Meyerhenke, R. Prutkin: Generating random hyperbolic graphs in
- * subquadratic time, 2015).
+ * Connects points whose distance is at most the radius. The disk is divided into rings, and the rings into cells of
+ * about one point each. A point is compared only with the cells, in its own and outer rings, that can be close enough,
+ * so there are only slightly more comparisons than edges (M. von Looz, H. Meyerhenke, R. Prutkin: Generating random
+ * hyperbolic graphs in subquadratic time, 2015).
  */
 export function joinDisk(disk: Disk, radius: number, averageDegree: number): EdgeList {
   const { powers, directions } = disk;
@@ -93,12 +94,16 @@ export function joinDisk(disk: Disk, radius: number, averageDegree: number): Edg
   const limit = 2 * cosh(radius);
   for (let node = 0; node < powers.length; node++) {
     const power = powers[node];
-    /** Returns the maximum squared distance between the directions of the node and of a near point. */
+    /**
+     * Returns the largest squared distance between direction vectors at which a point is still this node's neighbor.
+     * `other` is that point's entry in `powers`.
+     */
     const reach = (other: number) =>
       (4 * (limit - power / other - other / power)) / ((power - 1 / power) * (other - 1 / other));
     for (let ring = ringOf[node]; ring + 1 < ringStarts.length; ring++) {
       const cells = ringStarts[ring + 1] - ringStarts[ring];
-      // Points further out are near only at smaller angles. An arc is at most pi / 2 times as long as its chord.
+      // The farther out a point is, the smaller the angle at which it can be a neighbor. An arc is at most pi / 2 times
+      // as long as its chord.
       const widest = (Math.PI / 8) * Math.sqrt(reach(Math.max(power, exp(ring))));
       let first = Math.floor((angleOf[node] - widest) * cells);
       let last = Math.floor((angleOf[node] + widest) * cells);
@@ -136,8 +141,8 @@ function cutDisk({ powers, directions }: Disk, radius: number) {
 }
 
 /**
- * Maps a direction to its position on the circle, from 0 to 1. Two positions differ by less than a quarter of the arc
- * between the directions. Needs no arc tangent.
+ * Maps a direction to a pseudo-angle from 0 to 1, without an arc tangent. Two pseudo-angles differ by less than a
+ * quarter of the arc between their directions.
  */
 function turnOf(x: number, y: number): number {
   if (y >= 0) return (x >= 0 ? y / (x + y) : 1 - x / (y - x)) / 4;

@@ -3,7 +3,7 @@ import { createEdgeList } from '../../edge-list.ts';
 import { createFamily } from '../family.ts';
 import { integer } from '../parameters.ts';
 
-/** The hypercube: two nodes are neighbors if their numbers differ in one bit. */
+/** The hypercube: two nodes are neighbors if their indices differ in exactly one bit. */
 export default createFamily({
   summary: '2^dimension nodes; two are neighbors if their numbers differ in one bit',
   parameters: z.strictObject({

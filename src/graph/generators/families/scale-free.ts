@@ -8,9 +8,9 @@ import { nodeCount, probability, real, realText } from '../parameters.ts';
 const DELTA_IN = 0.2;
 
 /**
- * The directed scale-free graphs of B. Bollobás, C. Borgs, J. Chayes, O. Riordan (SODA 2003), without their directions.
- * Like the published system, this merges edgeMultiplier such graphs on the same nodes. If edgeMultiplier has a
- * fraction, each edge of the last graph is kept with that probability.
+ * The directed scale-free graphs of B. Bollobás, C. Borgs, J. Chayes, O. Riordan (SODA 2003), with edge directions
+ * dropped. Like the original Python implementation, this merges `edgeMultiplier` such graphs on the same nodes. If
+ * `edgeMultiplier` has a fractional part, each edge of the last graph is kept with that probability.
  */
 export default createFamily({
   summary: 'adds edges that prefer nodes of high degree: a few large hubs',
@@ -51,7 +51,7 @@ export default createFamily({
     `scale-n${nodeCount}-a${realText(alpha)}-b${realText(beta)}-g${realText(gamma)}-e${realText(edgeMultiplier)}`,
 });
 
-/** Grows one directed graph, with loops and duplicate edges. It begins with a circle of three nodes. */
+/** Grows one directed graph, which may have self-loops and duplicate edges. It begins as a cycle of three nodes. */
 function grow(nodeCount: number, alpha: number, gamma: number, key: Key): EdgeList {
   const edges = createEdgeList(nodeCount / (alpha + gamma));
   for (let node = 0; node < 3; node++) edges.add(node, (node + 1) % 3);
@@ -62,7 +62,7 @@ function grow(nodeCount: number, alpha: number, gamma: number, key: Key): EdgeLi
     const isNewTarget = !isNewSource && kind < alpha + gamma;
     const newest = nodes;
     if (isNewSource || isNewTarget) nodes++;
-    // The end of a random edge is a node drawn in proportion to its degree.
+    // Picking an endpoint of a random edge draws a node in proportion to its degree.
     const { sources, targets, length } = edges;
     const source = isNewSource ? newest : sources[Math.floor(draw() * length)];
     let target = newest;

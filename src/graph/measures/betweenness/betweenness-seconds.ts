@@ -4,16 +4,17 @@ import { isLarge } from './betweenness-sum.ts';
 import { createFastBrandes } from './brandes.ts';
 
 /**
- * Estimates how many seconds exact betweenness will take on this machine, by measuring a few sources spread over the
+ * Estimates how many seconds exact betweenness will take on this machine, by timing a few source nodes spread over the
  * graph. Returns 0 if the result is cached.
  *
- * @param anew whether the cache will not be used
+ * @param anew whether the cache will be bypassed
  */
 export function estimateBetweennessSeconds(graph: Graph, jobs: number, anew = false): number {
   const { nodeCount } = graph;
   if (nodeCount < 3 || cachedMeasures(graph, { anew }).knowsBetweenness()) return 0;
   const sumSources = createFastBrandes(graph.offsets, graph.neighbors);
-  // The engine compiles the loops during their first run, so the first source is not counted unless it took long.
+  // The JavaScript engine compiles the loops during their first run, so the time of the first source is used only if it
+  // is at least a second.
   let seconds = secondsOf(() => sumSources([0]));
   if (seconds < 1) {
     const probes = Math.min(nodeCount, 8);

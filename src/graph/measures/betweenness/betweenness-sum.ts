@@ -1,7 +1,7 @@
 import { nextTurn } from '../../../base/runtime/next-turn.ts';
 import { createFastBrandes, type SumSources } from './brandes.ts';
 
-/** How to do the work. These options do not change the result. */
+/** Execution options, which do not affect the result. */
 export interface SumOptions {
   /** Number of worker threads (default: 1). */
   readonly jobs?: number;
@@ -10,7 +10,7 @@ export interface SumOptions {
   readonly onProgress?: (done: number, total: number) => void;
 }
 
-/** Minimum work for which worker threads are worth their start: sources times (nodes + edge ends). */
+/** The minimum amount of work that justifies starting worker threads, measured as sources * (nodes + 2 * edges). */
 export const LARGE_BETWEENNESS_WORK = 3e7;
 
 /** Checks whether there is enough work for worker threads. */
@@ -21,17 +21,17 @@ export function isLarge(
   return sources * (graph.offsets.length + graph.neighbors.length) >= LARGE_BETWEENNESS_WORK;
 }
 
-/** The dependencies summed over all sources. */
+/** Brandes' dependencies (see `SumSources`), summed over all source nodes. */
 export interface DependencySums {
   /** The sum for each node. */
   readonly total: Float64Array;
   /** Number of chunks of sources. */
   readonly chunks: number;
-  /** The squares of every chunk's sums, summed over nodes and chunks. */
+  /** The sum of the squares of each chunk's per-node sums, over all nodes and chunks. */
   readonly squares: number;
 }
 
-/** Adds the sums of a chunk. Chunks come in any order; returns true after the last one. */
+/** Adds the sums of a chunk. Chunks may arrive in any order. Returns true once all chunks have been added. */
 type Add = (chunk: number, sums: Float64Array) => boolean;
 
 /** Sums all chunks of the work in several threads. */
@@ -45,8 +45,8 @@ export type SumInThreads = (
 /**
  * Sums the dependencies of all sources.
  *
- * @param sumInThreads is called if there are several jobs and the work is large enough for threads (default: this thread
- * does all the work)
+ * @param sumInThreads used if `jobs` is above 1 and the work is large enough for threads; if omitted, the current
+ * thread does all the work
  */
 export async function sumDependencies(
   work: BetweennessWork,
@@ -57,7 +57,7 @@ export async function sumDependencies(
   const total = new Float64Array(work.offsets.length - 1);
   let squares = 0;
   const addUp = (sums: Float64Array) => {
-    // A variable of the closure would be allocated anew for each node.
+    // Accumulate in a local variable, because updating a captured variable would allocate for each node.
     let all = squares;
     for (let node = 0; node < total.length; node++) {
       total[node] += sums[node];
@@ -113,7 +113,7 @@ export interface BetweennessWork {
   readonly sources: Uint32Array;
 }
 
-/** Fixed, so that the additions and their order do not depend on the number of threads. */
+/** The chunk size is fixed, so that the order of additions does not depend on the number of threads. */
 const SOURCES_PER_CHUNK = 16;
 
 /** Returns the number of chunks. */

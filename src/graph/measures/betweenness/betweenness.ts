@@ -11,7 +11,10 @@ import {
 
 /** How to compute betweenness. */
 export interface BetweennessOptions extends SumOptions {
-  /** Estimates from `count` pivots instead of all nodes; `draw` returns numbers in [0, 1). */
+  /**
+   * Estimates from `count` randomly sampled source nodes (pivots) instead of all nodes. `draw` returns numbers in [0,
+   * 1).
+   */
   readonly sample?: { readonly count: number; readonly draw: () => number };
 }
 
@@ -22,22 +25,25 @@ export interface Betweenness {
    * all pairs, times 2/((n-1)(n-2)).
    */
   readonly scores: Float64Array;
-  /** Maximum error of any node with a probability of 95 %; 0 if the result is exact. */
+  /** With 95 % probability, no node's error exceeds this bound; 0 if the result is exact. */
   readonly errorBound: number;
-  /** Maximum root mean square of all nodes' errors with a probability of 95 %; 0 if the result is exact. */
+  /**
+   * With 95 % probability, the root mean square of all nodes' errors does not exceed this bound; 0 if the result is
+   * exact.
+   */
   readonly meanError: number;
 }
 
 /**
  * Computes betweenness centrality, normalized as in networkx for undirected graphs. The result is exact (Brandes 2001),
  * or estimated from pivots drawn uniformly without replacement (U. Brandes, C. Pich: Centrality estimation in large
- * networks, 2007). The error bound of an estimate is Hoeffding's for all nodes at once, as in D. Eppstein, J. Wang:
- * Fast approximation of centrality, 2004: n/(n-1) * sqrt(ln(2n / 0.05) / (2 * pivots)). If there are fewer than 3
- * nodes, all scores are 0.
+ * networks, 2007). The error bound of an estimate is the Hoeffding bound for all nodes simultaneously, as in D.
+ * Eppstein, J. Wang: Fast approximation of centrality, 2004: n/(n-1) * sqrt(ln(2n / 0.05) / (2 * pivots)). If there are
+ * fewer than 3 nodes, all scores are 0.
  *
- * @param sumInThreads as for sumDependencies
- * @throws GossipError if the sample size is not a positive integer, or if two nodes have more shortest paths between
- * them than a double can count. If the signal aborts, throws its reason
+ * @param sumInThreads see `sumDependencies`
+ * @throws GossipError if the sample size is not a positive integer, or if the number of shortest paths between two
+ * nodes overflows a double. If the signal is aborted, throws its reason
  */
 export async function betweenness(
   graph: Graph,
@@ -73,9 +79,9 @@ export async function betweenness(
 }
 
 /**
- * Returns an upper bound for the Euclidean norm of the total's error with 95 % probability, based on the differences
- * between chunks. Student's quantile is exact if all error is in one direction, and conservative if it is spread over
- * many.
+ * Returns an upper bound, valid with 95 % probability, for the Euclidean norm of the error in `total`, based on the
+ * variance between chunks. The Student's t quantile is exact if the error lies along a single direction, and
+ * conservative if it is spread over many.
  */
 function deviationOfTotal({ total, chunks, squares }: DependencySums): number {
   if (chunks < 2) return Number.POSITIVE_INFINITY;

@@ -2,13 +2,16 @@ import { BRANDES } from '../../../base/gen/kernel.ts';
 import { loadKernel, writeAddresses } from '../../../base/runtime/kernel.ts';
 
 /**
- * Returns the sum of the sources' dependencies on every node v. A dependency is the sum over all targets of the share of
- * shortest paths from source to target that pass through v (U. Brandes: A faster algorithm for betweenness centrality,
- * J. Math. Sociology 25, 2001). If there are more paths than a double can count, all sums become NaN.
+ * Returns, for every node v, the sum of the sources' dependencies on v. A dependency is the sum, over all targets, of
+ * the share of shortest paths from the source to the target that pass through v (U. Brandes: A faster algorithm for
+ * betweenness centrality, J. Math. Sociology 25, 2001). If a path count overflows a double, all sums become NaN.
  */
 export type SumSources = (sources: Iterable<number>) => Float64Array<ArrayBuffer>;
 
-/** Creates Brandes' accumulation for a graph. Its working arrays are reused for all sources. */
+/**
+ * Creates the JavaScript implementation of Brandes' algorithm for a graph. Its working arrays are reused for all
+ * sources.
+ */
 export function createBrandes(offsets: Uint32Array, neighbors: Uint32Array): SumSources {
   const nodeCount = offsets.length - 1;
   const order = new Uint32Array(nodeCount);
@@ -60,18 +63,24 @@ export function createBrandes(offsets: Uint32Array, neighbors: Uint32Array): Sum
   };
 }
 
-/** On smaller graphs, loading the kernel takes longer than it saves. */
+/** On smaller graphs, loading the kernel takes more time than it saves. */
 const FEWEST_NODES = 100;
-/** The marks of a node before a search, as kernel/brandes.ts leaves them. */
+/** The value of a node's entry in `marks` before a search. kernel/brandes.ts restores it after each search. */
 const UNREACHED = 4 << 16;
 
-/** Creates the accumulation of createBrandes in WebAssembly, or in JavaScript if that is not available. */
+/**
+ * Creates the WebAssembly implementation of Brandes' algorithm. Falls back to `createBrandes` if the graph is small or
+ * the kernel is not available.
+ */
 export function createFastBrandes(offsets: Uint32Array, neighbors: Uint32Array): SumSources {
   const fast = offsets.length > FEWEST_NODES ? createKernelBrandes(offsets, neighbors) : null;
   return fast ?? createBrandes(offsets, neighbors);
 }
 
-/** Creates the accumulation of kernel/brandes.ts; null if the kernel is not available or cannot hold the graph. */
+/**
+ * Creates the implementation in kernel/brandes.ts. Returns null if the kernel is not available or cannot hold the
+ * graph.
+ */
 export function createKernelBrandes(
   offsets: Uint32Array,
   neighbors: Uint32Array,
@@ -80,16 +89,19 @@ export function createKernelBrandes(
   const kernel = loadKernel<{ addDependencies(source: number): 0 | 1 }>(BRANDES);
   const memory = kernel?.divide({
     offsets: offsets.byteLength,
-    /** Here and below, a node is the address of its marks. */
+    /** In this area and the following ones, a node is stored as the address of its entry in `marks`. */
     neighbors: neighbors.byteLength,
-    /** By node: what the search knows about it. */
+    /** Per node: its search state. */
     marks: 4 * nodeCount,
-    /** By node: the number of shortest paths to it, and the source's dependency on it. */
+    /** Per node: the number of shortest paths to it, and the source's dependency on it. */
     numbers: 16 * nodeCount,
     sums: 8 * nodeCount,
-    /** The nodes by depth. The search writes one entry too many. */
+    /** The nodes in order of depth, plus one spare entry because the search writes past the end. */
     order: 4 * (nodeCount + 1),
-    /** The two nodes of each edge on a shortest path, then of all edges of the current depth. */
+    /**
+     * The two endpoints of each edge that lies on a shortest path, followed by the endpoints of all edges at the
+     * current depth.
+     */
     steps: 8 * (neighbors.length + 8),
   });
   if (!kernel || !memory) return null;

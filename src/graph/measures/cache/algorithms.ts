@@ -1,5 +1,6 @@
 /**
- * The start of the SHA-256 of the code that computes cached measures. It is part of the cache keys, so a changed
- * algorithm never returns the results of an earlier one. cache.test.ts reports the correct value.
+ * A prefix of the SHA-256 of the code that computes cached measures. It is part of every cache key, so that results
+ * from an earlier version of an algorithm are never reused. When the code changes, cache.test.ts fails and prints the
+ * new value.
  */
 export const ALGORITHMS = 'a30affeab8cffc7b';

@@ -12,7 +12,7 @@ import { communities } from '../louvain.ts';
 import { allNodes, drawPivots } from '../pivots.ts';
 import { ALGORITHMS } from './algorithms.ts';
 
-/** The sample of nodes for an estimate: their number, and the key that draws them. */
+/** The node sample for an estimate: its size, and the random key used to draw it. */
 export interface PivotSample {
   readonly count: number;
   readonly key: Key;
@@ -23,19 +23,20 @@ export interface MeasureCacheOptions {
   /** Ignore the cache: compute everything, and store nothing. */
   readonly anew?: boolean;
   /**
-   * Graphs with up to this number of nodes and edge ends are not cached, because computing takes no longer than reading
-   * a file.
+   * Graphs in which nodes + 2 * edges is at most this size are not cached, because computing takes no longer than
+   * reading a file.
    */
   readonly small?: number;
-  /** Minimum duration of a computation whose result is stored, in milliseconds. */
+  /** A result is stored only if computing it took at least this many milliseconds. */
   readonly notable?: number;
 }
 
 const MOST_BYTES = 2 ** 28;
 
 /**
- * Provides the node measures that may take long. Results that took long are stored in the folder GOSSIP_CACHE, and
- * later processes read them from there. If the variable is missing or empty, nothing is stored.
+ * Provides the node measures that can be slow to compute. Slow results are stored in the folder named by the
+ * GOSSIP_CACHE environment variable, where later processes find them. If the variable is unset or empty, nothing is
+ * stored.
  */
 export function cachedMeasures(
   graph: Graph,
@@ -49,7 +50,10 @@ export function cachedMeasures(
       : null;
   let edges: string | undefined;
 
-  /** Looks up a result by its name. `store` stores a new result if the time since the look-up is long enough. */
+  /**
+   * Looks up a result by name. The returned `store` caches a new result if at least `notable` ms have passed since the
+   * lookup.
+   */
   function look<T>(name: string): { known: T | undefined; store: (computed: T) => T } {
     if (cache === null) return { known: undefined, store: (computed) => computed };
     // Results are stored by node index, so labels do not matter.
@@ -67,7 +71,7 @@ export function cachedMeasures(
     };
   }
 
-  /** Returns undefined if the sample contains all nodes. */
+  /** Returns the sample if it is a proper subset of the nodes, and otherwise undefined. */
   const partOf = (sample?: PivotSample) =>
     sample !== undefined && sample.count < nodeCount ? sample : undefined;
   const nameOf = (part?: PivotSample) =>
@@ -97,7 +101,7 @@ export function cachedMeasures(
       return store(distancesFrom(graph, sources));
     },
 
-    /** Finds communities with the random numbers of this key. */
+    /** Finds communities, using the random stream of the given key. */
     communities(key: Key): Uint32Array {
       const { known, store } = look<Uint32Array>(`communities ${textOf(key)}`);
       return known ?? store(communities(graph, sequence(key)));

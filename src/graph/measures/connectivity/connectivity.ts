@@ -3,26 +3,27 @@ import type { Computations } from '../computations.ts';
 import { exactly, type Finding, missing } from '../finding.ts';
 import { createPathCounter, type Network } from './flow.ts';
 
-/** Maximum number of path searches without --exact. They take seconds. */
+/** Maximum number of path searches without --exact. This many searches take a few seconds. */
 const MOST_SEARCHES = 3e5;
 
-/** Finds the node connectivity if that is fast or requested. */
+/** Computes the node connectivity, if that is fast or exact results were requested. */
 export function findNodeConnectivity(of: Computations): Finding {
   const { nodeCount } = of.graph;
-  // One search per path to each node, and between each pair of neighbors of one node.
+  // Up to `degree` path searches for each node, and for each pair of neighbors of the minimum-degree node.
   return find(of, nodeConnectivity, (degree) => degree * (nodeCount + degree ** 2 / 2));
 }
 
-/** Finds the edge connectivity if that is fast or requested. */
+/** Computes the edge connectivity, if that is fast or exact results were requested. */
 export function findEdgeConnectivity(of: Computations): Finding {
-  // One search per path to each node of a dominating set. High degrees mean more paths, but a smaller set.
+  // One search per path to each node of a dominating set. Higher degrees mean more paths but a smaller set, so the
+  // total is about the node count.
   return find(of, edgeConnectivity, () => of.graph.nodeCount);
 }
 
 /**
- * Finds a connectivity.
+ * Computes a connectivity measure, or reports it as missing if that would be too slow.
  *
- * @param searches returns the maximum number of searches, given the minimum degree
+ * @param searches returns the maximum number of path searches, given the minimum degree
  */
 function find(
   of: Computations,
@@ -40,10 +41,10 @@ function find(
 }
 
 /**
- * Returns the minimum number of nodes whose removal disconnects a connected graph, or leaves one node. There are two
- * cases: the removed nodes include a given node of minimum degree and separate two of its neighbors, or they separate
- * it from a node that is not its neighbor (A. H. Esfahanian, S. L. Hakimi: On computing the connectivities of graphs
- * and digraphs, 1984).
+ * Returns the minimum number of nodes whose removal disconnects a connected graph, or leaves a single node. Let v be a
+ * node of minimum degree. Either the removed nodes include v and separate two of its neighbors, or they separate v from
+ * a node that is not its neighbor (A. H. Esfahanian, S. L. Hakimi: On computing the connectivities of graphs and
+ * digraphs, 1984).
  */
 export function nodeConnectivity(graph: Graph): number {
   const { nodeCount, offsets, neighbors } = graph;
@@ -57,7 +58,7 @@ export function nodeConnectivity(graph: Graph): number {
     for (const node of row) isNeighbor[node] = 1;
     for (const node of candidates) {
       if (node === from || isNeighbor[node] === 1) continue;
-      // The path begins at the exit of `from` and ends at the entry of the other node.
+      // The path begins at the exit vertex of `from` and ends at the entry vertex of the other node (see `splitNodes`).
       least = Math.min(least, countPaths(2 * from + 1, 2 * node, least));
     }
     for (const node of row) isNeighbor[node] = 0;
@@ -70,7 +71,10 @@ export function nodeConnectivity(graph: Graph): number {
   return least;
 }
 
-/** Splits node i into an arc from its entry 2i to its exit 2i + 1, so that only one path can pass through it. */
+/**
+ * Splits each node i into an entry vertex 2i and an exit vertex 2i + 1, joined by one arc, so that only one path can
+ * pass through the node.
+ */
 function splitNodes(graph: Graph): Network {
   const { nodeCount, offsets, neighbors } = graph;
   const edgeTwins = reverseEdges(graph);
@@ -104,9 +108,10 @@ function splitNodes(graph: Graph): Network {
 }
 
 /**
- * Returns the minimum number of edges whose removal disconnects a connected graph. If it is below the minimum degree,
- * each side has a node whose neighbors are all on the same side. So every dominating set has a node on each side, and
- * flows from one of its nodes to the others are enough (A. H. Esfahanian: Connectivity algorithms, 2013).
+ * Returns the minimum number of edges whose removal disconnects a connected graph. If that number is below the minimum
+ * degree, each side of the cut has a node whose neighbors are all on the same side. Every dominating set then has a
+ * node on each side, so it suffices to compute flows from one node of the set to the others (A. H. Esfahanian:
+ * Connectivity algorithms, 2013).
  */
 export function edgeConnectivity(graph: Graph): number {
   const { offsets, neighbors } = graph;
@@ -135,7 +140,7 @@ function dominatingSet({ nodeCount, offsets, neighbors }: Graph): number[] {
   return chosen;
 }
 
-/** Returns the first node of minimum degree. No connectivity exceeds that degree. */
+/** Returns the first node of minimum degree. That degree is an upper bound for both node and edge connectivity. */
 function leastDegreeNode(graph: Graph): { readonly node: number; readonly degree: number } {
   let node = 0;
   for (let other = 1; other < graph.nodeCount; other++) {

@@ -1,17 +1,18 @@
-/** Arcs with capacities, in compressed sparse rows. */
+/** A flow network: arcs with capacities, in compressed sparse rows. */
 export interface Network {
   /** The arcs of node i are offsets[i]..offsets[i + 1]. */
   readonly offsets: Uint32Array;
   readonly targets: Uint32Array;
   /** The reverse arc of each arc. */
   readonly twins: Uint32Array;
-  /** The remaining capacity of each arc. Counting paths restores it. */
+  /** The residual capacity of each arc. `CountPaths` restores it before returning. */
   readonly capacities: Uint8Array;
 }
 
 /**
- * Counts the paths between two nodes that do not exceed any arc's capacity, up to `most`. Paths are added one by one,
- * and a new one may reroute earlier flow (L. R. Ford, D. R. Fulkerson: Maximal flow through a network, 1956).
+ * Counts how many paths between two nodes fit within the arc capacities at the same time, stopping at `most`. Paths are
+ * added one by one, and a new path may reroute earlier flow (L. R. Ford, D. R. Fulkerson: Maximal flow through a
+ * network, 1956).
  */
 export type CountPaths = (source: number, target: number, most: number) => number;
 
@@ -51,13 +52,16 @@ export function createPathCounter(network: Network): CountPaths {
   };
 }
 
-/** Searches for paths from both ends at once. In graphs with short distances, this visits few nodes. */
+/** Creates a bidirectional breadth-first search for paths. In graphs with short distances, it visits few nodes. */
 function createPathSearch({ offsets, targets, twins, capacities }: Network) {
   const nodeCount = offsets.length - 1;
   const ahead = new Uint32Array(nodeCount);
   const behind = new Uint32Array(nodeCount);
   const seenBy = new Uint32Array(nodeCount);
-  /** For nodes found from the source, the arc that leads to them; for nodes found from the target, the next arc. */
+  /**
+   * For a node reached from the source, the arc that leads to it. For a node reached from the target, the next arc
+   * toward the target.
+   */
   const arcOf = new Uint32Array(nodeCount);
   let searches = 0;
 

@@ -14,10 +14,13 @@ import type { OwnMeasure } from './own-measure.ts';
 /** Measures of whole graphs by name, in display order. */
 export type Measures = Readonly<Record<string, Measure>>;
 
-/** Known measures by name. For a custom measure, the value is the path of its file, whose code has not run yet. */
+/**
+ * The available measures by name. For a custom measure, the value is the path of its file, which has not been loaded
+ * yet.
+ */
 export type KnownMeasures = Readonly<Record<string, Measure | string>>;
 
-/** Fields beside the measures in the output. */
+/** Names that a measure cannot have, because the output uses them for other fields. */
 const RESERVED = ['errors', 'remarks', 'files'];
 
 const shape = z.strictObject(
@@ -36,7 +39,7 @@ const shape = z.strictObject(
   },
 );
 
-/** Measures of whole graphs as a kind of plugin. */
+/** The plugin kind for measures of whole graphs. */
 const MEASURE: PluginKind<OwnMeasure, Measure> = {
   noun: 'measure',
   builtin: MEASURES,
@@ -48,9 +51,10 @@ const MEASURE: PluginKind<OwnMeasure, Measure> = {
 };
 
 /**
- * Returns the built-in measures, then the custom measures in a folder. A file's name is the name of its measure.
+ * Returns the built-in measures, followed by the custom measures in a folder. Each custom measure is named after its
+ * file.
  *
- * @throws GossipError `input` if the folder cannot be read, or a file's name is taken
+ * @throws GossipError `input` if the folder cannot be read, or a file's name is already in use
  */
 export function knownMeasures(directory?: string): KnownMeasures {
   if (directory === undefined) return MEASURES;
@@ -75,10 +79,10 @@ export async function loadMeasures(
 }
 
 /**
- * Loads the measure in a file and runs its code.
+ * Loads the measure in a file, which runs the file's code.
  *
- * @throws GossipError `input` if the file has no measure. The measure throws one if its function returns an invalid
- * value
+ * @throws GossipError `input` if the file exports no measure. The returned measure throws the same kind of error if the
+ * file's function returns an invalid value
  */
 async function loadMeasureFile(file: string): Promise<Measure> {
   const { code: exported, sha256, imports } = await loadPluginFile(MEASURE, file);
@@ -88,7 +92,7 @@ async function loadMeasureFile(file: string): Promise<Measure> {
     isCount,
     file: { path: file, sha256, ...(imports && { imports }) },
     async find({ graph }) {
-      // The object prevents that a returned promise is awaited.
+      // Wrap the result in an object, so that a returned promise is not awaited.
       const { value } = await withDefaultSignals(() => ({
         value: exported.measure(graph) as unknown,
       })).catch((cause) => {

@@ -3,8 +3,8 @@ import type { Graph } from '../../graph.ts';
 export type { Graph } from '../../graph.ts';
 
 /**
- * A custom measure of a whole graph. A file in a folder of measures exports one as its default and names it:
- * `leafShare.ts` becomes `leafShare`.
+ * A custom measure of a whole graph. Each file in a measures folder has one as its default export. The measure is named
+ * after the file: `leafShare.ts` becomes `leafShare`.
  */
 export interface OwnMeasure {
   /** A description in one line. */
@@ -12,8 +12,8 @@ export interface OwnMeasure {
   /** Whether the measure counts something, so that its value is an integer. */
   readonly isCount?: boolean;
   /**
-   * Returns a finite number, or null if the measure is undefined for the graph. It must depend only on the graph and
-   * must not change it.
+   * Returns a finite number, or null if the measure is undefined for the graph. The result must depend only on the
+   * graph, and the function must not modify the graph.
    */
   measure(graph: Graph): number | null;
 }

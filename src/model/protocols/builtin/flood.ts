@@ -1,7 +1,7 @@
 import type { Item, TimedNode, TimedProtocol } from '../protocol.ts';
 import { GO_LIMITS, messageBytes } from './frames.ts';
 
-/** Flooding, as in libp2p's floodsub. Each item reaches each node on a shortest path, and crosses each edge. */
+/** Flooding, as in libp2p's floodsub. Every item reaches each node along a shortest path, and crosses every edge. */
 export default {
   summary: 'a node forwards a new item to all its neighbors',
   libraryLimits: GO_LIMITS,

@@ -1,10 +1,10 @@
 import type { Protocol } from '../protocol.ts';
 
 /**
- * Each node keeps the flow to each neighbor. Its estimate of the mean is its start value without its flows. An exchange
- * first makes the two flows of the edge opposite again, and then moves both estimates to their mean. Lost messages
- * therefore change nothing for good. Jesus, Baquero, Almeida, "Fault-tolerant aggregation by flow updating", DAIS 2009
- * (here for pairs of nodes).
+ * Flow updating. Each node tracks its flow to each neighbor, and estimates the mean as its start value minus its flows.
+ * An exchange first restores the symmetry of the edge's two flows (each is the negative of the other), and then moves
+ * both estimates to their mean. Lost messages therefore cause no permanent error. Jesus, Baquero, Almeida,
+ * "Fault-tolerant aggregation by flow updating", DAIS 2009 (adapted here to pairwise exchanges).
  */
 export default {
   summary:
@@ -16,7 +16,7 @@ export default {
   numbers: { message: 2, node: 0, neighbor: 1 },
   sum: {
     held: ({ value }) => value,
-    // The two flows of an edge are opposite, unless a message was lost.
+    // The two flows of an edge sum to zero unless a message was lost.
     repaired: (request, reply) => request[0] + reply[0],
   },
   say({ value, keptForNeighbor }, message) {
@@ -26,11 +26,12 @@ export default {
   hear(node, heard) {
     const { said, isInitiator } = node;
     const [initiator, partner] = isInitiator ? [said, heard] : [heard, said];
-    // The partner takes over the initiator's flow, which differs from its own only after a lost message.
+    // The partner adopts the initiator's flow. The two flows only disagree after a lost message.
     const repaired = partner[1] + partner[0] + initiator[0];
     const mean = initiator[1] + (repaired - initiator[1]) / 2;
     const flow = initiator[0] + initiator[1] - mean;
-    // In time, the node may have had other exchanges since it spoke. What they added to its value stays.
+    // In a timed simulation, the node may have had other exchanges since it sent its message. Preserve their
+    // contribution to its value.
     const meanwhile = node.value - said[1] + (node.keptForNeighbor[0] - said[0]);
     node.keptForNeighbor[0] = isInitiator ? flow : -flow;
     node.value = mean + meanwhile;

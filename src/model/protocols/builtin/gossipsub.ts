@@ -1,10 +1,11 @@
 /**
- * Gossipsub 1.1 with the IDONTWANT of 1.2, as go-libp2p-pubsub runs it for one topic without scoring.
+ * Gossipsub 1.1 plus IDONTWANT from 1.2, as implemented by go-libp2p-pubsub, for one topic and without scoring.
  *
- * A node forwards items to a few of its peers, its mesh. At each heartbeat it keeps the mesh near the size d, with GRAFT
- * and PRUNE, and announces its latest items to some other peers with IHAVE. A peer that lacks one pulls it with IWANT.
+ * A node forwards items to a small subset of its peers, called its mesh. At each heartbeat it uses GRAFT and PRUNE to
+ * keep the mesh size near d, and announces its recent items to some other peers with IHAVE. A peer that lacks an
+ * announced item pulls it with IWANT.
  *
- * Left out: scoring, opportunistic grafting, peer exchange, direct peers, fanout, and the limits against spam.
+ * Not modeled: scoring, opportunistic grafting, peer exchange, direct peers, fanout, and spam protection limits.
  */
 import type { Item, TimedNode, TimedProtocol } from '../protocol.ts';
 import {
@@ -18,17 +19,26 @@ import {
   wantBytes,
 } from './frames.ts';
 
-/** How long a pruned link is not grafted again, in milliseconds. */
+/** How long a pruned link must wait before it can be grafted again, in milliseconds. */
 const BACKOFF = 60_000;
-/** Every so many heartbeats, a node forgets the backoffs that have been over for the slack, in milliseconds. */
+/**
+ * Every `BACKOFF_SWEEP` heartbeats, a node removes the backoffs that expired more than `BACKOFF_SLACK` milliseconds
+ * ago.
+ */
 const BACKOFF_SWEEP = 15;
 const BACKOFF_SLACK = 2000;
-/** IHAVE names the items of this many windows, and goes to at least this share of the peers outside the mesh. */
+/**
+ * IHAVE lists the items of the last `GOSSIP_WINDOWS` windows, and is sent to at least the fraction `GOSSIP_FACTOR` of
+ * the peers outside the mesh.
+ */
 const GOSSIP_WINDOWS = 3;
 const GOSSIP_FACTOR = 0.25;
-/** How often one peer can pull one item. */
+/** The maximum number of times that a peer can pull the same item. */
 const RETRANSMISSIONS = 3;
-/** IDONTWANT is sent for payloads of at least this many bytes, and holds for this many heartbeats. */
+/**
+ * IDONTWANT is sent for payloads of at least `IDONTWANT_THRESHOLD` bytes, and expires after `IDONTWANT_HEARTBEATS`
+ * heartbeats.
+ */
 const IDONTWANT_THRESHOLD = 1024;
 const IDONTWANT_HEARTBEATS = 3;
 
@@ -49,29 +59,29 @@ type Values = Readonly<
 >;
 
 interface State {
-  /** The neighbors to which a connection stands. */
+  /** The neighbors that the node is currently connected to. */
   readonly peers: Set<number>;
   readonly mesh: Set<number>;
-  /** When the backoff of a peer ends. */
+  /** The time at which each peer's backoff expires. */
   readonly backoff: Map<number, number>;
-  /** The latest items, each with its window and an entry for each time that a peer has pulled it. */
+  /** The message cache: recent items, each with its window and one `pulledBy` entry for every time a peer pulled it. */
   readonly cache: Map<Item, { readonly window: number; readonly pulledBy: number[] }>;
-  /** The senders of the copies of each item that is being validated. */
+  /** For each item that is being validated, the peers that have sent a copy. */
   readonly validating: Map<Item, number[]>;
-  /** The peers that do not want an item, each with the window in which it said so. */
+  /** For each item, the peers that sent IDONTWANT, and the window in which it arrived. */
   readonly unwanted: Map<Item, Map<number, number>>;
-  /** The number of the newest window. Each heartbeat opens one. */
+  /** The index of the current window. Each heartbeat starts a new window. */
   window: number;
 }
 
-/** A bare item is of the first kind. */
+/** A message that is just an item number counts as the first of the protocol's `kinds`, `message`. */
 type Message =
   | Item
   | { readonly kind: 'ihave' | 'iwant' | 'answer'; readonly items: readonly Item[] }
   | { readonly kind: 'idontwant'; readonly item: Item }
   | { readonly kind: 'graft' | 'prune' | 'subscribe' };
 
-/** The next heartbeat, or the item whose validation ends. */
+/** A timer fires either for the next heartbeat, or when an item's validation finishes. */
 type Timer = 'heartbeat' | Item;
 
 type Node = TimedNode<State, Message, Timer, Values>;
@@ -173,7 +183,7 @@ export default {
   start(node) {
     node.setTimer(node.random() * node.parameters.heartbeat, 'heartbeat');
     const peers = new Set(node.neighbors());
-    // The first connections stand from the beginning. After a restart, they are new.
+    // The initial connections already exist at time 0. After a restart they are new, so the node subscribes again.
     if (node.now > 0) for (const peer of peers) node.send(peer, SUBSCRIBE, SUBSCRIBE_BYTES);
     return {
       peers,
@@ -207,7 +217,7 @@ export default {
       case 'prune':
         return backOff(node, from);
       case 'subscribe':
-        // The sender has closed the old connection, which ends it on this side too.
+        // The sender has closed the old connection, so its mesh link is gone on this side too.
         node.state.mesh.delete(from);
     }
   },
@@ -232,9 +242,9 @@ export default {
 const SUBSCRIBE: Message = { kind: 'subscribe' };
 
 /**
- * Lets the bounds that are not given follow d, in the proportions of the presets, and refuses what the
- * specification forbids, except dOut=0, so that d can be 1. The Go library also refuses a dOut of half of d, so a
- * derived one stays below that.
+ * Derives the bounds that the user did not set from d, in the proportions of the presets. Rejects values that the
+ * specification forbids, except for dOut=0, which is allowed so that d can be 1. The Go library also rejects a dOut
+ * equal to half of d, so a derived dOut stays below that.
  */
 function settle(values: Values, given: ReadonlySet<keyof Values>): Values | string {
   const { d } = values;
@@ -257,8 +267,9 @@ function settle(values: Values, given: ReadonlySet<keyof Values>): Values | stri
 // The outbound queue
 
 /**
- * Returns whether a frame fits the queue to a peer, and counts it as dropped if not. The frame that is being written has
- * left the queue. GRAFT and PRUNE are not asked about, because Go retries them until they fit.
+ * Returns whether a frame fits into a peer's outbound queue, and counts the frame as dropped if it does not. The frame
+ * currently being written no longer occupies the queue. GRAFT and PRUNE bypass this check, because the Go library
+ * retries them until they fit.
  */
 function admit(node: Node, peer: number): boolean {
   const { outboundQueue } = node.parameters;
@@ -291,7 +302,10 @@ function onItem(node: Node, from: number, item: Item): void {
   else node.setTimer(validate, item);
 }
 
-/** As in Go, peers whose duplicates arrived during the validation get the item too. */
+/**
+ * Delivers and forwards a validated item. As in the Go library, it is also forwarded to peers whose duplicates arrived
+ * during validation.
+ */
 function onValidated(node: Node, item: Item): void {
   const { mesh, validating } = node.state;
   const senders = validating.get(item)!;
@@ -329,7 +343,10 @@ function emitGossip(node: Node): void {
   }
 }
 
-/** As in Go, a node does not remember what it has asked for, so it asks everybody who announces an item. */
+/**
+ * As in the Go library, a node does not track its pending requests, so it sends IWANT to every peer that announces a
+ * missing item.
+ */
 function onIHave(node: Node, from: number, announced: readonly Item[]): void {
   const items = announced.filter((item) => !hasSeen(node, item));
   if (items.length > 0 && admit(node, from))
@@ -368,7 +385,7 @@ function onGraft(node: Node, from: number): void {
   else mesh.add(from);
 }
 
-/** Grafts random peers outside the mesh that have no backoff. */
+/** Grafts up to `wanted` random peers that are outside the mesh and not in backoff. */
 function graft(node: Node, wanted: number, isFit = (_peer: number) => true): void {
   const { peers, mesh, backoff } = node.state;
   const candidates = [...peers].filter(

@@ -1,14 +1,16 @@
 /**
- * HyParView (Leitão, Pereira and Rodrigues, "HyParView: a membership protocol for reliable gossip-based broadcast", 2007),
- * with the choices of iroh-gossip where the paper is silent.
+ * HyParView (Leitão, Pereira and Rodrigues, "HyParView: a membership protocol for reliable gossip-based broadcast",
+ * 2007). Details that the paper leaves open follow iroh-gossip.
  *
- * A node has a small active view, its neighbors, and a larger passive view of peers in reserve. Links are symmetric. A
- * newcomer gets its neighbors at the ends of random walks, a lost neighbor is replaced from the passive view, and
- * shuffles keep the passive view fresh. The only failure detector is a write that times out.
+ * Each node has a small active view (its neighbors) and a larger passive view of backup peers. Links are symmetric. A
+ * joining node finds its neighbors at the ends of random walks, a lost neighbor is replaced from the passive view, and
+ * shuffles keep the passive view fresh. The only failure detector is a write timeout.
  *
- * Both rely on connections whose other end notices when they close. Here, three rules stand for that: a node that
- * drops a neighbor for any reason sends DISCONNECT; so does one that gets a random walk from a stranger; and shuffles
- * go to the neighbors in turn, so that each is written to.
+ * Both the paper and iroh-gossip rely on a peer noticing when its connection is closed. This model replaces that with
+ * three rules:
+ * - A node that drops a neighbor for any reason sends DISCONNECT.
+ * - A node that receives a random walk from a non-neighbor also sends DISCONNECT.
+ * - Shuffles go to the neighbors round-robin, so that every link is eventually written to.
  */
 import type { Belief, MembershipNode, MembershipProtocol } from '../protocol.ts';
 import { varint } from './frames.ts';
@@ -29,19 +31,22 @@ type Values = Readonly<
 >;
 
 interface State {
-  /** The neighbors, in the order in which they get shuffles. */
+  /** The neighbors, in the order in which they will receive shuffles. */
   readonly active: number[];
   readonly passive: number[];
-  /** The passive peers that the current repair has yet to ask. */
+  /** The passive peers that the current repair has not asked yet. */
   candidates: number[];
   /** The number of repairs since the node's latest shuffle. */
   repairs: number;
-  /** The peer whose answer to NEIGHBOR the node waits for, and the number of such requests so far. */
+  /**
+   * `asked` is the peer whose reply to NEIGHBOR is pending. `requests` counts the NEIGHBOR requests sent during
+   * repairs, and identifies their timers.
+   */
   asked: number | undefined;
   requests: number;
-  /** The contact of a join that has not been answered. */
+  /** The contact node of a pending join. */
   contact: number | undefined;
-  /** The peers in the node's latest shuffle. */
+  /** The peers that the node offered in its latest shuffle. */
   offered: readonly number[];
 }
 
@@ -51,7 +56,10 @@ interface ForwardJoin {
   readonly ttl: number;
 }
 
-/** A request for a link, which cannot be refused if it is urgent (the paper's high priority), or its acceptance. */
+/**
+ * A request for a link, or the reply that accepts it. An urgent request ("high priority" in the paper) cannot be
+ * rejected.
+ */
 interface Neighbor {
   readonly kind: 'neighbor';
   readonly isUrgent: boolean;
@@ -73,12 +81,15 @@ type Message =
   | { readonly kind: 'disconnect'; readonly isReply: boolean }
   | { readonly kind: 'shuffle_reply'; readonly peers: readonly number[] };
 
-/** A number is that of a request that is overdue. */
+/** A numeric timer is the timeout of the NEIGHBOR request with that sequence number. */
 type Timer = 'join' | 'shuffle' | number;
 
 type Node = MembershipNode<State, Message, Timer, Values>;
 
-/** The sizes of iroh's messages in bytes, without the topic and framing. A peer is a key and one IPv4 address. */
+/**
+ * The sizes of iroh's messages in bytes, excluding the topic and framing. A peer is encoded as a key plus one IPv4
+ * address.
+ */
 const [KEY_BYTES, ADDRESS_BYTES] = [32, 12];
 const peersBytes = ({ length }: readonly number[]) =>
   varint(length) + length * (KEY_BYTES + ADDRESS_BYTES);
@@ -88,8 +99,9 @@ const NEIGHBOR_BYTES = 3 + ADDRESS_BYTES;
 const DISCONNECT_BYTES = 4;
 
 /**
- * The most repairs of a node between two shuffles. Without a limit, three nodes with one free place each can ask each
- * other in a circle forever: each gives its place to the one that asks, and so must refuse the one that has accepted.
+ * The maximum number of repairs that a node starts between two shuffles. Without a limit, three nodes with one free
+ * slot each can livelock: each gives its slot to the node that asks for it, and must then reject the node that accepted
+ * its own request.
  */
 const MOST_REPAIRS = 100;
 
@@ -99,7 +111,7 @@ const duration = (description: string, value: number) =>
   ({ description, type: 'duration', default: value, minimum: 1 }) as const;
 
 const KINDS = ['join', 'forward_join', 'neighbor', 'disconnect', 'shuffle', 'shuffle_reply'];
-/** Five minutes for the joins, and five shuffles of each node, in milliseconds. */
+/** The warm-up in milliseconds: five minutes for the joins, plus time for five shuffles per node. */
 const WARM_UP = 600_000;
 
 export default {
@@ -193,7 +205,7 @@ export default {
     suspects: false,
   },
   estimateCost: () => ({ heap: { node: 650, busy: 600 } }),
-  // Each neighbor has had a shuffle by then, with a minute to spare for its timeout and the repair.
+  // Long enough for every neighbor to receive a shuffle, plus one minute for the write timeout and the repair.
   defaults: ({ activeView, shuffleInterval }) => ({
     afterFaults: activeView * shuffleInterval + 60_000,
   }),
@@ -238,8 +250,9 @@ export default {
 // Joining
 
 /**
- * The first nodes join in the order of their ids, in the first half of the warm-up. Joins that overlap make triangles,
- * so the number of nodes doubles at a steady pace: the share of those that are still joining then stays small.
+ * Returns when an initial node joins. The initial nodes join in id order during the first half of the warm-up.
+ * Overlapping joins create triangles in the overlay, so joins are paced to double the cluster size at regular
+ * intervals. This keeps the fraction of nodes that are joining at any moment small.
  */
 function joinTime({
   id,
@@ -249,7 +262,7 @@ function joinTime({
   return ((warmUp / 2) * roughLog2(id + 1)) / roughLog2(nodeCount + 1);
 }
 
-/** Exact at powers of 2, and linear between them. */
+/** Approximates log2: exact at powers of 2, and linear between them. */
 function roughLog2(count: number): number {
   const doublings = 31 - Math.clz32(count);
   return doublings + count / (1 << doublings) - 1;
@@ -271,7 +284,7 @@ function forwardJoin(node: Node, peer: number, newcomer: number, ttl: number): v
   node.send(peer, { kind: 'forward_join', newcomer, ttl }, FORWARD_JOIN_BYTES);
 }
 
-/** As in iroh, the node at the end of the walk adds the newcomer only when that has answered. */
+/** As in iroh, the node at the end of the walk adds the newcomer only after the newcomer has replied. */
 function onForwardJoin(node: Node, from: number, { newcomer, ttl }: ForwardJoin): void {
   const next = walk(node, from, newcomer, ttl);
   if (next === undefined) {
@@ -282,7 +295,7 @@ function onForwardJoin(node: Node, from: number, { newcomer, ttl }: ForwardJoin)
   forwardJoin(node, next, newcomer, ttl - 1);
 }
 
-/** Returns the next node of a random walk on behalf of `origin`; undefined if it ends here. */
+/** Returns the next hop of a random walk made on behalf of `origin`, or undefined if the walk ends at this node. */
 function walk(node: Node, from: number, origin: number, ttl: number): number | undefined {
   const { active } = node.state;
   if (!active.includes(from)) disconnect(node, from);
@@ -321,7 +334,7 @@ function addActive(node: Node, peer: number): void {
   node.state.contact = undefined;
 }
 
-/** As in iroh, the peer gets others to turn to, since a newcomer may know nobody else. */
+/** Disconnects a peer. As in iroh, the node first sends it some other peers to try, because a newcomer may not know any. */
 function turnAway(node: Node, peer: number): void {
   const { shuffleActive, shufflePassive } = node.parameters;
   shuffleReply(node, 'send', peer, shuffleActive + shufflePassive);
@@ -333,15 +346,16 @@ function disconnect(node: Node, peer: number, isReply = false): void {
 }
 
 /**
- * A reply from a neighbor means that the node's DISCONNECT has crossed a NEIGHBOR. Only the node has the link then, and
- * offers it again. Dropping it would need another DISCONNECT, which could chase the next NEIGHBOR forever.
+ * Handles DISCONNECT. If it is a reply and comes from a current neighbor, this node's earlier DISCONNECT crossed a
+ * NEIGHBOR message in flight. The link now exists only on this side, so the node offers it again. Dropping the link
+ * would need another DISCONNECT, which could cross the next NEIGHBOR, and so on forever.
  */
 function onDisconnect(node: Node, peer: number, isReply: boolean): void {
   if (isReply && node.state.active.includes(peer)) sendNeighbor(node, peer, false, true);
   else onGone(node, peer, 'unknown');
 }
 
-/** A peer has disconnected or refused, or is dead because a write to it has timed out. */
+/** Handles a peer that has disconnected, has rejected a request, or is considered dead because a write to it timed out. */
 function onGone(node: Node, peer: number, belief: Belief): void {
   const { state } = node;
   const wasNeighbor = remove(state.active, peer);
@@ -357,7 +371,10 @@ function onGone(node: Node, peer: number, belief: Belief): void {
 
 // Repair
 
-/** Asks each passive peer once, but for one that has just left, until the active view is full. */
+/**
+ * Refills the active view by asking each passive peer once, until the view is full. Skips `lost`, the peer that just
+ * left.
+ */
 function repair(node: Node, lost?: number): void {
   const { state } = node;
   if (isFull(node) || ++state.repairs > MOST_REPAIRS) return;
@@ -365,7 +382,7 @@ function repair(node: Node, lost?: number): void {
   if (state.asked === undefined) askNext(node);
 }
 
-/** A node that is alone and has nobody left to ask joins again. */
+/** Sends NEIGHBOR to the next repair candidate. A node with no neighbors and no candidates left joins again. */
 function askNext(node: Node): void {
   const { state } = node;
   if (isFull(node)) state.candidates = [];
@@ -417,7 +434,10 @@ function onShuffle(node: Node, from: number, { origin, peers, ttl }: Shuffle): v
   else addPassive(node, peers, shuffleReply(node, 'dial', origin, peers.length));
 }
 
-/** Sends passive peers, and as in iroh active ones if those are too few. Returns them. */
+/**
+ * Sends a sample of passive peers and returns the sample. As in iroh, active peers fill it up if there are too few
+ * passive peers.
+ */
 function shuffleReply(node: Node, how: 'send' | 'dial', peer: number, size: number): number[] {
   const peers = node.sample(node.state.passive, size);
   if (peers.length < size) peers.push(...node.sample(node.state.active, size - peers.length));
@@ -425,7 +445,10 @@ function shuffleReply(node: Node, how: 'send' | 'dial', peer: number, size: numb
   return peers;
 }
 
-/** A full view first drops peers that the node has `sent` in exchange, and then random ones. */
+/**
+ * Adds peers to the passive view. If the view is full, it first evicts the peers that this node `sent` in the same
+ * shuffle, then random peers.
+ */
 function addPassive(node: Node, peers: readonly number[], sent: readonly number[] = []): void {
   const { active, passive } = node.state;
   let next = 0;
@@ -441,7 +464,7 @@ const isFull = ({ state, parameters }: Node) => state.active.length >= parameter
 const randomIndex = (node: Node, { length }: readonly number[]) =>
   Math.floor(node.random() * length);
 
-/** Returns whether the list had the peer. */
+/** Removes a peer from a list. Returns whether the peer was in the list. */
 function remove(peers: number[], peer: number): boolean {
   const index = peers.indexOf(peer);
   if (index !== -1) peers.splice(index, 1);

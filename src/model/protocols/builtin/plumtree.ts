@@ -1,16 +1,20 @@
 /**
- * Plumtree (Leitão, Pereira and Rodrigues, "Epidemic Broadcast Trees", 2007) as iroh-gossip runs it, on the given graph.
+ * Plumtree (Leitão, Pereira and Rodrigues, "Epidemic Broadcast Trees", 2007), as implemented by iroh-gossip, running on
+ * the given graph.
  *
- * A node pushes items to its eager peers, and only announces them to its lazy peers. All peers begin eager, so the first
- * item floods. Each duplicate makes its link lazy, which leaves a spanning tree that all sources share. If an announced
- * item does not arrive in time, the node grafts the announcer: that fetches the item and repairs the tree.
+ * A node pushes items to its eager peers, and only announces them to its lazy peers. All peers start out eager, so the
+ * first item is flooded. Each duplicate turns its link lazy, which leaves a spanning tree that all sources share. If an
+ * announced item does not arrive in time, the node grafts the announcer, which fetches the item and repairs the tree.
  *
- * Left out: the expiry of ids and payloads. A node can serve every item that it has.
+ * Not modeled: the expiry of ids and payloads. A node can serve every item that it has received.
  */
 import type { Item, TimedNode, TimedProtocol } from '../protocol.ts';
 import { varint } from './frames.ts';
 
-/** The sizes of iroh's messages in bytes, with ids of 32 bytes and hops below 128, without the topic and framing. */
+/**
+ * The sizes of iroh's messages in bytes, excluding the topic and framing. They assume 32-byte ids and hop counts below
+ * 128.
+ */
 const gossipBytes = (payload: number): number => 36 + varint(payload) + payload;
 const ihaveBytes = (ids: number): number => 3 + 33 * ids;
 const GRAFT_BYTES = 36;
@@ -23,7 +27,7 @@ type Values = Readonly<
   Record<'graftTimeout' | 'graftRetry' | 'dispatchTimeout' | 'threshold', number>
 >;
 
-/** An item, and the number of hops that it took to the node that sends or announces it. */
+/** An item, and the number of hops it took to reach the node that sends or announces it. */
 interface Copy {
   readonly item: Item;
   readonly hop: number;
@@ -37,11 +41,11 @@ interface Announcement {
 interface State {
   readonly eager: Set<number>;
   readonly lazy: Set<number>;
-  /** Who has announced each item that the node lacks, the oldest first. */
+  /** For each missing item, the announcements received so far, oldest first. */
   readonly missing: Map<Item, Announcement[]>;
   /** The items for which `graftTimeout` is running. */
   readonly awaited: Set<Item>;
-  /** The announcements that wait for the next dispatch, by peer. */
+  /** The announcements queued for the next dispatch, by peer. */
   readonly unsent: Map<number, Copy[]>;
 }
 
@@ -51,7 +55,7 @@ type Message =
   | { readonly kind: 'graft'; readonly wanted: Copy | null }
   | { readonly kind: 'prune' };
 
-/** The next dispatch of announcements, or the item for which the node has waited. */
+/** A timer fires either for the next dispatch of announcements, or when the wait for an announced item expires. */
 type Timer = 'dispatch' | Item;
 
 type Node = TimedNode<State, Message, Timer, Values>;
@@ -149,7 +153,7 @@ export default {
 
 // Spreading
 
-/** Unlike the paper, iroh does not make the sender of a first copy eager. */
+/** Unlike in the paper, iroh does not make a peer eager when it sends the first copy of an item. */
 function onGossip(node: Node, from: number, { item, hop }: Copy): void {
   if (!node.deliver(item, from)) {
     prune(node, from);
@@ -195,7 +199,10 @@ function onIHave(node: Node, from: number, copies: readonly Copy[]): void {
   }
 }
 
-/** As in iroh, a retry does not count as awaiting: an announcement that arrives meanwhile starts another timer. */
+/**
+ * Grafts the oldest announcer of an overdue item. As in iroh, the retry timer does not mark the item as `awaited`, so
+ * an announcement that arrives in the meantime starts a second timer.
+ */
 function onOverdue(node: Node, item: Item): void {
   const { missing, awaited } = node.state;
   awaited.delete(item);
@@ -210,7 +217,10 @@ function onGraft(node: Node, from: number, wanted: Copy | null): void {
   if (wanted !== null && node.has(wanted.item)) push(node, from, wanted);
 }
 
-/** Replaces the link over which an item came by that of the announcer with the fewest hops, if that saves enough. */
+/**
+ * Replaces the link that delivered an item with the link to the announcer with the fewest hops, if that saves at least
+ * `threshold` hops.
+ */
 function optimize(
   node: Node,
   from: number,

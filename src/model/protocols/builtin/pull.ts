@@ -1,4 +1,7 @@
 import { tellValues } from './values.ts';
 
-/** The partner tells its value. Demers et al., "Epidemic algorithms for replicated database maintenance", 1987. */
+/**
+ * The partner sends its value to the initiator. Demers et al., "Epidemic algorithms for replicated database
+ * maintenance", 1987.
+ */
 export default tellValues('a node asks its partner for its value', 'partner');

@@ -1,8 +1,8 @@
 import type { Protocol } from '../protocol.ts';
 
 /**
- * Each node keeps a sum and a weight, whose quotient is its estimate of the mean. At its turn it sends half of both.
- * Kempe, Dobra, Gehrke, "Gossip-based computation of aggregate information", FOCS 2003.
+ * Each node keeps a sum and a weight, and estimates the mean as sum / weight. On its turn it sends half of each to its
+ * partner. Kempe, Dobra, Gehrke, "Gossip-based computation of aggregate information", FOCS 2003.
  */
 export default {
   summary:
@@ -26,7 +26,8 @@ export default {
     const { kept } = node;
     kept[0] += message[0];
     kept[1] += message[1];
-    // A node that nobody tells anything halves its weight until it is 0. It then keeps its last estimate.
+    // A node that never receives a message keeps halving its weight until it underflows to 0. The node then keeps its
+    // last estimate.
     if (kept[1] > 0) node.value = kept[0] / kept[1];
   },
   isNews: ({ value }, message) => message[0] !== value * message[1],

@@ -1,6 +1,9 @@
 import type { Participant, Protocol } from '../protocol.ts';
 
-/** Creates a protocol in which these nodes tell their value, and whoever hears one combines it with its own. */
+/**
+ * Creates a protocol in which the `speakers` send their current value, and each receiver combines that value with its
+ * own.
+ */
 export function tellValues(summary: string, speakers: Protocol['speakers']): Protocol {
   return {
     summary,
@@ -32,8 +35,9 @@ function halfway(value: number, heard: number): number {
 }
 
 /**
- * Returns a node's new value so that the sum of both nodes stays the same. In a synchronous round, each exchange moves
- * both by their difference / (1 + the exchanges of the busier node) (Metropolis weights; Xiao, Boyd 2004).
+ * Returns a node's new value such that the sum of the two nodes' values is conserved. In a synchronous round, each
+ * exchange moves both values by their difference / (1 + the number of exchanges of the busier node) (Metropolis
+ * weights; Xiao, Boyd 2004).
  */
 function keepSum({ value, said, isInitiator, exchanges }: Participant, heard: number): number {
   const own = said[0];
@@ -44,6 +48,6 @@ function keepSum({ value, said, isInitiator, exchanges }: Participant, heard: nu
   }
   if (own === heard) return own;
   if (isInitiator) return halfway(own, heard);
-  // The remainder, so that rounding does not change the sum.
+  // The partner gets the remainder, so that rounding does not change the sum.
   return heard + own - halfway(heard, own);
 }

@@ -1,8 +1,8 @@
 import type { Strategy } from '../strategy.ts';
 
 /**
- * The number of the node's neighbors in each community. All entries are 0 between calls, so each call clears only what
- * it used.
+ * Scratch space for counting a node's neighbors in each community. All entries are 0 between calls, so each call only
+ * needs to clear the entries that it used.
  */
 let members = new Uint32Array(1024);
 

@@ -1,14 +1,14 @@
 import type { Strategy } from '../strategy.ts';
 
-/** The numbers that a node keeps for a neighbor: its label, and how many neighbors have this label. */
+/** The number of values that a node stores per neighbor: the neighbor's label, and how many neighbors have that label. */
 const PER_NEIGHBOR = 2;
 
 /**
  * Chooses one of the neighbors' communities uniformly, then a neighbor in it uniformly. Nodes learn the communities by
- * label propagation while they gossip: a node begins with its own number as its label, and expects the same of its
- * neighbors. In an exchange, both nodes learn the other's label, and then take the most frequent label of their
- * neighbors. If several are most frequent, a node keeps its own if it is one of them, and otherwise takes the greatest.
- * Sirocchi and Bogliolo, "Community-based gossip algorithm for distributed averaging", DAIS 2023.
+ * label propagation while they gossip. Each node starts with its id as its label, and assumes the same of its
+ * neighbors. In an exchange, each node learns the other's label and then adopts the most frequent label among its
+ * neighbors. In a tie, a node keeps its current label if that is among the most frequent, and otherwise takes the
+ * largest tied label. Sirocchi and Bogliolo, "Community-based gossip algorithm for distributed averaging", DAIS 2023.
  */
 export default {
   summary:
@@ -16,7 +16,7 @@ export default {
   parameters: {},
   measures: [],
   learning: {
-    // A node keeps its label, and whether it has ever taken one of its neighbors' labels.
+    // Per node: kept[0] is its label, and kept[1] is 1 once it has chosen a label from among its neighbors' labels.
     numbers: { told: 1, node: 2, neighbor: PER_NEIGHBOR },
     begin({ degree, node: { number, neighbors, kept, keptForNeighbors } }) {
       kept[0] = number;
@@ -31,7 +31,7 @@ export default {
     hear({ degree, node: { kept, keptForNeighbors: known } }, _parameters, neighbor, told) {
       const after = told[0];
       const before = known[PER_NEIGHBOR * neighbor];
-      // Without news, the most frequent label stays the same.
+      // If the neighbor's label is unchanged, so is the most frequent label.
       if (after === before && kept[1] === 1) return;
       kept[1] = 1;
       if (after !== before) {
@@ -60,7 +60,7 @@ export default {
     },
   },
   weigh({ degree, node: { keptForNeighbors } }, _parameters, out) {
-    // The number of communities is the same for all neighbors, so it does not change the probabilities.
+    // Dividing by the number of communities is unnecessary: it would scale all weights equally.
     for (let k = 0; k < degree; k++) out[k] = 1 / keptForNeighbors[PER_NEIGHBOR * k + 1];
   },
 } satisfies Strategy;

@@ -1,6 +1,6 @@
 import type { Strategy } from '../strategy.ts';
 
-/** Gives each neighbor the weight of the edge to it, as the graph's file has it. */
+/** Weights each neighbor by the `weight` attribute of the connecting edge in the graph file. */
 export default {
   summary: 'picks neighbors in proportion to the weights of edges',
   parameters: {},

@@ -1,6 +1,6 @@
 import type { Strategy } from '../strategy.ts';
 
-/** Gives neighbors on one side of the community's border a fixed weight. */
+/** Gives the weight `factor` to the neighbors either inside or outside the node's community, and 1 to the others. */
 export default {
   summary:
     "gives neighbors inside (or outside) the node's community the weight `factor`, and the others 1",

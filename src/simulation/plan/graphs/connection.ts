@@ -1,17 +1,20 @@
-/** How a graph in several parts was connected for a simulation. */
+/** How a disconnected graph was made connected for a simulation. */
 export interface Connection {
-  /** What is played: the largest part, the part of a named source if that is another one, or all parts, joined. */
+  /**
+   * What is simulated: the largest connected component, the component of a named source (if that is not the largest),
+   * or all components joined by random edges.
+   */
   readonly played: 'largest' | 'source' | 'joined';
-  /** Number of parts of the whole graph. */
+  /** The number of connected components in the original graph. */
   readonly parts: number;
   readonly leftOutNodes: number;
   readonly addedEdges: number;
 }
 
 /**
- * Describes what is played, such as "the largest of 2 parts, with 2 of 6301 nodes left out".
+ * Describes what is simulated, such as "the largest of 2 components, with 2 of 6301 nodes left out".
  *
- * @param nodes the number of nodes that are played
+ * @param nodes the number of simulated nodes
  */
 export function connectionText(connection: Connection, nodes: number): string {
   const { played, parts, leftOutNodes, addedEdges } = connection;
@@ -23,9 +26,10 @@ export function connectionText(connection: Connection, nodes: number): string {
 }
 
 /**
- * Returns a note for lists of simulations, such as "2 nodes left out"; empty if there is nothing to say.
+ * Returns a note for simulation listings, such as "2 nodes left out". Returns an empty string if the graph was not
+ * changed.
  *
- * @param cellOf returns the simulation's value of a column of its rows
+ * @param cellOf returns the value of a column in the simulation's rows
  */
 export function connectionNote(cellOf: (column: string) => unknown): string {
   const [nodes, edges] = [Number(cellOf('left_out_nodes')), Number(cellOf('added_edges'))];
@@ -33,10 +37,13 @@ export function connectionNote(cellOf: (column: string) => unknown): string {
   return edges > 0 ? `${edges} edge${edges === 1 ? '' : 's'} added` : '';
 }
 
-/** Maximum number of graphs that a caption describes one by one. */
+/** The maximum number of graphs that a caption describes individually. */
 const MOST_DESCRIBED = 3;
 
-/** Returns the sentences of a caption about those graphs that were in several parts. A graph may occur several times. */
+/**
+ * Returns the caption sentences about the graphs that were disconnected. `graphs` may contain the same graph several
+ * times.
+ */
 export function connectionSentences(
   graphs: readonly {
     readonly graph: string;

@@ -1,4 +1,4 @@
-/** The numbers of edges that a strategy reads, and what `edge_weighted` needs of them. */
+/** Loads the numeric edge attributes that a strategy reads, and validates the weights for `edge_weighted`. */
 
 import { quoted, shellWord } from '../../../base/errors/index.ts';
 import { components, type GraphSource, graphFromEdges, labelOf } from '../../../graph/index.ts';
@@ -13,10 +13,11 @@ import type { PlayedGraph } from './parts.ts';
 const FIELD = { field: 'spec.algorithm' };
 
 /**
- * Returns the edge attributes that an algorithm reads, by name, as arrays by slot (position in the graph's `neighbors`).
+ * Returns the edge attributes that an algorithm reads, by name. Each array is indexed by slot (position in the graph's
+ * `neighbors`).
  *
- * @param warnings receives what users should know about the numbers
- * @throws GossipError `input` if an edge has no number, or if `edge_weighted` cannot play with the weights
+ * @param warnings collects warnings about the attribute values
+ * @throws GossipError `input` if an edge has no numeric value, or if the weights are unusable for `edge_weighted`
  */
 export function edgeAttributesOf(
   { source, connection }: PlayedGraph,
@@ -58,7 +59,7 @@ export function edgeAttributesOf(
   return attributes;
 }
 
-/** Says which numbers the edges have instead of the wanted one, and how to get that. */
+/** Describes which numeric attributes the edges have instead of the wanted attribute, and how to provide that attribute. */
 function otherNumbers(source: GraphSource, wanted: string): string {
   const { name, listedEdges } = source;
   const known = [...(listedEdges?.attributes.keys() ?? [])].slice(0, 10);
@@ -69,12 +70,15 @@ function otherNumbers(source: GraphSource, wanted: string): string {
   return `${has}: ${named}--weight count takes how often an edge is listed, as for repeated contacts`;
 }
 
-/** Resources and generated graphs are not read with flags. */
+/** Whether reading flags such as --weight apply to a graph. They do not apply to Graph resources or generated graphs. */
 function takesFlags({ read }: GraphSource): boolean {
   return read !== undefined && read.format !== RESOURCE_FORMAT;
 }
 
-/** Refuses weights with which no partner can be drawn, or no run can end. Returns warnings. */
+/**
+ * Rejects weights that are negative, or that could keep a run from ever ending. Returns warnings for the remaining
+ * problems.
+ */
 function checkWeights(source: GraphSource, weights: Float64Array, spec: SimulationSpec): string[] {
   const { name, file, graph } = source;
   const negative = weights.findIndex((weight) => weight < 0);
@@ -91,7 +95,8 @@ function checkWeights(source: GraphSource, weights: Float64Array, spec: Simulati
   weights.forEach((weight, slot) => {
     if (weight > 0) hasWeight[graph.neighbors[slot]] = 1;
   });
-  // A node without weights picks uniformly. That joins it to its neighbors only if values go both ways.
+  // A node whose weights are all 0 picks uniformly. That alone connects it to its neighbors only if values flow in both
+  // directions.
   const isBothWays = (spec.protocol ?? 'push-pull') === 'push-pull';
   const isUsed = (_: number, edge: number) =>
     weights[entries[edge]] > 0 ||
@@ -112,7 +117,7 @@ function checkWeights(source: GraphSource, weights: Float64Array, spec: Simulati
   );
 }
 
-/** Names the edge at a slot. */
+/** Describes the edge at a slot, for error messages. */
 export function edgeText({ name, graph }: GraphSource, slot: number): string {
   const from = firstAbove(graph.offsets, slot, 0, graph.nodeCount) - 1;
   const [one, other] = [from, graph.neighbors[slot]].map((node) => quoted(labelOf(graph, node)));

@@ -1,10 +1,10 @@
 import { type GossipError, inputError } from '../../../base/errors/index.ts';
 
 /**
- * Returns the error for a graph that cannot be played.
+ * Creates the error for a graph that cannot be simulated.
  *
  * @param file the file of the graph
- * @param options.field the field of the Simulation that does not match the graph, if there is one
+ * @param options.field the Simulation field that does not match the graph, if there is one
  */
 export function graphError(
   file: string,

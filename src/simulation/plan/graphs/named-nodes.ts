@@ -1,4 +1,4 @@
-/** The nodes that a Simulation names: its sources, and the nodes of its faults. */
+/** Resolves the nodes that a Simulation refers to by name: its sources, and the nodes affected by its faults. */
 
 import { excerpt, inputError, type Place } from '../../../base/errors/index.ts';
 import { type GraphSource, labelOf } from '../../../graph/index.ts';
@@ -10,15 +10,15 @@ import { graphError } from './graph-error.ts';
 import { namesOf, withSelectedLabels } from './selection.ts';
 import { commonNodeTable } from './with-node-table.ts';
 
-/** Maximum number of nodes in a notice. */
+/** The maximum number of nodes listed in a notice. */
 const MOST_SHOWN = 5;
 
 /**
- * Returns the node that a text names.
+ * Resolves a node id or name to a node index.
  *
- * @param field the path of the text in the spec, such as faults.crash.nodes
- * @param place where the spec is from
- * @throws GossipError `input` if the text names no node, or several
+ * @param field the path of the name in the spec, such as faults.crash.nodes
+ * @param place where the spec comes from
+ * @throws GossipError `input` if the name matches no node, or more than one
  */
 export function namedNode(
   source: GraphSource,
@@ -40,16 +40,19 @@ export function namedNode(
 }
 
 /**
- * Returns the nodes at which a Simulation starts its rumor. There are none if it has another start, or if its source is
- * `random`, `max-degree` or a selection.
+ * Returns the named nodes at which a Simulation starts its rumor. The result is empty if `start` is not `source`, or if
+ * the source is `random`, `max-degree` or a selection.
  *
- * @throws GossipError `input` if a text names no node, or several
+ * @throws GossipError `input` if a name matches no node, or more than one
  */
 export function namedSources(source: GraphSource, spec: SimulationSpec): number[] {
   return [...new Set(sourceTexts(source, spec).map((text) => namedNode(source, text, 'source')))];
 }
 
-/** Returns the source of a Simulation if it is a selection, such as class=home. Nodes that have such a name win. */
+/**
+ * Returns a Simulation's `source` if it is a selection such as class=home. If the string is also the name of a node, it
+ * is treated as a name instead.
+ */
 export function sourceSelection(source: GraphSource, spec: SimulationSpec): string | undefined {
   const text = String(spec.source);
   if (spec.start !== 'source' || parseSelection(text) === null || listIn(text) !== null)
@@ -58,7 +61,7 @@ export function sourceSelection(source: GraphSource, spec: SimulationSpec): stri
   return split(text).every((name) => find(name).length > 0) ? undefined : text;
 }
 
-/** Returns the selections of some faults, each with its fault and its field. */
+/** Lists the node selections in the given faults, each with the name of its fault and field. */
 export function faultSelections(
   faults: FaultSpec = {},
 ): [fault: string, field: string, selection: string][] {
@@ -82,7 +85,7 @@ function sourceTexts(source: GraphSource, spec: SimulationSpec): readonly string
   return texts.length === 0 ? [text] : texts;
 }
 
-/** Returns the items of a list in JSON, as which the schema passes a list on; null for another text. */
+/** Parses a JSON list, which is how the schema encodes a list of sources. Returns null for any other string. */
 function listIn(text: string): string[] | null {
   try {
     const items: unknown[] = JSON.parse(text);
@@ -93,10 +96,12 @@ function listIn(text: string): string[] | null {
 }
 
 /**
- * Returns a spec that names nodes by their labels, and a notice for each field that named them otherwise. Stored graphs
- * and Graph resources have no other names, and the id of a simulation must not depend on how its nodes were named.
+ * Rewrites a spec to refer to nodes by their labels, and returns a notice for each field that used other names. This is
+ * necessary because stored graphs and Graph resources only have labels, and because a simulation's id must not depend
+ * on which names the user chose.
  *
- * @throws GossipError `input` if a text names no node or several, or nodes with different labels in different graphs
+ * @throws GossipError `input` if a name matches no node or more than one, or resolves to different labels in different
+ * graphs
  */
 export function withNodeLabels({ spec, place }: SimulationSource, graphs: readonly GraphSource[]) {
   const notices: string[] = [];
@@ -130,7 +135,7 @@ export function withNodeLabels({ spec, place }: SimulationSource, graphs: readon
   const labeled = { ...spec, ...(nodeTable && { nodeTable }) };
   const sources = [...new Set(labelsOf('source', (source) => sourceTexts(source, spec)))].sort();
   if (sources.length > 0 && (sources.length > 1 || sources[0] !== String(spec.source))) {
-    // Joined labels may read as another label, or as a keyword.
+    // Comma-joined labels could be misread as another label or as a keyword. In that case, use a JSON list.
     const isClear = (graph: GraphSource) =>
       sourceTexts(graph, { ...spec, source: sources.join() }).join('\n') === sources.join('\n');
     labeled.source = graphs.every(isClear) ? sources.join() : JSON.stringify(sources);
@@ -151,14 +156,15 @@ export function withNodeLabels({ spec, place }: SimulationSource, graphs: readon
     const [contact] = labelsOf('faults.join.contact', () => [join.contact!]);
     labeled.faults = { ...labeled.faults, join: { ...join, contact } };
   }
-  // The graph of `nodes` gets its names again from the spec.
+  // With the `nodes` setting, the graph's node names are regenerated from the spec, so selections by name can stay as
+  // they are.
   return {
     spec: spec.nodes === undefined ? withSelectionLabels(labeled, graphs, place) : labeled,
     notices,
   };
 }
 
-/** Returns a spec whose selections by name have the labels of their nodes. */
+/** Rewrites the selections by name in a spec to use the labels of their nodes. */
 function withSelectionLabels(
   spec: SimulationSpec,
   graphs: readonly GraphSource[],

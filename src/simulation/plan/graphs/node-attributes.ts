@@ -11,7 +11,10 @@ interface NamedAttribute {
   readonly field: string;
 }
 
-/** Returns the numeric node attributes that a Simulation uses: those of its strategy, and that of its clocks. */
+/**
+ * Returns the numeric node attributes that a Simulation uses: those that its strategy reads, and the one that sets its
+ * clock rates.
+ */
 export function namedAttributes(
   { clock }: Pick<SimulationSpec, 'clock'>,
   { attributes = [] }: Pick<Strategy, 'attributes'>,
@@ -23,9 +26,9 @@ export function namedAttributes(
 }
 
 /**
- * Returns numeric node attributes of a graph, by name, as arrays by node.
+ * Returns numeric node attributes of a graph, by name. Each array is indexed by node.
  *
- * @throws GossipError `input` if the graph lacks one of them, or a node has no number
+ * @throws GossipError `input` if the graph lacks one of the attributes, or a node has no numeric value for it
  */
 export function attributesOf(
   { name: graph, file, numericAttributes = new Map() }: GraphSource,
@@ -55,10 +58,10 @@ export function attributesOf(
 }
 
 /**
- * Returns the mean number of turns per round or period of each node; null: all 1.
+ * Returns each node's mean number of turns per round or period, or null if all rates are 1.
  *
  * @param attributes the numeric node attributes that the simulation uses
- * @throws GossipError `input` if a rate is negative, all are 0, or their sum is too large
+ * @throws GossipError `input` if a rate is negative, all rates are 0, or their sum is too large
  */
 export function ratesOf(
   { graph, name, file }: GraphSource,

@@ -1,4 +1,7 @@
-/** Simulations without a graph file: the setting `nodes`. Their graph follows from the spec and the seed. */
+/**
+ * Simulations that use the `nodes` setting instead of a graph file. Their graph is generated from the spec and the
+ * seed.
+ */
 
 import { inputError } from '../../../base/errors/index.ts';
 import { complete, describe, generate } from '../../../graph/generators/index.ts';
@@ -11,31 +14,32 @@ import { at } from '../error-place.ts';
 import { modeWith, spreadsUpdate } from '../model/time-of.ts';
 import type { SimulationSource } from '../simulation.ts';
 
-/** What the graph of a Simulation with `nodes` is made from, besides the seed. */
+/** The inputs, other than the seed, from which the graph of a Simulation with `nodes` is generated. */
 export interface NodesShape {
   readonly nodes: number;
-  /** The degree of a random regular graph; absent: all nodes are neighbors. */
+  /** The degree of a random regular graph. If absent, the graph is complete. */
   readonly peers?: number;
-  /** Whether the graph lists its edges. */
+  /** Whether the graph stores its edges explicitly. If not, it is implicitly complete. */
   readonly isListed: boolean;
-  /** The text of a node table, which may name the nodes. */
+  /** The CSV content of a node table, which may provide the node names. */
   readonly nodeTable?: string;
 }
 
-/** Maximum of nodes times neighbors in a graph that lists its edges. Each takes 4 bytes. */
+/** The maximum of nodes * neighbors in a graph that stores its edges. Each entry takes 4 bytes. */
 const MOST_NEIGHBORS = 100_000_000;
 const MOST_COMPLETE = Math.sqrt(MOST_NEIGHBORS);
 
-/** Returns the name of the graph. All protocols have the same, so that their runs are compared. */
+/** Returns the name of the generated graph. It is the same for all protocols, so that their runs can be compared. */
 export function nodesName(nodes: number): string {
   return `${nodes}-nodes`;
 }
 
 /**
- * Returns a Simulation with the defaults that `nodes` brings, and the shape of its graph; null if it has no `nodes`.
+ * Applies the defaults that the `nodes` setting implies, and returns the Simulation with the shape of its graph. The
+ * shape is null if the Simulation does not set `nodes`.
  *
- * @param isRedrawGiven whether `redraw` was asked for, although it may have its default
- * @throws GossipError `input` if there is no such graph, or if it is too large
+ * @param isRedrawGiven whether the user set `redraw` explicitly, even if to its default value
+ * @throws GossipError `input` if the requested graph is impossible or too large
  */
 export async function withNodes(
   simulation: SimulationSource,
@@ -79,7 +83,7 @@ export async function withNodes(
       { field: 'spec.nodes' },
     );
   }
-  // Without a graph that could have values, the question is how an update spreads.
+  // There is no graph file to supply start values, so default to measuring how a single update spreads.
   const update: Partial<SimulationSpec> =
     isTimed && spreadsUpdate(spec)
       ? { start: 'source', ...(!isRedrawGiven && isDrawn(spec) && { redraw: 'run' }) }
@@ -122,15 +126,15 @@ function peersOf(nodes: number, peers = Math.min(SETTINGS.peers.assumed, nodes -
   throw refuse(`nodes times peers must be at most ${MOST_NEIGHBORS}; use fewer of either`);
 }
 
-/** Returns the number of edges that the graph of a shape has in memory. */
+/** Returns the number of edges that the graph of a shape stores in memory. */
 export function listedEdges({ nodes, peers = nodes - 1, isListed }: NodesShape): number {
   return isListed ? (nodes * peers) / 2 : 0;
 }
 
 /**
- * Returns the graph of a source with all its edges, to measure it.
+ * Returns a source's graph with all edges stored explicitly, so that its measures can be computed.
  *
- * @throws GossipError `input` if they are too many to list
+ * @throws GossipError `input` if the graph has too many edges to store
  */
 export function withAllEdges({ name, graph, isComplete }: GraphSource): Graph {
   if (!isComplete) return graph;
@@ -140,14 +144,18 @@ export function withAllEdges({ name, graph, isComplete }: GraphSource): Graph {
   );
 }
 
-/** The simulations of a command share their graphs, which stay only as long as a plan has them. */
+/**
+ * Caches generated graphs, so that the simulations of one command share them. A graph is only kept while a plan refers
+ * to it.
+ */
 const made = new Map<string, WeakRef<GraphSource>>();
 
 /**
- * Returns the graph of a shape. A random one is that of gossip generate random-regular with the same seed.
+ * Generates the graph for a shape. A random graph is identical to the output of `gossip generate random-regular` with
+ * the same seed.
  *
- * @param mostBytes the memory that it may take
- * @throws GossipError `input` if it needs more
+ * @param mostBytes the maximum memory that the graph may use
+ * @throws GossipError `input` if the graph needs more memory
  */
 export function graphOfNodes(shape: NodesShape, seed: number, mostBytes = Infinity): GraphSource {
   const { nodes, peers, isListed } = shape;

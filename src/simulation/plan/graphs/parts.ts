@@ -1,4 +1,4 @@
-/** What is played of a graph in several parts, in which no value can reach all nodes. */
+/** Decides what to simulate for a disconnected graph, in which no value can reach all nodes. */
 
 import { excerpt, GossipError } from '../../../base/errors/index.ts';
 import { deriveKey, Purpose } from '../../../base/random/index.ts';
@@ -21,38 +21,39 @@ import { oncePerSource } from './per-source.ts';
 import { plantedOf } from './planted.ts';
 import { startOf } from './start.ts';
 
-/** The graph that a Simulation plays. */
+/** The graph that a Simulation actually runs on. */
 export interface PlayedGraph {
   readonly source: GraphSource;
-  /** Null if the graph is played with the nodes and edges that it has. */
+  /** How the graph was made connected; null if its nodes and edges are unchanged. */
   readonly connection: Connection | null;
 }
 
 const knownComponents = new WeakMap<Graph, Components>();
 
-/** Finds the parts of a graph only once, although several sources may have it. */
+/** Returns the connected components of a graph. They are cached per graph, because several sources may share one. */
 export function componentsOf(graph: Graph): Components {
   if (!knownComponents.has(graph)) knownComponents.set(graph, components(graph));
   return knownComponents.get(graph)!;
 }
 
-// Simulations get the same graph, by which its measures are cached.
+// Cached so that all simulations get the same graph object, which is the cache key for its measures.
 const orderByName = oncePerSource((source) => orderNodes(source, 'name'));
 const partsOf = oncePerSource((source) => ({
   ...componentsOf(source.graph),
-  /** The graphs that were made of it, by the number of their part. */
+  /** The graphs derived from this source so far, by component index or 'joined'. */
   made: new Map<number | 'joined', PlayedGraph>(),
 }));
 
 /**
- * Returns the graph that a Simulation plays: with its nodes in their order, and connected as the spec says. The result
- * does not depend on the seed, and a result is returned as it is.
+ * Returns the graph that a Simulation runs on, with its nodes ordered and its components connected as the spec
+ * requires. The result does not depend on the seed. The function is idempotent: applying it to its own result changes
+ * nothing.
  *
- * @throws GossipError `input` if named sources are in different parts, or if the part has no edge
+ * @throws GossipError `input` if the named sources are in different components, or if the chosen component has no edges
  */
 export function playedGraph(given: GraphSource, spec: SimulationSpec): PlayedGraph {
   const whole = spec.orderNodes === 'name' ? orderByName(given) : given;
-  // With a limit of rounds, the runs on all parts end too.
+  // With a round limit, runs end even on a disconnected graph, so all components are kept.
   const how = spec.connect ?? (spec.maxRounds === undefined ? 'largest' : 'none');
   if (how === 'none' || whole.isComplete || partsOf(whole).count === 1)
     return { source: whole, connection: null };
@@ -60,7 +61,8 @@ export function playedGraph(given: GraphSource, spec: SimulationSpec): PlayedGra
   const part = how === 'edges' ? 'joined' : choosePart(whole, spec);
   if (!made.has(part)) made.set(part, part === 'joined' ? joined(whole) : onePart(whole, part));
   const played = made.get(part)!;
-  // A list without one entry per node was not shortened. It is refused now, since it could fit the part by chance.
+  // A list that does not have one entry per node was not trimmed to the component. Reject it now, because its length
+  // could match the component's size by chance.
   const isUnchanged = (list: 'valueList' | 'communities') =>
     part !== 'joined' && whole[list] && whole[list] === played.source[list];
   if (isUnchanged('valueList') && spec.start !== 'source') startOf(whole, spec, []);
@@ -68,7 +70,7 @@ export function playedGraph(given: GraphSource, spec: SimulationSpec): PlayedGra
   return played;
 }
 
-/** Returns the part of the named sources, or else the largest. */
+/** Returns the component that contains the named sources, or the largest component if there are none. */
 function choosePart(whole: GraphSource, spec: SimulationSpec): number {
   const { name, file, graph } = whole;
   const { sizes, partOf } = partsOf(whole);
@@ -94,13 +96,13 @@ function onePart(whole: GraphSource, part: number): PlayedGraph {
   const { count, partOf } = partsOf(whole);
   const nodes = partOf.map((_, node) => node).filter((node) => partOf[node] === part);
   const leftOutNodes = partOf.length - nodes.length;
-  // Its origin would generate the whole graph.
+  // Drop the origin, which would regenerate the whole graph instead of this component.
   const { origin: _, ...source } = pickNodes(whole, nodes);
   const played = part === 0 ? 'largest' : 'source';
   return { source, connection: { played, parts: count, leftOutNodes, addedEdges: 0 } };
 }
 
-/** Joins the parts with random edges, which depend only on the graph. */
+/** Joins the components with random edges. The choice of edges depends only on the graph. */
 function joined({ origin: _, ...whole }: GraphSource): PlayedGraph {
   const { numbers, labels } = whole.graph;
   const key = deriveKey([Purpose.graph, ...wordsOfHash(contentHash(whole.graph))]);
@@ -111,7 +113,7 @@ function joined({ origin: _, ...whole }: GraphSource): PlayedGraph {
   };
 }
 
-/** Returns a warning if results on a graph in several parts could be taken for more than they are. */
+/** Returns a warning if the results for a disconnected graph could be misinterpreted. */
 export function partsWarnings({ source, connection }: PlayedGraph, spec: SimulationSpec): string[] {
   const { name, graph } = source;
   if (connection !== null) {
@@ -127,7 +129,10 @@ export function partsWarnings({ source, connection }: PlayedGraph, spec: Simulat
   ];
 }
 
-/** Calls `make`. If it misses nodes that a Simulation names or counts, adds to its error that some were left out. */
+/**
+ * Calls `make`. If that fails because nodes that the Simulation names or counts are missing, extends the error to
+ * explain that part of the graph was left out.
+ */
 export function inPart<T>({ source, connection }: PlayedGraph, make: () => T): T {
   try {
     return make();

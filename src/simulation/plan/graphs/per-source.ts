@@ -1,8 +1,8 @@
 import type { GraphSource } from '../../../graph/index.ts';
 
 /**
- * Returns a function that computes its result only once for each source, since the simulations of a study share their
- * graphs. Callers must not change a result. Errors are not kept.
+ * Memoizes a function per graph source, because the simulations of a study share their graphs. Callers must not modify
+ * the results. Errors are not cached.
  */
 export function oncePerSource<Result extends object>(
   compute: (source: GraphSource) => Result,

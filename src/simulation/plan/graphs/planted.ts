@@ -14,8 +14,8 @@ const readPlanted = oncePerSource(
 );
 
 /**
- * Adds communities from the attributes of the nodes, if a Simulation uses planted communities and the graph has no others.
- * Throws GossipError `input` if the attributes are ambiguous.
+ * Reads communities from the node attributes, if a Simulation uses planted communities and the graph does not already
+ * have any. Throws GossipError `input` if the attributes are ambiguous.
  */
 export function withPlanted(source: GraphSource, spec: SimulationSpec): CompletedGraph {
   const isRead = spec.communities === 'planted' && source.communities === undefined;
@@ -23,9 +23,10 @@ export function withPlanted(source: GraphSource, spec: SimulationSpec): Complete
 }
 
 /**
- * Returns the graph's own communities, by node, if a Simulation uses them. Null means that Louvain finds them.
+ * Returns each node's planted community, if a Simulation uses planted communities. Returns null if they are detected
+ * with Louvain instead.
  *
- * @throws GossipError `input` if the graph has no communities, or not one per node
+ * @throws GossipError `input` if the graph has no communities, or not exactly one per node
  */
 export function plantedOf(source: GraphSource, spec: SimulationSpec): Uint32Array | null {
   const { name, file, graph, communities } = source;
@@ -44,7 +45,7 @@ export function plantedOf(source: GraphSource, spec: SimulationSpec): Uint32Arra
   const texts = nodeTexts(communities);
   if (texts.length !== graph.nodeCount)
     throw refuse(`has ${texts.length} of them for ${graph.nodeCount} nodes: give one per node`);
-  // Arrays that count nodes by community have an entry for each number up to the largest.
+  // Limit the community numbers, because arrays indexed by community have an entry for every number up to the largest.
   const wrong = texts.find((text) => !/^\d{1,7}$/.test(text));
   if (wrong !== undefined)
     throw refuse(

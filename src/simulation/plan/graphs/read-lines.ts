@@ -1,4 +1,4 @@
-/** The lines that say what was read of graph files, and what is played of it. */
+/** Formats the summary lines that report what was read from graph files, and which part of each graph is simulated. */
 
 import { visibleLine } from '../../../base/errors/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
@@ -7,22 +7,22 @@ import type { PlannedGraph, SimulationPlan } from '../plan.ts';
 import type { Connection } from './connection.ts';
 import { componentsOf } from './parts.ts';
 
-/** More files than this share one line. */
+/** With more files than this, a single line summarizes them all. */
 const MOST_LINES = 10;
-/** Maximum number of formats that a line names. */
+/** The maximum number of formats listed in one line. */
 const MOST_FORMATS = 5;
 
-/** A graph that was read, and how simulations play it. */
+/** A graph that was read, and how the simulations use it. */
 interface Read {
   readonly source: GraphSource;
   readonly uses: (PlannedGraph & { readonly isInFileOrder: boolean })[];
 }
 
 /**
- * Returns a line for each file, or one for all if they are many: "p2p.txt: edge list, columns 1 and 2; 6301 nodes, 20777
- * edges, 2 parts; playing the largest, without 2 nodes". Generated graphs have none.
+ * Returns one summary line per file, or a single line if there are many files: "p2p.txt: edge list, columns 1 and 2;
+ * 6301 nodes, 20777 edges, 2 components; using the largest, without 2 nodes". Generated graphs get no line.
  *
- * @param plans the simulations on these graphs, as far as they could be planned
+ * @param plans the simulations on these graphs that were planned successfully
  */
 export function readLines(
   graphs: readonly GraphSource[],
@@ -42,7 +42,7 @@ export function readLines(
 }
 
 function lineOf(subject: string, all: readonly Read[]): string {
-  /** Returns the different phrases of the graphs. If there are several graphs, each says for how many it holds. */
+  /** Returns the distinct phrases for the graphs. With several graphs, each phrase states how many graphs it applies to. */
   const tally = (phrasesOf: (one: Read) => readonly string[], general = (text: string) => text) => {
     if (all.length === 1) return [...new Set(phrasesOf(all[0]))];
     const phrases = all.flatMap((one) => [...new Set(phrasesOf(one).map(general))]);
@@ -83,7 +83,7 @@ function lineOf(subject: string, all: readonly Read[]): string {
 
 const ORDER = "nodes play in the file's order (--order-nodes name sorts them)";
 
-/** Planning has found the parts of a graph that is played, so they are not searched again. */
+/** Counts a graph's connected components, reusing the result from planning if there is one. */
 function countParts({ source, uses: [use] }: Read): number {
   return use?.connection?.parts ?? componentsOf((use?.source ?? source).graph).count;
 }
@@ -105,7 +105,7 @@ function withoutNumber(detail: string): string {
     .replace(/ \d+ (?=[a-z])/, ' some ');
 }
 
-/** Removes the range of latencies, which differs between graphs that are read alike. */
+/** Removes the latency range, which differs even between graphs that are read in the same way. */
 function withoutRange(summary: string): string {
   return summary.replace(/; [^;]* ms one way$/, '');
 }

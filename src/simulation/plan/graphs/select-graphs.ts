@@ -9,8 +9,8 @@ export type LabeledGraph = Pick<GraphSource, 'name' | 'labels'>;
 const MOST_NAMED = 20;
 
 /**
- * Returns the graphs that match the labels, sorted by name. Without labels, returns all graphs in the given order. Throws
- * GossipError `input` if no graph matches, not even one of `unread`.
+ * Returns the graphs that match the spec's label selector, sorted by name. With an empty selector, returns all graphs
+ * in the given order. Throws GossipError `input` if the selector matches none of `graphs` and none of `unread`.
  */
 export function selectGraphs(
   { spec, place }: SimulationSource,

@@ -1,6 +1,6 @@
 /**
- * Selections of nodes, for the source and for faults: `class=home`, `region=east-us+west-europe`, `name=ann+bob`, or with
- * `!=` all the others.
+ * Evaluates node selections for sources and faults, such as `class=home`, `region=east-us+west-europe` and
+ * `name=ann+bob`. The operator `!=` selects all other nodes instead.
  */
 import { inputError, quoted } from '../../../base/errors/index.ts';
 import { isNumeric } from '../../../graph/formats/numeric-attributes.ts';
@@ -16,16 +16,22 @@ import { createRegionSearch, regionKey } from '../../../model/time/regions.ts';
 import { REGION } from '../latency/regions.ts';
 import { oncePerSource } from './per-source.ts';
 
-/** A graph, with what its latencies add to the attributes of its nodes. */
+/** A graph, plus the node information that its latency model adds. */
 export interface Selectable extends GraphSource {
-  /** If the latency is by regions: their names, and the region of each node, also where no attribute gives it. */
+  /**
+   * Set if the latency is based on regions: the region names, and the region of every node, including nodes without a
+   * region attribute.
+   */
   readonly placement?: { readonly names: readonly string[]; readonly regionOf: Uint32Array };
 }
 
-/** Finds nodes by their names. The lookup of a graph builds its index once. */
+/** Returns a graph's lookup for finding nodes by name. The index is built once per graph. */
 export const namesOf = oncePerSource(nodeNamesOf);
 
-/** Returns the attribute that a selection reads; undefined if it goes by name, or if the graph lacks the attribute. */
+/**
+ * Returns the attribute that a selection reads. Returns undefined if the selection is by name, or if the graph lacks
+ * the attribute.
+ */
 export function selectedAttribute(source: GraphSource, selection: string): string | undefined {
   const { attribute } = parseSelection(selection)!;
   if (attribute === 'name') return undefined;
@@ -38,7 +44,7 @@ export function selectedAttribute(source: GraphSource, selection: string): strin
  * Returns the selected nodes in ascending order.
  *
  * @param field the path of the selection in the spec, such as faults.crash.where
- * @throws GossipError `input` if no node has the attribute or one of the values, or if none is selected
+ * @throws GossipError `input` if no node has the attribute or one of the values, or if the selection is empty
  */
 export function selectNodes(source: Selectable, selection: string, field: string): number[] {
   const refuse = (problem: string) =>
@@ -57,7 +63,10 @@ export function selectNodes(source: Selectable, selection: string, field: string
   throw refuse(`${selection} selects no node of the graph ${source.name}: exclude fewer`);
 }
 
-/** Returns a selection by name with the labels of its nodes, which are all that stored graphs have; any other as it is. */
+/**
+ * Rewrites a selection by name to use node labels, because stored graphs have no other names. Any other selection is
+ * returned unchanged.
+ */
 export function withSelectedLabels(source: GraphSource, selection: string, field: string): string {
   const { attribute, values, isNegated } = parseSelection(selection)!;
   if (attribute !== 'name') return selection;
@@ -67,10 +76,10 @@ export function withSelectedLabels(source: GraphSource, selection: string, field
   return `name${isNegated ? '!=' : '='}${labels.join('+')}`;
 }
 
-/** Finds the nodes that have a value. */
+/** Finds the nodes that have a given attribute value or name. */
 interface Search {
   nodes(value: string): readonly number[];
-  /** Says why a value has none, and what to write. */
+  /** Explains why no node matches a value, and suggests what to write instead. */
   problem(value: string): string;
 }
 
@@ -110,7 +119,8 @@ function attributeSearch(
     nodes(value) {
       const alike = byKey.get(keyOf(value)) ?? [];
       if (isRegion || alike.length < 2) return alike.flatMap((text) => byText.get(text)!);
-      // The versions 1.1 and 1.10 are one number in a stored graph, but a node table keeps its texts.
+      // Values such as the versions 1.1 and 1.10 become the same number in a stored graph, but a node table preserves
+      // the original strings.
       if (alike.includes(value) && source.nodeTable?.columns.includes(name!))
         return byText.get(value)!;
       throw refuse(
@@ -122,15 +132,18 @@ function attributeSearch(
   };
 }
 
-/** Returns a value as a stored graph would have it, so that it selects the same nodes there. */
+/** Normalizes a value to the form that it has in a stored graph, so that it selects the same nodes there. */
 function storedValue(text: string): string {
   return isNumeric(text) ? String(Number(text)) : text.trim().replaceAll(',', ';');
 }
 
-/** Maximum number of pieces between plus signs in one value. */
+/** The maximum number of `+`-separated pieces that a single value can span. */
 const MAX_PIECES = 4;
 
-/** Splits a+b at its plus signs, except at those within a value that some node has, such as "Townsville,+Australia". */
+/**
+ * Splits a list such as a+b at its plus signs, except for plus signs inside a value that some node has, such as
+ * "Townsville,+Australia".
+ */
 function splitValues(text: string, nodesWith: Search['nodes']): string[] {
   const pieces = text.split('+');
   const values: string[] = [];

@@ -17,20 +17,21 @@ const readValues = oncePerSource((source): CompletedGraph => {
 });
 
 /**
- * Adds start values from the node attribute `value`, if a Simulation asks for values and the graph has no others. Throws
- * GossipError `input` if a node has no number.
+ * Adds start values from the node attribute `value` if the spec has `start: values` and the graph has no `valueList`.
+ *
+ * @throws GossipError `input` if a node has no numeric value
  */
 export function withStartValues(source: GraphSource, spec: SimulationSpec): CompletedGraph {
   const isRead = spec.start === 'values' && source.valueList === null;
   return isRead ? readValues(source) : { source, notices: [] };
 }
 
-/** Maximum number of characters of start values in a manifest, which is half of its limit. */
+/** Maximum number of characters that start values may take in a manifest: half of the manifest's size limit. */
 const MOST_STORED = 2 ** 25;
 
 /**
- * Returns the start values that a manifest keeps of a graph, separated by blanks: those that its file does not give.
- * Undefined if there are none, or too many.
+ * Returns a graph's start values for the manifest, separated by spaces. Only values that were added to the graph are
+ * stored, because any others are in its file. Returns undefined if no values were added or the list is too long.
  *
  * @param graphs the number of graphs in the manifest
  */
@@ -40,9 +41,10 @@ export function storedValues({ hasAddedValues, valueList }: GraphSource, graphs:
 }
 
 /**
- * Returns the start values of a graph's nodes. `start` takes precedence over valueList and randomInitialization, the fields
- * of the published system. Adds a warning for each field that is not used. Throws GossipError `input` if spec and graph do
- * not match.
+ * Determines the start values of a graph's nodes. `start` takes precedence over `valueList` and `randomInitialization`,
+ * the fields of the original Python implementation. Adds a warning for each field that is ignored.
+ *
+ * @throws GossipError `input` if the spec does not match the graph
  */
 export function startOf(source: Selectable, spec: SimulationSpec, warnings: string[]): Start {
   const { graph, valueList, file, name } = source;
@@ -54,7 +56,7 @@ export function startOf(source: Selectable, spec: SimulationSpec, warnings: stri
       { field: 'spec.source' },
     );
   }
-  // An explicit `start` replaces the valueList on purpose, so it gets no warning.
+  // An explicit `start` overrides the `valueList` on purpose, so it needs no warning.
   if (valueList !== null && kind !== 'values' && spec.start === undefined) {
     warnings.push(
       `${name}: its valueList is not used, since start is ${kind} (randomInitialization: true)`,
@@ -93,7 +95,8 @@ export function startOf(source: Selectable, spec: SimulationSpec, warnings: stri
       { field: 'spec.sources' },
     );
   }
-  // If they took turns, the same first nodes would publish in every run.
+  // With more sources than items, publishers are drawn at random. In round-robin order, the same first nodes would
+  // publish in every run.
   const isDrawn = selection !== undefined && count > (spec.items ?? Infinity);
   if (isDrawn && count > 1) return { kind, source: { nodes, isDrawn }, count };
   if (nodes.length > 1) return { kind, source: { nodes }, count };

@@ -1,4 +1,7 @@
-/** The uplinks of nodes, from their attribute `upload` or Shadow's `host_bandwidth_up`. */
+/**
+ * Reads each node's uplink rate from the node attribute `upload`, or from `host_bandwidth_up` as in the Shadow
+ * simulator.
+ */
 import { quoted } from '../../../base/errors/index.ts';
 import { amountOf } from '../../../base/schema/units.ts';
 import { isNumeric } from '../../../graph/formats/numeric-attributes.ts';
@@ -11,14 +14,17 @@ import {
 import { MAX_UPLOAD } from '../../../model/time/settings.ts';
 import { graphError } from './graph-error.ts';
 
-/** Matches the attribute, and the unit in a name such as `upload_mbit` or `upload (Mbit/s)`. */
+/** Matches the attribute's name and captures the unit prefix in a name such as `upload_mbit` or `upload (Mbit/s)`. */
 const UPLOAD = /^(?:upload|host_bandwidth_up)(?:[ _(]+([kmg])(?:bit|bit[/_]s|bps)\)?)?$/i;
 const UNITS: Readonly<Record<string, string>> = { k: 'kbit', m: 'Mbit', g: 'Gbit' };
-/** MBps are bytes. */
+/** Excludes names with a unit such as MBps, which means bytes per second rather than bits. */
 const isUpload = (name: string): boolean => UPLOAD.test(name) && !name.includes('Bps');
 const FIELD = { field: 'spec.upload' };
 
-/** Returns the attribute with the uplinks of a graph's nodes, if it has one. That of a node table comes first. */
+/**
+ * Returns the name of the node attribute that holds uplink rates, if there is one. A node table column takes precedence
+ * over an attribute of the graph.
+ */
 export function findUploadAttribute(source: GraphSource): string | undefined {
   return source.nodeTable?.columns.find(isUpload) ?? findAttribute(source, { test: isUpload });
 }

@@ -8,9 +8,10 @@ import { oncePerSource } from './per-source.ts';
 const byTable = oncePerSource(() => new Map<string, GraphSource>());
 
 /**
- * Returns a graph with the attributes of a Simulation's node table. A result is returned as it is.
+ * Adds the attributes from a Simulation's node table to a graph. A graph that already has a node table is returned
+ * unchanged.
  *
- * @throws GossipError `input` if the table is invalid, or does not fit the graph
+ * @throws GossipError `input` if the table is invalid or does not match the graph
  */
 export function withNodeTable(
   source: GraphSource,
@@ -31,7 +32,11 @@ export function withNodeTable(
   return known.get(text)!;
 }
 
-/** Returns the text of the table that all graphs have; undefined if there is none. Throws GossipError `input` if they differ. */
+/**
+ * Returns the text of the node table that all graphs share, or undefined if they have no table.
+ *
+ * @throws GossipError `input` if the graphs' tables differ
+ */
 export function commonNodeTable(graphs: readonly GraphSource[]): string | undefined {
   const text = graphs[0]?.nodeTable?.text;
   const other = graphs.find(({ nodeTable }) => nodeTable?.text !== text);

@@ -1,4 +1,4 @@
-/** Latencies from the distances between nodes. */
+/** Derives latencies from the geographic distances between nodes. */
 
 import { quoted } from '../../../base/errors/index.ts';
 import { isNumeric } from '../../../graph/formats/numeric-attributes.ts';
@@ -13,7 +13,10 @@ import type { Latency } from '../../../model/time/settings.ts';
 import { graphError } from '../graphs/graph-error.ts';
 import { FIELD } from './form.ts';
 
-/** The names of coordinates in real files, and their limits in degrees. Plain x and y are mostly those of a drawing. */
+/**
+ * The attribute names that real-world files use for coordinates, and each coordinate's limit in degrees. Plain x and y
+ * are not accepted, because they are usually layout positions.
+ */
 export const COORDINATES = [
   { what: 'latitude', names: /^lat(itude)?$/i, max: 90 },
   { what: 'longitude', names: /^(lon|long|lng|longitude)$/i, max: 180 },
@@ -22,10 +25,11 @@ export const COORDINATES = [
 const RADIANS = Math.PI / 180;
 
 /**
- * Returns the coordinates of all nodes.
+ * Returns a distance-based latency model with the coordinates of all nodes.
  *
- * @param hasRealEdges whether neighbors say where a node is; those of a random graph do not
- * @throws GossipError `input` if a coordinate is invalid, or a node can be placed neither by its own nor by its neighbors
+ * @param hasRealEdges whether a node's location can be inferred from its neighbors; false for a random graph
+ * @throws GossipError `input` if a coordinate is invalid, or if a node has no coordinates and they cannot be inferred
+ * from its neighbors
  */
 export function distanceLatency(
   source: GraphSource,
@@ -37,7 +41,7 @@ export function distanceLatency(
   const lacking = [...latitudes.keys()].filter((node) =>
     Number.isNaN(latitudes[node] + longitudes[node]),
   );
-  // A node with one coordinate has an error in its data.
+  // A node with only one of its two coordinates indicates an error in the data.
   const half = lacking.find(
     (node) => !(Number.isNaN(latitudes[node]) && Number.isNaN(longitudes[node])),
   );
@@ -73,7 +77,7 @@ function refuse(
   );
 }
 
-/** Returns one coordinate of each node; NaN for none. */
+/** Returns the given coordinate of each node, or NaN where it is missing. */
 function readDegrees(source: GraphSource, coordinate: Coordinate): Float64Array {
   const name = findAttribute(source, coordinate.names);
   if (name === undefined) {
@@ -92,8 +96,9 @@ function readDegrees(source: GraphSource, coordinate: Coordinate): Float64Array 
 }
 
 /**
- * Puts each node without coordinates at the center of its placed neighbors on the globe, in waves that start at the nodes with
- * coordinates. So a junction between two cities lies on the great circle through them, and adds no delay.
+ * Places each node without coordinates at the spherical center of its already placed neighbors, breadth-first from the
+ * nodes with coordinates. A junction between two cities therefore lies on the great circle through them and adds no
+ * delay.
  */
 function placeByNeighbors(
   { offsets, neighbors }: Graph,
@@ -112,7 +117,7 @@ function placeByNeighbors(
       y += Math.cos(latitude) * Math.sin(longitude);
       z += Math.sin(latitude);
     }
-    // Rounding to 11 m hides that the trigonometry of runtimes may differ in its last bit.
+    // Round to about 11 m, because trigonometric functions may differ in the last bit between runtimes.
     return [Math.atan2(z, Math.hypot(x, y)), Math.atan2(y, x)].map(
       (angle) => Math.round((angle / RADIANS) * 1e4) / 1e4,
     );

@@ -1,4 +1,7 @@
-/** Latencies from the numbers of edges. Stored graphs have the numbers as their file does, and the spec says what they mean. */
+/**
+ * Reads latencies from a numeric edge attribute. A stored graph keeps the values as they are in its file, and the spec
+ * records their unit and whether they are round trips.
+ */
 
 import { inputError, quoted, shellWord } from '../../../base/errors/index.ts';
 import {
@@ -26,10 +29,13 @@ import {
   oneWayFactor,
 } from './meaning.ts';
 
-/** The weight, and what stands for it in files without one. Not every list's third column is read as weights. */
+/**
+ * The edge attributes to try, in order: `weight`, then its equivalents in files without weights. `column3` is included
+ * because the third column of an edge list is not always read as the weight.
+ */
 const WEIGHTS = ['weight', 'latency', 'delay', 'ms', 'column3'];
 
-/** Returns the names of the numbers of a graph's edges, as its file had them. */
+/** Returns the names of a graph's numeric edge attributes, as they appear in its file. */
 function listNumbers({ listedEdges }: GraphSource): string[] {
   const names = Array.from(listedEdges?.attributes.keys() ?? [], (name) =>
     name.startsWith(LATENCY_OF) ? name.slice(LATENCY_OF.length) : name,
@@ -39,7 +45,11 @@ function listNumbers({ listedEdges }: GraphSource): string[] {
 
 const flagFor = (name: string): string => `--latency ${shellWord(`edges:${name}`)}`;
 
-/** Returns the name of the numbers that a latency means. Throws GossipError `input` if it may mean several. */
+/**
+ * Returns the name of the edge attribute that holds the latencies.
+ *
+ * @throws GossipError `input` if several attributes are candidates
+ */
 export function findEdgeAttribute(spec: SimulationSpec, source: GraphSource): string {
   const names = listNumbers(source);
   const named = parseForm(spec).argument ?? WEIGHTS.find((name) => names.includes(name));
@@ -52,7 +62,10 @@ export function findEdgeAttribute(spec: SimulationSpec, source: GraphSource): st
   );
 }
 
-/** Returns the name that the file has for some numbers. `--weight rtt_ms` gives them the name `weight` too. */
+/**
+ * Returns the name that an edge attribute has in the file. For example, `--weight rtt_ms` copies the attribute `rtt_ms`
+ * to `weight`.
+ */
 function findOriginalName({ listedEdges }: GraphSource, name: string): string {
   const weights = listedEdges?.attributes.get('weight');
   if (name !== 'weight' || weights === undefined) return name;
@@ -63,9 +76,10 @@ function findOriginalName({ listedEdges }: GraphSource, name: string): string {
 }
 
 /**
- * Returns the spec with what the numbers of the edges mean, unless they are one-way milliseconds without anyone saying so.
+ * Returns the spec with `roundTrip` and `latencyUnit` set for the edge latencies. They stay unset if the values are
+ * one-way milliseconds and the user did not specify that explicitly.
  *
- * @throws GossipError `input` if that is ambiguous, or differs between the graphs
+ * @throws GossipError `input` if the meaning of the values is ambiguous or differs between the graphs
  */
 export function withEdgeMeaning(
   spec: SimulationSpec,
@@ -89,7 +103,10 @@ export function withEdgeMeaning(
   );
 }
 
-/** Returns what the numbers of a graph's edges mean. Cells such as "30 ms" keep their unit, whatever else is said. */
+/**
+ * Returns the unit of a graph's edge latencies and whether they are round trips. A unit in a cell, as in "30 ms",
+ * overrides every other setting.
+ */
 function findEdgeMeaning(
   spec: SimulationSpec,
   source: GraphSource,
@@ -114,10 +131,10 @@ function findEdgeMeaning(
 }
 
 /**
- * Returns a requested spec for a Graph resource. That has only the numbers of the edges, so the spec must state what the
- * title, the cells or other attributes of the file said about them.
+ * Adapts a requested spec for use with a Graph resource. The resource has only the numeric edge values, so the spec
+ * must state the unit and round-trip setting that were inferred from the file's title, cells or other attributes.
  *
- * @param planned the spec of the plan on the file
+ * @param planned the spec that was planned from the original file
  */
 export function withStatedMeaning(
   spec: SimulationSpec,
@@ -132,9 +149,9 @@ export function withStatedMeaning(
 }
 
 /**
- * Returns the latencies of a graph's edges, and says how they were read.
+ * Returns the latencies of a graph's edges, and a summary of how they were read.
  *
- * @throws GossipError `input` if an edge has no valid number
+ * @throws GossipError `input` if an edge has no valid latency
  */
 export function edgeLatency(
   spec: SimulationSpec,
@@ -170,7 +187,7 @@ export function edgeLatency(
   }
   const original = findOriginalName(source, name);
   warnings.push(...unusedNumbers(spec, source, original));
-  // A spec leaves out one-way milliseconds, whether the file states them or not.
+  // The spec omits the defaults (one-way, milliseconds) even if the file states them, so check the file again.
   const { title = '', cellUnits } = source;
   const isOneWay = [original, title].flatMap(roundTripMentions)[0] === false;
   const unit = cellUnits?.get(name)?.unit ?? unitInName(original) ?? unitsInText(title)[0];
@@ -179,13 +196,13 @@ export function edgeLatency(
     latencyUnit: spec.latencyUnit ?? (unit === 'ms' ? unit : undefined),
   };
   const range = delayRange(delays);
-  // Weights need not be times at all, so their size says nothing.
+  // Weights are not necessarily times, so their magnitude is no evidence of round trips.
   if (original !== 'weight') warnings.push(...doubtOneWay(file, meaning, range));
   const summary = `latencies from ${quoted(original)} of each edge, ${describeMeaning(meaning, range)}`;
   return { latency: { kind: 'edges', delays }, summary };
 }
 
-/** Says which numbers the edges have instead, and what to do. */
+/** Returns the end of an error message: which numeric attributes the edges have instead, and what to do. */
 function adviseOthers(source: GraphSource): string {
   const names = listNumbers(source);
   const [likely] = [...findLatencyNames(names), ...names.filter((name) => !isOtherMeasure(name))];
@@ -196,7 +213,7 @@ function adviseOthers(source: GraphSource): string {
     : `${has}: if ${quoted(likely)} is the latency, use ${flagFor(likely)}`;
 }
 
-/** Warns of numbers that users may expect to have an effect. */
+/** Returns warnings about unused edge attributes that users may expect to have an effect. */
 function unusedNumbers(spec: SimulationSpec, source: GraphSource, used: string): string[] {
   const isChosen = parseForm(spec).argument !== undefined;
   const [rival] = used === 'weight' && !isChosen ? findLatencyNames(listNumbers(source)) : [];

@@ -2,10 +2,13 @@
 import { amountOf } from '../../../base/schema/units.ts';
 import type { SimulationSpec } from '../../../model/settings.ts';
 
-/** The field that errors about latencies name. */
+/** The spec field that latency errors refer to. */
 export const FIELD = { field: 'spec.latency' };
 
-/** Splits a latency such as edges:delay. A custom table is simulated like `regions`. A duration has no kind. */
+/**
+ * Splits a latency such as `edges:delay` into its kind and argument. A custom table has the kind `regions`, because it
+ * is simulated the same way. A duration has no kind.
+ */
 export function parseForm({ latency, regions }: Pick<SimulationSpec, 'latency' | 'regions'>): {
   readonly kind?: string;
   readonly argument?: string;
@@ -15,12 +18,15 @@ export function parseForm({ latency, regions }: Pick<SimulationSpec, 'latency' |
   return kind === 'table' ? { kind: 'regions' } : { kind, argument };
 }
 
-/** Checks whether a latency has one of its forms. The command line and studies take any other text for a file. */
+/**
+ * Checks whether a string is one of the supported latency forms. The command line and studies treat any other string as
+ * a file path.
+ */
 export function isLatency(latency: string): boolean {
   return parseForm({ latency }).kind !== undefined || parseRange(latency) !== null;
 }
 
-/** Parses 50ms or 10ms..150ms into microseconds; null for another text. */
+/** Parses `50ms` or `10ms..150ms` into microseconds. Returns null for any other string. */
 export function parseRange(text: string): [low: number, high: number] | null {
   const [low, high = low, ...more] = text.split('..').map((end) => amountOf(end, 'duration'));
   return low === null || high === null || more.length > 0 ? null : [low, high];

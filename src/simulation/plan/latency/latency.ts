@@ -1,6 +1,6 @@
 /**
- * The latencies of a graph, from the settings `latency` and `regions`. What they use of the graph are attributes of its
- * nodes or edges, and what they use of a table is part of the planned spec. So all of it is in ids and results.
+ * Plans the latencies of a graph from the settings `latency` and `regions`. Every input is either a node or edge
+ * attribute of the graph or, for a table, part of the planned spec. Ids and stored results therefore cover all inputs.
  */
 
 import { flagOf, inputError, quoted } from '../../../base/errors/index.ts';
@@ -17,11 +17,12 @@ import { FIELD, parseForm, parseRange } from './form.ts';
 import { findPlacement, regionLatency, withRegions } from './regions.ts';
 
 /**
- * Returns the spec with all that its latencies depend on besides the graphs: the table, or what the numbers of edges mean. A
- * stored spec already has that, even if a later version would read its graphs differently.
+ * Adds to the spec everything that its latencies depend on besides the graphs: the region table, or the unit and
+ * round-trip setting of edge latencies. A stored spec already has these and is returned unchanged, even if a later
+ * version would read its graphs differently.
  *
- * @param warnings receives what users should know
- * @throws GossipError `input` if the table is invalid or unused, or the numbers are ambiguous
+ * @param warnings receives warnings for the user
+ * @throws GossipError `input` if the table is invalid or unused, or the meaning of the values is ambiguous
  */
 export function withLatency(
   { spec: given, isStored }: SimulationSource,
@@ -48,7 +49,7 @@ export function withLatency(
   return kind === 'regions' ? withRegions(spec, reading, graphs) : spec;
 }
 
-/** Returns the attributes of a graph that the latencies of a result of `withLatency` are from. */
+/** Returns the graph attributes that the latencies are read from. `spec` must be a result of `withLatency`. */
 export function latencyAttributes(spec: SimulationSpec, source: GraphSource): UsedAttributes {
   const { kind } = parseForm(spec);
   if (kind === 'edges')
@@ -61,11 +62,11 @@ export function latencyAttributes(spec: SimulationSpec, source: GraphSource): Us
 }
 
 /**
- * Returns the latencies on a graph, and a clause that says what they use of it, if anything.
+ * Returns the latency model for a graph and, where applicable, a summary of which graph data it uses.
  *
  * @param spec a result of `withLatency`
- * @param warnings receives what users should know about the numbers
- * @throws GossipError `input` if the latency has none of its forms, or the graph lacks what it needs
+ * @param warnings receives warnings about the latency values
+ * @throws GossipError `input` if the latency is not in a supported form, or the graph lacks the required attributes
  */
 export function planLatency(
   spec: SimulationSpec,

@@ -1,4 +1,4 @@
-/** Finds where a table of latencies has its sites and its numbers: in rows of pairs, or in a matrix. */
+/** Detects the layout of a latency table: one pair of sites per row, or a matrix. */
 import { quoted, shellWord } from '../../../base/errors/index.ts';
 import {
   findLatencyNames,
@@ -13,7 +13,7 @@ import type { Table } from '../../../graph/formats/tables/table.ts';
 import type { TableKind } from '../../../graph/formats/tables/table-file.ts';
 import { regionKey } from '../../../model/time/regions.ts';
 
-/** A table with a sample of one pair in each row. Columns count from 0. */
+/** A table in which each row is a latency sample for one pair of sites. Column indices start at 0. */
 export interface PairLayout {
   readonly kind: 'pairs';
   /** The names of all columns; null if the table has no header. */
@@ -23,37 +23,38 @@ export interface PairLayout {
   readonly latency: number;
 }
 
-/** A table with a row for each site that sends, and a column for each that receives. */
+/** A table with a row for each sending site and a column for each receiving site. */
 export interface MatrixLayout {
   readonly kind: 'matrix';
   /** The names of all columns; null if the table has no header. */
   readonly header: readonly string[] | null;
   /** The column with the names of the rows; null if there is none. */
   readonly from: number | null;
-  /** The columns with numbers. */
+  /** The columns that hold latencies. */
   readonly columns: readonly number[];
 }
 
 const FROM = /^(from|source|src|origin|send)/i;
 const TO = /^(to(?![a-z])|toregion|target|dest|dst|receiv)/i;
-/** What tables have in place of a number. Some data sets have -1. */
+/** Matches the placeholders that tables use for a missing latency, including the -1 of some data sets. */
 export const NO_LATENCY = /^(|[-–—]+|-1(\.0*)?|#?n\/?a|nan|null|none|timeout|\\N)$/i;
 
 const isValue = (cell: string): boolean =>
   isNumber(cell) || parseLatency(cell.replace(',', '.')) >= 0;
 const isEntry = (cell: string): boolean => isValue(cell) || NO_LATENCY.test(cell);
 
-/** Tables of latencies, for the reader of tables. */
+/** Describes latency tables to the generic table reader. */
 export const LATENCY_TABLE: TableKind = {
   form: 'write rows of from,to,ms, or a matrix with the names of the sites in its first row and its first column',
   isHeader: (rows) => findEnds(rows) !== null || namesRowsBelow(rows),
 };
 
 /**
- * Finds the layout from the first rows.
+ * Detects a table's layout from its first rows.
  *
- * @param latencyColumn the name of the column with the latencies, or its number from 1
- * @throws GossipError `input` if the table has neither form, or if several columns may have the latencies
+ * @param latencyColumn the name or 1-based index of the column with the latencies
+ * @throws GossipError `input` if the table is neither a list of pairs nor a matrix, or if several columns could hold
+ * the latencies
  */
 export function findLayout(table: Table, latencyColumn?: string): PairLayout | MatrixLayout {
   const rows = withCorner(table.rows);
@@ -90,7 +91,7 @@ export function findLayout(table: Table, latencyColumn?: string): PairLayout | M
   return { kind: 'pairs', header, from, to, latency };
 }
 
-/** R, and any table that is separated by blanks, leave out the empty first cell of a header. */
+/** Restores the empty first cell of a header, which R and all whitespace-separated tables omit. */
 function withCorner(rows: Rows): Rows {
   const [{ cells }, ...below] = rows;
   const lacksCorner =
@@ -98,7 +99,7 @@ function withCorner(rows: Rows): Rows {
   return lacksCorner ? [{ cells: ['', ...cells] }, ...below] : rows;
 }
 
-/** Returns the columns that the header names as sender and receiver; null if it names none. */
+/** Returns the sender and receiver columns according to the header, or null if the header does not identify them. */
 function findEnds(rows: Rows): readonly number[] | null {
   if (namesRowsBelow(rows)) return null;
   const [{ cells: names }, ...below] = rows;
@@ -109,7 +110,7 @@ function findEnds(rows: Rows): readonly number[] | null {
     [...names.keys()].filter((column) => pattern.test(names[column]) && isSite(column)),
   );
   if (senders.length === 0 || receivers.length === 0) return namedEnds(rows);
-  // In a log with from_cloud and from_region, the finer one has the sites.
+  // If a log has both `from_cloud` and `from_region`, the sites are in the columns with more distinct pairs.
   const countPairs = ([from, to]: number[]) =>
     new Set(below.map(({ cells }) => `${cells[from]}\n${cells[to]}`)).size;
   const restOf = (column: number) => names[column].replace(/^[A-Za-z][a-z]*[ _-]?/, '');
@@ -119,7 +120,7 @@ function findEnds(rows: Rows): readonly number[] | null {
   return pairs.sort((one, other) => countPairs(other) - countPairs(one))[0];
 }
 
-/** Checks whether the first row has, after its corner, the name that begins a later row. */
+/** Checks whether a name in the first row, excluding the corner cell, is also the first cell of a later row. */
 function namesRowsBelow([{ cells: top }, ...below]: Rows): boolean {
   const names = new Set(
     top
@@ -134,11 +135,11 @@ function namesRowsBelow([{ cells: top }, ...below]: Rows): boolean {
 interface Candidate {
   readonly top: readonly string[];
   readonly below: Rows;
-  /** The columns that are not empty: all of them, the one that may have the names of the rows, and the others. */
+  /** `filled` lists the nonempty columns. `first` is the one that may hold the row names, and `others` are the rest. */
   readonly filled: readonly number[];
   readonly first: number;
   readonly others: readonly number[];
-  /** Those of the others whose top cell is also the name of a row. */
+  /** The columns in `others` whose top cell is also the name of a row. */
   readonly sending: readonly number[];
 }
 
@@ -182,17 +183,17 @@ function findMatrix(table: Table, rows: Rows, filled: readonly number[]): Matrix
   return others.length > 2 ? createMatrix(null, first, others) : null;
 }
 
-/** Decides for a table with words in its first row. */
+/** Returns the matrix layout of a table with text in its first row, or null if the table is not a matrix. */
 function findMatrixBelowWords(
   table: Table,
   { top, below, filled, first, others, sending }: Candidate,
 ): MatrixLayout | null {
   if (areEntries(below, filled) && sending.length === 0 && areSquare(table, below, filled))
     return createMatrix(top, null, filled);
-  // In pairs, the second column has sites too.
+  // If the second column also holds site names, the table is a list of pairs.
   if (hasOnlyTexts(below, others[0])) return null;
   const hasEmptyCorner = top[first] === '';
-  // Two sites give three columns, as pairs have.
+  // A matrix of two sites has three columns, just like a list of pairs.
   const isMatrix =
     others.length === 2
       ? sending.length === 2 || hasEmptyCorner
@@ -203,7 +204,10 @@ function findMatrixBelowWords(
   return isMatrix ? createMatrix(top, first, ofSites) : null;
 }
 
-/** Decides for a table of nothing but numbers, some of which may be the names of sites. */
+/**
+ * Returns the matrix layout of an all-numeric table, or null if the table is not a matrix. Some of the numbers may be
+ * site names.
+ */
 function findMatrixOfNumbers(
   table: Table,
   { top, below, filled, first, others, sending }: Candidate,
@@ -214,7 +218,7 @@ function findMatrixOfNumbers(
   const rowNames = below.map(({ cells }) => cells[first] ?? '');
   const mayBeHeader =
     header.every(isInteger) && new Set(header).size === header.length && sending.length > 0;
-  // A number in the corner belongs to the matrix, unless both sides count from 0 or 1.
+  // A number in the corner cell is a latency, unless the first row and the first column both count up from 0 or 1.
   const countsAlike =
     isCounting(header) &&
     isCounting(rowNames) &&
@@ -240,12 +244,15 @@ function isCounting(cells: readonly string[]): boolean {
   );
 }
 
-/** Checks whether some rows and columns can be a square, as far as the sample shows. */
+/** Checks whether the given rows and columns can form a square, given that `rows` may be only a sample of the table. */
 function areSquare({ isWhole }: Table, rows: Rows, { length }: readonly number[]): boolean {
   return isWhole ? rows.length === length : rows.length <= length;
 }
 
-/** Three rows of three numbers may also be the pairs of three numbered sites. */
+/**
+ * Checks whether three rows of three numbers are a matrix without names. They could also be a list of pairs of three
+ * numbered sites.
+ */
 function isBareMatrixOfThree(rows: Rows, columns: readonly number[]): boolean {
   if (rows.length !== 3) return false;
   const cells = rows.map((row) => columns.map((column) => row.cells[column]));
@@ -265,7 +272,7 @@ function chooseLatency(
   const numeric = columns.filter((column) =>
     below.some(({ cells }) => isValue(cells[column] ?? '')),
   );
-  // The unnamed first column of pandas and R numbers the rows.
+  // Skip the unnamed first column that pandas and R write: it holds row numbers.
   const names = (numeric.length > 0 ? numeric : columns)
     .filter((column) => column > 0 || header?.[0] !== '')
     .map(nameOf);

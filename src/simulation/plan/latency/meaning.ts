@@ -1,4 +1,4 @@
-/** How the numbers of a file become one-way milliseconds. */
+/** Determines how to convert the latencies in a file to one-way milliseconds. */
 import { inputError, quoted } from '../../../base/errors/index.ts';
 import {
   LATENCY_UNITS,
@@ -11,22 +11,26 @@ import type { SimulationSpec } from '../../../model/settings.ts';
 /** The settings that override what a file says about its latencies. */
 export type LatencyReading = Pick<SimulationSpec, 'roundTrip' | 'latencyUnit' | 'latencyColumn'>;
 
-/** The unit of some numbers, and whether they are round trips; undefined where nothing says. */
+/**
+ * The unit of latency values and whether they are round trips. A field is undefined if neither the user nor the file
+ * specifies it.
+ */
 export type Meaning = Pick<LatencyReading, 'roundTrip' | 'latencyUnit'>;
 
-/** Where a file describes its numbers. */
+/** The parts of a file that may describe its latency values. */
 interface Description {
   readonly file: string;
-  /** The name of their column or attribute, or the corner of a matrix. */
+  /** The name of the column or attribute with the values, or the corner cell of a matrix. */
   readonly name: string;
-  /** The lines of titles and comments. They count only where the name says nothing. */
+  /** The title and comment lines. They are used only for what `name` does not specify. */
   readonly title?: string;
 }
 
 /**
- * Returns what numbers mean: what the user says, or else what their file does.
+ * Returns the unit of latency values and whether they are round trips. The user's settings take precedence over what
+ * the file says.
  *
- * @throws GossipError `input` if the file is ambiguous, with the flags that decide
+ * @throws GossipError `input` if the file is ambiguous; the message names the flags that resolve the ambiguity
  */
 export function findMeaning(
   { file, name, title = '' }: Description,
@@ -53,13 +57,13 @@ export function findMeaning(
   return { roundTrip, latencyUnit: latencyUnit ?? units[0] };
 }
 
-/** Returns the one-way milliseconds that the number 1 stands for. */
+/** Returns the factor that converts a value to one-way milliseconds. */
 export function oneWayFactor({ roundTrip, latencyUnit = 'ms' }: Meaning): number {
   return LATENCY_UNITS[latencyUnit] / (roundTrip ? 2 : 1);
 }
 
 /**
- * Says how numbers were read, and their range: "in ms, round trips halved; 25 to 65 ms one way".
+ * Describes how latencies were read, and their range: "in ms, round trips halved; 25 to 65 ms one way".
  *
  * @param range in microseconds
  */
@@ -76,7 +80,7 @@ export function describeMeaning(
 /** In microseconds. The slowest links between the regions of public clouds take about 200 ms one way. */
 const MAX_PLAUSIBLE_DELAY = 250_000;
 
-/** Returns a warning if numbers are read as one-way only because nothing says otherwise, although they look like round trips. */
+/** Returns a warning if latencies look like round trips but are read as one-way by default. */
 export function doubtOneWay(
   file: string,
   { roundTrip }: Meaning,
@@ -92,7 +96,7 @@ export function doubtOneWay(
     : [];
 }
 
-/** Returns the lowest and the highest of the delays whose index passes a test; zeros if there are none. */
+/** Returns the minimum and maximum of the delays whose index passes `isCounted`, or zeros if there are none. */
 export function delayRange(
   delays: Float64Array,
   isCounted: (index: number) => boolean = () => true,

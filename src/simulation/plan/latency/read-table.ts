@@ -1,4 +1,4 @@
-/** Tables of latencies between sites, from the files that the command line and studies name. */
+/** Reads tables of latencies between sites from files that are given on the command line or in a study. */
 
 import { existsSync } from 'node:fs';
 import { inputError, nearest, quoted } from '../../../base/errors/index.ts';
@@ -51,9 +51,9 @@ import { createSites, type Sites } from './sites.ts';
 const MAX_SAMPLES = MAX_REGIONS ** 2;
 
 /**
- * Reads the files among the values of `latency`. Other values are left to the planner.
+ * Reads the table for each value of `latency` that is a file path. Other values are left to the planner.
  *
- * @returns the tables by value
+ * @returns the tables, keyed by the value of `latency`
  * @throws GossipError `input` if a file is missing, invalid or ambiguous
  */
 export async function readLatencyTables(
@@ -64,7 +64,7 @@ export async function readLatencyTables(
   const tables = new Map<string, Regions>();
   for (const text of [values].flat()) {
     if (typeof text !== 'string' || isLatency(text)) continue;
-    // The planner says what is wrong with a duration.
+    // The planner reports malformed durations.
     if (!SETTINGS.latency.schema.safeParse(text).success) continue;
     const file = context.pathOf(text);
     if (!existsSync(file)) {
@@ -136,7 +136,7 @@ function findTableMeaning(
   const header = layout.header ?? [];
   const name = header[layout.kind === 'pairs' ? layout.latency : (layout.from ?? -1)] ?? '';
   const meaning = findMeaning({ file: table.file, name, title: titleOf(table) }, reading, warn);
-  // Only ping prints the statistic mdev.
+  // Only ping prints an `mdev` statistic, and ping measures round trips.
   const isOfPing = layout.kind === 'pairs' && header.some((other) => /mdev/i.test(other));
   return isOfPing ? { ...meaning, roundTrip: meaning.roundTrip ?? true } : meaning;
 }
@@ -151,7 +151,7 @@ function describeLayout(layout: PairLayout | MatrixLayout): string {
 
 type CellReader = ReturnType<typeof createCellReader>;
 
-/** Creates the reader of the names and the numbers in the cells of a table. */
+/** Creates a reader that collects the site names and latencies in a table's cells. */
 function createCellReader(table: Table, meaning: Meaning) {
   const { separator, error, warn } = table;
   const factor = oneWayFactor(meaning);
@@ -159,7 +159,10 @@ function createCellReader(table: Table, meaning: Meaning) {
   const samples = createSamples();
   let [withUnit, withPoint, withComma] = [0, '', ''];
 
-  /** Parses 4e-2, 42,5 or 42.5ms. NaN for other texts, and for 1,234 unless semicolons show that commas are decimal. */
+  /**
+   * Parses 4e-2, 42,5 or 42.5ms. Returns NaN for other strings. 1,234 is ambiguous and also gives NaN, unless the table
+   * is semicolon-separated, which implies decimal commas.
+   */
   function parseText(text: string): number {
     const isDecimal = separator === ';' || !THOUSANDS.test(text);
     if (isDecimal && /\d,\d/.test(text)) withComma ||= text;
@@ -207,7 +210,7 @@ function createCellReader(table: Table, meaning: Meaning) {
   return { sites, samples, add, hasOnlyUnits: () => withUnit === samples.size() };
 }
 
-/** Passes on the rows below the header. */
+/** Calls `onRow` for each row below the header. */
 async function forEachDataRow(
   table: Table,
   hasHeader: boolean,
@@ -228,15 +231,15 @@ function readPairs(
 ) {
   return forEachDataRow(table, header !== null, (row) => {
     const [sender, receiver] = [textAt(row, from), textAt(row, to)];
-    // Logs that were joined repeat their header.
+    // Concatenated logs repeat their header.
     if (sender === header?.[from] && receiver === header[to]) return;
     add(row, latency, sites.add(sender, true, row.line), sites.add(receiver, false, row.line));
   });
 }
 
-/** The spellings of the sites on both sides of a matrix. */
+/** The senders (rows) and receivers (columns) of a matrix, as spelling indices. See `Sites`. */
 interface Sides {
-  /** The line of each sender. */
+  /** The line number of each sender's row. */
   readonly lines: ReadonlyMap<number, number>;
   readonly receivers: readonly number[];
 }
@@ -279,7 +282,10 @@ async function readMatrix(
   return { lines, receivers };
 }
 
-/** Returns the names that are on only one side of a matrix. Refuses a misspelled one, since it would become a second site. */
+/**
+ * Returns the names that appear only as a row or only as a column of a matrix. Rejects a likely misspelling, which
+ * would otherwise become a second site.
+ */
 function findUnmatched(
   { error }: Table,
   { nameOf }: Sites,

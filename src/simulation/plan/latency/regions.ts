@@ -20,15 +20,15 @@ import { graphError } from '../graphs/graph-error.ts';
 import { FIELD, parseForm } from './form.ts';
 import { type Meaning, oneWayFactor } from './meaning.ts';
 
-/** The name of the node attribute with regions. */
+/** Matches the name of the node attribute that holds each node's region. */
 export const REGION = /^region$/i;
 
 /**
- * Returns the spec with the table of just the regions that it uses, and with one text for equal latencies. A custom table
- * is called by its hash, since rows and comparisons must tell tables apart.
+ * Returns the spec with a table of only the regions that it uses, normalized so that equal latencies have the same
+ * text. A custom table is named after its hash, because result rows and comparisons must distinguish tables.
  *
- * @param meaning what the numbers of a custom table are
- * @throws GossipError `input` if a region is unknown, or the table is invalid
+ * @param meaning the unit of a custom table's values, and whether they are round trips
+ * @throws GossipError `input` if a region is unknown or the table is invalid
  */
 export function withRegions(
   spec: SimulationSpec,
@@ -61,13 +61,13 @@ export function withRegions(
   };
 }
 
-/** Returns the latency that stands for a custom table in rows, such as table:3fa9c1d2. */
+/** Returns the value of `latency` that identifies a custom table in result rows, such as `table:3fa9c1d2`. */
 export function regionTableName(regions: Regions): string {
   const { names, packed = '' } = regions;
   return tableName(JSON.stringify([names, packed ? [] : [...checkTable(regions)]]) + packed);
 }
 
-/** Packed tables take 50 MB, so the simulations of a sweep share the delays of the latest one. */
+/** Caches the delays of the most recently unpacked table. They can take 50 MB, so the simulations of a sweep share them. */
 let unpacked: { readonly packed: string; readonly delays: WeakRef<Float64Array> } | undefined;
 
 /** Returns the delays of a table in microseconds. Throws GossipError `input` if it is invalid. */
@@ -121,16 +121,19 @@ function listRegions(names: readonly string[]): string {
   return `${names.slice(0, 20).join(', ')}${names.length > 20 ? ' …' : ''}`;
 }
 
-/** The texts by which nodes find their regions, and the attribute that has them; none for the labels of the nodes. */
+/**
+ * The string that identifies each node's region, and the attribute that it comes from. `attribute` is absent if the
+ * strings are node labels.
+ */
 interface Placement {
   readonly attribute?: string;
   readonly texts: readonly string[];
 }
 
-/** Returns the labels or the names of the nodes, if most of them are regions of a table; else null. */
+/** Returns the node labels or node names if most of them are regions in the table, and null otherwise. */
 function findNames(source: GraphSource, { names }: Regions): Placement | null {
   const { graph, origin, isComplete } = source;
-  // The numbers of generated nodes are no names.
+  // Generated nodes have only indices, which are not region names.
   if (graph.labels === null && (origin !== undefined || isComplete)) return null;
   const find = createRegionSearch(names);
   const attribute = findAttribute(source, /^(name|label)$/i);
@@ -140,7 +143,7 @@ function findNames(source: GraphSource, { names }: Regions): Placement | null {
   const length = graph.nodeCount < 2 * names.length ? graph.nodeCount : 0;
   const labels = Array.from({ length }, (_, node) => labelOf(graph, node));
   const found = countKnown(labels);
-  // Numbers may be those of regions by chance, unless all are.
+  // Numeric labels may match region names by chance, so all of them must match.
   if (graph.labels === null ? found === graph.nodeCount : 2 * found > graph.nodeCount)
     return { texts: labels };
   const texts = attribute === undefined ? null : attributeTexts(source, attribute);
@@ -160,11 +163,14 @@ function shareOf(node: number, nodeCount: number, regionCount: number): number {
   return Math.floor((node * regionCount) / nodeCount);
 }
 
-/** Returns what says where the nodes of a graph are; null if they get equal shares, in their order. */
+/**
+ * Returns the data that assigns a graph's nodes to regions, or null if the nodes are split evenly among the regions in
+ * node order.
+ */
 export function findPlacement(source: GraphSource, regions: Regions): Placement | null {
   const attribute = findAttribute(source, REGION);
   if (attribute === undefined) return regions.byName ? findNames(source, regions) : null;
-  // These are the texts that results store.
+  // Use the same strings that are stored with the results.
   return {
     attribute,
     texts: usedTexts({ ...source, usedAttributes: [attribute] })[attribute].split(','),
@@ -172,9 +178,9 @@ export function findPlacement(source: GraphSource, regions: Regions): Placement 
 }
 
 /**
- * Returns the latencies between the nodes of a graph, and says how they were placed.
+ * Returns the latencies between the nodes of a graph, and a summary of how the nodes were assigned to regions.
  *
- * @throws GossipError `input` if the table is invalid, or lacks the region of a node
+ * @throws GossipError `input` if the table is invalid or lacks a node's region
  */
 export function regionLatency(
   source: GraphSource,

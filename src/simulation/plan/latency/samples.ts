@@ -3,24 +3,30 @@ import { quoted } from '../../../base/errors/index.ts';
 import { grown } from '../../../graph/edge-list.ts';
 import { INSIDE_REGION } from '../../../model/time/regions.ts';
 
-/** Collects one-way latencies in milliseconds between the spellings of sites, which are numbered from 0 to at most 65,535. */
+/**
+ * Collects one-way latencies in milliseconds between sites. Each endpoint is a spelling index (see `Sites`) from 0 to
+ * 65,535.
+ */
 export interface Samples {
   add(from: number, to: number, ms: number): void;
   size(): number;
-  /** Returns the median of each pair of sites. `siteOf` has the site of each spelling. */
+  /** Returns the median latency of each pair of sites. `siteOf` maps spelling indices to site indices. */
   medians(siteOf: readonly number[], sites: number): Medians;
 }
 
 interface Medians {
-  /** Row by row; NaN for a pair without samples. */
+  /** The medians in row-major order; NaN for a pair without samples. */
   readonly ms: Float64Array;
   /** Whether any pair has several samples. */
   readonly hasRepeats: boolean;
-  /** The number of zeros that were left out as failed probes, because other samples of their pair are much larger. */
+  /** The number of zeros that were discarded as failed probes, because other samples of the same pair are much larger. */
   readonly failures: number;
 }
 
-/** In milliseconds. No latency above it is rounded to 0, so a zero beside it is a missing number. */
+/**
+ * The largest latency that a table might round to 0, in milliseconds. If the same pair also has a larger latency, its
+ * zero is a missing value.
+ */
 const MAX_ROUNDED_TO_ZERO = 1;
 
 /** Creates an empty collection. */
@@ -65,7 +71,7 @@ export function createSamples(): Samples {
 /** A delay for each pair of the sites that have data. */
 export interface CompleteTable {
   readonly names: readonly string[];
-  /** In microseconds, row by row. */
+  /** The delays in microseconds, in row-major order. */
   readonly delays: Float64Array;
   /** The sites without data. */
   readonly leftOut: readonly string[];
@@ -74,13 +80,14 @@ export interface CompleteTable {
   readonly warnings: readonly string[];
 }
 
-/** Above this share of pairs without a number, estimates would say more than the table does. */
+/** Maximum fraction of pairs whose latency may be estimated. Above it, the estimates would outweigh the measurements. */
 const MAX_ESTIMATED_SHARE = 0.25;
 
 /**
- * Completes a matrix of one-way milliseconds with NaN for missing ones, which it changes. A missing direction has the
- * latency of the other one, and a missing pair that of the fastest path through one other site.
+ * Fills the gaps in a matrix of one-way latencies. A missing direction gets the latency of the opposite direction, and
+ * a missing pair gets the latency of the fastest path through one other site.
  *
+ * @param ms the latencies in milliseconds, with NaN for missing values; modified in place
  * @param refuse creates the error for a problem
  */
 export function completeTable(
@@ -125,11 +132,11 @@ export function completeTable(
 }
 
 /**
- * Replaces the zeros that stand for "not measured" with NaN, and returns their number. They fill a row, a column or a
- * triangle, or the opposite direction takes more than can be rounded to 0.
+ * Replaces the zeros that mean "not measured" with NaN, and returns their count. A zero has that meaning if zeros fill
+ * its whole row, column or triangle, or if the latency in the opposite direction is too large to round to 0.
  */
 function removeMissingZeros(ms: Float64Array, count: number): number {
-  // For each row, each column, and the triangles above and below the diagonal: how many zeros and other numbers it has.
+  // Counts of zero and nonzero values for each row, each column, and the triangles above and below the diagonal.
   const zeros = new Uint32Array(2 * count + 2);
   const others = new Uint32Array(zeros.length);
   const triangleOf = (from: number, to: number) => 2 * count + (from > to ? 1 : 0);
@@ -143,10 +150,11 @@ function removeMissingZeros(ms: Float64Array, count: number): number {
       counts[triangleOf(from, to)]++;
     }
   }
-  // A table of nothing but zeros means them.
+  // If the table has only zeros, they are intended.
   if (others.every((other) => other === 0)) return 0;
   const isFilled = (line: number) => others[line] === 0 && zeros[line] > 1;
-  // In a list of pairs, a few zeros may be all that happens to lie in one triangle.
+  // A sparse list of pairs may have only a few zeros in one triangle by chance, so zeros must cover more than half of
+  // it.
   const cellsInTriangle = (count * (count - 1)) / 2;
   const isFilledTriangle = (triangle: number) =>
     others[triangle] === 0 && 2 * zeros[triangle] > cellsInTriangle;

@@ -1,19 +1,25 @@
-/** The sites of a table, which it may spell in several ways. */
+/** Resolves the site names in a table, which may spell the same site in several ways. */
 import { quoted } from '../../../base/errors/index.ts';
 import type { Table } from '../../../graph/formats/tables/table.ts';
 import { LONGEST_REGION, MAX_REGIONS, regionKey } from '../../../model/time/regions.ts';
 import { LATENCY_TABLE } from './layout.ts';
 
-/** Collects the spellings of sites, which are numbered from 0. */
+/** Collects the spellings of site names. Each distinct spelling gets an index, starting at 0. */
 export interface Sites {
-  /** Returns the number of a spelling, which is added if it is new. Throws GossipError `input` if it is no name. */
+  /**
+   * Returns the index of a spelling, adding the spelling if it is new. Throws GossipError `input` if it is not a valid
+   * name.
+   */
   add(name: string, isSender: boolean, line: number): number;
   nameOf(spelling: number): string;
-  /** Makes a receiver a sender, in a matrix with names on at most one side, and returns it. `name` is that of its row. */
+  /**
+   * Marks a receiver as also being a sender, and returns its index. Used for a matrix with names on at most one side.
+   * `name` is the row's name, if it has one.
+   */
   addRow(spelling: number, name: string | null, line: number): number;
-  /** Notes that the table has a latency between two spellings. */
+  /** Records that the table has a latency between two spellings. */
   connect(from: number, to: number): void;
-  /** Returns the names of the sites, and the site of each spelling. Throws GossipError `input` if they are too many. */
+  /** Returns the site names and the site index of each spelling. Throws GossipError `input` if there are too many sites. */
   resolve(): { readonly names: readonly string[]; readonly siteOf: readonly number[] };
 }
 
@@ -27,8 +33,9 @@ interface Spelling {
 }
 
 /**
- * Creates an empty collection. "East US" and "eastus" are one site. But AWS has us-east-1 and Google us-east1, so spellings
- * on the same side of a table are different sites if it has a latency between them.
+ * Creates an empty collection. Spellings with the same letters and digits, such as "East US" and "eastus", are normally
+ * one site. But AWS has us-east-1 and Google has us-east1, so two such spellings are different sites if both are
+ * senders or both are receivers, and the table has a latency between them.
  */
 export function createSites({ error }: Table): Sites {
   const spellings: Spelling[] = [];

@@ -12,8 +12,8 @@ import {
 } from '../../../model/settings.ts';
 
 /**
- * Returns what nodes do beyond the plain exchange; null: nothing. What a strategy needs to learn depends on the graph and
- * the execution, and is added later.
+ * Returns the node behavior that goes beyond a plain exchange, or null if there is none. The data that a learning
+ * strategy needs depends on the graph and the execution, and is added later.
  *
  * @param learns whether the strategy learns from exchanges
  * @throws GossipError `input` if the fields of the spec cannot be combined
@@ -91,7 +91,7 @@ export function behaviorOf(
   return { protocol: originOf(loaded), ...settings };
 }
 
-/** Returns what identifies a protocol for threads and hosts. */
+/** Returns the name, file and hash that identify a protocol to threads and hosts. */
 export function originOf({ name, file, sha256, imports }: LoadedProtocol): CodeOrigin {
   return { name, file: sha256 === null ? null : file, sha256: fingerprint({ sha256, imports }) };
 }

@@ -1,4 +1,7 @@
-/** The combinations of parameters that a simulation plays: those of its strategy, and those of a timed protocol. */
+/**
+ * Lists the parameter combinations that a simulation runs, over the parameters of its strategy and of its timed
+ * protocol.
+ */
 import { inputError, type Place } from '../../../base/errors/index.ts';
 import type { LoadedProtocol } from '../../../model/protocols/index.ts';
 import { timedExecutions } from '../../../model/protocols/timed-parameters.ts';
@@ -18,14 +21,17 @@ export interface SimulationCode {
   readonly protocol: LoadedProtocol;
 }
 
-/** Returns the parameters of a protocol by name. Only a timed one has any. */
+/** Returns a protocol's parameters by name. Only timed protocols have parameters. */
 function parametersOfProtocol({
   protocol,
 }: LoadedProtocol): Readonly<Record<string, TimedParameter>> {
   return (isTimedProtocol(protocol) && protocol.parameters) || {};
 }
 
-/** Returns the parameter of a protocol for each name that users can write. Names win over the aliases of a joined protocol. */
+/**
+ * Maps each parameter name and alias that users can write to the parameter's canonical name. If a name collides with an
+ * alias in a combined protocol, the name wins.
+ */
 export function parameterNames(protocol: LoadedProtocol): Map<string, string> {
   const parameters = Object.entries(parametersOfProtocol(protocol));
   return new Map([
@@ -42,10 +48,10 @@ export function hasParameter({ algorithm, protocol }: SimulationCode, name: stri
 }
 
 /**
- * Returns parameters under their own names.
+ * Returns the parameters with aliases replaced by canonical names.
  *
- * @param others the parameters of the strategy, whose names are no aliases
- * @throws GossipError `input` if one is given under two names
+ * @param others the strategy's parameters, whose names are never treated as aliases
+ * @throws GossipError `input` if a parameter is given under two names
  */
 export function withoutAliases(
   parameters: SimulationSpec['parameters'],
@@ -69,7 +75,10 @@ export function withoutAliases(
   return Object.fromEntries(Array.from(written, ([name, key]) => [name, parameters[key]]));
 }
 
-/** Returns the message for a parameter that none of some simulations has. It lists those that they have. */
+/**
+ * Returns the error message for a parameter that none of the given simulations has. The message lists the available
+ * parameters.
+ */
 export function lackedParameter(wrong: string, all: readonly SimulationCode[]): string {
   const noun = all.some((one) => isTimedProtocol(one.protocol.protocol)) ? 'protocol' : 'algorithm';
   const names = [...new Set(all.map((one) => one[noun].name))];

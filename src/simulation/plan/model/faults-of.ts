@@ -20,14 +20,14 @@ const SMALLEST_PARETO = 1.1;
 /** A number of rounds, or a duration. */
 type Time = number | string;
 
-/** Returns a time in rounds or in microseconds. */
+/** Converts a time to a number: rounds stay as they are, and a duration becomes microseconds. */
 const lengthOf = (time: Time) => (typeof time === 'number' ? time : amountOf(time, 'duration')!);
-/** Returns how long a run has lasted at a time. Rounds count from 1. */
+/** Returns the time that has elapsed in a run at the given point. Rounds count from 1. */
 const elapsedAt = (time: Time) => (typeof time === 'number' ? time - 1 : lengthOf(time));
 
 /**
- * Returns all times of some faults with their paths, such as faults.crash.at: moments, and lengths. `join.over` stands for
- * the moment at which the last node joins.
+ * Returns every time value in a fault spec with its field path, such as `faults.crash.at`. Each is either a point in
+ * time or a length. `join.over` is reported as the time at which the last node joins.
  */
 export function faultTimes({
   crash,
@@ -57,11 +57,11 @@ export function faultTimes({
 }
 
 /**
- * Returns the faults of the simulations on a graph; null: none.
+ * Returns the fault settings for the simulations on a graph, or null if there are no faults.
  *
- * @param communities the graph's own community for each node; null if it is not used
- * @param isInTime whether the simulation is played in time, so that all times in `spec` are durations
- * @throws GossipError `input` if the fields cannot be combined, or do not fit the graph
+ * @param communities the planted community of each node; null if planted communities are not used
+ * @param isInTime whether the simulation is timed, so that all times in `spec` are durations
+ * @throws GossipError `input` if the fields cannot be combined or do not match the graph
  */
 export function faultsOf(
   source: Selectable,
@@ -125,7 +125,7 @@ function crashOf(source: Selectable, { crash }: FaultSpec, isInTime: boolean): O
       'all nodes would be down for good: choose fewer, or add recover (the mean time until a node is up again)',
     );
   }
-  // With this mean, a node that is up crashes within a round or a second with the probability `rate`.
+  // With this mean, a running node crashes within one round (or one second, if timed) with probability `rate`.
   const random: Duration = {
     kind: 'exponential',
     mean: -(isInTime ? 1e6 : 1) / log(1 - (rate ?? 0.5)),
@@ -276,7 +276,7 @@ function membersOf(
   );
 }
 
-/** Returns when a fault begins and ends; by default, it lasts for the whole run. Throws if it ends first. */
+/** Returns when a fault begins and ends. By default, it lasts for the whole run. Throws unless `until` is after `from`. */
 function spanOf({ from = '0ms', until }: { from?: Time; until?: Time }, field: string) {
   const span = { from: lengthOf(from), until: lengthOf(until ?? Infinity) };
   if (span.until > span.from) return span;
@@ -305,7 +305,7 @@ function durationOf(lengths: LengthsSpec, field: string): Duration {
   );
 }
 
-/** Returns the number of different nodes. */
+/** Returns the number of distinct nodes in a selection. */
 function sizeOf(selection: Selection): number {
   return selection.kind === 'random' ? selection.count : new Set(selection.nodes).size;
 }
@@ -319,7 +319,7 @@ export function refusal(field: string, problem: string): GossipError {
  * Returns the nodes that a fault affects.
  *
  * @param field the path of the fault, such as faults.crash
- * @param isAll whether all nodes are the default
+ * @param isAll whether to select all nodes if the spec selects none
  * @throws GossipError `input` if the fields select no nodes of this graph
  */
 function selectionOf(

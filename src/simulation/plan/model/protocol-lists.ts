@@ -1,6 +1,7 @@
 /**
- * Lists of protocols with a timed one. All are then played in time, and each gets the settings, presets, algorithms and
- * parameters that it uses. What none of them uses is left to all, so that planning refuses it.
+ * Handles a list of protocols that includes a timed protocol. All protocols in such a list run as timed simulations,
+ * and each receives only the settings, presets, algorithms and parameters that it uses. Anything that no protocol uses
+ * is passed to all of them, so that planning rejects it.
  */
 import { collectErrors, type GossipError, inputError } from '../../../base/errors/index.ts';
 import type { LoadedProtocol } from '../../../model/protocols/index.ts';
@@ -19,30 +20,34 @@ import { defaultsOf, largestOf } from './workload-of.ts';
 type Fields = Readonly<Record<string, unknown>>;
 type Lists = Readonly<Record<string, readonly unknown[]>>;
 
-/** What is played with some protocols: each group with each combination of the values of the lists. */
+/** The simulations to run for one or more protocols: each group with each combination of the values in `lists`. */
 export interface ProtocolShare {
   readonly lists: Lists;
   readonly groups: readonly Overrides[];
-  /** The default number and size of items that all protocols share, so that they do the same work; absent if none has its own. */
+  /**
+   * The default item count and size that all protocols share, so that they do the same work; absent if no protocol
+   * defines its own defaults.
+   */
   readonly defaults?: TimedDefaults;
-  /** Returns the spec of a Simulation to which these fields are then applied. */
+  /** Adapts a Simulation's spec to this share. The caller applies the fields in `overriding` to the result. */
   specFor(spec: SimulationSpec, overriding: Fields): SimulationSpec;
 }
 
-/** The listed protocols, and the algorithms that are named with them. */
+/** The listed protocols, and the algorithms that are requested with them. */
 interface Listed {
   readonly protocols: readonly LoadedProtocol[];
   readonly algorithms: ReadonlyMap<string, LoadedStrategy>;
-  /** Whether exchanges start at a source in some simulation. */
+  /** Whether exchange protocols start from a source in at least one simulation. */
   readonly hasSource: boolean;
 }
 
 /**
- * Returns a share for each protocol, or one with everything if there is nothing to divide.
+ * Divides the lists and groups into one share per protocol. Returns a single share with everything if there is nothing
+ * to divide.
  *
- * @param lists the values of settings, by name
- * @param specs those of the Simulations that the lists and groups override
- * @throws GossipError `input` if no protocol and no algorithm has a parameter
+ * @param lists the values of each setting, by name
+ * @param specs the specs of the Simulations that the lists and groups override
+ * @throws GossipError `input` if a parameter belongs to no protocol and no algorithm
  */
 export async function sharesOfProtocols(
   lists: Lists,
@@ -60,7 +65,7 @@ export async function sharesOfProtocols(
     for (const name of lists.protocol) protocols.push(await strategies.protocols.load(`${name}`));
     for (const name of ['default', ...names]) algorithms.set(name, await strategies.load(name));
   });
-  // Planning reports what cannot be loaded, with its place.
+  // Ignore load errors here: planning reports them later, with their location.
   if (errors.length > 0 || !protocols.some((one) => isTimedProtocol(one.protocol))) return whole;
   const starts = lists.start ?? specs.map(({ start = 'source' }) => start);
   const listed = { protocols, algorithms, hasSource: starts.includes('source') };
@@ -86,7 +91,7 @@ export async function sharesOfProtocols(
   return shares.map((share) => ({ ...share, defaults }));
 }
 
-/** Returns the defaults of a protocol with each of its presets and parameters. Exchanges have the usual ones. */
+/** Returns a protocol's defaults for each of its presets and parameter sets. Exchange protocols use the global defaults. */
 function defaultsIn(
   share: ProtocolShare,
   loaded: LoadedProtocol,
@@ -115,7 +120,7 @@ function shareOf(
     uses(protocol, field, value, listed) ||
     !protocols.some((other) => uses(other, field, value, listed));
 
-  /** Returns the settings and parameters that the protocol gets with some algorithms. */
+  /** Keeps only the algorithms, settings and parameters that apply to this protocol. */
   function ownOf(algorithms: readonly string[], fields: object, parameters: object) {
     const kept = algorithms.filter((name) => isKept('algorithm', name));
     const played = kept.length > 0 ? kept : ['default'];
@@ -143,7 +148,7 @@ function shareOf(
     .filter(([, values]) => values.length > 0);
   return {
     lists: Object.fromEntries(ownLists),
-    // Groups that differed only in what the protocol does not use are now equal.
+    // Deduplicate groups that differed only in settings that this protocol does not use.
     groups: [...new Map(ownGroups.map((group) => [JSON.stringify(group), group])).values()],
     specFor(spec, overriding) {
       const { algorithms, fields, parameters } = ownOf([spec.algorithm], spec, spec.parameters);
@@ -153,7 +158,7 @@ function shareOf(
   };
 }
 
-/** Gives an exchange protocol the defaults under which it does the work of the broadcast protocols beside it. */
+/** Applies defaults to an exchange protocol so that it does the same work as the broadcast protocols in its list. */
 function likeBroadcasts(spec: SimulationSpec, overriding: Fields): SimulationSpec {
   const given = { ...spec, ...overriding };
   const isRandom = (given.source ?? 'random') === 'random';
@@ -169,7 +174,7 @@ function settingOf(field: string): Setting | undefined {
   return Object(SETTINGS)[field];
 }
 
-/** Checks whether a value of a setting has a meaning for a protocol in time. */
+/** Checks whether a setting's value applies to a protocol in a timed simulation. */
 function uses(
   { protocol }: LoadedProtocol,
   field: string,
@@ -179,7 +184,7 @@ function uses(
   const isBroadcast = isTimedProtocol(protocol);
   const setting = settingOf(field);
   if (setting && !appliesIn(setting, isBroadcast ? 'broadcasts' : 'exchanges')) return false;
-  // Exchanges only wait during a warm-up, so each would give the same runs.
+  // Exchange protocols are idle during the warm-up, so every `warmUp` value would give the same runs.
   if (!isBroadcast) return field === 'source' ? listed.hasSource : field !== 'warmUp';
   if (isMembership(protocol) && isOfGraph(field, value)) return false;
   if (field === 'preset') return Object.hasOwn(protocol.presets ?? {}, `${value}`);
@@ -188,12 +193,15 @@ function uses(
   return protocol.picks === true && !listed.algorithms.get(`${value}`)?.strategy.learning;
 }
 
-/** Without its value of another setting, a membership protocol would not do the same work. So planning refuses those. */
+/**
+ * Checks for the settings that change a graph's edges, which a membership protocol can skip. Skipping any other setting
+ * would change its workload, so planning rejects those instead.
+ */
 function isOfGraph(field: string, value: unknown): boolean {
   return field === 'peers' || (field === 'connect' && value === 'edges');
 }
 
-/** Returns each protocol with each of the algorithms that it uses, or else with the default. */
+/** Pairs each protocol with the default algorithm and with each listed algorithm that it uses. */
 function codesOf(
   listed: Listed,
   protocols: readonly LoadedProtocol[],

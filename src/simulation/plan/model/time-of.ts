@@ -1,4 +1,7 @@
-/** Whether a simulation is played in rounds or in time, which settings it may then have, and their defaults in time. */
+/**
+ * Determines whether a simulation is round-based or timed, which settings each mode allows, and the defaults of timed
+ * simulations.
+ */
 
 import { flagOf, inputError } from '../../../base/errors/index.ts';
 import { amountOf, amountText, durationText, microseconds } from '../../../base/schema/units.ts';
@@ -44,13 +47,13 @@ interface Planned {
   readonly timedKind?: TimedKind;
 }
 
-/** The latency of a broadcast protocol that is given none, unless it is played live. */
+/** The default latency for a broadcast protocol, except in live runs. */
 export const DEFAULT_LATENCY = '50ms';
 const DEFAULT_ITEM_SIZE = amountText(DEFAULT_ITEM_BYTES, 'size');
-/** In bytes. It leaves room for what a protocol adds to an item. */
+/** Maximum item size in a live run, in bytes. It leaves room in a message for the protocol's overhead. */
 const LARGEST_LIVE_ITEM = LARGEST_LIVE_MESSAGE - 1024;
 
-/** Returns how a spec that is not yet planned is played with its protocol. */
+/** Returns the mode in which an unplanned spec runs with the given protocol. */
 export function modeWith(
   spec: Partial<SimulationSpec>,
   protocol: LoadedProtocol['protocol'],
@@ -61,9 +64,9 @@ export function modeWith(
 }
 
 /**
- * Returns a spec with the defaults of time, if it is played in time. A spec that has them stays as it is.
+ * Fills in the defaults of a timed simulation. A round-based spec, or one that already has these fields, is unchanged.
  *
- * @throws GossipError `input` if a setting has no meaning for the protocol, or the times do not fit each other
+ * @throws GossipError `input` if a setting does not apply to the protocol, or the times are inconsistent
  */
 export function withTime(
   spec: SimulationSpec,
@@ -98,10 +101,10 @@ export function withTime(
 }
 
 /**
- * Returns the settings that a spec needs to do the same work as the other protocols of its list: only those that it would
- * not have alone. They go into the spec, so that a cluster plans the same.
+ * Returns the settings that a spec needs in order to do the same work as the other protocols in its list, omitting
+ * those that it would have anyway. The settings go into the spec, so that a cluster arrives at the same plan.
  *
- * @throws GossipError `input` as withTime
+ * @throws GossipError `input` in the same cases as `withTime`
  */
 export function findSharedWork(
   spec: SimulationSpec,
@@ -135,7 +138,10 @@ function withoutMeaning(field: string, setting: Setting, mode: Mode, protocol: s
     : `${field} has no meaning in time, only in rounds: ${remove}`;
 }
 
-/** The times of faults are rounds in rounds, and durations in time. Some faults exist only in time. */
+/**
+ * Rejects fault times in the wrong unit: round-based simulations need rounds, and timed simulations need durations.
+ * Also rejects timed-only faults in a round-based simulation.
+ */
 function refuseOtherUnit({ faults }: SimulationSpec, mode: Mode): void {
   for (const path of mode === 'rounds' ? ONLY_IN_TIME : []) {
     if (path.reduce((fields, name) => Object(fields)[name], faults) === undefined) continue;
@@ -188,7 +194,7 @@ function ofBroadcasts(
   };
 }
 
-/** Returns the fix for a value of a setting that is about the edges of the graph; undefined for any other. */
+/** Returns the suggested fix if a setting's value depends on the graph's edges, and undefined otherwise. */
 function fixWithoutEdges(field: string, value: unknown): string | undefined {
   if (field === 'peers' && value !== undefined) return 'remove it (--peers)';
   if (field === 'connect' && value === 'edges') return 'remove it (--connect)';
@@ -224,12 +230,12 @@ function ofExchanges(spec: SimulationSpec): Partial<SimulationSpec> {
   };
 }
 
-/** Checks whether nothing speaks against a start at a source. */
+/** Checks whether `start` can default to `source`. */
 export function spreadsUpdate(spec: Partial<SimulationSpec>): boolean {
   return spec.aggregate !== 'mean' && (spec.start ?? spec.randomInitialization) === undefined;
 }
 
-/** What the network of a simulation takes from one of its graphs. */
+/** The network settings that depend on the graph. */
 interface GraphNetwork {
   readonly latency: Latency;
   /** The uplink of each node, with `upload: nodes`. */
@@ -238,7 +244,7 @@ interface GraphNetwork {
   readonly isComplete: boolean;
 }
 
-/** Returns the settings of an execution in time. */
+/** Returns the settings of a timed execution. */
 export function timeOf(
   { spec, protocol: loaded, timedKind }: Planned,
   execution: Parameters,
@@ -273,9 +279,9 @@ export function timeOf(
 }
 
 /**
- * Returns what decides the outcomes of a planned spec in time.
+ * Returns the `TimedKind` of a planned timed spec, which determines its outcome columns.
  *
- * @throws GossipError `input` if a counter of the protocol has the name of another column
+ * @throws GossipError `input` if one of the protocol's counters has the same name as another column
  */
 export function kindOf(
   spec: SimulationSpec,
@@ -291,7 +297,7 @@ export function kindOf(
   // A protocol can send messages of many segments even if its items are small.
   const hasWindows = isBroadcast && hasWindow(spec.streams) && !spec.live;
   const hasRegions = spec.regions !== undefined;
-  // Results of built-in protocols get the current wording when they are read.
+  // Only custom protocols store a description. Built-in protocols use their current description when results are read.
   const description = isBroadcast && sha256 !== null && storeDescription(protocol, spec.preset);
   return withAddedOutcomes({
     isBroadcast,
@@ -300,7 +306,7 @@ export function kindOf(
     ...(membership && { views: membership.views }),
     ...(spec.items === 0 && { isWithoutItems: true }),
     ...(spec.live && { isLive: true }),
-    // Counters that had these names before the outcomes existed keep their columns.
+    // A counter whose name predates the outcome of the same name keeps its column, so the outcome is omitted.
     ...((hasUplinks(spec) || hasWindows) && !('backlog_bytes' in counters) && { hasBacklog: true }),
     ...(membership?.supersedes &&
       spec.items! > 1 &&

@@ -5,7 +5,7 @@ import { componentsOf } from '../graphs/parts.ts';
 import { refusal } from './faults-of.ts';
 
 /**
- * Returns when runs end; null: when all nodes that are up agree.
+ * Returns the condition that ends a run. Null means the default: all running nodes agree.
  *
  * @throws GossipError `input` if the fields cannot be combined
  */
@@ -34,14 +34,14 @@ export function untilOf({
   return among === 'up' && rounds === 1 ? null : { kind: 'agreement', among, rounds };
 }
 
-/** Checks whether nodes of a graph can be cut off from each other for good, in runs that have no fixed end. */
+/** Checks whether a graph's nodes can be permanently cut off from each other in runs that have no fixed end. */
 export function canBeCutOff(spec: SimulationSpec, graph: Graph): boolean {
   if (spec.until?.fixed !== undefined) return false;
   const crash = spec.faults?.crash;
   return (crash !== undefined && crash.recover === undefined) || componentsOf(graph).count > 1;
 }
 
-/** Returns a sentence part that says when runs end, such as "until all nodes agree". */
+/** Returns a phrase that describes when runs end, such as "until all nodes agree". */
 export function describeEnd(spec: Parameters<typeof describeGoal>[0], endsCutOff = false): string {
   if (!endsCutOff) return describeGoal(spec);
   const cutOff = spec.interest ? 'only nodes that are cut off do' : 'no value can change';

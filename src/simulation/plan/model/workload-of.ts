@@ -1,4 +1,7 @@
-/** What a timed protocol is given to do, and for how long: the settings, or else its own defaults, or else the usual ones. */
+/**
+ * Resolves the workload and duration of a timed protocol. Explicit settings take precedence over the protocol's
+ * defaults, which take precedence over the global defaults.
+ */
 
 import { z } from 'zod';
 import { type GossipError, inputError } from '../../../base/errors/index.ts';
@@ -23,9 +26,9 @@ const DEFAULTS: Required<Pick<TimedDefaults, 'items' | 'itemBytes' | 'streamTime
   itemBytes: DEFAULT_ITEM_BYTES,
   streamTimeout: microseconds(SETTINGS.streamTimeout.assumed) / 1000,
 };
-/** After this many times the mean, 95 % of the crashed nodes are back. */
+/** After this multiple of the mean recovery time, 95% of the crashed nodes have recovered. */
 const RECOVERIES = 3;
-/** The default workload grows to span a fault only if at most this many items precede it. */
+/** The default workload is extended past a fault only if at most this many items are published before the fault. */
 const MAX_ITEMS_BEFORE_FAULT = 2000;
 
 /** Returns an error about a field of the spec. Its message must name the field itself. */
@@ -37,7 +40,10 @@ const range = (least: number, most: number, schema = z.int) => {
   const error = `it must be ${schema === z.int ? 'an integer' : 'milliseconds'} from ${least} to ${most}`;
   return schema(error).min(least, error).max(most, error).optional();
 };
-/** It follows from parameters that may be long themselves, so it is cut to the longest run, and not refused. */
+/**
+ * A time without an upper limit. Such a default derives from parameters that may be large, so it is clamped to the
+ * maximum run duration instead of being rejected.
+ */
 const anyTime = z.number('it must be milliseconds').min(0, 'it must be at least 0').optional();
 const defaultsShape = z.strictObject(
   {
@@ -50,7 +56,7 @@ const defaultsShape = z.strictObject(
   'it must be an object with no other fields than items, itemBytes, streamTimeout, warmUp and afterFaults',
 );
 
-/** Returns the largest of each default. One that is absent counts as the usual one. */
+/** Returns the maximum of each field. An absent field counts as the global default. */
 export function largestOf(all: readonly TimedDefaults[]): TimedDefaults {
   const fields = ['items', 'itemBytes', 'streamTimeout', 'warmUp', 'afterFaults'] as const;
   return Object.fromEntries(
@@ -62,9 +68,9 @@ export function largestOf(all: readonly TimedDefaults[]): TimedDefaults {
 }
 
 /**
- * Returns the defaults of a timed protocol that suit all executions of a spec.
+ * Returns defaults for a timed protocol that are large enough for every execution of a spec.
  *
- * @throws GossipError `input` if a parameter is invalid, or the protocol's `defaults` fails
+ * @throws GossipError `input` if a parameter is invalid, or the protocol's `defaults` function fails
  */
 export function defaultsOf(
   loaded: LoadedProtocol,
@@ -101,9 +107,10 @@ export function defaultsOf(
 }
 
 /**
- * Returns the items and the times of a timed protocol. Without items, the settings that only they use are undefined.
+ * Returns the item and timing settings for a timed protocol. If there are no items, the settings that apply only to
+ * items are undefined.
  *
- * @throws GossipError `input` if they do not fit each other or the protocol
+ * @throws GossipError `input` if the settings conflict with each other or with the protocol
  */
 export function workloadOf(
   spec: SimulationSpec,
@@ -136,7 +143,8 @@ export function workloadOf(
     );
   }
   const ofItems = items === 0 ? 1 : items * interval + DEFAULT_TAIL_MS * 1000;
-  // Without faults, a protocol that is there to spread items has nothing to wait for. An idle tail would dilute its traffic.
+  // Without faults, a protocol whose purpose is to spread items has nothing to wait for after the last item. Idle time
+  // at the end would lower its average traffic.
   const hasFaults = Object.entries(spec.faults ?? {}).some(
     ([name, fault]) => name !== 'loss' && fault !== undefined,
   );
@@ -165,8 +173,9 @@ export function workloadOf(
 }
 
 /**
- * Returns the default number of items: `count`, as far as they fit. If a fault begins or ends after the last of these,
- * publishing goes on until `count` items have followed it. Times are in microseconds.
+ * Returns the default number of items: `count`, or fewer if they do not fit in the duration. If a fault begins or ends
+ * after the last item, publishing continues until `count` more items have followed the fault. Times are in
+ * microseconds.
  */
 function spanFaults(
   spec: SimulationSpec,
@@ -188,17 +197,17 @@ function spanFaults(
   return Math.max(fitting, Math.min(before + count, drained));
 }
 
-/** Returns the moments that the faults name, in microseconds. */
+/** Returns the points in time that the fault settings specify, in microseconds. */
 function faultMoments({ faults }: SimulationSpec): number[] {
   return faultTimes(faults).flatMap(({ value, isLength }) => (isLength ? [] : microseconds(value)));
 }
 
-/** Returns the latest moment that the faults name, in microseconds; 0 if there is none. */
+/** Returns the latest point in time that the fault settings specify, in microseconds; 0 if there is none. */
 export function latestFault(spec: SimulationSpec): number {
   return Math.max(0, ...faultMoments(spec));
 }
 
-/** Returns those moments, and when crashed nodes are back. */
+/** Returns the `faultMoments`, plus the time by which most crashed nodes have recovered. */
 function faultChanges(spec: SimulationSpec): number[] {
   const { at = '0s', recover = '0s' } = spec.faults?.crash ?? {};
   return [...faultMoments(spec), microseconds(at) + RECOVERIES * microseconds(recover)];

@@ -2,12 +2,12 @@ import { Composer, type Document, Lexer, type LineCounter, Parser, Schema } from
 import { type GossipError, inputError } from '../../../base/errors/index.ts';
 import { heapLimit } from '../../../base/runtime/memory.ts';
 
-/** Maximum depth of nesting. Resources have a few levels, those of other programs some tens. */
+/** Maximum nesting depth. Gossip's resources have a few levels, and other programs' resources have a few dozen. */
 const MOST_LEVELS = 100;
-/** Memory per token of a text while its document is parsed, in bytes. */
+/** Memory used per token while a document is parsed, in bytes. */
 const BYTES_A_TOKEN = 250;
 
-/** The only supported directive. Others change the meaning of words. */
+/** The only supported directive. Other directives change how scalars are interpreted. */
 const KNOWN_DIRECTIVE = /^%YAML\s+1\.2\s*$/;
 
 /** YAML 1.2 without types such as !!omap, for which the library compares all keys with each other. */
@@ -34,7 +34,8 @@ export function* parseDocuments(
   };
   let refusal: GossipError | null = null;
   const refuse = (offset: number, reason: string) => {
-    // The library catches errors that are thrown while it parses a scalar, and reports them again.
+    // Keep the first error, because the library catches errors that are thrown while it parses a scalar and reports
+    // them again.
     refusal ??= inputError(`this is not YAML: ${reason.slice(0, 200)}`, { place: placeOf(offset) });
     throw refusal;
   };

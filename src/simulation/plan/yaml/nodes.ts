@@ -19,10 +19,11 @@ const MOST_ALIASED = 10_000;
 const MOST_TOLD = 10;
 
 /**
- * Checks the nodes of a YAML document in one pass, in linear time, and replaces aliases with copies of their values. Returns
- * a warning for each duplicate key whose values are the same.
+ * Checks the nodes of a YAML document in a single linear-time pass, and replaces aliases with copies of their values.
+ * Returns a warning for each duplicate key whose values are equal.
  *
- * @throws GossipError `input` if a duplicate key has different values, or if aliases are undefined or expand to too much
+ * @throws GossipError `input` if a duplicate key has different values, or if aliases are undefined or expand to too
+ * many values
  */
 export function checkNodes(document: Document, file: string, lines: LineCounter): string[] {
   /** The anchors (&name) with the number of nodes in them; undefined while an anchor is being read. */
@@ -99,7 +100,7 @@ export function checkNodes(document: Document, file: string, lines: LineCounter)
     : repeated;
 }
 
-/** Whether two nodes have the same value. Numbers must also be written the same, because 007 may be a name. */
+/** Checks whether two nodes have the same value. Numbers must also be spelled the same, because 007 may be a name. */
 function isSame(a: unknown, b: unknown): boolean {
   if (isScalar(a) && isScalar(b)) {
     return a.value === b.value && (typeof a.value === 'string' || a.source === b.source);

@@ -1,18 +1,18 @@
 import { type Document, isCollection, isPair, isScalar, isSeq, type Scalar } from 'yaml';
 import { valueOfText } from '../../../model/strategies/parameters.ts';
 
-/** Fields of Graphs and Simulations that are texts. */
+/** The string fields of Graphs and Simulations. */
 const TEXTS = [
   ['metadata', 'name'],
   ['spec', 'algorithm'],
   ['spec', 'graphType'],
   ['spec', 'valueList'],
   ['spec', 'communities'],
-  // In a Graph, this field is a map and does not change.
+  // In a Graph, this field is a map and is left unchanged.
   ['spec', 'source'],
 ];
 
-/** Fields that are lists or maps of texts. */
+/** Fields that are lists or maps of strings. */
 const COLLECTIONS = [
   ['metadata', 'labels'],
   ['spec', 'adjacencyList'],
@@ -24,9 +24,9 @@ const COLLECTIONS = [
 ];
 
 /**
- * Restores the text fields of a resource as they are written. YAML would convert `007` to 7 and `1e3` to 1000. So names of
- * graphs, labels and nodes need no quotes. A parameter in an unusual number format also stays a text, because only its
- * strategy knows the type.
+ * Restores a resource's string fields to their source text. YAML would convert `007` to 7 and `1e3` to 1000; undoing
+ * that means that graph names, labels and node names need no quotes. A parameter in an unusual number format also stays
+ * a string, because only its strategy knows its type.
  */
 export function keepTexts(document: Document): void {
   for (const path of TEXTS) {

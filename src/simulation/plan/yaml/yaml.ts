@@ -18,7 +18,9 @@ export interface YamlDocument {
 }
 
 /**
- * Reads the documents of a YAML file. Throws GossipError `input` with the file and the line, also if there is no document.
+ * Reads the documents of a YAML file.
+ *
+ * @throws GossipError `input` with the file and the line if the file is invalid or has no document
  */
 export async function readYaml(
   file: string,

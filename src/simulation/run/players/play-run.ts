@@ -27,15 +27,16 @@ export interface RunSettings {
 }
 
 /**
- * Listener for the rounds of a run, from 0. The values are valid until it returns, and the run waits for it. If it gets
- * round 0 again, the run has failed and starts over.
+ * Called after each round of a run, starting with round 0. `values` is valid only during the call, and the run waits
+ * for the call to return. A second call with round 0 means that the run failed and is starting over.
  *
  * @param over whether this round is the last
  */
 export type OnRound = (round: number, values: Float64Array, over: boolean) => void;
 
 /**
- * Plays one repetition on a configured host: rounds until the run is over, or maxRounds. A run has at least one round.
+ * Executes one repetition on a configured host, until the run is over or reaches `maxRounds`. A run has at least one
+ * round.
  *
  * @throws the signal's reason if it aborts
  */
@@ -69,7 +70,7 @@ export async function playRun(
   const damage = await host.damage?.();
   values = await host.values();
   if (damage) values = valuesUp(values, damage);
-  // A run can end before all nodes agree: if they lose interest in a rumor, or by another rule.
+  // A run can end before all nodes agree, if they lose interest in a rumor or another end condition applies.
   const agree = isMean || spread(values) === 0;
   let busiest = 0;
   const participations = await host.participations();
@@ -101,9 +102,9 @@ function shortSpread(values: Float64Array): number {
   return Number(spread(values).toPrecision(4));
 }
 
-/** Takes the result of a repetition. The player waits for it. */
+/** Receives the result of a repetition. The executor waits for the returned promise. */
 export type OnResult<Result> = (repetition: number, result: Result) => Promise<void>;
-/** Returns the listener for the rounds of a repetition that begins. */
+/** Called when a repetition begins. Returns the listener for its rounds. */
 export type ListenTo = (repetition: number) => OnRound | undefined;
 
 /** A run in a lane. */
@@ -119,8 +120,8 @@ interface LaneRun {
 }
 
 /**
- * Plays repetitions in lanes, as playRun does on a host. When a run ends, its lane gets the next repetition. Runs end
- * when they are cut off only if `cutOff` is given.
+ * Executes repetitions in the kernel's vector lanes, with the same results as `playRun` on a host. When a run ends, its
+ * lane starts the next repetition. Runs stop for permanently cut-off nodes only if `cutOff` is given.
  *
  * @throws the signal's reason if it aborts
  */
@@ -167,7 +168,8 @@ export async function playLanes(
       const holding = rounds.holding[lane];
       run.counts.useful += rounds.useful[lane];
       run.tally.add(holding, holding);
-      // Reading the values of a lane takes longer than its round.
+      // Check only once all reachable nodes hold the value, because reading a lane's values takes longer than
+      // simulating its round.
       if (holding === run.reach && holding < nodeCount) run.cutOff = countCutOff(lane);
       const isLast = holding === nodeCount || run.cutOff > 0 || run.tally.rounds === maxRounds;
       run.onRound?.(run.tally.rounds, lanes.valuesOf(lane), isLast);
@@ -189,19 +191,25 @@ export async function playLanes(
   }
 }
 
-/** What controls and watches a run in time. */
+/** The abort signal and callbacks of a timed run. */
 export interface TimedListeners {
   readonly signal?: AbortSignal;
   readonly onMessage?: (message: TracedMessage) => void;
-  /** Called about 20 times a second, with the share of the run's time that has been played. Live, it offers the trace. */
+  /**
+   * Called about 20 times per second with the completed fraction of the run's duration. For a live run, `live` gives
+   * access to the trace so far.
+   */
   readonly onProgress?: (share: number, live?: { run: number; soFar(): TraceSoFar }) => void;
   readonly onEnd?: (run: TimedRun) => void;
 }
 
-/** Number of events that are played between two looks at the clock. */
+/** Number of events to process between checks of the clock. */
 const SLICE = 4096;
 
-/** Begins one repetition in time. The engine is loaded on demand, so that simulations in rounds start sooner. */
+/**
+ * Starts one repetition of a timed simulation. The event engine is loaded on demand, so that round-based simulations
+ * start faster.
+ */
 export async function beginInTime(
   host: HostConfiguration,
   repetition: number,
@@ -212,7 +220,7 @@ export async function beginInTime(
 }
 
 /**
- * Plays one repetition in time.
+ * Executes one repetition of a timed simulation.
  *
  * @throws GossipError `input` if a handler throws or exceeds a limit; the signal's reason if it aborts
  */
@@ -226,7 +234,10 @@ export async function playInTime(
   return measured;
 }
 
-/** With more nodes, it is worth the time to free the lists of a run before the next one takes as much again. */
+/**
+ * Above this many nodes, it pays to garbage-collect a run's membership lists before the next run allocates as much
+ * memory again.
+ */
 const MANY_MEMBERS = 2000;
 
 async function playToEnd(
@@ -250,7 +261,8 @@ async function playToEnd(
 /** Longest time for which runs block the event loop, in milliseconds. */
 const LONGEST_BLOCK = 50;
 /**
- * When the event loop last ran. Shared by all runs in this thread, since many short runs block it like a long one does.
+ * When the event loop last ran. All runs in this thread share it, because many short runs block the event loop just as
+ * one long run does.
  */
 let lastYield = 0;
 

@@ -23,13 +23,14 @@ export interface RunSetup {
   readonly run: RunSettings;
 }
 
-/** Plays runs. */
+/** Executes runs. */
 export interface Player {
-  /** Number of runs that it can play at a time. */
+  /** Number of runs that this executor can execute concurrently. */
   readonly atOnce: number;
   play(setup: RunSetup, repetition: number, onRound?: OnRound): Promise<RunResult>;
   /**
-   * Plays several repetitions together. They may end in any order. Absent if the player does not gain by it.
+   * Executes several repetitions together. They may finish in any order. Absent if batching would not make this
+   * executor faster.
    */
   playAll?(
     setup: RunSetup,
@@ -37,30 +38,33 @@ export interface Player {
     done: OnResult<RunResult>,
     listenTo?: ListenTo,
   ): Promise<void>;
-  /** Plays a live run. Absent if the player has no hosts. */
+  /** Executes a live run. Absent if the executor has no hosts. */
   playLive?(
     setup: RunSetup,
     repetition: number,
     onProgress?: TimedListeners['onProgress'],
   ): Promise<LiveMeasurements>;
-  /** Stops immediately, together with the runs in progress. */
+  /** Stops the executor immediately and aborts any runs in progress. */
   close(): Promise<void>;
 }
 
-/** Fewer repetitions are faster one by one, since lanes without a run take the same time as the others. */
+/**
+ * Minimum number of repetitions to batch. Fewer are faster one by one, because an idle lane costs as much time as a
+ * busy one.
+ */
 const FEWEST_TOGETHER = 7;
-/** On more nodes, one lane is faster than many, since its records fit into the processor's cache. */
+/** Above this many nodes, a single lane is faster than many, because its data fits in the CPU cache. */
 const MOST_NODES_TOGETHER = 2 ** 19;
-/** On more nodes, 16 lanes are faster than 32, for the same reason. */
+/** Above this many nodes, 16 lanes are faster than 32, also because of the CPU cache. */
 const MOST_NODES_WIDE = 2 ** 13;
 
-/** Returns the number of lanes that plays these repetitions in the shortest time. */
+/** Returns the number of lanes that executes these repetitions fastest. */
 function chooseLanes(repetitions: number, nodeCount: number): LaneCount {
   if (repetitions < FEWEST_TOGETHER || nodeCount > MOST_NODES_TOGETHER) return 1;
   return repetitions > 3 * 16 && nodeCount <= MOST_NODES_WIDE ? 32 : 16;
 }
 
-/** Creates a player that runs in this thread. GOSSIP_KERNEL=js makes it play all runs in JavaScript. */
+/** Creates an executor that runs in this thread. With GOSSIP_KERNEL=js, it executes all runs in JavaScript. */
 export function createPlayer(): Player {
   const host = createHost();
   const abort = new AbortController();
@@ -107,7 +111,7 @@ export function createPlayer(): Player {
   };
 }
 
-/** Returns a function that plays repetitions one after the other. */
+/** Returns a function that executes repetitions sequentially. */
 export function playEach(play: Player['play']): NonNullable<Player['playAll']> {
   return async (setup, repetitions, done, listenTo) => {
     for (const repetition of repetitions) {

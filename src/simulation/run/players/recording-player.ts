@@ -15,15 +15,15 @@ import {
 } from './play-run.ts';
 import { type Player, playEach, type RunSetup } from './player.ts';
 
-/** The setup of runs, and which of their rounds to record. */
+/** A run setup that also specifies what to record for each round. */
 export interface RecordingSetup extends RunSetup {
   readonly run: RunSettings & RoundsToRecord;
 }
 
-/** A player that also records the rounds of its runs. */
+/** An executor that also records the rounds of its runs. */
 export interface RecordingPlayer extends Pick<Player, 'atOnce' | 'close'> {
   play(setup: RecordingSetup, repetition: number, onRound?: OnRound): Promise<PlayedRun>;
-  /** Plays several repetitions, which may end in any order. */
+  /** Executes several repetitions, which may finish in any order. */
   playAll(
     setup: RecordingSetup,
     repetitions: readonly number[],
@@ -34,8 +34,8 @@ export interface RecordingPlayer extends Pick<Player, 'atOnce' | 'close'> {
 }
 
 /**
- * Wraps a player so that it records the rounds of its runs. Runs in time have none. Unless they are live, they
- * are played in this thread.
+ * Wraps an executor so that it records the rounds of its runs. Timed runs have no rounds to record, and they execute in
+ * this thread unless they are live.
  */
 export function recordRounds(player: Player): RecordingPlayer {
   const { playAll = playEach(player.play) } = player;

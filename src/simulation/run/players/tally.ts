@@ -2,35 +2,33 @@ import type { Damage } from '../../../model/index.ts';
 import type { Counts } from '../../../model/node/counters.ts';
 import type { Measurements } from '../../record/outcomes.ts';
 
-/** What a player returns for a run. */
+/** The result of a round-based run. */
 export interface RunResult extends Measurements {
   readonly converged: boolean;
-  /**
-   * The value that all nodes that are up hold in the end (for mean, the mean of their values); null if they do not agree.
-   */
+  /** The value that all running nodes hold at the end (for `mean`, the mean of their values); null if they do not agree. */
   readonly value: number | null;
   /**
-   * Number of nodes that hold the final value, by round (see Curve); for mean, the largest value minus the smallest, to
-   * 4 digits.
+   * The number of nodes that hold the final value, by round (see `Curve`). For `mean`, the largest value minus the
+   * smallest, to 4 significant digits.
    */
   readonly curve: readonly number[];
   /** Present if the nodes were in other processes. */
   readonly timing?: RunTiming;
 }
 
-/** Measured costs of a run on other processes. They differ each time, and no result depends on them. */
+/** The measured costs of a run on other processes. They vary between repeats, and no result depends on them. */
 export interface RunTiming {
   /** Processes that held the nodes. */
   readonly processes: number;
   readonly nodesPerHost: number;
   /** Maximum number of runs that share the processes at a time. */
   readonly runsAtOnce: number;
-  /** Duration of the run in seconds, without the start and the configuration of the processes. */
+  /** Duration of the run in seconds, excluding the startup and configuration of the processes. */
   readonly wallSeconds: number;
   readonly exchangesPerSecond: number;
   /**
-   * Median and 99th percentile of the latency of exchanges between hosts, in milliseconds, at most 9 % too large. They
-   * include the time until it is the partner's turn. null: all partners were on the same host.
+   * The p50 and p99 latency of exchanges between hosts, in milliseconds, overestimated by at most 9%. They include the
+   * time spent waiting for the partner's turn. Null if all partners were on the same host.
    */
   readonly latencyP50: number | null;
   readonly latencyP99: number | null;
@@ -46,7 +44,7 @@ export interface RunTiming {
 interface RunEnd extends Pick<RunResult, 'converged' | 'value'> {
   /** The counters, summed over all rounds. */
   readonly counts: Counts;
-  /** Participations of the busiest node. */
+  /** The number of exchanges that the busiest node took part in. */
   readonly busiest: number;
   readonly damage?: Damage;
   /** See Progress. */
@@ -60,21 +58,21 @@ export interface RunTally {
   /**
    * Adds a round.
    *
-   * @param holding number of nodes that hold the final value after it
-   * @param height the number for the curve (see RunResult)
+   * @param holding the number of nodes that hold the final value after the round
+   * @param height the round's value in the curve (see `RunResult.curve`)
    */
   add(holding: number, height: number): void;
   /**
-   * Adds the times of the last round, if nodes have clocks.
+   * Records when the coverage thresholds were reached within the last round. Used only if nodes have clocks.
    *
-   * @param arrivals see Played
-   * @param timeOf returns the time of a place in the order of the round
+   * @param arrivals the positions, in the round's turn order, of the turns in which a node received the final value
+   * @param timeOf returns the time of the turn at such a position
    */
   addTimes(arrivals: readonly number[], timeOf: (place: number) => Promise<number>): Promise<void>;
   end(end: RunEnd): RunResult;
 }
 
-/** Begins the tally of a run with the numbers of its start; see RunTally.add. */
+/** Creates the tally of a run. `holding` and `height` are the values before round 1; see `RunTally.add`. */
 export function createTally(nodes: number, holding: number, height: number): RunTally {
   const half = Math.ceil(0.5 * nodes);
   const most = Math.ceil(0.9 * nodes);
@@ -100,7 +98,8 @@ export function createTally(nodes: number, holding: number, height: number): Run
       curve.add(next);
     },
     async addTimes(arrivals, timeOf) {
-      // Nodes can only forget the value between two rounds.
+      // Nodes can forget the value only between rounds, so subtracting the arrivals gives the count at the start of
+      // this round.
       const before = holding - arrivals.length;
       times ??= [null, null, null, null];
       for (const [index, size] of [half, most, nearlyAll, nodes].entries()) {
@@ -128,7 +127,10 @@ export function createTally(nodes: number, holding: number, height: number): Run
   return tally;
 }
 
-/** Adds up the balance in the order of nodes, so that the sums are the same wherever the nodes are. */
+/**
+ * Totals the nodes' shares of the sum in node order, so that floating-point results do not depend on how nodes are
+ * distributed over hosts.
+ */
 function sumsOf({ isDown, sums }: Damage): Measurements['sums'] {
   if (sums === null) return null;
   const total = { up: 0, down: 0, missing: 0 };
@@ -139,18 +141,21 @@ function sumsOf({ isDown, sums }: Damage): Measurements['sums'] {
   return total;
 }
 
-/** Longer runs keep only the beginning of their curve. */
+/** Maximum number of rounds in a curve. The curves of longer runs are truncated. */
 const MOST_ROUNDS = 100_000;
 
-/** Collects a number per round that shows how far a value has spread. */
+/** Collects one number per round that shows how far a value has spread. */
 interface Curve {
-  /** Adds the number after a round. The first call takes the number before round 1. */
+  /** Adds the number for the next round. The first call receives the number before round 1. */
   add(value: number): void;
-  /** The numbers by round from 0 to the last change: the last one holds until the run ends. At most 100,001 rounds. */
+  /**
+   * The numbers by round, from round 0 to the last change. The last number applies until the run ends. At most 100,001
+   * entries.
+   */
   readonly values: readonly number[];
 }
 
-/** Creates an empty curve. Rounds without a change take no memory at its end. */
+/** Creates an empty curve. Trailing rounds without a change take no memory. */
 export function createCurve(): Curve {
   const values: number[] = [];
   let round = 0;

@@ -4,15 +4,16 @@ import { type Setup, toSetup } from '../../../model/setup.ts';
 import type { PlayedRun } from '../../record/history.ts';
 import type { RecordingPlayer, RecordingSetup } from './recording-player.ts';
 
-/** A request to the thread: the setup, or null if it has not changed, and the repetitions to play. */
+/** A request to the worker thread: the setup (null if unchanged) and the repetitions to execute. */
 export interface ThreadRequest {
   readonly setup: (Omit<RecordingSetup, 'host'> & { readonly host: Setup }) | null;
   readonly repetitions: readonly number[];
 }
 
 /**
- * The answers of the thread: the result of each repetition, then `over`, or the error that ended them. A GossipError
- * would lose its class on the way, so it is sent as its fields.
+ * A message from the worker thread. It sends progress updates and the result of each repetition, then either `over` or
+ * the error that aborted the request. A GossipError is sent as its fields, because structured cloning would lose its
+ * class.
  */
 export type ThreadReply =
   | { readonly repetition: number; readonly result: PlayedRun }
@@ -29,7 +30,7 @@ interface Waiting {
   reject(error: unknown): void;
 }
 
-/** Creates a player that runs in its own worker thread. Graphs and weights in shared memory are not copied. */
+/** Creates an executor that runs in its own worker thread. Graphs and weights in shared memory are not copied. */
 export function createThreadPlayer(): RecordingPlayer {
   let sent: RecordingSetup | null = null;
   let broken: unknown = null;

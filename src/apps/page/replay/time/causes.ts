@@ -1,6 +1,7 @@
 /**
- * Why handlers are called. Each message and timer gets an envelope that names the event in which it was sent or set, so
- * that a delivery can be followed back. Times are microseconds since the nodes started.
+ * Tracks why each protocol handler is called. Every message and timer is wrapped in an envelope that identifies the
+ * event in which it was sent or set, so that a delivery can be traced back to its origin. Times are microseconds since
+ * the nodes started.
  */
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import { type RecordedStepSchema, StepKind } from '../../../../base/gen/gossip/v1/recording_pb.ts';
@@ -16,19 +17,25 @@ import { timerNameOf } from '../../../../model/protocols/timer-name.ts';
 import { createDelay } from '../../../../model/time/latency.ts';
 import type { Recorder } from './recorder.ts';
 
-/** What a handler is called for. */
+/** The message, timer or other event that triggers a handler call. */
 interface Cause {
-  /** The cause of the handler that sent the message or set the timer, at the time `begin`; null if that is of no use. */
+  /**
+   * The cause of the handler call that sent the message or set the timer at time `begin`. Null if the chain is not
+   * needed.
+   */
   readonly before: Cause | null;
   readonly begin: number;
   readonly node: number;
   readonly name: string;
-  /** When it is due. A node that is not up handles it later. */
+  /** When the message or timer is due. A node that is not running at that time handles it later. */
   due: number;
   readonly message?: { readonly to: number; left: number; index: number; isDialed: boolean };
 }
 
-/** The engine copies messages, so they have only the number of their cause. */
+/**
+ * The envelope of a message. The engine copies messages, so the envelope refers to its cause by id instead of by
+ * reference.
+ */
 interface Letter {
   readonly kind: unknown;
   readonly cause: number;
@@ -38,7 +45,10 @@ interface Letter {
 type Node = TimedNode<unknown, unknown, unknown, TimedValues>;
 type Step = MessageInitShape<typeof RecordedStepSchema>;
 
-/** Returns an instrument that tells a recorder of messages and edges, and explains its copies. */
+/**
+ * Returns an instrument that reports messages and edges to a recorder, and explains to the recorder how each copy of an
+ * item arrived.
+ */
 export function followCauses(recorder: Recorder): Instrument {
   return (run, program) => {
     const { protocol } = program;
@@ -78,7 +88,7 @@ export function followCauses(recorder: Recorder): Instrument {
       };
     }
 
-    /** Calls a handler. One without a message or a timer has its name as its cause. */
+    /** Calls a handler. For a call without a message or timer, `cause` is the name of the handler. */
     function handle<Result>(node: Node, cause: Cause | string, handler: (node: Node) => Result) {
       own ??= nodeFor(node);
       own.id = node.id;
@@ -117,12 +127,13 @@ export function followCauses(recorder: Recorder): Instrument {
       run.onMessage?.({ ...traced, message: value });
     }
 
-    /** By sender, receiver and kind, the latest message that was received. */
+    /** The index of the most recently received message, keyed by sender, receiver and kind. */
     const received = new Map<string, number>();
     recorder.explainBy({
       sender: () => (current.message ? current.node : null),
       sentAt: () => (current.message ? current.begin : now),
-      // A protocol may deliver in a timer, such as after a validation, and then also the copies that came meanwhile.
+      // A protocol may deliver an item from a timer, for example after validating it, and then also report the copies
+      // that arrived in the meantime. So look up the message by its sender.
       message(node, from) {
         const { message, name } = current.message ? current : (current.before ?? current);
         return message && (received.get(`${from} ${node} ${name}`) ?? -1);
@@ -165,7 +176,10 @@ export function followCauses(recorder: Recorder): Instrument {
   };
 }
 
-/** Returns how the time from `since` to `now` was spent, along the causes of a handler that is called now. */
+/**
+ * Breaks the time from `since` to `now` into steps, by following the chain of causes back from the current handler
+ * call.
+ */
 function stepsOf(
   last: Cause,
   since: number,
@@ -197,7 +211,10 @@ function stepsOf(
   return steps.reverse();
 }
 
-/** Returns what can make a message take longer than the latency in this run. The network does not say which it was. */
+/**
+ * Lists the factors that can delay a message beyond the link latency in this run. The network model does not report
+ * which one applied.
+ */
 function delayCause({ configuration, time, faults }: RunContext, isDialed: boolean): string {
   const { jitter, streams, measured } = time.network;
   const isLossy = streams !== 'reliable' && (configuration.faults?.loss ?? 0) > 0;

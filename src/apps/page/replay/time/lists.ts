@@ -1,4 +1,7 @@
-/** The long lists of a recording. Each stops at a limit, and says so. Times are microseconds since the nodes started. */
+/**
+ * The large lists of a recording. Each list has a maximum length, and records in `cutAt` when it was truncated. Times
+ * are microseconds since the nodes started.
+ */
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import {
   MessageFate,
@@ -9,12 +12,12 @@ import {
 /** Maximum length of a list. An entry takes up to 16 bytes on the wire. */
 const MOST_ENTRIES = 400_000;
 
-/** Returns a list up to a time. `ms` converts a time to that of the recording. */
+/** Returns the entries of a list up to time `end`. `ms` converts a time to the recording's timeline, in milliseconds. */
 type Until<List> = (end: number, ms: (time: number) => number) => List;
 
 /** The messages of a recording. */
 export interface Messages {
-  /** Adds a message when it leaves, and returns its index; -1 if it is not recorded. */
+  /** Adds a message at the time it leaves its sender. Returns its index, or -1 if it is not recorded. */
   add(
     from: number,
     to: number,
@@ -23,14 +26,17 @@ export interface Messages {
     arrived: number,
     isLost: boolean,
   ): number;
-  /** Notes that a message had a copy. A first copy is not made a duplicate by another item in it. */
+  /**
+   * Marks a message as having carried a first copy or a duplicate of an item. If it carried both, it counts as a first
+   * copy.
+   */
   mark(index: number, fate: MessageFate): void;
-  /** Corrects the arrival of a message. */
+  /** Corrects the arrival time of a message. */
   arrive(index: number, time: number): void;
   readonly until: Until<MessageInitShape<typeof RecordedMessagesSchema>>;
 }
 
-/** Creates the list of the messages that arrive from a time on. */
+/** Creates a list that records the messages that arrive at or after `begin`. */
 export function createMessages(begin: number): Messages {
   const [senders, receivers, kinds, lefts, arrivals, fates]: number[][] = [[], [], [], [], [], []];
   let cutAt = Infinity;
@@ -66,9 +72,9 @@ export function createMessages(begin: number): Messages {
   };
 }
 
-/** Changes of something that nodes hold. */
+/** A time-ordered list of changes to per-node state, such as edges, beliefs or outages. */
 interface Changes {
-  /** Returns false if the list is full. */
+  /** Appends a change. Returns false if the list is full. */
   add(time: number, node: number, peer: number, value: number): boolean;
   readonly until: Until<MessageInitShape<typeof RecordedChangesSchema>>;
 }
@@ -99,7 +105,7 @@ export function createChanges(): Changes {
   };
 }
 
-/** Returns a function that cuts lists that are parallel to these ascending times. */
+/** Returns a function that truncates a list after time `end`. The list must be parallel to `times`, which is ascending. */
 function upTo(times: readonly number[], end: number): (list: number[]) => number[] {
   const length = times.findLastIndex((time) => time <= end) + 1;
   return (list) => list.slice(0, length);
@@ -107,16 +113,19 @@ function upTo(times: readonly number[], end: number): (list: number[]) => number
 
 type PeersOf = (node: number) => Iterable<number>;
 
-/** The edges that a protocol names. */
+/** Tracks the overlay edges that a protocol reports. */
 export interface Edges {
-  /** Must be called before each handler. The first call in the recording notes the edges of all nodes. */
+  /**
+   * Must be called before each handler. The first call within the recorded period records the initial edges of all
+   * nodes.
+   */
   beginEdges(time: number, peersOf: PeersOf): void;
-  /** Notes how a handler has changed the edges of its node. */
+  /** Records how a handler has changed the edges of its node. */
   updateEdges(time: number, node: number, peersOf: PeersOf): void;
   readonly changes: Changes;
 }
 
-/** Creates the edges of a number of nodes, from a time on. */
+/** Creates an edge tracker for `nodeCount` nodes that starts recording at `begin`. */
 export function createEdges(nodeCount: number, begin: number): Edges {
   const changes = createChanges();
   const known: Set<number>[] = [];

@@ -1,4 +1,7 @@
-/** Recordings of runs in time, on the server and in browsers: from the seed, or from the trace of a live run. */
+/**
+ * Creates recordings of timed runs, on the server and in browsers. A recording comes either from simulating a run from
+ * its seed, or from the trace of a live run.
+ */
 import { create } from '@bufbuild/protobuf';
 import { inputError } from '../../../../base/errors/index.ts';
 import {
@@ -27,24 +30,28 @@ import { createRecorder, itemCountOf, type Recorder } from './recorder.ts';
 
 /** What to record of a run. */
 export interface RecordOptions {
-  /** As in GetRecordingRequest. */
+  /** The item to follow, as in GetRecordingRequest. */
   readonly item?: number;
-  /** The names of the nodes, and of the regions in the order of their table. Default: their numbers. */
+  /**
+   * The names of the nodes, and the names of the regions in the order of the latency table. By default, both are
+   * numbered.
+   */
   readonly names?: readonly string[];
   readonly regions?: readonly string[];
-  /** Those of Recording.outcomes. Default: none. */
+  /** The outcomes to include in Recording.outcomes. Default: none. */
   readonly outcomes?: readonly RunOutcome[];
   readonly signal?: AbortSignal;
 }
 
-/** Number of events that are played between two looks at the clock, and in all. The latter take about a minute. */
+/** The number of events to simulate between two checks of the clock, and the maximum total, which takes about a minute. */
 const SLICE = 2048;
 const MOST_EVENTS = 2 ** 25;
 
 /**
- * Plays a repetition (from 1) of a configuration in time, and returns its recording.
+ * Simulates a repetition (numbered from 1) of a timed configuration, and returns its recording.
  *
- * @throws GossipError `input` if there is no such item, the run is too long, or a handler throws; the signal's reason
+ * @throws GossipError `input` if there is no such item, the run is too long, or a handler throws. If the signal aborts,
+ * throws its reason.
  */
 export async function recordRun(
   configuration: HostConfiguration,
@@ -66,9 +73,10 @@ export async function recordRun(
 }
 
 /**
- * Returns the recording of a live run from its trace, also while it goes on.
+ * Builds the recording of a live run from its trace. The run may still be in progress.
  *
- * @throws GossipError `input` if there is no such item, or a fact cannot have happened; the signal's reason
+ * @throws GossipError `input` if there is no such item, or if the trace contains an impossible event. If the signal
+ * aborts, throws its reason.
  */
 export async function recordTrace(
   configuration: HostConfiguration,
@@ -76,7 +84,7 @@ export async function recordTrace(
   trace: Trace | TraceSoFar,
   options: RecordOptions = {},
 ): Promise<Recording> {
-  // An item is soon over, so a run that goes on is shown as a whole.
+  // A single item finishes spreading quickly, so by default show the whole run while it is in progress.
   const item = itemOf(configuration, options.item ?? ('until' in trace ? 0 : undefined));
   const recorder = createRecorder(configuration, repetition, item);
   const addMessages = followFacts(onHosts(configuration, trace.hosts), repetition, recorder);
@@ -104,8 +112,8 @@ function itemOf(configuration: HostConfiguration, wanted: number | undefined): n
 }
 
 /**
- * Returns a function that adds the messages among some facts. A trace has no arrivals, so a copy is taken to be the
- * message from its sender that the model lets arrive nearest to it.
+ * Returns a function that records the messages found in a batch of trace facts. A trace has no arrival times, so each
+ * copy of an item is attributed to the message from its sender whose modeled arrival time is closest.
  */
 function followFacts(configuration: HostConfiguration, repetition: number, recorder: Recorder) {
   const { latency, measured } = configuration.time!.network;
@@ -113,7 +121,7 @@ function followFacts(configuration: HostConfiguration, repetition: number, recor
   const [modeled, real] = [latency, measured!].map((one) =>
     createDelay(configuration, one, repetition),
   );
-  /** By pair, the messages that no copy is known for. */
+  /** The messages that have not been matched to a copy yet, keyed by sender and receiver. */
   const open = new Map<number, { index: number; left: number; due: number }[]>();
   recorder.explainBy({
     sender: () => null,
@@ -132,7 +140,7 @@ function followFacts(configuration: HostConfiguration, repetition: number, recor
   return (facts: Float64Array): void => {
     for (let at = 0; at < facts.length; at += WIDTH) {
       const [left, type, from, to, kind] = facts.subarray(at, at + WIDTH);
-      // The judge refuses other nodes.
+      // Skip node indices that are out of range here; `judge` rejects them.
       if (type >= FACT.publish || from >= nodeCount || to >= nodeCount) continue;
       const due = left + modeled(from, to) + real(from, to);
       const index = recorder.messages.add(from, to, kind, left, due, false);
@@ -144,7 +152,11 @@ function followFacts(configuration: HostConfiguration, repetition: number, recor
   };
 }
 
-/** @param reached what was measured, or the time up to which a live run is known */
+/**
+ * Completes a recording with its network and outcomes.
+ *
+ * @param reached the measurements of a finished run, or the time up to which a live run in progress is known
+ */
 function recordingOf(
   { graph, time, timedProtocol }: HostConfiguration,
   recorder: Recorder,

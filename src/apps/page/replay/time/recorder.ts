@@ -1,6 +1,6 @@
 /**
- * Collects a Recording from what the nodes of a run report, in the event engine or in the trace of a live run. Times are
- * microseconds since the nodes started, until `end` converts them.
+ * Collects a Recording from the events that the nodes of a run report, either in the event engine or in the trace of a
+ * live run. Times are microseconds since the nodes started, until `end` converts them.
  */
 import { create, type MessageInitShape } from '@bufbuild/protobuf';
 import {
@@ -21,27 +21,33 @@ import { createChanges, createEdges, createMessages, type Edges, type Messages }
 
 type Hop = MessageInitShape<typeof RecordedHopSchema> & { node: number; time: number };
 
-/** What the player of a run knows of the copy that a node reports now. */
+/**
+ * Provides context about the copy of an item that a node is currently reporting. The code that drives the run
+ * implements it.
+ */
 interface Explainer {
-  /** Returns when the message that is being handled was sent; absent: unknown. */
+  /** Returns when the message that is being handled was sent. The method is absent if send times are unknown. */
   sentAt?(): number;
   /** Returns the sender of the message that is being handled; null if it is unknown. */
   sender(): number | null;
-  /** Returns the index of the message that had the copy; -1 or undefined if it is not recorded. */
+  /** Returns the index of the message that carried the copy, or -1 or undefined if that message is not recorded. */
   message(node: number, from: number, time: number): number | undefined;
-  /** Returns how the time was spent since the sender got the item. */
+  /** Breaks down the time since the sender received the item into steps. */
   steps(since: number): Hop['steps'];
 }
 
-/** Takes the events of one run. */
+/** Receives the events of one run. */
 export interface Recorder extends Edges {
   readonly meters: Observer['meters'];
   readonly messages: Messages;
-  /** Checks whether hops that are recorded can have begun by a time. */
+  /**
+   * Checks whether an event at this time can be part of a recorded hop: an item is being followed, and its publishing
+   * time has been reached.
+   */
   followsHops(time: number): boolean;
   /** Must be called before the first copy is reported. */
   explainBy(explainer: Explainer): void;
-  /** Returns the recording of a run that has got to this time, without its network and outcomes. */
+  /** Returns the recording of the run up to this time, without its network and outcomes. */
   end(time: number, isOver: boolean): Recording;
 }
 
@@ -50,7 +56,10 @@ export function itemCountOf({ time, aggregate }: HostConfiguration): number {
   return time!.workload.kind === 'broadcast' ? time!.workload.items : +(aggregate !== 'mean');
 }
 
-/** Creates the recorder of a repetition (from 1). `item` is as in Recording, and must not exceed `itemCountOf`. */
+/**
+ * Creates the recorder of a repetition (numbered from 1). `item` is the item to follow, as in Recording, and must not
+ * exceed the result of `itemCountOf`.
+ */
 export function createRecorder(
   configuration: HostConfiguration,
   repetition: number,
@@ -75,7 +84,7 @@ export function createRecorder(
     meters: { ...copies.meters, createViews: beliefs?.createViews ?? createViews },
     followsHops: (now) => item > 0 && now >= begin,
     end(now, isOver) {
-      // A live run publishes late.
+      // Use the actual publishing time, because a live run publishes later than scheduled.
       const first = copies.hops[0]?.time ?? begin;
       const ms = (at: number) => (at - first) / 1000;
       const items = copies.items(now);
@@ -99,22 +108,25 @@ export function createRecorder(
   };
 }
 
-/** The time for which an item that reaches nobody is shown. */
+/** How long to show an item that reaches no node, in microseconds. */
 const UNDELIVERED = 1e6;
 
-/** Returns how long an item is shown: long enough for duplicates and their answers, but not for stragglers among them. */
+/**
+ * Returns how long to show an item: long enough to include duplicates and the replies to them, but not very late
+ * duplicates.
+ */
 function lengthOf(begin: number, hops: readonly Hop[], duplicates: readonly number[]): number {
   const last = (hops.at(-1)?.time ?? begin) - begin;
   const lastCopy = Math.max(last, (duplicates.at(-1) ?? begin) - begin);
   return last === 0 ? UNDELIVERED : Math.ceil(Math.min(1.6 * last, 1.3 * lastCopy));
 }
 
-/** Returns meters that note the copies of items. */
+/** Creates meters that record the copies of items that nodes receive. */
 function createCopies(faults: TimedFaults, followed: number, messages: Messages) {
   const { goneAt } = faults;
   const hops: Hop[] = [];
   const duplicates: number[] = [];
-  /** By node, the index of its hop. */
+  /** The index in `hops` of each node's hop. */
   const hopOf = new Map<number, number>();
   const items: {
     published: number;
@@ -124,7 +136,10 @@ function createCopies(faults: TimedFaults, followed: number, messages: Messages)
     last: number;
   }[] = [];
   let explainer: Explainer;
-  /** With exchanges, returns the one item of a run that ends at a time. */
+  /**
+   * Set only for exchange protocols, where the final value is the only item. Returns that item's statistics for a run
+   * that ends at `end`.
+   */
   let finalValue:
     | ((end: number) => { receivers: number; reached: number; last: number })
     | undefined;
@@ -148,7 +163,8 @@ function createCopies(faults: TimedFaults, followed: number, messages: Messages)
     if (!isFirst && goneAt[node] === Infinity) duplicates.push(time);
     if (!isFirst) return;
     const ofSender = from === null ? undefined : hopOf.get(from);
-    // A relay of chunks sends before it has the item, so the path is that of the last chunk, from the source.
+    // A node that relays chunks forwards them before it has the whole item. In that case, show the path of the last
+    // chunk, starting at the source.
     const isRelayed =
       items[item] !== undefined &&
       (ofSender === undefined || hops[ofSender].time > (explainer.sentAt?.() ?? Infinity));
@@ -234,7 +250,7 @@ function createCopies(faults: TimedFaults, followed: number, messages: Messages)
   };
 }
 
-/** Returns views that note each change of a belief. Of the warm-up, only the result is kept. */
+/** Creates views that record each change of a belief. For the warm-up, only the final beliefs are kept. */
 function createBeliefs(warmUp: number) {
   const changes = createChanges();
   const early = new Map<string, Parameters<typeof changes.add>>();

@@ -11,7 +11,7 @@ import { ofRequest, type Problem, problemsOf } from './problems.ts';
 export type UploadedFile = Pick<SourceFile, 'name' | 'content'> &
   Partial<Pick<SourceFile, 'reading'>>;
 
-/** Limits for starting simulations; 0: no limit. */
+/** Limits for starting simulations. 0 means no limit. */
 export interface JobLimits {
   /** Maximum number of nodes per graph. */
   readonly nodes: number;
@@ -27,7 +27,7 @@ export interface JobLimits {
  * Checks simulations against the limits of this server.
  *
  * @param waiting the number of simulations that would be queued
- * @throws ConnectError ResourceExhausted with the limits
+ * @throws ConnectError ResourceExhausted that names the exceeded limits
  */
 export function refuseBeyond(
   limits: JobLimits,
@@ -87,7 +87,10 @@ function fileProblems(files: readonly UploadedFile[]): Problem[] {
   });
 }
 
-/** Checks a file name. Manifests contain it, and files are read again from there, so it must not contain a path. */
+/**
+ * Validates a file name. The name must not contain a path, because it is stored in manifests and later used to read the
+ * file again.
+ */
 function nameProblem(name: string): string | null {
   if (name.length > LONGEST_NAME) return `the name is longer than ${LONGEST_NAME} characters`;
   if (/[/\\]/.test(name) || /^\.*$/.test(name))
@@ -99,7 +102,7 @@ function nameProblem(name: string): string | null {
 /** Maximum number of stored graphs per request. */
 const MOST_GRAPHS = 16;
 
-/** Returns the distinct graphs of stored simulations that a request names. Throws ConnectError if one is missing. */
+/** Loads the distinct graphs of stored simulations that a request refers to. Throws ConnectError if a graph is missing. */
 export async function storedGraphs(
   wanted: readonly { readonly folder: string; readonly graph: string }[],
   graphOf: (folder: string, graph: string) => Promise<GraphSource>,
@@ -122,7 +125,7 @@ export async function storedGraphs(
   }
 }
 
-/** Creates the error of a request with these problems. */
+/** Creates the error that rejects a request because of these problems. */
 export function refusal(problems: readonly Problem[], code = Code.InvalidArgument): ConnectError {
   const details = problems.map((value) => ({ desc: ProblemSchema, value }));
   return new ConnectError(problems.map(asText).join('\n'), code, undefined, details);
@@ -133,7 +136,10 @@ function asText({ file, line, field, text }: Problem): string {
   return [place, field, text].filter((part) => part !== '').join(': ');
 }
 
-/** Returns the files of a request as plain objects. Throws ConnectError if they are too many, too large or misnamed. */
+/**
+ * Returns the files of a request as plain objects. Throws ConnectError if there are too many files, they are too large,
+ * or a name is invalid.
+ */
 export function checkedFiles(files: readonly UploadedFile[]): NamedBytes[] {
   const problems = fileProblems(files);
   if (problems.length > 0) throw refusal(problems);

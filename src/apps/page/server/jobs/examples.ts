@@ -16,7 +16,10 @@ interface Example {
   readonly algorithms: readonly string[];
 }
 
-/** The examples. Each has a file in examples/. Its simulations have the same start, so that they can be compared. */
+/**
+ * The examples. Each has a graph file in examples/. The simulations of an example share their start values, so that
+ * they can be compared.
+ */
 const EXAMPLES: readonly Example[] = [
   {
     name: 'karate',
@@ -68,7 +71,7 @@ export function examples(): MessageInitShape<typeof ExampleSchema>[] {
   }));
 }
 
-/** Reads the graph file of an example; null: unknown example. */
+/** Reads the graph file of an example. Returns null for an unknown example. */
 export async function exampleFile(name: string): Promise<NamedBytes | null> {
   if (!EXAMPLES.some((example) => example.name === name)) return null;
   const file = `examples/${name}.yaml`;

@@ -18,7 +18,7 @@ import { FOLLOWERS, UNTAKEN } from './rounds-shown.ts';
 export type JobMessage = MessageInitShape<typeof JobSchema>;
 export type FollowMessage = MessageInitShape<typeof FollowSimulationResponseSchema>;
 
-/** A simulation that was started: queued, running or finished. */
+/** A simulation that was submitted to this server. It is queued, running or finished. */
 export interface ServerJob {
   readonly id: string;
   readonly folder: string;
@@ -29,19 +29,23 @@ export interface ServerJob {
   isOver(): boolean;
   play(): void;
   cancel(): void;
-  /** @param before the number of jobs ahead of it */
+  /**
+   * Returns the job's current state as a protobuf message.
+   *
+   * @param before the number of jobs ahead of this job in the queue
+   */
   message(before: number): JobMessage;
   /** Yields progress until the job ends or the signal aborts. */
   follow(before: () => number, signal: AbortSignal): AsyncGenerator<FollowMessage>;
-  /** Notifies when there is new progress. */
+  /** Wakes the job's followers when there is new progress. */
   readonly notifier: Notifier;
 }
 
 /** Callbacks of a job. */
 interface JobEvents {
-  /** Called when the state changes. */
+  /** Called when the job's state or progress changes. */
   onChange(): void;
-  /** Receives messages for the operator of the server. */
+  /** Receives log messages for the server's administrator. */
   notice(text: string): void;
 }
 
@@ -54,7 +58,7 @@ const ENDED: Readonly<Record<JobEnding['state'], JobState>> = {
 /**
  * Creates a queued job.
  *
- * @param request the options for playing the simulation
+ * @param request the options for running the simulation
  */
 export function createJob(
   prepared: PreparedSimulation,
@@ -178,10 +182,10 @@ interface Playing {
   cancel(): void;
 }
 
-/** Time after which a canceled thread is terminated, in milliseconds. */
+/** How long a canceled thread may take to stop before it is terminated, in milliseconds. */
 const CANCEL_TIMEOUT = 5000;
 
-/** Plays a simulation in a thread; `onEvent` receives all messages but the last. */
+/** Runs a simulation in a worker thread. `onEvent` receives every message except the final one, which resolves `ended`. */
 function startPlaying(request: JobRequest, onEvent: (event: PlayEvent) => void): Playing {
   const { promise, resolve } = Promise.withResolvers<JobEnding>();
   let timer: NodeJS.Timeout | undefined;
@@ -216,16 +220,16 @@ function startPlaying(request: JobRequest, onEvent: (event: PlayEvent) => void):
 
 type RunMessage = ReturnType<typeof runMessage>;
 
-/** The last finished runs. Each reader continues at its position. */
+/** The most recently finished runs of a job. Each reader keeps track of its own position in the list. */
 interface RecentRuns {
   add(rows: readonly RunRow[]): void;
-  /** The number of finished runs, including dropped ones. */
+  /** The total number of finished runs, including runs that were dropped from the list. */
   readonly count: number;
-  /** Returns the runs after the first `from`, without dropped ones. */
+  /** Returns the runs from index `from` on, except those that were already dropped from the list. */
   since(from: number): RunMessage[];
 }
 
-/** Minimum number of runs in the list. It holds at most twice as many. */
+/** The number of runs that remain when the list is trimmed. The list is trimmed when it reaches twice this length. */
 const RECENT_RUNS = 2000;
 
 /** Creates an empty list of runs. */

@@ -22,7 +22,7 @@ import { createPreparing, type Preparing } from './preparing.ts';
 
 /** The options for starting simulations. */
 export interface JobsOptions {
-  /** The results folder or bucket, for openStorage. Each thread opens it separately. */
+  /** The results folder or bucket, as passed to `openStorage`. Each thread opens the storage separately. */
   readonly results: string;
   readonly environment: Readonly<Record<string, string | undefined>>;
   /** Folders with custom strategies. */
@@ -30,9 +30,9 @@ export interface JobsOptions {
   /** Folders with custom protocols. */
   readonly protocols: readonly string[];
   readonly limits: JobLimits;
-  /** Returns a graph of a stored simulation. Throws ConnectError or GossipError `input` if it does not exist. */
+  /** Loads a graph of a stored simulation. Throws ConnectError or GossipError `input` if the graph does not exist. */
   readonly graphOf: (folder: string, graph: string) => Promise<GraphSource>;
-  /** Receives messages for the operator of the server. */
+  /** Receives log messages for the server's administrator. */
   readonly notice: (text: string) => void;
 }
 
@@ -46,49 +46,59 @@ interface StartRequest {
 
 /** The fields of a PreviewGraphRequest. */
 interface ReadRequest extends Pick<StartRequest, 'files' | 'examples'> {
-  /** The name of the graph in these files. */
+  /** The name of the graph to read from the files or examples. */
   readonly graph: string;
 }
 
 /** The simulations started on this server: queued, running and recently finished. */
 export interface Jobs {
-  /** Returns all jobs in the order in which they were started, finished ones last. */
+  /** Returns the unfinished jobs and then the finished jobs, each in the order in which they were submitted. */
   list(): JobMessage[];
-  /** The graphs of the jobs, by the SHA-256 in manifests. Results do not contain all data of large graphs. */
+  /**
+   * The graphs of all listed jobs, keyed by the SHA-256 hash that manifests record. They are kept in memory because
+   * stored results do not contain all the data of large graphs.
+   */
   readonly graphs: ReadonlyMap<string, GraphSource>;
   /** Returns the number of jobs that have ended. */
   ended(): number;
   /**
-   * Starts simulations, or only checks the request.
+   * Starts the requested simulations. With `onlyCheck`, it only validates the request.
    *
-   * @throws ConnectError InvalidArgument with a Problem per error, ResourceExhausted beyond the limits, Unavailable
-   * during shutdown
+   * @throws ConnectError InvalidArgument with one `Problem` per error, ResourceExhausted if the request exceeds the
+   * server's limits, or Unavailable during shutdown
    */
   start(request: StartRequest): Promise<{ jobs: JobMessage[]; warnings: string[]; read: string[] }>;
-  /** Reads or generates a graph as `start` does, with the same errors. */
+  /** Reads or generates a graph in the same way as `start`, and throws the same errors. */
   read(request: ReadRequest): Promise<GraphSource>;
-  /** Yields all jobs, now and after each change, until the signal aborts or the jobs are stopped. */
+  /** Yields the list of jobs immediately and after each change, until the signal aborts or `stop` is called. */
   watch(
     signal: AbortSignal,
     findLive?: FindLive,
   ): AsyncIterable<{ jobs: JobMessage[]; liveRuns: FedRun[] }>;
-  /** Yields the progress of a job until it ends or the signal aborts. Throws ConnectError NotFound. */
+  /**
+   * Yields the progress of a job until the job ends or the signal aborts. Throws ConnectError NotFound for an unknown
+   * id.
+   */
   follow(id: string, signal: AbortSignal): AsyncIterable<FollowMessage>;
-  /** Cancels a job and waits until it has ended. Does nothing for finished jobs. Throws ConnectError NotFound. */
+  /**
+   * Cancels a job and waits until it has ended. Does nothing for a finished job. Throws ConnectError NotFound for an
+   * unknown id.
+   */
   cancel(id: string): Promise<void>;
   /** Cancels all jobs, waits for them, and closes their streams. */
   stop(): Promise<void>;
 }
 
-/** Returns the live runs that go on, which are no jobs of this server. It does not throw. */
+/** Returns the live runs that are in progress. They are not jobs of this server. Never throws. */
 type FindLive = () => Promise<FedRun[]>;
 
-/** Time between two looks for live runs, in milliseconds. */
+/** The interval at which the server polls for live runs, in milliseconds. */
 const POLL = 1000;
 /** Number of finished jobs that stay listed. */
 const MOST_OVER = 20;
 /**
- * Runs whose history could exceed this size are stored without it, since it is kept in memory during a run; in bytes.
+ * The maximum size of a run's history, in bytes. A history is held in memory during the run, so it is not recorded if
+ * it could exceed this size.
  */
 const LARGEST_HISTORY = 2 ** 28;
 const BYTES_A_VALUE = 17;
@@ -98,7 +108,7 @@ const BYTES_A_VALUE = 17;
  */
 export function createJobs(options: JobsOptions): Jobs {
   const { limits, notice } = options;
-  // One core is reserved for calls.
+  // Leave one core free for serving requests.
   const threads = Math.max(1, availableParallelism() - 1);
   const preparing = createPreparing();
   const notifier = createNotifier();
@@ -111,7 +121,7 @@ export function createJobs(options: JobsOptions): Jobs {
   const over = () => jobs.filter((job) => job.isOver());
   const free = () => limits.atOnce - (jobs.length - waiting().length - over().length);
 
-  /** Starts the next jobs, and removes old finished ones. */
+  /** Starts queued jobs while there are free slots, and evicts the oldest finished jobs. */
   function proceed(): void {
     if (!stopped) for (const job of waiting().slice(0, Math.max(0, free()))) job.play();
     const old = over().slice(0, -MOST_OVER);
@@ -122,7 +132,7 @@ export function createJobs(options: JobsOptions): Jobs {
     for (const job of waiting()) job.notifier.notify();
   }
 
-  /** Returns an unfinished job for the same simulation. */
+  /** Returns the unfinished job for the same simulation, if there is one. */
   function same({ folder }: PreparedSimulation): ServerJob | undefined {
     return jobs.find((job) => job.folder === folder && !job.isOver());
   }
@@ -135,7 +145,7 @@ export function createJobs(options: JobsOptions): Jobs {
       prepared,
       {
         results,
-        // A copy, since Deno cannot send process.env to a thread.
+        // Copy the environment, because Deno cannot send `process.env` to a thread.
         environment: { ...environment },
         strategies,
         protocols,
@@ -154,7 +164,7 @@ export function createJobs(options: JobsOptions): Jobs {
     return job;
   }
 
-  /** Returns the number of jobs ahead of a queued one. */
+  /** Returns the number of jobs ahead of a queued job. */
   function before(job: ServerJob): number {
     const playing = limits.atOnce - free();
     return playing + Math.max(0, waiting().indexOf(job));
@@ -239,7 +249,7 @@ export function createJobs(options: JobsOptions): Jobs {
   };
 }
 
-/** Looks for live runs until its timer is cleared, and calls `changed` when they are others. */
+/** Polls for live runs until the returned timer is cleared, and calls `changed` whenever the list of runs changes. */
 function poll(findLive: FindLive, changed: () => void) {
   const live = {
     runs: [] as FedRun[],
@@ -253,12 +263,12 @@ function poll(findLive: FindLive, changed: () => void) {
   return live;
 }
 
-/** Returns the message for a simulation that was only checked. */
+/** Returns the `Job` message for a simulation that was validated but not started. */
 function checked({ name, folder, algorithm, graphs, runs }: PreparedSimulation): JobMessage {
   return { name, folder, algorithm, graphs: graphs.map(({ source }) => source.name), runs };
 }
 
-/** Implements Jobs.read: prepares a simulation on the graph, and returns the graph. */
+/** Implements `Jobs.read`. Prepares a placeholder simulation that selects the graph, and returns that graph. */
 async function readGraph(
   { files, examples, graph }: ReadRequest,
   preparing: Preparing,

@@ -2,39 +2,39 @@ import type { HistoryPart, Round } from '../../../../base/gen/gossip/v1/simulati
 import { countBytes } from '../../replay/affected.ts';
 import { createHistoryEncoder, type EncodedRun } from '../../replay/index.ts';
 
-/** A reader's position in the rounds of runs. */
+/** A reader's position in the stream of rounds. */
 export interface Cursor {
-  /** The number of the run, and the number of its parts that were read. */
+  /** The sequence number of the run, and how many of the run's parts the reader has received. */
   readonly run: number;
   readonly part: number;
 }
 
-/** The position before the first run. */
+/** The cursor of a reader that has not read anything yet. */
 export const NOTHING_READ: Cursor = { run: -1, part: 0 };
 
-/** The run that the page shows live. Its rounds are encoded once for all readers. */
+/** Buffers the rounds of the run that the web UI displays while it executes. Each round is encoded once for all readers. */
 export interface LiveRun {
-  /** Starts another run. Unread rounds of the previous run are dropped. */
+  /** Switches to a new run. Unread rounds of the previous run are dropped. */
   begin(run: EncodedRun): void;
   add(round: number, values: Float64Array): void;
   /**
-   * Returns the rounds since the cursor; null: none. Slow readers continue with the newest round, so that the buffer
-   * stays small.
+   * Returns the rounds after the cursor, or a null `part` if there are none. A reader that has fallen behind the buffer
+   * skips to the newest round, which lets the buffer stay small.
    */
   read(cursor: Cursor): { readonly part: HistoryPart | null; readonly cursor: Cursor };
 }
 
-/** Approximate size of the buffer, in bytes. */
+/** The approximate capacity of the buffer, in bytes. */
 const MOST_BYTES = 2 ** 20;
 
-/** Creates the buffer for live rounds. */
+/** Creates an empty round buffer. */
 export function createLiveRun(): LiveRun {
   let number = -1;
   let run: EncodedRun | null = null;
   let encoder: ReturnType<typeof createHistoryEncoder> | null = null;
   let newest: { readonly round: number; readonly values: Float64Array } | null = null;
   let parts: { readonly part: HistoryPart; readonly bytes: number }[] = [];
-  /** The number of parts dropped from the beginning. */
+  /** The number of parts that were dropped from the front of the buffer. */
   let dropped = 0;
   let bytes = 0;
   let whole: { readonly part: HistoryPart; readonly after: number } | null = null;
@@ -50,7 +50,7 @@ export function createLiveRun(): LiveRun {
     }
   }
 
-  /** Returns a part that contains only the newest round. */
+  /** Returns a self-contained part with only the newest round, for readers that have fallen behind. */
   function anew(): HistoryPart {
     const after = dropped + parts.length;
     if (whole?.after !== after) {

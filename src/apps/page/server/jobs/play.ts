@@ -10,9 +10,9 @@ import { openProtocols, openStrategies } from '../../../../simulation/plugins/in
 import { openStorageToWrite, type RunRow } from '../../../../simulation/storage/index.ts';
 import { createRoundsShown, type ShownEvent } from './rounds-shown.ts';
 
-/** The input of a thread that plays a simulation. */
+/** The input of the worker thread that runs a simulation. */
 export interface JobRequest {
-  /** The arguments of openStorageToWrite: the results folder, and the environment. */
+  /** The results folder. It is passed to `openStorageToWrite` together with `environment`. */
   readonly results: string;
   readonly environment: Readonly<Record<string, string | undefined>>;
   readonly strategies: readonly string[];
@@ -21,41 +21,44 @@ export interface JobRequest {
   readonly seed: number;
   readonly graphs: readonly PlayedGraph[];
   readonly history: HistoryKind | null;
-  /** The time in the manifest. */
+  /** The timestamp to record in the manifest. */
   readonly timestamp: string;
   /** Number of threads that measure graphs. */
   readonly jobs: number;
-  /** Counters in shared memory, see rounds-shown.ts. */
+  /** Counters that the thread and the server share, at the indices `FOLLOWERS` and `UNTAKEN`. */
   readonly counters: Int32Array;
 }
 
-/** The messages of the thread. */
+/** A message from the worker thread to the server. */
 export type PlayEvent =
   | ShownEvent
   | { readonly kind: 'measured' }
   | { readonly kind: 'notice'; readonly text: string }
-  /** Finished runs. */
+  /** A batch of finished runs. */
   | { readonly kind: 'rows'; readonly rows: readonly RunRow[] }
-  /** The last message. */
+  /** The thread's final message. */
   | ({ readonly kind: 'over' } & JobEnding);
 
-/** The result of playing a simulation. */
+/** The result of a job. */
 export interface JobEnding {
   readonly state: 'finished' | 'canceled' | 'failed';
-  /** The reason of a failure, for users. */
+  /** The reason for a failure, for users. */
   readonly problem: string;
   /** Further details of a failure, for developers; can be empty. */
   readonly detail: string;
-  /** The CPU time of the thread since it started to play; 0: not known. */
+  /** The CPU time that the thread spent on the simulation, or 0 if it is unknown. */
   readonly cpuSeconds: number;
 }
 
 type Post = (event: PlayEvent, transfer?: ArrayBuffer[]) => void;
 
-/** Interval at which rows are sent together, in milliseconds. */
+/** How long rows are collected before they are sent as a batch, in milliseconds. */
 const ROWS_WAIT = 200;
 
-/** Plays a simulation like `gossip run`, one run after the other in this thread, and reports progress and result. */
+/**
+ * Runs a simulation as `gossip run` does, but with all runs in sequence in this thread. Posts the progress and the
+ * result.
+ */
 export async function play(request: JobRequest, post: Post, signal: AbortSignal): Promise<void> {
   const before = cpuSeconds();
   const ending = await playAll(request, post, signal);
@@ -71,7 +74,7 @@ async function playAll(
   const rows = createRows((rows) => post({ kind: 'rows', rows }));
   const notice = (text: string) => post({ kind: 'notice', text });
   try {
-    // Plans here, since the functions in a plan cannot be sent to a thread.
+    // Plan again in this thread, because a plan contains functions, which cannot be sent between threads.
     const plan = await planOn(
       simulation,
       graphs.map(({ source }) => source),
@@ -102,7 +105,7 @@ async function playAll(
   }
 }
 
-/** Converts an error to a result. */
+/** Converts an error to the result of a failed job. */
 export function failureOf(error: unknown): Omit<JobEnding, 'cpuSeconds'> {
   const state = 'failed';
   if (error instanceof GossipError) return { state, problem: error.message, detail: '' };
@@ -128,7 +131,7 @@ function createRows(post: (rows: readonly RunRow[]) => void) {
         timer = setTimeout(flush, ROWS_WAIT);
         due = performance.now() + ROWS_WAIT;
       } else if (performance.now() >= due) {
-        // Timers do not fire during long runs.
+        // The timer cannot fire while runs block the event loop, so flush the overdue batch here.
         flush();
       }
     },
@@ -136,7 +139,7 @@ function createRows(post: (rows: readonly RunRow[]) => void) {
   };
 }
 
-/** Returns the CPU time of this thread; 0 on Deno, which cannot measure it. */
+/** Returns the CPU time of this thread, in seconds. Returns 0 on Deno, which cannot measure it. */
 function cpuSeconds(): number {
   if (typeof process.threadCpuUsage !== 'function') return 0;
   const { user, system } = process.threadCpuUsage();

@@ -3,7 +3,7 @@ import { type JobRequest, play } from './play.ts';
 
 const port = parentPort!;
 const canceled = new AbortController();
-// The only message is the request to cancel.
+// The only message that the server sends is a cancellation request.
 port.on('message', () => canceled.abort(new Error('canceled')));
 await play(
   workerData as JobRequest,

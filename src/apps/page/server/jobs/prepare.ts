@@ -20,7 +20,7 @@ import { ofRequest, type Problem, problemsOf } from './problems.ts';
 /** The input for preparing simulations. */
 export interface PrepareRequest {
   readonly files: readonly NamedBytes[];
-  /** Names of examples. */
+  /** The names of the built-in examples to include. */
   readonly examples: readonly string[];
   /** Graphs of stored simulations. */
   readonly graphs: readonly GraphSource[];
@@ -33,11 +33,11 @@ export interface PrepareRequest {
 }
 
 export interface PreparedGraph extends PlayedGraph {
-  /** The hash in manifests. */
+  /** The hash that identifies the graph in manifests. */
   readonly sha256: string;
 }
 
-/** A valid Simulation with its plan. */
+/** A validated Simulation resource, with the key facts of its plan. */
 export interface PreparedSimulation {
   readonly simulation: SimulationSource;
   readonly seed: number;
@@ -54,12 +54,12 @@ export type Preparation =
   | {
       readonly simulations: readonly PreparedSimulation[];
       readonly warnings: readonly string[];
-      /** The lines that say what was read of the uploaded files. */
+      /** Lines for the user that summarize what was read from the uploaded files. */
       readonly read: readonly string[];
     }
   | { readonly problems: readonly Problem[] };
 
-/** Maximum size of all uncompressed files, in bytes. */
+/** The maximum total size of the files after decompression, in bytes. */
 const MOST_UNPACKED = 64 * 2 ** 20;
 
 /** Reads files and plans their Simulations, like `gossip run`. Returns all problems together. */
@@ -107,7 +107,7 @@ export async function prepare(request: PrepareRequest): Promise<Preparation> {
   }
 }
 
-/** Returns an error if a plan is in time; else null. */
+/** Returns an error if the plan is for a timed simulation, which the web UI cannot start. Otherwise returns null. */
 function inTime({ name, timedKind }: SimulationPlan): GossipError | null {
   if (timedKind === undefined) return null;
   return inputError(
@@ -115,7 +115,7 @@ function inTime({ name, timedKind }: SimulationPlan): GossipError | null {
   );
 }
 
-/** Returns an error if the measures of a plan would take too long; else null. */
+/** Returns an error if computing betweenness for the plan's graphs would take too long. Otherwise returns null. */
 function longMeasures(
   { algorithm, graphs }: SimulationPlan,
   jobs: number,

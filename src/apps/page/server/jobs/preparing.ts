@@ -7,22 +7,22 @@ import { refusal } from './admission.ts';
 import type { Preparation, PrepareRequest } from './prepare.ts';
 import { ofRequest } from './problems.ts';
 
-/** Number of threads. Slow files block other requests only if they occupy all threads. */
+/** The number of threads. Files that are slow to read block other requests only when they occupy all threads. */
 const THREADS = 3;
-/** Time limit for reading and planning a request. */
+/** The time limit for reading and planning one request, in seconds. */
 const SECONDS = 30;
-/** Maximum number of requests in progress. Further ones are rejected. */
+/** The maximum number of running and queued requests. Further requests are rejected. */
 const MOST_WAITING = 16;
 
 /** Prepares simulations in a few threads, so that the server stays responsive. */
 export interface Preparing {
   /** Throws ConnectError if a request needs too much memory or time, or if too many requests are waiting. */
   prepare(request: PrepareRequest): Promise<Preparation>;
-  /** Stops all requests. */
+  /** Aborts all running and queued requests. */
   stop(): void;
 }
 
-/** Creates the threads; `seconds` is the time limit per request. */
+/** Creates the thread pool. `seconds` is the time limit per request. */
 export function createPreparing(seconds = SECONDS): Preparing {
   const stopped = new AbortController();
   const threads = Array.from({ length: THREADS }, () =>
@@ -36,7 +36,7 @@ export function createPreparing(seconds = SECONDS): Preparing {
           Code.ResourceExhausted,
         );
       }
-      // The first thread with the fewest requests, so that threads start only if needed.
+      // Pick the least busy thread. Ties go to the first thread, so the other threads start only when needed.
       const [thread] = threads.toSorted((a, b) => a.waiting() - b.waiting());
       return thread.prepare(request);
     },
@@ -46,26 +46,32 @@ export function createPreparing(seconds = SECONDS): Preparing {
   };
 }
 
-/** Memory limit for reading and planning, without the graphs. Small files can be designed to fill any memory. */
+/**
+ * The heap limit of a thread, in MiB. It does not cover the graphs themselves. A small crafted file could otherwise
+ * exhaust all memory.
+ */
 const MEBIBYTES = 512;
 
-/** A thread that prepares simulations, one request after the other. */
+/** A thread that prepares simulations, one request at a time. */
 interface PreparingThread {
-  /** Returns the number of requests, including the current one. */
+  /** Returns the number of queued requests plus the request in progress. */
   waiting(): number;
-  /** Throws ConnectError if a request needs too much memory or time, and the signal's reason after it aborts. */
+  /**
+   * Throws ConnectError if the request needs too much memory or time. Once the signal has aborted, throws the signal's
+   * reason.
+   */
   prepare(request: PrepareRequest): Promise<Preparation>;
 }
 
 /**
- * Creates a thread that starts with its first request.
+ * Creates a thread that is started lazily, on its first request.
  *
  * @param seconds the time limit per request
- * @param signal stops the current request
+ * @param signal aborts the request in progress
  */
 function createPreparingThread(seconds: number, signal: AbortSignal): PreparingThread {
   const inTurn = pLimit(1);
-  /** Kept for the next request, since starting a thread takes longer than most requests. */
+  /** The thread is reused, because starting a thread takes longer than most requests do. */
   let thread: Worker | null = null;
 
   async function open(): Promise<Worker> {
@@ -76,7 +82,7 @@ function createPreparingThread(seconds: number, signal: AbortSignal): PreparingT
     opened.on('error', () => close(opened));
     opened.on('exit', () => close(opened));
     thread = opened;
-    // Waits without a time limit, since starting can take long on a busy machine.
+    // Wait for the thread's "ready" message without a timeout, because startup can be slow on a busy machine.
     await once(opened, 'message', { signal }).catch((error) => {
       signal.throwIfAborted();
       throw error;

@@ -5,9 +5,10 @@ import type { Problem as ProblemMessage } from '../../../../base/gen/gossip/v1/s
 export type Problem = Omit<ProblemMessage, '$typeName' | '$unknown'>;
 
 /**
- * Converts an error, and the errors collected in it, to problems.
+ * Converts an error, and the further errors that it carries in `others`, to problems.
  *
- * @param simulation the place of the Simulation, which is used for fields without a place
+ * @param simulation the location of the Simulation resource. It is used for errors that name a field but not the
+ * field's location.
  */
 export function problemsOf(error: GossipError, simulation: Place | string = ''): Problem[] {
   const own = typeof simulation === 'string' ? { file: simulation } : simulation;
@@ -22,7 +23,7 @@ function problem({ file, line = 0 }: Place, field: string | null, text: string):
   return { file, line, field: field ?? '', text };
 }
 
-/** Creates a problem that belongs to no file. */
+/** Creates a problem that concerns the whole request rather than one file. */
 export function ofRequest(text: string): Problem {
   return { file: '', line: 0, field: '', text };
 }

@@ -2,12 +2,15 @@ import { beginningOf, type FaultsConfiguration } from '../../../../model/index.t
 import type { OnRound, RunSetup } from '../../../../simulation/index.ts';
 import type { RunPlace } from '../../../../simulation/storage/index.ts';
 
-/** Index of the number of followers, in the Int32Array that the playing thread and the server share. */
+/**
+ * Index of the counter of followers (clients that watch the job), in the Int32Array that the worker thread shares with
+ * the server.
+ */
 export const FOLLOWERS = 0;
-/** Index of the number of rounds that the server has not received yet. */
+/** Index of the counter of rounds that the thread has sent but the server has not yet received. */
 export const UNTAKEN = 1;
 
-/** The messages about the run that is shown live. */
+/** A message about the run that the web UI displays while it executes. */
 export type ShownEvent =
   | {
       readonly kind: 'run';
@@ -21,13 +24,13 @@ export type ShownEvent =
 
 /** Maximum number of rounds sent per second. */
 const RATE = 15;
-/** No rounds are sent while this number is waiting, since the server is busy. */
+/** Backpressure limit: rounds are skipped while this many are pending, because the server is busy. */
 const MOST_UNTAKEN = 2;
 
 /**
- * Sends the rounds of one run at a time while the simulation is followed. It skips rounds and whole runs that are
- * faster than the rate, but always sends the last round of a run that was shown. The cost does not depend on the number
- * of followers. Without followers, it is one read of a counter per round.
+ * Creates a callback that sends the rounds of one run at a time while the simulation has followers. To stay within the
+ * rate limit it skips rounds and even whole runs, but it always sends the last round of a run that it has begun to
+ * send. The cost does not depend on the number of followers. Without followers, the cost is one counter read per round.
  */
 export function createRoundsShown(
   counters: Int32Array,
@@ -36,7 +39,7 @@ export function createRoundsShown(
 ): (setup: RunSetup, place: RunPlace) => OnRound {
   const pause = 1000 / RATE;
   let next = 0;
-  /** The run that is shown until it ends. Other runs can be played at the same time. */
+  /** The run whose rounds are being sent. It stays selected until it ends, even if other runs execute concurrently. */
   let shown: RunPlace | null = null;
 
   function begin(setup: RunSetup, { folder, graph, execution, run }: RunPlace): void {

@@ -24,28 +24,38 @@ import { invalid, missing, tooLarge } from './refusals.ts';
 import { allOf, type RowsOf } from './rows.ts';
 
 const MOST_CONTESTANTS = 16;
-/** Maximum number of runs per contestant, since the page draws a dot for each. */
+/** The maximum number of runs per candidate. It is limited because the web UI draws a dot for each run. */
 const MOST_RUNS = 20_000;
-/** Limits of a trend, which the server computes between other requests. */
+/** Limits on the size of a trend. The server computes trends on the thread that also handles other requests. */
 const MOST_OF_TREND = { contestants: 500, samples: 2000, runs: 200_000 };
 const QUARTILES = [0, 0.25, 0.5, 0.75, 1];
 
-/** A contestant of a comparison, with its runs. */
+/** A candidate in a comparison (one execution on one graph, `Contestant` in the API), with its runs loaded. */
 export interface Entered {
   readonly simulation: StoredSimulation;
   readonly graph: string;
   readonly sample: Sample;
 }
 
-/** Reads contestants. Its functions throw ConnectError if one does not exist or there are too many. */
+/**
+ * Loads the candidates of a comparison. The methods throw ConnectError if a candidate does not exist or there are too
+ * many.
+ */
 export interface EnterContestants {
-  /** Returns one entry for each contestant. */
+  /** Returns one entry for each requested candidate. */
   ofRanking(asked: Pick<CompareSimulationsRequest, 'contestants' | 'baseline'>): Promise<Entered[]>;
-  /** Returns each selected execution on a graph once. A contestant without a graph selects its whole simulation. */
+  /**
+   * Returns one entry for each selected pair of execution and graph, without duplicates. A candidate that names no
+   * graph selects its whole simulation.
+   */
   ofTrend(contestants: readonly Contestant[]): Promise<Entered[]>;
 }
 
-/** @param knowledgeOf returns what nodes must know for an algorithm; null: not known */
+/**
+ * Creates a loader of comparison candidates.
+ *
+ * @param knowledgeOf returns the information that an algorithm requires nodes to have, or null if that is unknown
+ */
 export function createEnterContestants(
   find: FindSimulation,
   rowsOf: RowsOf,
@@ -127,7 +137,7 @@ export function compareSimulations(enter: EnterContestants) {
     asked: CompareSimulationsRequest,
   ): Promise<MessageInitShape<typeof CompareSimulationsResponseSchema>> => {
     const entered = await enter.ofRanking(asked);
-    // Lets other tasks run before the comparison, which takes a while.
+    // Yield to the event loop before the comparison, which blocks it for a while.
     await setImmediate();
     const samples = entered.map(({ sample }) => sample);
     const { comparison: _, ...told } = comparisonMessage(samples, asked.baseline);
@@ -141,7 +151,7 @@ export function compareSimulations(enter: EnterContestants) {
   };
 }
 
-/** Returns the fields that do not depend on the other contestants. */
+/** Returns the response fields of a candidate that do not depend on the other candidates. */
 function aloneMessage({ simulation, graph, sample }: Entered) {
   const { execution, runs, seed } = sample;
   const rounds = runs.map(roundsOf);

@@ -1,12 +1,12 @@
-/** The faults of a simulation in words, for the titles of the web UI. */
+/** Describes the faults of a simulation in words, for titles in the web UI. */
 import type { FaultSpec, LengthsSpec } from '../../../../model/faults/fault-spec.ts';
 
 const percent = (share: number) => `${Number((100 * share).toPrecision(10))} %`;
 const counted = (count: number, noun: string) =>
   `${count.toLocaleString('en-US')} ${noun}${count === 1 ? '' : 's'}`;
-/** Separates a duration from its unit: "50 ms". */
+/** Inserts a space between the number and the unit of a duration: "50ms" becomes "50 ms". */
 const duration = (time: string) => time.replace(/(?<=\d)(?=[a-z])/, ' ');
-/** In specs, rounds are numbers and durations are texts. */
+/** A time in a spec: either a number of rounds, or a duration string such as "50ms". */
 type Time = number | string;
 const length = (time: Time) => (typeof time === 'number' ? counted(time, 'round') : duration(time));
 const moment = (word: string) => (time: Time) =>
@@ -19,7 +19,7 @@ function lengths({ mean, distribution, shape }: LengthsSpec): string {
   return `${length(mean)}${form}${shape === undefined ? '' : `, shape ${shape}`}`;
 }
 
-/** How the fields of a fault read. Others are written with their names. */
+/** The formatter for each field of a fault. A field that is not listed is written as its name and value. */
 const FIELDS: Readonly<Record<string, (value: never) => string>> = {
   share: (share: number) => `of ${percent(share)}`,
   count: (count: number) => `of ${counted(count, 'node')}`,
@@ -44,7 +44,7 @@ const FIELDS: Readonly<Record<string, (value: never) => string>> = {
   datagrams: () => 'only datagrams',
 };
 
-/** Returns a text for each fault: "10 % loss", "crash of 10 % in round 2". */
+/** Returns one description for each fault, such as "10 % loss" or "crash of 10 % in round 2". */
 export function faultTexts({ loss, ...others }: FaultSpec = {}): string[] {
   const texts = Object.entries(others).flatMap(([fault, fields]) => {
     const words = Object.entries(fields ?? {})

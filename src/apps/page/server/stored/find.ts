@@ -6,21 +6,28 @@ import type { Storage } from '../../../../simulation/storage/index.ts';
 import { impossible, invalid, missing } from './refusals.ts';
 
 /**
- * Finds a stored simulation by its folder. Throws ConnectError if it does not exist, the name is invalid, or it is not
- * played in the way that the caller reads (default: in rounds).
+ * Finds a stored simulation by its folder name. Throws ConnectError if the name is invalid, if the simulation does not
+ * exist, or if it is not of the kind that the caller expects: round-based (the default) or timed.
  */
 export type FindSimulation = (
   folder: string,
   played?: 'rounds' | 'time',
 ) => Promise<StoredSimulation>;
 
-/** Time for which a simulation is cached, in milliseconds, so that a page's requests share one read of the storage. */
+/**
+ * How long a simulation stays cached, in milliseconds. The requests of one page load then share a single read from
+ * storage.
+ */
 const AGE = 2000;
 const MOST_CACHED = 8;
-/** Maximum length of request fields in error messages. */
+/** The maximum length of a request field that is quoted in an error message. */
 const LONGEST_SHOWN = 80;
 
-/** @param ended the same as in StoredReaderOptions */
+/**
+ * Creates a caching `FindSimulation`.
+ *
+ * @param ended returns the number of jobs that have ended. A change in this number invalidates the cache.
+ */
 export function createFindSimulation(storage: Storage, ended: () => number): FindSimulation {
   const found = createCache<StoredSimulation>({ most: MOST_CACHED, weigh: () => 1, age: AGE });
   return async (folder, played = 'rounds') => {
@@ -37,7 +44,8 @@ export function createFindSimulation(storage: Storage, ended: () => number): Fin
 }
 
 async function find(storage: Storage, folder: string): Promise<StoredSimulation> {
-  // A storage can read folders that it does not list, such as targets of symbolic links.
+  // Accept only listed folders, because a storage can also read folders that it does not list, such as the targets of
+  // symbolic links.
   if (await isListed(storage, folder)) {
     const wanted = { folder, simulations: null, algorithms: null };
     const fail = (problem: Error) => {
@@ -68,14 +76,15 @@ function refuseFolder(folder: string): void {
 /** Throws ConnectError if a simulation does not have this graph. */
 export function refuseGraph({ folder, graphs, manifest }: StoredSimulation, graph: string): void {
   const isThere = graphs.includes(graph);
-  // Without a manifest, the names come from keys of the storage. A manifest can contain any name.
+  // Without a manifest, graph names come from storage keys and need no validation. A manifest can contain arbitrary
+  // names.
   if (isThere && manifest === null) return;
   const problem = nameProblem(graph);
   if (problem !== null) throw invalid(`graph: ${shown(graph)} ${problem}`);
   if (!isThere) throw missing(`there is no graph ${graph} in ${folder}`);
 }
 
-/** Formats a request field for error messages. */
+/** Truncates and quotes a request field for use in an error message. */
 export function shown(text: string): string {
   const short = text.length > LONGEST_SHOWN ? `${text.slice(0, LONGEST_SHOWN)}…` : text;
   return JSON.stringify(short).replace(/[\p{Cc}\p{Cf}]/gu, '\ufffd');

@@ -43,7 +43,7 @@ export function getGraph(find: FindSimulation, graphOf: GraphOf, analyzer: Graph
   };
 }
 
-/** Returns a graph with positions, and with the communities for a seed. */
+/** Builds the message for drawing a graph: its edges, node positions, and the communities detected with `seed`. */
 async function pictureOf(
   stored: Pick<StoredGraph, 'source'>,
   graph: ReturnType<typeof measuredOf>,
@@ -89,12 +89,12 @@ export function getMeasure(find: FindSimulation, graphOf: GraphOf, analyzer: Gra
   };
 }
 
-/** Returns the seed for communities: the simulation's, or 0 if it is not known. */
+/** Returns the seed for community detection: the simulation's seed, or 0 if that is unknown. */
 export function seedOf({ seed }: StoredSimulation): number {
   return seed ?? 0;
 }
 
-/** Returns the parts of a stored graph that measures need. */
+/** Returns the fields of a stored graph that are needed to compute measures. */
 export function measuredOf({ source, words }: StoredGraph) {
   return { graph: source.graph, name: source.name, words };
 }
@@ -128,7 +128,7 @@ export function measureGraph(find: FindSimulation, graphOf: GraphOf, analyzer: G
   };
 }
 
-/** Converts the measures of a graph to their message. */
+/** Converts the measures of a graph to protobuf message fields. */
 function measuresMessage({ findings, remarks }: GraphMeasures) {
   return {
     measures: [...findings].map(([name, { value, error }]) => ({
@@ -141,9 +141,9 @@ function measuresMessage({ findings, remarks }: GraphMeasures) {
   };
 }
 
-/** Graphs with more nodes are only measured, since their layout takes seconds. */
+/** A preview of a graph with more nodes than this has measures but no picture, because the layout would take seconds. */
 const MOST_DRAWN = 2000;
-/** The measures that tell the most about how fast a value spreads. */
+/** The measures shown in a preview: those that best indicate how fast a value spreads. */
 const PREVIEW_MEASURES: readonly MeasureName[] = [
   'nodeCount',
   'numEdges',
@@ -154,7 +154,7 @@ const PREVIEW_MEASURES: readonly MeasureName[] = [
   'numCommunities',
   'modularity',
 ];
-/** Communities depend on a seed, and a preview has none. */
+/** Community detection needs a seed, and a preview has no simulation to take one from. */
 const PREVIEW_SEED = 0;
 
 /** Returns a function that implements SimulationService.previewGraph for a graph that was read or generated. */

@@ -35,9 +35,9 @@ type Response = MessageInitShape<typeof GetSimulationResponseSchema>;
 type GraphSummary = MessageInitShape<typeof GraphSummarySchema>;
 type Execution = MessageInitShape<typeof ExecutionSchema>;
 
-/** Number of cached responses; most have a few kilobytes. */
+/** The maximum number of cached responses. Most responses are a few kilobytes in size. */
 const MOST_CACHED = 32;
-/** Number of graphs read at the same time, since a storage can be slow. */
+/** How many graphs are read concurrently, because the storage can be slow. */
 const AT_ONCE = 8;
 
 /** Implements SimulationService.getSimulation. */
@@ -132,7 +132,10 @@ interface Group {
   readonly runs: SummarizedRun[];
 }
 
-/** Groups sorted rows. Keeps only one group in memory, with the fields that a summary needs. */
+/**
+ * Groups sorted rows by graph and execution. Only the current group is held in memory, with only the fields that a
+ * summary needs.
+ */
 async function* groupsOf(rows: ReturnType<RowsOf>): AsyncGenerator<Group> {
   let group: Group | null = null;
   for await (const row of rows) {
@@ -146,19 +149,22 @@ async function* groupsOf(rows: ReturnType<RowsOf>): AsyncGenerator<Group> {
   if (group !== null) yield group;
 }
 
-/** The parameters that the published system stores with each run. */
+/** The parameters that the original Python implementation stores with each run. */
 type StoredParameters = Pick<
   PartialRunRow,
   'factor' | 'prior_partner_factor' | 'weighting_param_a'
 >;
 
-/** Returns the parameters of an execution (from 1) in the manifest; null if there is no manifest or execution. */
+/**
+ * Formats the parameters of an execution (numbered from 1) from the manifest. Returns null if there is no manifest or
+ * no such execution.
+ */
 function parametersOf({ manifest }: StoredSimulation, execution: number): string | null {
   const parameters = manifest?.executions[execution - 1];
   return parameters === undefined ? null : parametersText(parameters);
 }
 
-/** Returns the parameters of an execution from one of its runs. */
+/** Formats the parameters of an execution from the row of one of its runs. */
 function parametersOfRun(row: StoredParameters): string {
   const { factor, prior_partner_factor, weighting_param_a } = row;
   const named = {
@@ -170,7 +176,7 @@ function parametersOfRun(row: StoredParameters): string {
   return parametersText(Object.fromEntries(known) as Record<string, number>);
 }
 
-/** Maximum number of points, more than a small chart has pixels. */
+/** The maximum number of points in a curve. A small chart has fewer pixels than this. */
 const MOST_POINTS = 100;
 
 /** Returns GetSimulationResponse.curve, from the first finished run on the first graph. */
@@ -185,20 +191,23 @@ async function firstCurve(storage: Storage, simulation: StoredSimulation): Promi
   return [];
 }
 
-/** Returns evenly spaced points, with the first and the last. */
+/** Downsamples a curve to at most `MOST_POINTS` evenly spaced points, including the first and the last. */
 function evenlySpaced(points: readonly number[]): number[] {
   if (points.length <= MOST_POINTS) return [...points];
   const step = (points.length - 1) / (MOST_POINTS - 1);
   return Array.from({ length: MOST_POINTS }, (_, index) => points[Math.round(index * step)]);
 }
 
-/** Returns the columns of a simulation's runs, and the cells of a run: as in runs.csv, and as in exports. */
+/**
+ * Returns the column names of a simulation's runs and a function that formats a run's cells. Both come in two layouts:
+ * that of runs.csv, and the "tidy" layout of exports.
+ */
 function createRunCells({ manifest }: StoredSimulation) {
   const description = manifest && describeRuns(manifest);
   const tidy = tidyRuns([manifest]);
   const further = [...tidy.described, ...tidy.appended];
   const namesOf = (columns: readonly Column[]) => columns.map(({ name }) => name);
-  // Formats and parses a line, so that numbers have the same format as in the file.
+  // Round-trip the row through CSV, so that numbers are formatted exactly as in the file.
   const textsOf = (row: DescribedRow, columns: readonly Column[]) => {
     const [cells] = csvRecords(runsCsvLine(row, [...RUN_COLUMNS, ...namesOf(columns)]));
     return cells!.map(wellFormed);

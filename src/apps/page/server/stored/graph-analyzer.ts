@@ -11,31 +11,40 @@ import { tooLarge } from './refusals.ts';
 /** A graph to measure. */
 type Measured = Pick<GraphWork, 'graph' | 'name' | 'words'>;
 
-/** Measures and layouts of graphs, cached for all callers. */
+/** Computes measures and layouts of graphs, and caches them for all callers. */
 export interface GraphAnalyzer {
   /** Returns the positions of nodes, which depend only on the graph. */
   layout(graph: Measured): Promise<GraphLayout>;
-  /** Returns the communities for a seed, by node. */
+  /** Returns the community of each node, as detected with `seed`. */
   communities(graph: Measured, seed: number): Promise<Uint32Array>;
-  /** Returns a measure by node. Throws GossipError `input` if it is undefined for the graph or would take too long. */
+  /**
+   * Returns the value of a measure for each node. Throws GossipError `input` if the measure is undefined for the graph
+   * or would take too long to compute.
+   */
   scores(
     graph: Measured,
     measure: 'betweenness' | 'eigenvector' | 'hubScore',
     seed: number,
     sample: number | null,
   ): Promise<Float64Array>;
-  /** Returns measures of the whole graph. Large graphs are estimated. The seed determines communities and samples. */
+  /**
+   * Returns measures of the graph as a whole. For large graphs, the values are estimates. The seed determines community
+   * detection and sampling.
+   */
   whole(graph: Measured, seed: number, only: readonly MeasureName[]): Promise<GraphMeasures>;
-  /** Returns a measurer for simulations; `sample` is the number of pivots for betweenness, null: exact. */
+  /**
+   * Returns a `Measurer` for simulations. `sample` is the number of pivots for estimating betweenness, or null to
+   * compute it exactly.
+   */
   measurer(sample: number | null): Measurer;
 }
 
 /** Size of the cache, in bytes. */
 const MOST_CACHED = 64 * 2 ** 20;
-/** Measures of whole graphs that need communities. */
+/** Matches the names of the whole-graph measures that depend on communities. */
 const OF_COMMUNITIES = /^modularity$|Communit(ies|ySize)$/;
 
-/** Creates the cache; `work` computes missing values. */
+/** Creates an analyzer. `work` computes the results that are not cached. */
 export function createGraphAnalyzer(work: WorkOnGraph): GraphAnalyzer {
   const known = createCache<GraphWorkDone>({ most: MOST_CACHED, weigh: bytesOf });
 
@@ -53,7 +62,7 @@ export function createGraphAnalyzer(work: WorkOnGraph): GraphAnalyzer {
     layout: async (graph) => (await get(graph, 'layout', 0, null)).layout!,
     communities: async (graph, seed) => (await get(graph, 'community', seed, null)).communities!,
     async scores(graph, measure, seed, sample) {
-      // Only estimates depend on the seed.
+      // Only sampled betweenness depends on the seed, so all other scores share one cache entry across seeds.
       const isDrawn = measure === 'betweenness' && sample !== null;
       const found = await get(graph, measure, isDrawn ? seed : 0, isDrawn ? sample : null);
       return found[measure]!;
@@ -61,7 +70,7 @@ export function createGraphAnalyzer(work: WorkOnGraph): GraphAnalyzer {
     async whole({ graph, name, words }, seed, only) {
       const key = JSON.stringify([words, 'measures', seed, only]);
       const done = await known.get(key, async () => {
-        // Usually cached, since drawing the graph needs them too.
+        // The communities are usually cached already, because drawing the graph needs them too.
         const communities = only.some((measure) => OF_COMMUNITIES.test(measure))
           ? await analyzer.communities({ graph, name, words }, seed)
           : undefined;
@@ -89,7 +98,7 @@ export function createGraphAnalyzer(work: WorkOnGraph): GraphAnalyzer {
   return analyzer;
 }
 
-/** Estimated size of a measure of a whole graph, with its remarks. */
+/** The estimated size of one whole-graph measure with its remarks, in bytes. */
 const BYTES_A_FINDING = 200;
 
 function bytesOf({ layout, measures, ...ofNodes }: GraphWorkDone): number {
@@ -102,14 +111,15 @@ function bytesOf({ layout, measures, ...ofNodes }: GraphWorkDone): number {
 export type WorkOnGraph = (work: GraphWork) => Promise<GraphWorkDone>;
 
 /**
- * The number of threads, the length of their queue, and the size (nodes and edge ends) up to which drawing and measuring
- * a graph is faster than starting a thread.
+ * `atOnce` is the number of threads and `waiting` is the length of their queue. `small` is the graph size (nodes plus
+ * edge endpoints) up to which a computation runs in the main thread, because it is faster than starting a thread.
  */
 const LIMITS = { atOnce: 2, waiting: 32, small: 1200 };
 
 /**
- * Creates the worker. It starts a thread for each computation except the smallest, two at a time; `signal` stops them.
- * Calls throw ConnectError if the queue is full, and the errors of doGraphWork.
+ * Creates a function that runs each graph computation in a new thread, by default two at a time. Very small graphs are
+ * processed in the main thread. `signal` stops the threads. The function throws ConnectError if the queue is full, and
+ * rethrows the errors of `doGraphWork`.
  */
 export function createGraphWorker(signal: AbortSignal, limits = LIMITS): WorkOnGraph {
   const inTurn = pLimit(limits.atOnce);

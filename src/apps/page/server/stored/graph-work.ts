@@ -17,36 +17,42 @@ export interface GraphWork {
   readonly graph: Graph;
   /** The name of the graph, for messages. */
   readonly name: string;
-  /** The hash of the content as words, an input of all random draws. */
+  /** The graph's content hash as 32-bit words. Together with the seed, it determines all random draws. */
   readonly words: readonly number[];
   readonly wanted: 'layout' | 'measures' | 'community' | 'betweenness' | 'eigenvector' | 'hubScore';
-  /** The requested measures of the whole graph. */
+  /** The whole-graph measures to compute. */
   readonly only?: readonly MeasureName[];
-  /** The communities for the seed, if measures of the whole graph need them. */
+  /** The communities already detected with `seed`, if the requested whole-graph measures need them. */
   readonly communities?: Uint32Array;
-  /** The seed for communities and pivots. Layouts do not depend on it. */
+  /** The seed for detecting communities and sampling pivots. Layouts do not depend on it. */
   readonly seed: number;
-  /** Number of pivots for estimating betweenness; null: exact. */
+  /** The number of pivots for estimating betweenness, or null to compute it exactly. */
   readonly sample: number | null;
 }
 
-/** The result: only the requested field is set. */
+/** The result of a `GraphWork`. Only the requested field is set. */
 export type GraphWorkDone = Omit<NodeMeasures, 'decimals'> & {
   readonly layout?: GraphLayout;
   readonly measures?: GraphMeasures;
 };
 
-/** Maximum duration of a computation, since a caller waits for it. */
+/**
+ * The maximum estimated duration of a computation, in seconds. It is limited because a caller is waiting for the
+ * response.
+ */
 const LONGEST_SECONDS = 120;
-/** Above this number of nodes and edge ends, distances are estimated from fewer pivots than in `gossip measure`. */
+/**
+ * For graphs above this size (nodes plus edge endpoints), distances are estimated from fewer pivots than `gossip
+ * measure` uses.
+ */
 const LARGE = 200_000;
 const FEW_PIVOTS = 100;
 
 /**
- * Computes a layout or measures. Modules are imported when needed, since most work runs in a new thread: loading all of
- * them would take longer than the work on most graphs.
+ * Computes a layout or measures. Modules are imported on demand because most work runs in a new thread, where loading
+ * all modules would take longer than processing a typical graph.
  *
- * @param longest maximum duration of betweenness, in seconds
+ * @param longest the maximum estimated duration of computing betweenness, in seconds
  * @throws GossipError `input` if a measure is undefined for the graph or would take too long
  */
 export async function doGraphWork(

@@ -31,17 +31,15 @@ export interface StoredReaderOptions {
   readonly storage: Storage;
   readonly strategies: Strategies;
   /**
-   * Graphs in memory, by sourceHash. They are preferred to graphs rebuilt from results, which can be incomplete.
-   * Entries can be added at any time.
+   * Graphs that are already in memory, keyed by `sourceHash`. They take precedence over rebuilding a graph from stored
+   * results, which can be incomplete. Entries can be added at any time.
    */
   readonly graphs: ReadonlyMap<string, GraphSource>;
-  /**
-   * Returns the number of simulations that this server has completed. A change invalidates cached data.
-   */
+  /** Returns the number of simulations that have ended on this server. A change in this number invalidates cached data. */
   readonly ended: () => number;
-  /** Stops threads. */
+  /** Stops the worker threads when it aborts. */
   readonly signal: AbortSignal;
-  /** Receives messages for the operator of the server. */
+  /** Receives log messages for the server's administrator. */
   readonly notice: (text: string) => void;
 }
 
@@ -66,13 +64,14 @@ interface StoredReader {
   readonly liveRuns: FeedReader['list'];
   /** Draws and measures a graph that is not stored, for PreviewGraph. */
   preview(source: GraphSource): Promise<MessageInitShape<typeof PreviewGraphResponseSchema>>;
-  /** Returns the graph of a stored simulation, for new simulations. Throws the errors of getGraph. */
+  /** Loads a graph of a stored simulation for reuse in a new simulation. Throws the same errors as `getGraph`. */
   graphOf(folder: string, graph: string): Promise<GraphSource>;
 }
 
 /**
- * Creates the handlers of SimulationService that read, and the function that opens runs for the handlers of src/apps/page/replay.
- * They throw ConnectError, and GossipError `input` for invalid results. They read nothing outside of the storage.
+ * Creates the read-only handlers of SimulationService, and the `openRun` function that the handlers in
+ * src/apps/page/replay use. The handlers throw ConnectError, or GossipError `input` if the stored results are invalid.
+ * They read nothing outside the storage.
  */
 export function openStoredReader(options: StoredReaderOptions): StoredReader {
   const { strategies, graphs, ended, signal, notice } = options;
@@ -108,8 +107,8 @@ export function openStoredReader(options: StoredReaderOptions): StoredReader {
 }
 
 /**
- * Returns a read-only view of a storage, for remote callers. Error messages do not contain the location of the storage.
- * Failures to read it are internal errors.
+ * Returns a read-only view of a storage for remote callers. Its error messages do not reveal the storage's location,
+ * and read failures become internal errors.
  */
 function readOnly(storage: Storage): Storage {
   const refuse = async (key: string) => {
@@ -134,7 +133,7 @@ async function* failing(keys: AsyncIterable<string>): AsyncGenerator<string> {
 }
 
 function fail(error: unknown): never {
-  // An invalid key is an error of the caller.
+  // An invalid key is the caller's mistake, so pass that error through.
   if (error instanceof GossipError && error.code === 'input' && error.cause === undefined) {
     throw error;
   }

@@ -45,11 +45,14 @@ export function listStrategies(strategies: Strategies, notice: (text: string) =>
   };
 }
 
-/** Returns the JSON schema of a Simulation's spec. It marks the settings that the form leaves out. */
+/**
+ * Returns the JSON schema of a Simulation's spec. Settings that apply only to timed simulations are marked with
+ * `x-in-time`, so that the form can omit them.
+ */
 function specSchema(): string {
   const schema = z.toJSONSchema(simulationSpec, {
     io: 'input',
-    // The form has the times of faults in rounds only.
+    // A fault's time can be a round or a duration. The form supports only rounds, so keep only that alternative.
     override({ zodSchema, jsonSchema }) {
       if (roundsOf(zodSchema) === undefined) return;
       Object.assign(jsonSchema, jsonSchema.anyOf?.[0], { anyOf: undefined });

@@ -23,7 +23,7 @@ type Page = MessageInitShape<typeof ListSimulationsResponseSchema>;
 
 const USUAL_SIMULATIONS = 200;
 const MOST_SIMULATIONS = 1000;
-/** Time for which a page is cached, in milliseconds. */
+/** How long a page of the list stays cached, in milliseconds. */
 const AGE = 500;
 const MOST_CACHED = 4;
 const ALL = { folder: null, simulations: null, algorithms: null };
@@ -31,7 +31,7 @@ const ALL = { folder: null, simulations: null, algorithms: null };
 /**
  * Implements SimulationService.listSimulations.
  *
- * @param ended the same as in StoredReaderOptions
+ * @param ended returns the number of jobs that have ended. A change in this number invalidates the cache.
  */
 export function listSimulations(storage: Storage, ended: () => number) {
   const pages = createCache<Page>({ most: MOST_CACHED, weigh: () => 1, age: AGE });
@@ -71,7 +71,7 @@ async function* foldersAfter(storage: Storage, after: string | null): AsyncGener
 
 const USUAL_RUNS = 1000;
 const MOST_RUNS = 10_000;
-/** Graph, execution and run of the last run on the previous page. */
+/** The content of a ListRuns page token: the graph, execution and run number of the last run on the previous page. */
 const PLACE = z.tuple([z.string(), z.int().min(1), z.int().min(1)]);
 
 /** Implements SimulationService.listRuns. */
@@ -99,7 +99,10 @@ export function listRuns(find: FindSimulation, rowsOf: RowsOf) {
   };
 }
 
-/** Returns a filter for runs after a place. Runs finished between two pages do not cause duplicates. */
+/**
+ * Returns a filter that accepts the runs after `place`. Paging by position rather than by offset avoids duplicates when
+ * runs finish between two requests.
+ */
 function filterAfter(graphs: readonly string[], place: z.infer<typeof PLACE> | null) {
   if (place === null) return () => true;
   const [graph, execution, run] = place;
@@ -112,12 +115,15 @@ function filterAfter(graphs: readonly string[], place: z.infer<typeof PLACE> | n
 /** Maximum length of a valid token. */
 const LONGEST_TOKEN = 4000;
 
-/** Encodes the end of a page as an opaque token. */
+/** Encodes the position of a page's last item as an opaque token. */
 function pageToken(place: readonly (string | number)[]): string {
   return Buffer.from(JSON.stringify(place)).toString('base64url');
 }
 
-/** Decodes the end of the previous page; null for the first page. Throws ConnectError if the token is invalid. */
+/**
+ * Decodes a page token into the position of the previous page's last item. Returns null for the first page. Throws
+ * ConnectError if the token is invalid.
+ */
 function placeOfToken<T>(token: string, schema: z.ZodType<T>): T | null {
   if (token === '') return null;
   const result = schema.safeParse(token.length > LONGEST_TOKEN ? null : jsonOf(token));

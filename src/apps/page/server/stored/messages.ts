@@ -11,10 +11,13 @@ import type { PartialRunRow } from '../../../../simulation/storage/index.ts';
 import { outcomeFields } from '../../run-outcomes.ts';
 import { faultTexts } from './fault-texts.ts';
 
-/** The only values that the published system supports. */
+/**
+ * The only aggregate and schedule that the original Python implementation supports. They apply to results without a
+ * manifest.
+ */
 const PUBLISHED = { aggregate: 'minimum', schedule: 'ascending' };
 
-/** Converts a stored simulation to its message. */
+/** Converts a stored simulation to its protobuf message. */
 export function simulationMessage(
   simulation: StoredSimulation,
 ): MessageInitShape<typeof SimulationSchema> {
@@ -38,7 +41,10 @@ export function simulationMessage(
   };
 }
 
-/** Returns the fields of a simulation, or of one of its executions on one graph, as texts. */
+/**
+ * Returns the fields of a simulation as a map from name to formatted value. `only` restricts them to one execution on
+ * one graph.
+ */
 export function fieldsMessage(
   { manifest }: Pick<StoredSimulation, 'manifest'>,
   only?: { readonly graph: string; readonly execution: number },
@@ -55,7 +61,7 @@ export function fieldsMessage(
   );
 }
 
-/** Converts a row of runs.csv to its message. */
+/** Converts a row of runs.csv to its protobuf message. */
 export function runMessage(row: PartialRunRow): MessageInitShape<typeof RunSchema> {
   return {
     ...outcomeFields(row),
@@ -67,7 +73,7 @@ export function runMessage(row: PartialRunRow): MessageInitShape<typeof RunSchem
   };
 }
 
-/** Converts the summary of runs on a graph to its message. */
+/** Converts the summary of an execution's runs on one graph to its protobuf message. */
 export function summaryMessage(
   graph: string,
   execution: number,
@@ -95,7 +101,7 @@ function intervalMessage(interval: RunsSummary['interval']) {
   return interval === null ? undefined : { low: interval.low, high: interval.high };
 }
 
-/** Replaces lone surrogates, which UTF-8 messages cannot contain. */
+/** Replaces lone surrogates, which protobuf strings cannot contain because they are encoded as UTF-8. */
 export function wellFormed(text: string): string {
   return text.toWellFormed();
 }

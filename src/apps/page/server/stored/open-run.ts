@@ -16,7 +16,10 @@ import type { PrepareRuns } from './prepared-runs.ts';
 import { impossible, missing, tooLarge } from './refusals.ts';
 import { type GraphOf, namesOf, type StoredGraph } from './stored-graphs.ts';
 
-/** Returns a function that opens stored runs. It plays runs again from the seed, or reads their stored history. */
+/**
+ * Returns a function that opens a stored run. It replays the run from its seed if possible, and otherwise reads the
+ * run's stored history.
+ */
 export function createOpenRun(
   storage: Storage,
   find: FindSimulation,
@@ -43,7 +46,7 @@ export function createOpenRun(
     );
   }
 
-  /** Returns the graph, or the reason why it is not known. */
+  /** Returns the graph, or the reason why it is unavailable. */
   async function graphIn(simulation: StoredSimulation, name: string) {
     try {
       return await graphOf(simulation, name);
@@ -81,14 +84,14 @@ function fromHistory(
   { numbers, values }: StoredHistory,
   problem: string,
 ): OpenedRun {
-  // Without the graph, the values by round can still be shown.
+  // Even without the graph, the node values of each round can be shown.
   const names = 'problem' in graph ? numbers.map(String) : namesOf(graph);
   if (names.length !== numbers.length) {
     throw impossible(`its history has ${numbers.length} nodes, and its graph has ${names.length}`);
   }
   return {
     names,
-    // The published system has only this aggregate.
+    // Results without a manifest come from the original Python implementation, which only computes the minimum.
     aggregate: (manifest?.spec.aggregate ?? 'minimum') as OpenedRun['aggregate'],
     tolerance: manifest?.spec.tolerance ?? 0,
     lastRound: values.length - 1,
@@ -97,7 +100,7 @@ function fromHistory(
   };
 }
 
-/** Throws ConnectError if the manifest does not plan this run. */
+/** Throws ConnectError if the execution or run number is outside the range that the manifest defines. */
 export function refuseRun({ manifest }: StoredSimulation, asked: AskedPlace): void {
   const { execution, run } = asked;
   const isPlanned =
@@ -107,7 +110,7 @@ export function refuseRun({ manifest }: StoredSimulation, asked: AskedPlace): vo
   throw missing(`there is no ${described(asked)}`);
 }
 
-/** Names a run in messages. */
+/** Describes a run for use in error messages. */
 export function described({ folder, graph, execution, run }: AskedPlace): string {
   return `run ${run} of execution ${execution} on ${graph} in ${folder}`;
 }
@@ -120,7 +123,10 @@ export function placeOf({ folder, name, manifest }: StoredSimulation, asked: Ask
   return { simulation: name, folder, graph, execution, executions, run, repetitions };
 }
 
-/** Returns possible keys of a history. Folders for executions and runs exist only if there are several of them. */
+/**
+ * Returns the storage keys under which the original Python implementation may have stored a run's history. It creates a
+ * folder per execution or run only if there are several, so execution 1 and run 1 each have two possible paths.
+ */
 function publishedKeys({ folder, name }: StoredSimulation, asked: AskedPlace): string[] {
   const { graph, execution, run } = asked;
   const several = (number: number) => (number === 1 ? [2, 1] : [number]);
@@ -133,15 +139,18 @@ function publishedKeys({ folder, name }: StoredSimulation, asked: AskedPlace): s
 
 /** The stored rounds of a run. */
 interface StoredHistory {
-  /** The numbers of the nodes, ascending. */
+  /** The node ids, in ascending order. */
   readonly numbers: readonly number[];
   /** The values of all nodes at the start and after each round. */
   readonly values: readonly Float64Array[];
 }
 
-/** Maximum size of an object in bytes. Parsing it blocks the server. */
+/** The maximum size of a stored history file, in bytes. It is limited because parsing blocks the server. */
 const LARGEST = 64 * 2 ** 20;
-/** Maximum number of values, of 8 bytes each. Objects can be much smaller, since they contain only changes. */
+/**
+ * The maximum number of values (8 bytes each) in a decoded history. The size limit does not cover this: a file that
+ * stores only changes can be much smaller than its decoded form.
+ */
 const MOST_VALUES = 2 ** 24;
 
 /** Returns the possible keys of a run's history. */
@@ -150,8 +159,8 @@ function historyKeys(place: RunPlace): string[] {
 }
 
 /**
- * Reads the history under the first existing key; null if there is none. Throws GossipError `input` if it is invalid,
- * and ConnectError if it is too large.
+ * Reads the history under the first key that exists, or returns null if none does. Throws GossipError `input` if the
+ * history is invalid, and ConnectError if it is too large.
  */
 async function readStoredHistory(
   storage: Storage,

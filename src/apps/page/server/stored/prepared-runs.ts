@@ -14,20 +14,20 @@ import { manifestKey } from '../../../../simulation/storage/index.ts';
 import type { GraphAnalyzer } from './graph-analyzer.ts';
 import type { StoredGraph } from './stored-graphs.ts';
 
-/** The setup for playing runs again, or the reason why this is impossible. */
+/** The setup for replaying runs, or the reason why they cannot be replayed. */
 export type Prepared = RunSetup | { readonly problem: string };
 
-/** Prepares the runs of an execution (from 1) on a graph. The simulation must have a manifest. */
+/** Prepares to replay the runs of an execution (numbered from 1) on a graph. The simulation must have a manifest. */
 export type PrepareRuns = (
   simulation: StoredSimulation,
   graph: StoredGraph,
   execution: number,
 ) => Promise<Prepared>;
 
-/** Size of the cache in nodes and edge ends, of up to 8 bytes each. */
+/** The capacity of the cache, counted in nodes plus edge endpoints. Each takes up to 8 bytes. */
 const MOST_CACHED = 4_000_000;
 
-/** Creates the function, which caches its results. */
+/** Creates a `PrepareRuns` function that caches its results. */
 export function createPrepareRuns(strategies: Strategies, analyzer: GraphAnalyzer): PrepareRuns {
   const known = createCache<Prepared>({ most: MOST_CACHED, weigh: sizeOf });
 
@@ -53,7 +53,7 @@ export function createPrepareRuns(strategies: Strategies, analyzer: GraphAnalyze
         return await prepare(simulation, graph, execution);
       } catch (error) {
         if (!(error instanceof GossipError) || error.code !== 'input') throw error;
-        // Callers must not learn paths of this server.
+        // Do not reveal this server's file paths to callers.
         const files = customCodeOf(manifest!).map(({ kind, name }) =>
           (kind === 'strategy' ? strategies : strategies.protocols).fileOf(name),
         );
@@ -64,7 +64,10 @@ export function createPrepareRuns(strategies: Strategies, analyzer: GraphAnalyze
   };
 }
 
-/** Returns why the code of a simulation is not available; null if it is. Never searches for its files. */
+/**
+ * Returns why the strategy or protocol of a simulation is unavailable on this server, or null if all its code is
+ * available. Never searches for the missing source files.
+ */
 function codeProblem(
   { manifest, algorithm }: StoredSimulation,
   strategies: Strategies,

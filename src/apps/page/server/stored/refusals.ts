@@ -1,13 +1,13 @@
 import { Code, ConnectError } from '@connectrpc/connect';
 
-/** Creates the error of an invalid request. */
+/** Creates an InvalidArgument error, for an invalid request. */
 export const invalid = (text: string) => new ConnectError(text, Code.InvalidArgument);
 
-/** Creates the error for something that does not exist. */
+/** Creates a NotFound error, for a simulation, graph or run that does not exist. */
 export const missing = (text: string) => new ConnectError(text, Code.NotFound);
 
-/** Creates the error for stored data that cannot answer the request, or not yet. */
+/** Creates a FailedPrecondition error, for a request that the stored data cannot answer, or cannot answer yet. */
 export const impossible = (text: string) => new ConnectError(text, Code.FailedPrecondition);
 
-/** Creates the error for something that exceeds a limit. */
+/** Creates a ResourceExhausted error, for a request that exceeds a limit. */
 export const tooLarge = (text: string) => new ConnectError(text, Code.ResourceExhausted);

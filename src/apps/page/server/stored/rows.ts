@@ -3,16 +3,19 @@ import { createCache } from '../../../../base/runtime/cache.ts';
 import type { PartialRunRow, Storage } from '../../../../simulation/storage/index.ts';
 import { yielding } from '../../replay/index.ts';
 
-/** Yields the rows of a simulation's finished runs in the order of runs.csv, optionally of one graph. */
+/**
+ * Yields the rows of a simulation's finished runs in the order of runs.csv. If `graph` is not null, yields only that
+ * graph's rows.
+ */
 export type RowsOf = (
   simulation: StoredSimulation,
   graph: string | null,
 ) => AsyncIterable<PartialRunRow>;
 
-/** Maximum number of cached rows, of about 300 bytes each. */
+/** The maximum number of cached rows. A row takes about 300 bytes. */
 const MOST_CACHED = 200_000;
 
-/** Creates a reader of rows. It caches them until another run is finished. */
+/** Creates a `RowsOf` function that caches a simulation's rows until another of its runs finishes. */
 export function createRowsOf(storage: Storage): RowsOf {
   const known = createCache<readonly PartialRunRow[]>({
     most: MOST_CACHED,
@@ -31,7 +34,7 @@ export function createRowsOf(storage: Storage): RowsOf {
   };
 }
 
-/** Returns a cache key that changes when further runs are finished. */
+/** Returns a cache key for a simulation that changes whenever another run finishes. */
 export function stateOf({ folder, timestamp, finished, hasRunsCsv }: StoredSimulation): string {
   return JSON.stringify([folder, timestamp, finished, hasRunsCsv]);
 }

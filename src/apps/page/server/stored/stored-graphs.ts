@@ -13,9 +13,9 @@ import { impossible, tooLarge } from './refusals.ts';
 /** A graph of a stored simulation. */
 export interface StoredGraph {
   readonly source: GraphSource;
-  /** The hash in manifests. */
+  /** The hash that identifies the graph in manifests. */
   readonly sha256: string;
-  /** The hash of the content as words, an input of all random draws. */
+  /** The graph's content hash as 32-bit words. Together with the seed, it determines all random draws. */
   readonly words: readonly number[];
 }
 
@@ -25,13 +25,18 @@ export interface StoredGraph {
  */
 export type GraphOf = (simulation: StoredSimulation, graph: string) => Promise<StoredGraph>;
 
-/** Maximum size of a graph in the page. Nodes of larger graphs would overlap, and drawing them would be slow. */
+/** The maximum size of a graph in the web UI. In larger graphs, nodes would overlap and drawing would be slow. */
 const MOST_NODES = 50_000;
 const MOST_EDGES = 500_000;
-/** Size of the cache in nodes and edges, of about 30 bytes each. */
+/** The capacity of the cache, counted in nodes plus edges. Each takes about 30 bytes. */
 const MOST_CACHED = 3_000_000;
 
-/** @param known graphs in memory, by the SHA-256 in manifests; others are rebuilt from results */
+/**
+ * Creates a caching `GraphOf` function.
+ *
+ * @param known graphs that are already in memory, keyed by the SHA-256 hash that manifests record. All other graphs are
+ * rebuilt from the stored results.
+ */
 export function createGraphOf(storage: Storage, known: ReadonlyMap<string, GraphSource>): GraphOf {
   const graphs = createCache<StoredGraph>({
     most: MOST_CACHED,
@@ -69,7 +74,7 @@ export function createGraphOf(storage: Storage, known: ReadonlyMap<string, Graph
   };
 }
 
-/** Returns a graph with its hashes. Throws ConnectError if it is too large for the page. */
+/** Returns a graph with its hashes. Throws ConnectError if the graph is too large for the web UI. */
 export function storedGraph(source: GraphSource, sha256: string): StoredGraph {
   const { nodeCount, edgeCount } = source.graph;
   refuseSize(source.name, nodeCount, edgeCount);

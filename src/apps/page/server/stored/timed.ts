@@ -1,4 +1,4 @@
-/** The calls about simulations in time. */
+/** The RPC handlers for timed simulations. */
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import type { HandlerContext } from '@connectrpc/connect';
 import pLimit from 'p-limit';
@@ -63,7 +63,7 @@ export function getTimedSimulation(find: FindSimulation, rowsOf: RowsOf) {
   };
 }
 
-/** Returns the means of a sample, and its row in the table of `gossip run`. */
+/** Returns the mean outcomes of a sample, and the cells of the sample's row in the table that `gossip run` prints. */
 function estimatesMessage(sample: Sample) {
   const row = { ...sample, ...summarizeSamples([sample]) };
   const means = Object.entries(row.outcomes ?? {}).filter(([, { mean }]) => mean !== null);
@@ -74,9 +74,12 @@ function estimatesMessage(sample: Sample) {
   };
 }
 
-/** Size of the cache in messages and nodes, of about 60 bytes each. */
+/** The capacity of the cache, counted in messages plus nodes. Each takes about 60 bytes. */
 const MOST_CACHED = 2_000_000;
-/** Maximum number of runs that are replayed at a time, and of nodes with full views, whose pairs take memory. */
+/**
+ * `AT_ONCE` is the number of runs that are replayed concurrently. `MOST_MEMBERS` limits the number of nodes if every
+ * node has a full membership view, because memory then grows with the number of node pairs.
+ */
 const AT_ONCE = 2;
 const MOST_MEMBERS = 3000;
 
@@ -159,7 +162,8 @@ export function getRecording(
         return limit(record, simulation, asked, request, signal);
       });
     } catch (error) {
-      // The caller whose work this one has shared may have left.
+      // This call was waiting for a computation that another caller started. That caller may have disconnected and
+      // aborted it, so retry.
       if (!isOwn) return answer(request, signal);
       if (!(error instanceof GossipError) || error.code !== 'input') throw error;
       throw invalid(withoutPaths(error.message));
@@ -181,12 +185,18 @@ function cellOf(row: object, name: string): number | undefined {
   return (row as Readonly<Record<string, number | null>>)[name] ?? undefined;
 }
 
-/** Rows have at least 4 decimals. Those of earlier releases lack some outcomes. */
+/**
+ * Checks whether a replayed outcome matches the stored value. Rows store at least 4 decimal places. Rows from earlier
+ * releases lack some outcomes, which counts as a match.
+ */
 function isAlike(played: number | undefined, stored: number | undefined): boolean {
   return stored === undefined || Math.abs((played ?? Number.NaN) - stored) <= 1e-4;
 }
 
-/** Callers must not learn the folder of a custom protocol, with which its errors begin. */
+/**
+ * Strips the folder from the start of an error message. The errors of a custom protocol begin with its path, which must
+ * not be revealed to callers.
+ */
 function withoutPaths(message: string): string {
   return message.replace(/^(?:[A-Z]:)?[^:,]*[/\\]/, '');
 }

@@ -1,7 +1,7 @@
 import { inWords } from '../simulation-titles.ts';
 import './answer.css';
 
-/** Longer statements, in characters, are set in smaller letters. */
+/** An answer with more characters than this is set in a smaller font. */
 const LONG = 40;
 
 /** The answer that `gossip compare` prints, and its caveats. */
@@ -28,7 +28,7 @@ export function Answer({
   );
 }
 
-/** The first sentence of an answer, in large letters. */
+/** The first sentence of an answer, in a large font. */
 export function AnswerLine({ text }: { text: string }) {
   return (
     <p class="answer-line">

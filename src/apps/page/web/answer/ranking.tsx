@@ -5,13 +5,15 @@ import { decimal } from '../format.ts';
 import { type ShownExecution, shownOf } from '../views/compare/executions.ts';
 import './answer.css';
 
-/** With this many wanted marks, an axis has at least two. */
+/** The number of axis ticks to request. Requesting this many guarantees at least two. */
 const MARKS = 5;
 
 /**
- * Ranks strategies from the fastest: a dot for the mean number of rounds, and a bar for its 95 % confidence interval.
- * Names link to the first run. It is a table instead of a figure of reports, since the first view shows it, and Observable
- * Plot would add 84 kB to its 142 kB.
+ * Ranks strategies, fastest first, with a dot for the mean number of rounds and a bar for its 95 % confidence interval.
+ * Each name links to the strategy's first run.
+ *
+ * This is an HTML table rather than a report figure because it appears in the initial view, and Observable Plot would
+ * add 84 kB to that view's 142 kB.
  */
 export function Ranking({
   executions,
@@ -19,7 +21,7 @@ export function Ranking({
   label,
 }: {
   executions: readonly Compared[];
-  /** Whether dots have the colors of the charts around. Otherwise only the fastest strategies have a color. */
+  /** Whether the dots use the same colors as the surrounding charts. Otherwise only the fastest strategies are colored. */
   hasColors?: boolean;
   label: string;
 }) {
@@ -136,7 +138,7 @@ function placeIn([low, high]: readonly [number, number], rounds: number): string
   return `${(100 * (rounds - low)) / (high - low)}%`;
 }
 
-/** Returns the range of a chart of means and their intervals, with a margin on both sides. */
+/** Returns the axis range that covers all means and their intervals, with a margin on both sides. */
 function spanOf(
   summaries: readonly Pick<Summary, 'mean' | 'interval'>[],
 ): readonly [low: number, high: number] {

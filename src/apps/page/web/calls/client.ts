@@ -3,10 +3,10 @@ import { createContext } from 'preact';
 import { useContext } from 'preact/hooks';
 import { SimulationService } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 
-/** The client of the page. It calls a server over gRPC-web or, in an exported page, handlers in the browser. */
+/** The web UI's RPC client. It calls a server over gRPC-web or, in an exported page, handlers that run in the browser. */
 export type SimulationClient = Client<typeof SimulationService>;
 
-/** Creates the client of the page. */
+/** Creates the web UI's RPC client. */
 export function createSimulationClient(transport: Transport): SimulationClient {
   return createClient(SimulationService, transport);
 }
@@ -16,7 +16,7 @@ const ClientContext = createContext<SimulationClient | null>(null);
 /** Provides the client to all components below it. */
 export const ClientProvider = ClientContext.Provider;
 
-/** Returns the client of the page. */
+/** Returns the web UI's RPC client. */
 export function useClient(): SimulationClient {
   const client = useContext(ClientContext);
   if (client === null) throw new Error('useClient needs a ClientProvider above the component');

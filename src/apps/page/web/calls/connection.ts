@@ -9,21 +9,21 @@ import { retrying, StreamEnded, wake } from './retrying.ts';
 export interface ConnectionState {
   /**
    * - `connecting`: the server has not responded yet;
-   * - `connected`;
-   * - `away`: the server is unreachable, and the page retries;
+   * - `connected`: the stream is open;
+   * - `away`: the server is unreachable, and the web UI is retrying;
    * - `none`: there is no server, as in an exported page.
    */
   readonly state: 'connecting' | 'connected' | 'away' | 'none';
-  /** The time of the next attempt, in milliseconds like Date.now; null if none is scheduled. */
+  /** The time of the next reconnection attempt, in milliseconds since the epoch, or null if none is scheduled. */
   readonly nextAttempt: number | null;
   /**
-   * The number of outages so far. Data may have changed meanwhile, so requests must depend on this number. useRequest
-   * does by itself.
+   * The number of reconnections so far. Data may have changed during an outage, so requests must be repeated when this
+   * number changes. `useRequest` does that automatically.
    */
   readonly version: number;
   /** The queued, running and recently finished simulations, in the order of WatchServer. */
   readonly jobs: readonly Job[];
-  /** The live runs that go on. */
+  /** The live runs that are in progress. */
   readonly liveRuns: readonly RunPlace[];
 }
 
@@ -38,13 +38,13 @@ const BEGINNING: ConnectionState = {
 /** The WatchServer stream, which all views share. */
 interface ConnectionSource {
   now(): ConnectionState;
-  /** Calls `changed` at each change. Returns a function that unsubscribes. */
+  /** Calls `changed` on every change. Returns a function that unsubscribes. */
   subscribe(changed: () => void): () => void;
-  /** Watches the server while the page is visible. Returns a function that stops it. */
+  /** Watches the server while the browser tab is visible. Returns a function that stops watching. */
   start(): () => void;
 }
 
-/** Creates the connection of a page. It does nothing until it is started. */
+/** Creates the web UI's connection to the server. It does nothing until `start` is called. */
 export function createConnection(client: SimulationClient): ConnectionSource {
   let connection = BEGINNING;
   const listeners = new Set<() => void>();
@@ -109,9 +109,9 @@ export function useJobs(): readonly Job[] {
 }
 
 /**
- * Does work while the tab is visible. Aborts it when the tab is hidden, and starts it again when the tab is shown:
- * browsers allow six connections to a server over HTTP/1.1, and hidden tabs would keep them. Returns a function that
- * stops the work.
+ * Runs `work` while the tab is visible: aborts it when the tab is hidden, and restarts it when the tab is shown again.
+ * Browsers allow only six HTTP/1.1 connections per server, and hidden tabs would otherwise use them up. Returns a
+ * function that stops the work.
  */
 export function whileShown(work: (signal: AbortSignal) => Promise<unknown>): () => void {
   let ending: AbortController | null = null;

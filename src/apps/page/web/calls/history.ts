@@ -5,14 +5,14 @@ import { useConnection, whileShown } from './connection.ts';
 import { retrying } from './retrying.ts';
 import { errorText } from './use-request.ts';
 
-/** Browsers allow six connections to a server over HTTP/1.1. */
+/** How many histories are loaded concurrently. Browsers allow only six HTTP/1.1 connections per server. */
 const AT_ONCE = 3;
-/** Approximate limit for all histories of a view, in bytes. */
+/** The approximate memory budget for all histories of a view, in bytes. */
 const MOST_BYTES = 2 ** 28;
 
 /**
- * Loads the history of a run while the page is visible; null: no run. After a lost connection it starts again, and the
- * part loaded before stays visible until the new one is as long.
+ * Loads the history of a run while the tab is visible. If `place` is null, returns an empty history. After a lost
+ * connection, loading starts over, and the rounds loaded earlier stay visible until the new attempt catches up.
  *
  * @example
  * const known = useHistory({ folder, graph, execution, run });
@@ -76,23 +76,23 @@ function oncePerFrame(call: () => void): (() => void) & { cancel(): void } {
   });
 }
 
-/** The run of a history. */
+/** Identifies the run whose history is loaded. */
 export interface HistoryPlace {
   readonly folder: string;
   readonly graph: string;
-  /** Both from 1. */
+  /** `execution` and `run` are numbered from 1. */
   readonly execution: number;
   readonly run: number;
-  /** Whether values are exact for mean too, instead of rounded to 256 steps. */
+  /** Whether to load exact values for the `mean` aggregate too. By default, those values are quantized to 256 levels. */
   readonly exact?: boolean;
 }
 
-/** The loaded part of a history. A new object replaces it whenever more is loaded. */
+/** The part of a history that has been loaded so far. It is replaced by a new object whenever more rounds arrive. */
 export interface KnownHistory {
   /** The decoder, which stays the same object while the history grows. */
   readonly decoder: HistoryDecoder;
   readonly isWhole: boolean;
-  /** The reason why the rest cannot be loaded. */
+  /** Why the rest of the history cannot be loaded. */
   readonly error: string | undefined;
 }
 
@@ -105,15 +105,15 @@ export interface HistoryLoad {
 interface LoadSettings {
   readonly client: Pick<SimulationClient, 'readHistory'>;
   readonly signal: AbortSignal;
-  /** Called when more is loaded. */
+  /** Called whenever more rounds have been loaded. */
   readonly changed: () => void;
-  /** Approximate limit of the history's size in memory, in bytes. */
+  /** The approximate limit on the history's size in memory, in bytes. */
   readonly most: number;
 }
 
 /**
- * Loads a history until it is complete, fails, or the signal aborts. After a lost connection it starts again, and the
- * part loaded before stays visible until the new one is as long.
+ * Loads a history until it is complete, loading fails, or the signal aborts. After a lost connection, loading starts
+ * over, and the rounds loaded earlier stay visible until the new attempt catches up.
  */
 export async function loadHistory(load: HistoryLoad, settings: LoadSettings): Promise<void> {
   const { client, signal, changed, most } = settings;

@@ -1,4 +1,4 @@
-// Not p-retry, since its pauses cannot be ended early.
+// This module does not use p-retry, because p-retry cannot cut a backoff delay short.
 import { Code, ConnectError } from '@connectrpc/connect';
 
 const FIRST_PAUSE = 250;
@@ -6,18 +6,18 @@ const LONGEST_PAUSE = 5000;
 
 /** The options of `retrying`. */
 export interface RetryingOptions {
-  /** Stops retrying; its reason is thrown. */
+  /** Stops the retries when it aborts. `retrying` then throws the signal's reason. */
   readonly signal: AbortSignal;
-  /** Called before each pause, with the error and the time of the next attempt in milliseconds like Date.now. */
+  /** Called before each backoff delay, with the error and the time of the next attempt in milliseconds since the epoch. */
   readonly onAway?: (error: unknown, nextAttempt: number) => void;
-  /** The first pause in milliseconds. Pauses double up to 20 times this length. */
+  /** The initial backoff delay, in milliseconds. The delay doubles after each failure, up to 20 times this value. */
   readonly firstPause?: number;
 }
 
 /**
- * Repeats a call while the server is unreachable. Throws all other errors of the call. Pauses grow up to 5 s, and
- * `wake` ends them early. The call reports by `answered` that the server responds, for example at the first message of
- * a stream, which resets the length of pauses.
+ * Retries a call with exponential backoff while the server is unreachable, and rethrows all other errors. By default
+ * the delay grows up to 5 s, and `wake` cuts it short. `call` can invoke `answered` to reset the backoff once the
+ * server responds, for example on the first message of a stream.
  *
  * @example
  * const answer = await retrying((signal) => client.getServer({}, { signal }), { signal });
@@ -36,7 +36,7 @@ export async function retrying<T>(
     } catch (error) {
       signal.throwIfAborted();
       if (!isAway(error)) throw error;
-      // Random, so that many pages do not reconnect at the same time.
+      // Add jitter, so that many clients do not reconnect at the same time.
       const wait = pause * (0.75 + Math.random() / 4);
       onAway?.(error, Date.now() + wait);
       await sleep(wait, signal);
@@ -50,23 +50,23 @@ export class StreamEnded extends Error {
   override readonly name = 'StreamEnded';
 }
 
-/** Returns whether an error means that the server is unreachable, instead of being its response. */
+/** Returns whether an error means that the server is unreachable, as opposed to an error that the server returned. */
 export function isAway(error: unknown): boolean {
   if (error instanceof StreamEnded) return true;
   if (!(error instanceof ConnectError)) return false;
   return (
     error.code === Code.Unavailable ||
-    // The response was incomplete, for which Connect has no code.
+    // The response was truncated. Connect has no error code for that, so match the message.
     error.rawMessage === 'missing trailer' ||
     error.rawMessage === 'protocol error: incomplete envelope' ||
-    // fetch throws it if there is no connection.
+    // `fetch` throws a TypeError if it cannot connect.
     error.cause instanceof TypeError
   );
 }
 
 const waiting = new Set<() => void>();
 
-/** Ends all pauses, because the server is back or the user clicked Retry. */
+/** Ends all backoff delays immediately. Called when the server is reachable again or the user clicks Retry. */
 export function wake(): void {
   for (const go of [...waiting]) go();
 }

@@ -5,7 +5,7 @@ import { PENDING, type RequestState } from './use-request.ts';
 
 const ServerContext = createContext<RequestState<GetServerResponse>>(PENDING);
 
-/** Provides the server's description to all components below it. */
+/** Provides the GetServer response to all components below it. */
 export const ServerProvider = ServerContext.Provider;
 
 /** Returns the response of GetServer, which is requested again after an outage. */

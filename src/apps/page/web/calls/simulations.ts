@@ -5,12 +5,12 @@ import { useConnection } from './connection.ts';
 import { retrying } from './retrying.ts';
 import { errorText } from './use-request.ts';
 
-/** The stored simulations that are loaded so far. */
+/** The stored simulations that have been loaded so far. */
 export interface Stored {
   readonly simulations: readonly Simulation[];
   /** Messages about folders that could not be read. */
   readonly problems: readonly string[];
-  /** The simulations in time, which are not among `simulations`. */
+  /** The timed simulations. They are not included in `simulations`. */
   readonly timed: readonly Simulation[];
   /** Whether all simulations are loaded. */
   readonly isComplete: boolean;
@@ -54,7 +54,7 @@ export function useSimulations(): Stored {
           isComplete: pageToken === '',
         };
         const now = read;
-        // Keeps the complete list while it is reloaded.
+        // During a reload, keep showing the previous complete list until the new one is complete.
         setStored((before) => (before.isComplete && !now.isComplete ? before : now));
       } while (pageToken !== '');
     }

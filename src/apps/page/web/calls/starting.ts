@@ -3,9 +3,10 @@ import type { SimulationClient } from './client.ts';
 import { tokenHeaders } from './token.ts';
 
 /**
- * Starts simulations and navigates to them: a single one to its run, several to the list, selected for comparison.
+ * Starts simulations and navigates to them. A single simulation opens in the run view. Several simulations open in the
+ * list, preselected for comparison.
  *
- * @throws ConnectError if the server refuses the request
+ * @throws ConnectError if the server rejects the request
  */
 export async function startAndSee(
   client: SimulationClient,

@@ -10,14 +10,14 @@ import type { Titled } from '../simulation-titles.ts';
 import { useClient } from './client.ts';
 import { errorText, useRequest } from './use-request.ts';
 
-/** An execution on a graph of a simulation in time. */
+/** One execution of a timed simulation on one graph. */
 export interface TimedExecution extends Titled {
   readonly folder: string;
   readonly about: GetTimedSimulationResponse;
   readonly summary: TimedSummary;
 }
 
-/** The state of a request whose previous answer stays until the next one has come. */
+/** The state of a request that keeps its previous response until the next response arrives. */
 interface Lasting<T> {
   readonly value: T | undefined;
   readonly error: string | undefined;
@@ -34,7 +34,10 @@ function useLasting<T>(
   return { value: last.current, error, isPending };
 }
 
-/** Loads the executions of simulations in time, again when `version` changes. Only the first must exist. */
+/**
+ * Loads the executions of timed simulations, and reloads them when `version` changes. A failure to load the first
+ * folder is an error; other folders that fail are skipped.
+ */
 export function useExecutions(
   folders: readonly string[],
   version: string,
@@ -57,7 +60,7 @@ export function useExecutions(
   );
 }
 
-/** Time between an answer about a live run that goes on and the next request, in milliseconds. */
+/** The delay between polls for the recording of a live run that is in progress, in milliseconds. */
 const POLL = 500;
 
 /** A recording to load, and its title. */
@@ -67,8 +70,9 @@ export interface Wanted {
 }
 
 /**
- * Loads a recording, and follows it while it grows. That beside it shows the same item, and waits for a live run to end.
- * Without `first`, nothing is loaded.
+ * Loads the recording `first`, and polls it while its live run is in progress. `second` is an optional recording for
+ * side-by-side comparison: it shows the same item as `first`, and is loaded only after the live run has ended. If
+ * `first` is undefined, nothing is loaded.
  */
 export function useRecordings(
   first: Wanted | undefined,

@@ -1,6 +1,6 @@
 const KEY = 'gossip-token';
 
-/** Returns the token that was entered in this tab; empty: none. */
+/** Returns the token that the user entered in this tab, or an empty string if there is none. */
 export function storedToken(): string {
   try {
     return sessionStorage.getItem(KEY) ?? '';
@@ -9,7 +9,7 @@ export function storedToken(): string {
   }
 }
 
-/** The token if storage is disabled. It lasts until the page is closed. */
+/** The fallback for when session storage is disabled. It lasts until the page is closed. */
 let lastToken = '';
 
 /** Keeps a token until the tab is closed. */
@@ -25,6 +25,6 @@ export function storeToken(token: string): void {
 /** Returns the headers for requests that start or cancel simulations. */
 export function tokenHeaders(): Record<string, string> {
   const token = storedToken();
-  // Headers cannot contain other characters.
+  // Send the token only if it is printable ASCII, because other characters are not valid in a header.
   return /^[\x21-\x7e]+$/.test(token) ? { 'gossip-token': token } : {};
 }

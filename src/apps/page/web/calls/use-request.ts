@@ -6,7 +6,7 @@ import { retrying } from './retrying.ts';
 
 /** The state of a request. */
 export interface RequestState<T> {
-  /** The last response. It stays while the same request is repeated, for example after an outage. */
+  /** The last response. It is kept while the same request is repeated, for example after an outage. */
   readonly value: T | undefined;
   /** The error message for users, if the request failed. */
   readonly error: string | undefined;
@@ -24,8 +24,9 @@ export const PENDING: RequestState<never> = {
 };
 
 /**
- * Sends a request, and repeats it when one of `about` changes or after an outage. `about` works like the dependencies
- * of an effect, so use strings and numbers instead of objects. Retries while the server is unreachable.
+ * Sends a request, and sends it again after an outage or when an element of `about` changes. `about` is compared like
+ * the dependency list of an effect, so use strings and numbers rather than objects. Retries while the server is
+ * unreachable.
  */
 export function useRequest<T>(
   ask: (signal: AbortSignal) => Promise<T>,
@@ -37,7 +38,8 @@ export function useRequest<T>(
     answer: RequestState<T>;
   }>();
   const known = answered !== undefined && same(answered.about, about) ? answered.answer : PENDING;
-  // Not after the next frame, since a view often needs one answer for its next request.
+  // A layout effect sends the request without waiting for the next frame. That matters because a view often needs one
+  // response before it can send its next request.
   useLayoutEffect(() => {
     const ending = new AbortController();
     const answer = (given: RequestState<T>) => {
@@ -53,7 +55,7 @@ export function useRequest<T>(
   return known;
 }
 
-/** The methods of the client that have one response. */
+/** The names of the client's unary (non-streaming) methods. */
 type UnaryMethod = {
   [Name in keyof SimulationClient]: ReturnType<SimulationClient[Name]> extends Promise<unknown>
     ? Name
@@ -61,7 +63,8 @@ type UnaryMethod = {
 }[keyof SimulationClient];
 
 /**
- * Calls a method of the server, and again when the content of the request changes. A request of null calls nothing.
+ * Calls a unary method of the server, and calls it again when the content of the request changes. If `request` is null,
+ * no call is made.
  *
  * @example
  * const { value, error } = useCall('getSimulation', { folder });

@@ -6,8 +6,8 @@ export function formatNumber(value: number): string {
 }
 
 /**
- * Returns about `wanted` tick marks between two numbers. Their distance is 1, 2 or 5 times a power of ten, and at least
- * `least`.
+ * Returns about `wanted` tick values between `low` and `high`. The step between ticks is 1, 2 or 5 times a power of
+ * ten, and at least `least`.
  */
 export function ticks(low: number, high: number, wanted = 6, least = 0): number[] {
   if (!(high > low) || !Number.isFinite(high - low)) return [low];
@@ -21,7 +21,7 @@ export function ticks(low: number, high: number, wanted = 6, least = 0): number[
   return found.length === 0 ? [low] : found;
 }
 
-/** Returns about `wanted` powers of ten between two numbers above 0. */
+/** Returns about `wanted` powers of ten between `low` and `high`, which must both be positive. */
 export function powersOfTen(low: number, high: number, wanted = 6): number[] {
   return ticks(Math.log10(low), Math.log10(high), wanted, 1).map((power) => 10 ** power);
 }

@@ -1,10 +1,10 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { ChartPalette } from './svg.ts';
 
-/** Number of colors for lines. Further lines reuse them with dashes. */
+/** The number of line colors. Additional lines reuse the colors and are dashed. */
 const SERIES_COLORS = 8;
 
-/** Returns the style of the line at an index, from 0. */
+/** Returns the style of the line with the given zero-based index. */
 export function seriesStyle(index: number): { color: string; dashed: boolean } {
   return {
     color: `var(--series-${(index % SERIES_COLORS) + 1})`,
@@ -12,7 +12,10 @@ export function seriesStyle(index: number): { color: string; dashed: boolean } {
   };
 }
 
-/** Resolves the variables of a CSS color, for canvases and files. `scheme` selects a theme; absent: the current one. */
+/**
+ * Resolves the CSS variables in a color, because canvases and exported files cannot use them. `scheme` selects the
+ * theme and defaults to the current one.
+ */
 export function resolveColor(color: string, scheme?: 'light' | 'dark'): string {
   const probe = document.createElement('span');
   if (scheme !== undefined) probe.style.colorScheme = scheme;
@@ -24,7 +27,7 @@ export function resolveColor(color: string, scheme?: 'light' | 'dark'): string {
   return resolved;
 }
 
-/** Resolves the palette, for canvases and files. */
+/** Resolves the chart palette to concrete colors, for canvases and exported files. */
 export function resolvePalette(scheme?: 'light' | 'dark'): ChartPalette {
   return {
     ground: resolveColor('var(--ground)', scheme),
@@ -34,7 +37,7 @@ export function resolvePalette(scheme?: 'light' | 'dark'): ChartPalette {
   };
 }
 
-/** Returns a text that identifies the current colors. The component is rendered again when they change. */
+/** Returns a key that identifies the current color theme, and rerenders the component when the theme changes. */
 export function useTheme(): string {
   const [theme, setTheme] = useState(themeNow);
   useEffect(() => {

@@ -5,14 +5,14 @@ import { csv } from './download.ts';
 import { shorten } from './lines.ts';
 import { type ChartPalette, label, line, type Picture, round, type SvgShape } from './svg.ts';
 
-/** The runs of one row, with their statistics. */
+/** One row of the dot plot: a set of runs with their statistics. */
 export interface DistributionRow extends RunRounds {
   readonly label: string;
   /** A CSS color. */
   readonly color: string;
-  /** The runs' numbers, parallel to `rounds`. */
+  /** The run numbers, in the same order as `rounds`. */
   readonly runs: readonly number[];
-  /** Minimum, quartiles and maximum: five numbers; empty if they are not known. */
+  /** The five-number summary (minimum, three quartiles, maximum), or an empty array if it is unknown. */
   readonly quartiles: readonly number[];
   /** The mean number of rounds; null if a run did not converge. */
   readonly mean: number | null;
@@ -37,7 +37,7 @@ const BOX = 10;
 const MEAN = 12;
 const ROW = LABEL + STACK + BOX + MEAN + 18;
 const RADIUS = 4;
-/** Minimum vertical distance of overlapping dots, in pixels. */
+/** The minimum vertical distance between the centers of overlapping dots, in pixels. */
 const CLOSEST = 2;
 const MOST_DOTS = 500;
 const LETTER = 7;
@@ -45,7 +45,8 @@ const LETTER = 7;
 /** Draws a dot plot: the number of rounds of each run, one row per algorithm. */
 export function distributionPicture(settings: DistributionPicture): Picture {
   const { title, rows, palette, width = 800, marked = null } = settings;
-  // With few runs, the interval of the mean can reach beyond all of them.
+  // With few runs, the confidence interval of the mean can extend beyond all observed values, so include it in the
+  // range.
   const all = rows.flatMap(({ rounds, interval }) =>
     interval === null ? rounds : [...rounds, interval.low, interval.high],
   );
@@ -171,7 +172,7 @@ function dotText({ runs, rounds, converged }: DistributionRow, indexes: readonly
   return `run ${runs[index]}: ${rounds[index]} rounds${rest}`;
 }
 
-/** Returns the records of a distribution's table; the first contains the column names. */
+/** Returns the rows of a distribution's data table. The first row has the column names. */
 export function distributionTable(rows: readonly DistributionRow[]): string[][] {
   return [
     [
@@ -197,7 +198,7 @@ export function distributionTable(rows: readonly DistributionRow[]): string[][] 
   ];
 }
 
-/** Formats a mean with its interval like the command line. */
+/** Formats a mean with its confidence interval in the same way as the command line does. */
 function meanText({ mean, interval }: DistributionRow): string {
   return mean === null ? '' : formatValue(mean, PLAIN, interval);
 }

@@ -17,7 +17,10 @@ interface DistributionProps {
   rows: readonly DistributionRow[];
   /** The number of the run to highlight. */
   marked?: number | null;
-  /** Called when the user clicks a run's dot, with the index of its row. The view must offer the same by keyboard. */
+  /**
+   * Called when the user clicks a run's dot, with the run number and the row index. The enclosing view must provide a
+   * keyboard equivalent.
+   */
   onPick?: (run: number, row: number) => void;
   /** The name of downloaded files, without extension. The default is the title. */
   fileName?: string;
@@ -60,7 +63,7 @@ export function Distribution({ title, rows, marked = null, onPick, fileName }: D
       table={() => distributionTable(rows)}
     >
       <div class="distribution" ref={box}>
-        {/* biome-ignore lint/a11y/useKeyWithClickEvents: views offer the same by keyboard. */}
+        {/* biome-ignore lint/a11y/useKeyWithClickEvents: the enclosing views provide a keyboard equivalent. */}
         <svg
           role="img"
           aria-label={`${title}. ${distributionText(rows)}`}

@@ -1,30 +1,30 @@
 /** The number of rounds of each run. */
 export interface RunRounds {
   readonly rounds: readonly number[];
-  /** Parallel to `rounds`: whether the run converged, instead of reaching its limit of rounds. */
+  /** For each entry of `rounds`, whether the run converged rather than reaching the round limit. */
   readonly converged: readonly boolean[];
 }
 
-/** A dot for one run, or for several if there is not enough space. */
+/** A dot that represents one run, or several runs if there is not enough space. */
 export interface Dot {
-  /** The center of its stack, in rounds. */
+  /** The position of the center of the dot's stack, in rounds. */
   readonly at: number;
-  /** Its horizontal distance from the center, in dots. */
+  /** The dot's horizontal offset from the center of the stack, in dot diameters. */
   readonly across: number;
-  /** The number of dots below it. */
+  /** The number of dots below this dot. */
   readonly level: number;
   readonly converged: boolean;
-  /** The indexes of its runs. */
+  /** The indices of the runs that the dot represents. */
   readonly runs: readonly number[];
 }
 
 /** The space available for dots. */
 export interface DotsRoom {
-  /** The number of rounds that share a stack. */
+  /** The bin width: how many consecutive round counts share one stack. */
   readonly step: number;
   /** The maximum width of a stack, in dots. */
   readonly widest: number;
-  /** The maximum height of a stack in dots: without overlap, and (`highest`) with overlap. */
+  /** The maximum height of a stack, in dots: `comfortable` without overlap, and `highest` with overlap. */
   readonly comfortable: number;
   readonly highest: number;
   /** Maximum number of dots per row. */
@@ -39,8 +39,8 @@ export interface Dots {
 }
 
 /**
- * Arranges the dots of several rows (L. Wilkinson, Dot plots, The American Statistician 53, 1999). The stacks of all
- * rows have the same width, which is as small as possible. Runs that did not converge are on top.
+ * Stacks the dots of several rows (L. Wilkinson, Dot plots, The American Statistician 53, 1999). All stacks in all rows
+ * have the same width, which is as small as possible. Runs that did not converge are placed on top.
  */
 export function heapDots(rows: readonly RunRounds[], room: DotsRoom): Dots[] {
   const heaps = rows.map((row) => heapsOf(row, room.step));
@@ -52,14 +52,17 @@ export function heapDots(rows: readonly RunRounds[], room: DotsRoom): Dots[] {
   });
 }
 
-/** Returns the runs per dot, so that the largest stack has at most `most` dots and the row about `all`. */
+/**
+ * Returns how many runs each dot must represent so that the largest stack has at most `most` dots and the whole row has
+ * about `all` dots at most.
+ */
 function runsOfDot(largest: number, runs: number, most: number, all: number): number {
   if (largest <= most && runs <= all) return 1;
-  // Rounding can add a dot to each of a stack's two parts.
+  // Subtract 2, because rounding up can add one dot each for a stack's converged and unconverged runs.
   return Math.ceil(Math.max(largest / Math.max(1, most - 2), runs / all));
 }
 
-/** The indexes of the runs in one stack: those that converged, and the others. */
+/** The indices of the runs in one stack: `ended` for runs that converged, and `endless` for runs that did not. */
 interface Heap {
   readonly at: number;
   readonly ended: number[];

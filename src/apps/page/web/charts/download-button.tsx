@@ -31,7 +31,7 @@ export function DownloadButton({
   );
 }
 
-/** A button that requests a CSV text and downloads it. */
+/** A button that fetches CSV data and downloads it as a file. */
 export function CsvButton({
   label,
   title,

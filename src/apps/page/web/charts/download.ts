@@ -1,17 +1,17 @@
 import { guardedField } from '../../../../simulation/storage/csv-field.ts';
 
-/** Lets the browser download a file. */
+/** Makes the browser download `content` as a file. */
 export function download(name: string, content: Blob): void {
   const url = URL.createObjectURL(content);
   const link = document.createElement('a');
   link.href = url;
   link.download = name;
   link.click();
-  // Some browsers read the URL only after the click.
+  // Revoke the URL later, because some browsers read it only after `click` has returned.
   setTimeout(() => URL.revokeObjectURL(url), 60_000);
 }
 
-/** Downloads a text as a CSV file; `name` is without extension. */
+/** Downloads a string as a CSV file. `name` is the file name without its extension. */
 export function downloadCsv(name: string, text: string): void {
   download(`${name}.csv`, new Blob([text], { type: 'text/csv' }));
 }

@@ -10,9 +10,9 @@ interface ChartFrameProps {
   /** The title that downloaded files are named after. */
   fileName: string;
   csv: () => string;
-  /** Draws the chart for a file, in the light theme. */
+  /** Draws the chart for an exported file, in the light theme. */
   picture: (palette: ChartPalette, scheme: 'light') => Picture;
-  /** Returns the records of the table, when the user opens it; the first contains the column names. */
+  /** Returns the rows of the data table, with the column names first. Called only while the table is expanded. */
   table: () => string[][];
   children: ComponentChildren;
 }
@@ -77,7 +77,7 @@ function DataTable({ records: [[first, ...columns], ...records] }: { records: st
   );
 }
 
-/** A button that downloads something in a format. */
+/** A button that downloads the item named by `what` in one file format. */
 export function FormatButton(props: { what: string; format: string; save: () => unknown }) {
   const { what, format, save } = props;
   return (

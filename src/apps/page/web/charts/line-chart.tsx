@@ -16,15 +16,18 @@ import { ChartFrame } from './frame.tsx';
 import { createPlot, type Plot } from './plot.ts';
 
 interface LineChartProps {
-  /** The figure that the lines show, such as "Distinct values". */
+  /** The quantity that the lines show, such as "Distinct values". */
   title: string;
-  /** Up to about a dozen lines. Redrawn when an array of `values` changes, but not for a new array of lines. */
+  /**
+   * Up to about a dozen lines. The chart is redrawn when a line gets a new `values` array; a new `lines` array alone
+   * does not trigger a redraw.
+   */
   lines: readonly Line[];
   /** The selected round. */
   marker?: number;
   /** Called when the user selects a round by mouse or keyboard. */
   onPick?: (round: number) => void;
-  /** Whether the scale is logarithmic. Values that are not above 0 are then omitted. */
+  /** Whether the vertical scale is logarithmic. If so, zero and negative values are omitted. */
   logarithmic?: boolean;
   /** Height in pixels, without title and legend. */
   height?: number;
@@ -32,7 +35,7 @@ interface LineChartProps {
   fileName?: string;
 }
 
-/** A line chart by round, with its data and downloads. Fills the available width. */
+/** A line chart of values per round, with a data table and download buttons. Fills the available width. */
 export function LineChart(props: LineChartProps) {
   const { title, lines, marker, onPick, logarithmic = false, height = 200 } = props;
   const box = useRef<HTMLDivElement>(null);
@@ -110,7 +113,7 @@ export function LineChart(props: LineChartProps) {
   );
 }
 
-/** Resolves the colors of lines, for canvases and files. */
+/** Resolves the lines' CSS variables to concrete colors, for canvases and exported files. */
 function resolved(lines: readonly Line[], scheme?: 'light' | 'dark'): Line[] {
   return lines.map((line) => ({ ...line, color: resolveColor(line.color, scheme) }));
 }

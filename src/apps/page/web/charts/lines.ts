@@ -3,14 +3,14 @@ import { formatNumber, powersOfTen, ticks } from './axis.ts';
 import { csv } from './download.ts';
 import { type ChartPalette, label, line, type Picture, round, type SvgShape } from './svg.ts';
 
-/** A line of values by round. */
+/** A line with one value per round. */
 export interface Line {
   readonly label: string;
-  /** By round, from round 0; null: not known. */
+  /** The values, indexed by round from 0. Null means that the value is unknown. */
   readonly values: ArrayLike<number | null>;
   /** A CSS color, such as "var(--series-1)". */
   readonly color: string;
-  /** Whether the line is dashed, since another line has the same color. */
+  /** Whether the line is dashed, to distinguish it from another line of the same color. */
   readonly dashed?: boolean;
 }
 
@@ -27,7 +27,7 @@ export function lastRound(lines: readonly Line[]): number {
   return Math.max(0, ...lines.map(({ values }) => values.length - 1));
 }
 
-/** Formats the value of a line at a round; an empty text if it is not known. */
+/** Formats the value of a line at a round. Returns an empty string if the value is unknown. */
 export function valueAt({ values }: Line, round: number): string {
   const value = values[round];
   return value === undefined || value === null ? '' : formatNumber(value);
@@ -36,7 +36,7 @@ export function valueAt({ values }: Line, round: number): string {
 /** Step of the Page Up and Page Down keys, in rounds. */
 const PAGE = 10;
 
-/** Returns the round that a slider key selects; null: the key has no effect. */
+/** Returns the round that a key press selects on a slider, or null if the key has no effect. */
 export function roundAfterKey(key: string, round: number, last: number): number | null {
   const steps: Readonly<Record<string, number>> = {
     ArrowRight: 1,
@@ -52,7 +52,7 @@ export function roundAfterKey(key: string, round: number, last: number): number 
   return step === null ? null : Math.min(last, Math.max(0, round + step));
 }
 
-/** Returns the records of the lines' table; the first contains the column names. */
+/** Returns the rows of the lines' data table. The first row has the column names. */
 export function linesTable(lines: readonly Line[]): string[][] {
   const rounds = Array.from({ length: lastRound(lines) + 1 }, (_, round) => [
     `${round}`,
@@ -76,7 +76,7 @@ const RIGHT = 20;
 const PLOT_HEIGHT = 320;
 const LEGEND_LINE = 20;
 
-/** Draws lines with axes and a legend, for a file. */
+/** Draws lines with axes and a legend, for an exported file. */
 export function linesPicture({
   title,
   lines,
@@ -145,7 +145,7 @@ function scaleOf(lines: readonly Line[], logarithmic: boolean) {
   const share = (value: number) =>
     logarithmic ? Math.log(value / low) / Math.log(high / low) : (value - low) / (high - low);
   return {
-    // A logarithmic scale has no position for values that are not above 0.
+    // A logarithmic scale cannot show zero or negative values.
     y: (value: number) =>
       logarithmic && value <= 0 ? Number.NaN : TOP + (1 - share(value)) * PLOT_HEIGHT,
     marks: logarithmic ? powersOfTen(low, high) : ticks(low, high),
@@ -173,7 +173,7 @@ export function shorten(text: string, most = 100): string {
   return text.length <= most ? text : `${text.slice(0, Math.max(0, most - 1))}…`;
 }
 
-/** Returns a figure by round, from round 0; null for rounds that were not received. */
+/** Extracts one per-round statistic into an array indexed by round from 0. Rounds that were not received are null. */
 export function byRound(
   rounds: readonly RoundFigures[],
   figure: 'holding' | 'distinct' | 'spread' | ((figures: RoundFigures) => number),

@@ -7,13 +7,13 @@ import type { ChartPalette } from './svg.ts';
 export interface Plot {
   /** Redraws the lines with new values. */
   draw(lines: readonly Line[]): void;
-  /** Highlights a round; null: none. */
+  /** Highlights a round, or clears the highlight if `round` is null. */
   mark(round: number | null): void;
   end(): void;
 }
 
 export interface PlotOptions {
-  /** The lines. Their colors and those of the palette must be resolved. */
+  /** The lines to draw. Their colors and the palette's colors must not contain CSS variables. */
   readonly lines: readonly Line[];
   readonly palette: ChartPalette;
   readonly logarithmic: boolean;
@@ -26,7 +26,7 @@ export interface PlotOptions {
 }
 
 const FONT = '12px system-ui, sans-serif';
-/** Minimum width in pixels. A narrower element is hidden. */
+/** The minimum width of a plot, in pixels. A narrower container is assumed to be hidden. */
 const NARROWEST = 40;
 
 /** Draws lines with uPlot into an element. */
@@ -75,7 +75,7 @@ export function createPlot(box: HTMLElement, options: PlotOptions): Plot {
           width: 2,
           ...(dashed ? { dash: DASHES } : {}),
           spanGaps: true,
-          // A line needs two points, so a single one is drawn as a dot.
+          // A line needs two points, so a single point is drawn as a dot.
           points: { show: ({ data }: uPlot) => data[0].length === 1 },
         })),
       ],
@@ -117,10 +117,10 @@ export function createPlot(box: HTMLElement, options: PlotOptions): Plot {
   };
 }
 
-/** Distances between tick marks for whole numbers. */
+/** The allowed tick steps for an integer axis. */
 const WHOLE = Array.from({ length: 8 }, (_, power) => [1, 2, 5].map((n) => n * 10 ** power)).flat();
 
-/** Returns the width of the axis, which depends on its longest number. */
+/** Returns the width of the vertical axis in pixels, based on its longest tick label. */
 function widthOf(_: uPlot, values: string[] | null): number {
   return 18 + 7 * Math.max(2, ...(values ?? []).map((value) => `${value}`.length));
 }

@@ -9,7 +9,7 @@ export interface SvgShape {
   readonly text?: string;
 }
 
-/** A picture made of shapes, for the page and for files. Sizes are in pixels. */
+/** A picture made of SVG shapes, for display in the web UI or export to a file. Sizes are in pixels. */
 export interface Picture {
   readonly width: number;
   readonly height: number;
@@ -25,7 +25,7 @@ export interface ChartPalette {
   readonly line: string;
 }
 
-/** The palette of the page, which follows its theme. */
+/** The web UI's palette. It uses CSS variables, so it follows the current theme. */
 export const PAGE_PALETTE: ChartPalette = {
   ground: 'var(--ground)',
   text: 'var(--text)',
@@ -76,7 +76,7 @@ export function line(
   };
 }
 
-/** Creates a text; the point is on its baseline. */
+/** Creates a text element whose baseline passes through the given point. */
 export function label(
   text: string,
   [x, y]: readonly [number, number],
@@ -95,7 +95,7 @@ export function round(pixels: number): number {
   return Math.round(pixels * 100) / 100;
 }
 
-/** Resolution of PNG files, relative to the page. */
+/** The scale factor of exported PNG files, relative to the picture's size on screen. */
 const SHARPNESS = 2;
 
 /** Downloads a picture as an SVG file. */

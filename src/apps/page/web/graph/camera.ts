@@ -1,27 +1,30 @@
 import type { Camera } from 'sigma';
 import type { CameraState } from 'sigma/types';
 
-/** The visible section: its center, as a share of the graph's extent, and its size (1: the whole graph). */
+/**
+ * The visible area of a graph. `x` and `y` are its center, as fractions of the graph's extent. `ratio` is its size,
+ * where 1 shows the whole graph.
+ */
 interface View {
   readonly x: number;
   readonly y: number;
   readonly ratio: number;
 }
 
-/** The part of sigma's camera that keys control. */
+/** The subset of sigma's camera API that keyboard navigation needs. */
 export interface Movable {
   getState(): View;
   setState(state: View): unknown;
 }
 
-/** The shortcuts, for the help dialog. */
+/** The camera's keyboard shortcuts, for the help dialog. */
 export const CAMERA_KEYS = [
   ['+ −', 'zoom (focus in the graph)'],
   ['← ↑ → ↓', 'move (focus in the graph)'],
   ['0', 'reset zoom (focus in the graph)'],
 ] as const;
 
-/** Distance of one move, as a share of the visible section. */
+/** How far one key press pans, as a fraction of the visible area. */
 const STEP = 0.15;
 const ZOOM = 1.5;
 const WAYS: Readonly<Record<string, readonly [x: number, y: number]>> = {
@@ -60,7 +63,7 @@ export function createCameraLink(): CameraLink {
       const [other] = cameras;
       if (other !== undefined) camera.setState(other.getState());
       const moved = (state: CameraState) => {
-        // Ignores the updates that this function causes itself.
+        // Ignore the `updated` events that this handler itself triggers on the other cameras.
         if (moving) return;
         moving = true;
         for (const each of cameras) if (each !== camera) each.setState(state);
@@ -76,7 +79,7 @@ export function createCameraLink(): CameraLink {
   };
 }
 
-/** The buttons that zoom: the key for `moveCamera`, the sign, and the name. */
+/** The zoom buttons. Each entry has the key to pass to `moveCamera`, the visible label, and the accessible name. */
 export const ZOOMS = [
   ['+', '+', 'Zoom in'],
   ['-', '−', 'Zoom out'],

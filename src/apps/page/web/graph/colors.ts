@@ -2,7 +2,7 @@ import type { Color } from '../../../../simulation/pictures/colors.ts';
 import { resolveColor } from '../charts/colors.ts';
 import { JUST_NOW, type Paint } from './paint.ts';
 
-/** The page's colors that a drawn graph uses. */
+/** The theme colors that are used to draw a graph. */
 export interface GraphTheme {
   readonly ground: Color;
   readonly text: Color;
@@ -12,7 +12,7 @@ export interface GraphTheme {
   readonly nodes: NodeColors;
 }
 
-/** Returns the colors of a theme; absent: of the current one. */
+/** Returns the graph colors for `scheme`, or for the current theme if it is omitted. */
 export function themeNow(scheme?: 'light' | 'dark'): GraphTheme {
   const of = (name: string) => parts(resolveColor(`var(--${name})`, scheme));
   const ground = of('ground');
@@ -32,10 +32,10 @@ export function themeNow(scheme?: 'light' | 'dark'): GraphTheme {
   };
 }
 
-/** Above this number, edges are thin lines, since wider ones are slow without a GPU. */
+/** A graph with more edges than this is drawn with thin lines, because wider lines are slow without a GPU. */
 export const MANY_EDGES = 600;
 
-/** Returns the opacity of each edge. The more edges, the paler they are. */
+/** Returns the opacity of edges. The more edges a graph has, the fainter they are. */
 export function edgeOpacity(edges: number): number {
   return edges <= MANY_EDGES ? 0.8 : Math.max(0.03, 8 / Math.sqrt(edges));
 }
@@ -45,7 +45,7 @@ export function rgb([red, green, blue]: Color, opacity = 1): string {
   return `rgba(${red}, ${green}, ${blue}, ${opacity})`;
 }
 
-/** Parses a computed color, which is rgb(…) for all colors of the page. */
+/** Parses a computed CSS color. All colors of the web UI compute to the form rgb(…). */
 function parts(color: string): Color {
   const [red = 0, green = 0, blue = 0] = (color.match(/[\d.]+/g) ?? []).map(Number);
   return [red, green, blue];
@@ -53,24 +53,27 @@ function parts(color: string): Color {
 
 /** The colors of nodes in a theme. */
 export interface NodeColors {
-  /** Nodes that hold the final value, such as a rumor, and those that do since the last round. */
+  /**
+   * `heard` is for nodes that hold the final value, such as a rumor. `news` is for nodes that received it in the latest
+   * round.
+   */
   readonly heard: Color;
   readonly news: Color;
-  /** Nodes that have not heard a rumor, and their outline. */
+  /** `unheard` is the fill of nodes that have not heard the rumor, and `edge` is their outline. */
   readonly unheard: Color;
   readonly edge: Color;
-  /** Other values from low to high: red, green and blue of 256 shades, one byte each. */
+  /** The color scale for all other values, from low to high: 256 shades, each as three bytes (red, green, blue). */
   readonly shades: Uint8Array;
 }
 
 /**
- * The scale of values. Its lightness grows evenly and stays apart from the colors of final values, so that all can be
- * told apart by color-blind people and in gray.
+ * The color scales for node values. Lightness changes evenly along each scale and differs from that of the final-value
+ * colors, so all colors remain distinguishable for color-blind users and in grayscale.
  */
 const LIGHT = shadesOf([225, 238, 236], [150, 199, 201], [74, 142, 163]);
 const DARK = shadesOf([38, 56, 66], [45, 91, 107], [74, 142, 156]);
 
-/** Returns the scale of values on a light or a dark background. */
+/** Returns the color scale for node values on a light or dark background. */
 export function valueShades(isDark: boolean): Uint8Array {
   return isDark ? DARK : LIGHT;
 }

@@ -3,10 +3,10 @@ import type { GraphPicture } from '../../../../base/gen/gossip/v1/simulation_pb.
 import { hasNode } from '../../replay/affected.ts';
 import { type GraphTheme, rgb } from './colors.ts';
 
-/** More cut edges than this would cover the graph. The shapes of the nodes still show the partition. */
+/** The maximum number of cut edges to draw. More would obscure the graph, and the node shapes still show the partition. */
 const MOST = 600;
 
-/** Lists the two nodes of each edge that a partition cuts; none if they are too many to draw. */
+/** Lists the endpoints of each edge that a partition cuts. Returns an empty list if there are too many to draw. */
 export function listCuts(
   { sources, targets }: Pick<GraphPicture, 'sources' | 'targets'>,
   cutOff: Uint8Array | undefined,
@@ -20,7 +20,7 @@ export function listCuts(
   return cuts;
 }
 
-/** Draws cut edges as dashed lines that cover the usual ones. `placeOf` returns the position of a node in pixels. */
+/** Draws cut edges as dashed lines on top of the regular edges. `placeOf` returns the position of a node in pixels. */
 export function drawCuts(
   context: CanvasRenderingContext2D,
   cuts: ReturnType<typeof listCuts>,

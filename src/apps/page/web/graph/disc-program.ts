@@ -6,11 +6,11 @@ import { hasNode } from '../../replay/affected.ts';
 import type { NodeColors } from './colors.ts';
 import { JUST_NOW, type Paint } from './paint.ts';
 
-/** The appearance of a graph's nodes. Changed fields take effect when the nodes are drawn again. */
+/** The appearance of a graph's nodes. Changes to these fields take effect the next time the nodes are drawn. */
 export interface DiscLook {
   paint: Paint;
   colors: NodeColors;
-  /** The color around nodes. Components are 0..255. */
+  /** The background color around nodes. Its components range from 0 to 255. */
   ground: Color;
 }
 
@@ -21,20 +21,21 @@ export interface DiscProgram {
   repaint(): void;
 }
 
-/** The node's number, added to its data for sigma. */
+/** The extra field in a node's sigma data: its node index. */
 export interface DiscData {
   readonly node: number;
 }
 
 const UNIFORMS = ['u_matrix', 'u_pixels', 'u_news', 'u_edge', 'u_ground'] as const;
-/** Byte offset of a node's color and look, after x, y and the size. */
+/** The byte offset of a node's fill (RGB and a style byte) in its vertex, after the floats for x, y and size. */
 const FILL = 12;
-/** How a node is drawn, in the last byte of its color. */
+/** The node styles, as encoded in the last (alpha) byte of the fill. */
 const LOOK = { outlined: 0, hollow: 84, solid: 168, haloed: 252 };
-/** Its shape, in the two lowest bits of that byte. */
+/** The node shapes, as encoded in the two lowest bits of the same byte. */
 const SHAPE = { square: 1, cross: 2 };
 
-// Radii as multiples of the node's radius: a gap to the edges up to 1.14, and a halo up to 1.8.
+// Distances in the shaders are multiples of the node's radius. The gap that separates a node from its edges extends to
+// 1.14, and the halo to 1.8.
 const VERTEX_SHADER = /* glsl */ `
 attribute vec4 a_fill;
 attribute vec2 a_position;
@@ -90,7 +91,10 @@ void main(void) {
   gl_FragColor = vec4(color, 1.0) * alpha;
 }`;
 
-/** Creates a node program for sigma. The data of each node must contain its number as `node`, in ascending order. */
+/**
+ * Creates a node program for sigma. Each node's data must contain its node index as `node`, and the nodes must be in
+ * ascending order.
+ */
 export function createDiscProgram(look: DiscLook): DiscProgram {
   const drawn = new Set<Discs>();
 
@@ -99,7 +103,7 @@ export function createDiscProgram(look: DiscLook): DiscProgram {
     #nodes = 0;
 
     constructor(gl: WebGLRenderingContext, _pickingBuffer: unknown, renderer: Sigma) {
-      // Nothing is drawn for picking, since reading pixels is slow without a GPU.
+      // Pass no picking buffer, because reading pixels back is slow without a GPU.
       super(gl, null, renderer);
       drawn.add(this);
     }
@@ -135,7 +139,10 @@ export function createDiscProgram(look: DiscLook): DiscProgram {
       this.#fill(node, 4 * start);
     }
 
-    /** Writes bytes instead of floats: some colors would be a NaN, whose bits may change. */
+    /**
+     * Writes a node's fill as bytes rather than as a packed float. Some colors would form a NaN, whose bits are not
+     * guaranteed to be preserved.
+     */
     #fill(node: number, start: number) {
       const { paint, colors } = look;
       const bytes = this.#bytes;
@@ -198,7 +205,7 @@ export function createDiscProgram(look: DiscLook): DiscProgram {
   };
 }
 
-/** Draws nothing. Replaces sigma's layer for hovered nodes, which would show outdated colors. */
+/** A node program that draws nothing. It replaces sigma's program for hovered nodes, which would show stale colors. */
 export const NoDiscs = class {
   drawLabel: undefined;
   drawHover: undefined;

@@ -9,20 +9,23 @@ import { drawHulls, type Hulls } from './hulls.ts';
 import { drawNames, type NamedDisc, shortName } from './names.ts';
 import { drawMarks, type Marks, placeOf } from './overlay.ts';
 
-/** What is drawn around the nodes: communities and cut edges below them, and names, messages and highlights above them. */
+/**
+ * The 2D canvas layers around the nodes. Community areas and cut edges are drawn below the nodes; names, messages and
+ * highlights are drawn above them.
+ */
 interface Drawings {
-  /** Draws everything, after the camera has moved. */
+  /** Redraws all layers, as needed after the camera has moved. */
   draw(): void;
-  /** Draws what depends on the colors of nodes. */
+  /** Redraws only the layers that depend on the nodes' paint. */
   repaint(): void;
   drawMarks(): void;
-  /** Shows the areas of communities, given by node; null: none. */
+  /** Shows the area of each community, given the community of each node. Null hides the areas. */
   showCommunities(communities: ArrayLike<number> | null): void;
-  /** Sets new positions, which the next drawing uses. */
+  /** Sets new node positions. They take effect at the next draw. */
   place(places: Places): void;
 }
 
-/** The state that drawings read whenever they draw. */
+/** The shared state that the layers read each time they are drawn. */
 interface Drawn {
   readonly look: DiscLook;
   readonly marks: Marks;
@@ -30,10 +33,10 @@ interface Drawn {
   readonly textOf: (node: number) => string;
 }
 
-/** Names are shown if at most this number of nodes is in sight. */
+/** Node names are shown only if at most this many nodes are in the viewport. */
 const MOST_NAMED = 400;
 
-/** Creates the drawings of a graph. */
+/** Creates the 2D canvas layers of a graph. */
 export function createDrawings(
   renderer: Sigma,
   picture: GraphPicture,
@@ -43,7 +46,7 @@ export function createDrawings(
   const partition = createLayer(renderer, 'partition', { afterLayer: 'edges' });
   const names = createLayer(renderer, 'names', { afterLayer: 'hoverNodes' });
   const above = createLayer(renderer, 'marks', { afterLayer: 'names' });
-  // The most important nodes are named first.
+  // Nodes with the highest degree get first claim on space for their names.
   const degrees = degreesOf(picture.x.length, picture);
   const order = Array.from(degrees.keys()).sort((a, b) => degrees[b] - degrees[a]);
   let places: Places = picture;
@@ -53,7 +56,7 @@ export function createDrawings(
   let cutOff: Uint8Array | undefined;
   let cuts = listCuts(picture, cutOff);
 
-  /** Returns the nodes in sight, or none if they are too many for names. */
+  /** Returns the nodes in the viewport, or an empty list if there are too many to label. */
   function namedDiscs(): NamedDisc[] {
     const { width, height } = renderer.getDimensions();
     const inSight: NamedDisc[] = [];
@@ -120,7 +123,7 @@ export function createDrawings(
     },
     repaint() {
       drawPartition();
-      // Names on nodes contrast with their colors.
+      // The color of a name on a node is chosen to contrast with the node's color, so redraw the names too.
       if (areNamesShown) writeNames();
     },
     drawMarks: drawAbove,
@@ -137,14 +140,17 @@ export function createDrawings(
   };
 }
 
-/** A canvas above or below the nodes, in pixels of the page. */
+/** A canvas above or below the nodes. Its coordinates are in CSS pixels. */
 interface Layer {
   readonly context: CanvasRenderingContext2D;
-  /** Clears the layer and draws on it; null: it stays empty and costs nothing. */
+  /**
+   * Clears the layer and calls `drawing` to fill it. If `drawing` is null, the layer is hidden and has no rendering
+   * cost.
+   */
   draw(drawing: ((context: CanvasRenderingContext2D) => void) | null): void;
 }
 
-/** Adds a canvas to a drawn graph. It follows the size of the graph. */
+/** Adds a canvas to a sigma renderer. The canvas is resized together with the renderer. */
 function createLayer(
   renderer: Sigma,
   id: string,
@@ -163,7 +169,8 @@ function createLayer(
   return {
     context,
     draw(drawing) {
-      // The browser blends all visible layers in every frame, which is slow without a GPU.
+      // Hide an empty layer, because the browser composites all visible layers in every frame, which is slow without a
+      // GPU.
       canvas.classList.toggle('empty', drawing === null);
       if (drawing === null) return;
       const { width, height } = renderer.getDimensions();

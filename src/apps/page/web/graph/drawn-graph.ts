@@ -14,19 +14,19 @@ import type { Paint } from './paint.ts';
 
 /** A graph drawn with WebGL. */
 export interface DrawnGraph {
-  /** Changes the colors at the next frame, without redrawing edges and labels. */
+  /** Updates the node colors at the next frame, without redrawing edges and labels. */
   paint(paint: Paint): void;
   /** Highlights nodes and an exchange at the next frame. */
   mark(marks: Partial<Marks>): void;
-  /** Sets the measure that determines the areas of nodes; null: all have the same size. */
+  /** Sets the per-node measure that determines each node's area. Null gives all nodes the same size. */
   size(measure: ArrayLike<number> | null): void;
-  /** Shows the areas of communities, given by node; null: none. */
+  /** Shows the area of each community, given the community of each node. Null hides the areas. */
   showCommunities(communities: ArrayLike<number> | null): void;
-  /** Moves all nodes, while a layout settles. */
+  /** Moves all nodes to new positions. Used while a layout is converging. */
   place(places: Places): void;
-  /** Applies the current theme of the page. */
+  /** Applies the web UI's current theme. */
   retheme(): void;
-  /** Adapts to a new size of the element. */
+  /** Adapts to a change in the size of the container element. */
   resize(): void;
   readonly camera: ReturnType<Sigma['getCamera']>;
   /** Moves the camera to a node. */
@@ -35,23 +35,23 @@ export interface DrawnGraph {
   end(): void;
 }
 
-/** Callbacks and space of a drawn graph. */
+/** The callbacks and layout options of a drawn graph. */
 export interface DrawnGraphOptions {
-  /** Height of the space for texts above the graph, in pixels. */
+  /** The height reserved for text above the graph, in pixels. */
   readonly headroom: number;
-  /** Called when a node is clicked, or with null for the background. */
+  /** Called with the node that was clicked, or with null if the background was clicked. */
   readonly picked: (node: number | null) => void;
   /** Returns the label of a hovered or highlighted node. */
   readonly textOf: (node: number) => string;
 }
 
-/** Up to this number of nodes, the whole graph can be read. */
+/** A graph with at most this many nodes is legible without zooming in. */
 const FEW_NODES = 400;
 
 /**
- * Draws a graph into an element that has a size.
+ * Draws a graph into an element, which must already have a size.
  *
- * @throws Error if WebGL is missing
+ * @throws Error if WebGL is unavailable
  */
 export function drawGraph(
   element: HTMLElement,
@@ -66,7 +66,8 @@ export function drawGraph(
   let places: Places = { x: picture.x, y: picture.y };
   let radii = radiiOf(picture.x.length, null, areaOf(element));
   const graph = sigmaGraph(picture, radii);
-  // Sigma renders at once, and edges are slow without a GPU, so it gets the graph after its section.
+  // Sigma renders immediately, and drawing edges is slow without a GPU. To avoid a wasted render, start with an empty
+  // graph and set the real graph only after the bounding box.
   const renderer = new Sigma(new Graph(), element, {
     ...sigmaSettings(picture.sources.length),
     ...themeSettings(picture.sources.length, theme),
@@ -77,14 +78,14 @@ export function drawGraph(
   if (headroom > 0) fit();
   renderer.setGraph(graph);
   const drawings = createDrawings(renderer, picture, { look, marks, theme: () => theme, textOf });
-  // Sigma has already rendered once.
+  // Sigma has already rendered once, before the `afterRender` listener is attached.
   drawings.draw();
   renderer.on('afterRender', drawings.draw);
 
   let waiting = 0;
   let repaint = false;
   let remark = false;
-  // Redraws only layers that changed, since each is slow without a GPU.
+  // Redraws only the layers that changed, because drawing each layer is slow without a GPU.
   const drawSoon = (what: 'nodes' | 'marks') => {
     if (what === 'nodes') repaint = true;
     else remark = true;
@@ -111,7 +112,7 @@ export function drawGraph(
     drawSoon('marks');
   };
   const [mouse, touch] = [renderer.getMouseCaptor(), renderer.getTouchCaptor()];
-  // Sigma's own handlers would read pixels at every move of the pointer.
+  // Remove sigma's handlers, which would read back pixels on every pointer move.
   mouse.removeAllListeners();
   touch.removeAllListeners();
   mouse.on('mousemove', (point) => hover(nodeUnder(point)));
@@ -122,7 +123,8 @@ export function drawGraph(
     if (point !== undefined) picked(nodeUnder(point));
   });
 
-  // Sigma's own dimensions do not show whether nodes fit, since it also resizes itself with the window.
+  // Track the dimensions that the node sizes were computed for. Sigma's current dimensions cannot serve that purpose,
+  // because sigma also resizes itself when the window is resized.
   let fitted = renderer.getDimensions();
   let measure: ArrayLike<number> | null = null;
   const resizeNodes = () => {
@@ -175,7 +177,7 @@ export function drawGraph(
       const { x, y } = renderer.getNodeDisplayData(String(node))!;
       const camera = renderer.getCamera();
       const most = picture.x.length <= FEW_NODES ? 1 : 0.4;
-      // A small graph that is completely visible does not move.
+      // Do not move the camera if the graph is small and already fully visible.
       if (camera.ratio < 1 || most < 1) {
         camera.setState({ x, y, ratio: Math.min(camera.ratio, most) });
       }
@@ -191,7 +193,7 @@ function areaOf(element: HTMLElement): number {
   return Math.max(1, element.clientWidth * element.clientHeight);
 }
 
-/** Converts a graph for sigma. Keys of nodes and edges are their numbers. */
+/** Converts a graph to sigma's format. The keys of nodes and edges are their indices. */
 function sigmaGraph({ names, sources, targets, x, y }: GraphPicture, radii: Float32Array): Graph {
   const graph = new Graph({ type: 'undirected', allowSelfLoops: false });
   for (let node = 0; node < x.length; node++) {
@@ -211,10 +213,10 @@ function sigmaGraph({ names, sources, targets, x, y }: GraphPicture, radii: Floa
   return graph;
 }
 
-/** Above this number, edges are hidden while the camera moves. */
+/** With more edges than this, edges are hidden while the camera moves. */
 const TOO_MANY_EDGES = 20_000;
 
-/** Returns sigma's settings for a graph of this size, without the theme's. */
+/** Returns sigma's theme-independent settings for a graph with this many edges. */
 function sigmaSettings(edges: number): Partial<Settings> {
   return {
     allowInvalidContainer: true,
@@ -235,7 +237,7 @@ function sigmaSettings(edges: number): Partial<Settings> {
 /** Returns sigma's settings for a theme. */
 function themeSettings(edges: number, { line }: GraphTheme): Partial<Settings> {
   const opacity = edgeOpacity(edges);
-  // Sigma blends premultiplied colors.
+  // Sigma expects colors with premultiplied alpha.
   const parts = line.map((part) => Math.round(part * opacity));
   return {
     defaultEdgeColor: `rgba(${parts.join(', ')}, ${opacity.toFixed(3)})`,

@@ -1,7 +1,7 @@
 import type { Coordinates } from 'sigma/types';
 import { type NodeColors, rgb } from './colors.ts';
 
-/** The messages of a round on their way. */
+/** The messages of a round that are in flight, for animation. */
 export interface Flight {
   /** The exchanges of the round in order, as parallel arrays. */
   readonly exchanges: {
@@ -9,25 +9,34 @@ export interface Flight {
     readonly partners: ArrayLike<number>;
     readonly initiatorsBefore: ArrayLike<number>;
     readonly partnersBefore: ArrayLike<number>;
-    /** With simulated faults: 0, REQUEST_LOST or REPLY_LOST, as `Fate` of host.proto. */
+    /**
+     * Present only with simulated faults: the outcome of each exchange, with the values of `Fate` in host.proto (0,
+     * `REQUEST_LOST` or `REPLY_LOST`).
+     */
     readonly fates?: ArrayLike<number>;
   };
-  /** Number of exchanges that are over. Its fraction is the progress of the next one. */
+  /**
+   * The animation's position. The integer part is the number of completed exchanges, and the fractional part is the
+   * progress of the next exchange.
+   */
   readonly at: number;
   /** Whether all exchanges take effect together, at the end of the round. */
   readonly isAtOnce: boolean;
-  /** The final value. Messages that carry it are highlighted. */
+  /** The aggregate's final value. Messages that carry this value are highlighted. */
   readonly final: number;
 }
 
 const REQUEST_LOST = 1;
 const REPLY_LOST = 2;
-/** Share of a round that a message is visible. */
+/** The fraction of a round during which a message is visible. */
 const AIR = 0.3;
-/** Maximum number of exchanges that are drawn at a time; others are left out evenly. */
+/** The maximum number of exchanges drawn at once. If there are more, an evenly spaced subset is drawn. */
 const MOST = 800;
 
-/** Draws each exchange as two messages that cross on their edge. `placeOf` returns the position of a node in pixels. */
+/**
+ * Draws each exchange as two messages that pass each other on the edge between its nodes. `placeOf` returns the
+ * position of a node in pixels.
+ */
 export function drawFlight(
   context: CanvasRenderingContext2D,
   { exchanges, at, isAtOnce, final }: Flight,
@@ -41,7 +50,7 @@ export function drawFlight(
   const first = isAtOnce ? 0 : Math.floor(at);
   const end = Math.min(count, Math.ceil(at + air));
   const step = Math.max(1, Math.ceil((end - first) / MOST));
-  // Aligned, so that the same messages stay visible from frame to frame.
+  // Start at a multiple of `step`, so that the same messages stay visible from frame to frame.
   for (let index = Math.ceil(first / step) * step; index < end; index += step) {
     const passed = isAtOnce ? at / count : 1 - (index + 1 - at) / air;
     if (passed <= 0 || passed >= 1) continue;
@@ -58,7 +67,7 @@ export function drawFlight(
       context.stroke();
     }
     for (const side of [0, 1]) {
-      // Nobody answers a request that was lost.
+      // A lost request gets no reply.
       if (side === 1 && fate === REQUEST_LOST) continue;
       const isLost = fate === (side === 0 ? REQUEST_LOST : REPLY_LOST);
       const way = isLost ? Math.min(0.5, part) : part;

@@ -4,10 +4,13 @@ export interface Places {
   readonly y: ArrayLike<number>;
 }
 
-/** Graphs with more nodes take seconds to lay out and to draw, so they begin with a rough layout and a still. */
+/**
+ * A graph with more nodes than this takes seconds to lay out and draw, so it is first shown as a static image with a
+ * rough layout.
+ */
 export const LARGE_GRAPH = 2000;
 
-/** Returns the least and the greatest coordinate. */
+/** Returns the minimum and maximum coordinate. */
 export function boundsOf(coordinates: ArrayLike<number>): [least: number, greatest: number] {
   let [least, greatest] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
   for (let node = 0; node < coordinates.length; node++) {
@@ -18,8 +21,9 @@ export function boundsOf(coordinates: ArrayLike<number>): [least: number, greate
 }
 
 /**
- * Returns the radii of nodes in pixels, by node. A measure (at least 0) determines their areas, from a tenth of the
- * largest area for 0. Without one, all are equal. Together they cover about a twentieth of the picture's `pixels`.
+ * Returns the radius of each node, in pixels. If a non-negative measure is given, a node's area grows linearly with it,
+ * and a value of 0 gets a tenth of the largest area. Otherwise all radii are equal. Together, the nodes cover about a
+ * twentieth of the picture's area, `pixels`.
  */
 export function radiiOf(
   nodes: number,
@@ -57,7 +61,10 @@ interface GraphPoint {
   readonly y: number;
 }
 
-/** Returns the nearest node whose reach includes a point; null: none. */
+/**
+ * Returns the nearest node whose hit radius contains a point, or null if there is none. `reaches` holds the hit radii,
+ * and `perReach` converts them to graph coordinates.
+ */
 export function nodeAt(
   { x, y }: GraphPoint,
   places: Places,
@@ -78,10 +85,13 @@ export function nodeAt(
 
 /** The space around a drawn graph, in pixels. */
 export const PADDING = 28;
-/** Height of the legend below a graph with texts above it, in pixels. */
+/** The height reserved for the legend below the graph, in pixels. It applies only if there is also text above the graph. */
 const FOOTROOM = 30;
 
-/** Returns the section of the graph that is fitted into this height in pixels: all nodes, and space above them. */
+/**
+ * Returns the bounding box to fit into a viewport of `height` pixels. It covers all nodes, plus `headroom` pixels of
+ * space above them.
+ */
 export function boxBelow({ x, y }: Places, height: number, headroom: number) {
   const [left, right] = boundsOf(x);
   const [top, bottom] = boundsOf(y);

@@ -16,20 +16,23 @@ import { boundsOf, radiiOf } from './geometry.ts';
 import { shortName } from './names.ts';
 import { holdsText, type Paint, RUMOR_STATES, type ValueRange } from './paint.ts';
 
-/** The contents of a picture file: a graph at a moment. */
+/** The content of an exported image: the state of a graph at one moment of a run. */
 export interface GraphMoment {
   readonly graph: Omit<GraphPicture, '$typeName' | 'communities'>;
   readonly paint: Paint;
   readonly scale: ValueRange;
-  /** The final value. Marked nodes hold it or, for mean, are within the tolerance of it. */
+  /**
+   * The aggregate's final value. Marked nodes hold this value or, for the `mean` aggregate, are within the tolerance of
+   * it.
+   */
   readonly final: number;
   readonly isMean: boolean;
-  /** By node: the measure that determines the node's area, or null. */
+  /** The per-node measure that determines each node's area, or null for equal sizes. */
   readonly sizes: ArrayLike<number> | null;
-  /** By node: the community, which has a colored outline; null: none is shown. */
+  /** The community of each node, shown as a colored outline. Null hides communities. */
   readonly communities: ArrayLike<number> | null;
   readonly exchange: { readonly initiator: number; readonly partner: number } | null;
-  /** The title, and below it the caption that describes the moment. */
+  /** The title. The caption is shown below it and describes the moment. */
   readonly title: string;
   readonly caption: string;
   readonly palette: ChartPalette;
@@ -39,10 +42,10 @@ export interface GraphMoment {
 const WIDTH = 1000;
 const HEIGHT = 800;
 const BOX = { left: 30, top: 90, width: 920, height: 640 };
-/** Up to this number of nodes, all names are shown. */
+/** Node names are shown only in graphs with at most this many nodes. */
 const FEW_NODES = 80;
 
-/** Draws a whole graph at a moment, for a file. */
+/** Draws a whole graph at one moment of a run, for an exported file. */
 export function graphPicture(moment: GraphMoment): Picture {
   const { graph, paint, sizes, palette, colors, title, caption, exchange } = moment;
   const nodes = graph.x.length;
@@ -83,7 +86,7 @@ export function graphPicture(moment: GraphMoment): Picture {
   return { width: WIDTH, height: HEIGHT, title: `${title}, ${caption}`, shapes };
 }
 
-/** Scales the places of nodes to fill the box. */
+/** Scales the node positions to fill `BOX`. */
 function placesOf({ x, y }: GraphMoment['graph']): { x: number[]; y: number[] } {
   const [left, right] = boundsOf(x);
   const [top, bottom] = boundsOf(y);
@@ -95,7 +98,7 @@ function placesOf({ x, y }: GraphMoment['graph']): { x: number[]; y: number[] } 
   };
 }
 
-/** Draws all edges as one path. The more edges, the paler they are. */
+/** Draws all edges as one path. The more edges there are, the fainter they are drawn. */
 function edgesOf(
   { sources, targets }: GraphMoment['graph'],
   x: readonly number[],
@@ -156,7 +159,7 @@ function legendOf({ paint, scale, final, isMean, palette, colors, communities }:
   return shapes;
 }
 
-/** Adds a halo to a text, so that it is readable on edges and nodes. */
+/** Adds a halo in the background color to a text element, so that it is legible over edges and nodes. */
 function onGround(text: SvgShape, { ground }: ChartPalette): SvgShape {
   const halo = { stroke: ground, 'stroke-width': 3, 'paint-order': 'stroke' };
   return { ...text, attributes: { ...text.attributes, ...halo } };

@@ -12,42 +12,45 @@ import type { Paint } from './paint.ts';
 import { drawStill } from './still.ts';
 
 export interface GraphViewProps {
-  /** The graph. A new object is drawn from scratch. */
+  /** The graph. Passing a new object redraws the graph from scratch. */
   readonly picture: GraphPicture;
-  /** The colors of the nodes, from paintOf. Changes are fast enough for 60 rounds per second. */
+  /** The node colors, from `paintOf`. Updating them is fast enough for 60 rounds per second. */
   readonly paint: Paint;
   /** A description for screen readers. */
   readonly label: string;
-  /** By node: a measure of at least 0 that determines the node's area; null: all nodes have the same size. */
+  /** A non-negative per-node measure that determines each node's area. Null gives all nodes the same size. */
   readonly sizes?: ArrayLike<number> | null;
-  /** The positions of nodes while a layout settles; absent: those of the picture. */
+  /** The node positions while a layout is converging. Defaults to the positions in `picture`. */
   readonly places?: Places | null;
-  /** By node: the community, whose area is colored; null: communities are hidden. */
+  /** The community of each node, shown as colored areas. Null hides communities. */
   readonly communities?: ArrayLike<number> | null;
-  /** The selected node; null: none. */
+  /** The selected node, or null if there is no selection. */
   readonly selected?: number | null;
   /** The exchange to highlight, as an arrow from its initiator to its partner. */
   readonly exchange?: { readonly initiator: number; readonly partner: number } | null;
-  /** Height of the space for texts above the graph, in pixels. */
+  /** The height reserved for text above the graph, in pixels. */
   readonly headroom?: number;
-  /** The messages on their way; null: none. */
+  /** The messages in flight, or null if there are none. */
   readonly flight?: Flight | null;
-  /** Called when the user selects a node, or null to clear the selection. Absent: nodes cannot be selected. */
+  /**
+   * Called with the node that the user selects, or with null to clear the selection. If omitted, nodes cannot be
+   * selected.
+   */
   readonly onSelect?: (node: number | null) => void;
-  /** Returns the label of a hovered or highlighted node; absent: its name. */
+  /** Returns the label of a hovered or highlighted node. Defaults to the node's name. */
   readonly textOf?: (node: number) => string;
-  /** A new object moves the camera to its node. */
+  /** The node to move the camera to. The camera moves each time a new object is passed. */
   readonly lookAt?: { readonly node: number } | null;
-  /** Graphs with the same link show the same section. */
+  /** Graphs that share a link pan and zoom together. */
   readonly link?: CameraLink;
 }
 
-/** A drawn graph that can be moved and zoomed by mouse, touch and keyboard. */
+/** A drawn graph that the user can pan and zoom by mouse, touch and keyboard. */
 export function GraphView(props: GraphViewProps) {
   const { picture, paint, label, sizes = null, communities = null, link } = props;
   const { selected = null, exchange = null, flight = null, places = null } = props;
   const box = useRef<HTMLDivElement>(null);
-  // The callbacks of the latest render, for the drawing's event handlers.
+  // Holds the latest props, so that the drawing's event handlers never call stale callbacks.
   const latest = useRef(props);
   latest.current = props;
   const [drawn, setDrawn] = useState<DrawnGraph | null>(null);
@@ -61,7 +64,7 @@ export function GraphView(props: GraphViewProps) {
     let left = false;
     const lost = () =>
       setProblem('The browser stopped drawing this graph, because too many graphs are open.');
-    // Loading sigma fails without WebGL, so it is imported here.
+    // Import dynamically, because loading sigma throws if WebGL is unavailable.
     import('./drawn-graph.ts').then(
       ({ drawGraph }) => {
         if (left) return;
@@ -94,7 +97,7 @@ export function GraphView(props: GraphViewProps) {
   useLayoutEffect(() => drawn?.paint(paint), [drawn, paint]);
   useLayoutEffect(() => drawn?.size(sizes), [drawn, sizes]);
   useLayoutEffect(() => drawn?.showCommunities(communities), [drawn, communities]);
-  // Labels of highlighted nodes contain their values, so they change with the colors.
+  // The labels of highlighted nodes include the nodes' values, so they must be redrawn when the values change.
   const texts = [selected, exchange?.initiator, exchange?.partner].map((node) =>
     node === null || node === undefined ? '' : props.textOf?.(node),
   );
@@ -135,7 +138,7 @@ export function GraphView(props: GraphViewProps) {
         // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard moves and zooms the graph.
         tabIndex={0}
         ref={box}
-        // Clicks do not move the focus here, so that the page's shortcuts keep working.
+        // Keep clicks from focusing the graph, so that the page's keyboard shortcuts keep working.
         onMouseDown={(event) => event.preventDefault()}
         onKeyDown={onKeyDown}
       />
@@ -161,7 +164,7 @@ export function GraphView(props: GraphViewProps) {
   );
 }
 
-/** The graph until WebGL draws it. */
+/** A static image of the graph that is shown until WebGL has drawn it. */
 function Still({
   picture,
   paint,
@@ -173,7 +176,7 @@ function Still({
     const image = new ImageData(element.clientWidth || 1, element.clientHeight || 1);
     drawStill(image, picture, paint, themeNow(), headroom);
     Object.assign(element, { width: image.width, height: image.height });
-    // This keeps the canvas in memory, so that it does not wait for the GPU either.
+    // `willReadFrequently` keeps the canvas in main memory, so that drawing it does not wait for the GPU.
     element.getContext('2d', { willReadFrequently: true })?.putImageData(image, 0, 0);
   }, [picture, paint, headroom]);
   return <canvas class="graph-still" ref={canvas} />;

@@ -1,7 +1,7 @@
 import { communityColors } from '../../../../simulation/pictures/colors.ts';
 import { boundsOf, type Places } from './geometry.ts';
 
-/** The areas of communities as an image, and the section of the graph that it covers, in the units of positions. */
+/** An image of the community areas, and the rectangle that the image covers in graph coordinates. */
 export interface Hulls {
   readonly image: HTMLCanvasElement;
   readonly left: number;
@@ -10,17 +10,17 @@ export interface Hulls {
   readonly height: number;
 }
 
-/** Width of the image in pixels. It is enlarged smoothly, so the areas have soft borders. */
+/** The maximum size of the image, in pixels. The image is scaled up with smoothing, which gives the areas soft borders. */
 const PIXELS = 320;
-/** Radius of the area of one node, in pixels of the image. */
+/** The limits on the radius of one node's area, in image pixels. */
 const REACH = { least: 7, most: 44 };
 /** Opacity of the areas and of their borders. */
 const AREA = 0.13;
 const BORDER = 0.3;
 
 /**
- * Draws the areas in which communities are dense. Each node spreads over the pixels near it, and a pixel belongs to the
- * community with the greatest density. Unlike convex hulls, areas do not overlap.
+ * Draws the area in which each community is dense. Each node adds density to the pixels around it, and each pixel is
+ * assigned to the community with the highest density. Unlike convex hulls, the areas do not overlap.
  */
 export function drawHulls({ x, y }: Places, communities: ArrayLike<number>): Hulls {
   const nodes = x.length;
@@ -73,7 +73,10 @@ export function drawHulls({ x, y }: Places, communities: ArrayLike<number>): Hul
   };
 }
 
-/** Returns how much a node counts around it: 1 at its position, and 0 from `reach` on. */
+/**
+ * Returns the density kernel: the weight that a node adds to each pixel around it. The weight falls from 1 at the
+ * node's position to 0 at distance `reach`.
+ */
 function kernelOf(reach: number): Float32Array {
   const size = 2 * reach + 1;
   return Float32Array.from({ length: size * size }, (_, at) => {

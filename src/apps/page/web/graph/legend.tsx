@@ -6,13 +6,13 @@ import { holdsText, RUMOR_STATES, type ValueRange } from './paint.ts';
 
 export interface ValueLegendProps {
   readonly scale: ValueRange;
-  /** The final value; null: nodes with it have no color of their own. */
+  /** The aggregate's final value, or null if nodes that hold it get no special color. */
   readonly final: number | null;
-  /** Whether marked nodes are only within the tolerance of the final value. */
+  /** Whether marked nodes are merely within the tolerance of the final value, rather than equal to it. */
   readonly isMean?: boolean;
-  /** Whether the values are a rumor, which nodes know or not. */
+  /** Whether the values represent a rumor, which a node either knows or does not know. */
   readonly isRumor?: boolean;
-  /** The number of communities with an area; null: they are hidden. */
+  /** The number of communities that are shown as areas, or null if communities are hidden. */
   readonly communities?: number | null;
   readonly affected?: Affected;
 }

@@ -2,24 +2,27 @@ import type { Coordinates } from 'sigma/types';
 import type { Color } from '../../../../simulation/pictures/colors.ts';
 import { type GraphTheme, rgb } from './colors.ts';
 
-/** A node in sight. */
+/** A node that is visible in the viewport. */
 export interface NamedDisc extends Coordinates {
   readonly name: string;
   /** In pixels. */
   readonly radius: number;
-  /** The color below a name on the node; null: the name must stand beside it. */
+  /**
+   * The node's fill color, which is the background of a name drawn on the node. If null, the name must be drawn next to
+   * the node.
+   */
   readonly color: Color | null;
 }
 
-/** Size of the cells that are free or taken, in pixels. */
+/** The cell size of the occupancy grid that keeps names from overlapping, in pixels. */
 const CELL = 6;
 const FONT = 12;
 
 /**
- * Draws the names of nodes where there is room: on the node if the name fits, otherwise beside it if nothing else is
- * there.
+ * Draws node names where there is room: on the node if the name fits, and otherwise next to the node if that space is
+ * free.
  *
- * @param discs the nodes in sight, the most important ones first
+ * @param discs the visible nodes, most important first
  */
 export function drawNames(
   context: CanvasRenderingContext2D,
@@ -29,7 +32,10 @@ export function drawNames(
 ): void {
   const columns = Math.ceil(width / CELL) + 1;
   const taken = new Uint8Array(columns * (Math.ceil(height / CELL) + 1));
-  /** Calls `visit` with the cells of a rectangle until it returns false. */
+  /**
+   * If `isTaking`, marks the grid cells of a rectangle as occupied. Otherwise returns whether all of those cells are
+   * free.
+   */
   const cells = (left: number, top: number, right: number, bottom: number, isTaking: boolean) => {
     for (let row = Math.max(0, Math.floor(top / CELL)); row <= bottom / CELL; row++) {
       for (let column = Math.max(0, Math.floor(left / CELL)); column <= right / CELL; column++) {
@@ -72,7 +78,7 @@ export function drawNames(
   }
 }
 
-/** Returns the typeface of the page. */
+/** Returns the font family that the canvas inherits from the page. */
 export function fontOf({ canvas }: CanvasRenderingContext2D): string {
   return getComputedStyle(canvas).fontFamily || 'sans-serif';
 }

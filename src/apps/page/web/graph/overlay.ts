@@ -42,7 +42,7 @@ export function drawMarks(
   }
 }
 
-/** Returns the size of a node in the middle of the order, since sizes can differ by node. */
+/** Returns a representative node size. Sizes can differ between nodes, so this uses the node with the middle index. */
 function usualSize(renderer: Sigma): number {
   const node = Math.floor(renderer.getGraph().order / 2);
   return renderer.getNodeDisplayData(String(node))?.size ?? 1;
@@ -52,7 +52,7 @@ interface Disc extends Coordinates {
   readonly radius: number;
 }
 
-/** Returns the position of a node and the radius of its marks, in pixels. */
+/** Returns a node's position in the viewport and the radius of its highlight, in pixels. */
 export function placeOf(renderer: Sigma, node: number): Disc {
   const data = renderer.getNodeDisplayData(String(node))!;
   return { ...renderer.framedGraphToViewport(data), radius: renderer.scaleSize(data.size) * 1.35 };
@@ -118,7 +118,7 @@ function name(
   context.textAlign = 'left';
   context.textBaseline = 'alphabetic';
   const width = context.measureText(text).width + 10;
-  // On the left if there is no space on the right.
+  // Place the label to the left of the node if there is no space to the right.
   const room = context.canvas.clientWidth || Number.POSITIVE_INFINITY;
   const left = x + radius + 8 + width > room ? x - radius - 8 - width : x + radius + 8;
   context.fillStyle = rgb(theme.ground);

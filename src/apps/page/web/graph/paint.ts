@@ -4,15 +4,24 @@ import type { Affected } from '../../replay/affected.ts';
 import type { HistoryDecoder } from '../../replay/history-decoder.ts';
 import { formatNumber } from '../charts/axis.ts';
 
-/** The colors of a graph's nodes. A new object is drawn, even if it has the same arrays as the previous one. */
+/**
+ * The colors of a graph's nodes. Passing a new `Paint` object triggers a redraw, even if it reuses the previous
+ * object's arrays.
+ */
 export interface Paint {
-  /** By node: the position of its value on the scale, 0..255. */
+  /** For each node, the position of its value on the color scale, from 0 to 255. */
   readonly shades: Uint8Array;
-  /** By node: 0, 1 if it holds the final value, or JUST_NOW if it does since the last round. */
+  /**
+   * For each node: 0 if it does not hold the final value, `JUST_NOW` if it received that value in the latest round, and
+   * 1 if it received it earlier.
+   */
   readonly held: Uint8Array;
-  /** Whether the values are a rumor: nodes only know it or not, and have no scale. */
+  /** Whether the values represent a rumor. Nodes then either know it or do not, and there is no color scale. */
   readonly isRumor?: boolean;
-  /** Nodes that are down are crosses, and those that are cut off are squares; absent: none. */
+  /**
+   * The nodes affected by faults, if any. Nodes that are down are drawn as crosses, and nodes that are cut off as
+   * squares.
+   */
   readonly affected?: Affected;
 }
 
@@ -26,8 +35,8 @@ export interface ValueRange {
 }
 
 /**
- * Returns the colors for values by node. Nodes that hold `final` are marked; null: none is. Reuses the arrays of `out`
- * if given.
+ * Computes node colors from node values. Nodes that hold `final` are marked; if `final` is null, no node is marked.
+ * Reuses the arrays of `out` if it is given.
  */
 export function paintOf(
   values: ArrayLike<number>,
@@ -36,7 +45,7 @@ export function paintOf(
   out: Paint = createPaint(values.length),
 ): Paint {
   const { shades, held } = out;
-  // Halved, so that the difference cannot overflow.
+  // Halve both values first, so that their difference cannot overflow.
   const width = high / 2 - low / 2;
   const factor = width === 0 ? 0 : 255 / width;
   for (let node = 0; node < shades.length; node++) {
@@ -48,8 +57,8 @@ export function paintOf(
 }
 
 /**
- * Marks the nodes that hold the final value, and returns their number. For mean, `holding` is the number of nodes
- * within the tolerance: the closest ones are marked.
+ * Marks the nodes that hold the final value, and returns how many there are. For the `mean` aggregate, `holding` is the
+ * number of nodes within the tolerance, and that many nodes closest to the final value are marked.
  */
 export function markHolding(
   values: Float64Array,
@@ -71,14 +80,15 @@ export function markHolding(
   return count;
 }
 
-/** Creates the colors for a number of nodes, all with the lowest value and none marked. */
+/** Creates a `Paint` in which every node has the lowest shade and no node is marked. */
 export function createPaint(nodes: number): Paint {
   return { shades: new Uint8Array(nodes), held: new Uint8Array(nodes) };
 }
 
 /**
- * Marks the nodes that hold the final value and did not before a round. Marks none if the history lacks the round before,
- * as live and long histories may: what is new since an earlier one is not "just now".
+ * Marks the nodes that received the final value in `round` as `JUST_NOW`. Marks no nodes if the history lacks the
+ * preceding round, which can happen when it is streamed during a run or is very long: a change since some earlier round
+ * did not necessarily happen "just now".
  */
 export function markNews(
   held: Paint['held'],
@@ -94,10 +104,13 @@ export function markNews(
   }
 }
 
-/** Returns whether the values of a run are a rumor: a node has the final value or the only other one. */
+/**
+ * Returns whether the values of a run represent a rumor, meaning that there are only two values and one of them is the
+ * final value.
+ */
 export function isRumor(run: {
   readonly aggregate: Aggregate;
-  /** The start values, each once. */
+  /** The distinct start values. */
   readonly levels: readonly number[];
 }): boolean {
   return run.aggregate !== Aggregate.MEAN && run.levels.length === 2;
@@ -110,7 +123,7 @@ export function holdsText(final: number, isMean: boolean): string {
     : `holds the final value, ${shortNumber(final)}`;
 }
 
-/** Formats the value of a node. The numbers of a rumor mean nothing to people, so it has words. */
+/** Formats the value of a node. In a rumor the numeric values mean nothing to users, so they are shown as words. */
 export function valueText(value: number, rumor: number | null): string {
   if (rumor === null) return formatNumber(value);
   return value === rumor ? RUMOR_STATES.knows : RUMOR_STATES.not;

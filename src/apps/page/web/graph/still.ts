@@ -4,14 +4,14 @@ import { colorOf, edgeOpacity, type GraphTheme } from './colors.ts';
 import { boxBelow, PADDING, radiiOf } from './geometry.ts';
 import { JUST_NOW, type Paint } from './paint.ts';
 
-/** The pixels of a picture, with four bytes each. */
+/** The pixels of an image, with four bytes per pixel. */
 type Pixels = Pick<ImageData, 'width' | 'height' | 'data'>;
 
 /**
- * Draws a graph where WebGL will draw it, to show it while WebGL starts. It sets pixels itself: without a GPU, a canvas
- * takes many times as long for thousands of paths.
+ * Draws a static image of a graph at the position where WebGL will draw it, to be shown while WebGL starts. It writes
+ * pixels directly because, without a GPU, drawing thousands of canvas paths takes many times longer.
  *
- * @param headroom height of the space for texts above the graph, in pixels
+ * @param headroom the height reserved for text above the graph, in pixels
  */
 export function drawStill(
   image: Pixels,
@@ -44,7 +44,7 @@ export function drawStill(
   for (let at = 0; at < words.length; at++) words[at] = shadeWords[Math.min(255, crossings[at])];
 
   const [radius] = radiiOf(x.length, null, width * height);
-  // The few nodes with news come last and are larger, so that others do not cover them.
+  // Draw the few nodes that just received the final value last and larger, so that other nodes do not cover them.
   for (const isNews of [false, true]) {
     for (let node = 0; node < x.length; node++) {
       if ((paint.held[node] === JUST_NOW) !== isNews) continue;

@@ -10,11 +10,11 @@ const NAMES = Object.keys(MAIN_MEASURES);
 export interface GraphMeasuresProps {
   readonly folder: string;
   readonly graph: string;
-  /** Whether to request measures now. A run requests its graph first. */
+  /** Whether to request the measures yet. The run view delays this request so that its graph loads first. */
   readonly isTime?: boolean;
 }
 
-/** The most important measures of a graph, and on request all measures with explanations. */
+/** Shows the main measures of a graph. The user can expand it to see all measures with explanations. */
 export default function GraphMeasures({ folder, graph, isTime = true }: GraphMeasuresProps) {
   const [isOpen, setOpen] = useState(false);
   const some = useMeasures(folder, graph, isTime ? NAMES : null);
@@ -51,7 +51,7 @@ export default function GraphMeasures({ folder, graph, isTime = true }: GraphMea
   );
 }
 
-/** Requests measures of a graph. An empty list requests all, and null none. */
+/** Requests measures of a graph. An empty list requests all measures, and null sends no request. */
 export function useMeasures(folder: string, graph: string, measures: readonly string[] | null) {
   return useCall('measureGraph', measures && { folder, graph, measures: [...measures] });
 }

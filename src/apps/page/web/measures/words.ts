@@ -1,7 +1,7 @@
 import type { GraphMeasure } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { count } from '../format.ts';
 
-/** The most important measures of graphs: names and labels. */
+/** The main graph measures, as a map from measure name to display label. */
 export const MAIN_MEASURES: Readonly<Record<string, string>> = {
   nodeCount: 'nodes',
   numEdges: 'edges',

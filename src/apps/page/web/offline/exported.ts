@@ -2,52 +2,55 @@ import type { JsonValue } from '@bufbuild/protobuf';
 import type { DescribedSample } from '../../../../analysis/compare/message.ts';
 
 /**
- * The data of an exported page, as JSON: responses of SimulationService in the JSON format of protobuf, and the input
- * needed to play the runs again.
+ * The JSON data embedded in an exported page: SimulationService responses in protobuf's JSON format, and the input
+ * needed to replay the runs.
  */
 export interface Exported {
   readonly format: 1;
-  /** GetServerResponse. */
+  /** A `GetServerResponse` message. */
   readonly server: JsonValue;
   readonly graphs: readonly ExportedGraph[];
   readonly simulations: readonly ExportedSimulation[];
   readonly contestants: readonly ExportedContestant[];
 }
 
-/** A graph, which simulations share. */
+/** A graph. Several simulations can share it. */
 export interface ExportedGraph {
-  /** GraphPicture. Runs are played on its edges. */
+  /** A `GraphPicture` message. Its edges are also used to replay runs. */
   readonly picture: JsonValue;
-  /** By the names of GetMeasure: one value per node, or the reason why the measure is missing. */
+  /**
+   * Per-node measures, keyed by the names that GetMeasure accepts. Each entry is either one value per node or the
+   * reason why the measure is missing.
+   */
   readonly measures: Readonly<Record<string, readonly number[] | string>>;
-  /** MeasureGraphResponse, with all measures. */
+  /** A `MeasureGraphResponse` message with all measures. */
   readonly whole: JsonValue;
 }
 
 export interface ExportedSimulation {
   readonly folder: string;
-  /** GetSimulationResponse. */
+  /** A `GetSimulationResponse` message. */
   readonly told: JsonValue;
-  /** A Run for each finished run. */
+  /** A `Run` message for each finished run. */
   readonly runs: readonly JsonValue[];
   readonly plays: readonly ExportedPlay[];
 }
 
-/** The input for playing the runs of one execution on one graph. */
+/** The input for replaying the runs of one execution on one graph. */
 export interface ExportedPlay {
   readonly graph: string;
   readonly execution: number;
-  /** The index of its graph in `graphs`. */
+  /** The index of the execution's graph in `graphs`. */
   readonly on: number;
   readonly maxRounds: number;
-  /** See `setupText`. */
+  /** The run setup, serialized by `setupText`. */
   readonly setup: string;
 }
 
-/** One execution on one graph, for comparisons. */
+/** A candidate for comparisons: one execution on one graph. */
 export interface ExportedContestant {
-  /** Compared, without the fields that depend on other contestants. */
+  /** A `Compared` message, without the fields that depend on the other candidates. */
   readonly alone: JsonValue;
-  /** Further input for comparisons. The runs are in the simulation. */
+  /** The remaining input for comparisons, except the runs, which are stored in `ExportedSimulation`. */
   readonly sample: DescribedSample;
 }

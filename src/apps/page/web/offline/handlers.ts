@@ -35,8 +35,8 @@ const RUNS = 1000;
 const missing = (text: string) => new ConnectError(text, Code.NotFound);
 
 /**
- * Implements SimulationService in the browser for exported simulations. It plays stored runs and further ones from
- * their seed. Methods that need a server are missing.
+ * Implements SimulationService in the browser, for exported simulations. It replays runs from their seed, including
+ * runs beyond those that were stored. Methods that need a server are not implemented.
  */
 export function exportedHandlers(
   exported: Exported,
@@ -56,7 +56,7 @@ export function exportedHandlers(
     throw missing(`this file has no simulation ${folder}`);
   }
 
-  /** Returns the input of an execution on a graph; the first execution by default. */
+  /** Returns the replay input of an execution on a graph. Defaults to the graph's first execution. */
   function playOn({
     folder,
     graph,
@@ -108,7 +108,10 @@ export function exportedHandlers(
     return { ...exported.contestants[index].sample, runs: runs.map(comparedRun) };
   }
 
-  /** Returns the indices of all contestants that one of a trend selects. */
+  /**
+   * Returns the indices of all candidates that one entry of a trend request selects. An entry without a graph selects
+   * its whole simulation.
+   */
   function indicesOf(asked: Contestant): number[] {
     if (asked.graph !== '') return [indexOf(asked)];
     const { folder } = simulationIn(asked.folder);
@@ -180,7 +183,7 @@ export function exportedHandlers(
   };
 }
 
-/** Answers GetTrend, without a figure: the file does not contain the code that draws it. */
+/** Implements GetTrend. The response has no figure, because an exported page does not include the code that draws it. */
 function trendOf(exported: Exported, samples: readonly Sample[], question: Question | undefined) {
   try {
     const measured = measuredOn(exported, samples, question?.by ?? '');
@@ -192,7 +195,10 @@ function trendOf(exported: Exported, samples: readonly Sample[], question: Quest
   }
 }
 
-/** Returns a measure of the samples' graphs by their hashes; undefined if there is no measure of this name. */
+/**
+ * Returns the values of the measure named `by` for the samples' graphs, keyed by graph hash. Returns undefined if no
+ * measure has that name.
+ */
 function measuredOn({ simulations, graphs }: Exported, samples: readonly Sample[], by: string) {
   const values = new Map<string | null, number | null>();
   for (const { folder, conditions } of samples) {
@@ -207,7 +213,7 @@ function measuredOn({ simulations, graphs }: Exported, samples: readonly Sample[
   return values;
 }
 
-/** Converts a run for comparisons. */
+/** Converts a `Run` message to the row format that comparisons use. */
 function comparedRun(told: Run): Sample['runs'][number] {
   const outcomes = OUTCOMES.flatMap(({ name, exists }) => {
     const value = outcomeIn(told, name);
@@ -217,7 +223,7 @@ function comparedRun(told: Run): Sample['runs'][number] {
   return { run, converged, value, ...Object.fromEntries(outcomes) };
 }
 
-/** Returns a page of items. Its token is the index of the first item. */
+/** Returns one page of items. A page token is the index of the page's first item. */
 function pageOf<T>(items: readonly T[], size: number, token: string) {
   const from = Number(token) || 0;
   const end = from + size;

@@ -23,7 +23,7 @@ try {
     service(SimulationService, handlers);
   });
   const client = createSimulationClient(transport);
-  // Lets users call the same methods from the browser's console.
+  // Expose the client, so that users can call its methods from the browser console.
   Object.assign(globalThis, { gossip: client });
   render(<App client={client} />, app);
 } catch (error) {

@@ -1,11 +1,14 @@
-/** The setups of an exported page, as JSON. Simulations share their graphs, so a setup is written without its graph. */
+/**
+ * Serializes run setups to JSON for an exported page. A setup is written without its graph, because simulations share
+ * their graphs.
+ */
 import { type Graph, numberOf } from '../../../../graph/index.ts';
 import type { HostConfiguration } from '../../../../model/index.ts';
 import { BUILTIN_PROTOCOLS } from '../../../../model/protocols/index.ts';
 import type { NodeCode } from '../../../../model/setup.ts';
 import { loadSetup, parseSetup, toSetup } from '../../../../model/setup.ts';
 
-/** Returns why a page cannot play the runs of this configuration; null if it can. */
+/** Returns why an exported page cannot replay the runs of this configuration, or null if it can. */
 export function playProblem({ behavior }: HostConfiguration): string | null {
   if (behavior === undefined) return null;
   const { protocol } = behavior.origin;
@@ -13,10 +16,11 @@ export function playProblem({ behavior }: HostConfiguration): string | null {
   return behavior.createLearner === null ? null : 'its algorithm learns from exchanges';
 }
 
-/** Returns the setup of a configuration that a page can play. */
+/** Serializes the setup of a configuration that an exported page can replay. */
 export function setupText(configuration: HostConfiguration): string {
   const { graph, start, ...setup } = toSetup(configuration);
-  // The page's graph lacks the numbers of its nodes.
+  // The exported graph does not include the numeric node ids, so start values that are based on them are listed
+  // explicitly.
   const numbers = () =>
     Float64Array.from({ length: graph.nodeCount }, (_, node) => numberOf(graph, node));
   const listed = start.kind === 'numbers' ? { kind: 'values', values: numbers() } : start;
@@ -26,7 +30,7 @@ export function setupText(configuration: HostConfiguration): string {
   });
 }
 
-/** Returns the configuration of the text of `setupText`. Throws GossipError `input` if it is invalid. */
+/** Restores a configuration from the output of `setupText`. Throws GossipError `input` if the text is invalid. */
 export function configurationOf(text: string, graph: Graph): Promise<HostConfiguration> {
   const setup = JSON.parse(text, (_, value) => {
     if (value?.float64 !== undefined) return Float64Array.from(value.float64);

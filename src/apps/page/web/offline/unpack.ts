@@ -1,11 +1,14 @@
 import { inputError } from '../../../../base/errors/index.ts';
 import type { Exported } from './exported.ts';
 
-/** The id of the element with the exported data. The data is gzip in base64, so that it cannot contain markup. */
+/**
+ * The id of the element that holds the exported data. The data is gzipped and base64-encoded, so it cannot contain
+ * markup.
+ */
 export const EXPORTED_ID = 'exported';
 
 /**
- * Reads the data that exportedDocument has written into a page.
+ * Reads the data that `exportedDocument` wrote into an exported page.
  *
  * @throws GossipError `input` if the data is damaged
  */

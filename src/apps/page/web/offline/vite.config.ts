@@ -1,8 +1,8 @@
 import { defineConfig } from 'vite';
 
 /**
- * Builds the page for `gossip page export`, which writes it into a single file: the code is in dist/offline.js, the
- * styles in dist/offline.css.
+ * Builds the web UI for `gossip page export`, which inlines it into a single HTML file. The build writes the code to
+ * dist/offline.js and the styles to dist/offline.css.
  */
 export default defineConfig({
   root: import.meta.dirname,
@@ -10,7 +10,8 @@ export default defineConfig({
     outDir: '../dist',
     emptyOutDir: false,
     target: 'es2022',
-    // These browsers support light-dark(), which must not be transpiled: charts read its colors.
+    // Target browsers that support light-dark(). It must not be transpiled, because charts read the colors that it
+    // resolves to.
     cssTarget: ['chrome123', 'firefox120', 'safari17.5'],
     // The exported file cannot load assets by URL.
     assetsInlineLimit: () => true,

@@ -18,7 +18,7 @@ interface FigureProps {
   readonly communities?: boolean;
 }
 
-/** The first run of each side of a game, on one timeline. */
+/** Shows the first run of each side of an experiment, on a shared timeline. */
 export function Figure({ game, communities = false }: FigureProps) {
   const { picture, places } = usePicture(game.graphKey, 'graph');
   const exact = game.graph.names.length <= 1000;

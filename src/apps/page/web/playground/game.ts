@@ -1,49 +1,52 @@
 import type { HostConfiguration } from '../../../../model/index.ts';
 import type { Row, SimulateOptions } from '../../../library/index.ts';
 
-/** A graph of a family, as `gossip generate` makes it. */
+/** The choices that define a generated graph, as for `gossip generate`. */
 export interface GraphChoices {
   readonly family: string;
   readonly parameters: Readonly<Record<string, number | string | boolean>>;
   readonly seed: number;
 }
 
-/** What to play: up to two settings on the same graph. */
+/** The input of a playground experiment: one or two sets of options (its sides) to simulate on the same graph. */
 export interface GameChoices {
   readonly graph: GraphChoices;
   readonly sides: readonly {
-    /** What distinguishes it from the other side. */
+    /** A label that distinguishes this side from the other side. */
     readonly label: string;
     readonly options: Omit<SimulateOptions, 'signal' | 'strategies' | 'rounds'>;
   }[];
 }
 
-/** A graph as the ends of its edges. */
+/** The graph of an experiment, as an edge list. */
 export interface PlayedGraph {
   readonly names: string[];
   readonly sources: number[];
   readonly targets: number[];
-  /** By node, as Louvain's method finds them. */
+  /** The community of each node, as detected by the Louvain method. */
   readonly communities: number[];
 }
 
-/** One side of a game. */
+/** The results of one side of an experiment. */
 export interface PlayedSide {
   readonly label: string;
   readonly rows: readonly Row[];
-  /** The settings that replay its runs. */
+  /** The configuration needed to replay this side's runs. */
   readonly host: HostConfiguration;
   readonly maxRounds: number;
 }
 
-/** A played game. */
+/** A completed playground experiment. */
 export interface Game {
-  /** The choices as JSON, which identify the game, and those of its graph. */
+  /**
+   * `key` identifies the experiment and is the JSON of all its choices. `graphKey` is the JSON of the graph's choices
+   * alone.
+   */
   readonly key: string;
   readonly graphKey: string;
   readonly graph: PlayedGraph;
   readonly sides: readonly PlayedSide[];
 }
 
-/** Maximum number of nodes in a browser. */
+/** The maximum number of nodes that the playground simulates in the browser. */
 export const MOST_NODES = 2000;

@@ -3,7 +3,8 @@ import { answerRequests } from '../work/answer-requests.ts';
 import type { GameChoices } from './game.ts';
 import { playChoices } from './play-choices.ts';
 
-// One worker plays rounds and time, since the file would contain the library once for each.
+// A single worker runs both round-based and timed simulations. With two workers, the playground's HTML file would
+// contain the library twice.
 answerRequests<GameChoices | TimedRequest>((request, tell) =>
   'graph' in request ? playChoices(request) : playTimed(request, tell),
 );

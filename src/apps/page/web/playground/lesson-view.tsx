@@ -10,10 +10,10 @@ import { Rounds } from './rounds.tsx';
 import { TIMED_LESSONS, type TimedLesson } from './timed-lessons.ts';
 import { startWorker, useGame } from './use-game.ts';
 
-/** All lessons, in their order. */
+/** All lessons, in the order in which they are presented. */
 export const LESSONS: readonly (Lesson | TimedLesson)[] = [...ROUND_LESSONS, ...TIMED_LESSONS];
 
-/** A lesson: its text and choices, and the figure that they change. */
+/** Shows a lesson: its text, the choices that the reader can make, and a figure of the selected choice. */
 export function LessonView({ lesson }: { lesson: Lesson | TimedLesson }) {
   return 'paragraphs' in lesson ? <InTime lesson={lesson} /> : <InRounds lesson={lesson} />;
 }
@@ -66,10 +66,10 @@ function InTime({ lesson }: { lesson: TimedLesson }) {
 interface ArticleProps {
   readonly lesson: Lesson | TimedLesson;
   readonly text: ComponentChildren;
-  /** The index of the variant. */
+  /** The index of the selected variant. */
   readonly chosen: number;
   readonly choose: (index: number) => void;
-  /** What the runs show. */
+  /** The results of the runs. */
   readonly children: ComponentChildren;
 }
 

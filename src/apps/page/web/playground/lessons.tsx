@@ -2,18 +2,18 @@ import type { ComponentChildren } from 'preact';
 import type { Game, GameChoices, GraphChoices } from './game.ts';
 import { meanRounds } from './rounds.tsx';
 
-/** A short page about one idea, with a figure that its choices change. */
+/** A short lesson about one idea, with a figure that changes with the reader's choice. */
 export interface Lesson {
   /** The name in the URL. */
   readonly name: string;
   readonly title: string;
-  /** Stands for the title in the navigation. */
+  /** A short title for the navigation bar. */
   readonly short?: string;
   readonly text: ComponentChildren;
-  /** What readers can change. */
+  /** The question above the variants that the reader can choose from. */
   readonly question: string;
   readonly variants: readonly { readonly label: string; readonly choices: GameChoices }[];
-  /** Says what the figure shows, from its numbers. */
+  /** Returns a sentence that summarizes the results shown in the figure. */
   readonly result: (game: Game) => string;
   readonly communities?: boolean;
 }
@@ -40,7 +40,7 @@ const rounds = (game: Game, side = 0) => meanRounds(game.sides[side]).toFixed(1)
 const busiest = ({ sides: [{ rows }] }: Game) =>
   (rows.reduce((sum, row) => sum + row.max_load, 0) / rows.length).toFixed(0);
 
-/** The lessons in rounds, in their order. */
+/** The round-based lessons, in the order in which they are presented. */
 export const ROUND_LESSONS: readonly Lesson[] = [
   {
     name: 'gossip',

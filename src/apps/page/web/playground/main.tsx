@@ -15,7 +15,7 @@ import { LESSONS, LessonView } from './lesson-view.tsx';
 import { Sandbox } from './sandbox.tsx';
 import { gameHandlers } from './use-game.ts';
 
-/** The lessons, and a place to play. The URL's fragment selects one. */
+/** The playground's root component. The URL fragment selects a lesson or the sandbox. */
 function Playground() {
   const [place, setPlace] = useState(location.hash);
   useEffect(() => {

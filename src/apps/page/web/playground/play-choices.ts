@@ -9,8 +9,8 @@ import { edgesOf } from '../../replay/edges.ts';
 import { type Game, type GameChoices, MOST_NODES, type PlayedSide } from './game.ts';
 
 /**
- * Plays a game with the engine of the package. The rows are those that `gossip run` writes for the graph that `gossip
- * generate` makes.
+ * Runs an experiment with the package's simulation engine. The resulting rows equal those that `gossip run` writes for
+ * the same graph from `gossip generate`.
  *
  * @throws GossipError if the graph or an option is invalid
  */

@@ -1,6 +1,6 @@
 import type { PlayedSide } from './game.ts';
 
-/** The rounds of all runs of each side: one dot per run, and the mean. */
+/** Shows how many rounds each side's runs took, as one dot per run and the mean. */
 export function Rounds({ sides }: { sides: readonly PlayedSide[] }) {
   const counts = sides.map(({ rows }) => rows.map((row) => row.num_rounds));
   const stacks = counts.map(stacked);
@@ -37,7 +37,7 @@ export function meanRounds({ rows }: PlayedSide): number {
   return rows.reduce((sum, row) => sum + row.num_rounds, 0) / rows.length;
 }
 
-/** Returns the height at which each run is drawn, so that equal ones are above each other. */
+/** Returns the height at which each run's dot is drawn, so that runs with equal round counts are stacked. */
 function stacked(counts: readonly number[]): (readonly [rounds: number, height: number])[] {
   const heights = new Map<number, number>();
   return counts.map((rounds) => {

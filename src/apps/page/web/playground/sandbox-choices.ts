@@ -17,7 +17,7 @@ export const GRAPHS = {
       parameters: {
         nodeCount: nodes,
         communityCount: Math.min(8, Math.max(2, Math.round(nodes / 30))),
-        // About 6 neighbors in the community, and few outside.
+        // Each node gets about 6 neighbors in its community, and few outside it.
         probabilityIntraCommunityEdge: Math.min(1, 6 / Math.max(10, nodes / 8)),
         probabilityInterCommunityEdge: Math.min(0.02, 0.4 / nodes),
       },
@@ -53,7 +53,7 @@ export const GRAPHS = {
   },
 } satisfies Record<string, Network>;
 
-/** What nodes do with their values. */
+/** The tasks that the nodes can perform. */
 export const PROBLEMS = {
   rumor: { title: 'spread a rumor', options: { start: 'source' } },
   minimum: { title: 'find the minimum', options: { aggregate: 'minimum' } },
@@ -64,14 +64,14 @@ export const PROBLEMS = {
 export const STRATEGIES: Readonly<Record<string, { readonly title: string }>> = Object.fromEntries(
   strategiesWith({})
     .names()
-    // It learns by functions, which the worker cannot send to the page.
+    // This strategy's learner consists of functions, which the worker cannot send to the main thread.
     .filter((name) => !name.startsWith('community_label_propagation'))
-    // Generated graphs have no weights.
+    // Generated graphs have no edge weights.
     .filter((name) => !name.startsWith('edge_weighted'))
     .map((name) => [name, { title: nameText(name) }]),
 );
 
-/** Returns the commands that play a game in a terminal. Its sides may differ only in their algorithm. */
+/** Returns the shell commands that reproduce an experiment. The experiment's sides may differ only in their algorithm. */
 export function commandsOf({ graph, sides }: GameChoices): string {
   const { seed, repetitions, algorithm: _, ...options } = sides[0].options;
   const algorithms = sides.map((side) => side.options.algorithm).join(',');

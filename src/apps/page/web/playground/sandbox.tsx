@@ -6,7 +6,7 @@ import { meanRounds, Rounds } from './rounds.tsx';
 import { commandsOf, GRAPHS, PROBLEMS, STRATEGIES } from './sandbox-choices.ts';
 import { useGame } from './use-game.ts';
 
-/** Plays any two strategies on a generated graph. */
+/** Lets the user compare any two strategies on a generated graph. */
 export function Sandbox() {
   const [family, setFamily] = useState<keyof typeof GRAPHS>('communities');
   const [nodes, setNodes] = useState(150);

@@ -3,16 +3,16 @@ import { BROADCAST_CHARTS, type Chart, CRASH_COMPARED } from '../views/ask/measu
 import type { Side } from '../views/ask/play-timed.ts';
 import { QUESTIONS, type Question, type Trial, trialOf } from '../views/ask/questions.ts';
 
-/** A lesson that is played in time. Each variant is a case of one of the page's questions. */
+/** A lesson based on timed simulations. Each variant is an instance of one of the web UI's questions. */
 export interface TimedLesson {
   /** The name in the URL. */
   readonly name: string;
   readonly title: string;
-  /** Stands for the title in the navigation. */
+  /** A short title for the navigation bar. */
   readonly short: string;
-  /** The tests beside this file check what they claim of the runs. */
+  /** The lesson's text. The tests next to this file verify the claims that it makes about the runs. */
   readonly paragraphs: readonly string[];
-  /** What readers can change. */
+  /** The question above the variants that the reader can choose from. */
   readonly question: string;
   readonly variants: readonly { readonly label: string; readonly trial: Trial }[];
   readonly words: Question['words'];
@@ -27,13 +27,16 @@ function caseOf(question: Question, query: string, options: Partial<Side['option
   return { ...trial, sides };
 }
 
-/** With fewer peers than usual, single links can be seen. With equal latencies, all messages would move in step. */
+/**
+ * Use fewer peers than the default, so that individual links are visible. Use a range of latencies, because with equal
+ * latencies all messages would move in lockstep.
+ */
 const [FLOOD, GOSSIPSUB, PLUMTREE] = caseOf(broadcast, 'nodes=50', {
   peers: 12,
   latency: '20ms..80ms',
 }).sides;
 
-/** The lessons in time, in their order. */
+/** The timed lessons, in the order in which they are presented. */
 export const TIMED_LESSONS: readonly TimedLesson[] = [
   {
     name: 'loss',

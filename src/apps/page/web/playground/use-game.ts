@@ -6,13 +6,13 @@ import { useWork } from '../work/use-work.ts';
 import type { Game, GameChoices } from './game.ts';
 import GameWorker from './game.worker.ts?worker&inline';
 
-/** All games that were played, by the JSON of their choices. */
+/** All completed experiments, keyed by the JSON of their choices. */
 const games = new Map<string, Game>();
 
 /** Creates the worker of the playground. */
 export const startWorker = (): Worker => new GameWorker();
 
-/** Plays a game in a worker. The previous game stays until the next one is over. */
+/** Runs an experiment in a worker. Keeps returning the previous experiment until the new one has finished. */
 export function useGame(choices: GameChoices): {
   game: Game | null;
   problem: string;
@@ -25,8 +25,9 @@ export function useGame(choices: GameChoices): {
 }
 
 /**
- * Implements the methods of SimulationService that show runs, for games that were played in the browser. The folder of a
- * run is the key of its game, and its execution is the side, from 1. The folder of a graph is its key.
+ * Implements the SimulationService methods that display runs, for experiments that ran in the browser. In a request for
+ * a run, `folder` is the experiment's key and `execution` is the side, numbered from 1. In a request for a graph,
+ * `folder` is the `graphKey`.
  */
 export function gameHandlers(): Partial<ServiceImpl<typeof SimulationService>> {
   const missing = () => new ConnectError('this game was not played', Code.NotFound);

@@ -2,10 +2,10 @@ import { useEffect, useState } from 'preact/hooks';
 import { useConnection } from '../calls/connection.ts';
 import { wake } from '../calls/retrying.ts';
 
-/** How long the page reports that the connection is back, in milliseconds. */
+/** How long the "Reconnected" banner stays visible, in milliseconds. */
 const SAID = 4000;
 
-/** Reports that the connection to the server was lost, and that it is back. */
+/** A banner that appears when the connection to the server is lost, and briefly when it is restored. */
 export function Banner() {
   const { state, nextAttempt, version } = useConnection();
   const [welcomed, setWelcomed] = useState(0);
@@ -38,7 +38,7 @@ function Countdown({ until }: { until: number }) {
     return () => clearInterval(timer);
   }, []);
   const seconds = Math.ceil((until - now) / 1000);
-  // Hidden, since a screen reader would announce every second.
+  // Hide the countdown from screen readers, which would otherwise announce it every second.
   return (
     <span aria-hidden="true"> {seconds > 0 ? `Retrying in ${seconds} s.` : 'Retrying…'} </span>
   );

@@ -3,7 +3,7 @@ import { useServer } from '../calls/server.ts';
 import { placeLink, type ViewName } from '../place.ts';
 import { ThemeSwitch } from '../theme.tsx';
 
-/** The page's header: navigation, storage, theme and help. */
+/** The web UI's header: navigation, the location of the results, the theme switch and help. */
 export function Header({ view, onHelp }: { view: ViewName; onHelp: () => void }) {
   const { state } = useConnection();
   const { value: server } = useServer();
@@ -48,7 +48,7 @@ export function Header({ view, onHelp }: { view: ViewName; onHelp: () => void })
   );
 }
 
-/** The page's mark: a node that heard the rumor, one that just did, and one that has not yet. */
+/** The logo: one node that has heard the rumor, one that just heard it, and one that has not heard it yet. */
 export function Mark() {
   return (
     <svg class="mark" viewBox="0 0 32 32" aria-hidden="true">

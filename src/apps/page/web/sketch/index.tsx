@@ -3,14 +3,14 @@ import { resolveColor, useTheme } from '../charts/colors.ts';
 import './sketch.css';
 import { drawSketch, type SketchColors, type Sketched } from './sketch.ts';
 
-/** A small picture of a graph, as wide as its box. */
+/** A thumbnail of a graph that fills the width of its container. */
 export function Sketch({
   picture,
   states,
   label,
 }: {
   picture: Sketched;
-  /** By node: UNHEARD, HEARD or NEWS. Absent: all nodes look the same. */
+  /** The state of each node: `UNHEARD`, `HEARD` or `NEWS`. If omitted, all nodes look the same. */
   states?: Uint8Array;
   /** A description for screen readers. */
   label: string;

@@ -1,15 +1,15 @@
 import type { GraphPicture } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 
-/** What a node knows of a rumor, as an index of SketchColors.states. */
+/** The states of a node with respect to a rumor. They are indices into `SketchColors.states`. */
 export const UNHEARD = 0;
 export const HEARD = 1;
-/** It heard the rumor since the picture before. */
+/** The node has heard the rumor since the previous frame. */
 export const NEWS = 2;
 
 /** CSS colors of a sketch. */
 export interface SketchColors {
   readonly line: string;
-  /** Edges between nodes that heard the rumor. */
+  /** The color of edges between nodes that have both heard the rumor. */
   readonly heard: string;
   readonly ground: string;
   readonly states: readonly [unheard: string, heard: string, news: string];
@@ -18,7 +18,7 @@ export interface SketchColors {
 /** The part of a GraphPicture that is drawn. */
 export type Sketched = Pick<GraphPicture, 'sources' | 'targets' | 'x' | 'y'>;
 
-/** Draws a small picture of a graph without labels. Nodes are larger the more neighbors they have. */
+/** Draws a thumbnail of a graph, without labels. Nodes with more neighbors are drawn larger. */
 export function drawSketch(
   context: CanvasRenderingContext2D,
   { sources, targets, x, y }: Sketched,
@@ -45,7 +45,7 @@ export function drawSketch(
       context.lineTo(...place(targets[edge]));
     }
     context.strokeStyle = heard ? colors.heard : colors.line;
-    // Many edges would otherwise hide the nodes.
+    // Fade the edges if there are many, because they would otherwise hide the nodes.
     context.globalAlpha = sources.length < 500 ? 0.5 : 0.25;
     context.lineWidth = Math.min(1, Math.max(0.35, size / 4));
     context.stroke();
@@ -62,7 +62,7 @@ export function drawSketch(
       context.beginPath();
       context.arc(left, top, radius, 0, 2 * Math.PI);
       context.fill();
-      // Keeps large nodes apart where they overlap.
+      // Outline large nodes, so that they stay distinct where they overlap.
       if (size > 2.5) context.stroke();
     }
   }

@@ -1,16 +1,16 @@
-/** What a worker has found for a request so far. */
+/** A worker's partial or final result for a request. */
 export interface Progress<Found> {
   readonly found?: Found;
-  /** Whether nothing more will come. */
+  /** Whether the worker has finished, so that no further updates will follow. */
   readonly isOver: boolean;
-  /** Why it failed; absent if it did not. */
+  /** The error message, if the work failed. */
   readonly problem?: string;
 }
 
 /**
- * Makes this worker answer the requests of `useWork`.
+ * Makes the current worker handle the requests sent by `useWork`.
  *
- * @param work resolves to all that it found. Until then, it may tell what it has so far.
+ * @param work resolves to the final result. Before that, it may report partial results through its callback.
  */
 export function answerRequests<Request>(
   work: (request: Request, tell: (found: unknown) => void) => Promise<unknown>,

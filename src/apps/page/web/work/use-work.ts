@@ -1,19 +1,19 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { Progress } from './answer-requests.ts';
 
-/** Delay before work begins, in milliseconds, since sliders change requests quickly. */
+/** The debounce delay before work starts, in milliseconds, because sliders change the requests rapidly. */
 const PAUSE = 150;
 
 const NO_WORKER =
   'The simulator could not be started. The server may be unreachable or have a newer version: reload the page.';
 
 /**
- * Gives each request to a worker of its own, and returns how far each has come. It never returns what was found for an
- * earlier request. The worker of a request that is no longer made is ended, and the others go on.
+ * Runs each request in its own worker, and returns the progress of each. Never returns a stale result from an earlier
+ * request. When a request is removed from the list, its worker is terminated; the other workers keep running.
  *
  * @param start creates a worker that calls `answerRequests`
- * @param requests plain JSON
- * @param kept finished work by the JSON of its request, which is then not done again
+ * @param requests JSON-serializable requests
+ * @param kept a cache of finished results, keyed by the JSON of the request. Cached requests are not run again
  */
 export function useWork<Found>(
   start: () => Worker,

@@ -21,16 +21,16 @@ import {
 } from '../objects/blueprint.ts';
 import type { SelectedGraphs } from './read-graphs.ts';
 
-/** The result of checking a Simulation: what will be played, or why it is refused. */
+/** The result of validating a Simulation: what will be run, or why the Simulation is rejected. */
 export type Acceptance =
   | {
       readonly accepted: true;
       readonly graphs: readonly AcceptedGraph[];
-      /** Number of runs on all graphs; null if only the runner knows. */
+      /** Total number of runs on all graphs, or null if only the runner can determine it. */
       readonly runs: number | null;
-      /** Returns the folder of the results for a seed; null if only the runner knows. */
+      /** Returns the results folder for a seed. Null if only the runner can determine the folder. */
       readonly folder: ((seed: number) => string) | null;
-      /** A summary of what is played, with warnings. */
+      /** A summary of what will be run, followed by any warnings. */
       readonly message: string;
     }
   | { readonly accepted: false; readonly reason: string; readonly message: string };
@@ -46,8 +46,9 @@ export interface AcceptRequest {
 }
 
 /**
- * Checks whether a Simulation can be played. Messages are the same as those of the runner. Never loads custom code: if
- * the Simulation has some, the runner checks the algorithm and the protocol that are unknown here. Never throws a GossipError.
+ * Checks whether a Simulation can be run, with the same error messages as the runner. Never loads custom code:
+ * validating a custom algorithm or protocol is left to the runner. A GossipError is returned as a rejection, never
+ * thrown.
  */
 export async function accept(request: AcceptRequest): Promise<Acceptance> {
   try {
@@ -58,7 +59,7 @@ export async function accept(request: AcceptRequest): Promise<Acceptance> {
   }
 }
 
-/** Converts an error to a refusal. `reason` is used if the error has none. */
+/** Converts an error to a rejection. `reason` is the fallback for an error that has no reason. */
 export function refusal(error: GossipError, reason = 'InvalidSpec'): Acceptance {
   return { accepted: false, reason: error.reason ?? reason, message: error.message };
 }
@@ -97,7 +98,10 @@ async function judge(request: AcceptRequest): Promise<Acceptance> {
   };
 }
 
-/** Warns of a limit on the CPU of live hosts. At its limit, a host stands still for the rest of a period of 100 ms. */
+/**
+ * Returns a warning if the hosts of a live Simulation have a CPU limit. A host that reaches its limit is throttled for
+ * the rest of the 100 ms period.
+ */
 function throttling({ spec, deployment }: AcceptRequest): string[] {
   if (!spec.live || deployment.pod?.resources?.limits?.cpu === undefined) return [];
   return [
@@ -105,7 +109,7 @@ function throttling({ spec, deployment }: AcceptRequest): string[] {
   ];
 }
 
-/** Plans a spec on the selected graphs. Only the runner generates the graph of `nodes`, which may be large. */
+/** Plans a spec on the selected graphs. The graph for `spec.nodes` may be large, so only the runner generates it. */
 async function planSpec(
   spec: SimulationSpec,
   { name, namespace, selected }: AcceptRequest,
@@ -126,7 +130,10 @@ async function planSpec(
   return { plan: planned[0].plan, warnings, unlisted };
 }
 
-/** Plans a spec with a custom protocol as if it had a built-in one: an exchange protocol, or else a timed one. */
+/**
+ * Plans a spec that has a custom protocol by substituting a built-in protocol: an exchange protocol if possible,
+ * otherwise a timed protocol.
+ */
 async function planUnknown(spec: SimulationSpec, request: AcceptRequest, strategies: Strategies) {
   const needsMembership = spec.items === 0 || spec.protocol!.includes('+');
   const protocol = TYPICAL_PROTOCOLS[needsMembership ? 'partialViews' : 'simplest'];
@@ -141,7 +148,7 @@ async function planUnknown(spec: SimulationSpec, request: AcceptRequest, strateg
   );
 }
 
-/** Returns the limits that the Simulation exceeds, each as a sentence without its full stop. */
+/** Returns one message for each limit that the Simulation exceeds, without a final period. */
 function misfits(
   plan: SimulationPlan,
   accepted: readonly AcceptedGraph[],
@@ -159,7 +166,10 @@ function misfits(
 /** Assumptions about a graph that only the runner reads. */
 const UNLISTED = { loop: 'fast', resourceBytes: 400, picturedRounds: 0, isDrawn: false } as const;
 
-/** Whether the algorithm is built in. Throws GossipError `input` if the runner would not know it either. */
+/**
+ * Whether the algorithm is built in. Throws GossipError `input` if it is not and the Simulation has no custom
+ * strategies that could define it.
+ */
 async function isKnown(
   { algorithm }: SimulationSpec,
   { strategies: ownStrategies }: DeploymentSpec,
@@ -178,20 +188,24 @@ async function isKnown(
   return true;
 }
 
-/** Whether the protocol is built in, or unknown to the runner too, so that planning refuses it. */
+/**
+ * Whether the operator can validate the protocol itself: either the protocol is built in, or the Simulation has no
+ * custom protocols, in which case planning rejects an unknown name.
+ */
 function isKnownProtocol(
   { protocol }: SimulationSpec,
   { protocols: ownProtocols }: DeploymentSpec,
   { protocols }: Strategies,
 ): boolean {
-  // A custom protocol may be older than the membership protocol whose name it has.
+  // A custom protocol may predate a built-in membership protocol of the same name, so those names do not count as built
+  // in.
   const isBuiltIn =
     protocol === undefined ||
     (protocols.names().includes(protocol) && !MEMBERSHIP_PROTOCOLS.includes(protocol));
   return isBuiltIn || ownProtocols === undefined;
 }
 
-/** Returns the spec without a custom algorithm and its parameters. */
+/** Returns the spec with the default algorithm in place of the custom algorithm and its parameters. */
 function withoutAlgorithm(spec: SimulationSpec): SimulationSpec {
   return {
     ...spec,

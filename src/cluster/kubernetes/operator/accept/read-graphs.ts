@@ -8,16 +8,19 @@ import type { GraphSource } from '../../../../graph/index.ts';
 import { type Cluster, GRAPH } from '../../api/index.ts';
 import { asInFile } from '../simulation.ts';
 
-/** Limits for the Graphs of a Simulation: the operator has little memory, and all names are stored in one Secret. */
+/**
+ * Limits on the number and total size of a Simulation's Graphs. The operator has little memory, and all Graph names
+ * must fit in one Secret.
+ */
 const MOST_GRAPHS = 1000;
 const MOST_BYTES = 64 * 2 ** 20;
 
-/** The syntax of labels in Kubernetes. Other labels match nothing. */
+/** The syntax of Kubernetes label keys and values. A selector with an invalid label matches nothing. */
 const LABEL_KEY = /^([a-z0-9.-]{1,253}\/)?[A-Za-z0-9]([A-Za-z0-9_.-]{0,61}[A-Za-z0-9])?$/;
 const LABEL_VALUE = /^([A-Za-z0-9]([A-Za-z0-9_.-]{0,61}[A-Za-z0-9])?)?$/;
 const OBJECT_NAME = /^[a-z0-9]([a-z0-9.-]{0,251}[a-z0-9])?$/;
 
-/** The selected Graphs, in the order of their names. */
+/** The selected Graphs, sorted by name. */
 export interface SelectedGraphs {
   /** Graphs whose edges are in the resource. */
   readonly graphs: readonly GraphSource[];
@@ -26,9 +29,10 @@ export interface SelectedGraphs {
 }
 
 /**
- * Reads the Graphs of a namespace that match the labels. The key `name` matches a Graph's name or its label.
+ * Reads the Graphs in a namespace that match the labels. The key `name` matches either a Graph's name or its `name`
+ * label.
  *
- * @throws GossipError `input` if there are too many Graphs, or one is invalid
+ * @throws GossipError `input` if there are too many Graphs, or a Graph is invalid
  */
 export async function readGraphs(
   cluster: Cluster,

@@ -8,7 +8,7 @@ import { MUTABLE } from '../simulation.ts';
 import { simulationStatus, UNSEEN } from '../status.ts';
 import { isUntyped, type Structural, structural } from './structural.ts';
 
-/** What differs between the CustomResourceDefinitions of two kinds. */
+/** The kind-specific parts of a CustomResourceDefinition. */
 interface KindDefinition {
   readonly kind: string;
   readonly plural: string;
@@ -110,14 +110,14 @@ const immutable = fields.filter(([field]) => !MUTABLE.includes(field)).map(immut
 const algorithms = openStrategies().names();
 const protocols = openProtocols().names();
 
-/** Lets the API server refuse an unknown algorithm, also in a dry run. */
+/** The CEL rule with which the API server rejects an unknown algorithm, even in a dry run. */
 const knownAlgorithm = {
   rule: `has(self.strategies) || !has(self.algorithm) || self.algorithm in ${JSON.stringify(algorithms)}`,
   message: `unknown algorithm. For a custom one, name its ConfigMap in spec.strategies. Built-in algorithms: ${algorithms.join(', ')}`,
   fieldPath: '.algorithm',
 };
 
-/** Lets the API server refuse an unknown protocol. */
+/** The CEL rule with which the API server rejects an unknown protocol. */
 const knownProtocol = {
   rule: `has(self.protocols) || !has(self.protocol) || self.protocol in ${JSON.stringify([...protocols, ...JOINED_PROTOCOLS])}`,
   message: `unknown protocol. For a custom one, name its ConfigMap in spec.protocols. Built-in protocols: ${protocols.join(', ')}; and a broadcast protocol on a membership protocol, as in ${TYPICAL_PROTOCOLS.joined}`,
@@ -165,9 +165,9 @@ const simulationDefinition = definitionOf({
 });
 
 /**
- * Returns the CEL rule by which the API server refuses a change of a field: it must be absent before and after, or equal.
- * CEL's checker does not know fields without a type, so these are read through `dyn`. Their comparison is written as a
- * search in a list of one, since the API server cannot estimate the cost of `==` for them.
+ * Returns the CEL rule that makes a field immutable: the old and new values must be equal, or both absent. CEL's type
+ * checker does not know untyped fields, so they are accessed through `dyn`. They are compared with `new in [old]`,
+ * because the API server cannot estimate the cost of `==` for untyped fields.
  */
 function immutabilityRule([field, schema]: [string, Structural]) {
   const object = (name: string) => (isUntyped(schema) ? `dyn(${name})` : name);

@@ -6,13 +6,13 @@ export type Structural = { [keyword: string]: unknown };
 
 /** Keywords that zod writes but structural schemas do not allow. */
 const DROPPED = ['$schema', 'default', 'anyOf', 'additionalProperties', 'properties', 'items'];
-/** Keywords that no map, or no list, can satisfy. */
+/** Contradictory keywords that exclude all maps (`NO_MAP`) or all lists (`NO_LIST`). */
 const NO_MAP = { minProperties: 1, maxProperties: 0 };
 const NO_LIST = { minItems: 1, maxItems: 0 };
 
 /**
- * Converts a zod schema to a structural schema. Defaults become part of the descriptions: if the API server filled them in,
- * a stored resource would differ from the file that was applied.
+ * Converts a zod schema to a structural schema. Defaults are moved into the descriptions, because if the API server
+ * filled them in, a stored resource would differ from the file that was applied.
  */
 export function structural(schema: z.ZodType): Structural {
   return convert(z.toJSONSchema(schema, { io: 'input', target: 'openapi-3.0' }) as Structural);
@@ -40,7 +40,7 @@ function convert(schema: Structural): Structural {
       fields.map(([name, field]) => [name, convert(field)]),
     );
   }
-  // API servers treat unknown fields as if this were false.
+  // Omit `additionalProperties: false`: the API server already treats unknown fields that way.
   if (typeof additionalProperties === 'object') {
     const values = convert(additionalProperties);
     converted.additionalProperties = values;
@@ -57,9 +57,9 @@ function descriptionOf({ description = '', default: value }: Structural): string
 }
 
 /**
- * Returns the schema of a value that has one of several types. Kubernetes has a schema for "integer or string". For all
- * other unions the schema accepts any value that satisfies the keywords; each keyword applies only to values of its own
- * type. The exception is `enum`, which applies to all values, so it is left out.
+ * Returns the schema for a union of types. Kubernetes has a dedicated schema only for "integer or string". Any other
+ * union becomes an untyped schema with the merged keywords of its members. This works because each keyword applies only
+ * to values of its own type. The exception is `enum`, which applies to all values and is therefore omitted.
  */
 function union(members: readonly Structural[]): Structural {
   const types = members.map(({ type }) => type);
@@ -75,7 +75,7 @@ function union(members: readonly Structural[]): Structural {
   };
 }
 
-/** Whether CEL rules cannot read values of this schema, or the values in them. */
+/** Whether the schema has no type, or is a map or list whose elements have no type. CEL rules cannot read such values. */
 export function isUntyped(schema: Structural): boolean {
   const inner = (schema.additionalProperties ?? schema.items) as Structural | undefined;
   if (inner !== undefined) return isUntyped(inner);

@@ -7,12 +7,13 @@ import { allOf, decided, needsLookup, since } from './decision.ts';
 import { statusIn, type Why } from './next-status.ts';
 
 /**
- * A refused Simulation is checked again after half of the time since it was refused, within these bounds, in milliseconds.
+ * Bounds on the delay before a rejected Simulation is checked again, in milliseconds. Within these bounds, the delay is
+ * half the time since the rejection.
  */
 const SOONEST = 2000;
 const LATEST = 60_000;
 
-/** Decides whether to accept a Simulation that is new, was refused, or has lost its status. */
+/** Decides whether to accept a Simulation that is new, was rejected earlier, or has lost its status. */
 export function accepting(observed: Observation): Decision {
   const { simulation, jobs, lookups } = observed;
   if (jobs.length === 0 && isFromBefore(observed)) {
@@ -31,7 +32,10 @@ const FROM_BEFORE: Why = {
     'the Simulation is older than the operator, so another operator may already have played it; to play it, set the annotation gossip.io/play: "true"',
 };
 
-/** Whether a Simulation is older than the operator and has no annotation that allows it to be played. */
+/**
+ * Whether a Simulation was created before the operator was installed and lacks the annotation that allows it to run
+ * anyway.
+ */
 function isFromBefore({ simulation, installedAt }: Observation): boolean {
   if (installedAt === null || simulation.mayPlay) return false;
   const { conditions = [] } = simulation.status;
@@ -71,7 +75,7 @@ function accepted(observed: Observation, acceptance: Acceptance & { accepted: tr
     ...(runs !== null && { runs: { done: 0, total: runs } }),
     ...(folder !== null && { results: `${results}/${folder(seed)}` }),
   };
-  // Jobs that already exist continue.
+  // If the Simulation already has Jobs, resume them instead of queuing it.
   const status =
     jobs.length === 0
       ? statusIn(observed, 'Queued', { reason: 'Queued', message: 'accepted' }, changes, message)

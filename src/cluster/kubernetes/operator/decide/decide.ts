@@ -23,16 +23,16 @@ import {
 } from './starting.ts';
 
 /**
- * Milliseconds until the next reconciliation of a Simulation if no change is seen: while its pods are being removed,
- * while it plays, and while it waits for others.
+ * Delays until the next reconciliation if no change is observed, in milliseconds: `SOON` while the Simulation's pods
+ * are being removed, `LATER` while it runs, and `MUCH_LATER` while it waits for other Simulations.
  */
 const SOON = 1000;
 const LATER = 10_000;
 const MUCH_LATER = 60_000;
 
 /**
- * Decides what to do for a Simulation. The decision depends only on the observation: the status, the Jobs and the other
- * Simulations. So any operator can decide at any time, and deciding twice does no harm.
+ * Decides what to do for a Simulation. The decision depends only on the observation (the status, the Jobs and the other
+ * Simulations), so any operator instance can make it at any time, and repeating it is harmless.
  */
 export function decide(observed: Observation): Decision {
   const { status, requested, deleting } = observed.simulation;
@@ -73,7 +73,7 @@ function queued(play: Play): Decision {
   return decided(observed, status, { make: graph, again: LATER });
 }
 
-/** Decides what to do for a Simulation that its spec suspends. */
+/** Decides what to do for a Simulation with `spec.suspend` set. */
 function suspended(play: Play): Decision {
   const { observed, hosts, player, graph, status } = play;
   const there = [hosts, player].some((job) => job !== undefined && !isDeleting(job));
@@ -83,7 +83,7 @@ function suspended(play: Play): Decision {
   });
 }
 
-/** Decides what to do for a Simulation that has pods, or waits for them to start. */
+/** Decides what to do for a Simulation whose pods are starting or running. */
 function playing(play: Play): Decision {
   const { observed, status, deployment, hosts, player, graph, pods } = play;
   const { lookups, now } = observed;
@@ -98,8 +98,9 @@ function playing(play: Play): Decision {
   };
   const away = withoutStorage(play, changes);
   if (away !== null) return away;
-  // In a namespace that is being deleted, a Job that has lost its pods would block the deletion forever. The API server
-  // refuses to create its objects again there. This ends the Simulation and removes the Job.
+  // Try to recreate the objects if a Job is missing or has lost all its pods. In a namespace that is being deleted,
+  // such a Job would otherwise block the deletion forever. There the API server rejects the new objects, which fails
+  // the Simulation and removes the Job.
   const isBare = [hosts, player].some((job) => job === undefined || hasLostAll(job));
   const make = { ...nextWave(play), ...(isBare && { make: graph }) };
   if (status.state === 'Running' || hasStarted(play)) {
@@ -127,13 +128,16 @@ function playing(play: Play): Decision {
   });
 }
 
-/** Whether all hosts and the runner are ready, or at least one worker; or whether runs are already being played. */
+/**
+ * Whether the Simulation has started: runs are already executing, or all hosts and the runner are ready, or at least
+ * one worker is ready.
+ */
 function hasStarted({ observed, hosts, player, onHosts, pods }: Play): boolean {
   if (observed.progress?.phase === 'playing') return true;
   return readyOf(hosts) >= (onHosts ? pods : 1) && readyOf(player) > 0;
 }
 
-/** Returns the message of a playing Simulation. It mentions pods that have failed and were replaced. */
+/** Returns the status message of a running Simulation, which mentions any pods that failed and were replaced. */
 function playingHow({ player, onHosts }: Play): string {
   const failed = player?.status?.failed ?? 0;
   if (failed === 0) return 'playing';
@@ -150,7 +154,10 @@ function startingWhat({ status, deployment, onHosts, graph, pods, noun }: Play):
   return `${what}${which}${how}`;
 }
 
-/** Counts the runs on all graphs. The count never falls, although a replaced runner starts to count again. */
+/**
+ * Counts the finished and total runs on all graphs. The finished count never decreases, even though a replacement
+ * runner restarts its own count.
+ */
 function runsOf({ observed, status, onHosts, graph }: Play): SimulationStatus['runs'] {
   const { progress } = observed;
   const { runs, graphs } = status;

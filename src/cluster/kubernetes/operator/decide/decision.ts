@@ -6,20 +6,20 @@ import type { Decision, Lookup, Observation, Removal } from '../observation.ts';
 import { type AcceptedStatus, NEXT_GRAPH, type SimulationStatus } from '../status.ts';
 import { needsAttention, whyOf } from './next-status.ts';
 
-/** An accepted Simulation and its current graph. */
+/** The context for deciding about an accepted Simulation: the observation, and the Jobs of the current graph. */
 export interface Play extends GraphJobs {
   readonly observed: Observation;
   readonly status: AcceptedStatus;
   readonly deployment: DeploymentSpec;
-  /** Whether each graph has hosts and a runner. Otherwise workers play all graphs at once. */
+  /** Whether each graph has its own hosts and runner. Otherwise, one Job of workers runs all graphs. */
   readonly onHosts: boolean;
   /** The number of pods in the Job of hosts or workers. */
   readonly pods: number;
-  /** "hosts" or "workers". */
+  /** What messages call these pods: "hosts" or "workers". */
   readonly noun: string;
 }
 
-/** Returns an accepted Simulation with the graph to play next. */
+/** Creates the decision context for an accepted Simulation and its current graph. */
 export function playOf(
   observed: Observation,
   status: AcceptedStatus,
@@ -40,7 +40,7 @@ export function playOf(
 
 /** States whose Events are warnings. */
 const WARNINGS = ['Refused', 'Failed'];
-/** Reasons whose Event is not a warning. */
+/** Reasons whose Event is not a warning, even in one of those states. */
 const NO_WARNING = ['FoundBeforeInstallation'];
 
 /** Returns a decision that writes the status if it has changed, and an Event if the state or its reason has changed. */
@@ -74,28 +74,31 @@ export function waiting(again?: number): Decision {
   return { status: null, removals: [], ...(again !== undefined && { again }) };
 }
 
-/** Returns a decision that needs a lookup first. */
+/** Returns a decision that only requests a lookup. The caller performs the lookup and decides again. */
 export function needsLookup(lookup: Lookup): Decision {
   return { status: null, removals: [], lookup };
 }
 
-/** Returns the milliseconds since a time (ISO 8601); 0 if the time is invalid or in the future. */
+/** Returns the milliseconds elapsed since an ISO 8601 time, or 0 if the time is invalid or in the future. */
 export function since(time: string | undefined, now: Date): number {
   const begin = Date.parse(time ?? '');
   return Number.isNaN(begin) ? 0 : Math.max(0, now.getTime() - begin);
 }
 
-/** Removes all objects of a graph. */
+/** Returns a removal of all objects of a graph. */
 export function allOf(graph: number): Removal {
   return { graph, hosts: true, runner: true, policy: true };
 }
 
-/** Removes all objects of a graph, but keeps the Job of the runner or workers if it has ended, for its logs. */
+/**
+ * Returns a removal of all objects of a graph, except a runner or worker Job that has ended, which is kept for its
+ * logs.
+ */
 export function exceptLogs(graph: number, onHosts: boolean, hasEnded: boolean): Removal {
   return { graph, hosts: onHosts || !hasEnded, runner: !hasEnded, policy: true };
 }
 
-/** Removes the pods; the policy and its Secret stay for the next attempt. */
+/** Returns a removal of only the pods of a graph. The NetworkPolicy and its Secret are kept for the next attempt. */
 export function podsOnly(graph: number): Removal {
   return { graph, hosts: true, runner: true, policy: false };
 }

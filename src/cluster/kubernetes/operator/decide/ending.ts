@@ -22,7 +22,7 @@ export function ending(play: Play): Decision | null {
   const { observed, hosts, player, noun } = play;
   const { ending, missing, crash } = observed.lookups;
   if (player !== undefined && isComplete(player)) {
-    // Only the last message of a pod says how many runs were cut off or late.
+    // Only a pod's termination message reports how many runs were cut off or late.
     const isNeeded =
       play.status.results === undefined || mayBeCutOff(observed) || isLive(observed.simulation);
     if (ending === undefined && isNeeded) return needsLookup('ending');
@@ -49,7 +49,7 @@ export function ending(play: Play): Decision | null {
   return null;
 }
 
-/** Checks whether nodes crash, or a graph in several parts would be played as it is. */
+/** Whether runs may be cut off: the spec has crash faults or `maxRounds`, or leaves a disconnected graph as it is. */
 function mayBeCutOff({ simulation: { requested } }: Observation): boolean {
   if (typeof requested === 'string') return false;
   const { faults, connect, maxRounds } = requested.spec;
@@ -104,7 +104,10 @@ export function failed(play: Play, why: Why): Decision {
   return decided(observed, over, { removals, again: 0 });
 }
 
-/** Cleans up after the end of a Simulation: removes running pods at once, and all objects after ttlSecondsAfterFinished. */
+/**
+ * Cleans up after a Simulation has ended: removes running pods immediately, and all other objects after
+ * `ttlSecondsAfterFinished`.
+ */
 export function afterEnd(observed: Observation): Decision {
   const { simulation, jobs, now } = observed;
   const { status, requested } = simulation;
@@ -136,8 +139,8 @@ export function resultsOf({ lookups, progress, results }: Observation): string |
 }
 
 /**
- * How long to wait for a storage that has never answered, in milliseconds. The hosts are occupied meanwhile. Once runs are
- * stored, the runner decides how long to wait.
+ * How long to wait for storage that has never responded, in milliseconds. The hosts hold their resources during this
+ * time. Once any run has been stored, the runner decides how long to wait instead.
  */
 const STORAGE_GRACE = 60_000;
 const STORAGE_CHECK = 2000;
@@ -156,8 +159,8 @@ export function withoutStorage(play: Play, changes: Partial<SimulationStatus>): 
 }
 
 /**
- * Adds the name of the Secret with the storage's settings to a runner's message about such a setting. Returns null if
- * the message is about something else.
+ * If a runner's error is about a storage setting, returns its message followed by the name of the Secret that holds the
+ * storage settings. Returns null for any other error.
  */
 function withStorageSecret(
   { message, reason }: Trouble,

@@ -5,15 +5,15 @@ import type { SimulationStatus } from '../status.ts';
 type Condition = NonNullable<SimulationStatus['conditions']>[number];
 type State = NonNullable<SimulationStatus['state']>;
 
-/** The reason for a Simulation's state: one word in CamelCase, and an explanation. */
+/** Why a Simulation is in its state: a one-word CamelCase reason and a human-readable message. */
 export interface Why {
   readonly reason: string;
   readonly message: string;
 }
 
-/** The reason of a Simulation whose pods cannot start, for another cause than a lack of room. */
+/** The status reason when pods cannot start for a cause other than insufficient capacity. */
 export const CANNOT_START = 'PodsCannotStart';
-/** The reason of a Simulation whose runner cannot reach the storage. */
+/** The status reason when the runner cannot reach the storage. */
 export const NO_STORAGE = 'StorageUnreachable';
 /** Reasons that need attention, although the operator keeps trying. */
 const NEEDS_ATTENTION: readonly string[] = [CANNOT_START, NO_STORAGE];
@@ -23,16 +23,17 @@ const RECONCILING: readonly State[] = ['Queued', 'Starting', 'Running'];
 /** States in which a Simulation does not proceed without help. */
 const STALLED: readonly State[] = ['Refused', 'Failed'];
 /**
- * A Graph may be applied shortly after its Simulation. For this many milliseconds, a missing Graph does not make the
- * Simulation Stalled, so that `kubectl wait` keeps waiting.
+ * Grace period for a missing Graph, in milliseconds, because a Graph may be applied shortly after its Simulation.
+ * During this period the Simulation is not marked Stalled, so `kubectl wait` keeps waiting.
  */
 const GRAPH_COMES = 5000;
 
 /**
- * Returns the conditions of a Simulation in a state. kstatus, which Flux uses, reads Ready, Reconciling and Stalled of any
- * resource; the other conditions are specific to Simulations. False conditions have no message, except Running and Ready.
+ * Builds a Simulation's conditions for the given state. Ready, Reconciling and Stalled are the generic conditions read
+ * by kstatus, which Flux uses; the others are specific to Simulations. Complete, Failed, Reconciling and Stalled have a
+ * message only when true.
  *
- * @param accepted the message of the condition Accepted; undefined keeps the earlier one
+ * @param accepted the message of the Accepted condition; undefined keeps the previous message
  * @param time the transition time for conditions that have changed, in ISO 8601
  */
 function conditionsIn(
@@ -109,9 +110,9 @@ export function whyOf(status: SimulationStatus): Why {
 }
 
 /**
- * Returns the status of a Simulation in a state, with its conditions and its progress line.
+ * Builds a Simulation's status for the given state, including its conditions and its progress line.
  *
- * @param accepted the message of the condition Accepted; undefined keeps the earlier one
+ * @param accepted the message of the Accepted condition; undefined keeps the previous message
  */
 export function statusIn(
   { simulation, now }: Pick<Observation, 'simulation' | 'now'>,
@@ -134,8 +135,8 @@ export function statusIn(
 }
 
 /**
- * Returns the line that `kubectl get` shows: the progress, or the problem. Workers play all graphs at once, so the line has
- * no current graph for them.
+ * Formats the line that `kubectl get` shows: the progress, or the problem. The line names no current graph for workers,
+ * because they run all graphs at once.
  */
 function lineOf(
   { state, graphs, hosts, runs, lateRuns }: SimulationStatus,

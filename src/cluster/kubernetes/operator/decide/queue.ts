@@ -6,17 +6,19 @@ import { decided, type Play } from './decision.ts';
 import { failed } from './ending.ts';
 import { reasonOf, statusIn, type Why } from './next-status.ts';
 
-/** The reason of a Simulation for which there was no room beside others. */
+/** The status reason of a Simulation that did not fit in the cluster while other Simulations were running. */
 export const WAITING_FOR_ROOM = 'WaitingForRoom';
 
-/** Permission for a queued Simulation to start, and whether it will be the only one; or the reason why it has to wait. */
+/** Either permission for a queued Simulation to start, with whether it will run alone, or the reason why it must wait. */
 type StartPermit = { readonly alone: boolean } | Why;
 
 /**
- * Decides whether a Simulation may start. Simulations start one at a time, in the order in which they were accepted. If two
- * started at once, each could occupy half of the room, and neither could continue. A Simulation that found no room beside
- * others is tried again when no other one is playing. Later Simulations wait for it, because it might never start otherwise.
- * Live Simulations of a namespace take turns, so that those that are compared do not measure each other's load.
+ * Decides whether a Simulation may start.
+ *
+ * Simulations start one at a time, in the order in which they were accepted. If two started at once, each could take
+ * half of the cluster's capacity, and neither could proceed. A Simulation that did not fit alongside others is retried
+ * when no other Simulation is running. Later Simulations wait behind it, because otherwise it might never start. Live
+ * Simulations in the same namespace run one at a time, so that their load does not distort each other's measurements.
  */
 export function startPermit({
   simulation,
@@ -27,7 +29,8 @@ export function startPermit({
     reason: waitsForRoom(simulation) ? WAITING_FOR_ROOM : 'Queued',
     message: `waiting ${why}`,
   });
-  // The message has no count. Otherwise every status in the queue would be rewritten when one Simulation starts.
+  // The message omits the queue position. Otherwise, the status of every queued Simulation would be rewritten whenever
+  // one starts.
   if (others.some((other) => isQueued(other) && isBefore(other, simulation)))
     return waits('for other Simulations that were accepted earlier');
   const playing = playingAmong(others);
@@ -45,7 +48,7 @@ export function startPermit({
   return { alone: playing.length === 0 };
 }
 
-/** Returns the Simulations that have pods, or wait for them to start. */
+/** Returns the Simulations whose pods are starting or running. */
 export function playingAmong(
   simulations: readonly ParsedSimulation[],
 ): readonly ParsedSimulation[] {
@@ -61,19 +64,19 @@ export function firstQueued(simulations: readonly ParsedSimulation[]): ParsedSim
   );
 }
 
-/** Whether there was no room for the Simulation beside others. */
+/** Whether the Simulation was requeued because it did not fit alongside other Simulations. */
 function waitsForRoom({ status }: ParsedSimulation): boolean {
   return reasonOf(status, 'Running') === WAITING_FOR_ROOM;
 }
 
-/** Whether the Simulation is in the operator's queue. Those in a queue of Kueue are not. */
+/** Whether the Simulation is in the operator's own queue. Simulations in a Kueue queue are not. */
 function isQueued({ status, deleting, requested, kueue }: ParsedSimulation): boolean {
   if (queueOf(kueue) !== null || reasonOf(status, 'Running') === WAITING_FOR_QUEUE) return false;
   const suspended = typeof requested === 'string' || requested.deployment.suspend === true;
   return !deleting && !suspended && status.state === 'Queued' && isAccepted(status);
 }
 
-/** Whether one Simulation is before another in the queue: by time of acceptance, then by name. */
+/** Whether the first Simulation precedes the second in the queue, which is ordered by acceptance time and then by name. */
 function isBefore(one: ParsedSimulation, other: ParsedSimulation): boolean {
   return orderOf(one) < orderOf(other);
 }
@@ -87,17 +90,20 @@ function nameOf({ namespace, name }: ParsedSimulation, from: ParsedSimulation): 
   return namespace === from.namespace ? name : `${namespace}/${name}`;
 }
 
-/** The reason of a Simulation that waits for Kueue to admit its pods. */
+/** The status reason of a Simulation that is waiting for Kueue to admit its pods. */
 const WAITING_FOR_QUEUE = 'WaitingForQueue';
 
-/** Milliseconds until the next reconciliation: while the runner is being removed, and while the Simulation waits. */
+/**
+ * Delays until the next reconciliation, in milliseconds: `SOON` while the runner is being removed, and `MUCH_LATER`
+ * while the Simulation waits.
+ */
 const SOON = 1000;
 const MUCH_LATER = 60_000;
 
 /**
- * Decides what to do while Kueue has not admitted the hosts or workers of a Simulation, or has preempted them. Their Job is
- * suspended meanwhile. The Job is created at once, without waiting for other Simulations, because Kueue decides when it
- * starts. Returns null if the Simulation is in no queue, or is admitted.
+ * Decides what to do while a Simulation's Job of hosts or workers is suspended because Kueue has not admitted it yet or
+ * has preempted it. The Job is created immediately, without waiting for other Simulations, because Kueue decides when
+ * it starts. Returns null if the Simulation does not use Kueue or has been admitted.
  */
 export function unadmitted(play: Play): Decision | null {
   const { observed, hosts, player, graph, onHosts } = play;
@@ -109,7 +115,7 @@ export function unadmitted(play: Play): Decision | null {
     reason: WAITING_FOR_QUEUE,
     message: `waiting for Kueue to admit it${queue === null ? '' : ` to the queue ${queue}`}; for details, run kubectl get workloads -n ${observed.simulation.namespace}`,
   };
-  // A runner cannot work without its hosts.
+  // Remove any remaining runner, because it cannot work without its hosts.
   const left = onHosts && player !== undefined;
   return decided(observed, statusIn(observed, 'Queued', why, { hosts: undefined }), {
     removals: left ? [{ graph, hosts: false, runner: true, policy: false }] : [],

@@ -10,18 +10,24 @@ import { failed } from './ending.ts';
 import { CANNOT_START, needsAttention, statusIn, type Why, whyOf } from './next-status.ts';
 import { playingAmong, WAITING_FOR_ROOM } from './queue.ts';
 
-/** How long hosts may wait for a machine if no autoscaler adds one and the spec sets no deadline, in seconds. */
+/**
+ * How long hosts may remain unscheduled, in seconds, if no autoscaler is adding a machine and the spec sets no
+ * deadline.
+ */
 export const LONGEST_WITHOUT_MACHINE = 120;
-/** Time within which new pods are scheduled if there is room, in milliseconds. */
+/** Time within which new pods are expected to be scheduled if the cluster has capacity, in milliseconds. */
 const SCHEDULED_BY = 10_000;
-/** Time between two requests to create missing pods, in milliseconds. */
+/** Interval between requests to create missing pods, in milliseconds. */
 const ASK_AGAIN = 10_000;
 
 /**
- * Starts the next wave of hosts when the previous one is ready. Starts all hosts when an autoscaler adds machines, so that
- * the autoscaler sees how many are needed. Never lowers the number of hosts: a host that is being replaced must not stop
- * others, and a Job of an earlier version has all its hosts at once. Also requests pods again that a quota refused, because
- * Kubernetes itself retries at ever longer intervals.
+ * Starts the next wave of hosts once the previous wave is ready. If an autoscaler is adding machines, starts all hosts
+ * instead, so that the autoscaler sees how many are needed.
+ *
+ * Never lowers the Job's parallelism: replacing one host must not stop other hosts, and a Job created by an earlier
+ * operator version starts all its hosts at once.
+ *
+ * Also requests pods again that a quota rejected, because Kubernetes itself retries only with growing backoff.
  */
 export function nextWave({
   observed,
@@ -46,14 +52,20 @@ function isToAskAgain(job: Job, now: Date): boolean {
   return lacksPods(job) && since(requested, now) > ASK_AGAIN;
 }
 
-/** Whether no further pod has become ready since the last reconciliation, possibly because the machines have no room. */
+/**
+ * Whether no additional pod has become ready since the last reconciliation, possibly because the machines have no free
+ * capacity.
+ */
 export function isHeldUp({ observed, status, hosts, pods }: Play): boolean {
   const ready = readyOf(hosts);
   if (hosts === undefined || ready === pods || ready !== status.hosts?.ready) return false;
   return since(startOf(hosts), observed.now) > SCHEDULED_BY;
 }
 
-/** Whether hosts or workers have waited too long for a machine. If the spec sets a deadline, only the deadline counts. */
+/**
+ * Whether hosts or workers have been unscheduled for too long. Always false if the spec sets a start deadline, because
+ * then only that deadline applies.
+ */
 export function findsNoMachine({ observed, deployment }: Play): boolean {
   const { unscheduled } = observed.lookups;
   if (deployment.startDeadlineSeconds !== undefined || !unscheduled?.since) return false;
@@ -61,12 +73,18 @@ export function findsNoMachine({ observed, deployment }: Play): boolean {
   return !unscheduled.machinesComing && waited >= LONGEST_WITHOUT_MACHINE * 1000;
 }
 
-/** The reason of a Simulation that starts while no other plays. If there is too little room now, waiting does not help. */
+/**
+ * The status reason of a Simulation that starts while no other Simulation is running. If capacity is insufficient in
+ * this case, waiting does not help.
+ */
 export const ALONE = 'StartingAlone';
-/** The reason of a Simulation that starts while others play. */
+/** The status reason of a Simulation that starts while other Simulations are running. */
 export const BESIDE_OTHERS = 'Starting';
 
-/** Returns the reason of a starting Simulation. It is worked out again if a problem has replaced it in the status. */
+/**
+ * Returns the status reason of a starting Simulation: `ALONE` or `BESIDE_OTHERS`. The reason is recomputed if a problem
+ * has overwritten it in the status.
+ */
 export function startReason({ observed, status }: Play): string {
   const why = whyOf(status);
   const isAlone = needsAttention(why) && playingAmong(observed.others).length === 0;
@@ -74,7 +92,7 @@ export function startReason({ observed, status }: Play): string {
 }
 
 /**
- * Decides what to do if pods have not started in time.
+ * Decides what to do if pods have not started before the deadline.
  *
  * @param late what went wrong, such as "did not start within 600 s"
  */
@@ -95,9 +113,9 @@ export function tooLate(
 }
 
 /**
- * Decides what to do if there is no room for all pods. If other Simulations play, this one releases its pods and is tried
- * again when no other plays. If it is alone, it fails. It also fails if Kueue has admitted it, because Kueue has reserved
- * the room.
+ * Decides what to do if the cluster lacks capacity for all pods. If other Simulations are running, this Simulation
+ * releases its pods and is retried when no other is running. It fails if it is already running alone, or if Kueue has
+ * admitted it, because Kueue has already reserved the capacity.
  */
 export function noRoom(play: Play, why: Why): Decision {
   const { observed, graph, hosts } = play;
@@ -114,17 +132,18 @@ export function noRoom(play: Play, why: Why): Decision {
 }
 
 /**
- * How long an obstacle may prevent pods from starting, in milliseconds. This is enough time to create a missing Secret, or
- * for three attempts to pull an image. No other Simulation can start meanwhile.
+ * How long an obstacle may prevent pods from starting, in milliseconds. This is enough time to create a missing Secret,
+ * or for three attempts to pull an image. No other Simulation can start during this time.
  */
 const GRACE = 60_000;
-/** Milliseconds from the creation of pods to the first check, and between two checks. */
+/** Delay from pod creation to the first check for obstacles, and between checks, in milliseconds. */
 const SOON = 2000;
 
 /**
- * Decides what to do if something other than a lack of room prevents the pods from starting. Returns null if nothing does.
+ * Decides what to do if an obstacle (a problem other than insufficient capacity) prevents the pods from starting.
+ * Returns null if there is no obstacle.
  *
- * @param left milliseconds until the deadline by which all pods are to be ready
+ * @param left milliseconds until the deadline by which all pods must be ready
  */
 export function cannotStart(
   play: Play,
@@ -138,7 +157,7 @@ export function cannotStart(
   if (obstacle === undefined) return needsLookup('obstacle');
   if (obstacle === null) return null;
   const why = { reason: CANNOT_START, message: `pods cannot start: ${obstacle.message}` };
-  // The clocks of two machines can differ, but an obstacle cannot be older than the pods.
+  // Cap the obstacle's age at the age of the pods, because the clocks of two machines can differ.
   const age = Math.min(begun, observed.now.getTime() - obstacle.since);
   const grace = Math.min(left, GRACE - age);
   if (grace <= 0) return failed(play, why);
@@ -147,12 +166,15 @@ export function cannotStart(
   });
 }
 
-/** Returns the milliseconds until starting pods are checked again if no change is seen. */
+/** Returns the delay until starting pods are checked again if no change is observed, in milliseconds. */
 export function nextCheck(play: Play, usual: number): number {
   return mayHaveObstacle(play) ? SOON : usual;
 }
 
-/** Whether a Job has no ready pod. All pods of a Job are alike: once one is ready, the others can only lack room. */
+/**
+ * Whether either Job has no ready pod. All pods of a Job are identical, so once one is ready, only insufficient
+ * capacity can block the rest.
+ */
 function mayHaveObstacle({ hosts, player }: Play): boolean {
   return [hosts, player].some((job) => job !== undefined && readyOf(job) === 0);
 }

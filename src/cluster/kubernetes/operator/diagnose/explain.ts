@@ -19,8 +19,9 @@ export async function explainJob(
 }
 
 /**
- * Explains why pods of a Job are not ready or have failed, with the most frequent problem first: "163: exceeded quota: small
- * …; 2: not scheduled: Insufficient cpu". For a failed Job, only failed pods count, because the others were removed with it.
+ * Explains why pods of a Job are not ready or have failed. Each problem is prefixed with its number of pods, most
+ * frequent first: "163: exceeded quota: small …; 2: not scheduled: Insufficient cpu". For a failed Job, only failed
+ * pods count, because the other pods were removed when the Job failed.
  *
  * @param events the Events of the Job, which explain why pods could not be created
  */
@@ -41,7 +42,8 @@ export function explain(job: Job, pods: readonly PodState[], events: readonly Ev
     const last = [...events].sort((a, b) => lastSeen(a) - lastSeen(b)).at(-1);
     const unmade = (job.spec?.completions ?? 1) - slots.size;
     if (last !== undefined) count(refusalIn(last.message ?? ''), unmade);
-    // Later waves of hosts wait for earlier ones, whose problem is already in the message.
+    // Report uncreated pods only if there is no other problem: later waves of hosts are just waiting for earlier waves,
+    // whose problem is already in the message.
     else if (problems.size === 0) count('not created yet', unmade);
   }
   const sorted = [...problems].sort(([, a], [, b]) => b - a);
@@ -61,11 +63,11 @@ function refusalIn(message: string): string {
     .replace(/^pods "[^"]*" is forbidden: /, '');
 }
 
-/** The state of a pod. It is kept instead of the pod, which is large. */
+/** A summary of a pod's state, kept instead of the large pod object. */
 export interface PodState {
-  /** The slot in the Job, which a pod and its replacement share. See `slotOf`. */
+  /** The pod's slot in its Job. A replacement pod has the same slot. See `slotOf`. */
   readonly slot: string;
-  /** When the pod was created, in milliseconds. */
+  /** When the pod was created, in milliseconds since the epoch. */
   readonly created: number;
   /** Whether the pod has failed. */
   readonly failed: boolean;
@@ -83,12 +85,15 @@ export function podState(pod: Pod): PodState {
   };
 }
 
-/** Whether a container is starting normally, by the reason that the kubelet gives. */
+/** Whether the kubelet's waiting reason means that a container is starting normally. */
 export function isBeginning(reason: string): boolean {
   return reason === 'ContainerCreating' || reason === 'PodInitializing';
 }
 
-/** Also checks the exit codes, because the phase of a pod changes some time after its container has exited. */
+/**
+ * Whether a pod has failed. Checks the exit codes as well as the phase, because the phase changes only some time after
+ * the container has exited.
+ */
 function hasFailed({ status = {} }: Pod): boolean {
   const codes = exitCodesOf(status);
   return status.phase === 'Failed' || codes.some((code) => code !== 0 && code !== TERMINATED);
@@ -134,7 +139,10 @@ function failureOf(reason = 'Error', exitCode: number, message = ''): string {
   return joined(`${reason} (exit code ${exitCode})`, said.trim().split('\n').at(-1));
 }
 
-/** Keeps only the first sentence of "0/3 nodes are available: 2 Insufficient cpu. preemption: …". */
+/**
+ * Shortens a scheduler message, such as "0/3 nodes are available: 2 Insufficient cpu. preemption: …", to its first
+ * sentence.
+ */
 function notScheduled(message: string): string {
   const [first] = message.split(/\. preemption:|\. no new claims/, 1);
   return `not scheduled: ${first.replace(/\.$/, '')}`;
@@ -145,8 +153,8 @@ function joined(reason: string, message = ''): string {
 }
 
 /**
- * Returns the last message of a Job's runner or workers; for a failed Job, the last message with an error. Null if there is
- * none.
+ * Returns the newest termination message of a Job's runner or workers. Prefers an error if the Job has failed, and a
+ * result otherwise. Returns null if there is no message.
  */
 export async function endingOf(
   cluster: Cluster,
@@ -156,7 +164,8 @@ export async function endingOf(
   const messages = (await fromPods(cluster, job, messageOf, { signal }))
     .filter((one) => one !== null)
     .sort((a, b) => b.time - a.time);
-  // When one worker finds all runs finished, the others are terminated, and report this as an error.
+  // Even a successful Job can have error messages: when one worker finds all runs finished, the other workers are
+  // terminated and report that as an error.
   const wanted = messages.find(({ ending }) => 'error' in ending === isFailed(job));
   return (wanted ?? messages[0])?.ending ?? null;
 }

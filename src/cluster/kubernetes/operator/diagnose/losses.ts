@@ -5,7 +5,7 @@ import { LABELS } from '../names.ts';
 import { type PodState, podState } from './explain.ts';
 import { fromPods } from './read.ts';
 
-/** Detects pods that fail or disappear while they are needed, from changes in the status of their Jobs. */
+/** Watches changes in Job status to detect pods that fail or disappear while they are still needed. */
 export interface PodLosses {
   /**
    * Number of pods that have failed since the first check, by component: host, runner, worker. Disruptions such as a drained
@@ -16,7 +16,7 @@ export interface PodLosses {
   check(key: string, job: Job | null): Promise<NewEvent | null>;
 }
 
-/** Creates a detector of losses. Pods that failed before the first check of their Job do not count. */
+/** Creates a detector of lost pods. Pods that failed before the first check of their Job do not count. */
 export function createPodLosses(cluster: Cluster, signal?: AbortSignal): PodLosses {
   const failures: Record<string, number> = { host: 0, runner: 0, worker: 0 };
   const known = new Map<string, { readonly failed: number; readonly present: number }>();
@@ -30,12 +30,13 @@ export function createPodLosses(cluster: Cluster, signal?: AbortSignal): PodLoss
       const released = isReleased(job);
       const present = released ? 0 : presentOf(job);
       known.set(key, { failed, present });
-      // A pod that is no longer needed may have to be killed. The Job's status counts this as a failure, but we do not.
+      // A pod that is no longer needed may have to be killed. The Job's status counts that as a failure, but this
+      // detector does not.
       if (before === undefined || released) return null;
       const component = job.spec?.template.metadata?.labels?.[LABELS.component] ?? 'pod';
       if (failed > before.failed && Object.hasOwn(failures, component))
         failures[component] += failed - before.failed;
-      // If the whole Job fails, the Simulation reports why.
+      // A Job that is failing as a whole needs no Event here, because the Simulation's status reports the cause.
       if (present >= before.present || isFailing(job)) return null;
       const { completions = 1, parallelism = completions } = job.spec ?? {};
       const pods = await fromPods(cluster, job, podState, { signal });
@@ -53,14 +54,14 @@ function presentOf({ status = {} }: Job): number {
 }
 
 /**
- * Explains why one of the wanted pods is not ready, by the problem of the last failed pod. Its replacement may already
- * exist. Returns null if all are ready.
+ * Explains why one of the `wanted` pods is not ready, using the problem of the most recent failed pod, even if that pod
+ * has already been replaced. Returns null if all pods are ready.
  */
 function causeOf(pods: readonly PodState[], wanted: number): string | null {
   const sorted = [...pods].sort((a, b) => a.created - b.created);
   const slots = [...Map.groupBy(sorted, ({ slot }) => slot).values()];
   const lacking = slots.filter((all) => all.at(-1)?.problem !== null);
-  // If there are fewer slots than wanted, a pod was deleted and is not replaced yet.
+  // Fewer slots than `wanted` means that a pod was deleted and has not been replaced yet.
   if (lacking.length === 0 && slots.length >= wanted) return null;
   const failed = lacking.flatMap((all) => all.findLast((pod) => pod.failed) ?? []);
   return failed.sort((a, b) => a.created - b.created).at(-1)?.problem ?? 'its pod was deleted';

@@ -3,24 +3,27 @@ import { readyOf } from '../jobs.ts';
 import { isBeginning } from './explain.ts';
 import { eventsAbout, failuresToCreate, firstSeen, fromPods, timeOf } from './read.ts';
 
-/** A problem other than a lack of room that prevents pods from starting, such as a missing Secret. */
+/** A problem other than insufficient capacity that prevents pods from starting, such as a missing Secret. */
 export interface Obstacle {
   /** The problem, and how to fix it. */
   readonly message: string;
-  /** When it was first seen, in milliseconds. */
+  /** When the problem was first seen, in milliseconds since the epoch. */
   readonly since: number;
 }
 
 /** The kubelet's reasons for a container that could not start. */
 const NOT_BEGUN = ['StartError', 'ContainerCannotRun'];
 /**
- * Matches problems with volumes that do not resolve themselves: a missing Secret or ConfigMap, or a missing key in it. A
- * missing kube-root-ca.crt does not count, because Kubernetes creates it soon after the namespace.
+ * Matches volume errors that do not resolve themselves: a missing Secret or ConfigMap, or a missing key in either. A
+ * missing kube-root-ca.crt is excluded, because Kubernetes creates that ConfigMap soon after the namespace.
  */
 const NOTHING_TO_MOUNT = /^(?!.*"kube-root-ca\.crt").*(not found|non-existent)/s;
 const LONGEST = 500;
 
-/** How to fix a problem, by Kubernetes' message. The reason of an Event does not suffice, because many problems share it. */
+/**
+ * Suggested fixes, matched against the message from Kubernetes. An Event's reason is not specific enough, because many
+ * problems share the same reason.
+ */
 const REMEDIES: readonly (readonly [message: RegExp, remedy: string])[] = [
   [/serviceaccount "[^"]*" not found/, 'install deploy/namespace in this namespace'],
   [/PriorityClass/, 'create it, or set another one in spec.pod.priorityClassName'],
@@ -30,8 +33,8 @@ const REMEDIES: readonly (readonly [message: RegExp, remedy: string])[] = [
 ];
 
 /**
- * Whether the API server refused an object because of a quota, so that it may accept it later. The reason, Forbidden, does
- * not tell, because all refusals have it.
+ * Whether the API server rejected an object because of a quota, in which case a later attempt may succeed. Checks the
+ * message, because every rejection has the same reason, Forbidden.
  */
 export function isForRoom(refusal: string): boolean {
   return /exceeded quota/.test(refusal);
@@ -48,7 +51,7 @@ export function obstacleOf({ metadata, status = {} }: Pod): Obstacle | null {
   return null;
 }
 
-/** Whether the volumes of a pod are mounted. Events about them are outdated then. */
+/** Whether a pod's volumes are mounted. If so, any Events about mount failures are outdated. */
 function hasVolumes({ status }: Pod): boolean {
   const isSet = ({ type, status: holds }: { type: string; status: string }) =>
     type === 'PodReadyToStartContainers' && holds === 'True';
@@ -56,8 +59,8 @@ function hasVolumes({ status }: Pod): boolean {
 }
 
 /**
- * Returns what prevents pods from being created, or their volumes from being mounted, according to Events. Null if nothing
- * does, or only a lack of room.
+ * Searches Events for an obstacle to creating pods or mounting their volumes. Returns null if there is none, or if the
+ * only problem is an exceeded quota.
  */
 export function obstacleIn(events: readonly Event[]): Obstacle | null {
   const telling = events.filter(({ reason, message = '' }) =>
@@ -66,7 +69,7 @@ export function obstacleIn(events: readonly Event[]): Obstacle | null {
   const first = telling.sort((a, b) => firstSeen(a) - firstSeen(b))[0];
   if (first === undefined) return null;
   const { message = '' } = first;
-  // Removes the prefix, which names one of many pods, or a volume that users do not know.
+  // Remove the prefix, which only names an arbitrary pod or an internal volume that means nothing to users.
   const before = /^(Error creating: (pods "[^"]*" is forbidden: )?|MountVolume.*? : )/;
   const why = message.replace(before, '');
   return { message: helpful(why), since: firstSeen(first) };
@@ -78,10 +81,13 @@ function helpful(why: string): string {
   return remedy === undefined ? said : `${said.replace(/[.:\s]+$/, '')}: ${remedy}`;
 }
 
-/** Number of pods that are checked per Job. All pods of a Job are alike, so an obstacle affects all of them. */
+/**
+ * Number of pods to check per Job. A few are enough: all pods of a Job are identical, so an obstacle affects all of
+ * them.
+ */
 const PODS_CHECKED = 3;
 
-/** Returns the first obstacle that prevents the pods of some Jobs from starting, or null if there is none. */
+/** Returns the oldest obstacle that prevents pods of the given Jobs from starting, or null if there is none. */
 export async function findObstacle(
   cluster: Cluster,
   jobs: readonly (Job | undefined)[],
@@ -93,7 +99,8 @@ export async function findObstacle(
     const pods = await fromPods(cluster, job, (pod) => pod, { first: PODS_CHECKED, signal });
     found.push(...pods.map(obstacleOf));
     const [pod] = pods;
-    // If a Job has no pods, its Events say why. If a pod is on a machine, its Events name problems with its volumes.
+    // If the Job has no pods, the Job's Events say why. If a pod has been scheduled, the pod's Events report any
+    // problems with its volumes.
     if (pod === undefined) found.push(obstacleIn(await failuresToCreate(cluster, job, signal)));
     else if (pod.status?.startTime !== undefined && !hasVolumes(pod))
       found.push(obstacleIn(await eventsAbout(cluster, pod, 'FailedMount', signal)));

@@ -5,21 +5,21 @@ import { JOB_INDEX, JOB_NAME } from '../names.ts';
 /** Maximum number of pods per request. Pods are large, and a Job may have thousands. */
 const PODS_AT_ONCE = 200;
 
-/** Selects which pods of a Job are read; by default all. */
+/** Selects which pods of a Job to read. By default, all pods are read. */
 interface JobPodsOptions {
-  /** Read only this many pods, from index 0 on, if the Job has indexes. */
+  /** For an Indexed Job, read only this many pods, starting at index 0. */
   readonly first?: number;
   /** A field selector, such as status.phase=Pending. */
   readonly fields?: string;
   readonly signal?: AbortSignal;
 }
 
-/** Returns a pod's index in an Indexed Job, which its replacement shares, or else its name. */
+/** Returns a pod's slot: its index in an Indexed Job, or otherwise its name. A replacement pod has the same index. */
 export function slotOf({ metadata }: Pod): string {
   return metadata?.annotations?.[JOB_INDEX] ?? metadata?.name ?? '';
 }
 
-/** Reads the pods of a Job, and keeps only what `of` returns for each. */
+/** Reads the pods of a Job and maps each pod through `of`, keeping only the results. */
 export async function fromPods<T>(
   cluster: Cluster,
   job: Job,
@@ -37,7 +37,10 @@ export async function fromPods<T>(
   return results;
 }
 
-/** Returns label selectors that split a Job's pods into parts. Each is appended to the selector for the Job's name. */
+/**
+ * Returns label selector suffixes that split a Job's pods into batches by index. Each suffix is appended to the
+ * selector for the Job's name.
+ */
 function partsOf({ spec }: Job, first?: number): string[] {
   const { completions = 1, completionMode } = spec ?? {};
   const wanted = Math.min(first ?? completions, completions);
@@ -50,17 +53,20 @@ function partsOf({ spec }: Job, first?: number): string[] {
   });
 }
 
-/** Returns when an Event first occurred, in milliseconds. */
+/** Returns when an Event first occurred, in milliseconds since the epoch. */
 export function firstSeen({ firstTimestamp, eventTime }: Event): number {
   return timeOf(firstTimestamp ?? eventTime);
 }
 
-/** Returns when an Event last occurred, in milliseconds. */
+/** Returns when an Event last occurred, in milliseconds since the epoch. */
 export function lastSeen({ lastTimestamp, eventTime }: Event): number {
   return timeOf(lastTimestamp ?? eventTime);
 }
 
-/** Returns the Events that explain why pods of a Job could not be created. Those from before it was resumed do not count. */
+/**
+ * Returns the Events that explain why pods of a Job could not be created. Events from before the Job was last resumed
+ * are ignored.
+ */
 export async function failuresToCreate(
   cluster: Cluster,
   job: Job,
@@ -83,7 +89,7 @@ export async function eventsAbout(
   return (await cluster.list(EVENT, namespace, { fields, signal })).items;
 }
 
-/** Converts a time of the API server to milliseconds since 1970; 0 if it is missing. */
+/** Converts an API server timestamp to milliseconds since the epoch. Returns 0 if the timestamp is missing. */
 export function timeOf(text: string | undefined): number {
   return Date.parse(text ?? '') || 0;
 }

@@ -3,21 +3,21 @@ import { startOf } from '../jobs.ts';
 import { LABELS, MANAGER } from '../names.ts';
 import { fromPods, timeOf } from './read.ts';
 
-/** The pods of a Job that no machine has room for. */
+/** Describes the pods of a Job that cannot be scheduled on any machine. */
 export interface Unscheduled {
   /**
-   * Since when the first of them has waited for a machine (ISO 8601). Null if none waits, or if pods of an earlier
-   * Simulation are terminating and will make room.
+   * When the first pod became unschedulable, in ISO 8601. Null if no pod is unschedulable, or if pods of an earlier
+   * Simulation are terminating and will free capacity.
    */
   readonly since: string | null;
-  /** Whether an autoscaler adds machines for pods of this Job. */
+  /** Whether an autoscaler is adding machines for pods of this Job. */
   readonly machinesComing: boolean;
 }
 
-/** The reasons of Events by which the Cluster Autoscaler and Karpenter announce a new machine for a pod. */
+/** The Event reasons with which the Cluster Autoscaler and Karpenter announce a new machine for a pod. */
 const COMING = ['TriggeredScaleUp', 'Nominated'];
 
-/** Checks whether pods of a Job wait for a machine, and whether an autoscaler is adding one. */
+/** Checks whether a Job has unschedulable pods, and whether an autoscaler is adding a machine for them. */
 export async function unscheduledOf(
   cluster: Cluster,
   job: Job,

@@ -1,19 +1,19 @@
-// Our own implementation, because @kubernetes/client-node has no leader election.
+// Leader election is implemented here because @kubernetes/client-node does not provide it.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Cluster, LEASE, type Lease } from '../../api/index.ts';
 
 /** Timing of a leader election, in milliseconds. */
 export interface CampaignTiming {
-  /** How long a Lease is valid after a renewal, in whole seconds. */
+  /** How long a Lease is valid after a renewal. Rounded up to whole seconds when it is written to the Lease. */
   readonly duration: number;
   /**
-   * Time since the last renewal after which the holder stops leading. `duration` - `giveUp` is the time that `lead` has to
-   * end.
+   * How long after the last successful renewal the holder stops leading. The `lead` callback then has `duration` -
+   * `giveUp` to finish.
    */
   readonly giveUp: number;
   /** Time between renewals. */
   readonly renew: number;
-  /** Time between two checks by a candidate, and after a failed renewal. */
+  /** Interval at which a candidate checks the Lease. Also the delay before a failed renewal is retried. */
   readonly poll: number;
 }
 
@@ -22,28 +22,33 @@ export interface CampaignOptions {
   /** Namespace and name of the Lease. */
   readonly namespace: string;
   readonly name: string;
-  /** Unique identity of this process. An earlier process of the same pod must have another one. */
+  /** Unique identity of this process. It must differ from that of any earlier process in the same pod. */
   readonly identity: string;
-  /** Logs changes of the leader, and errors. */
+  /** Logs leadership changes and errors. */
   readonly notice?: (text: string) => void;
-  /** Ends the campaign. A leader then releases the Lease. */
+  /** Stops the campaign. If this process is the leader, it then releases the Lease. */
   readonly signal: AbortSignal;
   readonly timing?: Partial<CampaignTiming>;
 }
 
 const TIMING: CampaignTiming = { duration: 15_000, giveUp: 10_000, renew: 3000, poll: 1500 };
 
-/** A Lease that this process holds, and when it began to write it, by its own clock. */
+/**
+ * A Lease that this process holds, and the time on this process's clock when it started the request that wrote the
+ * Lease.
+ */
 interface Held {
   readonly lease: Lease;
   readonly since: number;
 }
 
 /**
- * Calls `lead` whenever this process becomes the leader. There are never two leaders at a time. The signal that `lead` gets
- * aborts when the process is no longer the leader; `lead` must then end within `duration` - `giveUp`. The Lease is released
- * after `lead` has ended. Resolves when the campaign's signal has aborted and `lead` has ended, or when `lead` ends before
- * its signal aborts. Rejects if `lead` throws before its signal aborts.
+ * Calls `lead` whenever this process becomes the leader. There are never two leaders at a time. The signal passed to
+ * `lead` aborts when the process loses leadership, and `lead` must then finish within `duration` - `giveUp`. The Lease
+ * is released after `lead` has finished.
+ *
+ * Resolves when the campaign's signal has aborted and `lead` has finished, or when `lead` returns before its own signal
+ * aborts. Rejects if `lead` throws before its own signal aborts.
  */
 export async function campaign(
   options: CampaignOptions,
@@ -84,7 +89,7 @@ export async function campaign(
     return null;
   }
 
-  /** Renews the Lease until `over` aborts. Returns its last version, or null if the Lease was lost. */
+  /** Renews the Lease until `over` aborts. Returns the latest version of the Lease, or null if it was lost. */
   async function keep({ lease, since }: Held, over: AbortSignal): Promise<Lease | null> {
     const left = () => Math.max(0, since + giveUp - performance.now());
     for (let wait = renew; ; ) {
@@ -101,7 +106,8 @@ export async function campaign(
           wait = renew;
           continue;
         }
-        // The Lease has changed: by an earlier request of ours whose response was lost, or by another process.
+        // The update conflicted. The Lease was changed either by another process or by an earlier request of this
+        // process whose response was lost.
         const found = await cluster.get(LEASE, key, within(left()));
         if (found?.spec?.holderIdentity !== identity) return null;
         lease = found;
@@ -155,7 +161,7 @@ export async function campaign(
   }
 }
 
-/** The current version of a Lease, and when this process first saw it, by its own clock in milliseconds. */
+/** The current version of a Lease, and when this process first saw that version, in milliseconds on its own clock. */
 export interface Seen {
   readonly version: string;
   readonly at: number;
@@ -165,8 +171,9 @@ export interface Seen {
 export type Step = 'take' | number;
 
 /**
- * Decides whether a candidate may take a Lease: nobody holds it, this process holds it, or it has expired. The time until it
- * expires is measured from when this process saw the last renewal, so that clocks of two machines are never compared.
+ * Decides whether a candidate may take a Lease. It may if the Lease has no holder, is held by this process, or has
+ * expired. Expiry is measured from when this process saw the last renewal, so the clocks of two machines are never
+ * compared.
  */
 export function nextStep(lease: Lease, identity: string, seen: Seen, now: number): Step {
   const { holderIdentity, leaseDurationSeconds = 0 } = lease.spec ?? {};
@@ -175,7 +182,10 @@ export function nextStep(lease: Lease, identity: string, seen: Seen, now: number
   return left <= 0 ? 'take' : left;
 }
 
-/** Returns the Lease as held by this process. `lease` is the existing one, or only metadata if there is none. */
+/**
+ * Returns a copy of the Lease with this process as its holder. `lease` is the existing Lease, or just the metadata if
+ * none exists.
+ */
 export function heldLease(lease: Lease, identity: string, seconds: number, date: Date): Lease {
   const { spec = {} } = lease;
   const mine = spec.holderIdentity === identity;
@@ -192,7 +202,7 @@ export function heldLease(lease: Lease, identity: string, seconds: number, date:
   };
 }
 
-/** Returns the Lease without a holder, so that a candidate can take it at once. */
+/** Returns a copy of the Lease without a holder, so that a candidate can take it immediately. */
 export function releasedLease(lease: Lease, date: Date): Lease {
   const { leaseTransitions } = lease.spec ?? {};
   const renewTime = microTime(date);
@@ -207,7 +217,10 @@ function microTime(date: Date): string {
   return date.toISOString().replace('Z', '000Z');
 }
 
-/** One attempt with a deadline in milliseconds. The signal ends the wait for a credential plugin, which the deadline does not. */
+/**
+ * Returns request options for a single attempt with a deadline in milliseconds. The signal is also needed because the
+ * deadline does not cover waiting for a credential plugin.
+ */
 function within(deadline: number) {
   return { patience: 0, deadline, signal: AbortSignal.timeout(Math.ceil(deadline) + 100) };
 }

@@ -1,7 +1,10 @@
 import type { RawSimulation } from '../../api/index.ts';
 import { type ParsedSimulation, parseRawSimulation } from '../simulation.ts';
 
-/** All Simulations, each in the newest version that was watched or written. */
+/**
+ * A cache of all Simulations. It holds the newest version of each, whether received from the watch or written by this
+ * process.
+ */
 export interface KnownSimulations {
   /** Returns the newest version, or null if the key is unknown. */
   get(key: string): RawSimulation | null;
@@ -9,11 +12,11 @@ export interface KnownSimulations {
   all(): ParsedSimulation[];
   /** Counts the Simulations in each state. */
   states(): Record<string, number>;
-  /** Adds a version that this process wrote. The watch reports it later. */
+  /** Records a version that this process has written and that the watch has yet to report. */
   written(key: string, simulation: RawSimulation): void;
 }
 
-/** Combines the objects of a watch with the versions that this process writes. */
+/** Creates a cache that merges the watched Simulations with the versions that this process writes. */
 export function knownSimulations(watched: ReadonlyMap<string, RawSimulation>): KnownSimulations {
   const written = new Map<string, RawSimulation>();
   /** The parsed Simulations. Each version is parsed once. */
@@ -55,7 +58,10 @@ export function knownSimulations(watched: ReadonlyMap<string, RawSimulation>): K
   };
 }
 
-/** Compares the versions of one object, which are growing numbers. */
+/**
+ * Whether the first argument is a newer version of the same object than the second. Resource versions are compared as
+ * increasing integers.
+ */
 function isNewer(one: RawSimulation, other: RawSimulation): boolean {
   if (one.metadata?.uid !== other.metadata?.uid) return false;
   const [a = '', b = ''] = [one, other].map(({ metadata }) => metadata?.resourceVersion);

@@ -18,7 +18,7 @@ import { createQueue } from './work-queue.ts';
 export interface LeaderDependencies {
   readonly cluster: Cluster;
   readonly namespaces: readonly string[];
-  /** A label selector. Simulations in namespaces that match it are played too. */
+  /** A label selector. Simulations in matching namespaces are also run. */
   readonly namespaceSelector?: string;
   readonly settings: OperatorSettings;
   readonly recorder: EventRecorder;
@@ -28,20 +28,21 @@ export interface LeaderDependencies {
   readonly trace?: StateTrace | null;
 }
 
-/** A leader at work. */
+/** A running leader. */
 export interface Leader {
-  /** Whether it has listed all Simulations and Jobs. Until then it does nothing. */
+  /** Whether the leader has listed all Simulations and Jobs. It reconciles nothing until then. */
   readonly synced: boolean;
   figures(): LeaderFigures;
   /** Resolves after the signal has aborted and all work has finished. */
   readonly ended: Promise<void>;
 }
 
-/** Reconciles all Simulations of some namespaces until the signal aborts. */
+/** Reconciles all Simulations in the configured namespaces until the signal aborts. */
 export function lead(dependencies: LeaderDependencies, signal: AbortSignal): Leader {
   const { cluster, settings, recorder, notice, trace } = dependencies;
   const queue = createQueue({
-    // One at a time: which Simulation may start depends on what was decided for the others.
+    // Reconcile one Simulation at a time, because whether it may start depends on the decisions for the other
+    // Simulations.
     workers: 1,
     work,
     onFailure: (key, error, pause) =>
@@ -87,7 +88,7 @@ export function lead(dependencies: LeaderDependencies, signal: AbortSignal): Lea
     notice(`${key}: ${event.message}`, { reason: event.reason });
   }
 
-  /** Writes an Event for each playing Simulation, so that its users learn of the change of leader. */
+  /** Records an Event on each starting or running Simulation, to inform its users that the leader has changed. */
   function tellOfTakeover(): void {
     const message = 'an operator became the leader and continues this Simulation';
     for (const { namespace, name, status } of known.all())
@@ -95,13 +96,19 @@ export function lead(dependencies: LeaderDependencies, signal: AbortSignal): Lea
         tell(`${namespace}/${name}`, { type: 'Normal', reason: 'LeaderChanged', message });
   }
 
-  /** Checks the first Simulation in the queue: it may start when another one has started or ended. */
+  /**
+   * Schedules a reconciliation of the first queued Simulation, which may be able to start now that another Simulation
+   * has started or ended.
+   */
   function wakeNext(): void {
     const next = firstQueued(known.all());
     if (next !== null) queue.add(`${next.namespace}/${next.name}`);
   }
 
-  /** Reconciles the Simulation `namespace/name`. Returns `again` of the decision. */
+  /**
+   * Reconciles the Simulation with the key `namespace/name`. Returns the delay until its next reconciliation in
+   * milliseconds, if any.
+   */
   async function reconcileKey(key: string): Promise<number | undefined> {
     const [resource, simulation] = [known.get(key), known.parsed(key)];
     if (resource === null || simulation === null) {

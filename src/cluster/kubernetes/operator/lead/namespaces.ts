@@ -18,23 +18,26 @@ import { holdsPods } from '../status.ts';
 interface WatchSettings {
   readonly notice: (text: string) => void;
   readonly signal: AbortSignal;
-  /** Milliseconds between two attempts to read what is forbidden, and before an idle namespace is left. */
+  /** Delay before a forbidden read is retried, and before the watch on an idle, closed namespace stops, in milliseconds. */
   readonly pause?: number;
 }
 
 export interface PlayedNamespacesOptions extends Omit<PlayedNamespaceOptions, 'onLeft'> {
-  /** Namespaces whose Simulations are always played. */
+  /** Namespaces whose Simulations are always run. */
   readonly namespaces: readonly string[];
-  /** A label selector. Simulations of matching namespaces are played too. */
+  /** A label selector. Simulations in matching namespaces are also run. */
   readonly selector?: string;
 }
 
-/** The namespaces whose Simulations are played, and the Simulations and Jobs in them. */
+/** The namespaces whose Simulations the operator runs, with the Simulations and Jobs in them. */
 export interface PlayedNamespaces {
-  /** The Simulations by `namespace/name`, like the Jobs. */
+  /** The Simulations and Jobs, keyed by `namespace/name`. */
   readonly simulations: ReadonlyMap<string, RawSimulation>;
   readonly jobs: ReadonlyMap<string, Job>;
-  /** Returns the number of namespaces that are played, and of those without the operator's Roles. */
+  /**
+   * Counts the namespaces whose Simulations are run (`played`) and the namespaces that lack the operator's Roles
+   * (`refused`).
+   */
   counts(): Record<'played' | 'refused', number>;
   /** Resolves when the state of each namespace is known. */
   readonly synced: Promise<void>;
@@ -95,7 +98,7 @@ export function playedNamespaces(
   };
 }
 
-/** Returns a handler that keeps the objects of a watch in a map and passes each change on. */
+/** Returns a watch handler that mirrors the watched objects in a map and forwards each change to `onChange`. */
 function mirroredIn<T>(objects: Map<string, T>, onChange: (key: string, object: T | null) => void) {
   return (key: string, object: T | null) => {
     if (object === null) objects.delete(key);
@@ -105,22 +108,28 @@ function mirroredIn<T>(objects: Map<string, T>, onChange: (key: string, object: 
 }
 
 interface PlayedNamespaceOptions extends WatchSettings {
-  /** Called for each change, with the key `namespace/name`. Null: the Simulation was deleted, or is no longer played. */
+  /**
+   * Called for each change, with the key `namespace/name`. `simulation` is null if it was deleted or the operator no
+   * longer manages it.
+   */
   readonly onSimulation: (key: string, simulation: RawSimulation | null) => void;
   readonly onJob: (key: string, job: Job | null) => void;
-  /** Called when the namespace is closed and its last Simulation has ended. It is no longer watched then. */
+  /**
+   * Called when the namespace has been closed and its last Simulation has ended. The namespace is no longer watched
+   * after that.
+   */
   readonly onLeft: () => void;
 }
 
-/** A namespace whose Simulations are played. */
+/** A namespace whose Simulations the operator runs. */
 interface PlayedNamespace {
-  /** `refused` means that the operator's Roles are missing there; it waits for them. */
+  /** `refused` means that the namespace lacks the operator's Roles. The operator keeps retrying until they exist. */
   readonly state: 'unknown' | 'played' | 'refused';
   /** Resolves when the state is first known, or the signal has aborted. */
   readonly settled: Promise<void>;
-  /** Starts no further Simulations. Playing ones continue to their end. */
+  /** Stops starting new Simulations. Simulations that are already running continue until they end. */
   close(): void;
-  /** Starts new Simulations again. */
+  /** Undoes `close`, so that new Simulations start again. */
   reopen(): void;
   /** Resolves after the signal has aborted and all work has finished. */
   readonly ended: Promise<void>;
@@ -163,7 +172,10 @@ function playedNamespace(
     options.onJob(key, job);
   }
 
-  /** Leaves a closed namespace if nothing plays there. Waits a moment first, because a Simulation may have just started. */
+  /**
+   * Stops watching a closed namespace if no Simulation is running in it. Waits briefly first, because a Simulation may
+   * have just started.
+   */
   async function leaveIfIdle(): Promise<void> {
     const isIdle = () => closed && told.size === 0 && state !== 'unknown';
     if (isIdle()) await sleep(pause, undefined, { signal }).catch(() => {});
@@ -174,7 +186,7 @@ function playedNamespace(
     onLeft();
   }
 
-  /** Reads an object of each kind to check whether this is allowed. The objects need not exist. */
+  /** Checks read permission by getting one Simulation and one Job. The objects need not exist. */
   function probe(): Promise<unknown> {
     const key = { namespace, name: MANAGER };
     return Promise.all([SIMULATION, JOB].map((kind) => cluster.get(kind, key, { signal })));
@@ -286,9 +298,9 @@ function labeledNamespaces(
 }
 
 /**
- * Repeats a request until the API server allows it. Throws the signal's reason when the signal aborts.
+ * Retries a request until the API server allows it. Throws the signal's reason if the signal aborts.
  *
- * @param onRefused called when the request is first forbidden; the first other error is logged
+ * @param onRefused called the first time the request is forbidden (403). Of all other errors, only the first is logged.
  */
 async function untilAllowed(
   ask: () => Promise<unknown>,

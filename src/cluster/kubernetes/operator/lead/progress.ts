@@ -7,29 +7,29 @@ import { type PlayProgress, parseEnding, parseProgress } from '../runner-message
 
 /** Polls the progress of runners and workers. */
 export interface ProgressPolls {
-  /** Starts to poll the pods of a Job. Does nothing if they are already polled. */
+  /** Starts polling the pods of a Job. Does nothing if that Job is already being polled. */
   follow(key: string, job: Job): void;
   forget(key: string): void;
-  /** Returns the sum of the last answers, or null if there is none yet. */
+  /** Returns the combined progress from the latest responses, or null if no pod has responded yet. */
   of(key: string): PlayProgress | null;
 }
 
-/** The address of a running pod, or the last message of a finished one. */
+/** Where a pod's progress comes from: the address of a running pod, or the termination message of a finished pod. */
 type Player = { readonly address: string } | { readonly message: string };
 
 interface Followed {
   readonly job: Job;
   pods: readonly Player[];
-  /** When the pods were last listed, and when they are polled next. */
+  /** When the pods were last listed, and when the next poll is due. */
   listed: number;
   next: number;
   progress: PlayProgress | null;
 }
 
-/** Milliseconds between two polls, for every PODS_A_PERIOD pods. */
+/** The polling interval in milliseconds. It grows by this amount for every `PODS_A_PERIOD` pods. */
 const PERIOD = 2000;
 const PODS_A_PERIOD = 50;
-/** Milliseconds after which pods are listed again although all answer. */
+/** Interval at which pods are listed again even if all of them respond, in milliseconds. */
 const LIST_AGAIN = 60_000;
 const ASKED_AT_ONCE = 16;
 
@@ -49,7 +49,7 @@ export function createProgressPolls(
       for (const [key, one] of [...followed]) {
         if (one.next > performance.now() || signal.aborted) continue;
         const before = one.progress;
-        // If this fails, the next poll may succeed.
+        // Ignore errors, because the next poll may succeed.
         await ask(cluster, one).catch(() => {});
         if (followed.get(key) === one && !isDeepStrictEqual(before, one.progress)) onChange(key);
       }
@@ -84,7 +84,7 @@ async function ask(cluster: Cluster, one: Followed): Promise<void> {
     answers.push(...some.filter((answer) => answer !== null));
   }
   const places = one.job.spec?.completions ?? 1;
-  // A pod that does not answer may have finished or been replaced.
+  // List the pods again on the next poll, because a pod that does not respond may have finished or been replaced.
   if (answers.length < places) one.listed = -Infinity;
   if (answers.length > 0) one.progress = together(answers);
 }
@@ -96,7 +96,7 @@ function playerOf({ status = {} }: Pod): Player | null {
   return { message: containerStatuses?.[0]?.state?.terminated?.message ?? '' };
 }
 
-/** Returns the progress of a pod. A finished pod has played all of its runs. */
+/** Returns the progress of a pod. A pod that has succeeded has finished all of its runs. */
 async function progressOf(player: Player): Promise<PlayProgress | null> {
   if ('address' in player) return askProgress(player.address);
   const ending = parseEnding(player.message);
@@ -105,13 +105,13 @@ async function progressOf(player: Player): Promise<PlayProgress | null> {
   return { phase: 'playing', runsDone: runs, runs, folder };
 }
 
-/** Sums up the progress of a Job's pods. There must be at least one answer. */
+/** Combines the progress of a Job's pods. `answers` must not be empty. */
 export function together(answers: readonly PlayProgress[]): PlayProgress {
   const trouble = answers.find((answer) => answer.trouble !== undefined)?.trouble;
   const sum = (of: (answer: PlayProgress) => number) => answers.map(of).reduce((a, b) => a + b, 0);
   return {
     phase: answers.find(({ phase }) => phase === 'playing')?.phase ?? answers[0].phase,
-    // Other workers may have played the share of a worker that does not answer.
+    // The sum can be too low, because other workers may have executed the share of a worker that does not respond.
     runsDone: Math.max(
       sum(({ runsDone }) => runsDone),
       ...answers.map(({ runsKnown = 0 }) => runsKnown),
@@ -125,7 +125,10 @@ export function together(answers: readonly PlayProgress[]): PlayProgress {
 const DEADLINE = 2000;
 const LONGEST = 16 * 1024;
 
-/** Asks a pod for its progress. Returns null if it does not answer within the deadline, in milliseconds, or the response is invalid. */
+/**
+ * Fetches a pod's progress. Returns null if the pod does not respond within `deadline` milliseconds, or if the response
+ * is invalid.
+ */
 export function askProgress(
   address: string,
   port = PROGRESS_PORT,

@@ -1,9 +1,9 @@
-// Our own queue, because p-queue processes a key as often as it is added.
+// A custom queue, because p-queue does not deduplicate: it processes a key once for each time it is added.
 import { LONGEST_DELAY } from '../../../../base/runtime/longest-delay.ts';
 
 /** The clock of a queue, which tests replace. */
 export interface Clock {
-  /** Returns the milliseconds since a fixed moment. */
+  /** Returns the milliseconds since an arbitrary fixed point in time. */
   now(): number;
   /** Calls a function after a delay. Returns a function that cancels the call. */
   after(milliseconds: number, call: () => void): () => void;
@@ -11,13 +11,14 @@ export interface Clock {
 
 export interface QueueOptions {
   /**
-   * Processes a key, never twice at once. Returns the milliseconds until the key is processed again, or undefined if it
-   * waits until it is added. If it throws, the key is retried with growing pauses.
+   * Processes a key. Never called concurrently for the same key. Returns the delay in milliseconds after which to
+   * process the key again, or undefined to wait until the key is added again. If it throws, the key is retried with
+   * exponential backoff.
    */
   readonly work: (key: string, signal: AbortSignal) => Promise<number | undefined>;
-  /** Number of keys that are processed at once. */
+  /** Maximum number of keys to process concurrently. */
   readonly workers: number;
-  /** The pause after the first failure of a key, in milliseconds. It doubles with each failure, up to `longestPause`. */
+  /** The backoff after the first failure of a key, in milliseconds. It doubles with each failure, up to `longestPause`. */
   readonly firstPause?: number;
   readonly longestPause?: number;
   /** Called for each failure, with the milliseconds until the retry. */
@@ -25,13 +26,16 @@ export interface QueueOptions {
   readonly clock?: Clock;
 }
 
-/** A queue of keys. A key waits only once, however often it is added. */
+/** A deduplicating queue of keys: a key is queued at most once, no matter how often it is added. */
 export interface WorkQueue {
   /** Adds a key. If it is being processed, it is processed once more afterwards. */
   add(key: string): void;
-  /** Adds a key after a delay. Of several delays the earliest counts. All are canceled when the key is processed. */
+  /**
+   * Adds a key after a delay. If a key is scheduled more than once, the earliest time wins. Processing the key cancels
+   * its pending delay.
+   */
   addAfter(key: string, milliseconds: number): void;
-  /** Number of keys that wait for a worker. */
+  /** Number of keys that are waiting for a worker. */
   readonly depth: number;
   /** Processes keys until the signal aborts. Resolves when current work has finished. Waiting keys are dropped. */
   run(signal: AbortSignal): Promise<void>;
@@ -63,7 +67,7 @@ export function createQueue(options: QueueOptions): WorkQueue {
   }
 
   function addAfter(key: string, milliseconds: number): void {
-    // A key with a longer delay is processed early, which does no harm.
+    // Cap the delay at the timer's limit. A key with a longer delay is processed early, which is harmless.
     const wait = Math.min(Math.max(0, milliseconds), LONGEST_DELAY);
     const at = clock.now() + wait;
     const before = later.get(key);
@@ -80,7 +84,7 @@ export function createQueue(options: QueueOptions): WorkQueue {
     if (running === null || running.signal.aborted) return;
     for (const key of waiting) {
       if (working.size >= workers) return;
-      // A key that is being processed waits until that has finished.
+      // A key that is currently being processed stays queued until that processing has finished.
       if (!working.has(key)) void pass(key, running.signal);
     }
   }

@@ -5,13 +5,13 @@ import { createRegistry } from '../../../telemetry/prometheus.ts';
 import type { RequestCount } from '../../api/index.ts';
 import type { ParsedSimulation } from '../simulation.ts';
 
-/** Figures that only the leader knows. */
+/** Metric values that only the leader knows. */
 export interface LeaderFigures {
-  /** Number of Simulations that wait to be reconciled. */
+  /** Number of Simulations that are waiting to be reconciled. */
   readonly queueDepth: number;
-  /** Number of Simulations in each state. Empty states may be missing. */
+  /** Number of Simulations in each state. States without Simulations may be omitted. */
   readonly simulations: Readonly<Record<string, number>>;
-  /** Number of namespaces whose Simulations are played, and of those without the operator's Roles. */
+  /** Number of namespaces whose Simulations are run (`played`), and number that lack the operator's Roles (`refused`). */
   readonly namespaces: Readonly<Record<string, number>>;
   /** The longest time that a Simulation has been queued, in seconds. */
   readonly longestQueued: number;
@@ -19,7 +19,7 @@ export interface LeaderFigures {
   readonly podFailures: Readonly<Record<string, number>>;
 }
 
-/** The sources of an operator's figures. They are read for each scrape. */
+/** The sources of an operator's metric values, which are read on each scrape. */
 export interface OperatorFigures {
   readonly requests: readonly RequestCount[];
   /** Returns null if another operator is the leader. */
@@ -118,10 +118,11 @@ function metricsOf(
 type Known = Pick<ParsedSimulation, 'uid'> & { readonly status: { readonly state?: string } };
 
 /**
- * Returns a function that computes the longest time that a Simulation has been queued, in seconds; 0 if none is queued. The
- * time counts from the first call that finds it queued, because the status does not record when it returned to the queue.
+ * Returns a function that computes the longest time that any Simulation has been queued, in seconds, or 0 if none is
+ * queued. The time is measured from the first call that finds the Simulation queued, because its status does not record
+ * when it returned to the queue.
  *
- * @param now the time in milliseconds
+ * @param now returns the current time in milliseconds
  */
 export function createLongestQueued(
   now = () => performance.now(),
@@ -143,12 +144,12 @@ export interface ServeMetricsOptions {
   /** The address to listen on; by default all addresses of this machine. */
   readonly host?: string;
   readonly metrics: Pick<OperatorMetrics, 'text'>;
-  /** Returns null if the operator is ready, or else what it waits for. */
+  /** Returns null if the operator is ready, or otherwise a message that says what it is waiting for. */
   readonly ready: () => string | null;
 }
 
 /**
- * Serves /metrics, /healthz and /readyz. /readyz answers 200, or 503 with the reason.
+ * Serves /metrics, /healthz and /readyz. /readyz responds with 200, or with 503 and the reason.
  *
  * @throws GossipError `input` if it cannot listen on the port
  */

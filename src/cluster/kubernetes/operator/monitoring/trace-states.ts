@@ -3,13 +3,16 @@ import type { ParsedSimulation } from '../simulation.ts';
 
 /** Records the states of Simulations as spans of a trace. */
 export interface StateTrace {
-  /** Records the state that a Simulation has left and, when it has ended, the whole Simulation. */
+  /**
+   * Records a span for the state that a Simulation has just left. If the Simulation has ended, also records a span for
+   * its whole lifetime.
+   */
   changed(before: ParsedSimulation, after: ParsedSimulation): void;
   /** Forgets the deleted Simulation with the key `namespace/name`. */
   forget(key: string): void;
 }
 
-/** The span names by state. New is a Simulation without a state. */
+/** The span name for each state. `New` stands for a Simulation that has no state yet. */
 const SPANS = {
   New: 'accepting',
   Queued: 'queued',
@@ -53,7 +56,10 @@ export function traceStates(tracing: Tracing, now = Date.now): StateTrace {
   };
 }
 
-/** Returns when a Simulation entered its state, according to its status. A new leader needs this. */
+/**
+ * Infers from a Simulation's status when it entered its current state. A new leader needs this because it did not
+ * observe the transition.
+ */
 function beginOf({ created, status }: ParsedSimulation): number {
   const running = status.conditions?.find(({ type }) => type === 'Running');
   if (status.state === 'Running' && running !== undefined)

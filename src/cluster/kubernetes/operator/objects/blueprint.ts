@@ -24,7 +24,10 @@ export function edgesOf({ nodes, edges = nodes * EDGES_A_NODE }: AcceptedGraph):
   return edges;
 }
 
-/** The input for the objects of one graph of a Simulation. The same input always gives the same objects. */
+/**
+ * The input from which the Kubernetes objects for one graph of a Simulation are built. The same input always yields the
+ * same objects.
+ */
 export interface Blueprint
   extends Omit<OperatorSettings, 'installedAt' | 'simulationsAtOnce' | 'mostHosts'> {
   readonly simulation: { readonly name: string; readonly namespace: string; readonly uid: string };
@@ -32,9 +35,9 @@ export interface Blueprint
   readonly kueue: Readonly<Record<string, string>>;
   readonly spec: SimulationSpec & { readonly seed: number };
   readonly deployment: DeploymentSpec;
-  /** All graphs, in the order of play. */
+  /** All graphs, in the order in which they are run. */
   readonly graphs: readonly AcceptedGraph[];
-  /** Index of the current graph; 0 with deployment: memory, because workers play all graphs. */
+  /** Index of the current graph. Always 0 with `deployment: memory`, because workers run all graphs. */
   readonly graph: number;
   /** When the Simulation was accepted (ISO 8601). */
   readonly startTime: string;
@@ -43,20 +46,23 @@ export interface Blueprint
   readonly runnerResources: PodResources;
 }
 
-/** The default of startDeadlineSeconds. */
+/** The default for `startDeadlineSeconds`. */
 const START_DEADLINE = 600;
 
-/** Returns the names of the objects. */
+/** Returns the names of a blueprint's objects. */
 export function namesFor({ simulation, graph }: Blueprint) {
   return namesOf(simulation, graph);
 }
 
-/** Whether the nodes live on hosts. Otherwise workers play whole runs in memory. */
+/** Whether the nodes run on hosts. Otherwise, workers simulate whole runs in memory. */
 export function onHosts({ deployment }: Pick<DeploymentSpec, 'deployment'>): boolean {
   return deployment !== 'memory';
 }
 
-/** Returns the deployment of a Simulation on its graphs. Those of a live one decide the default of nodesPerHost. */
+/**
+ * Returns a Simulation's effective deployment settings. For a live Simulation, the default of `nodesPerHost` depends on
+ * the size of its largest graph.
+ */
 export function deploymentOn(
   { spec: { live }, deployment }: Pick<Blueprint, 'deployment'> & { readonly spec: SimulationSpec },
   graphs: readonly AcceptedGraph[],
@@ -95,7 +101,7 @@ export function podLabels(blueprint: Blueprint, component: Component): Record<st
   return { ...labelsOf(blueprint), [LABELS.component]: component };
 }
 
-/** Returns the metadata of an object that the Simulation owns. It is deleted with the Simulation. */
+/** Returns the metadata for an object that the Simulation owns, so that the object is deleted with the Simulation. */
 export function ownedMetadata(blueprint: Blueprint, name: string): Metadata {
   const { simulation } = blueprint;
   return {
@@ -114,7 +120,7 @@ export function ownedMetadata(blueprint: Blueprint, name: string): Metadata {
   };
 }
 
-/** Returns the metadata of a Job, which also has the Simulation's seed and start time. */
+/** Returns the metadata for a Job, including annotations with the Simulation's seed and start time. */
 export function jobMetadata(blueprint: Blueprint, name: string): Metadata {
   const metadata = ownedMetadata(blueprint, name);
   return {

@@ -29,7 +29,7 @@ import { hostsService, networkPolicy } from './network.ts';
 import { runnerJob, workersJob } from './runner-job.ts';
 import { isEncrypted, secretOf } from './secret.ts';
 
-/** Collects the input for the objects of a graph. Returns null if the spec is invalid. */
+/** Creates the blueprint for the objects of a graph. Returns null if the spec is invalid. */
 export function blueprintOf(
   simulation: ParsedSimulation,
   status: AcceptedStatus,
@@ -73,8 +73,9 @@ function largest(graphs: readonly AcceptedGraph[]): { nodes: number; edges: numb
 const TOKEN_BYTES = 32;
 
 /**
- * Creates the objects that play a graph. Existing Secrets and Jobs are kept, because a Secret and the pods of a Job are
- * immutable. The runner is created last, so that it finds all others, and only after Kueue has admitted its hosts.
+ * Creates the objects that run a graph. Existing Secrets and Jobs are kept, because the Secret and a Job's pod template
+ * are immutable. The runner's Job is created last, so that everything it needs already exists. With Kueue, it is
+ * created only after the hosts have been admitted.
  */
 export async function createObjects(
   cluster: Cluster,
@@ -92,15 +93,15 @@ export async function createObjects(
     ? [hostsJob(blueprint), runnerJob(blueprint)]
     : [workersJob(blueprint)]) {
     const found = existing.find(({ metadata }) => metadata?.name === job.metadata?.name);
-    // An apply would suspend a Job again that Kueue has just admitted.
+    // Use create rather than apply, which would suspend a Job again that Kueue has just admitted.
     const { spec } = found ?? (await cluster.create(JOB, job, { signal })) ?? job;
     if (spec?.suspend) return;
   }
 }
 
 /**
- * Lets a Job run more pods at once. Does nothing if the Job has changed meanwhile, because this triggers another
- * reconciliation.
+ * Updates a Job's parallelism so that it can run more pods. Does nothing if the Job has changed in the meantime,
+ * because that change triggers another reconciliation.
  */
 export async function widen(
   cluster: Cluster,
@@ -137,14 +138,14 @@ export async function removeObjects(
 }
 
 /**
- * Validity of certificates, in milliseconds. A Simulation may be suspended for months. Only its own pods trust the
- * certificates, which are removed when it ends.
+ * How long certificates are valid, in milliseconds. The lifetime is long because a Simulation may be suspended for
+ * months. Only the Simulation's own pods trust the certificates, which are deleted when it ends.
  */
 const LIFETIME = 365 * 86_400_000;
 
 /**
- * Makes certificates for the hosts of a graph and for their runner. They include the hosts' DNS names, for tools like
- * grpcurl.
+ * Creates certificates for a graph's hosts and their runner. The certificates include the hosts' DNS names, for tools
+ * like grpcurl.
  */
 async function certificatesFor(blueprint: Blueprint): Promise<Certificates> {
   const service = `${namesFor(blueprint).hosts}.${blueprint.simulation.namespace}.svc`;

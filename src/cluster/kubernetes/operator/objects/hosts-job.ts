@@ -9,12 +9,12 @@ const CREDENTIALS = '/etc/gossip';
 
 /** How often a host may fail, not counting disruptions, before the Job fails. */
 const RETRIES = 4;
-/** Seconds between two startup probes. A host answers soon after its start. */
+/** Seconds between startup probes. The period is short because a host responds soon after it starts. */
 const STARTUP_PERIOD = 1;
 
 /**
- * Returns the Job of the hosts, whose pod k is host k. It has a startup probe but no liveness probe: a busy host must not be
- * killed, and the runner notices a host that does not answer.
+ * Returns the Job of the hosts, in which the pod with index k is host k. The pods have a startup probe but no liveness
+ * probe, because a busy host must not be killed and the runner already detects unresponsive hosts.
  */
 export function hostsJob(blueprint: Blueprint): Job {
   const names = namesFor(blueprint);
@@ -82,13 +82,16 @@ export function hostsJob(blueprint: Blueprint): Job {
   });
 }
 
-/** Size of a wave of hosts: WAVE, or a SHARE of the ready hosts if that is more, since many hosts mean many machines. */
+/**
+ * The size of a wave of hosts that start together: `WAVE`, or the fraction `SHARE` of the ready hosts if that is
+ * larger. Waves can grow because many ready hosts imply many machines.
+ */
 const WAVE = 16;
 const SHARE = 1 / 8;
 
 /**
- * Returns how many hosts may exist while `ready` hosts are ready: these, and one wave that is starting. So a cluster with
- * too little room is not filled with pods that cannot start.
+ * Returns how many host pods may exist while `ready` hosts are ready: the ready hosts plus one wave that is starting.
+ * This keeps a cluster with insufficient capacity from filling up with pods that cannot start.
  */
 export function hostsAtOnce(hosts: number, ready: number): number {
   return Math.min(hosts, ready + Math.max(WAVE, Math.floor(ready * SHARE)));

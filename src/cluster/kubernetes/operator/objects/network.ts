@@ -3,8 +3,8 @@ import { HOST_PORT, PEER_PORT } from '../names.ts';
 import { type Blueprint, namesFor, onHosts, ownedMetadata, podLabels } from './blueprint.ts';
 
 /**
- * Returns the headless Service by which the runner finds hosts, at `<job>-<index>.<service>`. These names also resolve
- * before a host is ready.
+ * Returns the headless Service through which the runner finds hosts, at `<job>-<index>.<service>`. These names resolve
+ * even before a host is ready.
  */
 export function hostsService(blueprint: Blueprint): Service {
   return {
@@ -24,9 +24,9 @@ export function hostsService(blueprint: Blueprint): Service {
 }
 
 /**
- * Returns the NetworkPolicy of a graph. Only the runner and other hosts can connect to hosts, and hosts can connect only to
- * each other. Nothing can connect to workers. Other policies allow polls of the progress, and connections from runners and
- * workers. This policy is created first, because it owns the Secret.
+ * Returns the NetworkPolicy for a graph. Only the runner and other hosts can connect to hosts, and hosts can connect
+ * only to each other. This policy allows no connections to workers. Separate policies allow progress polling and
+ * outgoing connections from runners and workers. This policy is created first, because it owns the Secret.
  */
 export function networkPolicy(blueprint: Blueprint): NetworkPolicy {
   const pods = (component: 'host' | 'runner') => [

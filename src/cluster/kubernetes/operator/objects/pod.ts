@@ -17,7 +17,7 @@ import { type Blueprint, type Component, jobMetadata, podLabels } from './bluepr
 export type ContainerParts = Pick<Json<V1Container>, 'args' | 'resources'> &
   Partial<Json<V1Container>>;
 
-/** Annotations that tell autoscalers not to evict pods, because a run is lost with its pod. */
+/** Annotations that tell autoscalers not to evict pods, because evicting a pod loses the run in progress. */
 const UNDISTURBED = {
   'cluster-autoscaler.kubernetes.io/safe-to-evict': 'false',
   'karpenter.sh/do-not-disrupt': 'true',
@@ -27,8 +27,8 @@ const UNDISTURBED = {
 const GRACE_SECONDS = 10;
 
 /**
- * The security contexts of a pod and of its container that meet the restricted Pod Security Standard. They name no user or
- * group: OpenShift assigns its own and refuses others, and elsewhere those of the image apply.
+ * Pod and container security contexts that meet the restricted Pod Security Standard. They specify no user or group:
+ * OpenShift assigns its own IDs and rejects any others, and other clusters use the image's user and group.
  */
 export const RESTRICTED = {
   pod: { runAsNonRoot: true, seccompProfile: { type: 'RuntimeDefault' } },
@@ -85,18 +85,21 @@ export function podTemplate(
   };
 }
 
-/** Returns the option that lets V8 use most of the container's memory. Its default is only half of it. */
+/** Returns the NODE_OPTIONS variable that lets V8 use most of the container's memory. By default, V8 uses only half. */
 function heapOf(resources: ContainerParts['resources']): Json<V1EnvVar>[] {
   const memory = resources?.limits?.memory;
   return memory === undefined ? [] : [{ name: 'NODE_OPTIONS', value: nodeOptions(memory) }];
 }
 
-/** Ephemeral storage of a container, for files in /tmp and its log, of which the kubelet keeps 50 MiB. */
+/**
+ * A container's ephemeral storage request and limit. They cover files in /tmp and the container's log, of which the
+ * kubelet keeps 50 MiB.
+ */
 const DISK = { least: '16Mi', most: '128Mi' };
 
 /**
- * Returns the resources of a container. If the Simulation sets a resource such as cpu, our request and limit for it are left
- * out.
+ * Merges a container's default resources with those that the Simulation specifies. If the Simulation sets a request or
+ * a limit for a resource such as cpu, both defaults for that resource are dropped.
  */
 export function resourcesOf(
   ours: { readonly requests: object; readonly limits: object },
@@ -121,18 +124,21 @@ function given<T extends object>(fields: T): Partial<T> {
   ) as Partial<T>;
 }
 
-/** The fields of a spec that name ConfigMaps with custom code. They are also the names of volumes and flags. */
+/**
+ * The spec fields that name ConfigMaps with custom code. Each field name is also used as the name of a volume and of a
+ * flag.
+ */
 const FIELDS = ['strategies', 'protocols'] as const;
 
 /** What a pod needs to run the custom code of its Simulation. */
 export interface CustomCodeParts {
-  /** The flags by which its program may run the code. */
+  /** The flags that allow the pod's program to run the custom code. */
   readonly args: string[];
   readonly volumeMounts: Json<V1VolumeMount>[];
   readonly volumes: Json<V1Volume>[];
 }
 
-/** Returns the parts for the custom code of a Simulation; they are empty if it has none. */
+/** Returns the flags, volumes and mounts for a Simulation's custom code. The lists are empty if it has no custom code. */
 export function customCodeParts(deployment: DeploymentSpec): CustomCodeParts {
   const named = FIELDS.filter((field) => deployment[field] !== undefined);
   const pathOf = (field: string) => `/etc/gossip-${field}`;
@@ -148,29 +154,32 @@ export const TERMINATED = 143;
 /** The exit code of a runner with invalid input. */
 const BAD_INPUT = 2;
 
-/** Rules by which disruptions (an eviction, a drained machine, a deleted pod) do not count against the retries of a Job. */
+/**
+ * Pod failure rules that keep disruptions (an eviction, a drained machine, a deleted pod) from counting against a Job's
+ * retries.
+ */
 export const IGNORE_DISRUPTIONS: readonly Json<V1PodFailurePolicyRule>[] = [
   { action: 'Ignore', onPodConditions: [{ type: 'DisruptionTarget', status: 'True' }] },
   { action: 'Ignore', onExitCodes: { operator: 'In', values: [TERMINATED] } },
 ];
 
-/** The rule by which a Job fails at once on invalid input, because a retry would fail the same way. */
+/** The pod failure rule that fails a Job immediately on invalid input, because a retry would fail the same way. */
 export const FAIL_ON_BAD_INPUT: Json<V1PodFailurePolicyRule> = {
   action: 'FailJob',
   onExitCodes: { operator: 'In', values: [BAD_INPUT] },
 };
 
-/** Returns a Job that the Simulation owns. If the Simulation is in a queue of Kueue, the Job is too. */
+/** Builds a Job that the Simulation owns. If the Simulation is in a Kueue queue, the Job joins the same queue. */
 export function jobOf(blueprint: Blueprint, name: string, spec: Json<V1JobSpec>): Job {
   return {
     apiVersion: 'batch/v1',
     kind: 'Job',
     metadata: jobMetadata(blueprint, name),
     spec: {
-      // A pod is replaced only after it has ended, so that two pods are never the same host.
+      // Replace a pod only after it has terminated, so that two pods never act as the same host.
       podReplacementPolicy: 'Failed',
       ...spec,
-      // Kueue admits as many pods as `parallelism` says: all of them, or none.
+      // Kueue admits `parallelism` pods as a unit, so request all pods at once.
       ...(queueOf(blueprint.kueue) !== null && { suspend: true, parallelism: spec.completions }),
     },
   };

@@ -12,12 +12,12 @@ import {
 } from './pod.ts';
 import { credentialFiles, encryptionFlags } from './secret.ts';
 
-/** How often a runner or worker may fail. Each new one continues where the previous one stopped. */
+/** How many times a runner or worker may fail. Each replacement pod resumes where its predecessor stopped. */
 const RETRIES = 6;
 
 /**
- * Returns the Job of the runner, which controls the hosts of a graph. It is in no queue of Kueue, because it could wait
- * there while its hosts occupy their room.
+ * Returns the Job of the runner, which controls the hosts of a graph. This Job bypasses Kueue, because it could
+ * otherwise be stuck in the queue while its hosts hold their resources.
  */
 export function runnerJob(blueprint: Blueprint): Job {
   return jobOf({ ...blueprint, kueue: {} }, namesFor(blueprint).runner, {
@@ -39,7 +39,8 @@ export function workersJob(blueprint: Blueprint): Job {
     parallelism: workers,
     backoffLimitPerIndex: RETRIES,
     maxFailedIndexes: 0,
-    // A worker succeeds only when all runs of all workers are finished, so one success is enough. The others may hang.
+    // A worker succeeds only when all runs of all workers are finished, so one success is enough. Waiting for the other
+    // workers is unsafe, because they may hang.
     successPolicy: { rules: [{ succeededCount: 1 }] },
     podFailurePolicy: { rules: [FAIL_ON_BAD_INPUT, ...IGNORE_DISRUPTIONS] },
     template: playerPod(blueprint, 'worker', resources),
@@ -52,7 +53,7 @@ const ACCOUNT = 'gossip-runner';
 const ASSIGNMENT = '/etc/gossip';
 const TERMINATION_LOG = '/dev/termination-log';
 
-/** Returns the pod of a runner or worker, which plays an assignment. */
+/** Returns the pod template of a runner or worker, which executes an assignment. */
 function playerPod(
   blueprint: Blueprint,
   component: Component,
@@ -71,7 +72,7 @@ function playerPod(
     env: [
       { name: 'GOSSIP_TOKEN', valueFrom: { secretKeyRef: { name: secret, key: 'token' } } },
       { name: 'GOSSIP_TERMINATION_LOG', value: TERMINATION_LOG },
-      // The name is unique, while a pod and its replacement share the host name.
+      // Pass the pod name because it is unique, unlike the hostname, which a pod shares with its replacement.
       { name: 'GOSSIP_POD', valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } },
       ...Object.entries(blueprint.environment ?? {}).map(([name, value]) => ({ name, value })),
     ],

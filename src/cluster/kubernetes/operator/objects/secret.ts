@@ -19,8 +19,8 @@ export interface HostCredentials {
 }
 
 /**
- * Returns the Secret with the credentials of the hosts and the assignment of the runner. The NetworkPolicy owns it: the
- * operator is not allowed to delete Secrets, but deleting the policy deletes this one.
+ * Returns the Secret with the hosts' credentials and the runner's assignment. The NetworkPolicy owns the Secret: the
+ * operator is not allowed to delete Secrets, but deleting the policy garbage-collects the Secret.
  */
 export function secretOf(
   blueprint: Blueprint,
@@ -76,7 +76,7 @@ export function assignmentOf(blueprint: Blueprint): Assignment {
   };
 }
 
-/** Formats a time (ISO 8601) as in manifests, in UTC. */
+/** Converts an ISO 8601 time to the UTC timestamp format of simulation manifests. */
 function timestampOf(time: string): string {
   return new Date(time).toISOString().slice(0, 19).replace(/[T:]/g, '-');
 }
@@ -96,13 +96,16 @@ function credentialData(certificates: Certificates): Record<string, string> {
   );
 }
 
-/** Returns the volume items that give a pod the credentials of its own role only. */
+/** Returns the volume items that expose to a pod only the credentials for its role. */
 export function credentialFiles(blueprint: Blueprint, role: Role): V1KeyToPath[] {
   if (!isEncrypted(blueprint)) return [];
   return PARTS.map((part) => ({ key: `${role}-${part}.pem`, path: `${part}.pem` }));
 }
 
-/** Returns the flags that name these files in a folder, or `--insecure`. Workers have no hosts and need no flags. */
+/**
+ * Returns the TLS flags that point to the credential files in `folder`, or `--insecure` if TLS is off. Workers have no
+ * hosts and need no flags.
+ */
 export function encryptionFlags(blueprint: Blueprint, folder: string): string[] {
   if (!onHosts(blueprint.deployment)) return [];
   if (!isEncrypted(blueprint)) return ['--insecure'];

@@ -11,16 +11,16 @@ import {
 } from '../../match-stubs.ts';
 import type { CommunityLayout } from './sizes.ts';
 
-/** Rounds of switches, and tries per part in each round. */
+/** The number of rounds of edge switches, and the number of attempts per connected component in each round. */
 const ROUNDS = 10;
 const TRIES = 50;
 
 /**
- * Returns the graph of the edges within and between communities, connected by switches if possible. Edges of two parts
- * exchange ends, so each node keeps its degree and its number of neighbors in its own community. Parts without a
- * suitable edge stay separate.
+ * Builds the graph from the edges within and between communities, and connects it by edge switches if possible. In a
+ * switch, edges from two connected components swap endpoints, so each node keeps its degree and its number of neighbors
+ * in its own community. Components without a suitable edge stay disconnected.
  *
- * @param within edges within communities; changed, like `between`
+ * @param within the edges within communities; modified in place, as is `between`
  */
 export function connectBySwitches(
   within: NeighborRows,
@@ -36,7 +36,7 @@ export function connectBySwitches(
     if (count <= 1) return graph;
     const { starts, members } = groupBy(partOf.length, count, (node) => partOf[node]);
     let joined = 0;
-    // The first part is the largest.
+    // Skip component 0, which is the largest.
     for (let part = 1; part < count; part++) {
       for (let tries = 0; tries < TRIES; tries++) {
         const node = members[starts[part] + draw(starts[part + 1] - starts[part])];
@@ -53,8 +53,9 @@ export function connectBySwitches(
 }
 
 /**
- * Replaces a random edge (a, b) of a node and a random edge (x, y) of another part by (a, x) and (b, y). Both edges are
- * within one community, or both are between two. Returns false if the drawn edges do not fit.
+ * Replaces a random edge (a, b) of node `a` and a random edge (x, y) in another component with (a, x) and (b, y).
+ * Either both edges are within one community, or both are between communities. Returns false if the drawn edges are
+ * unsuitable.
  */
 function switchIn(
   rows: NeighborRows,
@@ -73,7 +74,7 @@ function switchIn(
   const y = neighbors[offsets[x] + draw(lengths[x])];
   if (!isWithin && (communities[x] === community || communities[y] === communities[b]))
     return false;
-  // An earlier switch may have joined these parts already.
+  // An earlier switch may have joined these components already.
   if (b === y || hasEdge(rows, a, x) || hasEdge(rows, b, y)) return false;
   removeEdge(rows, a, b);
   removeEdge(rows, x, y);

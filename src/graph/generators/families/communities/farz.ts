@@ -9,8 +9,8 @@ import { requireNodes } from './sizes.ts';
 /**
  * FARZ: a growing network in which nodes prefer their own community, neighbors of their neighbors, and nodes of similar
  * degree (J. Fagnan, A. Abnar, R. Rabbany, O. R. Zaiane: Modular networks for validating community detection
- * algorithms, arXiv:1801.01229, 2018). The Greek letters, m and b are those of the paper, with the defaults of its
- * program.
+ * algorithms, arXiv:1801.01229, 2018). The parameters with Greek names, `m` and `b` are named as in the paper, and
+ * their defaults come from the authors' implementation.
  */
 export default createFamily({
   summary: 'a growing network with communities, triangles and neighbors of similar degree (FARZ)',
@@ -45,9 +45,9 @@ export default createFamily({
   }),
   sizeOf: ({ nodeCount, m, b }) => ({
     nodes: nodeCount,
-    // With b above 0, a node may be joined with any other node.
+    // With `b` above 0, a node may end up connected to every other node.
     edges: b === 0 ? nodeCount * m : (nodeCount * (nodeCount - 1)) / 2,
-    // Each edge checks all nodes of a community, and there may be only one community.
+    // Adding an edge scans all nodes of a community, which in the worst case is the whole graph.
     steps: (m * nodeCount ** 2) / 2,
   }),
   make(parameters, key) {
@@ -64,7 +64,7 @@ export default createFamily({
   },
 });
 
-/** Parameters of the FARZ family; see farz.ts. */
+/** The parameters of the FARZ family, as described in the schema above. */
 interface FarzParameters {
   readonly nodeCount: number;
   readonly m: number;
@@ -79,8 +79,9 @@ interface FarzParameters {
 }
 
 /**
- * Adds nodes one by one. Each new node adds m edges: one is its own, and the others start at random existing nodes. An
- * edge is skipped if all candidates are neighbors already. Each edge checks all nodes of a community.
+ * Adds nodes one by one. Each new node adds `m` edges: one starts at the new node, and the others start at random
+ * existing nodes. An edge is skipped if all candidates are already neighbors. Adding an edge scans all nodes of a
+ * community.
  *
  * @param draw returns numbers in [0, 1)
  */
@@ -114,7 +115,8 @@ function growFarz(parameters: FarzParameters, draw: () => number): Made {
   }
 
   for (let node = 0; node < n; node++) {
-    // A community is chosen in proportion to its size plus phi: that of a random node, or any.
+    // Choose a community in proportion to its size plus `phi`, by taking either the community of a random node or a
+    // uniformly random community.
     const place = draw() * (node + k * phi);
     communities[node] = place < node ? communities[Math.floor(place)] : Math.floor(draw() * k);
     members[communities[node]].push(node);
@@ -125,9 +127,9 @@ function growFarz(parameters: FarzParameters, draw: () => number): Made {
 }
 
 /**
- * Creates a function that chooses the other node of an edge. Node j is chosen for node i in proportion to (common
- * neighbors + epsilon)^alpha and to (|degree of i - degree of j| + 1)^-gamma. Returns null if all candidates are
- * neighbors already.
+ * Creates a function that chooses the second endpoint of an edge. Node j is chosen for node i in proportion to (common
+ * neighbors + epsilon)^alpha * (|degree of i - degree of j| + 1)^-gamma. The function returns null if all candidates
+ * are already neighbors.
  */
 function createChooser(
   { nodeCount: n, alpha, gamma, epsilon }: FarzParameters,
@@ -143,9 +145,9 @@ function createChooser(
 }
 
 /**
- * Creates the same function as the program of FARZ's authors has it: only candidates with common neighbors are chosen,
- * and degrees are compared by the square of their difference. If there are none, or with probability epsilon, any
- * candidate is chosen, except that the first one stands for no edge.
+ * Like `createChooser`, but follows the FARZ authors' implementation: only candidates with common neighbors are chosen,
+ * and degrees are compared by the square of their difference. If there is no such candidate, or with probability
+ * `epsilon`, a candidate is drawn uniformly instead; drawing the first candidate then means that no edge is added.
  */
 function createProgramChooser(
   { nodeCount: n, alpha, gamma, epsilon }: FarzParameters,
@@ -167,7 +169,10 @@ function createProgramChooser(
   };
 }
 
-/** Creates a function that chooses by weights for common neighbors and for differences of degree. */
+/**
+ * Creates a function that chooses a candidate at random, weighted by its number of common neighbors (`ofCommon`) and by
+ * the difference in degree (`ofDifference`).
+ */
 function createWeightedChooser(
   neighbors: readonly (readonly number[])[],
   draw: () => number,

@@ -6,11 +6,11 @@ import { createFamily } from '../../family.ts';
 import { integer, MOST_EDGES, nodeCount } from '../../parameters.ts';
 import { equalSizes, layOut } from './sizes.ts';
 
-/** Streams of draws under the graph's key. Community i uses the stream INSIDE, i. */
+/** Ids of the random streams derived from the graph's key. Community i uses the stream [INSIDE, i]. */
 const BETWEEN = 1;
 const INSIDE = 2;
 
-/** Maximum number of tries: each takes up to 4 draws, and there are 2^32 different draws. */
+/** Maximum number of attempts. Each attempt uses up to 4 random draws, and a stream has 2^32 draws. */
 const MOST_TRIES = 2 ** 30;
 
 /** Communities of equal size, with given numbers of edges within and between them. */
@@ -51,7 +51,10 @@ export default createFamily({
     ].join('-'),
 });
 
-/** Joins each node except the last with a later one, then joins random pairs until there are `count` edges. */
+/**
+ * Connects each node except the last to a random later node, then adds random edges until the community has `count`
+ * edges.
+ */
 function joinWithin(
   edges: EdgeSet,
   first: number,
@@ -68,7 +71,7 @@ function joinWithin(
   });
 }
 
-/** Draws a pair of communities for each edge, then a node of each. */
+/** Adds edges between communities. For each edge, draws two communities and then one node from each. */
 function joinBetween(edges: EdgeSet, starts: Uint32Array, count: number, { k0, k1 }: Key): void {
   const communityCount = starts.length - 1;
   let draw = 0;
@@ -82,11 +85,11 @@ function joinBetween(edges: EdgeSet, starts: Uint32Array, count: number, { k0, k
 }
 
 /**
- * Calls `tryToAdd` until `count` edges are added. To join all pairs takes about 20 tries per edge if all pairs are
- * equally likely.
+ * Calls `tryToAdd` until `count` edges have been added. If all node pairs are equally likely, even connecting all of
+ * them takes only about 20 attempts per edge.
  *
- * @throws GossipError if it would take much longer, such as between communities of which the first is far larger than
- * the others
+ * @throws GossipError if it takes far more attempts, as it can for edges between communities when the first community
+ * is much larger than the others
  */
 function addEdges(field: string, count: number, tryToAdd: () => boolean): void {
   let tries = Math.min(30 * count + 10_000, MOST_TRIES);
@@ -105,7 +108,8 @@ function requireEdges(sizes: Uint32Array, inside: number, between: number): void
   const nodeCount = sizes.reduce((sum, size) => sum + size, 0);
   const pairsInside = sizes.reduce((sum, size) => sum + (size * (size - 1)) / 2, 0);
   const least = nodeCount - sizes.length;
-  // Every community gets the same number of edges, so the smallest one, which is the last, is full first.
+  // Edges are distributed in proportion to community size, so the smallest community, which is the last, fills up
+  // first.
   const most = Math.floor((nodeCount * (sizes[sizes.length - 1] - 1)) / 2);
   requireWithin('numIntraCommunityEdges', inside, least, Math.max(least, most));
   const pairsBetween = (nodeCount * (nodeCount - 1)) / 2 - pairsInside;

@@ -1,10 +1,10 @@
 import type { CommunityLayout } from './sizes.ts';
 
 /**
- * Returns how many neighbors each node has in its own community. The sum is `ends`, and each node gets the same share
- * of its degree, unless its community is too small. The sum within each community is even.
+ * Returns how many neighbors each node has in its own community. These numbers add up to `ends`, and each is the same
+ * fraction of the node's degree, unless its community is too small for that. The sum within each community is even.
  *
- * @param uniform a number in [0, 1) that sets where the rounding begins
+ * @param uniform a number in [0, 1), used as the random offset for rounding
  * @returns null if the communities have too few nodes
  */
 export function insideDegrees(
@@ -35,8 +35,8 @@ function mostInside(degrees: Uint32Array, { communities, starts }: CommunityLayo
 }
 
 /**
- * Returns the share of its degree that each node gets, up to its maximum, so that the sum is `ends`. Returns null if no
- * share reaches it.
+ * Returns the fraction of each node's degree that, capped at the node's maximum, adds up to `ends` over all nodes.
+ * Returns null if no fraction reaches that sum.
  */
 function shareOf(degrees: Uint32Array, most: Uint32Array, ends: number): number | null {
   for (let share = 0; ; ) {
@@ -53,10 +53,10 @@ function shareOf(degrees: Uint32Array, most: Uint32Array, ends: number): number 
 }
 
 /**
- * Makes the sum within each community even, because every edge has two ends. One node gets one neighbor more or one
- * less, in turns, so that the total stays the same.
+ * Makes the sum within each community even, because every edge has two endpoints. In a community with an odd sum, one
+ * node gains or loses a neighbor. Gains and losses alternate, so that the total stays the same.
  *
- * @param inside changed in place
+ * @param inside modified in place
  */
 export function makeEven(inside: Uint32Array, degrees: Uint32Array, layout: CommunityLayout): void {
   const { starts } = layout;

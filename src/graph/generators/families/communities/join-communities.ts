@@ -6,19 +6,19 @@ import { createRows, matchStubs, type NeighborRows } from '../../match-stubs.ts'
 import { connectBySwitches } from './connect-by-switches.ts';
 import type { CommunityLayout } from './sizes.ts';
 
-/** Streams of draws under the key. Community i uses the stream INSIDE, i. */
+/** Ids of the random streams derived from the key. Community i uses the stream [INSIDE, i]. */
 const BETWEEN = 1;
 const INSIDE = 2;
 const SWITCHES = 3;
 
 /**
- * Returns a random simple graph with given degrees, in which each node has a given number of neighbors in its own
- * community. If a community has no room for some of its edges, they lead outside instead. The graph is connected if the
- * degrees allow it.
+ * Returns a random simple graph with the given degrees, in which each node has a given number of neighbors in its own
+ * community. Edges that cannot be placed within a community lead to other communities instead. The graph is connected
+ * if the degrees allow it.
  *
- * @param inside by node, at most its degree
- * @returns the graph and the number of edge ends within communities, or null if some edges between communities cannot
- * be placed
+ * @param inside for each node, its number of neighbors in its own community; at most its degree
+ * @returns the graph and the number of edge endpoints within communities, or null if some edges between communities
+ * cannot be placed
  */
 export function joinCommunities(
   degrees: Uint32Array,
@@ -38,7 +38,10 @@ export function joinCommunities(
   return { graph, endsInside: sumOf(within.lengths) };
 }
 
-/** Checks whether one community has more edge ends than all others together. Some of them could not be placed then. */
+/**
+ * Checks whether one community has more edge endpoints than all others together, in which case they cannot all be
+ * matched.
+ */
 function hasMajority({ offsets }: NeighborRows, { starts }: CommunityLayout): boolean {
   const ends = offsets[offsets.length - 1];
   for (let i = 0; i + 1 < starts.length; i++)
@@ -54,10 +57,10 @@ export function sumOf(values: Uint32Array): number {
 const TRIES = 10;
 
 /**
- * Tries to make a graph up to ten times, each time with another key.
+ * Tries to generate a graph up to ten times, each time with a different key.
  *
  * @param tryToMake returns a graph, or a message with the problem and the fix
- * @throws GossipError with the last message if all tries fail
+ * @throws GossipError with the last message if all attempts fail
  */
 export function makeInTries(key: Key, tryToMake: (key: Key) => Made | string): Made {
   let problem = '';

@@ -13,7 +13,7 @@ import { makeEven } from './inside-degrees.ts';
 import { joinCommunities, makeInTries } from './join-communities.ts';
 import { type CommunityLayout, layOut } from './sizes.ts';
 
-/** Streams of draws under the key of a try. */
+/** Ids of the random streams derived from the key of one attempt. */
 const DEGREES = 1;
 const SIZES = 2;
 const PLACES = 3;
@@ -42,7 +42,7 @@ export default createFamily({
   sizeOf: ({ nodeCount, averageDegree, maximumCommunitySize }) => ({
     nodes: nodeCount,
     edges: (nodeCount * averageDegree) / 2,
-    // The denser the communities are, the more switches an edge needs until it is placed.
+    // The denser the communities are, the more switches it takes to place an edge.
     steps: (nodeCount * averageDegree ** 3) / Math.min(nodeCount, maximumCommunitySize),
   }),
   make(parameters, key) {
@@ -60,7 +60,7 @@ function tryToMake(parameters: Parameters, distribution: Distribution, key: Key)
   let ends = 0;
   for (let node = 0; node < nodeCount; node++) {
     drawn[node] = valueAt(distribution, unit(k0, k1, node, 0));
-    // The last node makes the number of edge ends even.
+    // Adjust the last node's degree so that the sum of degrees is even.
     if (node === nodeCount - 1 && (ends + drawn[node]) % 2 === 1)
       drawn[node] += drawn[node] < parameters.maximumDegree ? 1 : -1;
     ends += drawn[node];
@@ -116,11 +116,11 @@ function checkedDegrees(parameters: Parameters): Distribution {
 }
 
 /**
- * Draws community sizes from a power law until they hold all nodes. Surplus nodes are removed from the communities in
- * turn, one from each. If that would make communities too small, there is one community less, and the others take its
- * nodes.
+ * Draws community sizes from a power law until their sum reaches the node count. The surplus is then removed
+ * round-robin, one node per community. If that would make communities too small, the last community is dropped and its
+ * nodes are distributed among the others.
  *
- * @throws GossipError if no communities within the bounds have this number of nodes
+ * @throws GossipError if no sizes within the bounds add up to the node count
  */
 function powerLawSizes(
   nodeCount: number,
@@ -156,12 +156,11 @@ function powerLawSizes(
 }
 
 /**
- * Assigns nodes to communities that have more nodes than the node has neighbors there. All valid assignments are
- * equally likely.
+ * Assigns each node to a community that is larger than the node's number of neighbors within it. All valid assignments
+ * are equally likely.
  *
  * @param inside the number of neighbors that each node has in its community
- * @returns the node for each place, with the communities' places one after the other; null if there is no valid
- * assignment
+ * @returns the node at each position, with positions grouped by community; null if there is no valid assignment
  */
 function placeNodes(
   inside: Uint32Array,
@@ -173,7 +172,7 @@ function placeNodes(
     (a, b) => sizeOf(b) - sizeOf(a) || a - b,
   );
   const nodeAt = new Uint32Array(inside.length);
-  /** Free places in communities that are large enough. */
+  /** The free positions in the communities that are large enough for the current node. */
   const free = new Uint32Array(inside.length);
   let count = 0;
   let opened = 0;
@@ -194,7 +193,7 @@ function placeNodes(
 /** Returns the indices of the values, in descending order of the values. */
 function descending(values: Uint32Array): Uint32Array {
   const most = values.reduce((greatest, value) => Math.max(greatest, value), 0);
-  /** The place of the next index for each value. */
+  /** For each value, the next output position (counting sort). */
   const next = new Uint32Array(most + 2);
   for (const value of values) next[most - value + 1]++;
   for (let i = 1; i < next.length; i++) next[i] += next[i - 1];

@@ -14,15 +14,18 @@ import { insideDegrees } from './inside-degrees.ts';
 import { joinCommunities, makeInTries, sumOf } from './join-communities.ts';
 import { type CommunityLayout, equalSizes, layOut } from './sizes.ts';
 
-/** Maximum number of corrections. The result can miss the target because communities have no room for some edges. */
+/**
+ * Maximum number of correction rounds. A result can miss the target modularity because some edges do not fit within
+ * their communities.
+ */
 const ROUNDS = 5;
 /**
- * Maximum difference between the requested and the actual modularity. In small graphs a single edge may change it by
- * more; then that change is the limit.
+ * Maximum difference between the requested and the actual modularity. In a small graph, a single edge may change the
+ * modularity by more than this, and that change is then used as the tolerance.
  */
 const TOLERANCE = 0.01;
 
-/** Streams of draws under the key of a try. */
+/** Ids of the random streams derived from the key of one attempt. */
 const DEGREES = 1;
 const SIZES = 2;
 const EDGES = 3;
@@ -57,7 +60,7 @@ export default createFamily({
   sizeOf: ({ nodeCount, degree, communityCount }) => ({
     nodes: nodeCount,
     edges: (nodeCount * degree) / 2,
-    // The denser the communities are, the more switches an edge needs until it is placed.
+    // The denser the communities are, the more switches it takes to place an edge.
     steps: 4 * degree ** 3 * communityCount,
   }),
   make(parameters, key) {

@@ -5,7 +5,7 @@ import { integer, nodeCount, probability, realText } from '../../parameters.ts';
 import { joinWithEach } from '../erdos-renyi.ts';
 import { equalSizes, layOut, randomSizes } from './sizes.ts';
 
-/** Streams of draws under the graph's key. */
+/** Ids of the random streams derived from the graph's key. */
 const SIZES = 1;
 const INSIDE = 2;
 const BETWEEN = 3;

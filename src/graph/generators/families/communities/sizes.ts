@@ -1,10 +1,10 @@
 import { inputError } from '../../../../base/errors/index.ts';
 import { integer, type Key } from '../../../../base/random/index.ts';
 
-/** Nodes ordered by community: the first nodes belong to community 0. */
+/** An assignment of nodes to communities in contiguous ranges: the first nodes belong to community 0. */
 export interface CommunityLayout {
   readonly communities: Uint32Array;
-  /** The first node of each community, then the number of nodes. */
+  /** The first node of each community, followed by the total number of nodes. */
   readonly starts: Uint32Array;
 }
 
@@ -18,7 +18,7 @@ export function layOut(sizes: ArrayLike<number>): CommunityLayout {
 }
 
 /**
- * Returns communities of equal size. The first one also takes the remainder.
+ * Returns equal community sizes. The remainder is added to the first community.
  *
  * @throws GossipError if there are more communities than nodes
  */

@@ -43,8 +43,9 @@ export default createFamily({
 });
 
 /**
- * Joins each node of a community with each node of the same or an earlier one, with the same probability. The number of
- * pairs to skip carries over from node to node, so each edge takes only one draw.
+ * Connects each node of community `row` to each node of community `column` (the same or an earlier community) with the
+ * given probability. The number of pairs to skip carries over from node to node, so each edge needs only one random
+ * draw.
  */
 function joinBlocks(
   edges: EdgeList,
@@ -79,7 +80,7 @@ function expectedEdges(sizes: readonly number[], probabilities: readonly (readon
 /**
  * Parses community sizes such as "100,200,300".
  *
- * @throws GossipError if one is not an integer of at least 1
+ * @throws GossipError if a size is not an integer of at least 1
  */
 function parseSizes(text: string): number[] {
   return text.split(',').map((cell, i) => {
@@ -126,7 +127,7 @@ function parseProbabilities(text: string, count: number): number[][] {
   return matrix;
 }
 
-/** Parses a cell. Returns NaN for an empty one, which Number would read as 0. */
+/** Parses a number. Returns NaN for an empty cell, which `Number` would read as 0. */
 function numberIn(cell: string): number {
   return cell.trim() === '' ? Number.NaN : Number(cell);
 }

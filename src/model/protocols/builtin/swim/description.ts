@@ -1,10 +1,10 @@
-/** What answers and reports say about swim. */
+/** The text that describes SWIM in analysis answers and reports. */
 import type { ProtocolDescription } from '../../protocol.ts';
 
 const PROBES = 'probes and their answers';
 const LIFEGUARD = 'Lifeguard (Dadgar, Phillips and Currey 2018)';
 
-/** The keys of Consul's gossip_lan and gossip_wan. */
+/** Maps each parameter to its key in Consul's gossip_lan and gossip_wan blocks; null if Consul does not expose it. */
 const CONSUL_KEYS = {
   probeInterval: 'probe_interval',
   probeTimeout: 'probe_timeout',

@@ -1,16 +1,22 @@
-/** A node's member list. There are as many lists as nodes, so it takes only 3 bytes for each node, or 6 with high incarnations. */
+/**
+ * A node's member list. Every node has one, so the representation is compact: 3 bytes per member, or 6 once an
+ * incarnation number reaches 64.
+ */
 import type { TimedNode } from '../../protocol.ts';
 
 /** The statuses of a member. */
 export const [UNLISTED, ALIVE, SUSPECT, DEAD] = [0, 1, 2, 3];
 
-/** By node: 4 times its incarnation, plus its status. */
+/** One packed entry per node: 4 * incarnation + status. */
 export type Entries = Uint8Array | Uint32Array;
 
-/** The list has the node itself, and the dead until they are purged. */
+/** A member list. It includes the node itself, and dead members until they are purged. */
 export interface Members {
   entries: Entries;
-  /** The first `length` are the members. Those before `cursor` have had their turn to be probed. */
+  /**
+   * The probe order. The first `length` elements are the members. Members before `cursor` have already been visited in
+   * the current pass.
+   */
   readonly order: Uint16Array;
   length: number;
   cursor: number;
@@ -21,7 +27,10 @@ type Draws = Pick<TimedNode, 'random' | 'sample'>;
 export const statusIn = (entries: Entries, member: number): number => entries[member] & 3;
 export const incarnationIn = (entries: Entries, member: number): number => entries[member] >>> 2;
 
-/** Creates a list in which these nodes are alive in their first incarnation, at a random point of its pass. */
+/**
+ * Creates a list in which the `known` nodes are alive with incarnation 1. The cursor starts at a random point of the
+ * probe pass.
+ */
 export function createMembers(node: Draws, nodeCount: number, known: readonly number[]): Members {
   const [entries, order] = [new Uint8Array(nodeCount), new Uint16Array(nodeCount)];
   const members = { entries, order, length: known.length, cursor: 0 };
@@ -31,7 +40,7 @@ export function createMembers(node: Draws, nodeCount: number, known: readonly nu
   return members;
 }
 
-/** Changes the entry of a node. A new member gets a random place in the pass. */
+/** Sets a member's status and incarnation. A new member is inserted at a random position in the probe order. */
 export function update(
   node: Draws,
   members: Members,
@@ -51,7 +60,10 @@ export function update(
   entries[member] = 4 * incarnation + status;
 }
 
-/** Returns the next member of a pass that is not over. Drawing it from those that are left is a shuffle. */
+/**
+ * Returns the next member of the current pass, which must not be finished. Drawing at random from the remaining members
+ * is an incremental Fisher-Yates shuffle.
+ */
 export function next(node: Draws, members: Members): number {
   const { order, cursor, length } = members;
   const place = cursor + Math.floor(node.random() * (length - cursor));
@@ -61,7 +73,7 @@ export function next(node: Draws, members: Members): number {
   return member;
 }
 
-/** Begins another pass, without the members that `isPurged` chooses. */
+/** Starts a new probe pass, and removes the members for which `isPurged` returns true. */
 export function restart(members: Members, isPurged: (member: number) => boolean): void {
   const { entries, order, length } = members;
   members.cursor = 0;
@@ -72,7 +84,7 @@ export function restart(members: Members, isPurged: (member: number) => boolean)
   }
 }
 
-/** Returns `count` different random members of those that `isWanted` chooses, or all if there are no more. */
+/** Returns `count` distinct random members that satisfy `isWanted`, or all such members if there are fewer. */
 export function choose(
   node: Draws,
   { order, length }: Members,

@@ -1,63 +1,66 @@
-/** What swim sends: the sizes of its messages, and the queue of news from which it fills its datagrams. */
+/** SWIM's wire model: the sizes of its messages, and the queue of membership updates from which it fills datagrams. */
 import type { Item } from '../../protocol.ts';
 
-/** A statement about a member. */
+/** A membership update: a claim that a member is alive, suspect or dead. */
 export interface News {
   readonly status: number;
   readonly member: number;
   readonly incarnation: number;
-  /** If it is alive, the latest update of its metadata, or -1. Otherwise the node that accuses it. */
+  /**
+   * For an alive member, the item of its latest metadata update, or -1 if there is none. For a suspect or dead member,
+   * the accusing node.
+   */
   readonly detail: Item | number;
 }
 
-/** The size of a number in MessagePack. */
+/** Returns the size of an unsigned integer in MessagePack, in bytes. */
 const numberBytes = (number: number): number =>
   number < 2 ** 7 ? 1 : number < 2 ** 8 ? 2 : number < 2 ** 16 ? 3 : 5;
 
-/** The size of a node's name. */
+/** The size of a node's name, in bytes. */
 const NAME = 9;
 
-/** The sizes of the messages of a probe in bytes, without the sequence number. */
+/** The sizes of the probe messages in bytes, excluding the sequence number. */
 const PROBES = { ping: 56 + 2 * NAME, ack: 17, ping_req: 82 + 2 * NAME, nack: 8 };
 export type ProbeKind = keyof typeof PROBES;
 
 /**
- * What Serf adds to the ack of a direct ping, in MessagePack: a longer length (2), a version (1), a map with four keys (29),
- * a vector of 8 doubles (73), and 3 more doubles (27).
+ * The bytes of MessagePack that Serf adds to the ack of a direct ping: a larger length prefix (2), a version (1), a map
+ * with four keys (29), a vector of 8 doubles (73), and 3 more doubles (27).
  */
 export const COORDINATE_BYTES = 132;
 
-/** Returns the size of a message of a probe, for IPv4. */
+/** Returns the size of a probe message, assuming IPv4 addresses. */
 export const probeBytes = (kind: ProbeKind, sequence: number): number =>
   PROBES[kind] + numberBytes(sequence);
-/** Returns the size of the news that a member is suspect or dead. */
+/** Returns the size of a suspect or dead update. */
 export const accusationBytes = (incarnation: number): number =>
   26 + 2 * NAME + numberBytes(incarnation);
-/** Returns the size of the news that a member is alive. From 32 bytes on, the length of the metadata takes 2 more. */
+/** Returns the size of an alive update. Metadata of 32 bytes or more needs 2 extra bytes for its length prefix. */
 export const aliveBytes = (incarnation: number, metadata: number): number =>
   55 + NAME + metadata + (metadata < 32 ? 0 : 2) + numberBytes(incarnation);
-/** Returns the size of a whole list without compression: 80 bytes for a member with 8 of metadata. */
+/** Returns the uncompressed size of a full member list: 80 bytes per member with 8 bytes of metadata. */
 export const listBytes = (members: number, metadata: number): number => members * (72 + metadata);
 
-/** The bytes that a bundle of messages adds, and that each of its parts does. */
+/** The overhead of a compound message in bytes: `BUNDLE` once, plus `PART` for each message it contains. */
 export const [BUNDLE, PART] = [2, 2];
-/** The bytes that gossip and pings of suspects add. */
+/** The size of the checksum added to gossip datagrams and to pings of suspects, in bytes. */
 export const CHECKSUM = 5;
-/** The bytes of a datagram that news may fill. */
+/** The size up to which a datagram is filled with updates, in bytes. */
 export const BUDGET = 1400;
 
 interface Entry {
   readonly slot: number;
   readonly news: News;
   readonly bytes: number;
-  /** Newer entries have higher numbers. */
+  /** The insertion order: newer entries have higher numbers. */
   readonly number: number;
   sends: number;
 }
 
-/** The news that a node still spreads. */
+/** The updates that a node is still gossiping. */
 export interface NewsQueue {
-  /** The next to be sent is the last. */
+  /** Sorted by priority, with the next entry to send at the end. */
   readonly entries: Entry[];
   readonly bySlot: Map<number, Entry>;
   added: number;
@@ -65,7 +68,10 @@ export interface NewsQueue {
 
 export const createQueue = (): NewsQueue => ({ entries: [], bySlot: new Map(), added: 0 });
 
-/** Returns the place of an entry. Those with the fewest sends go first, then the longest, and then the newest. */
+/**
+ * Finds an entry's position in the queue by binary search. Entries with the fewest sends have the highest priority,
+ * then the largest, then the newest.
+ */
 function placeOf({ entries }: NewsQueue, { sends, bytes, number }: Entry): number {
   let [low, high] = [0, entries.length];
   while (low < high) {
@@ -77,7 +83,7 @@ function placeOf({ entries }: NewsQueue, { sends, bytes, number }: Entry): numbe
   return low;
 }
 
-/** Adds news, in place of what was in its slot. */
+/** Queues an update, replacing any earlier update with the same `slot`. */
 export function enqueue(queue: NewsQueue, slot: number, news: News, bytes: number): void {
   const old = queue.bySlot.get(slot);
   if (old !== undefined) queue.entries.splice(placeOf(queue, old), 1);
@@ -86,7 +92,10 @@ export function enqueue(queue: NewsQueue, slot: number, news: News, bytes: numbe
   queue.entries.splice(placeOf(queue, entry), 0, entry);
 }
 
-/** Returns the news that fits into `room` bytes as parts of a bundle, and their size. Each is sent `limit` times at most. */
+/**
+ * Takes as many updates as fit into `room` bytes of a compound message, and returns them with their total size. An
+ * update leaves the queue after it has been sent `limit` times.
+ */
 export function fill(
   queue: NewsQueue,
   room: number,

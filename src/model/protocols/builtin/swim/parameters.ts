@@ -1,4 +1,7 @@
-/** The parameters of swim, with their names in the Config of memberlist and Serf, in Consul's gossip_lan and gossip_wan, and in dskit. */
+/**
+ * SWIM's parameters. Their aliases are the corresponding names in the Config of memberlist and Serf, in Consul's
+ * gossip_lan and gossip_wan, and in dskit.
+ */
 import type { MembershipProtocol } from '../../protocol.ts';
 
 /** The values of the parameters. Durations are in milliseconds. */
@@ -45,10 +48,10 @@ const WAN = {
   gossipToDead: 60_000,
 };
 
-/** The bytes of metadata that a node has by default. */
+/** The default size of a node's metadata, in bytes. */
 const METADATA_BYTES = 8;
 
-/** All that swim declares of its settings. The defaults are memberlist's DefaultLANConfig. */
+/** SWIM's parameters, presets and default settings. The parameter defaults match memberlist's DefaultLANConfig. */
 export const SETTINGS = {
   parameters: {
     probeInterval: {
@@ -161,9 +164,10 @@ export const SETTINGS = {
     items: 0,
     itemBytes: METADATA_BYTES,
     streamTimeout: STREAM_TIMEOUTS[preset],
-    // Twice a confirmed suspicion among 10,000 nodes, which lasts 4 times the multiplier.
+    // Twice the timeout of a confirmed suspicion among 10,000 nodes, which is 4 * suspicionMult probe intervals.
     warmUp: 8 * suspicionMult * probeInterval,
-    // More than that, after 20 probes: no more than one crash in 10^8 waits longer for its first.
+    // 20 probe intervals to detect a crash, plus more than the warm-up above. At most one crash in 10^8 waits longer
+    // than 20 intervals for its first probe.
     afterFaults: Math.max(60_000, (20 + 10 * suspicionMult) * probeInterval),
   }),
 } satisfies Partial<MembershipProtocol<unknown, unknown, unknown, SwimValues>>;

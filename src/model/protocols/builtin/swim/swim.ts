@@ -1,16 +1,16 @@
 /**
- * SWIM (Das, Gupta and Motivala, 2002) with Lifeguard (Dadgar, Phillips and Currey, 2018), as hashicorp/memberlist 0.7
- * runs it, and with the attempts to rejoin that Serf adds.
+ * SWIM (Das, Gupta and Motivala, 2002) with Lifeguard (Dadgar, Phillips and Currey, 2018), as implemented by
+ * hashicorp/memberlist 0.7, plus the reconnect attempts that Serf adds.
  *
- * A node probes one member after the other: directly, then through helpers and over TCP. If that fails, it spreads the
- * news that the member is suspect. The member refutes that with a higher incarnation, or is declared dead. News rides on
- * probes and on rounds of gossip, and now and then two nodes swap their whole lists, which repairs what gossip missed.
- * With Lifeguard, a node that may itself be the problem probes more slowly, and a suspicion lasts longer unless others
- * confirm it.
+ * A node probes one member at a time: first directly, then through helpers and over TCP. If the probe fails, the node
+ * gossips that the member is suspect. The member either refutes the suspicion with a higher incarnation number or is
+ * declared dead. Membership updates are piggybacked on probes and sent in rounds of gossip. Periodically, two nodes
+ * exchange their full member lists, which repairs whatever gossip missed. With Lifeguard, a node that may itself be the
+ * problem probes more slowly, and a suspicion lasts longer unless other nodes confirm it.
  *
- * An item is an update of its source's metadata. A node that hears of a later update first never gets the earlier one.
+ * An item is an update of its source's metadata. A node that receives a later update first never gets the earlier one.
  *
- * Left out: compression, encryption, graceful leave, the broadcasts of applications, and the limit of the inbound queue.
+ * Not modeled: compression, encryption, graceful leave, application broadcasts, and the limit on the inbound queue.
  */
 import { type Item, log, type MembershipNode, type MembershipProtocol } from '../../protocol.ts';
 import { DESCRIPTION } from './description.ts';
@@ -48,14 +48,20 @@ import {
 } from './packets.ts';
 import { SETTINGS, type SwimValues } from './parameters.ts';
 
-/** Lifeguard's worst health, and how many times longer a suspicion lasts without confirmations. */
+/**
+ * `WORST_HEALTH` is Lifeguard's maximum health score. `UNCONFIRMED` is the factor by which a suspicion without
+ * confirmations lasts longer.
+ */
 const WORST_HEALTH = 7;
 const UNCONFIRMED = 6;
 /** Consul's retry_interval: the time between two attempts to join, in milliseconds. */
 const JOIN_RETRY = 30_000;
-/** A cluster that has run for some minutes has sequence numbers of 3 bytes. */
+/**
+ * The first sequence number of the initial nodes. They model a cluster that has been running for some minutes, whose
+ * sequence numbers take 3 bytes.
+ */
 const OLD_SEQUENCE = 256;
-/** The slot of a node's refutation in its queue. All other news has that of its member. */
+/** The queue slot for a node's own refutation. Every other update uses its member's index as the slot. */
 const REFUTATION = -1;
 const NO_UPDATE = -1;
 
@@ -66,7 +72,7 @@ interface Probe {
   readonly sequence: number;
   /** The time from the probe's timeout to its deadline, in milliseconds. */
   readonly rest: number;
-  /** The number of helpers that were asked; null before the timeout. */
+  /** The number of helpers asked to probe indirectly; null until the direct probe times out. */
   helpers: number | null;
   nacks: number;
   isReachedByTcp: boolean;
@@ -76,7 +82,7 @@ interface Suspicion {
   readonly kind: 'suspicion';
   readonly member: number;
   readonly since: number;
-  /** The shortest timeout, and the number of confirmations that lead to it. */
+  /** `shortest` is the minimum timeout, which is reached after `expected` confirmations. */
   readonly shortest: number;
   readonly expected: number;
   readonly accusers: number[];
@@ -84,24 +90,30 @@ interface Suspicion {
 
 interface State {
   readonly members: Members;
-  /** The latest update of each member that has published one. */
+  /** The latest metadata update (item) of each member that has published one. */
   readonly updates: Map<number, Item>;
-  /** When each dead member was declared so. As in Serf, this outlasts its entry. */
+  /** When each dead member was declared dead. As in Serf, this is kept after the member is purged from the list. */
   readonly diedAt: Map<number, number>;
   readonly suspicions: Map<number, Suspicion>;
   readonly queue: NewsQueue;
-  /** Who asked for each ping that the node has sent as a helper, by its sequence number. */
+  /**
+   * The pings that this node has sent as a helper, by sequence number, each with the requesting node and its sequence
+   * number.
+   */
   readonly relays: Map<number, { readonly prober: number; readonly sequence: number }>;
-  /** When its tickers began, in microseconds. */
+  /** The phase offset of the node's probe and gossip tickers, in microseconds. */
   readonly phase: number;
-  /** From 0, which is healthy. */
+  /** Lifeguard's local health score. 0 is healthy, and higher is worse. */
   health: number;
   sequence: number;
   probe: Probe | null;
   isTickMissed: boolean;
   isGossipDue: boolean;
   hasJoined: boolean;
-  /** The timer of the next periodic push-pull. Others are void. Null before the first period. */
+  /**
+   * The timer for the next periodic push-pull; any other push-pull timer is stale and ignored. null before the first
+   * period.
+   */
   pushPull: Timer | null;
 }
 
@@ -111,7 +123,7 @@ interface List {
   readonly updates: readonly (readonly [member: number, item: Item])[];
   readonly isReply: boolean;
   readonly purpose: 'periodic' | 'join' | 'reconnect';
-  /** When the initiator gives up, by its own clock. */
+  /** The time at which the initiator stops waiting for the reply, on the initiator's clock. */
   readonly deadline: number;
 }
 
@@ -161,7 +173,8 @@ export default {
     const pushPull: Timer = { kind: 'pushPull' };
     const wait = node.random() * pushPullPeriod(pushPullInterval, members.length);
     node.setTimer(untilTick(node.now, phase, probeInterval), TICK);
-    // In a cluster that has run for long, the nodes are anywhere in their periods. A newcomer's begins after the wait.
+    // In a long-running cluster, each node is at a random point of its push-pull period. A newcomer's first period only
+    // starts after this wait.
     if (pushPullInterval > 0) node.setTimer(wait, pushPull);
     if (reconnectInterval > 0)
       node.setTimer(node.random() * reconnectInterval, { kind: 'reconnect' });
@@ -257,7 +270,7 @@ const isLongDead = (node: Node, member: number): boolean =>
   statusOf(node, member) === DEAD &&
   node.now - node.state.diedAt.get(member)! > node.parameters.gossipToDead;
 
-/** Returns the milliseconds until the next tick of a ticker. Its grid stays put, also after a pause. */
+/** Returns the time until a ticker's next tick, in milliseconds. Ticks stay on a fixed grid, even after a pause. */
 function untilTick(now: number, phase: number, interval: number): number {
   const period = Math.round(interval * 1000);
   return (period - ((Math.round(now * 1000) + phase) % period)) / 1000;
@@ -294,7 +307,7 @@ function beginProbe(node: Node): void {
   const target = nextTarget(node);
   if (target === undefined) return;
   const [sequence, incarnation] = [++state.sequence, incarnationOf(node, target)];
-  // One microsecond more, since a deadline comes after the tick that it coincides with.
+  // Add one microsecond, so that a deadline that coincides with a tick fires after that tick.
   const deadline = (state.health + 1) * parameters.probeInterval + 0.001;
   const timeout = Math.min(parameters.probeTimeout, deadline);
   const rest = deadline - timeout;
@@ -325,7 +338,8 @@ function onProbeTimer(node: Node, probe: Probe): void {
   else {
     const { target, incarnation, helpers, nacks } = probe;
     node.accuse(target);
-    // With the incarnation from before the probe, a refutation in the meantime makes this stale.
+    // Use the incarnation from the start of the probe, so that a refutation received since then makes this suspicion
+    // stale.
     onSuspect(node, { status: SUSPECT, member: target, incarnation, detail: node.id });
     endProbe(node, helpers === 0 ? 1 : helpers - nacks);
   }
@@ -374,7 +388,7 @@ function endRelay(node: Node, sequence: number, answer: 'ack' | 'nack'): void {
   sendProbe(node, relay.prober, answer, relay.sequence);
 }
 
-// Spreading news
+// Spreading updates
 
 function spread(node: Node, news: News, slot = news.member): void {
   const { status, incarnation } = news;
@@ -384,7 +398,10 @@ function spread(node: Node, news: News, slot = news.member): void {
   awaitGossip(node);
 }
 
-/** Ticks with an empty queue would do nothing, so they are left out. */
+/**
+ * Schedules the next gossip tick, unless one is already scheduled. Ticks are skipped while the queue is empty, because
+ * they would do nothing.
+ */
 function awaitGossip(node: Node): void {
   const { state } = node;
   if (state.isGossipDue || state.queue.entries.length === 0) return;
@@ -392,7 +409,10 @@ function awaitGossip(node: Node): void {
   node.setTimer(untilTick(node.now, state.phase, node.parameters.gossipInterval), GOSSIP);
 }
 
-/** Returns news for a datagram. Each is sent retransmitMult times for each digit of the number of members. */
+/**
+ * Takes updates from the queue for one datagram. Each update is sent `retransmitMult` times per decimal digit of the
+ * member count.
+ */
 function takeNews({ state, parameters }: Node, room: number): ReturnType<typeof fill> {
   return fill(state.queue, room, parameters.retransmitMult * String(state.members.length).length);
 }
@@ -427,19 +447,19 @@ function gossip(node: Node): void {
   awaitGossip(node);
 }
 
-// Handling news
+// Handling updates
 
 function onGossip(node: Node, from: number, news: News): void {
   if (news.status === SUSPECT) onSuspect(node, news);
   else if (news.status === DEAD) onDead(node, news);
   else {
-    // Copies of an update count as duplicates only here, since whole lists have them for ever.
+    // Only gossiped copies of an item count as duplicates, because full member lists repeat the item forever.
     if (news.detail !== NO_UPDATE && node.has(news.detail)) node.deliver(news.detail, from);
     onAlive(node, from, news);
   }
 }
 
-/** Changes the entry of another member as the news says, and passes that on. */
+/** Applies an update about another member to the member list, and gossips the update. */
 function accept(node: Node, news: News): void {
   const { member, status, incarnation } = news;
   const { members, suspicions, diedAt } = node.state;
@@ -458,7 +478,7 @@ function onAlive(node: Node, from: number, news: News): void {
   const { member, incarnation, detail: item } = news;
   const known = incarnationOf(node, member);
   if (member === node.id) {
-    // After a restart, the others know it by an earlier life.
+    // After a restart, other nodes may still gossip the incarnation or metadata that this node had before.
     const isOther =
       incarnation > known || (incarnation === known && item !== updateOf(node, member));
     if (isOther) refute(node, news);
@@ -495,14 +515,15 @@ function onSuspect(node: Node, news: News): void {
 
 function createSuspicion({ now, parameters }: Node, member: number, count: number): Suspicion {
   const { suspicionMult, probeInterval, lifeguard } = parameters;
-  // memberlist cuts the logarithm to three decimals. The margin keeps those of powers of ten whole.
+  // memberlist truncates the logarithm to three decimals. The epsilon prevents rounding errors from lowering it at
+  // exact powers of ten.
   const scale = Math.max(1, Math.floor((1000 * log(count)) / Math.LN10 + 1e-9) / 1000);
   const expected = lifeguard && count >= suspicionMult ? Math.max(0, suspicionMult - 2) : 0;
   const shortest = suspicionMult * scale * probeInterval;
   return { kind: 'suspicion', member, since: now, shortest, expected, accusers: [] };
 }
 
-/** Returns for how many milliseconds a suspicion lasts. All accusers but the first confirm it. */
+/** Returns the timeout of a suspicion, in milliseconds. Every accuser after the first counts as a confirmation. */
 function timeoutOf({ shortest, expected, accusers }: Suspicion): number {
   if (accusers.length > expected) return shortest;
   return shortest * (UNCONFIRMED - ((UNCONFIRMED - 1) * log(accusers.length)) / log(expected + 1));
@@ -525,21 +546,24 @@ function refute(node: Node, { incarnation }: News): void {
   announce(node, REFUTATION, incarnation + 1);
 }
 
-/** Spreads that the node is alive, in a new incarnation. */
+/** Gossips that this node is alive, with the given incarnation number. */
 function announce(node: Node, slot: number, incarnation: number): void {
   const { id: member, state } = node;
   update(node, state.members, member, ALIVE, incarnation);
   spread(node, { status: ALIVE, member, incarnation, detail: updateOf(node, member) }, slot);
 }
 
-// Whole lists
+// Push-pull of full member lists
 
-/** Returns the time between two exchanges: one interval more for each doubling of the members above 32. */
+/** Returns the time between two push-pulls. It grows by one `interval` each time the member count doubles beyond 32. */
 function pushPullPeriod(interval: number, members: number): number {
   return interval * Math.max(1, 28 - Math.clz32(members - 1));
 }
 
-/** The period begins when an exchange ends, which is in `wait` milliseconds at the latest. */
+/**
+ * Schedules the next periodic push-pull. The period starts when the current exchange ends, which is at most `wait`
+ * milliseconds from now.
+ */
 function awaitPushPull(node: Node, wait: number): void {
   const { state, parameters } = node;
   state.pushPull = { kind: 'pushPull' };
@@ -565,7 +589,10 @@ function join(node: Node, timer: Timer): void {
   node.setTimer(JOIN_RETRY, timer);
 }
 
-/** The probability is such that the cluster as a whole tries each dead member once in an interval. */
+/**
+ * Tries to reconnect to a random dead member. The probability is chosen so that the cluster as a whole tries each dead
+ * member once per interval.
+ */
 function reconnect(node: Node, timer: Timer): void {
   const { diedAt, members } = node.state;
   node.setTimer(node.parameters.reconnectInterval, timer);
@@ -600,7 +627,7 @@ function onList(node: Node, from: number, list: List): void {
   for (let member = 0; member < entries.length; member++) {
     const [status, incarnation] = [statusIn(entries, member), incarnationIn(entries, member)];
     if (status === UNLISTED) continue;
-    // Another node's word does not make a member dead, which still gets the time to refute.
+    // A member that another node lists as dead only becomes suspect here, so that it still has time to refute.
     if (status !== ALIVE)
       onSuspect(node, { status: SUSPECT, member, incarnation, detail: node.id });
     else if (entries[member] !== members.entries[member] || member === node.id) {

@@ -22,26 +22,29 @@ export interface ReportWork extends Pick<ReportData, 'measures' | 'command'> {
   readonly curves: readonly Curves[];
 }
 
-/** What the thread returns. */
+/** The output of the thread that writes a report. */
 export interface ReportWorkDone {
   readonly html: string;
   readonly figures: readonly PageFigure[];
 }
 
-/** The curves of one contestant's runs. */
+/** The curves of one candidate's runs. */
 interface Curves extends Pick<Spread, 'folder' | 'graph' | 'parameters'> {
   readonly runs: readonly RunCurve[];
 }
 
-/** Maximum number of queued reports. They are written one after the other. */
+/** The maximum number of queued reports. Reports are written one at a time. */
 const MOST_WAITING = 8;
-/** Maximum number of runs of a contestant's simulation, which are all read. */
+/**
+ * The maximum number of runs in a candidate's simulation. It is limited because all of them are read to find the
+ * candidate's curves.
+ */
 const MOST_READ = 50_000;
-/** Maximum number of values in the curves of a report, which are kept in memory. */
+/** The maximum number of values in all curves of a report. It is limited because the curves are held in memory. */
 const MOST_NUMBERS = 4_000_000;
 const ELSEWHERE = 'gossip compare --report writes larger reports';
 
-/** Implements SimulationService.getReport; `signal` stops threads. */
+/** Implements SimulationService.getReport. `signal` stops the worker threads. */
 export function getReport(
   storage: Storage,
   enter: EnterContestants,
@@ -107,7 +110,10 @@ async function curvesOf(storage: Storage, entered: readonly Entered[]): Promise<
   return all;
 }
 
-/** Returns commands that give the same comparison. Only the page can select single executions. */
+/**
+ * Returns shell commands that reproduce the comparison. `gossip compare` cannot select individual executions, so for
+ * such a selection the commands open the web UI instead.
+ */
 function commandOf({ contestants, baseline, question }: GetReportRequest, { trend }: Comparison) {
   const { by = '', panels = [] } = question ?? {};
   const choices = Object.entries({

@@ -16,13 +16,13 @@ import { measuredOf, seedOf } from '../get-graph.ts';
 import type { GraphAnalyzer } from '../graph-analyzer.ts';
 import type { GraphOf } from '../stored-graphs.ts';
 
-/** Returns measures of a contestant's graph; null if it is too large or cannot be measured. */
+/** Returns measures of a candidate's graph, or null if the graph is too large or cannot be measured. */
 export type MeasureEntered = (
   entered: Entered,
   names: readonly MeasureName[],
 ) => Promise<GraphMeasures['findings'] | null>;
 
-/** Creates the function. */
+/** Creates a `MeasureEntered` function that loads the graph and measures it with `analyzer`. */
 export function createMeasureEntered(graphOf: GraphOf, analyzer: GraphAnalyzer): MeasureEntered {
   return async ({ simulation, graph }, names) => {
     try {
@@ -35,7 +35,10 @@ export function createMeasureEntered(graphOf: GraphOf, analyzer: GraphAnalyzer):
   };
 }
 
-/** Answers a question about contestants, and measures their graphs if it names a measure. */
+/**
+ * Computes the trend that `question` asks for. If the trend's variable is a graph measure, first measures the
+ * candidates' graphs.
+ */
 export async function answerTrend(
   entered: readonly Entered[],
   question: Question | undefined,
@@ -48,13 +51,13 @@ export async function answerTrend(
     if (name === undefined || values.has(sha256)) continue;
     values.set(sha256, (await measure(one, [name]))?.get(name)?.value ?? null);
   }
-  // Lets other tasks run before the comparison, which takes a while.
+  // Yield to the event loop before the comparison, which blocks it for a while.
   await setImmediate();
   const samples = entered.map(({ sample }) => sample);
   return trendMessage(samples, question, name && values);
 }
 
-/** Implements SimulationService.getTrend. It reads only the rows of runs, which are cached, and no curves. */
+/** Implements SimulationService.getTrend. It reads only the runs' rows, which are cached, and not their curves. */
 export function getTrend(enter: EnterContestants, measure: MeasureEntered) {
   return async (
     asked: GetTrendRequest,
@@ -62,14 +65,14 @@ export function getTrend(enter: EnterContestants, measure: MeasureEntered) {
     const entered = await enter.ofTrend(asked.contestants);
     const { comparison, ...told } = await answerTrend(entered, asked.question, measure);
     if (asked.withoutFigure) return told;
-    // A new thread would take longer to load the charts than it takes to draw them here.
+    // Draw in the main thread: a new thread would take longer to load the chart code than the drawing takes.
     const { pageFigures } = await import('../../../../../analysis/report/figures.ts');
     const [figure] = pageFigures(comparison, { spreads: [], measures: [] });
     return { ...told, figure: figure && figureMessage(figure) };
   };
 }
 
-/** Converts a figure to its message. */
+/** Converts a figure to its protobuf message. */
 export function figureMessage({ title, caption, wide, narrow }: PageFigure): PageFigure {
   return {
     title: title.toWellFormed(),

@@ -3,12 +3,12 @@ import { graphFromEdges } from '../../../../../graph/index.ts';
 import { communities } from '../../../../../graph/measures/louvain.ts';
 import { type GraphLayout, isHigh, settle } from '../../../../../simulation/pictures/layout.ts';
 
-/** A graph to lay out, as the ends of its edges. */
+/** A graph to lay out, given as an edge list. */
 export interface LayoutRequest {
   readonly nodes: number;
   readonly sources: Uint32Array;
   readonly targets: Uint32Array;
-  /** The positions that are shown already; null: none. */
+  /** The rough positions that are already on screen, or null if there are none. */
   readonly rough: GraphLayout | null;
 }
 
@@ -20,9 +20,12 @@ export interface LayoutStep {
   readonly isOver: boolean;
 }
 
-/** Time between two steps that are shown, in milliseconds. */
+/** The interval between intermediate layouts sent for display, in milliseconds. */
 const PAUSE = 120;
-/** Larger graphs are drawn less often, since that takes longer, and at once, without looking for communities. */
+/**
+ * Graphs with more nodes than this are redrawn less often, because drawing them takes longer. They also skip community
+ * detection, so that the layout starts immediately.
+ */
 const MANY_NODES = 20_000;
 
 const scope = globalThis as unknown as {
@@ -30,7 +33,7 @@ const scope = globalThis as unknown as {
   postMessage: (step: LayoutStep) => void;
 };
 
-/** Whether the previous step has been drawn. Otherwise the next one is left out. */
+/** Whether the main thread has drawn the previous step. Until it has, intermediate steps are not sent. */
 let isShown = true;
 
 scope.onmessage = ({ data }) => {
@@ -38,17 +41,18 @@ scope.onmessage = ({ data }) => {
   else void layOut(data);
 };
 
-/** Computes a layout, and sends the positions while it settles. */
+/** Computes a layout, and sends intermediate positions while it converges. */
 async function layOut({ nodes, sources, targets, rough }: LayoutRequest): Promise<void> {
   const graph = graphFromEdges(nodes, sources, targets);
-  // They only separate the parts of the picture. The communities of a simulation depend on its seed.
+  // These communities only serve to separate clusters in the layout, so a fixed seed is used. A simulation's
+  // communities depend on its own seed and may differ.
   const key = keyOf({ seed: 0, graphWords: [nodes, sources.length] }, Purpose.community);
   const found = nodes > MANY_NODES ? null : communities(graph, sequence(key));
   const settling = settle(graph, found, true, rough);
   let isTurned: boolean | null = rough === null ? null : false;
   const send = (isOver: boolean) => {
     const layout = settling.layout();
-    // Decided once, so that the picture does not turn while it settles.
+    // Decide only once whether to swap the axes, so that the picture does not flip while the layout converges.
     if (isTurned === null && (isOver || steps > 5)) isTurned = isHigh(layout);
     const { x, y } = layout;
     scope.postMessage({ ...(isTurned ? { x: y, y: x } : { x, y }), isOver });
@@ -61,7 +65,7 @@ async function layOut({ nodes, sources, targets, rough }: LayoutRequest): Promis
   while (settling.step()) {
     steps++;
     if (performance.now() - last < pause) continue;
-    // Receives the message that the previous step has been drawn.
+    // Yield to the event loop to receive the `shown` message for the previous step.
     await new Promise((resolve) => setTimeout(resolve, 0));
     if (isShown) send(false);
     last = performance.now();

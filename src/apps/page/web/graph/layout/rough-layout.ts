@@ -12,9 +12,10 @@ const ITERATIONS = 100;
 const GOLDEN_ANGLE = Math.PI * (3 - Math.sqrt(5));
 
 /**
- * Places nodes by their distances to a few of them, in the time of some breadth-first searches. Neighbors are near each
- * other, and the longer axis is x. This is Pivot MDS (U. Brandes and C. Pich: Eigensolver methods for progressive
- * multidimensional scaling of large data, Graph Drawing 2006). Its size suits the start of `settle`.
+ * Computes a rough layout from each node's distances to a few pivot nodes, at the cost of a few breadth-first searches.
+ * Neighbors end up close together, and x is the longer axis. This is Pivot MDS (U. Brandes and C. Pich: Eigensolver
+ * methods for progressive multidimensional scaling of large data, Graph Drawing 2006). The result is scaled to serve as
+ * the initial layout for `settle`.
  */
 export function roughLayout(nodes: number, edges: Edges): GraphLayout {
   const columns = centered(squaredDistances(nodes, edges));
@@ -22,7 +23,8 @@ export function roughLayout(nodes: number, edges: Edges): GraphLayout {
   const first = mainAxis(products, null);
   const [x, y] = [first, mainAxis(products, first)].map((axis) => combine(columns, axis));
   const scale = (8 * nodes) / (Math.sqrt(dot(x, x) + dot(y, y)) || 1);
-  // Nodes with the same distances would cover each other, and forces could not part them.
+  // Offset each node slightly. Nodes with identical distances to the pivots would otherwise coincide, and the layout
+  // forces could not separate them.
   for (let node = 0; node < nodes; node++) {
     const aside = 0.6 * Math.sqrt(nodes * ((node * Math.SQRT2) % 1));
     x[node] = scale * x[node] + aside * Math.cos(node * GOLDEN_ANGLE);
@@ -31,7 +33,10 @@ export function roughLayout(nodes: number, edges: Edges): GraphLayout {
   return { x, y };
 }
 
-/** Returns the squared distances from each pivot, by node. Nodes out of its reach count as one step beyond the farthest. */
+/**
+ * Returns, for each pivot, the squared distance to every node. Unreachable nodes count as one hop beyond the farthest
+ * reachable node.
+ */
 function squaredDistances(nodes: number, edges: Edges): Float64Array[] {
   const { sources, targets } = edges;
   const starts = new Uint32Array(nodes + 1);
@@ -45,7 +50,7 @@ function squaredDistances(nodes: number, edges: Edges): Float64Array[] {
   const queue = new Uint32Array(nodes);
   return Array.from({ length: PIVOTS }, (_, pivot) => {
     const away = new Float64Array(nodes).fill(-1);
-    // Equal steps would put all pivots of a lattice into one column.
+    // Space the pivots irregularly, because evenly spaced indices would put all pivots in one column of a lattice.
     queue[0] = Math.floor(nodes * (((pivot + 1) * Math.SQRT2) % 1));
     away[queue[0]] = 0;
     let end = 1;
@@ -64,7 +69,7 @@ function squaredDistances(nodes: number, edges: Edges): Float64Array[] {
   });
 }
 
-/** Subtracts the means of all rows and columns, in place. */
+/** Double-centers the matrix in place, by subtracting the row means and the column means. */
 function centered(columns: Float64Array[]): Float64Array[] {
   const means = combine(columns, new Float64Array(PIVOTS).fill(1 / PIVOTS));
   for (const column of columns) {
@@ -76,7 +81,10 @@ function centered(columns: Float64Array[]): Float64Array[] {
   return columns;
 }
 
-/** Returns the eigenvector of the largest eigenvalue at a right angle to `other`, by power iteration. */
+/**
+ * Uses power iteration to find the eigenvector with the largest eigenvalue. If `other` is given, the result is
+ * orthogonal to it.
+ */
 function mainAxis(matrix: readonly Float64Array[], other: Float64Array | null): Float64Array {
   let axis: Float64Array = matrix[0].map((_, index) => Math.sin(index + (other === null ? 1 : 2)));
   for (let step = 0; step < ITERATIONS; step++) {

@@ -1,4 +1,4 @@
-/** Creates a layout worker; null on an exported page, which contains the positions. */
+/** Creates a layout worker. It is null in an exported page, which contains precomputed positions. */
 export let createLayoutWorker: (() => Worker) | null = null;
 
 /** Sets how layout workers are created. */

@@ -10,16 +10,19 @@ import type { LayoutRequest, LayoutStep } from './layout.worker.ts';
 import { roughLayout } from './rough-layout.ts';
 import { createLayoutWorker } from './start-worker.ts';
 
-/** A graph that can be drawn while its layout settles. */
+/** A graph that can be drawn while its layout is still converging. */
 interface SettlingPicture {
-  /** The graph with its first positions; undefined until they are known. */
+  /** The graph with its initial positions, or undefined until those are known. */
   readonly picture: GraphPicture | undefined;
-  /** The latest positions; null: those of the picture. */
+  /** The latest positions, or null to use the positions in `picture`. */
   readonly places: LayoutStep | null;
   readonly error: string | undefined;
 }
 
-/** Requests a graph, and lays it out in a worker if the answer has no positions. Empty names request nothing. */
+/**
+ * Requests a graph, and lays it out in a worker if the response has no positions. Sends no request if `folder` or
+ * `graph` is empty.
+ */
 export function usePicture(folder: string, graph: string): SettlingPicture {
   const withoutLayout = createLayoutWorker !== null;
   const { value: response, error } = useCall(
@@ -49,8 +52,9 @@ export function usePicture(folder: string, graph: string): SettlingPicture {
 }
 
 /**
- * Lays out a graph in a worker, from rough positions if there are any. Calls `onStep` while it settles, or with reduced
- * motion once. Returns a function that stops it.
+ * Lays out a graph in a worker, starting from the rough positions if there are any. Calls `onStep` repeatedly while the
+ * layout converges, or only with the final layout if the user prefers reduced motion. Returns a function that stops the
+ * worker.
  */
 export function layOut(
   { names, sources, targets }: Pick<GraphPicture, 'names' | 'sources' | 'targets'>,
@@ -63,7 +67,7 @@ export function layOut(
     if (data.isOver) worker.terminate();
     else if (isStill) return;
     onStep(data);
-    // After the next frame, so that steps do not pile up.
+    // Acknowledge the step only after the next frame, so that steps do not pile up.
     requestAnimationFrame(() => setTimeout(() => worker.postMessage('shown'), 0));
   };
   const request: LayoutRequest = {

@@ -1,54 +1,60 @@
-/** What a question lets people set, what they have set, and how the URL holds it. */
+/** The settings that a question offers, the values that the user has chosen, and their encoding in the URL. */
 import { count } from '../../format.ts';
 
-/** The value of a setting: a number in its unit, or the name of a choice. */
+/** The value of a setting: a number in the setting's unit, or the name of a choice. */
 export type Value = number | string;
 
-/** Values by the names of their settings. */
+/** Setting values, keyed by setting name. */
 export type Values = Readonly<Record<string, Value>>;
 
-/** The settings that someone has chosen. */
+/** The setting values that the user has chosen for a question. */
 export interface Asked {
-  /** Only those that were set. */
+  /** The values that the user set explicitly. All other settings have their defaults. */
   readonly given: Values;
-  /** A second value of one setting, which is compared with the first. */
+  /** A second value for one setting, to compare with that setting's first value. */
   readonly other?: { readonly name: string; readonly value: Value };
 }
 
-/** One control of a question. */
+/** One setting of a question, shown as a form control. */
 export type Setting = {
-  /** The name in the URL. */
+  /** The name of the setting's URL parameter. */
   readonly name: string;
   readonly label: string;
-  /** How a sentence names a value, which stands for the #: "a mesh of #". Absent: two values cannot be compared. */
+  /**
+   * A template for mentioning a value in a sentence, where # stands for the value: "a mesh of #". A setting without a
+   * phrase cannot be used to compare two values.
+   */
   readonly phrase?: string;
-  /** The default, which may follow from the values of the settings before it. */
+  /** The default value, or a function that derives it from the values of the preceding settings. */
   readonly usual: Value | ((before: Values) => Value);
-  /** Whether it matters now. Absent: always. */
+  /** Returns whether the setting applies, given the other choices. If omitted, the setting always applies. */
   readonly matters?: (asked: Asked) => boolean;
-  /** The settings that return to their defaults when this one changes. */
+  /** The settings that are reset to their defaults when this setting changes. */
   readonly resets?: readonly string[];
 } & (Range | { readonly choices: Readonly<Record<string, string>> });
 
-/** The numbers that a setting takes. */
+/** The range of a numeric setting. */
 export interface Range {
-  /** Where its slider stops, ascending. Any number between the first and the last can be typed. */
+  /** The slider's positions, in ascending order. The user can also type any number between the first and the last. */
   readonly stops: readonly number[];
-  /** Absent: it is a count, and so a whole number. */
+  /** The unit of the value. A setting without a unit is a count, and so must be an integer. */
   readonly unit?: string;
 }
 
-/** Returns the value that a text stands for; undefined if the setting does not take it. */
+/** Parses a value for a setting. Returns undefined if the value is invalid or out of range. */
 export function parseValue(setting: Setting, text: string): Value | undefined {
   if ('choices' in setting) return Object.hasOwn(setting.choices, text) ? text : undefined;
   const { stops, unit } = setting;
-  // Further decimals would be lost in bytes and microseconds.
+  // Round to 3 decimal places, because more would be lost in the conversion to bytes or microseconds.
   const value = text.trim() === '' ? Number.NaN : Number(Number(text).toFixed(3));
   const isInRange = value >= stops[0] && value <= stops.at(-1)!;
   return isInRange && (unit !== undefined || Number.isInteger(value)) ? value : undefined;
 }
 
-/** Reads "nodes=500&mesh=8,4". What is invalid is left out, and so is a second comparison. */
+/**
+ * Parses URL parameters such as "nodes=500&mesh=8,4". Invalid values are ignored. Only one setting can have a second
+ * value; further second values are ignored too.
+ */
 export function parseAsked(settings: readonly Setting[], params: URLSearchParams): Asked {
   const given: Record<string, Value> = {};
   let other: Asked['other'];
@@ -63,7 +69,10 @@ export function parseAsked(settings: readonly Setting[], params: URLSearchParams
   return { given, other };
 }
 
-/** Returns the parameters of the URL, the inverse of parseAsked. Settings that are not given are null. */
+/**
+ * Converts the chosen values to URL parameters; the inverse of `parseAsked`. Settings that the user has not set map to
+ * null.
+ */
 export function paramsOf(
   settings: readonly Setting[],
   { given, other }: Asked,
@@ -74,7 +83,10 @@ export function paramsOf(
   );
 }
 
-/** Returns the values of all settings: the first ones, or those with the second value. */
+/**
+ * Returns the value of every setting, with defaults filled in. If `isOther` is true, the compared setting has its
+ * second value.
+ */
 export function valuesOf(settings: readonly Setting[], asked: Asked, isOther = false): Values {
   const values: Record<string, Value> = {};
   for (const { name, usual, matters } of settings) {
@@ -85,7 +97,7 @@ export function valuesOf(settings: readonly Setting[], asked: Asked, isOther = f
   return values;
 }
 
-/** Returns a value as people read it: "1,000", "50 ms", "WAN". */
+/** Formats a value for display: "1,000", "50 ms", "WAN". */
 export function valueText(setting: Setting, value: Value): string {
   if ('choices' in setting) return setting.choices[value];
   return [count(Number(value)), setting.unit].filter(Boolean).join(' ');

@@ -18,7 +18,10 @@ import {
 import type { Played } from './words.ts';
 import './bars.css';
 
-/** A bar from 0 for each outcome of a chart and each side, with its 95 % interval and its numbers. */
+/**
+ * A bar chart with one bar per outcome and side. Each bar starts at 0 and shows the mean and its 95 % interval,
+ * graphically and as numbers.
+ */
 export function Bars({ chart, played }: { chart: Chart; played: readonly Played[] }) {
   const lines = chart.measures.flatMap((measure) =>
     played.map((side, at) => ({ measure, side, at, found: estimate(side.rows, measure) })),
@@ -84,7 +87,7 @@ function numberText({ rows }: Played, measure: Measure, found: Estimate | null):
     : formatValue(found.value, measure, found.interval);
 }
 
-/** Says what a number leaves out. */
+/** Returns a caveat for a value that covers only some deliveries or runs, or an empty string if there is no caveat. */
 function caveatOf({ rows }: Played, { unit }: Measure, found: Estimate | null): string {
   if (rows.length === 0) return '';
   const share = completeShare(rows);

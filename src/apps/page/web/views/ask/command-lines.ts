@@ -3,13 +3,15 @@ import type { TimedOptions } from '../../../../library/options.ts';
 import type { Trial } from './questions.ts';
 
 /**
- * Returns the commands that print the numbers of a trial. Two values get a command each: in a list, both would get the
- * warm-up and the duration of the slower one, and so other runs.
+ * Returns the shell commands that reproduce a trial's results. When two values of a setting are compared, each gets its
+ * own command: in a single command with a list of values, both would use the warm-up and duration of the slower one,
+ * and the runs would differ from those shown.
  */
 export function commandsOf({ sides, change }: Trial): string[] {
   const all = sides.map(({ options }) => options);
   if (change !== undefined || all.length === 1) return all.map(commandOf);
-  // In a list of protocols, each gets the options that it uses, and push-pull spreads a rumor by itself.
+  // Use one command with a list of protocols. `gossip run` then passes each protocol only the options that it uses, and
+  // sets up push-pull to spread a rumor, so `start` and `redraw` are not needed.
   const { start: _, redraw: __, ...shared }: TimedOptions = Object.assign({}, ...all);
   return [commandOf({ ...shared, protocol: all.map(({ protocol }) => protocol).join() })];
 }

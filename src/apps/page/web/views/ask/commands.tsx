@@ -2,7 +2,7 @@ import { commandsOf } from './command-lines.ts';
 import type { Trial } from './questions.ts';
 import './commands.css';
 
-/** The commands that print the numbers of a trial. */
+/** Shows the shell commands that reproduce a trial's results. */
 export function Commands({ trial }: { trial: Trial }) {
   return (
     <>

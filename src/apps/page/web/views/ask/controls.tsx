@@ -15,14 +15,14 @@ interface ControlsProps {
   readonly onChange: (asked: Asked) => void;
 }
 
-/** The settings of a question. One of them can have a second value. */
+/** The form controls for a question's settings. One setting can have a second value for comparison. */
 export function Controls({ settings, asked, onChange }: ControlsProps) {
   const values = valuesOf(settings, asked);
   const { given, other } = asked;
 
   function set({ name, resets = [] }: Setting, value: Value): void {
     const kept = Object.entries(given).filter(([one]) => !resets.includes(one));
-    // The URL holds a second value only after a first.
+    // The URL can hold a second value only after a first one, so make the compared setting's first value explicit.
     const compared = other && { [other.name]: values[other.name] };
     onChange({ given: { ...compared, ...Object.fromEntries(kept), [name]: value }, other });
   }
@@ -71,7 +71,7 @@ export function Controls({ settings, asked, onChange }: ControlsProps) {
   );
 }
 
-/** Returns a value that is worth comparing with another. */
+/** Suggests a second value to compare with `value`: another choice, or the slider position two steps away. */
 function nextValue(setting: Setting, value: Value): Value {
   if ('choices' in setting) return Object.keys(setting.choices).find((one) => one !== value)!;
   const at = nearestStop(setting, Number(value));
@@ -90,10 +90,11 @@ interface ControlProps {
   readonly onChange: (value: Value) => void;
 }
 
-/** A menu, or a slider with a field for the exact number. */
+/** A dropdown for a choice, or a slider plus an input field for a number. */
 function Control({ setting, label, value, onChange }: ControlProps) {
   const id = useId();
-  // The text in the field while it is edited. On its way to 500, it is 5, and before that empty.
+  // The raw text of the field while it is being edited. It can be temporarily invalid: while the user types 500, it is
+  // first empty and then 5.
   const [typed, setTyped] = useState<string | null>(null);
   if ('choices' in setting) {
     return (

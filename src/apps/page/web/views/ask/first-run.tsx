@@ -7,10 +7,13 @@ import { TimedFigure } from '../time/figure.tsx';
 import type { TimedRequest } from './play-timed.ts';
 import type { Played } from './words.ts';
 
-/** For how long a picture goes on after all know of a crash, in milliseconds. */
+/** How long the animation continues after all nodes know of a crash, in milliseconds. */
 const AFTER_CRASH = 3000;
 
-/** The moving picture of the first run of one or two sides. It waits for their rows, since the answer comes first. */
+/**
+ * An animation of the first run of one or two sides. It is recorded only once every side has a result row, so that the
+ * answer appears first.
+ */
 export function FirstRun({ start, played }: { start: () => Worker; played: readonly Played[] }) {
   const requests = played.every(({ rows }) => rows.length > 0) ? requestsOf(played) : [];
   const all = useWork<Recording>(start, requests);
@@ -18,7 +21,8 @@ export function FirstRun({ start, played }: { start: () => Worker; played: reado
   const sides = all.flatMap(({ found }, at) =>
     found ? { label: capitalized(played[at].label), recording: found } : [],
   );
-  // Below a long answer, the picture would be over before anyone sees it. So it begins anew when it comes into sight.
+  // Restart the animation when it first scrolls into view. Below a long answer, it would otherwise end before the user
+  // sees it.
   const [isSeen, setSeen] = useState(false);
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -42,7 +46,10 @@ export function FirstRun({ start, played }: { start: () => Worker; played: reado
   );
 }
 
-/** A run goes on long after its crash is known. The picture leaves that out, and so can play more slowly. */
+/**
+ * Returns a recording request for each side. A run continues long after all nodes know of the crash. The recording
+ * omits that tail, so the animation can play more slowly.
+ */
 function requestsOf(played: readonly Played[]): TimedRequest[] {
   const ends = played.map(({ options, rows: [{ all_dead_ms, duration_ms }] }) =>
     typeof all_dead_ms === 'number'

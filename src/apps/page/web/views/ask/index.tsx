@@ -17,16 +17,16 @@ import './ask.css';
 
 type Name = keyof typeof QUESTIONS;
 
-/** Longer answers, in characters, are set in smaller letters. */
+/** An answer with more characters than this is set in a smaller font. */
 const LONG = 80;
 
-/** The parameters of the URL that name the protocols of the two pictures. */
+/** The URL parameters that select the protocols of the two animations. */
 const PLACES = ['first', 'second'];
 
 const startWorker = () =>
   new Worker(new URL('./ask.worker.ts', import.meta.url), { type: 'module' });
 
-/** Questions with sliders, which the browser answers by itself. */
+/** The Questions view: predefined questions with adjustable settings, answered by simulations that run in the browser. */
 const Ask: PageView = ({ params }) => {
   const names = Object.keys(QUESTIONS) as Name[];
   const name = names.find((one) => one === params.get('question')) ?? names[0];
@@ -107,7 +107,7 @@ function Answered({ name, params }: { name: Name; params: URLSearchParams }) {
   );
 }
 
-/** The first run of all sides, or of two that the reader selects if there are more. */
+/** Animates the first run of each side. If there are more than two sides, the user selects which two are shown. */
 function Watch({ played, params }: { played: readonly Played[]; params: URLSearchParams }) {
   const hasChoice = played.length > 2;
   const shown = played.slice(0, 2).map((usual, at) => {

@@ -3,7 +3,7 @@ import { placeLink } from '../../place.ts';
 import { TITLES } from './titles.ts';
 import './links.css';
 
-/** Leads to the questions, unless the page is exported. */
+/** Links to the questions. Renders nothing in an exported page. */
 export function QuestionLinks() {
   if (useConnection().state === 'none') return null;
   return (

@@ -1,4 +1,4 @@
-/** The outcomes that questions show, summarized and written as `gossip run` does. */
+/** The outcomes that questions display. They are summarized and formatted in the same way as by `gossip run`. */
 
 import {
   estimate as estimateRuns,
@@ -12,10 +12,10 @@ import { type Interval, mean, meanInterval } from '../../../../../base/statistic
 import { OUTCOME } from '../../../../../simulation/record/outcomes.ts';
 import type { TimedRow } from '../../../../library/simulation.ts';
 
-/** An outcome of timed runs, with its summary. */
+/** An outcome of timed runs, together with the statistic that summarizes it. */
 export type Measure = Statistic;
 
-/** The outcomes that answers name. */
+/** The outcomes that answers refer to. */
 export const MEASURES = {
   reach: meanOf(OUTCOME.p99_ms),
   perItem: meanOf(OUTCOME.bytes_per_item),
@@ -27,19 +27,22 @@ export const MEASURES = {
   perSecond: meanOf(OUTCOME.bytes_per_s),
 } as const;
 
-/** Bars on one axis: an outcome of each side, or several outcomes, with labels, of a single side. */
+/**
+ * A bar chart with a single axis. It shows either one outcome for each side, or several captioned outcomes for a single
+ * side.
+ */
 export interface Chart {
   readonly title: string;
   readonly measures: readonly (Measure & { readonly caption?: string })[];
 }
 
-/** How long an item takes, and what it costs. */
+/** The charts for broadcasts: how long an item takes to spread, and how many bytes it costs. */
 export const BROADCAST_CHARTS: readonly Chart[] = [
   { title: 'Time until 99 % have an item', measures: [MEASURES.reach] },
   { title: 'What a node sends per item', measures: [MEASURES.perItem] },
 ];
 
-/** How one cluster notices a crash, and how often it is wrong. */
+/** The charts for a single cluster: how fast it detects a crash, and how often it raises false alarms. */
 export const CRASH_CHARTS: readonly Chart[] = [
   {
     title: 'Time from the crash until',
@@ -58,7 +61,7 @@ export const CRASH_CHARTS: readonly Chart[] = [
   },
 ];
 
-/** The same for two clusters. */
+/** The crash detection charts for comparing two clusters. */
 export const CRASH_COMPARED: readonly Chart[] = [
   { title: 'Time until all know of a crash', measures: [MEASURES.allDead] },
   { title: 'Wrongly marked failed, per node and hour', measures: [MEASURES.deaths] },
@@ -66,20 +69,20 @@ export const CRASH_COMPARED: readonly Chart[] = [
   { title: 'Wrongly suspected, per node and hour', measures: [MEASURES.suspicions] },
 ];
 
-/** The mean of an outcome over the runs that have it. */
+/** The mean of an outcome over the runs that have a value for it. */
 export interface Estimate {
   readonly value: number;
-  /** The 95 % confidence interval; null if there are too few runs. */
+  /** The 95 % confidence interval, or null if there are too few runs. */
   readonly interval: Interval | null;
   readonly runs: number;
 }
 
-/** Returns the values of a column in the runs that have one. */
+/** Returns the numeric values of a column, skipping the runs that have no value in it. */
 export function known(rows: readonly TimedRow[], name: string): number[] {
   return rows.map((row) => row[name]).filter((value) => typeof value === 'number');
 }
 
-/** Returns null if no run has the outcome. */
+/** Estimates the mean of an outcome over the runs. Returns null if no run has the outcome. */
 export function estimate(rows: readonly TimedRow[], measure: Measure): Estimate | null {
   if (rows.length === 0) return null;
   const { value, interval, runs } = measuredPart(estimateRuns([experimentOf(rows)], measure));
@@ -88,21 +91,24 @@ export function estimate(rows: readonly TimedRow[], measure: Measure): Estimate 
 
 const isOfBroadcast = ([first]: readonly TimedRow[]) => first?.backlog_bytes !== undefined;
 
-/** Returns why the runs of a broadcast question do not support a claim about an outcome; null if they do. */
+/** Returns why the runs of a broadcast question do not support a claim about an outcome, or null if they do support it. */
 export function objectionTo(rows: readonly TimedRow[], measure: Measure): Objection | null {
   return isOfBroadcast(rows) ? findObjection([experimentOf(rows)], measure) : null;
 }
 
-/** Checks whether the items of a broadcast question came faster than some uplink could send them. */
+/**
+ * Checks whether the items of a broadcast question were published faster than at least one node's uplink could send
+ * them.
+ */
 export function isUnsustainable(rows: readonly TimedRow[]): boolean {
   return isOfBroadcast(rows) && exceedsUplink(experimentOf(rows));
 }
 
-/** Returns the runs of one side of a question as an experiment. */
+/** Wraps the runs of one side of a question in an `Experiment`, for the analysis functions. */
 function experimentOf(rows: readonly TimedRow[]): Experiment {
   const [first] = rows;
   return {
-    // The library's rows have their settings as columns.
+    // Rows returned by the library include their settings as columns.
     settings: first as Experiment['settings'],
     conditions: { nodes: Number(first.nodes) },
     timedKind: {
@@ -114,17 +120,20 @@ function experimentOf(rows: readonly TimedRow[]): Experiment {
   };
 }
 
-/** Returns the share of the deliveries, or of the crashes, that the times of these runs are about. */
+/**
+ * Returns the mean fraction of deliveries that were made, or of crashes that were detected, in these runs. The measured
+ * times cover only this fraction.
+ */
 export function completeShare(rows: readonly TimedRow[]): number {
   const shares = [...known(rows, 'delivered'), ...known(rows, 'detected')];
   return shares.length === 0 ? 0 : mean(shares);
 }
 
 /**
- * Returns the mean of `rows` over that of `base`, if their runs tell the two apart; otherwise null. Runs with the same
- * number are pairs, since they have the same seed.
+ * Returns the ratio of the mean of `rows` to the mean of `base` if the difference is statistically significant, and
+ * null otherwise. Runs with the same number are paired, because they have the same seed.
  *
- * @param comparisons how many such claims share the risk of 5 % that one is wrong
+ * @param comparisons the number of comparisons that share the 5 % error rate (Bonferroni correction)
  */
 export function clearRatio(
   rows: readonly TimedRow[],

@@ -4,22 +4,23 @@ import type { TimedOptions } from '../../../../library/options.ts';
 import { simulateNodes } from '../../../../library/simulate-with.ts';
 import { recordRun } from '../../../replay/time/record.ts';
 
-/** One of the simulations that answer a question. */
+/** One side of a comparison: one of the simulations that answer a question. */
 export interface Side {
-  /** What tells it from the other sides, as it stands within a sentence. */
+  /** A label that distinguishes this side from the others, capitalized as it would be in the middle of a sentence. */
   readonly label: string;
   readonly options: TimedOptions & { readonly nodes: number };
 }
 
-/** What a worker is asked to play in time. */
+/** A request for a worker to run a timed simulation. */
 export interface TimedRequest {
   readonly options: Side['options'];
-  /** Whether it asks for the recording of the first run, instead of rows. */
+  /** Whether to return a recording of the first run instead of result rows. */
   readonly isRecorded?: boolean;
 }
 
 /**
- * Plays a request with the library. Resolves to the rows that `gossip run` writes, and tells those so far after each run.
+ * Runs a request with the simulation library. Resolves to the rows that `gossip run` would write, or to a recording if
+ * `isRecorded` is set. After each run, passes the rows so far to `tell`.
  *
  * @throws GossipError if an option is invalid
  */
@@ -32,7 +33,7 @@ export async function playTimed(
 }
 
 async function recordFirst(options: Side['options']): Promise<Recording> {
-  // The library has planned the runs when it tells their settings. It need not play them.
+  // Only the planned configuration is needed. The library reports it before executing any run, so abort at that point.
   const planning = new AbortController();
   const host = await new Promise<HostConfiguration>((resolve, reject) => {
     simulateNodes({ ...options, signal: planning.signal }, (planned) => {
@@ -41,7 +42,7 @@ async function recordFirst(options: Side['options']): Promise<Recording> {
     }).catch(reject);
   });
   const { workload } = host.time!;
-  // Plumtree floods its first item, so one from the middle shows more.
+  // Record an item from the middle of the run: Plumtree floods its first item, so that item is not representative.
   const item = workload.kind === 'broadcast' ? Math.ceil(workload.items / 2) : undefined;
   return recordRun(host, 1, { item });
 }

@@ -1,4 +1,4 @@
-/** The questions: their settings, and what is played for them. */
+/** Defines the questions: their settings, and the simulations that answer them. */
 import { SETTINGS as SWIM } from '../../../../../model/protocols/builtin/swim/parameters.ts';
 import type { TimedOptions } from '../../../../library/options.ts';
 import { type Asked, type Setting, type Values, valuesOf, valueText } from './asked.ts';
@@ -6,24 +6,27 @@ import { BROADCAST_CHARTS, type Chart, CRASH_CHARTS, CRASH_COMPARED } from './me
 import type { Side } from './play-timed.ts';
 import { broadcastWords, crashWords, type Played, type Words } from './words.ts';
 
-/** What is played for the settings that someone has chosen. */
+/** The simulations to run for the settings that the user has chosen. */
 export interface Trial {
   readonly sides: readonly Side[];
-  /** Only if two values are compared: the second side in words, "a mesh of 4 instead of 8". */
+  /**
+   * Describes how the second side differs from the first: "a mesh of 4 instead of 8". Set only if two values of a
+   * setting are compared.
+   */
   readonly change?: string;
 }
 
-/** A question that the browser answers. */
+/** A question that is answered by simulations in the browser. */
 export interface Question {
   readonly settings: readonly Setting[];
-  /** Settings to begin with, each with its parameters of the URL. */
+  /** Example settings to start from, as a map from link text to URL query string. */
   readonly examples: Readonly<Record<string, string>>;
-  /** Returns a side for each protocol that is played with these values. */
+  /** Returns one side for each protocol to simulate with these values. */
   sides(values: Values, isCompared: boolean): Side[];
-  /** Says what runs show. Each side has the same number of them, and at least one. */
+  /** Describes the results in words. All sides must have the same number of runs, and at least one. */
   words(played: readonly Played[], change?: string): Words;
   charts(sides: readonly Side[]): readonly Chart[];
-  /** Says what is played, and what the numbers leave out. */
+  /** Returns notes on what is simulated, and on what the results do not account for. */
   notes(sides: readonly Side[]): string[];
 }
 
@@ -54,7 +57,10 @@ function inPreset(name: (typeof OF_PRESET)[number], { preset }: Values): number 
   return Object(SWIM.presets)[preset][name] ?? SWIM.parameters[name].default;
 }
 
-/** Presets are compared as they are. */
+/**
+ * Creates a setting whose default comes from the preset. It does not apply while two presets are compared, so that the
+ * presets are compared unmodified.
+ */
 const ofPreset = (name: (typeof OF_PRESET)[number]) => ({
   name,
   usual: (before: Values) => inPreset(name, before),
@@ -163,7 +169,8 @@ const BROADCAST: Question = {
           ...{ protocol, ...networkOf(values) },
           ...{ itemSize: `${values.size}kB`, upload: `${values.upload}Mbit` },
           ...(protocol === 'gossipsub' && { parameters: { d: values.mesh } }),
-          // As `gossip run` plays it beside broadcast protocols: a rumor from a new source in each run.
+          // Match how `gossip run` runs push-pull alongside broadcast protocols: one rumor, from a new source in each
+          // run.
           ...(protocol === 'push-pull' && ({ start: 'source', redraw: 'run' } as const)),
           ...{ repetitions: 10, seed: 1 },
         },
@@ -188,10 +195,13 @@ const BROADCAST: Question = {
   },
 };
 
-/** The questions by their names in the URL. */
+/** The questions, keyed by their names in the URL. */
 export const QUESTIONS = { crash: CRASH, broadcast: BROADCAST } as const;
 
-/** Returns what is played: all protocols of a question, or one with each of two values. */
+/**
+ * Returns the simulations to run: either all protocols of a question, or a single protocol with each of the two
+ * compared values.
+ */
 export function trialOf({ settings, sides }: Question, asked: Asked): Trial {
   const both = [valuesOf(settings, asked), valuesOf(settings, asked, true)];
   const setting = settings.find(({ name }) => name === asked.other?.name);

@@ -4,23 +4,23 @@ import { useWork } from '../../work/use-work.ts';
 import type { Question, Trial } from './questions.ts';
 import type { Played } from './words.ts';
 
-/** The rows of all sides that were played to the end. */
+/** Caches the rows of every side whose runs have all finished. */
 const kept = new Map<string, readonly TimedRow[]>();
 
-/** The answer to a question, from the runs so far. */
+/** The answer to a question, based on the runs that have finished so far. */
 export interface Answer {
-  /** Each side has the same number of runs. */
+  /** The sides with their results. Every side has the same number of runs. */
   readonly played: readonly Played[];
-  /** Null until each side has a run. */
+  /** The main sentence of the answer, or null until every side has a finished run. */
   readonly headline: string | null;
   readonly details: string;
-  /** How many runs it rests on, in words. */
+  /** A sentence that says how many runs the answer is based on. */
   readonly basis: string;
   readonly isOver: boolean;
   readonly problem?: string;
 }
 
-/** Plays the sides of a trial, each in a worker, and renders the component again after each run. */
+/** Runs each side of a trial in its own worker, and rerenders the component after each run. */
 export function useAnswer(
   start: () => Worker,
   wordsOf: Question['words'],
@@ -50,7 +50,7 @@ export function useAnswer(
   };
 }
 
-/** Keeps numbers on one line with their units. */
+/** Inserts non-breaking spaces between numbers and their units. */
 function unbroken(text: string): string {
   return text.replace(/(?<=\d) (?=%|(m?s|[kMG]?B|Mbit)\b)/g, '\u00a0');
 }

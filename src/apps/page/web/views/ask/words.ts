@@ -1,4 +1,4 @@
-/** What the runs of a question show, in sentences. A difference is claimed only if the runs tell it from chance. */
+/** Describes the results of a question in sentences. A difference is claimed only if it is statistically significant. */
 import {
   capitalized,
   formatValue,
@@ -19,12 +19,12 @@ import {
 } from './measures.ts';
 import type { Side } from './play-timed.ts';
 
-/** A side with its runs so far. */
+/** A side with the results of its finished runs. */
 export interface Played extends Side {
   readonly rows: readonly TimedRow[];
 }
 
-/** An answer. */
+/** The text of an answer. */
 export interface Words {
   readonly headline: string;
   readonly details: readonly string[];
@@ -39,14 +39,14 @@ function meanText({ rows }: Played, measure: Measure): string | undefined {
   return found === null ? undefined : formatValue(found.value, measure);
 }
 
-/** Whether all was delivered, but not all was sent. */
+/** Whether every item was delivered, but messages were still waiting to be sent when the run ended. */
 const hasBacklog = ({ rows }: Played) =>
   completeShare(rows) === 1 && objectionTo(rows, perItem) !== null;
 const isComplete = (side: Played) => completeShare(side.rows) === 1 && !hasBacklog(side);
 const shareText = ({ rows }: Played) => percentText(completeShare(rows));
 const hasFewRuns = ({ rows }: Played) => rows.length < FEWEST_FOR_INTERVAL;
 
-/** Answers how soon a crash is noticed, or what a change does to that. */
+/** Describes how fast a crash is detected or, if `change` is given, how that change affects detection. */
 export function crashWords(played: readonly Played[], change?: string): Words {
   if (change !== undefined) return crashChange(played, change);
   const [side] = played;
@@ -97,7 +97,10 @@ function crashChange(played: readonly Played[], change: string): Words {
   };
 }
 
-/** Answers which protocol is fastest and which sends least, or what a change does to one protocol. */
+/**
+ * Describes which protocol is fastest and which sends the least data or, if `change` is given, how that change affects
+ * one protocol.
+ */
 export function broadcastWords(played: readonly Played[], change?: string): Words {
   if (change !== undefined) return broadcastChange(played, change);
   if (played.length === 1) {
@@ -112,7 +115,7 @@ export function broadcastWords(played: readonly Played[], change?: string): Word
   const pairs = (played.length * (played.length - 1)) / 2;
   const beats = (side: Played, other: Played, measure: Measure) =>
     side === other || (clearRatio(side.rows, other.rows, measure, pairs) ?? 1) < 1;
-  // The headline must also hold for the row that is not ranked.
+  // Push-pull is shown but not ranked. If the headline is not also true of push-pull, exclude push-pull explicitly.
   const scoped = (holds: (unranked: Played) => boolean, text: string) => ({
     headline: capitalized(apart.every(holds) ? text : `apart from push-pull, ${text}`),
     details,
@@ -141,7 +144,7 @@ export function broadcastWords(played: readonly Played[], change?: string): Word
   );
 }
 
-/** Gives times only of the sides that delivered all. */
+/** Describes the results of each side. Times are given only for the sides that delivered every item. */
 function sideTexts(played: readonly Played[]): string[] {
   const complete = played.filter(isComplete);
   const times = complete.map((side) => `${meanText(side, reach)} with ${side.label}`);
@@ -212,13 +215,16 @@ function instead([base, other]: readonly Played[], measure: Measure, per = ''): 
   return `${after}${per} ${before === after ? 'with both' : `instead of ${before}`}`;
 }
 
-/** A clear difference between two sides. */
+/** A statistically significant difference between two sides. */
 interface Change {
   readonly text: string;
   readonly isBetter: boolean;
 }
 
-/** Returns the ratio of the second side to the first as "30 % more"; null if it is not clear, or rounds to 0 %. */
+/**
+ * Describes the second side relative to the first, such as "30 % more". Returns null if the difference is not
+ * statistically significant or rounds to 0 %.
+ */
 function ratioWords(
   [base, other]: readonly Played[],
   measure: Measure,
@@ -226,7 +232,7 @@ function ratioWords(
   [less, more, times]: readonly string[],
 ): Change | null {
   const ratio = clearRatio(other.rows, base.rows, measure, 2) ?? 1;
-  // Rounding up would turn a small remainder into "100 % less".
+  // Cap at 99 %, because rounding would otherwise report a small nonzero value as "100 % less".
   const percent = Math.min(99, Math.round(100 * Math.abs(ratio - 1)));
   if (percent === 0) return null;
   const size =
@@ -244,7 +250,7 @@ function bytesChange(played: readonly Played[], measure: Measure): Change | null
   return ratioWords(played, measure, 'nodes send', ['less', 'more', 'as much']);
 }
 
-/** Says the gain before the price. */
+/** Combines the differences in time and cost into one sentence, with the improvement first. */
 function changeText(change: string, time: Change | null, price: Change | null): string {
   const clear = [time, price].filter((one) => one !== null);
   const [first, second] = clear.toSorted((a, b) => Number(b.isBetter) - Number(a.isBetter));

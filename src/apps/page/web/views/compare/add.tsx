@@ -12,7 +12,7 @@ const MOST_SHOWN = 30;
 
 export interface AddProps {
   readonly list: readonly string[];
-  /** The graph of the first execution; null: any graph. */
+  /** The graph of the comparison's first execution, or null to allow any graph. */
   readonly graph: string | null;
   readonly onAdd: (execution: string) => void;
 }

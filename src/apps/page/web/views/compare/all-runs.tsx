@@ -22,16 +22,16 @@ import { captionOf, graphsOf, runsText, speedUpText } from './words.ts';
 
 interface AllRunsProps {
   readonly all: readonly ShownExecution[];
-  /** The index in `all` that the others are compared with. */
+  /** The index in `all` of the execution that the others are compared with. */
   readonly baseline: number;
   /** Sentences that explain the numbers. */
   readonly caption: readonly string[];
   readonly params: URLSearchParams;
-  /** The common beginning of the names of downloaded files. */
+  /** The prefix of the names of downloaded files. */
   readonly title: string;
 }
 
-/** The statistics of all runs, and their downloads. Memoized, since playback renders the view at each round. */
+/** The statistics of all runs, with download buttons. Memoized, because playback rerenders the view on every round. */
 export const AllRuns = memo((props: AllRunsProps) => {
   const { all, baseline, title } = props;
   const client = useClient();
@@ -170,13 +170,13 @@ function capitalized(text: string): string {
   return `${text[0].toUpperCase()}${text.slice(1)}`;
 }
 
-/** Returns the graph measure that the URL selects for a column of the table; null: none. */
+/** Returns the graph measure that the URL selects as a table column, or null if it selects none. */
 function graphMeasureOf(params: URLSearchParams): string | null {
   const name = params.get('measure') ?? '';
   return Object.hasOwn(MAIN_MEASURES, name) ? name : null;
 }
 
-/** Selects the graph measure that the table shows. */
+/** A dropdown that selects the graph measure shown in the table. */
 function MeasureChoice({ params }: { params: URLSearchParams }) {
   return (
     <label class="row">

@@ -27,12 +27,12 @@ export function Comparison({
   children,
 }: {
   executions: readonly Compared[];
-  /** The index in `executions` that the others are compared with. */
+  /** The index in `executions` of the execution that the others are compared with. */
   baseline: number;
-  /** Sentences that explain the numbers of all runs. */
+  /** Sentences that explain the statistics table. */
   caption: readonly string[];
   params: URLSearchParams;
-  /** Further charts of all runs. */
+  /** Additional charts that summarize all runs. */
   children?: ComponentChildren;
 }) {
   const run = numberIn(params.get('run'), 1, MOST_RUNS, executions[0].runs[0] ?? 1);
@@ -43,7 +43,8 @@ export function Comparison({
   const playback = usePlayback(params, last);
   const isMean = histories.every(({ decoder }) => decoder.beginning?.aggregate === Aggregate.MEAN);
   const areRumors = histories.every(({ decoder }) => rumorOf(decoder.beginning) !== null);
-  // The other curves of a rumor say nothing but when it has reached all nodes.
+  // For a rumor, only the `holding` curve is informative. The other curves show only when the rumor has reached all
+  // nodes.
   const curve = areRumors ? 'holding' : curveName(params.get('curve'), isMean);
   const lines = useMemo(
     () =>
@@ -109,8 +110,8 @@ function CurveChoice({ curve, onChoose }: { curve: CurveName; onChoose: (name: s
 }
 
 /**
- * A dot for each run, the fastest strategy first. A click on a dot opens its run; the list of runs on the overview offers the
- * same by keyboard. Memoized, since playback renders the view at each round.
+ * A dot plot of all runs, with the fastest strategy first. Clicking a dot opens its run; the run list in the overview
+ * is the keyboard equivalent. Memoized, because playback rerenders the view on every round.
  */
 const RunsChart = memo(
   ({ all, run, title }: { all: readonly ShownExecution[]; run: number; title: string }) => {

@@ -16,7 +16,7 @@ interface RoundPlayback {
   readonly speed: number;
   /** Shows a round and pauses. */
   show(round: number): void;
-  /** Pauses or resumes; starts again if the last round is shown. */
+  /** Pauses or resumes playback. Restarts from round 0 if the last round is shown. */
   toggle(): void;
   setSpeed(speed: number): void;
 }
@@ -24,7 +24,10 @@ interface RoundPlayback {
 /** An upper bound for rounds in URLs. */
 const MOST_ROUNDS = 1e9;
 
-/** Plays rounds 0 to `last`. The current round is in the URL, which is updated once playback rests. */
+/**
+ * Controls playback of rounds 0 to `last`. The current round is stored in the URL, which is updated once the round has
+ * stopped changing.
+ */
 export function usePlayback(params: URLSearchParams, last: number): RoundPlayback {
   const inUrl = numberIn(params.get('round'), 0, MOST_ROUNDS, 0);
   const [wanted, setWanted] = useInUrl('compare', inUrl, (round) => ({
@@ -70,7 +73,7 @@ const KEYS = {
   ],
 } as const;
 
-/** Playback controls for all graphs. Their keys work unless the focused element uses them. */
+/** Playback controls for all graphs. Their keyboard shortcuts work unless the focused element handles the same keys. */
 export function Controls({ playback }: { playback: RoundPlayback }) {
   const { round, last, isPlaying, speed } = playback;
   useKeyHelp(KEYS);
@@ -139,14 +142,14 @@ export function Controls({ playback }: { playback: RoundPlayback }) {
 /** Keys that scroll the page. */
 const VERTICAL = /^(ArrowUp|ArrowDown|PageUp|PageDown)$/;
 
-/** Selects the run to show of all executions. Runs with the same number use the same random draws. */
+/** Selects which run to show for every execution. Runs with the same number use the same random draws. */
 export function RunChoice({
   run,
   runs,
   onChoose,
 }: {
   run: number;
-  /** The numbers of the first execution's runs. */
+  /** The run numbers of the first execution. */
   runs: readonly number[];
   onChoose: (run: number) => void;
 }) {

@@ -1,7 +1,7 @@
 import type { RoundFigures } from '../../../replay/history-decoder.ts';
 import { byRound } from '../../charts/lines.ts';
 
-/** The figures that can be drawn by round. */
+/** The per-round statistics that can be plotted. */
 export const CURVES = {
   distinct: { title: 'Distinct values', of: ({ distinct }: RoundFigures) => distinct },
   holding: {
@@ -16,13 +16,16 @@ export const CURVES = {
 
 export type CurveName = keyof typeof CURVES;
 
-/** Returns the curve that a URL names. The default for `mean` is the spread, since values differ until the end. */
+/**
+ * Returns the curve that a URL parameter selects. For the `mean` aggregate the default is the spread, because node
+ * values keep differing until the run ends.
+ */
 export function curveName(text: string | null, isMean: boolean): CurveName {
   if (text !== null && Object.hasOwn(CURVES, text)) return text as CurveName;
   return isMean ? 'spread' : 'holding';
 }
 
-/** Returns the values of a curve by round; null for rounds that the history omits. */
+/** Returns the values of a curve, indexed by round. Rounds that the history omits are null. */
 export function curveOf(
   name: CurveName,
   rounds: readonly RoundFigures[],

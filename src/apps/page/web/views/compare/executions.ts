@@ -6,25 +6,25 @@ import { placeLink } from '../../place.ts';
 import { selectedParam } from '../simulations/selection.ts';
 import { labelsOf, runOf } from './words.ts';
 
-/** How the page shows an execution of a simulation on one graph. */
+/** The display data for one execution of a simulation on one graph. */
 export interface ShownExecution {
   readonly compared: Compared;
-  /** Its name in the URL. */
+  /** The key that identifies the execution in the URL. */
   readonly key: string;
-  /** Unique among the executions. */
+  /** A label that is unique among the compared executions. */
   readonly label: string;
   readonly color: string;
   readonly dashed: boolean;
   /** The selected run. */
   readonly place: HistoryPlace;
-  /** The last round of the selected run; null: the run is not finished. */
+  /** The last round of the selected run, or null if the run has not finished. */
   readonly last: number | null;
   standing(round: number): Standing;
   /** Returns a link to the run at that round. */
   runLink(round: number): string;
 }
 
-/** Returns how to show each execution when the run of this number is selected. */
+/** Returns the display data for each execution, with run number `run` selected. */
 export function shownOf(all: readonly Compared[], run: number): ShownExecution[] {
   const labels = labelsOf(all);
   return all.map((compared, index) => {
@@ -58,17 +58,17 @@ export function standingsText(all: readonly ShownExecution[], round: number): st
   return all.map(({ label, standing }) => `${label}: ${standingText(standing(round))}`).join('; ');
 }
 
-/** The state of one run when all runs are shown after the same round. */
+/** The state of one run at the round that the shared playback has reached. */
 interface Standing {
-  /** The round shown: at most the run's last. */
+  /** The round to show: the playback round, capped at the run's last round. */
   readonly round: number;
-  /** The run's last round; null: not known. */
+  /** The run's last round, or null if it is unknown. */
   readonly last: number | null;
   /** Whether all nodes agreed at the end. */
   readonly converged: boolean;
 }
 
-/** Returns the state of a run after a round; `last` and `converged` are those of Compared. */
+/** Returns the state of a run after a round. `last` and `converged` come from the run's `Compared` message. */
 export function standingAt(round: number, last: number | null, converged: boolean): Standing {
   return { round: last === null ? round : Math.min(round, last), last, converged };
 }
@@ -82,12 +82,15 @@ export function standingText({ round, last, converged }: Standing): string {
     : `not converged after ${counted(last, 'round')}`;
 }
 
-/** Returns the last round of the longest run; 0 if none is known. */
+/** Returns the last round of the longest run, or 0 if no run's length is known. */
 export function longest(lasts: readonly (number | null)[]): number {
   return lasts.reduce<number>((most, last) => Math.max(most, last ?? 0), 0);
 }
 
-/** Reads a whole number of a URL and clamps it; returns `otherwise` if the text is not a whole number. */
+/**
+ * Parses a non-negative integer from a URL parameter and clamps it to a range. Returns `otherwise` if the text is not
+ * such an integer.
+ */
 export function numberIn(
   text: string | null,
   least: number,

@@ -13,12 +13,14 @@ import { Suggestions } from './suggestions.tsx';
 import { sharedOf } from './words.ts';
 
 /**
- * Compares algorithms. Parameters of the URL: `with` names each execution as "folder/graph/execution", `baseline` the
- * one that the others are compared with, `run` and `round` the selected moment.
+ * The view that compares algorithms. Its URL parameters are:
+ * - `with`: each execution, as "folder/graph/execution";
+ * - `baseline`: the execution that the others are compared with;
+ * - `run` and `round`: the selected moment.
  */
 const Compare: PageView = ({ params }) => {
   const list = listOf(params);
-  // 0: the server chooses the baseline.
+  // A baseline of 0 lets the server choose.
   const baseline = list.indexOf(params.get('baseline') ?? '') + 1;
   const asked = useCall(
     'compareSimulations',
@@ -26,7 +28,7 @@ const Compare: PageView = ({ params }) => {
   );
   const before = useRef(asked.value);
   if (!asked.isPending) before.current = asked.value;
-  // The last answer stays visible until the next one arrives.
+  // The previous response stays visible until the next one arrives.
   const answer = asked.value ?? (asked.isPending ? before.current : undefined);
   const graph = list.length === 0 ? null : parseSelected(list[0]).graph;
   const change = (changed: string[]) => goTo(linkWith('compare', params, { with: changed }));

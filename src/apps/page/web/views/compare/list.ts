@@ -1,6 +1,6 @@
 import { MOST_COMPARED, parseSelected, selectedParam } from '../simulations/selection.ts';
 
-/** Returns the distinct executions that a URL names, as "folder/graph/execution". */
+/** Returns the distinct executions listed in the URL, each as "folder/graph/execution". */
 export function listOf(params: URLSearchParams): string[] {
   const list = params.getAll('with').map((text) => selectedParam(parseSelected(text)));
   return [...new Set(list)].slice(0, MOST_COMPARED);
@@ -16,7 +16,7 @@ export function without(list: readonly string[], gone: string): string[] {
   return list.filter((one) => one !== gone);
 }
 
-/** Returns the list with an execution appended, unless the list is full or contains it. */
+/** Returns the list with an execution appended, unless the list is full or already contains that execution. */
 export function withAlso(list: readonly string[], also: string): string[] {
   return list.includes(also) || list.length >= MOST_COMPARED ? [...list] : [...list, also];
 }

@@ -17,10 +17,13 @@ import {
 import { type ShownExecution, standingText } from './executions.ts';
 import { holdingText } from './words.ts';
 
-/** Maximum number of graphs drawn: more would be too small, and browsers limit the number of WebGL contexts. */
+/**
+ * The maximum number of graphs to draw. With more, each would be too small, and browsers limit the number of WebGL
+ * contexts.
+ */
 const MOST_PICTURES = 4;
 
-/** The graphs of the first executions, all after the same round and with the same color scale. */
+/** Draws the graphs of the first few executions, all at the same round and with the same color scale. */
 export function Pictures({
   all,
   histories,
@@ -89,12 +92,12 @@ interface PictureProps {
   readonly history: KnownHistory;
   /** The color scale that all graphs share. */
   readonly scale: ValueRange;
-  /** Whether the values of all graphs are rumors, which have two colors instead of the scale. */
+  /** Whether all graphs show a rumor, which is drawn in two colors instead of on the color scale. */
   readonly isRumor: boolean;
   readonly link: CameraLink;
 }
 
-/** An execution's graph after a round, with its figures. */
+/** An execution's graph after a round, with that round's statistics. */
 function Picture({ shown, round, history, scale, isRumor, link }: PictureProps) {
   const { folder, graph } = shown.place;
   const { value, error } = useCall('getGraph', { folder, graph });
@@ -138,7 +141,10 @@ function Picture({ shown, round, history, scale, isRumor, link }: PictureProps) 
   );
 }
 
-/** Returns the colors of the nodes after a round. While a history loads, it returns the previous colors, or none. */
+/**
+ * Returns the node colors after a round. While a history is loading, returns the previous colors, or an empty `Paint`
+ * if there are none.
+ */
 function usePaint(
   history: KnownHistory,
   round: number,
@@ -161,7 +167,7 @@ function usePaint(
     const painted = paintOf(values, scale, null, paint);
     if (beginning === null) return painted;
     const { final, aggregate } = beginning;
-    // With mean, nodes approach the final value and rarely reach it.
+    // With the `mean` aggregate, nodes approach the final value but rarely reach it exactly.
     const isMean = aggregate === Aggregate.MEAN;
     markHolding(values, final, isMean ? (figures?.holding ?? 0) : null, painted.held);
     if (!isMean) markNews(painted.held, decoder, round, final);

@@ -12,7 +12,7 @@ import { inWords } from '../../simulation-titles.ts';
 
 type ReportProps = Pick<CompareSimulationsResponse, 'contestants' | 'baseline'>;
 
-/** Downloads an HTML report, if the server offers reports. `title` names the file. */
+/** A button that downloads an HTML report, shown only if the server offers reports. `title` determines the file name. */
 export function Report({
   title,
   request,
@@ -30,12 +30,12 @@ export function Report({
   return <DownloadButton label="Download report" fetchFile={fetchFile} />;
 }
 
-/** Number of runs that the server reads at once. */
+/** With at most this many runs, the figures are expanded and requested immediately. */
 const FEW_RUNS = 500;
 
 /**
- * Shows figures of the report: the curves of all runs, and rounds by graph measure. The server reads every run for
- * them. If there are many, they are requested only when somebody opens them.
+ * Shows the report's figures: the curves of all runs, and rounds by graph measure. The server must read every run to
+ * draw them, so with many runs they are requested only when the user expands the section.
  */
 export function ReportFigures(compared: ReportProps) {
   const { value: server } = useServer();
@@ -63,7 +63,10 @@ function Figures({ contestants, baseline }: ReportProps) {
   return value.figures.map((figure) => <Drawn key={figure.title} figure={figure} />);
 }
 
-/** A figure that the server has drawn, in the width that fits. */
+/**
+ * A figure that the server has rendered, in a wide and a narrow version. The version that fits the available width is
+ * shown.
+ */
 export function Drawn({ figure: { title, caption, wide, narrow } }: { figure: ReportFigure }) {
   return (
     <figure class="chart drawn">
@@ -81,7 +84,8 @@ function Svg({ kind, label, text }: { kind: string; label: string; text: string 
   const box = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const parsed = new DOMParser().parseFromString(text, 'image/svg+xml');
-    // Not `inWords`, whose longer names would not fit the space that the server has measured.
+    // Only replace underscores. `inWords` makes names longer, and they would not fit the space that the server measured
+    // for them.
     const texts = parsed.createTreeWalker(parsed, NodeFilter.SHOW_TEXT);
     while (texts.nextNode()) {
       const { currentNode: node } = texts;

@@ -5,7 +5,8 @@ import { goTo, placeLink } from '../../place.ts';
 import { conditionsOf, groupsOf, groupTitle, linkOf } from '../simulations/answers/groups.ts';
 
 /**
- * Offers the comparisons that the stored simulations allow. If nothing is selected, it selects the latest.
+ * Suggests comparisons among the stored simulations. If nothing is selected, it navigates to the most recent
+ * comparison.
  */
 export function Suggestions({
   view,

@@ -22,7 +22,7 @@ type Named = Pick<
   'name' | 'algorithm' | 'parameters' | 'seed' | 'contestant' | 'fields' | 'faults'
 >;
 
-/** Returns unique labels: the strategy, and whatever the executions differ in. */
+/** Returns a unique label for each execution: its strategy, plus the settings in which the executions differ. */
 export function labelsOf(all: readonly Named[]): string[] {
   const hasGraphs = graphsOf(all).length > 1;
   return contrastsOf(all.map(titled)).map((title, index) =>
@@ -30,7 +30,7 @@ export function labelsOf(all: readonly Named[]): string[] {
   );
 }
 
-/** Returns the faults and other unusual settings that all executions share, which their labels omit. */
+/** Returns the faults and other non-default settings that all executions share. The executions' labels omit these. */
 export function sharedOf(all: readonly Named[]): string[] {
   const [first = [], ...others] = all.map((one) => titlesOf([titled(one)])[0].details);
   return first.filter((detail) => others.every((details) => details.includes(detail)));
@@ -39,25 +39,25 @@ export function sharedOf(all: readonly Named[]): string[] {
 function titled(one: Named): Titled {
   const { graph = '', folder = '', execution = 1 } = one.contestant ?? {};
   const place = execution === 1 ? folder : `${folder}, execution ${execution}`;
-  // Results of the published system have parameters, but no fields.
+  // Results of the original Python implementation have parameters but no fields, so merge the parameters in.
   return withParameters({ ...one, graphs: [graph], folder: place }, one.parameters);
 }
 
-/** Returns the speed-up over the baseline, or the reason why it cannot be computed. */
+/** Formats the speed-up over the baseline, or the reason why it cannot be computed. */
 export function speedUpText({ speedUp, unpaired }: Pick<Compared, 'speedUp' | 'unpaired'>): string {
   if (unpaired !== '') return `not compared: ${unpaired}`;
   if (speedUp === undefined) return '1';
   return speedUp.sameRuns ? SAME_RUNS : formatValue(speedUp.ratio, PLAIN, speedUp.interval ?? null);
 }
 
-/** Explains empty cells of the column t99, if there are any. */
+/** Returns a note that explains the empty cells in the t99 column, if there are any. */
 export function captionOf(all: readonly Pick<Compared, 'summary'>[]): string[] {
   return all.some(({ summary }) => summary?.maxLoad !== undefined && summary.t99 === undefined)
     ? ['t99 has no mean if a run never gets the final value to 99 % of the nodes.']
     : [];
 }
 
-/** Returns the number of runs, and how many of them stopped at their limit or were cut off. */
+/** Formats the number of runs, with how many of them hit the round limit or were cut off. */
 export function runsText(runs: number, converged: number, cutOff = 0): string {
   const stopped = runs - converged - cutOff;
   const shares = [
@@ -72,7 +72,7 @@ export function graphsOf(all: readonly Pick<Compared, 'contestant'>[]): string[]
   return [...new Set(all.map(({ contestant }) => contestant?.graph ?? ''))];
 }
 
-/** Returns the notice for comparisons in which some executions cannot be compared with the baseline; else null. */
+/** Returns a notice if some executions cannot be compared with the baseline, and null otherwise. */
 export function pairingText(
   all: readonly Pick<Compared, 'contestant' | 'unpaired'>[],
 ): string | null {
@@ -85,7 +85,7 @@ export function pairingText(
   return `${unpaired} of ${all.length} executions cannot be compared with the baseline. The table gives the reasons.`;
 }
 
-/** Returns the run of this number; null if it is not finished. */
+/** Returns the result of the run with this number, or null if that run has not finished. */
 export function runOf(
   { runs, rounds, converged }: Pick<Compared, 'runs' | 'rounds' | 'converged'>,
   run: number,

@@ -20,7 +20,10 @@ import { goTo, linkWith, type PageView } from '../../place.ts';
 import { Heads, Scroll, VirtualRows } from '../../table.tsx';
 import { type HostsState, nothingWatched, roundText, withMessage } from './watched.ts';
 
-/** Watches the configured hosts while a runner plays on them. The URL's `node` selects a node. */
+/**
+ * The view that watches the configured hosts while a runner executes runs on them. The URL parameter `node` selects a
+ * node.
+ */
 const Hosts: PageView = ({ params }) => {
   const { value: server } = useServer();
   const { watched, error } = useWatched();
@@ -67,10 +70,10 @@ function Playing({
     return Array.from(codes, (code) => decoder.valueOf(code));
   }, [decoder, beginning, rounds.length, round]);
   const scale = { low: beginning?.least ?? 0, high: beginning?.greatest ?? 0 };
-  // With mean, nodes approach the final value and rarely reach it.
+  // With the `mean` aggregate, nodes approach the final value but rarely reach it exactly.
   const isMean =
     beginning?.aggregate !== Aggregate.MINIMUM && beginning?.aggregate !== Aggregate.MAXIMUM;
-  // With mean, values rarely agree, so the curve shows their difference.
+  // With the `mean` aggregate, values are rarely equal, so plot their spread instead of the number of distinct values.
   const curve = isMean ? SPREAD : DISTINCT;
   const final = beginning === null || isMean ? null : beginning.final;
   const paint = useMemo(
@@ -169,7 +172,7 @@ export default Hosts;
 
 interface NodeTableProps {
   readonly picture: GraphPicture;
-  /** By node; empty before the first round. */
+  /** The value of each node. Empty before the first round. */
   readonly values: readonly number[];
   readonly selected: number | null;
   readonly onSelect: (node: number | null) => void;

@@ -10,11 +10,11 @@ import {
 
 /** The state received so far from a WatchHosts stream. */
 export interface HostsState {
-  /** Null: the hosts' graph is not known yet. */
+  /** The hosts' graph, or null if it is not known yet. */
   readonly picture: GraphPicture | null;
-  /** The rounds of the current run; empty before the first one. */
+  /** The rounds of the current run. Empty before the first round. */
   readonly decoder: HistoryDecoder;
-  /** Messages about hosts that do not respond. */
+  /** Messages about current problems with the hosts, such as a host that does not respond. */
   readonly problems: readonly string[];
 }
 

@@ -8,13 +8,16 @@ import { LiveRun } from './live-run.tsx';
 import { runParamsOf } from './run-params.ts';
 import { RunScreen } from './run-screen.tsx';
 
-/** A stored run, or a running simulation. */
+/** The view of a stored run or, with the URL parameter `job`, of a running simulation. */
 const RunView: PageView = ({ params }) => {
   const job = params.get('job');
   return job === null ? <StoredRun params={params} /> : <LiveRun key={job} id={job} />;
 };
 
-/** Up to this number of nodes, values of mean are loaded exactly instead of in 256 steps. */
+/**
+ * For graphs with at most this many nodes, values of the `mean` aggregate are loaded exactly instead of quantized to
+ * 256 levels.
+ */
 const FEW_NODES = 1000;
 
 /** A stored run. */

@@ -122,7 +122,7 @@ function Progress({ job, runs }: { job: Job; runs: readonly Run[] }) {
   );
 }
 
-/** The latest known moment of a run. */
+/** Shows the most recent round that has been received for a run. */
 function LiveScreen({
   picture,
   places,
@@ -217,7 +217,7 @@ function RunRows({ folder, runs }: { folder: string; runs: readonly Run[] }) {
   );
 }
 
-/** The known state of a running simulation. */
+/** The state received so far for a running simulation. */
 interface Live {
   readonly job: Job | undefined;
   /** The finished runs, in the order in which they finished. */

@@ -2,13 +2,13 @@
 export interface RunParams {
   /** The simulation's folder. */
   readonly folder: string;
-  /** Empty: the simulation's first graph. */
+  /** The name of the graph. Empty selects the simulation's first graph. */
   readonly graph: string;
-  /** Both from 1. */
+  /** The execution and the run are both numbered from 1. */
   readonly execution: number;
   readonly run: number;
   readonly position: Position;
-  /** The selected node; null: none. */
+  /** The index of the selected node, or null if no node is selected. */
   readonly node: number | null;
 }
 
@@ -16,11 +16,11 @@ export interface RunParams {
 export interface Position {
   /** The number of completed rounds, or the round in progress if `exchange` is set. */
   readonly round: number;
-  /** The number of completed exchanges of a round in progress, from 1; null: the round is complete. */
+  /** The number of completed exchanges (at least 1) in the round in progress, or null if the round is complete. */
   readonly exchange: number | null;
 }
 
-/** Parses the parameters of the run view. Invalid values count as absent. */
+/** Parses the URL parameters of the run view. Invalid values are treated as absent. */
 export function runParamsOf(params: URLSearchParams): RunParams {
   const round = whole(params.get('round'), 0) ?? 0;
   const exchange = round === 0 ? null : whole(params.get('exchange'), 1);
@@ -34,7 +34,7 @@ export function runParamsOf(params: URLSearchParams): RunParams {
   };
 }
 
-/** Returns the URL parameters of a moment, for linkWith. */
+/** Converts a position to URL parameter changes for `linkWith`. */
 export function positionChanges({ round, exchange }: Position): Record<string, string | null> {
   return {
     round: round === 0 ? null : `${round}`,
@@ -42,7 +42,7 @@ export function positionChanges({ round, exchange }: Position): Record<string, s
   };
 }
 
-/** Parses a whole number of at least `least`; null if the text is none. */
+/** Parses a 32-bit unsigned integer of at least `least`. Returns null if the text is missing or invalid. */
 function whole(text: string | null, least: number): number | null {
   if (text === null || !/^\d{1,10}$/.test(text)) return null;
   const value = Number(text);

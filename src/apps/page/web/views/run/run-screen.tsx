@@ -26,7 +26,7 @@ import { describeFaults } from './words.ts';
 export interface RunScreenProps {
   readonly about: GetSimulationResponse;
   readonly picture: GraphPicture;
-  /** The positions of nodes while the layout settles; null: those of the picture. */
+  /** The node positions while the layout is still settling, or null to use the positions in `picture`. */
   readonly places: Places | null;
   readonly known: KnownHistory;
   readonly place: HistoryPlace;
@@ -78,7 +78,7 @@ export function RunScreen({ about, picture, places, known, place, run, params }:
   const [found, setFound] = useState<{ node: number } | null>(null);
   const field = useRef<HTMLInputElement>(null);
   const [searches, setSearches] = useState(0);
-  // Before the next key, which may arrive before the next frame.
+  // Focus in a layout effect, because the next keystroke may arrive before the next frame.
   useLayoutEffect(() => {
     if (searches > 0) field.current?.focus();
   }, [searches]);
@@ -150,7 +150,7 @@ export function RunScreen({ about, picture, places, known, place, run, params }:
   );
 }
 
-/** Explains why a run is not shown: it is loading, or cannot be loaded. */
+/** The placeholder for a run that is still loading or cannot be loaded. */
 function NothingShown({ known, nodes }: { known: KnownHistory; nodes: number }) {
   const { beginning } = known.decoder;
   if (known.error !== undefined) return <p class="notice wrong">{known.error}</p>;

@@ -1,6 +1,9 @@
 import { useEffect, useState } from 'preact/hooks';
 
-/** Returns a value after it has been stable for `pause` milliseconds. The initial value is returned at once. */
+/**
+ * Debounces a value: returns a new value only after it has been stable for `pause` milliseconds. The initial value is
+ * returned immediately.
+ */
 export function useSettled<T extends string | number | null>(value: T, pause: number): T {
   const [settled, setSettled] = useState(value);
   useEffect(() => {

@@ -5,22 +5,22 @@ import { formatNumber } from '../../charts/axis.ts';
 import { count } from '../../format.ts';
 import type { Position } from './run-params.ts';
 
-/** The figures that describe a moment of a run. */
+/** The statistics that describe a moment of a run. */
 export interface Moment {
   readonly position: Position;
-  /** The last known round. */
+  /** The last round that is known so far. */
   readonly last: number;
   /** Whether `last` is the end of the run. */
   readonly isWhole: boolean;
-  /** The number of exchanges of a round in progress. */
+  /** The total number of exchanges in the round in progress, or null if unknown. */
   readonly exchanges: number | null;
   readonly nodes: number;
   readonly holding: number;
   readonly final: number;
   readonly isMean: boolean;
-  /** Whether the value is a rumor, which nodes hear. */
+  /** Whether the value is a rumor, in which case nodes are said to know it rather than hold it. */
   readonly isRumor?: boolean;
-  /** For mean: max - min of the values. */
+  /** The largest value minus the smallest. Only used for the mean. */
   readonly spread: number;
   readonly affected?: Affected;
 }
@@ -39,14 +39,17 @@ export function momentText(moment: Moment): string {
   return `${whenText(moment)}: ${holdingText(moment)}${faults.join('')}`;
 }
 
-/** Describes the faults of a node: "down"; empty if it has none. */
+/** Describes the faults that affect a node, such as "down". Returns an empty string if there are none. */
 export function describeFaults(affected: Affected | undefined, node: number): string {
   return FAULTS.flatMap(([set, word]) => (hasNode(affected?.[set], node) ? [word] : [])).join(
     ' and ',
   );
 }
 
-/** Describes what an exchange has lost, as the end of a sentence: ", request lost"; empty if nothing. */
+/**
+ * Describes the lost message of an exchange as a sentence suffix, such as ", request lost". Returns an empty string if
+ * nothing was lost.
+ */
 export function describeLoss(fate: Fate | undefined): string {
   if (fate === Fate.REQUEST_LOST) return ', request lost';
   return fate === Fate.REPLY_LOST ? ', reply lost' : '';
@@ -64,13 +67,16 @@ function holdingText(moment: Moment): string {
   const { nodes, holding, final, isMean, isRumor, spread, position } = moment;
   if (isRumor) return `${count(holding)} of ${count(nodes)} nodes know it`;
   if (!isMean) return `${count(holding)} of ${count(nodes)} nodes hold ${formatNumber(final)}`;
-  // Nodes within the tolerance are counted only after rounds.
+  // The nodes within the tolerance are counted only at the end of a round.
   if (position.exchange !== null) return `the mean is ${formatNumber(final)}`;
   const near = `${count(holding)} of ${count(nodes)} nodes are within the tolerance of`;
   return `${near} ${formatNumber(final)}, spread ${formatNumber(spread)}`;
 }
 
-/** Returns the shell command that runs a simulation again. For a bucket, the command verifies it. */
+/**
+ * Returns the shell command that reruns a simulation. For a simulation stored in a bucket, returns the command that
+ * verifies it.
+ */
 export function commandOf(storage: string, folder: string): string {
   const place = `${storage.replace(/\/$/, '')}/${folder}`;
   return place.includes('://')

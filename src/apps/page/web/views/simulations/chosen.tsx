@@ -24,7 +24,7 @@ export function Chosen({
   const choices = chosen.map(parseSelected);
   const result = comparisonOf(choices, simulations);
   const titles = choiceTitles(chosen, simulations);
-  // The list is loaded again after a job has finished.
+  // The list of simulations is reloaded after a job finishes, so the job's simulation may not be listed yet.
   const isComing = ({ state, folder }: Job) =>
     state === JobState.FINISHED && !simulations.some((one) => one.folder === folder);
   const isPlaying = jobs.some(
@@ -73,7 +73,7 @@ export function Chosen({
   );
 }
 
-/** Returns a title for each choice. One that is not stored yet has its folder. */
+/** Returns a title for each selected simulation. A simulation that is not stored yet is shown by its folder name. */
 function choiceTitles(chosen: readonly string[], simulations: readonly Simulation[]): string[] {
   const choices = chosen.map(parseSelected);
   const found = choices.map(({ folder }) => simulations.find((one) => one.folder === folder));

@@ -10,12 +10,12 @@ import { Heads, Scroll } from '../../table.tsx';
 import { Runs } from './runs.tsx';
 import { selectedParam } from './selection.ts';
 
-/** Loaded when first shown. If loading fails, the rest of the details stays usable. */
+/** Loaded lazily. If loading fails, the rest of the details remain usable. */
 const GraphMeasures = lazy(() =>
   import('../../measures/graph-measures.tsx').catch(() => ({ default: () => <></> })),
 );
 
-/** The details of a simulation: statistics by graph and execution, and the runs of the selected one. */
+/** The details of a simulation: statistics by graph and execution, and the runs of the selected execution. */
 export function Detail({
   folder,
   params,
@@ -35,7 +35,7 @@ export function Detail({
   const execution = Number(params.get('execution')) || 0;
   const parametersOf = (number: number) =>
     executions.find((one) => one.execution === number)?.parameters ?? '';
-  // Measures one graph at a time: a simulation can have hundreds.
+  // Measure only one graph at a time, because a simulation can have hundreds.
   const measured = graph || (graphs.length === 1 ? graphs[0].name : '');
   const total = (field: 'runs' | 'cutOff') => summaries.reduce((sum, one) => sum + one[field], 0);
   return (
@@ -174,7 +174,10 @@ export function Detail({
   );
 }
 
-/** What was left out of a graph in several parts, or added to it. */
+/**
+ * A count in parentheses after a cell's value, such as the nodes left out of a disconnected graph or the edges added to
+ * connect it. Renders nothing for 0.
+ */
 function Beside({ number = 0, what }: { number?: number; what: string }) {
   return number === 0 ? null : <span class="quiet">{` (${count(number)} ${what})`}</span>;
 }

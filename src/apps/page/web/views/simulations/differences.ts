@@ -4,7 +4,7 @@ import { titlesOf } from '../../simulation-titles.ts';
 
 type WithFields = Pick<Simulation, 'fields'>;
 
-/** Fields that belong to strategies. */
+/** The fields that hold strategy parameters. */
 export const OF_STRATEGIES = [
   'factor',
   'priorPartnerFactor',
@@ -13,7 +13,7 @@ export const OF_STRATEGIES = [
   'parameters',
 ];
 
-/** The values of settings that are no fields of a simulation that has their default. */
+/** The defaults of the settings that a simulation omits from its fields when they have their default value. */
 const ABSENT: Readonly<Record<string, string>> = {
   faults: 'none',
   protocol: SETTING_DEFAULTS.protocol,
@@ -21,8 +21,8 @@ const ABSENT: Readonly<Record<string, string>> = {
 };
 
 /**
- * Returns the details of each simulation's title among those on the same graphs, such as "10 % loss · a rumor". Lists show
- * names and seeds anyway, so these omit them.
+ * Describes how each simulation differs from the others on the same graphs, such as "10 % loss · a rumor". Names and
+ * seeds are omitted, because lists already show them.
  */
 export function differences<
   T extends Pick<Simulation, 'algorithm' | 'graphs' | 'fields' | 'faults'>,
@@ -36,7 +36,10 @@ export function differences<
   );
 }
 
-/** Returns the fields whose values differ. Only simulations on a graph have that graph's field. */
+/**
+ * Returns the names of the fields whose values differ within a group. A `graph <name>` field is compared only among the
+ * simulations that use that graph.
+ */
 export function differingFields(group: readonly WithFields[]): string[] {
   const names = new Set(group.flatMap(({ fields }) => Object.keys(fields)));
   return [...names].filter((name) => {
@@ -45,7 +48,7 @@ export function differingFields(group: readonly WithFields[]): string[] {
   });
 }
 
-/** Returns the value of a field, or its default; undefined if it has none. */
+/** Returns the value of a field or, if it is absent, its default. Returns undefined if there is neither. */
 export function fieldOf({ fields }: WithFields, name: string): string | undefined {
   return [fields, ABSENT].find((texts) => Object.hasOwn(texts, name))?.[name];
 }

@@ -6,7 +6,7 @@ import { chosenIn, type Facet, withChosen } from './rows.ts';
 
 const KEYS = { title: 'Simulations', keys: [['/', 'filter simulations']] } as const;
 
-/** Filters the list of simulations. The URL stores the text once typing pauses. */
+/** Filters the list of simulations. The filter text is written to the URL when typing pauses. */
 export function Filter({
   params,
   facets,

@@ -19,7 +19,7 @@ import { TimedSimulations } from './timed.tsx';
 import { Welcome } from './welcome.tsx';
 import './simulations.css';
 
-/** The overview: running simulations, the latest answers, and all stored simulations. */
+/** The overview: running simulations, summaries of the latest comparisons, and all stored simulations. */
 const Simulations: PageView = ({ params }) => {
   const jobs = useJobs();
   const { simulations, problems, timed, isComplete, error } = useSimulations();

@@ -36,7 +36,7 @@ export function isOver({ state }: Pick<Job, 'state'>): boolean {
   return state >= JobState.FINISHED;
 }
 
-/** Returns what screen readers announce: that jobs start and end, but not each run. */
+/** Returns the text for screen readers. It announces when jobs start and end, but not each finished run. */
 export function announcement(jobs: readonly Pick<Job, 'name' | 'state'>[]): string {
   const words: Partial<Record<JobState, string>> = {
     [JobState.PLAYING]: 'is running',
@@ -51,11 +51,11 @@ export function announcement(jobs: readonly Pick<Job, 'name' | 'state'>[]): stri
     .join(', ');
 }
 
-/** Cancels a queued or running job. */
+/** Returns a function that cancels a queued or running job, and the state of the cancellation. */
 export function useCancel(id: string): {
-  /** Whether cancellation was requested and not refused. */
+  /** Whether cancellation was requested and has not been rejected. */
   readonly isEnding: boolean;
-  /** The reason why cancellation was refused, or an empty text. */
+  /** The reason why cancellation was rejected, or an empty string. */
   readonly problem: string;
   readonly cancel: () => Promise<void>;
 } {

@@ -7,11 +7,11 @@ import { nameText } from '../../simulation-titles.ts';
 import { TokenForm } from '../../token-field.tsx';
 import { announcement, isOver, jobText, useCancel } from './job-state.ts';
 
-/** The simulations that are queued or running, and those that ended otherwise than planned. */
+/** Lists the simulations that are queued, running, failed or canceled. */
 export function Jobs() {
   const all = useJobs();
   const { value: server } = useServer();
-  // Finished simulations are in the list below. They stay here while others of the queue are running.
+  // Finished simulations appear in the list below. They also stay here as long as another job is queued or running.
   const isBusy = all.some((job) => !isOver(job));
   const jobs = isBusy ? all : all.filter(({ state }) => state !== JobState.FINISHED);
   if (jobs.length === 0) return null;

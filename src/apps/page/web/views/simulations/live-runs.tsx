@@ -3,7 +3,7 @@ import { useExecutions } from '../../calls/timed.ts';
 import { placeLink } from '../../place.ts';
 import { titlesOf, titleText } from '../../simulation-titles.ts';
 
-/** Links to the live runs that go on: all, or that of one simulation. */
+/** Links to the live runs in progress. `only` restricts them to the simulation in that folder. */
 export function LiveRuns({ only }: { only?: string }) {
   const runs = useConnection().liveRuns.filter(({ folder }) => folder === (only ?? folder));
   const { value: executions = [] } = useExecutions(

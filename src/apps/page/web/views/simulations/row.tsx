@@ -23,9 +23,9 @@ export function Row({
   onChoose,
 }: {
   row: Simulation;
-  /** How it differs from others on its graphs. */
+  /** How the simulation differs from the others on the same graphs. */
   difference: string;
-  /** The simulation that its speed-up is relative to. */
+  /** The simulation that this row's speed-up is relative to. */
   baseline: Simulation | undefined;
   index: number;
   isOpen: boolean;
@@ -38,7 +38,7 @@ export function Row({
   const details = { simulation: isOpen ? null : folder, graph: null, execution: null };
   const note = connectionNote((column) => row.fields[column]);
   const line = useRef<HTMLTableRowElement>(null);
-  // A link to a simulation scrolls to its row.
+  // Scroll to the row when it opens, so that a link to a simulation brings it into view.
   useEffect(() => {
     if (isOpen) line.current?.scrollIntoView({ block: 'nearest' });
   }, [isOpen]);
@@ -97,7 +97,7 @@ export function Row({
   );
 }
 
-/** The cells with results, which are requested when the row is shown. */
+/** The result cells of a row. Their data is requested when the row is shown. */
 function Results({ row, baseline }: { row: Simulation; baseline: Simulation | undefined }) {
   const details: GetSimulationResponse | undefined = useSummary(row);
   const compared = useSummary(baseline?.folder === row.folder ? undefined : baseline);
@@ -118,7 +118,7 @@ function Results({ row, baseline }: { row: Simulation; baseline: Simulation | un
 const SPARK_WIDTH = 96;
 const SPARK_HEIGHT = 24;
 
-/** A small curve of shares from 0 to 1 by round. */
+/** A sparkline of a share (0 to 1) by round. */
 function Spark({ curve }: { curve: readonly number[] }) {
   if (curve.length < 2) return null;
   const points = curve.map((share, index) => {
@@ -140,10 +140,10 @@ function Spark({ curve }: { curve: readonly number[] }) {
 /** A simulation to summarize. */
 type SummaryRequest = Pick<Simulation, 'folder' | 'finished'>;
 
-/** Number of requests at a time, so that rows in sight do not delay other requests. */
+/** The maximum number of concurrent summary requests, so that the visible rows do not delay other requests. */
 const AT_ONCE = 2;
 
-/** The summaries of a client, which rows share. */
+/** The cached summaries and request queue of one client, shared by all rows. */
 interface SummaryCache {
   readonly answers: Map<string, Promise<GetSimulationResponse | null>>;
   readonly waiting: (() => void)[];
@@ -153,8 +153,8 @@ interface SummaryCache {
 const caches = new WeakMap<SimulationClient, SummaryCache>();
 
 /**
- * Returns the details of a simulation for its row in a list; undefined while they load or if they cannot be read. They are
- * requested once, and again when further runs are finished.
+ * Returns the details of a simulation for its row, or undefined while they load or if they cannot be read. The details
+ * are cached, and requested again only when more runs have finished.
  */
 function useSummary(request: SummaryRequest | undefined): GetSimulationResponse | undefined {
   const client = useClient();
@@ -183,7 +183,7 @@ function summaryOf(
   const before = of.answers.get(key);
   if (before !== undefined) return before;
   const answer = inTurn(of, () => client.getSimulation({ folder })).catch(() => {
-    // Requested again when the row is shown again.
+    // Do not cache the failure, so that the request is retried the next time the row is shown.
     of.answers.delete(key);
     return null;
   });

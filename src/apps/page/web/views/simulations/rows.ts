@@ -2,7 +2,7 @@ import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb
 import { fieldName, fieldTexts, nameText, subjectOf } from '../../simulation-titles.ts';
 import { fieldOf } from './differences.ts';
 
-/** The columns that sort the list. */
+/** The columns that the list can be sorted by. */
 const COLUMNS = ['name', 'algorithm', 'graphs', 'seed', 'runs', 'began'] as const;
 
 export type SortColumn = (typeof COLUMNS)[number];
@@ -36,21 +36,24 @@ export function parseSort(text: string | null): Sort {
   return column === undefined ? NEWEST_FIRST : { column, isDescending: minus === '-' };
 }
 
-/** Formats a sort order for the URL, the inverse of parseSort. The default order is an empty text. */
+/** Formats a sort order for the URL; the inverse of `parseSort`. The default order is formatted as an empty string. */
 export function sortParam({ column, isDescending }: Sort): string {
   const isUsual = column === NEWEST_FIRST.column && isDescending === NEWEST_FIRST.isDescending;
   return isUsual ? '' : `${isDescending ? '-' : ''}${column}`;
 }
 
-/** Returns the order after a click on a column. A second click reverses it. Dates and counts start with the highest. */
+/**
+ * Returns the sort order after a click on a column header. A second click reverses the order. Dates and run counts
+ * start in descending order.
+ */
 export function sortBy(column: SortColumn, before: Sort): Sort {
   if (before.column === column) return { column, isDescending: !before.isDescending };
   return { column, isDescending: column === 'began' || column === 'runs' };
 }
 
 /**
- * Returns the rows in which each word of the filter occurs in the name, algorithm, graphs or seed, ignoring case. A word such
- * as "schedule=random" selects rows with this value in this field.
+ * Returns the rows that match every word of the filter, ignoring case. A plain word must occur in the name, algorithm,
+ * graphs or seed. A word of the form `field=value`, such as "schedule=random", matches rows whose field has that value.
  */
 export function filtered<T extends Row>(rows: readonly T[], filter: string): readonly T[] {
   const words = filter.toLowerCase().split(/\s+/).filter(Boolean);
@@ -68,7 +71,7 @@ export function filtered<T extends Row>(rows: readonly T[], filter: string): rea
   });
 }
 
-/** Returns the rows in a sort order; rows with equal keys are sorted by folder. */
+/** Returns the rows in the given order. Ties are broken by folder. */
 export function sorted<T extends Row>(rows: readonly T[], { column, isDescending }: Sort): T[] {
   const direction = isDescending ? -1 : 1;
   return rows
@@ -103,17 +106,20 @@ export type Faceted = Pick<Simulation, 'algorithm' | 'graphs' | 'fields' | 'faul
 export interface Facet {
   readonly name: string;
   readonly values: readonly string[];
-  /** The values in words. */
+  /** The display text of each value. */
   readonly texts: readonly string[];
 }
 
 const MOST_FACETS = 5;
 const MOST_VALUES = 40;
-/** Fields of strategies and numerical settings, which say little in a list. */
+/** Fields that are not useful as facets: graph hashes, strategy parameters and numerical settings. */
 const OMITTED =
   /^(graph .*|factor|priorPartnerFactor|weightingParamA|favor|measure_decimals|betweenness_sample|max_rounds|tolerance)$/;
 
-/** Returns the most useful fields to filter by: strategy and graph first, and only those that differ. */
+/**
+ * Returns the most useful fields to filter by, starting with strategy and graph. Only fields in which the simulations
+ * differ are included.
+ */
 export function facetsOf(simulations: readonly Faceted[]): Facet[] {
   const names = new Set(simulations.flatMap(({ fields }) => Object.keys(fields)));
   return ['strategy', 'graph', ...names]
@@ -137,12 +143,12 @@ function valuesOf(simulations: readonly Faceted[], name: string): string[] {
 function textsOf({ algorithm, graphs, fields }: Faceted, name: string): readonly string[] {
   if (name === 'strategy') return [algorithm];
   if (name === 'graph') return graphs;
-  // The filter separates words at spaces.
+  // Replace spaces, because the filter is split into words at spaces.
   const value = fieldOf({ fields }, name)?.replaceAll(/\s+/g, '_');
   return value === undefined ? [] : [value];
 }
 
-/** Returns a value of a facet in words. */
+/** Returns the display text of a facet value. */
 function facetText(simulations: readonly Faceted[], name: string, value: string): string {
   if (name === 'graph') return value;
   if (name === 'strategy') return nameText(value);
@@ -152,13 +158,13 @@ function facetText(simulations: readonly Faceted[], name: string, value: string)
   return (name === 'faults' ? having.faults : fieldTexts(name, fieldOf(having, name)!)).join(' · ');
 }
 
-/** Returns the value that a filter selects for a field; empty: all. */
+/** Returns the value that a filter selects for a field, or an empty string if it does not filter by that field. */
 export function chosenIn(filter: string, name: string): string {
   const word = filter.split(/\s+/).findLast((one) => one.startsWith(`${name}=`));
   return word === undefined ? '' : word.slice(name.length + 1);
 }
 
-/** Returns the filter with another value for a field; an empty value selects all. */
+/** Returns the filter with a new value for a field. An empty value removes the field from the filter. */
 export function withChosen(filter: string, name: string, value: string): string {
   const others = filter.split(/\s+/).filter((one) => one !== '' && !one.startsWith(`${name}=`));
   return [...others, ...(value === '' ? [] : [`${name}=${value}`])].join(' ');

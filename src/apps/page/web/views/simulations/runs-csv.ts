@@ -31,7 +31,10 @@ export async function allRuns(
   return runs;
 }
 
-/** The columns in which runs of the same execution on the same graph differ; null: not known. */
+/**
+ * Accessors for the columns that vary between runs of the same execution on the same graph. An accessor returns null if
+ * the value is unknown.
+ */
 const OWN_CELLS = new Map<string, (run: Run) => Cell>([
   ['run', ({ run }) => run],
   ['converged', ({ converged }) => converged],
@@ -52,7 +55,7 @@ function implyingRow(run: Run) {
   };
 }
 
-/** Returns the runs of several simulations as one CSV text, with the columns and cells of `gossip results`. */
+/** Returns the runs of several simulations as one CSV string, with the same columns and cells as `gossip results`. */
 export async function runsCsv(
   client: Pick<SimulationClient, 'listRuns' | 'getSimulation'>,
   places: readonly RunsPlace[],
@@ -62,7 +65,7 @@ export async function runsCsv(
   const listed: { run: Run; shared: ReadonlyMap<string, string> }[] = [];
   for (const place of places) {
     const runs = await allRuns(client, place);
-    // Requested after the runs, so that it includes the execution of each of them.
+    // Request the details after the runs, so that they include the execution of every listed run.
     const details = await client.getSimulation({ folder: place.folder });
     for (const column of details.columns) stored.add(column);
     for (const column of details.tidyColumns) absent.set(column.name, column.absent);

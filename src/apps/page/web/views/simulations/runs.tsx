@@ -9,7 +9,7 @@ import { placeLink } from '../../place.ts';
 import { Heads, Scroll, VirtualRows } from '../../table.tsx';
 import { allRuns, type RunsPlace, runsCsv } from './runs-csv.ts';
 
-/** The outcomes that the table can have, first those that are counted in rounds. */
+/** The outcomes that the table can show. Outcomes measured in rounds come first. */
 const LISTED = OUTCOMES.filter(({ isDetail }) => !isDetail).sort(
   (a, b) => Number(b.dimension === 'rounds') - Number(a.dimension === 'rounds'),
 );
@@ -23,7 +23,7 @@ function cellOf(run: Run, { name, type, max }: RunOutcome): string {
   const value = outcomeIn(run, name);
   if (value === null) return '–';
   if (type === 'integer') return count(value);
-  // Shares can be close to 0 or 1, so they keep all their digits.
+  // Shares are not rounded, because they can be very close to 0 or 1.
   return max === 1 ? String(value) : decimal(value);
 }
 

@@ -1,23 +1,23 @@
 import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 
-/** The server's limit for one comparison. */
+/** The maximum number of simulations that the server accepts in one comparison. */
 export const MOST_COMPARED = 16;
-/** The same for a trend. */
+/** The maximum number of simulations that the server accepts in one trend. */
 export const MOST_IN_TREND = 500;
 
 /** A selection for comparison: a simulation, or one of its executions on one graph. */
 interface Selected {
   readonly folder: string;
-  /** Empty: a graph that all selected simulations have. */
+  /** The name of the graph. Empty stands for a graph that all selected simulations share. */
   readonly graph: string;
-  /** From 1. */
+  /** Numbered from 1. */
   readonly execution: number;
 }
 
 /** Parses "folder" or "folder/graph/execution". */
 export function parseSelected(text: string): Selected {
   const [folder, graph = '', execution = ''] = text.split('/');
-  // A request has 32 bits for it.
+  // Allow at most 9 digits, because the execution is a 32-bit field in requests.
   return { folder, graph, execution: /^[1-9]\d{0,8}$/.test(execution) ? Number(execution) : 1 };
 }
 
@@ -28,7 +28,7 @@ export function selectedParam({ folder, graph, execution }: Selected): string {
 
 /**
  * Returns the URL parameters of the comparison, or the reason why the choices cannot be compared. Simulations without a
- * selected graph are compared on the first graph that all have.
+ * selected graph are compared on the first graph that they all share.
  */
 export function comparisonOf(
   choices: readonly Selected[],

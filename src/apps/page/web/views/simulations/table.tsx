@@ -8,7 +8,7 @@ import { parseSort, type Sort, type SortColumn, sortBy, sorted, sortParam } from
 
 type Title = readonly [column: SortColumn, title: string];
 
-/** The columns before and after those with results. */
+/** The columns to the left (`BEFORE`) and right (`AFTER`) of the result columns. */
 const BEFORE: readonly Title[] = [
   ['name', 'Name'],
   ['algorithm', 'Strategy'],
@@ -20,11 +20,11 @@ const AFTER: readonly Title[] = [
   ['began', 'Started (UTC)'],
 ];
 const NUMBERS: readonly SortColumn[] = ['seed', 'runs'];
-/** Columns with results, which are loaded row by row and cannot be sorted by. */
+/** The result columns. They are loaded row by row, so they are not sortable. */
 const RESULTS = ['Spread', 'Rounds', 'Speed-up'];
 const COLUMNS = BEFORE.length + AFTER.length + RESULTS.length + 1;
 
-/** The table of simulations, sorted as the URL specifies. Shows the details of the simulation that the URL names. */
+/** The table of simulations. The URL determines the sort order and which simulation is expanded. */
 export function SimulationTable({
   simulations,
   differences,
@@ -34,9 +34,9 @@ export function SimulationTable({
   onChoose,
 }: {
   simulations: readonly Simulation[];
-  /** How each simulation differs from others on its graphs. */
+  /** How each simulation differs from the others on the same graphs. */
   differences: ReadonlyMap<Simulation, string>;
-  /** The simulation that each is compared with, by folder. */
+  /** The baseline of each simulation, keyed by the simulation's folder. */
   baselines: ReadonlyMap<string, Simulation>;
   params: URLSearchParams;
   chosen: readonly string[];
@@ -105,7 +105,7 @@ export function SimulationTable({
   );
 }
 
-/** The head of a column that sorts the table. */
+/** The header cell of a sortable column. */
 function Head({
   column,
   title,

@@ -9,10 +9,10 @@ import { Heads, Scroll } from '../../table.tsx';
 import { QuestionLinks } from '../ask/links.tsx';
 import { outcomeTitle, TABLE_OUTCOMES } from '../time/outcomes.ts';
 
-/** Number of simulations that are shown at first, and that each press of the button adds. */
+/** The number of simulations shown initially, and added by each click on "Show more". */
 const PAGE = 12;
 
-/** The simulations in time, the latest first, with a table for each graph. */
+/** Lists the timed simulations, newest first, in one table per graph. */
 export function TimedSimulations({ simulations }: { simulations: readonly Simulation[] }) {
   const [most, setMost] = useState(PAGE);
   const shown = simulations

@@ -58,13 +58,17 @@ export function Welcome() {
   );
 }
 
-/** @param isLocked whether the server requires a token that was not entered yet */
+/**
+ * Shows an example, with buttons that run it.
+ *
+ * @param isLocked whether the server requires a token that has not been entered yet
+ */
 function Playable({ example, isLocked }: { example: Example; isLocked: boolean }) {
   const client = useClient();
   const [problem, setProblem] = useState('');
   const [isStarting, setStarting] = useState(false);
   const { name, title, summary, nodes, edges, simulations } = example;
-  // Without a token there is no picture, but the example can still be read about.
+  // The preview requires the token. Without it, only the example's description is shown.
   const { value: drawn } = useRequest(
     (signal) =>
       isLocked

@@ -4,7 +4,7 @@ import { count, decimal } from '../../format.ts';
 type Summarized = Pick<Summary, 'graph' | 'execution' | 'runs' | 'converged' | 'mean'> &
   Partial<Pick<Summary, 'cutOff'>>;
 
-/** Returns the mean number of rounds, or the range of several executions or graphs: "3.13 to 16.50". */
+/** Formats the mean number of rounds or, for several executions or graphs, the range of the means: "3.13 to 16.50". */
 export function roundsText(summaries: readonly Summarized[]): string {
   const means = summaries.flatMap(({ mean }) => mean ?? []);
   if (means.length < summaries.length) {
@@ -18,7 +18,10 @@ export function roundsText(summaries: readonly Summarized[]): string {
   return cutOff === 0 ? rounds : `${rounds}, ${count(cutOff)} cut off`;
 }
 
-/** Returns how many times as fast a simulation is as its baseline; empty if that is not one number. */
+/**
+ * Formats the speed-up of a simulation over its baseline, such as "1.50×". Returns an empty string unless each has
+ * exactly one mean to compare.
+ */
 export function speedUpText(
   [one, ...more]: readonly Summarized[] = [],
   baseline: readonly Summarized[] = [],
@@ -30,7 +33,10 @@ export function speedUpText(
     : `${(same[0].mean / one.mean).toFixed(2)}×`;
 }
 
-/** Returns the title of an example's simulation: "default memory" for "karate-default-memory.yaml" of karate. */
+/**
+ * Returns the title of an example's simulation, such as "default memory" for the file "karate-default-memory.yaml" of
+ * the example "karate".
+ */
 export function exampleTitle(file: string, example: string): string {
   const stem = file.replace(/\.[a-z]+$/i, '');
   const own = stem.startsWith(`${example}-`) ? stem.slice(example.length + 1) : stem;

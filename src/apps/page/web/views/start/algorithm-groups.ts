@@ -7,7 +7,7 @@ export interface AlgorithmGroup {
   readonly name: string;
   readonly summary: string;
   readonly knows: string;
-  /** The names of the variants; null: the variant does not exist. */
+  /** The algorithm name of each variant, or null if the variant does not exist. */
   readonly plain: string | null;
   readonly memory: string | null;
   readonly complexMemory: string | null;

@@ -113,7 +113,8 @@ export function ParameterFields({
           <SchemaField
             key={name}
             name={name}
-            // A selection cannot sweep several values. Only favor has a single value.
+            // A dropdown cannot hold a list to sweep, so enums get a text input. The exception is `favor`, which takes
+            // a single value.
             schema={name === 'favor' ? schema : { ...schema, enum: undefined }}
             value={parameters[name] ?? ''}
             problem={problemOf(`parameter.${name}`)}

@@ -8,11 +8,11 @@ import { startAndSee } from '../../calls/starting.ts';
 import { tokenHeaders } from '../../calls/token.ts';
 import { problemsOf, type ServerProblem } from './problems.ts';
 
-/** A file of a request. */
+/** A file to upload with a request. */
 export interface AskedFile {
   readonly name: string;
   readonly content: Uint8Array<ArrayBuffer>;
-  /** How to read it: texts as typed, by field. */
+  /** The options for parsing the file, by field name, as the user typed them. */
   readonly reading?: Record<string, string>;
 }
 
@@ -23,7 +23,7 @@ export interface Asked {
   readonly graphs: readonly { readonly folder: string; readonly graph: string }[];
 }
 
-/** The server's answer to a request that is only checked. */
+/** The result of a dry run, in which the server validates a request without starting anything. */
 export interface Checked {
   readonly isChecking: boolean;
   /** The simulations that would start; absent if the request has problems. */
@@ -33,11 +33,14 @@ export interface Checked {
   readonly needsToken: boolean;
 }
 
-/** Delay after the last change, in milliseconds, so that the server is not asked at each key press. */
+/** The debounce delay in milliseconds, so that a request is not sent on every keystroke. */
 const PAUSE = 400;
 const NOT_CHECKED: Checked = { isChecking: false, problems: [], needsToken: false };
 
-/** Lets the server check a request whenever `asked` becomes another object; null: nothing to check yet. */
+/**
+ * Asks the server to validate a request whenever the identity of `asked` changes. Pass null if there is nothing to
+ * validate yet.
+ */
 export function useCheck(asked: Asked | null, token: string): Checked {
   const client = useClient();
   const { version } = useConnection();
@@ -70,25 +73,25 @@ export function useCheck(asked: Asked | null, token: string): Checked {
   return checked;
 }
 
-/** Converts an error of StartSimulations. */
+/** Converts an error from `StartSimulations` to a check result. */
 function refused(error: unknown): Checked {
   const needsToken = error instanceof ConnectError && error.code === Code.Unauthenticated;
   return { ...NOT_CHECKED, problems: needsToken ? [] : problemsOf(error), needsToken };
 }
 
-/** Returns the message for StartSimulations. */
+/** Builds the request message for `StartSimulations`. */
 function requestOf({ files, examples, graphs }: Asked) {
   return { files: [...files], examples: [...examples], graphs: [...graphs] };
 }
 
 /**
- * Starts simulations and navigates to them.
+ * Returns a function that starts simulations and navigates to them, along with its state.
  *
- * @param token the token of the request; a refusal is discarded when the token changes
+ * @param token the access token; a stored rejection is discarded when the token changes
  */
 export function useSubmit(token: string): {
   readonly isStarting: boolean;
-  /** Returns why the server refused this request; null if it did not, or if another request was sent later. */
+  /** Returns why the server rejected this request, or null if it was not rejected or a later request has been sent. */
   readonly refusalOf: (asked: Asked) => Checked | null;
   readonly start: (asked: Asked) => Promise<void>;
 } {

@@ -6,11 +6,11 @@ import { FORM_FILE, type Resource } from './resources.ts';
 const NO_FLAGS = ['graphSelector', 'algorithm', 'parameters'];
 
 /**
- * Returns the command lines that run the simulations of a form. One command runs all algorithms with the same custom
- * parameters.
+ * Returns the command lines that run the simulations of a form. Algorithms with the same custom parameters share one
+ * command.
  *
  * @param name the name of the simulations, without the algorithm
- * @param file the file of the graph
+ * @param file the path of the graph file
  */
 export function commandsOf(
   resources: readonly Resource[],
@@ -18,7 +18,8 @@ export function commandsOf(
   name: string,
   file: string,
 ): string[] {
-  // No flag stands for an object, and only the file contains a generated graph.
+  // Fall back to the YAML file where flags do not suffice: object values have no flag, and a generated graph exists
+  // only in that file.
   const hasObjects = resources.some(({ spec }) =>
     Object.entries(spec).some(([field, value]) => !NO_FLAGS.includes(field) && isObject(value)),
   );
@@ -43,7 +44,8 @@ function commandOf(
   name: string,
   file: string,
 ): string {
-  // Simulations of one command share their fields. Algorithms ignore parameters that they do not have.
+  // All simulations of a command share the same settings, so merge them. An algorithm ignores parameters that it does
+  // not define.
   const spec: Record<string, unknown> = Object.assign({}, ...resources.map(({ spec }) => spec));
   const algorithms = resources.map((resource) => resource.spec.algorithm).join(',');
   const flags = ['--algorithm', algorithms];
@@ -61,7 +63,7 @@ function isObject(value: unknown): boolean {
   return typeof value === 'object' && !Array.isArray(value);
 }
 
-/** Returns the command line that runs the Simulations of files, with additional graphs. */
+/** Returns the command line that runs the Simulation resources in `files`, with additional graphs. */
 export function fileCommand(files: readonly string[], graphs: readonly GraphChoice[]): string {
   return ['gossip', 'run', ...files, ...graphs.map(graphFile)].map(shellPath).join(' ');
 }

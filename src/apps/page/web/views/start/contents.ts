@@ -1,9 +1,9 @@
 import { isMap, LineCounter, parseAllDocuments } from 'yaml';
 import { nameFromGraphFile } from '../../../../../graph/formats/name.ts';
 
-/** The contents of a file, for a preview. The server checks whether they are valid. */
+/** The contents of a file, for a preview. Validation is left to the server. */
 export interface Contents {
-  /** Names of its graphs. */
+  /** The names of the graphs in the file. */
   readonly graphs: readonly string[];
   readonly simulations: readonly FoundSimulation[];
   /** The reason why the file could not be read. */
@@ -13,13 +13,13 @@ export interface Contents {
 /** A Simulation in a file. */
 export interface FoundSimulation {
   readonly name: string;
-  /** The name of the graph that it selects; empty: it selects graphs by other labels. */
+  /** The name of the graph that the Simulation selects, or an empty string if it selects graphs by other labels. */
   readonly graph: string;
 }
 
-/** Parsing a larger file would block the page; in bytes. */
+/** The size limit for parsing YAML, in bytes. Parsing a larger file would freeze the web UI. */
 const LARGEST_YAML = 4 * 2 ** 20;
-/** A larger file cannot be uploaded; in bytes. */
+/** The size limit for inspecting JSON, in bytes. A larger file cannot be uploaded anyway. */
 const LARGEST_JSON = 32 * 2 ** 20;
 
 /** The part of a File that the preview uses. */
@@ -49,12 +49,12 @@ function mayHaveResources(file: string): boolean {
   return /\.(yaml|yml|json)(\.gz)?$/i.test(file);
 }
 
-/** Whether a file with a graph is a graph file, to which a reading applies, and not a resource. */
+/** Returns whether a file is a plain graph file, to which parsing options apply, rather than a Graph resource. */
 export function takesReading(file: string): boolean {
   return !/\.ya?ml$/i.test(file);
 }
 
-/** Returns a graph named after its file. */
+/** Returns the contents of a plain graph file: a single graph, named after the file. */
 function namedAfter(file: string): Contents {
   try {
     return { graphs: [nameFromGraphFile(file)], simulations: [] };

@@ -3,7 +3,7 @@ import { download } from '../../charts/download.ts';
 import { copyText } from '../../copy.ts';
 import { Scroll } from '../../table.tsx';
 
-/** A command or file that runs the same simulations, with buttons to copy and download it. */
+/** Shows a command or file that is equivalent to the form, with buttons to copy and download it. */
 export function Equivalent({
   title,
   text,
@@ -12,7 +12,7 @@ export function Equivalent({
 }: {
   title: string;
   text: string;
-  /** The name of the downloaded file; absent: the text can only be copied. */
+  /** The file name for the download. If omitted, the text can only be copied. */
   file?: string;
   note?: string;
 }) {

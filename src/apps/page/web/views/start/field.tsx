@@ -41,7 +41,7 @@ export function Field({
   );
 }
 
-/** A form field generated from a schema: a selection for enums and booleans, otherwise a text input. */
+/** A form field generated from a schema: a dropdown for enums and booleans, otherwise a text input. */
 export function SchemaField({
   name,
   schema,
@@ -54,10 +54,10 @@ export function SchemaField({
   name: string;
   schema: FieldSchema;
   value: string;
-  /** The default value to display; absent: the schema's default. */
+  /** The default value to display. If omitted, the schema's default is shown. */
   usual?: string;
   problem?: string;
-  /** Absent: the hint of the spec's field. */
+  /** The help text. Defaults to the hint for the spec field of this name. */
   help?: ComponentChildren;
   onInput: (text: string) => void;
 }) {
@@ -111,7 +111,7 @@ function wordOf(text: string): string {
   return text === 'true' ? 'yes' : text === 'false' ? 'no' : text;
 }
 
-/** A part of the form that is folded, with its settings in one line. */
+/** A collapsible section of the form, with a one-line summary of its settings. */
 export function Folded({
   title,
   says,
@@ -120,7 +120,7 @@ export function Folded({
 }: {
   title: string;
   says: string;
-  /** Whether it must be open, because it contains a problem. */
+  /** Forces the section open, because it contains an error. */
   isOpen: boolean;
   children: ComponentChildren;
 }) {

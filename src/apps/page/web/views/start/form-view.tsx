@@ -180,7 +180,7 @@ export function FormView({
           </p>
         )}
         <TokenField onChange={setToken} />
-        {/* Above what changes its height while one types, so that a click does not miss it. */}
+        {/* The button is placed above the content whose height changes during typing, so that it does not move just before a click. */}
         {mayStart && (
           <p>
             <button type="submit" class="main" disabled={!isFilledIn || isStarting}>
@@ -204,7 +204,7 @@ export function FormView({
   );
 }
 
-/** The commands that run the same simulations. */
+/** Shows the command lines that are equivalent to the form. */
 function CommandLine({
   resources,
   graph,

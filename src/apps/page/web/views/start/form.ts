@@ -7,28 +7,31 @@ export type GraphChoice =
   | { readonly kind: 'example'; readonly name: string }
   /** A graph of a stored simulation. */
   | { readonly kind: 'stored'; readonly folder: string; readonly name: string }
-  /** A graph of the opened files. */
+  /** A graph from one of the opened files. */
   | { readonly kind: 'file'; readonly name: string }
   /** A graph that is generated when the simulation starts. */
   | GeneratedGraph;
 
-/** The contents of the form. Texts are as typed; an empty text stands for the default. */
+/** The contents of the form. Values are stored as the user typed them, and an empty string stands for the default. */
 export interface Form {
   readonly graph: GraphChoice | null;
   readonly name: string;
   readonly algorithms: readonly string[];
-  /** By name of the spec's field. */
+  /** The values of the spec's fields, by field name. */
   readonly fields: Readonly<Record<string, string>>;
-  /** By name of the parameter: one value, or a list to sweep. */
+  /** The values of the strategy parameters, by name. Each is a single value or a list to sweep. */
   readonly parameters: Readonly<Record<string, string>>;
 }
 
-/** The fields that the form always shows. All others of the spec are below "More settings". */
+/** The fields that the form always shows. The spec's other fields are under "More settings". */
 export const MAIN_FIELDS = ['repetitions', 'seed'];
-/** A field of the form alone. If it is not empty, each simulation with faults also runs without them. */
+/**
+ * A form field that is not part of the spec. If it is set, each simulation with faults is also run without them, as a
+ * control.
+ */
 export const CONTROL = 'control';
 const PARAMETER = 'parameter.';
-/** Parameters of the URL that are not fields of the spec. */
+/** Matches the URL parameters that are not fields of the spec. */
 const OWN = /^(graph|name|algorithm|parameter\..*)$/s;
 
 /** Parses the form from the parameters of the URL. */
@@ -66,7 +69,7 @@ export function graphParam(graph: GraphChoice): string {
     : `${graph.kind}/${graph.name}`;
 }
 
-/** Parses the text of graphParam; null if it is invalid. */
+/** Parses a string produced by `graphParam`. Returns null if it is invalid. */
 export function parseGraph(text: string): GraphChoice | null {
   const [kind, ...parts] = text.split('/');
   if (kind === 'generated') return parseGenerated(parts);

@@ -37,7 +37,8 @@ const Start: PageView = ({ params }) => {
       ),
     [server, given, simulations],
   );
-  // Files with Simulations, and files without a preview, are run as they are.
+  // The form is used only for files that contain just graphs. Files with Simulations, and files without a preview, are
+  // run as they are.
   const isForForm =
     given?.every(
       ({ contents }) => contents.simulations.length === 0 && contents.graphs.length > 0,
@@ -73,7 +74,7 @@ const Start: PageView = ({ params }) => {
 
 export default Start;
 
-/** The opened files and their contents. Shows problems only if the server does not check the files. */
+/** Lists the opened files and their contents. Problems are shown only if the server will not validate the files itself. */
 function FilesPanel({ given, isChecked }: { given: readonly Given[]; isChecked: boolean }) {
   return (
     <section class="notice files" aria-labelledby="files">
@@ -120,12 +121,12 @@ function sizeText(bytes: number): string {
   return bytes < 1e6 ? `${(bytes / 1e3).toFixed(1)} kB` : `${(bytes / 1e6).toFixed(1)} MB`;
 }
 
-/** The contents of the form. The URL stores them once typing pauses. */
+/** Holds the state of the form, and writes it to the URL when typing pauses. */
 function useForm(params: URLSearchParams): [Form, (changes: Partial<Form>) => void] {
   const inUrl = formLink(parseForm(params));
   const [form, setForm] = useState(() => ({
     ...parseForm(params),
-    // Without a link to follow, the form compares strategies.
+    // If the URL has no parameters, preselect several strategies to compare.
     ...(params.size === 0 && { algorithms: FIRST_ALGORITHMS }),
   }));
   const written = useRef(inUrl);
@@ -138,7 +139,8 @@ function useForm(params: URLSearchParams): [Form, (changes: Partial<Form>) => vo
     const link = formLink(form);
     if (link === written.current) return;
     return replaceAfterPause('start', () => {
-      // A link without algorithms is read as one with the default, which must not replace the form.
+      // Remember the link as it will be parsed. A link without algorithms parses as the default algorithm, which would
+      // otherwise look like an external change and overwrite the form.
       written.current = formLink(parseForm(parsePlace(link).params));
       return link;
     });

@@ -35,7 +35,7 @@ export function Intents({
   );
 }
 
-/** The choice to run each simulation also without its faults. */
+/** A checkbox that also runs each simulation without its faults, as a control. */
 export function ControlField({
   form,
   onChange,

@@ -1,7 +1,7 @@
 import { CONTROL, type Form } from './form.ts';
 import type { Known } from './resources.ts';
 
-/** A question that a simulation answers, with the settings for it. */
+/** A question that a simulation can answer, with the form settings that answer it. */
 export interface Intent {
   readonly title: string;
   readonly summary: string;
@@ -49,7 +49,7 @@ export function intentsOf({ spec, parameters }: Known): Intent[] {
   );
 }
 
-/** Returns the form for an intent. Settings that belong to no intent stay. */
+/** Returns the form's algorithms and fields with an intent applied. Fields that no intent sets are preserved. */
 export function withIntent({ fields }: Form, intent: Intent): Pick<Form, 'algorithms' | 'fields'> {
   const others = Object.entries(fields).filter(([name]) => !FIELDS.includes(name));
   return {

@@ -1,11 +1,14 @@
-/** The words of the form. The schema describes fields for those who write YAML files, also in time. */
+/**
+ * The labels and hints of the form. The schema's descriptions often do not fit here, because they are written for
+ * authors of YAML files and also cover timed simulations.
+ */
 
 import { fieldName } from '../../simulation-titles.ts';
 
-/** The label of a field, and its hint unless the schema's description serves. */
+/** A field's label and, unless the schema's description is good enough, its hint. */
 type Words = readonly [label: string, hint?: string];
 
-/** The fields that select the nodes of a fault. */
+/** Returns the labels of the fields that select which nodes a fault affects. */
 function selection(fault: string, verb: string): Record<string, Words> {
   return {
     [`faults.${fault}.share`]: [
@@ -16,7 +19,7 @@ function selection(fault: string, verb: string): Record<string, Words> {
   };
 }
 
-/** The fields of the random lengths of churn. */
+/** Returns the labels of the fields that set the distribution of uptimes or downtimes under churn. */
 function lengths(field: string, state: string): Record<string, Words> {
   return {
     [`faults.churn.${field}.mean`]: [
@@ -155,7 +158,7 @@ const WORDS = new Map(
   }),
 );
 
-/** Headings of the fields that begin with a name. */
+/** Section headings, each with the name prefix of the fields that it groups. */
 const HEADINGS = [
   ['interest.', 'Loss of interest in a rumor'],
   ['faults.loss', 'Lost messages'],
@@ -166,22 +169,22 @@ const HEADINGS = [
   ['until.', 'End of a run'],
 ] as const;
 
-/** Returns the label of a field. Fields without words of their own get their name: "Skip lines" for "skipLines". */
+/** Returns the label of a field. If no label is defined, derives one from the name: "Skip lines" for "skipLines". */
 export function labelOf(name: string): string {
   return WORDS.get(name)?.[0] ?? capitalized(fieldName(name.replaceAll('.', ' ')));
 }
 
-/** Returns the hint of a field of the spec: its own, or else its description. */
+/** Returns the hint for a field of the spec, falling back to the schema's description. */
 export function hintOf(name: string, description = ''): string {
   return WORDS.get(name)?.[1] ?? sentence(description);
 }
 
-/** Returns the heading that a field of the spec is below; empty: none. */
+/** Returns the section heading for a field of the spec, or an empty string if it has none. */
 export function headingOf(name: string): string {
   return HEADINGS.find(([beginning]) => name.startsWith(beginning))?.[1] ?? '';
 }
 
-/** Turns a description of a schema into a sentence. */
+/** Formats a schema description as a sentence. */
 export function sentence(description: string): string {
   return capitalized(description.replaceAll('`', '').replace(/[^.]$/, '$&.'));
 }

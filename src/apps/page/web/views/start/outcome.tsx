@@ -6,16 +6,16 @@ import { nameText } from '../../simulation-titles.ts';
 import type { Checked } from './check.ts';
 import type { ServerProblem } from './problems.ts';
 
-/** The simulations that would start, or the problems that prevent it. */
+/** Shows the simulations that would start, or the problems that prevent them from starting. */
 export function Outcome({
   checked,
   problems,
   unfinished,
 }: {
   checked: Checked;
-  /** Problems that belong to no field of the form. */
+  /** The problems that are not tied to a form field. */
   problems: readonly ServerProblem[];
-  /** Whether fields have problems. The server is then not asked. */
+  /** Whether any form field is invalid, in which case the request is not sent to the server. */
   unfinished: boolean;
 }) {
   const { answer, isChecking, needsToken } = checked;

@@ -10,7 +10,10 @@ import { type GraphOptions, missingGraphs } from './graph/graph-options.ts';
 import { Outcome } from './outcome.tsx';
 import { type Given, LARGEST_FILES } from './use-contents.ts';
 
-/** Runs the Simulations of the opened files, on graphs of the files, examples and stored graphs. */
+/**
+ * Runs the Simulation resources in the opened files. Their graphs may come from the files, the examples or stored
+ * simulations.
+ */
 export function PlayFiles({ given, options }: { given: readonly Given[]; options: GraphOptions }) {
   const { value: server } = useServer();
   const [token, setToken] = useState('');

@@ -12,7 +12,7 @@ export function problemsOf(error: unknown): ServerProblem[] {
   return details.length > 0 ? details : [{ file: '', line: 0, field: '', text: errorText(error) }];
 }
 
-/** Returns the form field that a problem belongs to; null: none. */
+/** Returns the form field that a problem belongs to, or null if there is none. */
 export function fieldOf({ file, field }: Pick<ServerProblem, 'file' | 'field'>): string | null {
   if (file !== FORM_FILE) return null;
   // "spec.factor[0]" belongs to spec.factor.
@@ -27,7 +27,7 @@ export function fieldOf({ file, field }: Pick<ServerProblem, 'file' | 'field'>):
   return parameter === undefined ? below : `${below}.${parameter}`;
 }
 
-/** Separates problems of fields (only the first of each field) from other problems. */
+/** Splits problems into those shown beside a form field (only the first for each field) and all others. */
 export function placed(
   problems: readonly ServerProblem[],
   fields: readonly string[],

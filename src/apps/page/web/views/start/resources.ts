@@ -5,7 +5,7 @@ import type { generatedResource } from './graph/generated.ts';
 import type { Schemas } from './schema.ts';
 import { parseList, parseValue } from './schema.ts';
 
-/** A Graph resource of a generated graph. */
+/** The Graph resource for a generated graph. */
 export type GeneratedResource = ReturnType<typeof generatedResource>;
 
 /** A Simulation resource. */
@@ -22,21 +22,21 @@ export interface Known {
   readonly parameters: Readonly<Record<string, Schemas>>;
 }
 
-/** A problem of a form field. */
+/** A validation error in a form field. */
 export interface FieldProblem {
   /** `graph`, `name`, `algorithm`, a field of the spec, or `parameter.<name>`. */
   readonly field: string;
   readonly text: string;
 }
 
-/** The default number of repetitions, the same as that of `gossip run`. */
+/** The default number of repetitions, as in `gossip run`. */
 export const DEFAULT_REPETITIONS = 30;
 /** The name of the form's YAML file. */
 export const FORM_FILE = 'form.yaml';
-/** Parameters that are fields of the spec. All others are below `parameters`. */
+/** The strategy parameters that are top-level fields of the spec. All other parameters go under `spec.parameters`. */
 const SPEC_PARAMETERS = ['factor', 'priorPartnerFactor', 'weightingParamA', 'favor'];
 
-/** Returns the Simulations of a form: one per algorithm, with the names that `gossip run` gives. */
+/** Builds the Simulation resources for a form: one per algorithm, named as `gossip run` would name them. */
 export function resourcesOf(
   form: Form,
   known: Known,
@@ -71,14 +71,14 @@ export function resourcesOf(
   return { resources: [...controls, ...resources], problems };
 }
 
-/** Returns the same Simulation without its faults; none if it has no faults. */
+/** Returns a list with a copy of the Simulation without its faults, or an empty list if it has no faults. */
 function removeFaults(resource: Resource): Resource[] {
   const { faults, ...spec } = resource.spec;
   const metadata = { name: `${resource.metadata.name}-no-faults` };
   return faults === undefined ? [] : [{ ...resource, metadata, spec }];
 }
 
-/** Returns the name that `gossip run` gives a simulation. Names of resources cannot contain "_". */
+/** Returns the name that `gossip run` gives a simulation. Resource names cannot contain "_". */
 function simulationName(name: string, algorithm: string): string {
   return `${name}-${algorithm.replaceAll('_', '-')}`;
 }
@@ -101,7 +101,10 @@ function fieldsOf(form: Form, { spec }: Known, note: Note): Record<string, unkno
   return fields;
 }
 
-/** Sets a field, and creates the objects around it: "faults.loss" is the field `loss` of `faults`. */
+/**
+ * Sets a nested field, creating its parent objects as needed. For example, the path ["faults", "loss"] sets
+ * `fields.faults.loss`.
+ */
 function put(fields: Record<string, unknown>, [name, ...below]: string[], value: unknown): void {
   if (below.length === 0) fields[name] = value;
   else {

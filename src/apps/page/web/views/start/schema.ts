@@ -10,13 +10,16 @@ export interface FieldSchema {
   readonly exclusiveMaximum?: number;
   readonly maxLength?: number;
   readonly properties?: Schemas;
-  /** Whether it has a meaning only in time, which the page does not play. */
+  /** Marks a field that applies only to timed simulations, which the form cannot start. */
   readonly 'x-in-time'?: true;
 }
 
 export type Schemas = Readonly<Record<string, FieldSchema>>;
 
-/** Returns the properties of an object's JSON schema, by name. Returns none if the text is not such a schema. */
+/**
+ * Parses the JSON schema of an object and returns its properties by name. Returns an empty object if the string is not
+ * such a schema.
+ */
 export function propertiesOf(schema: string): Schemas {
   try {
     const { properties } = JSON.parse(schema);
@@ -27,14 +30,17 @@ export function propertiesOf(schema: string): Schemas {
   }
 }
 
-/** Deepest field in the form: "faults.churn.session.mean". */
+/** The maximum nesting depth of a form field, as in "faults.churn.session.mean". */
 const DEEPEST = 4;
-/** A table does not fit a field of one line, and the form does not show the attributes that a selection needs. */
+/**
+ * Fields that the form omits. `nodeTable` does not fit a single-line input, and `where` selects nodes by attributes,
+ * which the form does not show.
+ */
 const NOT_IN_FORM = ['nodeTable', 'where'];
 
 /**
- * Returns the fields that a form can show: texts, numbers and selections. Fields of an object have its name before theirs,
- * such as "faults.loss".
+ * Returns the fields that a form can show: strings, numbers, booleans and enums. Nested fields are flattened to dotted
+ * names, such as "faults.loss".
  */
 export function formFields(schemas: Schemas, depth = 1): Schemas {
   const all = Object.entries(schemas).flatMap(([name, schema]): [string, FieldSchema][] => {
@@ -58,10 +64,10 @@ export function boundsOf(schema: FieldSchema): string {
   return bounds.filter(Boolean).join(' and ');
 }
 
-/** The parsed value of a text, or the reason why the text is invalid. */
+/** A parsed value, or the reason why the input is invalid. */
 type Parsed<T> = { readonly value: T } | { readonly problem: string };
 
-/** The limit of a Simulation's spec. */
+/** The maximum number of values in a sweep, as in a Simulation's spec. */
 const LONGEST_LIST = 1000;
 
 /** Parses the text of a field according to its schema. */
@@ -79,12 +85,12 @@ export function parseValue(schema: FieldSchema, text: string): Parsed<number | s
     case 'number':
       return parseNumber(schema, trimmed);
     default:
-      // Node ids are numbers or texts.
+      // Node ids can be numbers or strings.
       return { value: isInteger(trimmed) ? Number(trimmed) : trimmed };
   }
 }
 
-/** Parses a list to sweep, such as "0.25, 0.5". A single value is a list too. */
+/** Parses a list to sweep, such as "0.25, 0.5". A single value becomes a list of one. */
 export function parseList(schema: FieldSchema, text: string): Parsed<(number | string)[]> {
   const items = text.split(/[,;\s]+/).filter(Boolean);
   if (items.length > LONGEST_LIST)

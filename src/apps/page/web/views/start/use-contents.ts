@@ -2,7 +2,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { useFiles } from '../../files.ts';
 import { type Contents, contentsOf } from './contents.ts';
 
-/** An opened file, with its contents and bytes. */
+/** An opened file, with a summary of its resources (`contents`) and its raw bytes (`content`). */
 export interface Given {
   readonly name: string;
   readonly size: number;
@@ -10,7 +10,10 @@ export interface Given {
   readonly content: Uint8Array<ArrayBuffer>;
 }
 
-/** Maximum size of all files, in bytes. The server accepts 32 MiB, including the form's own file. */
+/**
+ * The maximum total size of the opened files, in bytes. The server accepts 32 MiB, which must also hold the YAML file
+ * that the form generates.
+ */
 export const LARGEST_FILES = 31 * 2 ** 20;
 
 /** Returns the opened files; null while they are being read. */

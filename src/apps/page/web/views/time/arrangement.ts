@@ -1,11 +1,14 @@
-/** Where the nodes of a recording are drawn: x to the right, y down, in any unit. */
+/**
+ * Computes the positions at which the nodes of a recording are drawn. x points right and y points down; the unit is
+ * arbitrary.
+ */
 import type { RecordedNetwork } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
 import { ticks } from '../../charts/axis.ts';
 import { boundsOf, type Places } from '../../graph/geometry.ts';
 import type { Scene } from './scene.ts';
 import { timeText } from './words.ts';
 
-/** A circle that explains the places: around a region, or at a time of arrival. */
+/** A labeled circle drawn with the nodes. It encloses a region or marks an arrival time. */
 export interface Guide {
   readonly x: number;
   readonly y: number;
@@ -13,12 +16,12 @@ export interface Guide {
   readonly label: string;
 }
 
-/** The places of nodes, and what explains them. */
+/** The positions of the nodes, and the guide circles that go with them. */
 export interface Arrangement extends Places {
   readonly guides: readonly Guide[];
 }
 
-/** The ways to arrange nodes, by their names in the URL. */
+/** The labels of the available arrangements, keyed by their names in the URL. */
 export const ARRANGEMENTS = {
   regions: 'by region',
   map: 'on their coordinates',
@@ -29,10 +32,10 @@ export const ARRANGEMENTS = {
 
 export type ArrangementName = keyof typeof ARRANGEMENTS;
 
-/** From this mean degree on, a layout by links shows little. */
+/** The mean degree at or above which a layout by links reveals little structure. */
 const DENSE = 8;
 
-/** Returns the arrangements that suit all scenes, the best first. */
+/** Returns the arrangements that all scenes support, best first. */
 export function arrangementsOf(scenes: readonly Scene[]): ArrangementName[] {
   const all = (fits: (network: RecordedNetwork) => boolean) =>
     scenes.every(({ recording }) => fits(recording.network!));
@@ -50,9 +53,11 @@ export function arrangementsOf(scenes: readonly Scene[]): ArrangementName[] {
 }
 
 /**
- * Arranges the nodes of a scene. By links, they are even until a worker has laid them out.
+ * Arranges the nodes of a scene. For `links`, this returns an even spread as a placeholder until a worker has computed
+ * the layout.
  *
- * @param latest the time of the outermost first copy, which scenes beside each other share
+ * @param latest the arrival time that maps to the outermost circle. Side-by-side scenes share it, so that they have the
+ * same scale
  */
 export function arrange(name: ArrangementName, scene: Scene, latest: number): Arrangement {
   const network = scene.recording.network!;
@@ -68,7 +73,7 @@ export function arrange(name: ArrangementName, scene: Scene, latest: number): Ar
   };
 }
 
-/** The angle between two seeds of a sunflower, which fill a disc evenly (Vogel, 1979). */
+/** The angle between consecutive points of a sunflower spiral, which fills a disc evenly (Vogel, 1979). */
 const GOLDEN_ANGLE = Math.PI * (3 - Math.sqrt(5));
 
 function inGroups(groupOf: readonly number[], labels: readonly string[]): Arrangement {
@@ -98,7 +103,10 @@ function onMap({ latitudes, longitudes }: RecordedNetwork): Arrangement {
   return { x, y: latitudes.map((latitude) => -latitude), guides: [] };
 }
 
-/** The distance from the center is the time of the first copy, and each branch of the tree has a sector. */
+/**
+ * Lays out the delivery tree radially. A node's distance from the center is the arrival time of its first copy, and
+ * each subtree gets its own sector.
+ */
 function byArrival({ recording: { hops }, hopOf, names }: Scene, latest: number): Arrangement {
   const sizes = hops.map(() => 1);
   for (let at = hops.length - 1; at >= 0; at--) {
@@ -110,7 +118,7 @@ function byArrival({ recording: { hops }, hopOf, names }: Scene, latest: number)
     x[node] = radius * Math.sin(2 * Math.PI * turn);
     y[node] = -radius * Math.cos(2 * Math.PI * turn);
   };
-  /** By hop, where the sector of its next branch begins; the last entry is for hops without one before. */
+  /** For each hop, where the sector of its next child begins. The last entry is for hops that have no parent. */
   const free = [...hops.map(() => 0), 0];
   for (const [at, { node, time, before = hops.length }] of hops.entries()) {
     free[at] = free[before] + 0.5;

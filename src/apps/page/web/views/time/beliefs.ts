@@ -1,30 +1,36 @@
-/** What nodes believe of one node, the subject, over time. Times are milliseconds since the recording began. */
+/**
+ * Tracks what the other nodes believe about one node, the subject, over time. Times are in milliseconds since the start
+ * of the recording.
+ */
 import { CRASHED, type Scene } from './scene.ts';
 
 /** The values of RecordedBeliefs.changes. */
 export const [ALIVE, SUSPECT, DEAD] = [0, 1, 2];
 const UNKNOWN = 3;
 
-/** A change of what a node believes of the subject, or of whether that counts because the node is up. */
+/**
+ * An event that affects the beliefs about the subject: a node changes its belief, or goes up or down. Only nodes that
+ * are up are counted.
+ */
 interface Turn {
   readonly time: number;
   readonly node: number;
   readonly belief: number;
-  /** Whether the belief has changed. */
+  /** Whether the node's belief changed in this event. */
   readonly isNew: boolean;
-  /** By belief, how many nodes that are up hold it afterwards. */
+  /** For each belief, the number of running nodes that hold it after this event. */
   readonly counts: readonly number[];
 }
 
-/** The beliefs about a subject. */
+/** The history of beliefs about a subject. */
 export interface Reputation {
-  /** By node, what it believes at first. */
+  /** The initial belief of each node. */
   readonly first: Uint8Array;
-  /** The first has only the counts at the beginning. */
+  /** The events in chronological order. The first entry is a placeholder that holds only the initial counts. */
   readonly turns: readonly Turn[];
 }
 
-/** Returns the beliefs about a node. The recording must have beliefs. */
+/** Computes the history of beliefs about a node. The recording must include beliefs. */
 export function reputationOf({ recording, names }: Scene, subject: number): Reputation {
   const { hasFullViews, joiners, changes } = recording.beliefs!;
   const { times, nodes, peers, values } = changes!;
@@ -63,7 +69,10 @@ export function reputationOf({ recording, names }: Scene, subject: number): Repu
   return { first, turns };
 }
 
-/** Returns the nodes worth a look: those that crash, and then those that others doubt, the most doubted first. */
+/**
+ * Returns the nodes worth inspecting: first the nodes that go down, then those that are suspected or declared dead
+ * (most often first), then those that join late.
+ */
 export function notableNodes({ recording }: Scene): number[] {
   const { changes, joiners } = recording.beliefs!;
   const outages = recording.outages!;
@@ -77,7 +86,7 @@ export function notableNodes({ recording }: Scene): number[] {
   return [...new Set([...down, ...doubted, ...joiners])];
 }
 
-/** Something that happened to a subject, or to what others believe of it. */
+/** A notable change in a subject's state, or in what other nodes believe about it. */
 export interface Milestone {
   readonly time: number;
   readonly what:
@@ -88,13 +97,13 @@ export interface Milestone {
     | 'declared dead'
     | 'dropped by all'
     | 'trusted';
-  /** Who was the first to suspect it or declare it dead. */
+  /** The first node to suspect the subject or declare it dead. */
   readonly by?: number;
-  /** The time since its crash, if it is down. */
+  /** The time since the subject crashed, if it is still down. */
   readonly sinceCrash?: number;
 }
 
-/** Returns the milestones of a subject in the order of time. */
+/** Returns the milestones of a subject in chronological order. */
 export function milestonesOf(
   { recording }: Scene,
   subject: number,

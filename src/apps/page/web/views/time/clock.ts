@@ -1,24 +1,24 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { isTaken, type KeyGroup, useKeyDown, useKeyHelp } from '../../keys.ts';
 
-/** The present of a figure, in milliseconds since its recordings began. */
+/** The playback clock of a figure. Times are in milliseconds since the start of its recordings. */
 export interface Clock {
   readonly time: number;
   readonly length: number;
   readonly isPlaying: boolean;
-  /** Recorded time for each real time, and its choices. */
+  /** `speed` is the ratio of recorded time to real time. `speeds` lists the speeds that the user can select. */
   readonly speed: number;
   readonly speeds: readonly number[];
   setSpeed(speed: number): void;
   toggle(): void;
-  /** Pauses at a time. */
+  /** Seeks to a time and pauses. */
   goTo(time: number): void;
-  /** Pauses a number of steps further. */
+  /** Seeks forward or backward by a number of steps and pauses. */
   step(steps: number): void;
 }
 
 const SPEEDS = [1e-5, 1e-4, 1e-3, 1 / 300, 0.01, 1 / 30, 0.1, 1 / 3, 1, 3, 10, 30, 100, 1e3, 1e4];
-/** By default, playing takes at most this long, in milliseconds. */
+/** The maximum duration of playback at the default speed, in milliseconds. */
 const USUAL = 20_000;
 const STEPS = 100;
 
@@ -32,11 +32,12 @@ const KEYS: KeyGroup = {
 };
 
 /**
- * Returns a clock that the keyboard controls too.
+ * Returns a playback clock, and binds the keyboard shortcuts that control it.
  *
- * @param wanted the time to show; null: it plays from the beginning, or with reduced motion shows the end
- * @param subject it begins anew when this changes
- * @param isGrowing whether `length` follows a live run, which it then plays in real time
+ * @param wanted the time to show. If null, playback starts from the beginning, or shows the end if the user prefers
+ * reduced motion
+ * @param subject playback restarts when this value changes
+ * @param isGrowing whether `length` grows with a live run, in which case playback follows the run in real time
  */
 export function useClock(
   length: number,
@@ -70,7 +71,8 @@ export function useClock(
     let before: number | undefined;
     let frame = requestAnimationFrame(function advance(now) {
       const { length, speed, isGrowing } = latest.current;
-      // A hidden tab gets no frames, and must not jump when it is back.
+      // A hidden tab gets no animation frames. Cap the elapsed time so that playback does not jump when the tab is
+      // visible again.
       const passed = Math.min(isGrowing ? Infinity : 250, now - (before ?? now)) * speed;
       before = now;
       setState((was) => {

@@ -4,7 +4,7 @@ import { count } from '../../format.ts';
 import { outcomeTitle, TABLE_OUTCOMES } from './outcomes.ts';
 import { timeText } from './words.ts';
 
-/** A value of a menu, and its text. */
+/** The value and display text of a menu option. */
 export type Option = readonly [value: string, text: string];
 
 interface MenuProps {
@@ -14,7 +14,7 @@ interface MenuProps {
   readonly onChoose: (value: string) => void;
 }
 
-/** A labeled menu; nothing if there is no choice. */
+/** A labeled dropdown. Renders nothing if there are fewer than two options. */
 export function Menu({ label, value, options, onChoose }: MenuProps) {
   if (options.length < 2) return null;
   return (
@@ -31,10 +31,13 @@ export function Menu({ label, value, options, onChoose }: MenuProps) {
   );
 }
 
-/** Maximum number of entries of a menu of numbers. The URL takes any. */
+/** The maximum length of a menu of numbers. Higher numbers can still be selected through the URL. */
 const MOST = 200;
 
-/** Returns the options for the numbers from 1 to `last`; of many, the first ones and those that are `kept`. */
+/**
+ * Returns options for the numbers from 1 to `last`. If there are more than `MOST`, returns only the first `MOST` and
+ * the numbers in `kept`.
+ */
 export function numbered(
   last: number,
   kept: readonly number[],
@@ -45,7 +48,7 @@ export function numbered(
   return [...all].map((number) => [`${number}`, textOf(number)]);
 }
 
-/** Returns the item, from 1, that took longest to reach its last node. */
+/** Returns the 1-based number of the item that took longest to reach its last node. */
 export function slowestOf(items: Recording['items']): number {
   return 1 + items.reduce((worst, { last }, at) => (last > items[worst].last ? at : worst), 0);
 }
@@ -65,14 +68,14 @@ export function itemOptions({ items, item, isRunning }: Recording): Option[] {
   return [['0', 'the whole run'], ...options];
 }
 
-/** The outcomes of the whole runs. */
+/** A table of the outcomes of one or two runs, each over the entire run. */
 export function Outcomes({ sides }: { sides: readonly { label: string; recording: Recording }[] }) {
   const all = sides.map(({ recording }) => recording.outcomes);
   const shown = TABLE_OUTCOMES.filter(({ name, summary }) =>
     all.some((outcomes) => name in outcomes && outcomes[name] !== summary?.omittedAt),
   );
   if (shown.length === 0) return null;
-  // A column has room for the first part of a title that the other one lacks.
+  // Column headers are narrow, so show only the first part of a title that the other title lacks.
   const parts = sides.map(({ label }) => label.split(' · '));
   const headOf = (side: number) =>
     parts[side].find((part) => !parts[1 - side].includes(part)) ?? parts[side][0];

@@ -1,4 +1,7 @@
-/** Draws a moment of a recording on two canvases: below, what changes rarely; above, nodes and messages. */
+/**
+ * Draws a moment of a recording on two stacked canvases. The lower canvas holds what rarely changes; the upper canvas
+ * holds the nodes and messages.
+ */
 import { MessageFate } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
 import { resolveColor, seriesStyle } from '../../charts/colors.ts';
 import { shortName } from '../../graph/names.ts';
@@ -6,10 +9,10 @@ import type { Guide } from './arrangement.ts';
 import { STATES } from './progress.ts';
 import { pathTo, type Scene } from './scene.ts';
 
-/** What a reader has switched off: these names, and "kind NAME" for a kind of messages. */
+/** The elements that the user has hidden. "kind NAME" hides all messages of the kind NAME. */
 export type Hidden = ReadonlySet<'duplicates' | 'tree' | 'edges' | 'graph' | `kind ${string}`>;
 
-/** The places of a scene on a canvas, in pixels. */
+/** The positions of a scene's nodes and guides on a canvas, in pixels. */
 export interface Projection {
   readonly x: Float32Array;
   readonly y: Float32Array;
@@ -23,15 +26,15 @@ export interface Moment {
   readonly scene: Scene;
   /** Milliseconds since the recording began. */
   readonly time: number;
-  /** By node, an index into STATES. */
+  /** The state of each node, as an index into `STATES`. */
   readonly states: Uint8Array;
-  /** The number of entries of `scene.flying`. */
+  /** The number of messages in flight, which is the number of valid entries in `scene.flying`. */
   readonly flying: number;
   readonly hidden: Hidden;
   readonly selected: number | null;
 }
 
-/** Above this number of messages, dots and rings are specks on whole pixels, which are drawn much faster. */
+/** Above this number of messages, dots and rings are drawn as small pixel-aligned squares, which is much faster. */
 const CROWD = 2000;
 
 type Context = CanvasRenderingContext2D;
@@ -41,7 +44,10 @@ type Palette = Readonly<Record<(typeof TOKENS)[number], string>> & {
   readonly font: string;
 };
 
-/** Returns the color of a kind of messages, by its index. The first is that of news, since it has the items. */
+/**
+ * Returns the color for the index of a message kind. The first kind carries the items, so it gets the color of nodes
+ * that have just received an item.
+ */
 export function kindColor(kind: number): string {
   return seriesStyle([2, 1, 3, 4, 7, 5, 6, 0][kind % 8]).color;
 }
@@ -71,7 +77,7 @@ function addDisc(context: Context, x: number, y: number, radius: number): void {
   context.arc(x, y, radius, 0, 2 * Math.PI);
 }
 
-/** Fills a disc. One path of many discs would take far longer than each on its own. */
+/** Fills one disc. Filling discs one at a time is much faster than filling a single path with many discs. */
 function drawDisc(context: Context, x: number, y: number, radius: number): void {
   context.beginPath();
   context.arc(x, y, radius, 0, 2 * Math.PI);
@@ -85,10 +91,10 @@ function addCross(context: Context, x: number, y: number, size: number): void {
   context.lineTo(x + size, y - size);
 }
 
-/** The more lines, the paler they are. */
+/** Returns the opacity for a set of lines: the more lines, the fainter they are. */
 const alphaOf = (lines: number) => Math.min(0.7, Math.max(0.04, 7 / Math.sqrt(lines)));
 
-/** Draws the guides, the edges of the graph, and those that the protocol names. */
+/** Draws the lower canvas: the guides, the edges of the graph, and the overlay edges that the protocol reports. */
 export function drawBelow(
   context: Context,
   at: Projection,
@@ -118,7 +124,7 @@ export function drawBelow(
   stroke(context, palette.edge, 1, alphaOf(2 * lines));
 }
 
-/** Draws the tree, the nodes, the messages, and the path to the selected node. */
+/** Draws the upper canvas: the delivery tree, the nodes, the messages, and the path to the selected node. */
 export function drawAbove(
   context: Context,
   at: Projection,
@@ -172,7 +178,7 @@ function drawLabel(
 ): void {
   const half = context.measureText(text).width / 2 + 2;
   const { clientWidth } = context.canvas;
-  // A label near the edge moves inward, unless its place is out of sight.
+  // Shift a label near the edge inward, unless its anchor is itself outside the canvas.
   const x =
     center < 0 || center > clientWidth
       ? center
@@ -212,16 +218,20 @@ function drawNodes(
   stroke(context, palette.text, 2);
 }
 
-/** By fate, the size of a message's mark beside that of a first copy. */
+/** The size of a message's mark relative to that of a first copy, indexed by `MessageFate`. */
 const SIZES = [0.55, 0.8, 1, 0.9];
 
-/** A first copy is an arrowhead, a duplicate a ring, and any other message a dot. A lost one ends halfway, as a cross. */
+/**
+ * Draws a first copy as an arrowhead, a duplicate as a ring, and any other message as a dot. A lost message stops
+ * halfway and turns into a cross.
+ */
 function drawMessages(context: Context, at: Projection, moment: Moment, palette: Palette): void {
   const { scene, time, flying, hidden } = moment;
   const { senders, receivers, left, arrived, kinds, fates, kindNames } = scene.recording.messages!;
   const isCrowded = flying > CROWD;
   const unit = Math.min(5, Math.max(2.4, 0.7 * at.radius));
-  // Each mark in turn, since a change of color is slow, and so that first copies lie above duplicates.
+  // Draw messages in batches by fate and kind, because changing the color is slow, and so that first copies are drawn
+  // on top of duplicates.
   const marks = new Set<number>();
   for (let index = 0; index < flying; index++) {
     marks.add(fates[scene.flying[index]] * kindNames.length + kinds[scene.flying[index]]);

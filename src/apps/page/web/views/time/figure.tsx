@@ -16,7 +16,7 @@ import { Stage } from './stage.tsx';
 import { Timeline } from './timeline.tsx';
 import { timeText } from './words.ts';
 
-/** What a reader has chosen in a figure; null: nothing. */
+/** The user's selections in a figure. A field is null if nothing is selected. */
 export interface Choices {
   /** Milliseconds since the recordings began. */
   readonly time: number | null;
@@ -25,24 +25,27 @@ export interface Choices {
 }
 
 interface TimedFigureProps {
-  /** One or two recordings, with what tells them apart. */
+  /** One or two recordings, each with a label that distinguishes it. */
   readonly sides: readonly { readonly label: string; readonly recording: Recording }[];
-  /** The choices, if the caller keeps them, as in the URL. */
+  /** The selections, if the caller controls them, for example to store them in the URL. */
   readonly choices?: Choices;
   readonly onChoose?: (changes: Partial<Choices>) => void;
-  /** Playing begins anew when this changes. Default: the first recording. */
+  /** Playback restarts when this value changes. Defaults to the first recording. */
   readonly subject?: unknown;
-  /** Whether the recordings grow, since a live run goes on. */
+  /** Whether the recordings are still growing because a live run is in progress. */
   readonly isGrowing?: boolean;
-  /** Further content of the panel, above and below the explanations. */
+  /** Additional content of the panel: `controls` goes above the explanations, and `children` below. */
   readonly controls?: ComponentChildren;
   readonly children?: ComponentChildren;
 }
 
-/** Delay before the caller learns of a moment, in milliseconds. Browsers allow about 100 changes of the URL in 30 s. */
+/**
+ * The debounce delay before the current time is reported to the caller, in milliseconds. Browsers allow only about 100
+ * URL changes in 30 s.
+ */
 const REST = 350;
 
-/** Plays one or two recordings on one timeline, and explains the node that a reader selects. */
+/** Plays back one or two recordings on a shared timeline, and explains what happened to the selected node. */
 export function TimedFigure(props: TimedFigureProps) {
   const { sides, isGrowing = false, controls, children } = props;
   const [own, setOwn] = useState<Choices>({ time: null, node: null, arrangement: null });
@@ -55,7 +58,7 @@ export function TimedFigure(props: TimedFigureProps) {
   const { time, isPlaying, goTo } = clock;
   useEffect(() => {
     if (isPlaying || props.onChoose === undefined) return;
-    // At the end, a link should play the recording.
+    // Report no time at the end of the recording, so that a copied link plays it from the beginning.
     const timer = setTimeout(() => onChoose({ time: time < length ? time : null }), REST);
     return () => clearTimeout(timer);
   }, [isPlaying ? null : time]);
@@ -68,7 +71,7 @@ export function TimedFigure(props: TimedFigureProps) {
     () =>
       scenes.map((scene, side) => ({
         progress: progressOf(scene, subjects[side] ?? 0),
-        // A recording has all deliveries of its item, so that curve holds after its end.
+        // The recording of an item includes all its deliveries, so its curve remains valid after the recording ends.
         end: scene.recording.item > 0 ? length : scene.recording.length,
       })),
     [scenes, subjects],
@@ -136,7 +139,10 @@ export function TimedFigure(props: TimedFigureProps) {
   );
 }
 
-/** Returns the node that a scene is about: the selected one, or for beliefs by default the most notable. */
+/**
+ * Returns the node that a scene focuses on: the selected node or, in a recording of beliefs, the most notable node by
+ * default.
+ */
 function subjectOf(scene: Scene, selected: number | null): number | null {
   if (selected !== null && selected < scene.names.length) return selected;
   return scene.recording.beliefs ? (notableNodes(scene)[0] ?? 0) : null;
@@ -146,17 +152,18 @@ interface ExplanationsProps extends Pick<Explaining, 'onTime'> {
   readonly scenes: readonly Scene[];
   readonly labels: readonly string[];
   readonly subjects: readonly (number | null)[];
-  /** The node that the reader has selected. */
+  /** The node that the user has selected. */
   readonly node: number | null;
   readonly onSelect: (node: number | null) => void;
 }
 
-/** For each scene: what it comes to, or what happens to its subject. */
+/** Summarizes each scene or, if the scene has a subject node, explains what happened to that node. */
 function Explanations({ scenes, labels, subjects, node, onSelect, onTime }: ExplanationsProps) {
   const box = useRef<HTMLDivElement>(null);
   const before = useRef(node);
   useEffect(() => {
-    // The button that was pressed may be gone, and on a phone the answer is out of sight.
+    // Move the focus here, because the pressed button may have been removed, and on a phone the explanation is off
+    // screen.
     if (before.current !== node) box.current!.focus();
     before.current = node;
   }, [node]);

@@ -13,20 +13,23 @@ import { LiveRuns } from '../simulations/live-runs.tsx';
 import { itemOptions, Menu, numbered, type Option, Outcomes, slowestOf } from './controls.tsx';
 import { type Choices, TimedFigure } from './figure.tsx';
 
-/** The values of `beside` in the URL that name no execution. A live run has its prediction by default. */
+/**
+ * The special values of the URL parameter `beside`, which otherwise names an execution. By default, a live run is shown
+ * beside its prediction.
+ */
 const [NOTHING, PREDICTION] = ['nothing', 'prediction'];
-/** Maximum number of other simulations that are offered beside a run: the latest ones. */
+/** The maximum number of other simulations offered for a side-by-side view. The newest are chosen. */
 const MOST_BESIDE = 24;
 
 const keyOf = ({ folder, summary }: TimedExecution) => `${folder}:${summary.execution}`;
 
 function change(changes: Record<string, string | null>): void {
-  // The figure reports its moment after a pause, by which time the reader may have left.
+  // The figure reports its time after a delay, by which point the user may have navigated to another view.
   const { view, params } = parsePlace(location.hash);
   if (view === 'time') goTo(linkWith(view, params, changes), { replace: true });
 }
 
-/** A stored or live run in time, alone or beside another. */
+/** Shows a stored timed run or a live run, alone or side by side with another run. */
 const TimeView: PageView = ({ params }) => {
   const { folder, graph, execution, run, node } = runParamsOf(params);
   const { own, others, besideKey, error } = useChoiceOfExecutions(
@@ -153,7 +156,10 @@ const TimeView: PageView = ({ params }) => {
   );
 };
 
-/** Loads the execution that the URL names, and those on a graph of the same name that can stand beside it. */
+/**
+ * Loads the execution that the URL names, and the other executions that can be shown beside it because their graph has
+ * the same name.
+ */
 function useChoiceOfExecutions(
   folder: string,
   graph: string,

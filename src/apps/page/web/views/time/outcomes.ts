@@ -1,4 +1,4 @@
-/** The outcomes of timed runs that the web UI shows, in the words and units of the terminal's tables. */
+/** The outcomes of timed runs that the web UI shows, with the same names and units as the CLI's tables. */
 import { capitalized } from '../../../../../analysis/answer/format.ts';
 import { SUBJECTS } from '../../../../../simulation/record/outcome-declaration.ts';
 import { OUTCOMES_IN_TIME, type RunOutcome } from '../../../../../simulation/record/outcomes.ts';
@@ -16,9 +16,9 @@ const PER: Partial<Record<RunOutcome['dimension'], string>> = {
   'event rate': ' per node and hour',
 };
 
-/** Returns what an outcome is called where no note says its unit. */
+/** Returns the title of an outcome, with a suffix such as "per node" for use where no note explains the unit. */
 export function outcomeTitle({ heading, label = heading, dimension, subject }: RunOutcome): string {
   const name = subject === 'delivery time' ? label : heading;
-  // A name such as p99 keeps its letters.
+  // Do not capitalize percentile names such as p99.
   return `${/^p\d/.test(name) ? name : capitalized(name)}${PER[dimension] ?? ''}`;
 }

@@ -4,14 +4,14 @@ import { Name } from '../../name.tsx';
 import { pathTo, type Scene } from './scene.ts';
 import { roundPath, SPENT, stepText, timeText } from './words.ts';
 
-/** What the explanations of a figure can do with it. */
+/** The props of a figure's explanations: the scene, and callbacks that select a node or seek to a time. */
 export interface Explaining {
   readonly scene: Scene;
   readonly onSelect: (node: number) => void;
   readonly onTime: (time: number) => void;
 }
 
-/** Says how far the item got, and leads to the node that got it last. */
+/** Summarizes how many nodes the item reached, with a button that selects the last node to receive it. */
 export function Spread({ scene, onSelect }: Explaining) {
   const { recording, names, hopOf, deliveries } = scene;
   const { reached = 0, receivers = 0, last = 0 } = recording.items[recording.item - 1] ?? {};
@@ -43,7 +43,7 @@ export function Spread({ scene, onSelect }: Explaining) {
   );
 }
 
-/** Explains when a node got its first copy: along which path, and on what the time was spent. */
+/** Explains how a node received its first copy: along which path, and what the time was spent on. */
 export function Path({ scene, node, onSelect, onTime }: Explaining & { node: number }) {
   const { names, recording } = scene;
   const path = pathTo(scene, node);

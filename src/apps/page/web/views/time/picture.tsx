@@ -10,7 +10,7 @@ import { countUpTo } from './scene.ts';
 type Section = ReturnType<Movable['getState']>;
 type Size = readonly [width: number, height: number];
 
-/** The section that shows all nodes. */
+/** The viewport that shows all nodes. */
 export const WHOLE: Section = { x: 0.5, y: 0.5, ratio: 1 };
 
 interface PictureProps {
@@ -23,11 +23,14 @@ interface PictureProps {
   readonly onSelect: (node: number | null) => void;
 }
 
-/** The space around the nodes, and the least distance from which a click finds one, in pixels. */
+/**
+ * `PADDING` is the margin around the nodes, and `REACH` the minimum radius within which a click selects a node, both in
+ * pixels.
+ */
 const PADDING = 32;
 const REACH = 12;
 
-/** A moment of a recording, which can be moved and zoomed by mouse and keyboard. */
+/** Draws a moment of a recording. The user can pan and zoom with the mouse or the keyboard. */
 export function Picture({
   moment,
   arrangement,
@@ -86,7 +89,7 @@ export function Picture({
         tabIndex={0}
         ref={box}
         style={{ touchAction: section.ratio < 1 ? 'none' : 'auto' }}
-        // Clicks do not move the focus here, so that the page's shortcuts keep working.
+        // Keep clicks from moving the focus here, so that the view's keyboard shortcuts keep working.
         onMouseDown={(event) => event.preventDefault()}
         onPointerDown={() => {
           dragged.current = 0;
@@ -129,7 +132,7 @@ export function Picture({
   );
 }
 
-/** Returns the context of an empty canvas, in CSS pixels. */
+/** Resizes and clears a canvas, and returns its context, scaled to CSS pixels. */
 function cleared(canvas: HTMLCanvasElement, size: Size): CanvasRenderingContext2D {
   const [width, height] = size.map((length) => Math.round(length * devicePixelRatio));
   if (canvas.width !== width || canvas.height !== height) Object.assign(canvas, { width, height });
@@ -155,7 +158,7 @@ function project(
   const fit = Math.min(room(width, right - left), room(height, bottom - top));
   const scale = fit / section.ratio;
   const side = Math.min(width, height) / section.ratio;
-  // The y axis of a section points up.
+  // The y axis of the viewport points up, unlike that of the canvas.
   const toX = (at: number) =>
     width / 2 + (at - (left + right) / 2) * scale - (section.x - 0.5) * side;
   const toY = (at: number) =>

@@ -1,40 +1,40 @@
 /**
- * What a picture tells of a recording: how an item spreads, what nodes believe of one of them, or else just the traffic.
- * Times are milliseconds since the recording began.
+ * Derives what the figure shows about a recording: how an item spreads, what the nodes believe about one node, or
+ * otherwise just the traffic. Times are in milliseconds since the start of the recording.
  */
 import { count, counted } from '../../format.ts';
 import { ALIVE, DEAD, reputationOf, SUSPECT } from './beliefs.ts';
 import { countUpTo, type Scene } from './scene.ts';
 
-/** The states of nodes, in the colors of the tokens of these names. */
+/** The display states of nodes. Each is drawn in the color of the CSS variable with the same name. */
 export const STATES = ['unheard', 'news', 'heard'] as const;
 const [UNHEARD, NEWS, HEARD] = STATES.keys();
 
-/** How far something has got in a recording. */
+/** The progress over time of what a recording tracks: an item, the beliefs about a node, or the traffic. */
 export interface Progress {
-  /** By state, its words for the legend; empty if no node has it. */
+  /** The legend text for each state, or an empty string if the state is not used. */
   readonly legend: readonly [string, string, string];
   /** What the curves show. */
   readonly unit: string;
-  /** Points of a time and a share, each of which holds until the next. */
+  /** The points of a step function, as pairs of a time and a share. */
   readonly curve: readonly (readonly [number, number])[];
-  /** The same for suspicions. */
+  /** A second curve for the share of nodes that suspect the subject. */
   readonly doubts?: Progress['curve'];
-  /** Writes the state of each node, and returns a short figure and a sentence. */
+  /** Writes the state of each node at `time` into `states`, and returns a headline number and a description. */
   at(time: number, states: Uint8Array): { figure: string; text: string };
 }
 
-/** Share of a recording's length for which a first copy is news. */
+/** How long a node is highlighted after it receives its first copy, as a share of the recording's length. */
 const FRESH = 0.05;
 
-/** Returns the progress of a scene. `subject` is the node whom beliefs are about. */
+/** Returns the progress of a scene. `subject` is the node that the beliefs are about. */
 export function progressOf(scene: Scene, subject: number): Progress {
   const { item, beliefs } = scene.recording;
   if (item > 0) return ofItem(scene);
   return beliefs ? ofBeliefs(scene, subject) : ofTraffic(scene);
 }
 
-/** Returns a share in percent that is 100 % only for all, and 0 % only for none. */
+/** Formats a share as a percentage, rounding to 100 % or 0 % only if the share is exactly that. */
 function percent(part: number, whole: number): string {
   const rounded = Math.round((100 * part) / whole);
   return `${part === whole ? 100 : part === 0 ? 0 : Math.min(99, Math.max(1, rounded))} %`;
@@ -100,7 +100,7 @@ function ofBeliefs(scene: Scene, subject: number): Progress {
   };
 }
 
-/** Number of points of the curve of traffic. */
+/** The number of points in the traffic curve. */
 const POINTS = 400;
 
 function ofTraffic({ recording }: Scene): Progress {

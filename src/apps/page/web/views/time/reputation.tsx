@@ -5,11 +5,11 @@ import { type Milestone, milestonesOf, notableNodes, reputationOf } from './beli
 import type { Explaining } from './path.tsx';
 import { timeText } from './words.ts';
 
-/** Maximum number of entries of a list that is open at first, and of any. */
+/** A list with at most `FEW` entries is expanded initially. No list shows more than `MOST` entries. */
 const [FEW, MOST] = [8, 40];
 const MOST_NOTABLE = 12;
 
-/** Offers the nodes that are down or doubted at some time. */
+/** Shows a button for each node that is down or suspected at some point. */
 export function Notable({ scene, onSelect }: Explaining) {
   const nodes = useMemo(() => notableNodes(scene), [scene]);
   if (nodes.length === 0) return <p class="finding">No node is ever down or suspected.</p>;
@@ -26,7 +26,7 @@ export function Notable({ scene, onSelect }: Explaining) {
   );
 }
 
-/** Says what others believe of a node over time, and what it believes of them. */
+/** Shows what other nodes believe about a node over time, and what that node believes about them. */
 export function Beliefs({ scene, node, onTime }: Explaining & { node: number }) {
   const { names, recording } = scene;
   const { hasFullViews, changes } = recording.beliefs!;
@@ -90,7 +90,7 @@ type Entry = readonly [time: number, text: string];
 interface EntriesProps extends Pick<Explaining, 'onTime'> {
   readonly title: string;
   readonly entries: readonly Entry[];
-  /** What to say if there are none. */
+  /** The text to show if there are no entries. */
   readonly none: string;
 }
 

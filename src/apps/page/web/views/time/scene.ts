@@ -1,4 +1,7 @@
-/** A recording, arranged to say quickly what holds at any time. Times are milliseconds since it began. */
+/**
+ * Indexes a recording so that its state at any time can be looked up quickly. Times are in milliseconds since the start
+ * of the recording.
+ */
 import type {
   RecordedChanges,
   RecordedHop,
@@ -6,27 +9,27 @@ import type {
 } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
 import { firstAbove } from '../../../../../graph/search.ts';
 
-/** A recording with its indexes. */
+/** A recording with its lookup structures. */
 export interface Scene {
   readonly recording: Recording;
   readonly names: readonly string[];
-  /** By node, its first copy of the item. */
+  /** For each node, the hop that delivered its first copy of the item. */
   readonly hopOf: readonly (RecordedHop | undefined)[];
-  /** The hops that count, in the order of time. */
+  /** The hops that count as deliveries, in chronological order. */
   readonly deliveries: readonly RecordedHop[];
-  /** For how long each node has used each edge, as parallel lists. */
+  /** The time spans during which nodes used their edges to peers, as parallel arrays. */
   readonly edges: Readonly<Record<'nodes' | 'peers' | 'from' | 'until', readonly number[]>>;
-  /** Writes the indexes of the messages that are on their way into `flying`, and returns their number. */
+  /** Writes the indices of the messages that are in flight at `time` into `flying`, and returns their count. */
   findFlying(time: number): number;
   readonly flying: Uint32Array;
-  /** Returns by node whether it is up (0), paused (1) or crashed (2). The array is reused. */
+  /** Returns the status of each node at `time`: up (0), paused (1) or crashed (2). The array is reused between calls. */
   outagesAt(time: number): Uint8Array;
 }
 
-/** The value of a node that has crashed in `outagesAt`. */
+/** The status of a crashed node in the result of `outagesAt`. */
 export const CRASHED = 2;
 
-/** Returns the number of ascending times that are not after a time. */
+/** Returns how many entries of the sorted array `times` are at most `time`. */
 export function countUpTo(times: ArrayLike<number>, time: number): number {
   return firstAbove(times, time, 0, times.length);
 }
@@ -38,7 +41,7 @@ export function sceneOf(recording: Recording): Scene {
   const outages = recording.outages!;
   const hopOf = Array<RecordedHop | undefined>(names.length);
   for (const hop of recording.hops) hopOf[hop.node] = hop;
-  /** By message, when it and all before it have arrived. */
+  /** For each message, the time by which it and all earlier messages have arrived. */
   const landed = Float64Array.from(arrived);
   for (let at = 1; at < landed.length; at++) landed[at] = Math.max(landed[at], landed[at - 1]);
   const flying = new Uint32Array(left.length);
@@ -83,7 +86,10 @@ function spansOf({ times, nodes, peers, values }: RecordedChanges, count: number
   return spans;
 }
 
-/** Returns the hops by which a node got its first copy, from the earliest that is known; none if it got no copy. */
+/**
+ * Returns the hops along which a node received its first copy, starting with the earliest known hop. The path is empty
+ * if the node received no copy.
+ */
 export function pathTo({ recording, hopOf }: Scene, node: number): RecordedHop[] {
   const path: RecordedHop[] = [];
   for (let hop = hopOf[node]; hop !== undefined; hop = recording.hops[hop.before ?? -1]) {

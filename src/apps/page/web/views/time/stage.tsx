@@ -18,16 +18,19 @@ interface StageProps
   readonly time: number;
   readonly selected: number | null;
   readonly arrangement: ArrangementName;
-  /** As for `arrange`. */
+  /** The arrival time that maps to the outermost circle; see `arrange`. */
   readonly latest: number;
   /** The heading. */
   readonly children: ComponentChildren;
 }
 
-/** Up to these numbers, the edges of the graph and those of the protocol are drawn at first. More are a fog. */
+/**
+ * The maximum numbers of graph edges and of overlay edges that are shown by default. More edges would obscure the
+ * picture.
+ */
 const [FEW_LINKS, FEW_EDGES] = [400, 5000];
 
-/** A recording at a moment: how far it has got, its picture, and switches for what that shows. */
+/** Shows a recording at one moment: its progress, the picture, and a legend with toggles. */
 export function Stage(props: StageProps) {
   const { scene, progress, selected, arrangement: name, latest, children, ...view } = props;
   const { length, network, edgesName } = scene.recording;
@@ -45,7 +48,7 @@ export function Stage(props: StageProps) {
   );
   const states = useMemo(() => new Uint8Array(scene.names.length), [scene]);
   const { figure, text, moment } = useMemo(() => {
-    // Beside a longer recording, this one has nothing of the time after its end.
+    // When shown beside a longer recording, this recording has no data after its own end, so no messages are drawn.
     const flying = props.time > length ? 0 : scene.findFlying(time);
     return {
       ...progress.at(time, states),
@@ -74,10 +77,10 @@ export function Stage(props: StageProps) {
   );
 }
 
-/** Lays out the graph of a scene in a worker. Returns the latest places; null before the first. */
+/** Lays out the graph of a scene in a worker. Returns the latest positions, or null until the first arrive. */
 function useLinks(scene: Scene | null): Places | null {
   const network = scene?.recording.network;
-  // Each item has a recording of its own, with the same graph.
+  // Key the layout by the edges, because each item has a separate recording of the same graph.
   const key = useMemo(() => `${network?.sources} ${network?.targets}`, [network]);
   const [laid, setLaid] = useState<{ key: string; places: Places }>();
   useEffect(() => network && layOut(network, null, (places) => setLaid({ key, places })), [key]);
@@ -89,7 +92,7 @@ interface LegendProps extends Pick<StageProps, 'scene' | 'progress'> {
   readonly onHidden: (hidden: Hidden) => void;
 }
 
-/** Explains the marks that a recording has, and switches them. */
+/** The legend for the marks that occur in a recording, with checkboxes to hide them. */
 function Legend({ scene, progress, hidden, onHidden }: LegendProps) {
   const { messages, network, edgesName, hops, outages } = scene.recording;
   const [kinds, fates] = [new Set(messages!.kinds), new Set(messages!.fates)];

@@ -12,7 +12,7 @@ interface TimelineProps {
   readonly sides: readonly { readonly progress: Progress; readonly end: number }[];
 }
 
-/** The curves of one or two recordings, on which users select a moment. */
+/** Shows the progress curves of one or two recordings and lets the user select a moment. */
 export function Timeline({ clock, sides }: TimelineProps) {
   const { time, length, speed, speeds } = clock;
   const place = (at: number) => `${(100 * at) / (length || 1)}%`;
@@ -93,7 +93,7 @@ export function Timeline({ clock, sides }: TimelineProps) {
   );
 }
 
-/** Returns a curve of steps in a box of 1000 by 100, with at most one step for each unit of its width. */
+/** Returns the SVG path of a step curve in a box of 1000 by 100, with at most one step per unit of width. */
 function pathOf(curve: Progress['curve'], end: number, length: number): string {
   const across = (time: number) => Math.round((1000 * Math.max(0, time)) / (length || 1));
   const steps = new Map([[0, 0], ...curve.map(([time, share]) => [across(time), share] as const)]);

@@ -1,4 +1,4 @@
-/** Times and the steps of paths in words. */
+/** Formats times and the steps of delivery paths. */
 import { formatValue } from '../../../../../analysis/answer/format.ts';
 import {
   type RecordedHop,
@@ -6,18 +6,18 @@ import {
   StepKind,
 } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
 
-/** Returns milliseconds as the terminal's tables do: "412 ms", "1.30 s". A round one has no trailing zeros. */
+/** Formats milliseconds like the CLI's tables: "412 ms", "1.30 s". With `isRound`, trailing zeros are omitted. */
 export function timeText(time: number, isRound = false): string {
   if (!isRound) return formatValue(time, { dimension: 'time' });
   return time >= 1000 ? `${Number((time / 1000).toPrecision(10))} s` : `${time} ms`;
 }
 
-/** Returns the kind of a message in words: "ping req". */
+/** Formats a message kind for display: "ping req" for "ping_req". */
 export function kindText(kind: string): string {
   return kind.replaceAll('_', ' ');
 }
 
-/** What the time of steps is spent on, in the order of legends. */
+/** Describes what each kind of step spends its time on, in legend order. */
 export const SPENT = new Map<StepKind, string>([
   [StepKind.LINK, 'on links'],
   [StepKind.UPLINK, 'queued or being sent'],
@@ -26,7 +26,7 @@ export const SPENT = new Map<StepKind, string>([
   [StepKind.OUTAGE, 'waiting for nodes that were down'],
 ]);
 
-/** Says what a step was spent on. */
+/** Describes what a step's time was spent on. */
 export function stepText(
   { kind, node, peer, name, cause }: RecordedStep,
   names: readonly string[],
@@ -46,17 +46,20 @@ export function stepText(
   }
 }
 
-/** A path with times that are rounded so that its parts still add up. All are in units of its last digit. */
+/**
+ * A path whose times are rounded so that the steps still add up to the total. All times are integers, in units of the
+ * last displayed digit.
+ */
 export interface RoundedPath {
-  /** Returns a number of units as milliseconds: "12.5 ms". */
+  /** Formats a time in these units as milliseconds: "12.5 ms". */
   text(units: number): string;
-  /** By hop: its time, and the duration of each step. */
+  /** The arrival time of each hop, and the durations of its steps. */
   readonly hops: readonly { readonly time: number; readonly steps: readonly number[] }[];
-  /** The sums of the steps by kind, the largest first. */
+  /** The total duration of each kind of step, largest first. */
   readonly totals: readonly (readonly [StepKind, number])[];
 }
 
-/** Rounds the times at which steps end, and takes their differences. */
+/** Rounds a path. Rounds the end time of each step and takes the differences, so that rounding errors do not accumulate. */
 export function roundPath(path: readonly RecordedHop[]): RoundedPath {
   const digits = path.at(-1)!.time < 10 ? 3 : 1;
   const round = (time: number) => Math.round(Math.round(time * 1000) / 10 ** (3 - digits));

@@ -13,8 +13,9 @@ import '../compare/compare.css';
 import './trend.css';
 
 /**
- * Shows an outcome against a setting. Parameters of the URL: `with` names each simulation as "folder", or one of its
- * executions as "folder/graph/execution"; `outcome`, `by` and `panels` are the flags of `gossip compare`.
+ * Shows an outcome as a function of a setting. The URL parameter `with` names each simulation as "folder", or one of
+ * its executions as "folder/graph/execution". The parameters `outcome`, `by` and `panels` correspond to the flags of
+ * `gossip compare`.
  */
 const Trend: PageView = ({ params }) => {
   const list = [...new Set(params.getAll('with'))];
@@ -25,7 +26,7 @@ const Trend: PageView = ({ params }) => {
   };
   const request = { contestants: list.map(parseSelected), question };
   const { value, error, isPending } = useCall('getTrend', list.length === 0 ? null : request);
-  // The last answer stays visible until the next one arrives, and its choices also after an error.
+  // Keep the previous response visible until the next one arrives. After an error, its choices remain available.
   const last = useRef<{ of: string; told: GetTrendResponse }>(undefined);
   if (value !== undefined) last.current = { of: list.join('\n'), told: value };
   const told = last.current?.of === list.join('\n') ? last.current.told : undefined;

@@ -13,7 +13,10 @@ const SUMMARIES: readonly Option[] = [
   ...[10, 90, 95, 99].map((percent) => ({ name: `p${percent}`, label: `${percent} % quantile` })),
 ];
 
-/** Selects the outcome, its summary over runs, the horizontal axis and the panels, from what the runs allow. */
+/**
+ * Selects the outcome, its statistic over runs, the horizontal axis and the panels, from the options that the runs
+ * support.
+ */
 export function QuestionChoices({
   asked,
   told,
@@ -22,7 +25,7 @@ export function QuestionChoices({
   /** The question in the URL. */
   asked: Pick<Question, 'outcome' | 'by' | 'panels'>;
   told: GetTrendResponse;
-  /** Receives the changed parameters of the URL. */
+  /** Called with the URL parameters that changed. */
   onChange: (changes: Readonly<Record<string, string>>) => void;
 }) {
   const { outcomes, variables, hasSeveralGraphs } = told;
@@ -35,7 +38,7 @@ export function QuestionChoices({
     name,
     label: `graph: ${label}`,
   }));
-  // A default cannot be removed, only replaced.
+  // An empty value selects the default axis, so it is not offered while that default is already in use.
   const nothing =
     asked.by !== '' || by === '' ? [{ name: '', label: by ? 'automatic' : 'nothing' }] : [];
   const others = variables.filter(({ name }) => name !== by);
@@ -60,7 +63,7 @@ export function QuestionChoices({
           label="Against"
           value={by}
           options={[...nothing, ...variables, ...measures]}
-          // The panels may have the new variable, or one that it replaces.
+          // Reset the panels, because they may be split by the new variable or by one that it replaces.
           onChange={(name) => onChange({ by: name, panels: '' })}
         />
       )}
@@ -87,7 +90,7 @@ function Select({
   options: readonly Option[];
   onChange: (name: string) => void;
 }) {
-  // A link can have any value that the command accepts.
+  // The URL can hold any value that `gossip compare` accepts, including values that are not in the list.
   const isOffered = options.some(({ name }) => name === value);
   return (
     <label class="row tight">

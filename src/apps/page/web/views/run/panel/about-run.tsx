@@ -16,7 +16,7 @@ export interface AboutRunProps {
   readonly params: URLSearchParams;
 }
 
-/** A run: its simulation's properties, and controls that select another run. */
+/** Shows the properties of a run's simulation, and controls for selecting another run. */
 export function AboutRun({ about, run, params }: AboutRunProps) {
   const { simulation, graphs, executions, summaries } = about;
   const parameters = executions.find(({ execution }) => execution === run.execution)?.parameters;

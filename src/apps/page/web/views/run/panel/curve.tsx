@@ -4,20 +4,26 @@ import { LineChart } from '../../../charts/line-chart.tsx';
 import { byRound } from '../../../charts/lines.ts';
 
 interface CurveProps {
-  /** The figures by round. When rounds are added, this is a new array or `known` is a new object. */
+  /**
+   * The statistics of each round. To trigger a redraw when rounds are added, pass a new array here or a new object as
+   * `known`.
+   */
   readonly rounds: readonly RoundFigures[];
   readonly known: unknown;
   readonly isMean: boolean;
   readonly isRumor?: boolean;
   /** The selected round. */
   readonly round: number;
-  /** Called when a round is selected; absent: rounds cannot be selected. */
+  /** Called when the user selects a round. If omitted, rounds cannot be selected. */
   readonly onPick?: (round: number) => void;
   /** The name of downloaded files. */
   readonly fileName: string;
 }
 
-/** The progress of a run: nodes with the final value and distinct values by round or, for mean, the spread. */
+/**
+ * Plots the progress of a run by round: the number of nodes with the final value and the number of distinct values or,
+ * for the `mean` aggregate, the spread.
+ */
 export function Curve({ rounds, known, isMean, isRumor, round, onPick, fileName }: CurveProps) {
   const [logarithmic, setLogarithmic] = useState(true);
   const lines = useMemo(() => {

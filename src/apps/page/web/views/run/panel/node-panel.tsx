@@ -19,21 +19,24 @@ interface NodePanelProps {
   readonly name: string;
   /** The node's value at the selected moment. */
   readonly value: number;
-  /** The node's faults at that moment, such as "down"; empty: none. */
+  /** The faults that affect the node at the selected moment, such as "down", or an empty string if there are none. */
   readonly faults: string;
-  /** The last completed round at that moment. */
+  /** The last round that is complete at the selected moment. */
   readonly round: number;
   readonly known: KnownHistory;
   readonly onRound: (round: number) => void;
   readonly onSelect: (node: number | null) => void;
-  /** A new object moves the focus to this panel, after a search for the node. */
+  /** The result of the latest node search. Passing a new object moves the focus to this panel. */
   readonly found: { readonly node: number } | null;
 }
 
-/** Delay before details of a round are requested, in milliseconds, to skip rounds while scrubbing. */
+/**
+ * The debounce delay before a round's details are requested, in milliseconds. It avoids a request for every round while
+ * the user scrubs.
+ */
 const PAUSE = 200;
 
-/** The history of a node: its values, its neighbors and exchanges, and how it selected its last partner. */
+/** The history of a node: its values, its neighbors and exchanges, and how it selected its most recent partner. */
 export function NodePanel(props: NodePanelProps) {
   const { node, name, value, known, found, onSelect, onRound } = props;
   const { folder, graph, execution, run } = props.place;
@@ -95,7 +98,10 @@ export function NodePanel(props: NodePanelProps) {
   );
 }
 
-/** When a node learns a rumor, and forgets it if it comes back with amnesia. Each round can be selected. */
+/**
+ * Lists the rounds in which a node learns the rumor, or forgets it by restarting with amnesia. Clicking a round selects
+ * it.
+ */
 function Learning({
   values,
   rumor,
@@ -128,10 +134,13 @@ interface NodeHistoryProps {
   readonly onSelect: (node: number) => void;
 }
 
-/** Number of neighbors and changes shown at first. */
+/** The number of neighbors and rumor changes that are shown initially. */
 const FEW = 20;
 
-/** A node's neighbors, with the weights of its next selection and the number of exchanges. */
+/**
+ * A table of a node's neighbors, with each neighbor's weight in the next partner selection and its number of exchanges
+ * with the node.
+ */
 function Neighbors({ history, onSelect }: NodeHistoryProps) {
   const [all, setAll] = useState(false);
   const rows = neighborRows(history);

@@ -3,7 +3,7 @@ import { useId, useState } from 'preact/hooks';
 import { findNodes } from './nodes.ts';
 
 export interface NodeSearchProps {
-  /** By node. */
+  /** The name of each node. */
   readonly names: readonly string[];
   readonly onFind: (node: number) => void;
   /** A reference to the input, so that a shortcut can focus it. */
@@ -29,7 +29,7 @@ export function NodeSearch({ names, onFind, field }: NodeSearchProps) {
       class="node-search"
       onSubmit={(event) => {
         event.preventDefault();
-        // The state can be one key behind what was typed.
+        // Read the input element directly, because the state can lag one keystroke behind it.
         find(event.currentTarget.querySelector('input')!.value);
       }}
     >
@@ -46,7 +46,7 @@ export function NodeSearch({ names, onFind, field }: NodeSearchProps) {
             const text = event.currentTarget.value;
             setTyped(text);
             setMissed(false);
-            // The user selected a suggestion instead of typing.
+            // Search immediately if the user picked a suggestion rather than typing.
             const { inputType } = event as InputEvent;
             if (inputType === undefined || inputType === 'insertReplacementText') find(text);
           }}

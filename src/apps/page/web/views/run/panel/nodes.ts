@@ -1,7 +1,7 @@
 import type { GetNodeResponse } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { formatNumber } from '../../../charts/axis.ts';
 
-/** Returns nodes by name, ignoring case. Exact matches come first, then prefixes, then other matches. */
+/** Searches nodes by name, ignoring case. Exact matches come first, then prefix matches, then substring matches. */
 export function findNodes(names: readonly string[], typed: string, most: number): number[] {
   const wanted = typed.trim().toLowerCase();
   if (wanted === '') return [];
@@ -17,17 +17,17 @@ export function findNodes(names: readonly string[], typed: string, most: number)
   return [...same, ...beginning, ...having].slice(0, most);
 }
 
-/** A neighbor of a node, with their exchanges so far. */
+/** A neighbor of a node, with the exchanges between the two so far. */
 interface NeighborRow {
   readonly node: number;
   readonly name: string;
   readonly weight: number;
-  /** The probability that the node selects it next, 0..1. */
+  /** The probability that the node selects this neighbor next, from 0 to 1. */
   readonly chance: number;
-  /** The number of exchanges that the node (`asked`) and the neighbor (`answered`) initiated. */
+  /** `asked` counts the exchanges that the node initiated, and `answered` counts those that the neighbor initiated. */
   readonly asked: number;
   readonly answered: number;
-  /** The round of their last exchange; null: none yet. */
+  /** The round of their most recent exchange, or null if they have had none. */
   readonly lastRound: number | null;
 }
 
@@ -37,7 +37,7 @@ export function neighborRows({
   meetings,
 }: Pick<GetNodeResponse, 'neighbors' | 'meetings'>): NeighborRow[] {
   const met = new Map(meetings.map((meeting) => [meeting.node, meeting]));
-  // Scaled, since the sum of large weights could overflow.
+  // Divide all weights by the largest weight, because the sum of large weights could overflow.
   const greatest = neighbors.reduce((most, { weight }) => Math.max(most, weight), 0);
   const sum = neighbors.reduce(
     (so, { weight }) => so + (greatest === 0 ? 1 : weight / greatest),
@@ -57,10 +57,11 @@ export function neighborRows({
 }
 
 /**
- * Returns the rounds in which a node learns or forgets a rumor, each with the beginning of its sentence.
+ * Returns the rounds in which a node learns or forgets a rumor, each with the start of a sentence that describes the
+ * change.
  *
- * @param values by round; null: the history omits the round
- * @param rumor the value of nodes that know it
+ * @param values the node's value in each round, or null for a round that the history omits
+ * @param rumor the value of nodes that know the rumor
  */
 export function changesOf(
   values: readonly (number | null)[],
@@ -76,7 +77,10 @@ export function changesOf(
   });
 }
 
-/** Describes what an exchange did to a node. `rumor` is the value of nodes that know it; null: there is none. */
+/**
+ * Describes how an exchange changed a node's value. `rumor` is the value of nodes that know the rumor, or null if the
+ * run does not spread a rumor.
+ */
 export function ownChangeText(
   { valueBefore, valueAfter }: { valueBefore: number; valueAfter: number },
   rumor: number | null,
@@ -87,7 +91,7 @@ export function ownChangeText(
   return `Its own value ${before === after ? `stayed ${after}` : `went from ${before} to ${after}`}.`;
 }
 
-/** Formats a probability with 3 digits. */
+/** Formats a probability as a percentage with 3 significant digits. */
 export function percent(share: number): string {
   return `${Number((100 * share).toPrecision(3))} %`;
 }

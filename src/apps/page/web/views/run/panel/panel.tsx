@@ -25,7 +25,7 @@ interface PanelProps {
   readonly children: ComponentChildren;
 }
 
-/** The side panel of a run, which folds to leave the space to the graph. */
+/** The side panel of a run. It can be collapsed to give the graph more space. */
 export function Panel({ isOpen, onOpen, children }: PanelProps) {
   return (
     <aside class={isOpen ? 'panel' : 'panel folded'} aria-label="Details">
@@ -44,7 +44,7 @@ export function Panel({ isOpen, onOpen, children }: PanelProps) {
 }
 
 interface RunDetailsProps {
-  /** The title of pictures. */
+  /** The title of exported images. */
   readonly title: string;
   readonly about: GetSimulationResponse;
   readonly run: RunParams;
@@ -58,7 +58,7 @@ interface RunDetailsProps {
   readonly track: Track;
   readonly measure: SizeMeasure | null;
   readonly sized: Sized;
-  /** By node; null: they are hidden. */
+  /** The community of each node, or null if communities are hidden. */
   readonly communities: ArrayLike<number> | null;
   readonly areCommunitiesShown: boolean;
   /** Changes parameters in the URL. */
@@ -66,7 +66,7 @@ interface RunDetailsProps {
   readonly select: (node: number | null) => void;
   readonly onFind: (node: number) => void;
   readonly field: RefObject<HTMLInputElement | null>;
-  /** Selects the run beside this one. */
+  /** The control that selects a second run to show side by side with this run. */
   readonly beside: ComponentChildren;
   /** The details of the selected node. */
   readonly children: ComponentChildren;

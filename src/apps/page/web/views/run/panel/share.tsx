@@ -11,7 +11,7 @@ import type { valueRecords } from './nodes.ts';
 
 const LOCAL_HOSTS = /^(|localhost|127\..*|\[::1\])$/;
 
-/** Ways to show a moment to others: its link, and the downloads in `children`. */
+/** Controls for sharing the selected moment of a run: a link to it, and the download buttons in `children`. */
 export function Share({ link, children }: { link: string; children: ComponentChildren }) {
   const [copied, setCopied] = useState({ url: '', said: '' });
   const url = new URL(link, location.href).href;

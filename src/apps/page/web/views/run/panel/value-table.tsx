@@ -12,12 +12,12 @@ import { describeFaults } from '../words.ts';
 export interface ValueTableProps {
   readonly names: readonly string[];
   readonly values: Float64Array;
-  /** The value of nodes that know the rumor; null: the values are no rumor. */
+  /** The value of nodes that know the rumor, or null if the run does not spread a rumor. */
   readonly rumor: number | null;
-  /** By node: above 0 if it holds the final value. */
+  /** For each node, a value above 0 if the node holds the final value. */
   readonly held: Uint8Array;
   readonly affected?: Affected;
-  /** The run, if its values are only known in 256 steps and exact ones must be requested; null: they are exact. */
+  /** The run to request exact values for, if `values` is quantized to 256 levels. Null if `values` is already exact. */
   readonly steps: HistoryPlace | null;
   readonly position: Position;
   readonly onSelect?: (node: number) => void;
@@ -35,7 +35,7 @@ export function ValueTable(props: ValueTableProps) {
   );
 }
 
-/** Requests the exact values of a round after it has been selected for a moment. */
+/** Shows the table with exact values, which it requests once the selected round has stopped changing. */
 function ExactRows(props: ValueTableProps & { place: HistoryPlace }) {
   const { folder, graph, execution, run } = props.place;
   const round = useSettled(props.position.round, 200);

@@ -49,14 +49,17 @@ export function GraphOptions(props: GraphOptionsProps) {
 
 interface BesideChoiceProps {
   readonly simulation: Simulation | undefined;
-  /** The other simulations on its graph. */
+  /** The titles of the other simulations that ran on the same graph. */
   readonly titles: ReadonlyMap<Simulation, Title>;
-  /** The folder of the simulation beside this one; empty: none. */
+  /** The folder of the simulation that is shown side by side with this one, or an empty string if there is none. */
   readonly chosen: string;
   readonly onChoose: (folder: string) => void;
 }
 
-/** Selects a simulation whose run is shown beside this one: on the same graph, and if possible with the same seed. */
+/**
+ * Selects another simulation on the same graph, whose run is then shown side by side with this run. Simulations with
+ * the same seed are listed first.
+ */
 export function BesideChoice({ simulation, titles, chosen, onChoose }: BesideChoiceProps) {
   const others = [...titles.keys()];
   const isPaired = (one: Simulation) => one.seed === simulation?.seed;

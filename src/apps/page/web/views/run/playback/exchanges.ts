@@ -18,11 +18,11 @@ export interface Exchange {
   readonly partner: number;
   readonly before: readonly [initiator: number, partner: number];
   readonly after: readonly [initiator: number, partner: number];
-  /** Absent without simulated faults. */
+  /** Whether a message of the exchange was lost. Present only with simulated faults. */
   readonly fate?: Fate;
 }
 
-/** Returns the exchange at an index, from 0. */
+/** Returns the exchange at a zero-based index. */
 export function exchangeAt(exchanges: Exchanges, index: number): Exchange {
   return {
     initiator: exchanges.initiators[index],
@@ -44,8 +44,8 @@ export function applyExchanges(values: Float64Array, exchanges: Exchanges, count
 /**
  * Describes an exchange: "12 asked 33: 7 and 2 → 2", or "12 asked 33: only 33 knows → both know".
  *
- * @param atOnce whether all exchanges of a round take effect at its end
- * @param rumor the value of nodes that know the rumor; null: the values are no rumor
+ * @param atOnce whether all exchanges of a round take effect at the end of the round
+ * @param rumor the value of nodes that know the rumor, or null if the run does not spread a rumor
  */
 export function exchangeText(
   { initiator, partner, before, after, fate }: Exchange,
@@ -69,11 +69,11 @@ export function exchangeText(
 
 /** The exchanges of the requested rounds. */
 export interface KnownExchanges {
-  /** Returns the exchanges of a round; undefined: not loaded yet. */
+  /** Returns the exchanges of a round, or undefined if they are not loaded yet. */
   of(round: number): Exchanges | undefined;
   /** Number of loaded rounds. */
   readonly size: number;
-  /** The reason why they cannot be loaded. */
+  /** Why the exchanges cannot be loaded. */
   readonly problem: string | undefined;
 }
 
@@ -81,12 +81,18 @@ export interface KnownExchanges {
 const MOST_ROUNDS = 64;
 /** Approximate maximum number of exchanges in the cache. */
 const MOST_EXCHANGES = 1_000_000;
-/** A run with at most this number of exchanges is loaded completely. */
+/** If a run has at most this many exchanges, all of its rounds are loaded at once. */
 const FEW_EXCHANGES = 5000;
-/** Delay before a round is requested, in milliseconds, to skip rounds while scrubbing. */
+/**
+ * The debounce delay before a round is requested, in milliseconds. It avoids a request for every round while the user
+ * scrubs.
+ */
 const PAUSE = 80;
 
-/** Requests the exchanges of the rounds near a round; null: of none. */
+/**
+ * Requests the exchanges of `round` and the next two rounds, or of all rounds if the run is short. Requests nothing if
+ * `round` is null.
+ */
 export function useExchangesNear(
   place: HistoryPlace,
   { decoder, isWhole }: KnownHistory,
@@ -101,7 +107,7 @@ export function useExchangesNear(
   return useExchanges(place, isWhole && round !== null ? near : []);
 }
 
-/** Requests the exchanges of some rounds of a run, and caches those of recent rounds. */
+/** Requests the exchanges of the given rounds of a run, and caches the most recently loaded rounds. */
 function useExchanges(place: HistoryPlace, rounds: readonly number[]): KnownExchanges {
   const client = useClient();
   const { version } = useConnection();

@@ -80,7 +80,10 @@ export function useRunKeys(
   });
 }
 
-/** Returns whether the focus is on the timeline, whose arrow keys move by rounds too. */
+/**
+ * Returns whether the target is the timeline slider. The run's shortcuts still apply there, so that its arrow keys also
+ * step by rounds.
+ */
 function isTimeline(target: EventTarget | null): boolean {
   return target instanceof Element && target.matches('.timeline [type=range]');
 }

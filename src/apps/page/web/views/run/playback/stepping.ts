@@ -3,13 +3,13 @@ import type { Position } from '../run-params.ts';
 /** The direction of a step: forward or back. */
 export type Direction = 1 | -1;
 
-/** Returns the number of exchanges of a round; null: not known yet. */
+/** Returns the number of exchanges in a round, or null if it is not known yet. */
 export type CountOf = (round: number) => number | null;
 
-/** The moment before the first round. */
+/** The position before the first round. */
 export const START: Position = { round: 0, exchange: null };
 
-/** Returns the moment after the next or previous round, or the same moment at either end. */
+/** Returns the position at the end of the next or previous round, clamped to the start and end of the run. */
 export function stepRound(
   { round, exchange }: Position,
   direction: Direction,
@@ -20,7 +20,10 @@ export function stepRound(
   return { round: next, exchange: null };
 }
 
-/** Returns the moment after the next or previous exchange; null if the round's number of exchanges is not known yet. */
+/**
+ * Returns the position after the next or previous exchange, or null if the round's number of exchanges is not known
+ * yet.
+ */
 export function stepExchange(
   position: Position,
   direction: Direction,
@@ -43,12 +46,12 @@ export function stepExchange(
   return count <= 1 ? { round: round - 1, exchange: null } : { round, exchange: count - 1 };
 }
 
-/** Returns whether a moment is the end of the run. */
+/** Returns whether a position is the end of the run. */
 export function isEnd({ round, exchange }: Position, last: number): boolean {
   return round >= last && exchange === null;
 }
 
-/** Returns the nearest existing moment for one that a URL names. */
+/** Clamps a position from the URL to the nearest position that exists in the run. */
 export function inRange(position: Position, last: number, countOf: CountOf): Position {
   const { round, exchange } = position;
   if (round > last) return { round: last, exchange: null };
@@ -58,7 +61,10 @@ export function inRange(position: Position, last: number, countOf: CountOf): Pos
     : position;
 }
 
-/** Returns the moment after a round's first exchange, or after the round if it has none. */
+/**
+ * Returns the position after a round's first exchange, or after the round if it has no exchanges. Returns null if the
+ * number of exchanges is not known yet.
+ */
 function firstOf(round: number, countOf: CountOf): Position | null {
   const count = countOf(round);
   if (count === null) return null;
@@ -66,29 +72,35 @@ function firstOf(round: number, countOf: CountOf): Position | null {
 }
 
 /**
- * A moment as a number of rounds. Its fraction is the share of the next round's exchanges that are over: 2.5 is in the
- * middle of round 3.
+ * A position in a run, expressed as a fractional number of rounds. The fractional part is the completed share of the
+ * next round's exchanges: 2.5 is the middle of round 3.
  */
 export type Time = number;
 
-/** Keeps a quotient such as 3 / 7 * 7 from counting as less than 3. */
+/** A tolerance for floating-point error, so that a result such as 3 / 7 * 7 is not rounded down to 2. */
 const SLACK = 1e-6;
 
-/** Returns the time of a position; the middle of the round if its number of exchanges is not known yet. */
+/** Converts a position to a time. Uses the middle of the round if the round's number of exchanges is not known yet. */
 export function timeOf({ round, exchange }: Position, countOf: CountOf): Time {
   if (exchange === null) return round;
   const count = countOf(round);
   return round - 1 + (count === null ? 0.5 : Math.min(1, exchange / count));
 }
 
-/** Returns the last position up to a time. If the exchanges of its round are not known, it is the round before. */
+/**
+ * Returns the latest position at or before a time. If the exchanges of the round in progress are not known, returns the
+ * end of the previous round.
+ */
 export function positionAt(time: Time, countOf: CountOf): Position {
   const round = Math.floor(time + SLACK);
   const exchange = Math.floor((time - round) * (countOf(round + 1) ?? 0) + SLACK);
   return exchange <= 0 ? { round, exchange: null } : { round: round + 1, exchange };
 }
 
-/** Returns how many exchanges of the round in progress are over, with the progress of the next one as a fraction. */
+/**
+ * Returns how many exchanges of the round in progress are complete. The fractional part is the progress of the next
+ * exchange.
+ */
 export function exchangesAt(time: Time, count: number): number {
   return Math.max(0, time - Math.floor(time + SLACK)) * count;
 }

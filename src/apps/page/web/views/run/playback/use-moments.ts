@@ -12,12 +12,12 @@ import {
   timeOf,
 } from './stepping.ts';
 
-/** The selected moment of a run, and functions that select another. */
+/** The selected moment of a run, and functions that change the selection. */
 export interface Moments {
   readonly position: Position;
-  /** The same moment as a number, which moves evenly during playback. */
+  /** The same moment as a fractional number of rounds, which advances smoothly during playback. */
   readonly time: Time;
-  /** The last known round of all runs shown. */
+  /** The highest known round among all runs shown. */
   readonly last: number;
   /** Selects a moment and pauses playback. */
   go(position: Position): void;
@@ -28,20 +28,20 @@ export interface Moments {
   readonly playback: RunPlayback;
   readonly countOf: CountOf;
   readonly exchanges: KnownExchanges;
-  /** Whether messages are slow enough to be seen. */
+  /** Whether playback is paused or slow enough to animate individual messages. */
   readonly isSlow: boolean;
 }
 
 interface MomentsSettings {
   readonly known: KnownHistory;
   readonly place: HistoryPlace;
-  /** The last round of a run beside it; 0: none. */
+  /** The last round of the run that is shown side by side with this run, or 0 if there is none. */
   readonly lastBeside?: number;
   readonly named: Position;
   readonly move: (position: Position) => void;
 }
 
-/** Up to this speed, in rounds per second, messages can be seen. */
+/** The highest speed at which individual messages are animated, in rounds per second. */
 const SLOW = 4;
 
 /** Manages the selected moment of a run and its playback. */
@@ -50,9 +50,9 @@ export function useMoments(settings: MomentsSettings): Moments {
   const { isWhole } = known;
   const own = lastRoundOf(known);
   const last = Math.max(own, lastBeside);
-  // The time since the position, which the URL does not contain.
+  // The playback time that has elapsed since `position`. The URL stores only the position.
   const [since, setSince] = useState(0);
-  // A step that waits until the number of exchanges is known.
+  // A step that was requested but must wait until the round's number of exchanges is known.
   const [pending, setPending] = useState<Direction | null>(null);
   const latest = useRef<PlaybackSettings | null>(null);
   const playback = usePlayback(last, latest);
@@ -114,12 +114,15 @@ export function lastRoundOf({ decoder }: KnownHistory): number {
 /** The speeds offered, in rounds per second. */
 export const SPEEDS = [0.25, 0.5, 1, 2, 4, 8, 16, 60] as const;
 
-/** Duration of a whole run at the initial speed, in seconds, if a speed is close to it. */
+/**
+ * The target duration of a whole run at the default speed, in seconds. The default is the slowest speed that meets this
+ * target, or else the fastest speed.
+ */
 const SHOW = 12;
 
 interface RunPlayback {
   readonly isPlaying: boolean;
-  /** Plays or pauses; starts again from the beginning at the end of the run. */
+  /** Starts or pauses playback. At the end of the run, restarts from the beginning. */
   toggle(): void;
   pause(): void;
   readonly speed: number;
@@ -136,10 +139,11 @@ interface PlaybackSettings {
 }
 
 /**
- * Moves through a run at the selected speed.
+ * Advances through a run at the selected speed.
  *
  * @param last the last round
- * @param latest settings that depend on the playback, so the caller sets them afterwards, in every render
+ * @param latest a ref to the settings that themselves depend on this hook's result. The caller updates it after calling
+ * the hook, on every render.
  */
 function usePlayback(
   last: number,
@@ -157,7 +161,8 @@ function usePlayback(
     let { time } = latest.current!;
     let frame = requestAnimationFrame(function next(now) {
       const { seek, isWhole, isWaiting } = latest.current!;
-      // Limited, so that a hidden tab does not catch up when it is shown again. The first frame may have begun before.
+      // Cap the elapsed time, so that playback does not jump ahead when a hidden tab is shown again. Also clamp it to
+      // 0, because the first frame's timestamp can be earlier than `before`.
       const passed = Math.min(0.1, Math.max(0, (now - before) / 1000));
       before = now;
       frame = requestAnimationFrame(next);

@@ -3,7 +3,7 @@ import type { GraphPicture } from '../../../../../../base/gen/gossip/v1/simulati
 import { useCall } from '../../../calls/use-request.ts';
 import { degreesOf } from '../../../graph/geometry.ts';
 
-/** The measures that node sizes can show, with their labels. */
+/** The graph measures that nodes can be sized by, with their labels. */
 export const MEASURES = {
   degree: 'degree',
   betweenness: 'betweenness',
@@ -13,18 +13,21 @@ export const MEASURES = {
 
 export type SizeMeasure = keyof typeof MEASURES;
 
-/** Returns the measure that a URL names; null: none. */
+/** Parses the name of a measure from a URL parameter. Returns null if it is missing or unknown. */
 export function measureOf(text: string | null): SizeMeasure | null {
   return text !== null && Object.hasOwn(MEASURES, text) ? (text as SizeMeasure) : null;
 }
 
-/** The measure that node sizes show, by node, or the reason why it is missing. */
+/** The per-node values that determine node sizes, or the error that prevented loading them. */
 export interface Sized {
   readonly sizes: ArrayLike<number> | null;
   readonly problem: string | undefined;
 }
 
-/** Returns the measure that node sizes show, by node. Degrees are computed here, other measures by the server. */
+/**
+ * Returns the per-node values of the measure that nodes are sized by. Degrees are computed locally; the server computes
+ * the other measures.
+ */
 export function useSizes(
   folder: string,
   picture: GraphPicture,
@@ -42,7 +45,10 @@ export function useSizes(
   return { sizes: degrees ?? value?.values ?? null, problem: error };
 }
 
-/** Returns the community of each node for the seed of a simulation; null if they are hidden or not loaded yet. */
+/**
+ * Returns the community of each node, detected with the simulation's seed. Returns null if communities are hidden or
+ * not loaded yet.
+ */
 export function useCommunities(folder: string, { name }: GraphPicture, isShown: boolean) {
   const request = isShown ? { folder, graph: name, measure: 'community' } : null;
   return useCall('getMeasure', request).value?.values ?? null;

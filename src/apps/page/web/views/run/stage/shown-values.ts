@@ -15,15 +15,15 @@ import {
 import { applyExchanges, type Exchanges } from '../playback/exchanges.ts';
 import type { Position } from '../run-params.ts';
 
-/** The values and colors of a moment of a run. */
+/** The values and colors of the nodes at one moment of a run. */
 export interface ShownValues {
-  /** By node; the same array at all moments. */
+  /** The value of each node. The array is reused from one moment to the next. */
   readonly values: Float64Array;
   readonly paint: Paint;
   readonly scale: ValueRange;
   readonly final: number;
   readonly isMean: boolean;
-  /** The number of nodes with the final value or, for mean, within the tolerance of it. */
+  /** The number of nodes that hold the final value. For the mean, this counts the nodes within the tolerance. */
   readonly holding: number;
   readonly spread: number;
 }
@@ -54,7 +54,7 @@ export function useShown(
       isRumor: isRumor(beginning),
       affected: rounds.findLast((one) => one.round <= round)?.affected,
     };
-    // Within a round, the figures before it apply: they are counted only after rounds.
+    // Statistics are recorded only at the end of a round, so a round in progress uses those of the previous round.
     const over = exchange === null ? round : round - 1;
     const figures = rounds.findLast((one) => one.round <= over);
     const { final } = beginning;
@@ -65,8 +65,9 @@ export function useShown(
 }
 
 /**
- * Writes the values of the nodes at a moment into `out`, by node. Within a round, applies the exchanges so far. If they
- * are not loaded, or take effect together at the end of the round, writes the values before the round.
+ * Writes the value of each node at a position into `out`. Within a round, applies the exchanges up to that position. If
+ * the exchanges are not loaded, or all take effect at the end of the round (`atOnce`), writes the values at the start
+ * of the round.
  */
 export function valuesAt(
   decoder: HistoryDecoder,
@@ -83,7 +84,7 @@ export function valuesAt(
   applyExchanges(out, exchanges, Math.min(exchange, exchanges.initiators.length));
 }
 
-/** Gives nodes their start values if they come back with amnesia in a round. */
+/** Resets the nodes that restart with amnesia in `round` to their initial values. */
 function restart(decoder: HistoryDecoder, round: number, values: Float64Array): void {
   const restarted = decoder.rounds.find((one) => one.round === round)?.affected?.restarted;
   if (!restarted?.length) return;

@@ -12,18 +12,18 @@ export interface StageProps
   extends Pick<GraphViewProps, 'sizes' | 'onSelect' | 'lookAt' | 'places'> {
   readonly picture: GraphPicture;
   readonly track: Track;
-  /** The heading and what belongs to it. */
+  /** The heading and any content that accompanies it. */
   readonly children: ComponentChildren;
   readonly communities: ArrayLike<number> | null;
   readonly selected: number | null;
-  /** Synchronizes the section with that of another stage. */
+  /** Synchronizes pan and zoom with another stage. */
   readonly link?: CameraLink;
 }
 
-/** Height of the texts above the graph, in pixels. */
+/** The height of the text above the graph, in pixels. */
 const HEADROOM = 110;
 
-/** A run at a moment: its graph, and above it how far the value has spread. */
+/** Shows one moment of a run: the graph and, above it, how far the value has spread. */
 export function Stage(props: StageProps) {
   const { picture, track, children, communities, ...view } = props;
   const { shown, exchange, flight, text } = track;
@@ -71,7 +71,7 @@ export function Stage(props: StageProps) {
   );
 }
 
-/** Returns a share in percent that is 100 % only if all nodes hold the value. */
+/** Formats a share of the nodes as a percentage. Rounds to 100 % only if all nodes hold the value. */
 function shareText(holding: number, nodes: number): string {
   const share = Math.round((100 * holding) / nodes);
   return `${holding < nodes ? Math.min(99, share) : share} %`;

@@ -18,9 +18,9 @@ import { type Track, useTrack } from './use-track.ts';
 export interface PairedRun {
   readonly place: HistoryPlace;
   readonly known: KnownHistory;
-  /** What distinguishes it from the run beside it. */
+  /** A label that distinguishes this run from the other run of the pair. */
   readonly label: string;
-  /** Whether all exchanges of a round take effect at its end. */
+  /** Whether all exchanges of a round take effect together at the end of the round. */
   readonly isAtOnce: boolean;
 }
 
@@ -35,7 +35,8 @@ interface Pair {
 }
 
 /**
- * Shows two runs on the same graph at the same moment. The second one is not drawn while its history is empty.
+ * Returns the state for showing two runs on the same graph side by side, at the same moment. The second run is not
+ * drawn while its history is empty.
  *
  * @param names the names of the nodes
  * @param named the selected position, which `move` changes
@@ -69,7 +70,7 @@ export function usePair(
   return { moments, track, beside, runs };
 }
 
-/** The run beside another: the same repetition on the same graph, of another simulation. */
+/** The second run of a side-by-side view: the same repetition on the same graph, from another simulation. */
 interface Beside {
   readonly about: GetSimulationResponse | undefined;
   readonly simulation: Simulation | undefined;
@@ -78,7 +79,7 @@ interface Beside {
   readonly error: string | undefined;
 }
 
-/** Loads the run beside another. An empty folder loads nothing. */
+/** Loads the second run of a side-by-side view. Loads nothing if `folder` is the empty string. */
 export function useBeside(folder: string, { graph, run, exact }: HistoryPlace): Beside {
   const { value, error } = useCall('getSimulation', folder === '' ? null : { folder });
   const place = { folder, graph, execution: 1, run, exact };
@@ -86,7 +87,7 @@ export function useBeside(folder: string, { graph, run, exact }: HistoryPlace): 
   return { about: value, simulation: value?.simulation, place, known, error: error ?? known.error };
 }
 
-/** Returns whether all exchanges of a round take effect at its end. */
+/** Returns whether all exchanges of a round take effect together at the end of the round. */
 export function isAtOnce(schedule: ScheduleCode | undefined): boolean {
   return schedule === Schedule.SYNCHRONOUS;
 }

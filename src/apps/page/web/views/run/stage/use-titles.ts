@@ -13,18 +13,21 @@ import {
   withParameters,
 } from '../../../simulation-titles.ts';
 
-/** The titles in the view of a run. */
+/** The titles in the run view. */
 interface RunTitles {
   readonly own: Title;
-  /** The title of the run beside it; undefined: there is none. */
+  /** The title of the second run in a side-by-side view, if there is one. */
   readonly beside: Title | undefined;
-  /** What tells these two apart, in few words. */
+  /** Short labels that distinguish the two runs. */
   readonly labels: readonly string[];
-  /** The other simulations on its graph. */
+  /** The titles of the other simulations on the same graph. */
   readonly others: ReadonlyMap<Simulation, Title>;
 }
 
-/** Returns titles that tell a run from its other executions, and from the other simulations on its graph. */
+/**
+ * Returns titles that distinguish a run's execution from the simulation's other executions, and from other simulations
+ * on the same graph.
+ */
 export function useTitles(
   about: GetSimulationResponse,
   { graph, execution }: { graph: string; execution: number },

@@ -18,10 +18,10 @@ import { type ShownValues, useShown } from './shown-values.ts';
 export interface Track {
   readonly shown: ShownValues;
   readonly position: Position;
-  /** The last exchange, while it is highlighted; null: none. */
+  /** The most recent exchange while it is highlighted, otherwise null. */
   readonly exchange: Exchange | null;
   readonly flight: Flight | null;
-  /** Descriptions of the moment and of the exchange; the latter is empty if there is none. */
+  /** `text` describes the moment. `exchangeText` describes the highlighted exchange, and is empty if there is none. */
   readonly text: string;
   readonly exchangeText: string;
 }
@@ -31,13 +31,19 @@ interface TrackSettings {
   readonly names: readonly string[];
   readonly exchanges: KnownExchanges;
   readonly time: Time;
-  /** The position at this time; absent: the last one up to it. It tells a round's last exchange from the end of the round. */
+  /**
+   * The position at `time`. Defaults to the last position at or before `time`. It distinguishes a round's last exchange
+   * from the end of the round, which have the same time.
+   */
   readonly position?: Position;
-  /** Whether all exchanges of a round take effect at its end. */
+  /** Whether all exchanges of a round take effect together at the end of the round. */
   readonly isAtOnce: boolean;
 }
 
-/** Returns a run at a time, or at its end if it is over before; null until it is loaded. */
+/**
+ * Returns the state of a run at the given time, or its final state if the run ends earlier. Returns null until the run
+ * is loaded.
+ */
 export function useTrack(settings: TrackSettings): Track | null {
   const { known, names, exchanges, time, isAtOnce } = settings;
   const { beginning } = known.decoder;
@@ -53,7 +59,7 @@ export function useTrack(settings: TrackSettings): Track | null {
   const flight = useMemo(() => {
     if (next === undefined || isStill()) return null;
     const at = exchangesAt(now, next.initiators.length);
-    // At a whole number of exchanges, the last one is highlighted instead.
+    // Between two exchanges, nothing is animated; the most recent exchange is highlighted instead.
     const isMoving = Math.abs(at - Math.round(at)) > 1e-3;
     return isMoving ? { exchanges: next, at, isAtOnce, final } : null;
   }, [next, now, isAtOnce, final]);
@@ -86,7 +92,7 @@ export function useTrack(settings: TrackSettings): Track | null {
   };
 }
 
-/** Returns whether the user prefers pictures that do not move. */
+/** Returns whether the user prefers reduced motion. */
 function isStill(): boolean {
   return matchMedia('(prefers-reduced-motion: reduce)').matches;
 }

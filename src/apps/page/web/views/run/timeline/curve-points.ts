@@ -4,12 +4,12 @@ import type { Exchanges } from '../playback/exchanges.ts';
 /** The progress of a run, 0..1, at a time in rounds. */
 export type CurvePoint = readonly [time: number, progress: number];
 
-/** Longer curves are thinned out evenly. */
+/** Curves with more points are downsampled evenly. */
 const MOST_POINTS = 1500;
 
 /**
- * Returns the progress of a run by round: the share of nodes that hold the final value. For mean, nodes reach it only at
- * the end, so it is how much the spread of the values has decreased, on a logarithmic scale.
+ * Returns the progress of a run by round: the share of nodes that hold the final value. For the mean, nodes reach the
+ * final value only at the end, so progress is instead the decrease in the spread of the values, on a logarithmic scale.
  */
 export function pointsOf({ beginning, rounds }: HistoryDecoder, isMean: boolean): CurvePoint[] {
   if (beginning === null) return [];
@@ -26,8 +26,8 @@ export function pointsOf({ beginning, rounds }: HistoryDecoder, isMean: boolean)
 }
 
 /**
- * Returns the progress after each exchange, if the exchanges of all rounds are known and take effect at once; otherwise
- * null.
+ * Returns the progress after each exchange, assuming that each exchange takes effect immediately. Returns null unless
+ * the exchanges of all rounds are loaded.
  */
 export function exchangePoints(
   decoder: HistoryDecoder,
@@ -55,14 +55,14 @@ export function exchangePoints(
   return points;
 }
 
-/** Returns the path of a curve for SVG, in a box of 1000 by 100. */
+/** Returns the SVG path of a curve, scaled to a box of 1000 by 100. */
 export function pathOf(points: readonly CurvePoint[], last: number): string {
   const at = ([time, progress]: CurvePoint) =>
     `${((1000 * time) / Math.max(1, last)).toFixed(1)} ${(100 - 100 * progress).toFixed(1)}`;
   return points.map((point, index) => `${index === 0 ? 'M' : 'L'}${at(point)}`).join('');
 }
 
-/** Returns the rounds with a label: at most about a dozen. */
+/** Returns the rounds to label on the axis: at most about a dozen. */
 export function labeledRounds(last: number): number[] {
   const step = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000].find(
     (one) => last / one <= 12,

@@ -12,9 +12,9 @@ export interface TimelineRun {
   readonly label: string;
   readonly known: KnownHistory;
   readonly isMean: boolean;
-  /** The exchanges of a round, if they take effect one after the other. */
+  /** Returns the exchanges of a round. Only set if exchanges take effect one after another. */
   readonly exchangesOf?: (round: number) => Exchanges | undefined;
-  /** Number of rounds with known exchanges. */
+  /** The number of rounds whose exchanges are loaded. */
   readonly size: number;
 }
 
@@ -25,7 +25,7 @@ export interface TimelineProps {
   readonly text: string;
 }
 
-/** The curves of one or two runs, on which users select a moment. */
+/** Shows the progress curves of one or two runs and lets the user select a moment. */
 export function Timeline({ moments, runs, text }: TimelineProps) {
   const { time, last, playback, position, go, goTo } = moments;
   const passed = `${(100 * time) / Math.max(1, last)}%`;
@@ -104,7 +104,7 @@ function Curve({ run, last, isSecond }: { run: TimelineRun; last: number; isSeco
   );
 }
 
-/** Marks the last round of a run beside another. */
+/** Marks the last round of a run when two runs are shown side by side. */
 function End({ run, last, isSecond }: { run: TimelineRun; last: number; isSecond: boolean }) {
   const end = lastRoundOf(run.known);
   return (
@@ -117,7 +117,7 @@ function End({ run, last, isSecond }: { run: TimelineRun; last: number; isSecond
   );
 }
 
-/** Rounds are easier to reach than the moments near them. */
+/** Snaps a time to a nearby round boundary, so that whole rounds are easy to select. */
 function snapped(time: number, last: number): number {
   const round = Math.round(time);
   return Math.abs(time - round) < Math.max(0.05, last / 400) ? round : time;

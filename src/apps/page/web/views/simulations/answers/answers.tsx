@@ -23,10 +23,10 @@ import {
   withOf,
 } from './groups.ts';
 
-/** Number of answers on the overview. The comparison view offers all. */
+/** The maximum number of answers on the overview. The comparison view offers all of them. */
 const MOST_ANSWERS = 3;
 
-/** The latest answers: which strategy or setting is best, and how a value spread. */
+/** Summarizes the latest comparisons: which strategy or setting is best, and how a value spread. */
 export function Answers({ groups }: { groups: readonly SimulationGroup[] }) {
   const apart = conditionsOf(groups);
   const [first, ...others] = mainGroups(groups, MOST_ANSWERS).map((group, index) => {
@@ -54,12 +54,15 @@ export function Answers({ groups }: { groups: readonly SimulationGroup[] }) {
 
 interface AnswerProps {
   readonly group: SimulationGroup;
-  /** What it compares, and what distinguishes it from other comparisons on the same graph. */
+  /** Describes what the group compares, and how it differs from other comparisons on the same graph. */
   readonly about: string;
   readonly isLarge: boolean;
 }
 
-/** What the trend of simulations with different settings says. Its figure is too large for the first view. */
+/**
+ * Summarizes the trend across simulations with different settings. The trend's figure is omitted because it is too
+ * large for the overview.
+ */
 function SweepAnswer({ group, about, isLarge }: AnswerProps) {
   const client = useClient();
   const contestants = group.members.map(({ folder }) => ({ folder }));
@@ -114,7 +117,7 @@ function RankingAnswer({ group, about, isLarge }: AnswerProps) {
             )}
           </div>
         )}
-        {/* An empty chart of the same height keeps what is below in its place. */}
+        {/* Reserves the height of the chart, so that the content below does not shift when it loads. */}
         <div class="ranked" style={{ minHeight: `${2.1 * members.length + 3.5}rem` }}>
           {value !== undefined && <Ranking executions={all} label={title} />}
         </div>
@@ -131,10 +134,10 @@ function keyOf({ members }: SimulationGroup): string {
   return members.map(({ folder, finished }) => `${folder} ${finished}`).join('\n');
 }
 
-/** Graphs with more nodes are not drawn this small. */
+/** Graphs with more nodes are not drawn as thumbnails. */
 const MOST_NODES = 1500;
 
-/** The first run of a strategy in a few pictures, each of which links to its round. */
+/** Shows the first run of a strategy as a strip of thumbnails, each of which links to its round. */
 function Film({ compared }: { compared: Compared | undefined }) {
   const client = useClient();
   const { folder = '', graph = '', execution = 1 } = compared?.contestant ?? {};

@@ -1,21 +1,24 @@
 import type { HistoryDecoder } from '../../../../replay/history-decoder.ts';
 import { HEARD, NEWS, UNHEARD } from '../../../sketch/sketch.ts';
 
-/** Number of pictures: two rows of four. */
+/** The maximum number of thumbnails: two rows of four. */
 export const MOST_FRAMES = 8;
 
 /** A moment of a run. */
 export interface FilmFrame {
   readonly round: number;
-  /** By node, for a Sketch: whether it holds the final value, and whether it did in the frame before. */
+  /**
+   * The state of each node, for a `Sketch`: whether it holds the final value, and whether it already did in the
+   * previous frame.
+   */
   readonly states: Uint8Array;
   /** Number of nodes that hold the final value. */
   readonly heard: number;
 }
 
 /**
- * Returns a few rounds of a complete history, from the start to the end. They are evenly spaced in time and in progress, so
- * that most show rounds in which much happens.
+ * Selects a few rounds of a complete history, from the start to the end. The rounds are evenly spaced by the sum of
+ * elapsed time and progress, so that most frames show rounds in which many nodes change.
  */
 export function framesOf(
   decoder: Pick<HistoryDecoder, 'beginning' | 'rounds' | 'codes' | 'valueOf'>,

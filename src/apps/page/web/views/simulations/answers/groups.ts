@@ -4,7 +4,7 @@ import { fieldName, nameText, titlesOf } from '../../../simulation-titles.ts';
 import { differingFields, OF_STRATEGIES } from '../differences.ts';
 import { comparisonOf, MOST_COMPARED, MOST_IN_TREND, parseSelected } from '../selection.ts';
 
-/** The fields of a simulation that groups depend on. */
+/** The fields of a simulation that grouping depends on. */
 export type Grouped = Pick<
   Simulation,
   | 'folder'
@@ -18,23 +18,28 @@ export type Grouped = Pick<
   | 'hasManifest'
 >;
 
-/** Simulations on the same graphs with the same seed, so that comparing them shows the effect of what differs. */
+/** Simulations on the same graphs with the same seed, so that a comparison isolates the effect of their differences. */
 export interface SimulationGroup<T extends Grouped = Simulation> {
   /**
-   * `strategies`: only these differ. `faults`: one simulation with faults and the same without them. Both are ranked.
-   * `settings`: anything else, which a trend shows.
+   * How the members differ, which determines how they are compared:
+   * - `strategies`: only in their strategy. Shown as a ranking.
+   * - `faults`: the same simulation with and without faults. Shown as a ranking.
+   * - `settings`: in any other way. Shown as a trend.
    */
   readonly differ: 'strategies' | 'faults' | 'settings';
-  /** The graphs that all have. */
+  /** The graphs that all members share. */
   readonly graphs: readonly string[];
-  /** At least two. The baseline of a ranking is first. */
+  /** At least two simulations. In a ranking, the baseline comes first. */
   readonly members: readonly T[];
 }
 
-/** Fields whose values are compared even if separate commands played them. */
+/** Simulations that differ in these fields are compared even if they were run by separate commands. */
 const SWEPT = ['faults', 'protocol', 'fan_out', 'interest'];
 
-/** Returns the comparisons that these simulations allow, the latest first, and a sweep before its parts. */
+/**
+ * Groups simulations into possible comparisons, the most recent first. A sweep comes before the groups that are subsets
+ * of it.
+ */
 export function groupsOf<T extends Grouped>(simulations: readonly T[]): SimulationGroup<T>[] {
   const usable = simulations.filter(({ finished, hasManifest }) => hasManifest && finished > 0);
   const groupBy = (key: (one: T) => string) => [...Map.groupBy(usable, key).values()];
@@ -43,7 +48,7 @@ export function groupsOf<T extends Grouped>(simulations: readonly T[]): Simulati
       .slice(0, MOST_COMPARED)
       .sort((a, b) => Number(a.algorithm !== 'default') - Number(b.algorithm !== 'default')),
   );
-  // What one command or study has played belongs together, whatever it varies.
+  // Simulations from the same command or study share a timestamp and form a group, whichever fields they vary.
   const sweeps = [
     ...groupBy((one) => keyOf(one, [...OF_STRATEGIES, ...SWEPT])),
     ...groupBy(({ graphs, seed, timestamp }) => JSON.stringify([graphs, `${seed}`, timestamp])),
@@ -63,7 +68,10 @@ export function groupsOf<T extends Grouped>(simulations: readonly T[]): Simulati
     .sort((a, b) => latest(b.members).localeCompare(latest(a.members)));
 }
 
-/** Returns the group of two simulations on one graph that differ only in that one has faults; else null. */
+/**
+ * Returns a `faults` group if the members are two simulations on one graph that differ only in that one has faults.
+ * Otherwise returns null.
+ */
 function withAndWithout<T extends Grouped>(members: readonly T[]) {
   const [plain, faulty] = [false, true].map((has) =>
     members.find(({ fields }) => 'faults' in fields === has),
@@ -73,7 +81,7 @@ function withAndWithout<T extends Grouped>(members: readonly T[]) {
   return isSame ? { differ: 'faults' as const, members: [plain, faulty] } : null;
 }
 
-/** Returns the first groups, without those that are part of an earlier one. */
+/** Returns the first `most` groups, skipping any group that is a subset of an earlier one. */
 export function mainGroups<T extends SimulationGroup<Grouped>>(
   groups: readonly T[],
   most: number,
@@ -90,7 +98,7 @@ function isPart(members: readonly Grouped[], whole: readonly Grouped[]): boolean
   return members.every((one) => whole.includes(one));
 }
 
-/** Returns what identifies a simulation, except for its algorithm and some fields. */
+/** Returns a key that identifies a simulation's settings, ignoring its algorithm and the fields in `except`. */
 function keyOf({ graphs, seed, fields }: Grouped, except: readonly string[] = []): string {
   const conditions = Object.entries(fields)
     .filter(([name, value]) => value !== '-' && !except.includes(name))
@@ -98,7 +106,7 @@ function keyOf({ graphs, seed, fields }: Grouped, except: readonly string[] = []
   return JSON.stringify([graphs, `${seed}`, conditions]);
 }
 
-/** Returns the newest simulation of each strategy and settings, the newest first. */
+/** Returns the newest simulation for each combination of strategy and settings, newest first. */
 function newest<T extends Grouped>(members: readonly T[]): T[] {
   const newestFirst = members.toSorted((a, b) => (a.timestamp < b.timestamp ? 1 : -1));
   const same = Map.groupBy(newestFirst, (one) => one.algorithm + keyOf(one));
@@ -129,13 +137,16 @@ export function groupTitle(
   return [graphs.join(', '), what, conditions].filter(Boolean).join(' · ');
 }
 
-/** Returns the faults and other unusual settings of each group, and how it differs from others on its graphs. */
+/**
+ * Describes the conditions of each group: its faults, its other non-default settings, and how it differs from other
+ * groups on the same graphs.
+ */
 export function conditionsOf<T extends SimulationGroup<Grouped>>(
   groups: readonly T[],
 ): ReadonlyMap<T, string> {
   const conditions = ({ members }: T) => {
     const [{ fields, seed, faults }] = members;
-    // What varies within a group is no condition of it.
+    // A field that varies within the group is not one of its conditions.
     const varied = [...OF_STRATEGIES, ...differingFields(members)];
     const fixed = Object.entries(fields).filter(([name]) => !varied.includes(name));
     const own = varied.includes('faults') ? [] : faults;
@@ -157,7 +168,7 @@ export function linkOf({ differ, members }: SimulationGroup): string {
     : placeLink('trend', { with: members.map(({ folder }) => folder) });
 }
 
-/** Returns the URL parameters that compare these simulations. All have the same graphs. */
+/** Returns the values of the URL parameter `with` that compare these simulations, which must all have the same graphs. */
 export function withOf(members: readonly Simulation[]): string[] {
   const choices = members.map(({ folder }) => parseSelected(folder));
   const found = comparisonOf(choices, members);

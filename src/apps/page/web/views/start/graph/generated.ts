@@ -9,7 +9,7 @@ interface Slider {
   readonly usual: number;
 }
 
-/** A family of graphs that the page generates. `gossip generate` has more. */
+/** A graph family that the web UI can generate. `gossip generate` supports more families. */
 interface PageFamily {
   readonly name: string;
   readonly title: string;
@@ -24,7 +24,7 @@ const share = (name: string, label: string, usual: number, high = 1, step = 0.05
   ...{ name, label, low: 0, high, step, usual },
 });
 
-/** The families, each with a different answer to how fast a value spreads. */
+/** The families that the web UI offers. Values spread differently on each of them. */
 export const PAGE_FAMILIES: readonly PageFamily[] = [
   {
     name: 'holme-kim',
@@ -77,7 +77,7 @@ export const PAGE_FAMILIES: readonly PageFamily[] = [
 /** A graph of a family, with all its parameters. */
 export interface GeneratedGraph {
   readonly kind: 'generated';
-  /** Contains the parameters, so that results of different graphs have different names. */
+  /** Includes the parameter values, so that the results of different graphs have different names. */
   readonly name: string;
   readonly family: string;
   /** The parameters of the family, and the seed. */
@@ -86,7 +86,7 @@ export interface GeneratedGraph {
 
 const MOST_SEED = 999;
 
-/** Returns a graph of a family. Missing parameters have their usual values. */
+/** Returns a graph of a family. Missing parameters take their default values. */
 export function generatedGraph(
   family: PageFamily,
   given: Readonly<Record<string, number>> = {},
@@ -96,7 +96,7 @@ export function generatedGraph(
   const name = [family.name, ...values.map(([, value]) => value), ...(seed === 1 ? [] : [seed])];
   return {
     kind: 'generated',
-    // Each part between dots of a name must begin and end with a letter or digit.
+    // Each dot-separated segment of a name must begin and end with a letter or digit.
     name: name.join('-'),
     family: family.name,
     parameters: { ...Object.fromEntries(values), seed },
@@ -109,7 +109,7 @@ export function generatedParam({ family, parameters }: GeneratedGraph): string {
   return `${family}/${parts.join(',')}`;
 }
 
-/** Parses the parts of generatedParam; null if they are invalid. */
+/** Parses the slash-separated parts of a string produced by `generatedParam`. Returns null if they are invalid. */
 export function parseGenerated([
   name,
   text = '',
@@ -129,7 +129,7 @@ export function parseGenerated([
   return generatedGraph(family, given);
 }
 
-/** Returns the graph as a resource, from which every program generates the same graph. */
+/** Returns the graph as a Graph resource, which generates the same graph wherever it is run. */
 export function generatedResource({ name, family, parameters }: GeneratedGraph) {
   return {
     apiVersion: 'gossip.io/v1',

@@ -5,7 +5,7 @@ import { type GraphChoice, graphParam, parseGraph } from '../form.ts';
 import { type GeneratedGraph, generatedGraph, PAGE_FAMILIES } from './generated.ts';
 import type { GraphOptions } from './graph-options.ts';
 
-/** Selects the graph: an example, a graph of the opened files, a stored graph, or a generated one. */
+/** Selects the graph: an example, a graph from an opened file, a stored graph, or a generated graph. */
 export function GraphField({
   options,
   chosen,
@@ -71,7 +71,7 @@ export function GraphField({
   );
 }
 
-/** Opens files, like dropping them on the page. */
+/** A button that opens files, as an alternative to drag and drop. */
 export function FileButton() {
   return (
     <label class="button file">
@@ -82,7 +82,7 @@ export function FileButton() {
         class="unseen"
         onChange={({ currentTarget }) => {
           const files = [...(currentTarget.files ?? [])];
-          // Otherwise the same file could not be opened again after a change.
+          // Reset the input; otherwise the same file could not be selected again after it is edited.
           currentTarget.value = '';
           if (files.length > 0) giveFiles(files);
         }}

@@ -43,7 +43,10 @@ export function graphOrFirst(
   return [...files, ...examples, ...stored][0] ?? null;
 }
 
-/** Returns the examples and stored graphs that the files' Simulations select by name and that no file contains. */
+/**
+ * Returns the graphs that Simulations in the files select by name but that no file contains, as far as they exist as
+ * examples or stored graphs.
+ */
 export function missingGraphs(
   contents: readonly Contents[],
   { examples, stored }: Pick<GraphOptions, 'examples' | 'stored'>,

@@ -10,7 +10,7 @@ import type { AskedFile } from '../check.ts';
 import { type GraphChoice, graphParam } from '../form.ts';
 import { generatedResource } from './generated.ts';
 
-/** The most useful measures of a graph that was not played yet. */
+/** The measures that the preview shows: the most useful ones before a graph has been simulated. */
 const SHOWN = [
   'nodeCount',
   'numEdges',
@@ -36,7 +36,7 @@ export function GraphPreview({
       </div>
     );
   }
-  // The server does not read graphs that are not stored.
+  // There is no preview if no graph is selected, or if the server is read-only and the graph is not stored.
   if (value === null) return null;
   const measures = new Map(value?.measures.map((measure) => [measure.name, measure]));
   return (
@@ -69,17 +69,17 @@ export function GraphPreview({
   );
 }
 
-/** What a preview shows. */
+/** The data of a graph preview. */
 type Preview = Pick<PreviewGraphResponse, 'graph' | 'measures' | 'remarks'>;
 
-/** Delay after the last move of a slider or the last key, in milliseconds. */
+/** The debounce delay after a slider move or keystroke, in milliseconds. */
 const PAUSE = 120;
 
 /**
- * Draws and measures the selected graph. The last preview stays until the next one arrives.
+ * Requests the layout and measures of the selected graph. The previous preview is kept until the next one arrives.
  *
- * @param mayRead whether the server reads graphs that are not stored
- * @param token the request is repeated when it changes
+ * @param mayRead whether the server accepts graphs that are not stored
+ * @param token the access token; the request is repeated when it changes
  */
 export function usePreview(
   graph: GraphChoice | null,

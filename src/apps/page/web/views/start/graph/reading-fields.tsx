@@ -11,22 +11,22 @@ import type { Given } from '../use-contents.ts';
 
 type Texts = Readonly<Record<string, string>>;
 
-/** How the file of the selected graph is read. */
+/** The options for parsing the selected graph's file. */
 export interface FileReading {
-  /** The name of the file; absent if the graph is not from a graph file. */
+  /** The name of the file. Undefined if the graph does not come from a plain graph file. */
   readonly file?: string;
-  /** Texts as typed, by field. */
+  /** The options by field name, as the user typed them. */
   readonly texts: Texts;
-  /** The same as flags of a command line. */
+  /** The same options as command-line flags. */
   readonly flags: string;
-  /** The file of the graph with its reading. Other files are left out, since they may need another one. */
+  /** The graph's file with its parsing options. Other opened files are omitted, because they may need different options. */
   readonly files: readonly AskedFile[];
   readonly onChange: (texts: Texts) => void;
 }
 
 const NONE: Texts = {};
 
-/** Keeps a reading for each opened file, and returns that of the selected graph's file. */
+/** Stores parsing options for each opened file, and returns the options for the selected graph's file. */
 export function useReading(graph: GraphChoice | null, opened: readonly Given[]): FileReading {
   const given = opened.find(
     ({ contents }) => graph?.kind === 'file' && contents.graphs.includes(graph.name),
@@ -52,14 +52,14 @@ export function useReading(graph: GraphChoice | null, opened: readonly Given[]):
 
 const SWITCHES = ['header', 'comments'];
 
-/** The controls for reading a graph file. They open by themselves if the file is refused. */
+/** The inputs for a graph file's parsing options. The section expands automatically if the server rejects the file. */
 export function ReadingFields({
   reading: { file, texts, flags, onChange },
   schema,
   problems,
 }: {
   reading: FileReading;
-  /** The JSON schema of a reading. */
+  /** The JSON schema of the parsing options. */
   schema: string;
   problems: readonly ServerProblem[];
 }) {
@@ -78,7 +78,7 @@ export function ReadingFields({
             name={field}
             schema={one}
             value={texts[field] ?? ''}
-            // Messages name the flags.
+            // Show the flag, because error messages refer to the option by its flag.
             help={
               <>
                 <code>{flagOf(field)}</code>: {one.description}
