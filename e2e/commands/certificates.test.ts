@@ -106,7 +106,7 @@ test('certificate files are only readable by their owner, and are never overwrit
       const before = filesBelow(used);
       const { code, stderr } = await gossip('certificates', used);
       assert.is(code, 2);
-      assert.match(stderr, /\.pem already exists: name another folder/);
+      assert.match(stderr, /\.pem already exists: choose another folder/);
       assert.equal(filesBelow(used), before);
     }
   }));

@@ -294,7 +294,7 @@ test('rejects flags that need --hosts, and an invalid environment', async () => 
   const cases: [Record<string, string>, string[], RegExp][] = [
     [{}, [], /^gossip: there are no hosts to run on: use --hosts/],
     [environment, [], /^gossip: SIMULATION_ID is missing: .*\n +SERIES_SIMULATION is missing/],
-    [environment, [KARATE], /karate.yaml requires --hosts: without them, the environment/],
+    [environment, [KARATE], /karate.yaml requires --hosts: without that flag, the environment/],
     [environment, ['--algorithm', 'default'], /--algorithm requires --hosts/],
     [environment, ['--nodes-per-host', '2'], /--nodes-per-host requires --hosts/],
     [

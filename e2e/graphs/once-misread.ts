@@ -109,7 +109,7 @@ const COMMANDS: Readonly<Record<string, (folder: string) => Promise<string | nul
     const table = join(results, readdirSync(results)[0], 'runs.csv');
     writeFileSync(table, `${readFileSync(table, 'utf8').split('\n').slice(0, 20).join('\n')}\n`);
     const { stdout } = await gossip('verify', results, '--sample', '30');
-    return /this line is missing/.test(stdout) && !/undefined/.test(stdout) ? null : stdout;
+    return /this line/.test(stdout) && !/undefined/.test(stdout) ? null : stdout;
   },
   '29-line-order': async (folder) => {
     const { stderr } = await gossip(

@@ -66,7 +66,9 @@ await check(
   async () => {
     kubectl(['create', 'namespace', BARE]);
     kubectl(['label', 'namespace', BARE, `${LABEL}=true`]);
-    await until('it is named', SECONDS, () => said().includes(`namespace ${BARE} are not played`));
+    await until('it is named', SECONDS, () =>
+      said().includes(`namespace ${BARE} are not been run`),
+    );
     kubectl(['apply', '-k', 'deploy/namespace']);
     const storage = ['MINIO_ENDPOINT=minio.gossip:9000', 'MINIO_USER=gossip'];
     const literals = [...storage, 'MINIO_PASSWORD=only-to-try'].map(
@@ -86,7 +88,9 @@ await check(
       `--timeout=${SECONDS}s`,
     ]);
     kubectl(['label', 'namespace', LABELED, `${LABEL}-`]);
-    await until('it is left', SECONDS, () => said().includes(`left the namespace ${LABELED}`));
+    await until('it is left', SECONDS, () =>
+      said().includes(`stopped watching the namespace ${LABELED}`),
+    );
     return [];
   },
 );

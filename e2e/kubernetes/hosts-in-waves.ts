@@ -32,7 +32,7 @@ await check(
       const { status } = await ended('refused', ENDS);
       await remove('refused');
       const said = status?.conditions?.find(({ type }) => type === 'Accepted');
-      if (said?.reason !== 'DoesNotFit' || !/: give nodesPerHost: \d+$/.test(said.message))
+      if (said?.reason !== 'DoesNotFit' || !/: set nodesPerHost: \d+$/.test(said.message))
         return [`it is ${status?.state}: ${JSON.stringify(said)}`];
       console.log(`      ${said.message}`);
       return [];
@@ -69,7 +69,7 @@ await check(
     await remove('waves');
     const said = status?.conditions?.find(({ type }) => type === 'Failed');
     const wrong = most < hosts ? [] : [`there were ${most} pods`];
-    if (!/hosts found no machine within .*not scheduled/.test(said?.message ?? ''))
+    if (!/hosts could not be scheduled within .*not scheduled/.test(said?.message ?? ''))
       wrong.push(`it is ${status?.state}: ${JSON.stringify(said)}`);
     return wrong;
   },

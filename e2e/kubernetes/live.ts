@@ -88,12 +88,12 @@ async function lostHost(storage: Storage): Promise<string[]> {
   const last = await ended(NAME, PATIENCE);
   const after = await runsIn(storage, folderOf(last));
   const log = kubectl(['-n', NAMESPACE, 'logs', '-l', podsOf(NAME, 'runner'), '--tail=-1']);
-  const again = new Set([...log.matchAll(/run (\d+): .*it is played again/g)].map(([, n]) => n));
+  const again = new Set([...log.matchAll(/run (\d+): .*retrying the run/g)].map(([, n]) => n));
   return [
     ...notComplete(last),
     ...changed(before, after),
     ...(after.size === 2 * RUNS ? [] : [`traces and rows: ${[...after.keys()]}`]),
-    ...(again.size === 1 && !again.has('1') ? [] : ['one later run must be played again', log]),
+    ...(again.size === 1 && !again.has('1') ? [] : ['one later run must be replayed', log]),
   ];
 }
 

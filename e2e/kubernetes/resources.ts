@@ -63,7 +63,7 @@ function published(): void {
     if (again.match(/ unchanged$/gm)?.length !== group.length) wrong.push(again);
     attempt(['delete', ...named]);
     report(
-      `${group.length} files of the published system apply, and a second time changes nothing`,
+      `${group.length} files of the original Python implementation apply, and a second time changes nothing`,
       wrong,
     );
   }

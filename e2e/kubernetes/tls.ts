@@ -66,7 +66,7 @@ try {
 process.exitCode = exitCode();
 
 async function refused(): Promise<string[]> {
-  await until('hosts play', PATIENCE, () => simulation(NAME).status?.state === 'Running');
+  await until('hosts support', PATIENCE, () => simulation(NAME).status?.state === 'Running');
   await until('the stranger is there', PATIENCE, () => running('job-name=stranger').length > 0);
   const wrong: string[] = [];
   for (const [caller, { calls, frames }] of Object.entries(attempts())) {

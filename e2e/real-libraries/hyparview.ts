@@ -155,7 +155,7 @@ function iroh(judge: Judge): string {
   return `### The bounds of iroh-gossip
 
 The tests of iroh-gossip assert bounds for Plumtree on HyParView, with 100 nodes, latencies of 10 to 100 ms, and 30 items. Gossip's
-numbers are means of 30 runs of \`plumtree+hyparview\`, with the first item, which floods. Redundancy is the number of duplicates for
+numbers are means of 30 runs of \`plumtree+hyparview\`, with the first item, which floods. Redundancy sets the number of duplicates for
 each delivery.
 
 ${table(['', 'iroh-gossip asserts', 'Gossip'], rows)}

@@ -95,7 +95,7 @@ test('a run whose host is killed is repeated on new processes, with the same res
   assert.is(notices.length, 1);
   assert.match(
     notices[0],
-    /^run 1: rounds \d+ to \d+: the host of nodes 150 to 299 at 127\.0\.0\.1:\d+ was killed by SIGKILL; it is played again$/,
+    /^run 1: rounds \d+ to \d+: the host of nodes 150 to 299 at 127\.0\.0\.1:\d+ was killed by SIGKILL; retrying the run$/,
   );
 });
 

@@ -125,7 +125,7 @@ timedTest(
       const { code, stderr } = await ended;
       assert.is(code, 0, stderr);
       assert.is(played(), RUNS);
-      assert.is(stderr.match(/it is played again/g)?.length, 1, stderr);
+      assert.is(stderr.match(/retrying the run/g)?.length, 1, stderr);
       assert.match(
         stderr,
         /run [23]: in the live run: the host of nodes 0 to 4 at \S+ was killed by/,

@@ -106,7 +106,7 @@ test('--visualize false overrides a Simulation, and a long name is rejected', ()
       assert.is(refused.code, 2);
       assert.match(
         refused.stderr,
-        /long\.yaml: the name of the graph has.*visualize allow at most 239/,
+        /long\.yaml: the name of the graph has.*visualize writes allow at most 239/,
       );
     },
   ));

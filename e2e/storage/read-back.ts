@@ -75,7 +75,7 @@ function inLittleMemory(): void {
   const table = join(results, simulation, 'runs.csv');
   const expected = readFileSync(table, 'utf8');
   const parquet = ['--format', 'parquet', '--output', join(folder, 'runs.parquet')];
-  for (const from of ['their runs.csv', 'their own objects']) {
+  for (const from of ['their runs.csv', 'their individual records instead']) {
     if (from !== 'their runs.csv') renameSync(table, join(folder, 'runs.csv'));
     for (const more of [
       [],

@@ -117,7 +117,7 @@ for (const [name, graph, second, vector] of BOYD) {
       else if (round <= lower) early++;
     }
     assert.ok(late <= epsilon * repetitions, `${late} runs take more than ${upper} rounds`);
-    assert.ok(early < (1 - epsilon) * repetitions, `${early} runs take at most ${lower} rounds`);
+    assert.ok(early < (1 - epsilon) * repetitions, `${early} runs needs at most ${lower} rounds`);
   });
 }
 

@@ -128,7 +128,7 @@ test('builds graphs with more edges than a chunk holds', () => {
 test('rejects an edge above the last node', () => {
   assert.throws(
     () => graphFromEdges(3, Uint32Array.of(0), Uint32Array.of(3)),
-    /edge 0–3 has a node above the last one, 2/,
+    /edge 0–3 has a node index above the maximum, 2/,
   );
 });
 

@@ -44,7 +44,7 @@ export function buildFromEdges(
   const loops = countByBlock(ends, shift, nodeCount, sources, targets);
   const kept = sources.length - loops;
   if (2 * kept > 0xffffffff)
-    throw inputError(`${kept} edges are too many: a graph has at most 2147483647`);
+    throw inputError(`${kept} edges are too many: a graph can have at most 2147483647`);
 
   let largest = 0;
   for (let block = 1; block < ends.length; block++) {
@@ -95,7 +95,9 @@ function countByBlock(
     const source = sources[i];
     const target = targets[i];
     if (source >= nodeCount || target >= nodeCount) {
-      throw inputError(`edge ${source}–${target} has a node above the last one, ${nodeCount - 1}`);
+      throw inputError(
+        `edge ${source}–${target} has a node index above the maximum, ${nodeCount - 1}`,
+      );
     }
     if (source === target) loops++;
     else {

@@ -58,7 +58,7 @@ test('says what to write instead', () => {
   assert.match(problemOf('jon'), 'the nearest name is "Jon-Snow"');
   assert.match(problemOf('x'), 'names such as "Anna", "Jon-Snow", "Hanna"');
   assert.match(problemOf('Hanna'), 'names 2 nodes of the graph g, whose ids are "n2", "n3"');
-  assert.match(namesOf([3, 9]).problemOf('4'), 'its 2 nodes have numbers between 3 and 9');
+  assert.match(namesOf([3, 9]).problemOf('4'), 'its 2 nodes have ids between 3 and 9');
 });
 
 test.run();

@@ -133,7 +133,7 @@ export function nodeNamesOf({
       ? `the nearest ${near.length === 1 ? 'name is' : 'names are'} ${listed(near)}`
       : known.length > 0
         ? `its nodes have names such as ${listed(known.slice(0, MOST_SHOWN))}`
-        : `its ${nodeCount} nodes have numbers between ${numberOf(graph, 0)} and ${numberOf(graph, nodeCount - 1)}`;
+        : `its ${nodeCount} nodes have ids between ${numberOf(graph, 0)} and ${numberOf(graph, nodeCount - 1)}`;
   }
 
   function describe(node: number): string {

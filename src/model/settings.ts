@@ -139,25 +139,29 @@ const interest = z.strictObject({
     .enum(['feedback', 'blind'])
     .default('feedback')
     .describe(
-      'exchanges that count: those with a node that knew the rumor (feedback), or all (blind)',
+      'which exchanges count toward losing interest: those in which the other node already knew the rumor (feedback), or all (blind)',
     ),
   by: z
     .enum(['counter', 'coin'])
     .default('counter')
-    .describe('lose interest after k such exchanges, or with probability 1 / k after each'),
+    .describe(
+      'lose interest after k counted exchanges (counter), or with probability 1 / k after each one (coin)',
+    ),
   k: z
     .int()
     .min(1)
     .max(1_000_000)
     .default(1)
-    .describe('number of such exchanges until a node loses interest; with coin, their mean'),
+    .describe(
+      'number of counted exchanges until a node loses interest; with coin, the mean number',
+    ),
 });
 
 const clock = z.strictObject({
   rate: z
     .union([z.literal(1), text], 'it must be 1, degree, or the name of a node attribute')
     .describe(
-      "mean number of turns per round of each node: 1, degree, or the name of a numeric node attribute in the graph's file",
+      "each node's mean number of turns per round: 1, degree, or the name of a numeric node attribute in the graph's file",
     ),
 });
 
@@ -175,15 +179,15 @@ const positiveTime = { ...time, schema: amountIn('duration', { ...TIMES, least: 
  * interpret.
  */
 const latency = withUnit((text, refuse) => {
-  if (text.trim() === '') return refuse('it is empty: give a duration, such as 50ms');
+  if (text.trim() === '') return refuse('it is empty: use a duration, such as 50ms');
   if (!/^-?\.?\d/.test(text.trim()) || TABLE_FILE.test(text) || /[/\\]/.test(text)) return text;
   const ends = text.split('..');
   const problem = ends.map((end) => amountProblem(end, 'duration', TIMES)).find(Boolean);
   if (problem)
-    return refuse(ends.length > 1 ? `${problem}; a range is written 10ms..150ms` : problem);
+    return refuse(ends.length > 1 ? `${problem}; write a range as 10ms..150ms` : problem);
   const [low, high = low] = ends.map((end) => amountOf(end, 'duration')!);
   if (ends.length > 2 || high < low) {
-    return refuse('a range has two ends, the lower one first, such as 10ms..150ms');
+    return refuse('a range must have two bounds with the lower bound first, such as 10ms..150ms');
   }
   return [...new Set([low, high])].map((end) => amountText(end, 'duration')).join('..');
 });
@@ -201,7 +205,7 @@ export const LIVE_REPETITIONS = 5;
 export const SETTINGS = {
   algorithm: {
     schema: text.default('default'),
-    help: "the strategy that chooses a node's partner; gossip strategies lists them",
+    help: "the strategy that chooses a node's partner; run gossip strategies for a list",
     role: 'parameter',
   },
   repetitions: {
@@ -210,11 +214,12 @@ export const SETTINGS = {
     defaultText: `30, but 1 in a Simulation resource; ${LIVE_REPETITIONS} if live`,
     role: 'other',
     column: null,
-    whyOne: 'fewer repetitions are the first runs of more, so give the largest number',
+    whyOne:
+      'a larger number of repetitions includes the runs of a smaller one, so use the largest number',
   },
   randomInitialization: {
     schema: z.boolean(),
-    help: 'draw start values from 0 to 100',
+    help: 'draw random start values from 0 to 100',
     defaultText: 'true if the graph has no valueList',
     role: 'condition',
     modes: TURNS,
@@ -233,21 +238,21 @@ export const SETTINGS = {
   },
   factor: {
     schema: orOne(list(z.number().gt(0))),
-    help: 'weight of the neighbors that favor selects; other neighbors have weight 1; multiple values define a sweep',
+    help: 'weight of the favored neighbors (see favor); other neighbors have weight 1; multiple values define a sweep',
     assumed: 1.5,
     role: 'parameter',
     isInId: false,
   },
   priorPartnerFactor: {
     schema: orOne(list(z.number().min(0).max(1))),
-    help: 'with memory, the factor from 0 to 1 that the weight of a previous partner is multiplied by; multiple values define a sweep',
+    help: 'for algorithms with memory, the factor from 0 to 1 that multiplies the weight of a previous partner; multiple values define a sweep',
     assumed: 0.5,
     role: 'parameter',
     isInId: false,
   },
   weightingParamA: {
     schema: orOne(list(z.number().min(0).max(1))),
-    help: 'for strategies that mix weights, the share from 0 to 1 of the community weights beside the measure; multiple values define a sweep',
+    help: 'for strategies that mix weights, the share from 0 to 1 given to the community weights, with the rest given to the centrality; multiple values define a sweep',
     assumed: 0.5,
     role: 'parameter',
     isInId: false,
@@ -274,7 +279,7 @@ export const SETTINGS = {
   },
   protocol: {
     schema: text,
-    help: 'what two nodes tell each other; gossip protocols lists all protocols',
+    help: 'the protocol that defines what nodes send each other; run gossip protocols for a list',
     default: 'push-pull',
     role: 'compared',
   },
@@ -299,7 +304,7 @@ export const SETTINGS = {
   },
   tolerance: {
     schema: z.number().gt(0).lt(1).default(0.001),
-    help: 'with aggregate: mean, a run has converged when max - min has fallen to this share of its start',
+    help: 'with aggregate: mean, a run has converged when the spread of the values (max - min) has fallen to this fraction of the initial spread',
     role: 'condition',
     modes: TURNS,
   },
@@ -311,7 +316,7 @@ export const SETTINGS = {
   },
   orderNodes: {
     schema: z.enum(NODE_ORDERS),
-    help: 'the order of nodes with text labels, as in the file or sorted by name',
+    help: 'how to order nodes that have text labels: as in the file, or sorted by name',
     defaultText: 'file',
     role: 'other',
     isInId: false,
@@ -320,8 +325,8 @@ export const SETTINGS = {
   },
   connect: {
     schema: z.enum(CONNECT),
-    help: 'what to play of a graph in several parts: largest is the largest part, or that of a named source; edges joins the parts with random edges; none plays the graph as it is',
-    defaultText: 'largest, but none if the rounds are limited or with a membership protocol',
+    help: 'how to handle a disconnected graph: largest uses the largest connected component, or the component of a named source; edges joins the components with random edges; none uses the graph as it is',
+    defaultText: 'largest; none with a round limit or a membership protocol',
     role: 'other',
     isInId: false,
     flag: 'how',
@@ -329,21 +334,21 @@ export const SETTINGS = {
   },
   start: {
     schema: z.enum(['values', 'numbers', 'random', 'source']),
-    help: "what nodes start with: the graph's values (its valueList, or else the node attribute value), their numbers, random values, or a rumor at a source",
+    help: "the start values of the nodes: the graph's values (its valueList, or else the node attribute named value), the numeric node ids, random values, or a rumor at a source",
     assumed: 'random',
     defaultText: 'values if the graph has a valueList, or else random',
     role: 'condition',
   },
   source: {
     schema: source,
-    help: 'with start: source, the informed nodes by id or name, such as ann,bob; by an attribute, such as class=home; or random or max-degree',
+    help: 'with start: source, the nodes that know the rumor first: ids or names, such as ann,bob; an attribute, such as class=home; random; or max-degree',
     assumed: 'random',
     role: 'condition',
     flag: 'nodes',
   },
   sources: {
     schema: z.int().min(1),
-    help: 'with start: source, the number of informed nodes; they are random unless source names them',
+    help: 'with start: source, the number of nodes that know the rumor first; they are chosen at random unless source names them',
     default: 1,
     role: 'condition',
     modes: TURNS,
@@ -361,20 +366,20 @@ export const SETTINGS = {
   until: {
     schema: untilSpec,
     help: 'when a run ends',
-    defaultText: 'when all nodes that are up agree',
+    defaultText: 'when all running nodes agree',
     role: 'condition',
     modes: ROUNDS,
   },
   redraw: {
     schema: z.enum(['graph', 'run']).default('graph'),
-    help: 'draw start values once per graph, or anew for each run',
+    help: 'draw start values once per graph, or again for each run',
     role: 'condition',
     modes: TURNS,
     flag: 'when',
   },
   communities: {
     schema: z.enum(['louvain', 'planted'], 'it must be louvain or planted'),
-    help: "louvain finds the communities, planted uses the graph's own",
+    help: 'where communities come from: louvain detects them, planted uses those stored with the graph',
     default: 'louvain',
     role: 'other',
     column: null,
@@ -394,85 +399,86 @@ export const SETTINGS = {
   },
   measureDecimals: {
     schema: z.int().min(1).max(15),
-    help: 'decimals that measures are rounded to',
+    help: 'number of decimal places to which graph measures are rounded',
     defaultText: '4 up to 1,000 nodes, full precision above',
     role: 'other',
   },
   nodes: {
     schema: z.int().min(2).max(10_000_000),
-    help: 'play on this many nodes, without a graph file',
+    help: 'simulate this many nodes, without a graph file',
     defaultText: 'the nodes of the graph',
     role: 'other',
     column: null,
   },
   nodeTable: {
     schema: z.string().min(1).max(MAX_NODE_TABLE_LENGTH, TOO_LONG),
-    help: 'a table with attributes of the nodes, such as region, latitude, longitude, upload or class. Without a graph, each row is a node, or a group of nodes if it has a count. Flags and studies name a file; elsewhere it is the text in CSV',
+    help: 'a table of node attributes, such as region, latitude, longitude, upload or class. Without a graph, each row is a node, or a group of nodes if it has a count. Flags and studies take a file name; everywhere else, the value is the CSV text itself',
     role: 'condition',
     flag: 'file',
     text: (table?: string) => (table === undefined ? 'none' : tableName(table)),
   },
   peers: {
     schema: z.int().min(1).max(10_000),
-    help: 'number of neighbors of each node in the random graph that a broadcast protocol gets without a graph file',
+    help: 'number of neighbors per node in the random graph that is generated for a broadcast protocol if there is no graph file',
     assumed: 20,
-    defaultText: '20, or fewer on few nodes',
+    defaultText: '20, or fewer in a small network',
     role: 'other',
     modes: BROADCASTS,
   },
   latency: {
     ...time,
     schema: latency,
-    help: `the delay of a message, one way: 50ms; 10ms..150ms, drawn for each pair of nodes; edges or edges:NAME, a number of each edge; distance, from the nodes' coordinates; regions, or some of them as in regions:east-us,west-europe (${SHIPPED_REGIONS.names.join(', ')}); or a file with a table of sites`,
-    defaultText: 'rounds instead of time; 50ms for a broadcast protocol; 0ms with a period',
+    help: `the one-way delay of a message: a duration such as 50ms; a range such as 10ms..150ms, drawn for each pair of nodes; edges or edges:NAME, read from an edge attribute; distance, computed from the nodes' coordinates; regions, or a subset such as regions:east-us,west-europe (${SHIPPED_REGIONS.names.join(', ')}); or a file with a table of latencies between sites`,
+    defaultText:
+      'none, which simulates in rounds; 50ms for a broadcast protocol; 0ms with a period',
     role: 'condition',
     flag: 'delay',
   },
   regions: {
     schema: regionsSpec,
-    help: 'a table of your own for latency: regions, which is then the default latency',
-    defaultText: 'eight regions of Azure',
+    help: 'a custom table of latencies between regions; setting it makes regions the default latency',
+    defaultText: 'eight Azure regions',
     role: 'other',
     modes: TIME,
     flag: null,
     column: null,
-    whyOne: 'list the files of several tables in latency',
+    whyOne: 'to compare several tables, list their files in latency',
   },
   roundTrip: {
     schema: z.boolean(),
-    help: 'whether the latencies of a table or of edges are round trips, which are halved',
-    defaultText: 'what their header, title or name says, or else false',
+    help: 'whether the latencies in a table or an edge attribute are round-trip times, which are then halved',
+    defaultText: 'inferred from the header, title or name, or else false',
     role: 'condition',
     modes: TIME,
-    whyOne: 'the numbers of a file have one meaning',
+    whyOne: 'the latencies in a file are either one-way or round-trip times',
   },
   latencyUnit: {
     schema: z.enum(['s', 'ms', 'us', 'ns']),
-    help: 'the unit of the latencies of a table or of edges',
-    defaultText: 'what their header, title or name says, or else ms',
+    help: 'the unit of the latencies in a table or an edge attribute',
+    defaultText: 'inferred from the header, title or name, or else ms',
     role: 'condition',
     modes: TIME,
     flag: 'unit',
-    whyOne: 'the numbers of a file have one unit',
+    whyOne: 'the latencies in a file have only one unit',
   },
   latencyColumn: {
     schema: text.min(1),
-    help: 'the column of a table with the latencies, by name or by number from 1; or the attribute of edges',
-    defaultText: 'the one that is named like a latency, a mean or a median',
+    help: 'the table column that holds the latencies, by name or by position starting at 1; or the edge attribute that holds them',
+    defaultText: 'the column whose name suggests a latency, a mean or a median',
     role: 'other',
     modes: TIME,
     column: null,
-    whyOne: 'to compare the numbers of edges, list them in latency, as in edges:min,edges:max',
+    whyOne: 'to compare edge attributes, list them in latency, as in edges:min,edges:max',
   },
   jitter: {
     ...time,
-    help: 'mean of a random extra delay of each message',
+    help: 'mean of the random extra delay added to each message',
     default: '0ms',
     role: 'condition',
   },
   upload: {
     schema: amountIn('rate', { least: 1, most: MAX_UPLOAD }, 'unlimited', 'nodes'),
-    help: 'the uplink of each node, per second, such as 20Mbit; or nodes, for the node attribute upload or host_bandwidth_up',
+    help: "each node's upload bandwidth per second, such as 20Mbit; or nodes, to read it from the node attribute upload or host_bandwidth_up",
     default: 'unlimited',
     role: 'condition',
     modes: TIME,
@@ -480,7 +486,7 @@ export const SETTINGS = {
   },
   uplink: {
     schema: z.enum(UPLINKS),
-    help: 'whether a limited uplink gives equal shares to its peers, or sends one message after another',
+    help: 'how a limited uplink is shared: fair gives each peer an equal share, fifo sends one message at a time',
     default: 'fair',
     role: 'condition',
     modes: TIME,
@@ -488,7 +494,7 @@ export const SETTINGS = {
   },
   streams: {
     schema: z.enum(STREAMS),
-    help: 'tcp and quic have a congestion window and lose segments; without a window, a lost message is retransmitted, or streams are reliable',
+    help: 'the transport model for streams: tcp and quic have a congestion window and lose individual segments; retransmitted has no window and resends a lost message whole; reliable has no window and no random loss',
     // The meaning of a stored spec that lacks this setting. For new simulations, the planner always records a value.
     default: 'retransmitted',
     assumed: DEFAULT_STREAMS,
@@ -498,9 +504,9 @@ export const SETTINGS = {
   },
   streamTimeout: {
     ...positiveTime,
-    help: 'how long a message on a stream is retransmitted',
+    help: 'how long a message on a stream is retransmitted before it times out',
     assumed: '10s',
-    defaultText: "30s for gossipsub and flood; else 10s, or the protocol's",
+    defaultText: "30s for gossipsub and flood; otherwise the protocol's default, or 10s",
     role: 'other',
     modes: BROADCASTS,
   },
@@ -508,13 +514,13 @@ export const SETTINGS = {
     schema: z.int().min(0).max(MOST_ITEMS),
     help: 'number of items that are published in a run; 0 only with a membership protocol',
     assumed: 20,
-    defaultText: '20, or as many as the duration has room for; 0 with swim',
+    defaultText: '20, or as many as fit into the duration; 0 with swim',
     role: 'other',
     modes: BROADCASTS,
   },
   itemSize: {
     schema: amountIn('size', { least: 1, most: 2 ** 30 }),
-    help: 'the payload of an item, or the size of a message of an exchange',
+    help: 'the payload size of an item, or the message size of an exchange protocol',
     assumed: amountText(DEFAULT_ITEM_BYTES, 'size'),
     defaultText: '200B; 8B with swim',
     role: 'condition',
@@ -531,36 +537,36 @@ export const SETTINGS = {
   },
   warmUp: {
     ...time,
-    help: 'the time before anything is published, fails or is counted; all other times count from its end',
-    defaultText: "the protocol's",
+    help: 'the initial period before items are published, faults start and outcomes are counted; all other times are relative to its end',
+    defaultText: 'set by the protocol',
     role: 'other',
   },
   duration: {
     ...positiveTime,
-    help: 'the length of a run after the warm-up; a run of an exchange protocol ends earlier if the live nodes agree',
+    help: 'the length of a run after the warm-up; a run of an exchange protocol ends earlier if the surviving nodes agree',
     defaultText:
-      'items times their interval, plus 10s; for a membership protocol, also time to react to the latest fault; for an exchange protocol, 1000 periods after the latest fault',
+      'the number of items times their interval, plus 10s; for a membership protocol, also enough time to react to the last fault; for an exchange protocol, 1000 periods after the last fault',
     role: 'other',
     // The name duration_ms is taken by the outcome that reports how long a run actually took.
     column: 'max_duration_ms',
   },
   period: {
     ...positiveTime,
-    help: 'the time between two turns of a node with an exchange protocol',
+    help: 'for an exchange protocol, the time between two turns of a node',
     assumed: '200ms',
-    defaultText: 'rounds instead of time; 200ms with a latency',
+    defaultText: 'none, which simulates in rounds; 200ms with a latency',
     role: 'compared',
     modes: ['exchanges'],
   },
   preset: {
     schema: text,
-    help: 'named values for the parameters of a broadcast protocol; gossip protocols lists them',
+    help: 'a named set of parameter values for a broadcast protocol; run gossip protocols for a list',
     role: 'compared',
     modes: BROADCASTS,
   },
   live: {
     schema: z.boolean(),
-    help: 'measure on hosts, with real timers and connections, and show the prediction beside it; requires processes or pods',
+    help: 'run on hosts with real timers and connections, and show the simulated prediction next to the measurement; requires processes or pods',
     default: false,
     role: 'condition',
     modes: TIME,
@@ -573,8 +579,8 @@ export const SETTINGS = {
       .string()
       .max(64)
       .regex(/^[a-z0-9-]{1,64}$/, 'it must be up to 64 lowercase letters, digits and hyphens'),
-    help: 'with live, the name that tells a measurement from its repeats; results with the same name are resumed',
-    defaultText: 'a new one each time, which the results record',
+    help: 'with live, a name that distinguishes repeated measurements; reusing a name resumes that measurement',
+    defaultText: 'a new name each time, which the results record',
     role: 'other',
     modes: TIME,
     flag: null,
@@ -584,7 +590,7 @@ export const SETTINGS = {
   },
   simulationProperties: {
     schema: mapOf(1000, text, 1000).default({}),
-    help: 'further properties of the simulation, copied into its results',
+    help: 'additional properties of the simulation, copied into its results',
     role: 'other',
     flag: null,
     column: null,
@@ -711,7 +717,7 @@ export const simulationSpec = z.strictObject({
     })
     .default({ matchLabels: {} })
     .describe(
-      'which Graphs to play on: name: X selects the Graph X, series: X every Graph with this label; not with nodes',
+      'which Graphs to simulate: name: X selects the Graph named X, and series: X selects every Graph with that label; cannot be combined with nodes',
     ),
   ...(Object.fromEntries(
     settingsWhere(() => true).map(([name, setting]) => {

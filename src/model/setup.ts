@@ -37,7 +37,7 @@ async function loadBehavior(origin: BehaviorOrigin, code: NodeCode): Promise<Beh
   const { learning, ...settings } = origin;
   const protocol = await code.loadProtocol(origin.protocol);
   if (isTimedProtocol(protocol))
-    throw inputError(`${origin.protocol.name} is no exchange protocol`);
+    throw inputError(`${origin.protocol.name} is not an exchange protocol`);
   const createLearner =
     learning === undefined
       ? null
@@ -75,7 +75,7 @@ export async function loadSetup<Given extends Setup>(
   if (workload?.kind === 'broadcast') {
     const timedProtocol = await code.loadProtocol(workload.protocol);
     if (!isTimedProtocol(timedProtocol))
-      throw inputError(`${workload.protocol.name} is no timed protocol`);
+      throw inputError(`${workload.protocol.name} is not a timed protocol`);
     for (const [name, parameter] of Object.entries(timedProtocol.parameters ?? {})) {
       const problem = parameterProblem(parameter, workload.parameters[name]);
       if (problem !== null) throw inputError(`time.workload.parameters.${name}: ${problem}`);
@@ -126,7 +126,7 @@ const degrees = numbers.refine((all) => all.every(Number.isFinite), 'must be fin
 /** Validates the list as a whole, because zod would otherwise create one error message per item of a long list. */
 const counts = z.custom<number[]>(
   (all) => Array.isArray(all) && all.every((one) => Number.isSafeInteger(one) && one >= 0),
-  'must be a list of whole numbers from 0',
+  'must be a list of non-negative integers',
 );
 const word = <const Word extends string>(words: readonly Word[]) =>
   z.enum(words, 'is missing or unknown');
@@ -356,7 +356,7 @@ function mismatchOf(given: Setup): [path: string[], problem: string] | undefined
   }
   const ticks = rates?.reduce((sum, rate) => sum + rate, 0) ?? 0;
   if (ticks > mostTicks(graph)) {
-    return [['rates'], `add up to ${ticks}, but this graph has at most ${mostTicks(graph)}`];
+    return [['rates'], `add up to ${ticks}, but the limit for this graph is ${mostTicks(graph)}`];
   }
   for (const field of ['outages', 'partitions', 'slow', 'join'] as const) {
     const selections = [faults?.[field] ?? []]

@@ -125,7 +125,7 @@ async function statuses(): Promise<string[]> {
   if (JSON.stringify(less?.status) !== '{"state":"Complete"}' || less?.spec.count !== 1)
     wrong.push(`then: ${JSON.stringify(less)}`);
   const spec = await cluster.apply(THING, { metadata, spec: { count: 2 } });
-  if (spec.status?.state !== 'Complete') wrong.push('changing the spec resets the status');
+  if (spec.status?.state !== 'Complete') wrong.push('modifying the spec resets the status');
   await cluster.delete(THING, metadata);
   await cluster.apply(THING, { metadata, spec: { count: 1 } });
   for (const old of [thing, less!, spec])

@@ -81,7 +81,7 @@ async function away(seconds: number): Promise<string[]> {
   if (known() !== there) wrong.push(`known: ${known()}`, `there: ${there}`);
   if (JSON.stringify([...told].sort()) !== there) wrong.push(`told: ${[...told]}`);
   const [ended, works] = notices;
-  if (notices.length !== 2 || !/trying again/.test(ended) || !/works again/.test(works))
+  if (notices.length !== 2 || !/trying again/.test(ended) || !/has recovered/.test(works))
     wrong.push(`${notices.length} notices`, ...notices);
   if (!leads()) wrong.push('there is no leader');
   return wrong;

@@ -90,7 +90,7 @@ export const VALUES: Record<string, readonly [unknown, unknown]> = {
 
 export const goodGraphs: readonly Good[] = [
   ['a graph of two nodes', { adjacencyList: line }],
-  ['a graph in a storage', { source: { object: 'graphs/big.txt.gz', nodes: 1e9 } }],
+  ['nodes per graph in a storage', { source: { object: 'graphs/big.txt.gz', nodes: 1e9 } }],
   ['a graph to generate', { generate: { family: 'ring', nodeCount: 9, seed: 1 } }],
   ['a name of 253 characters', { adjacencyList: line }, `${'x.'.repeat(126)}x`],
   [
@@ -225,9 +225,9 @@ export const badSimulations: readonly Bad[] = [
     /spec\.parallelism: .*it is valid only with deployment: memory/,
   ],
   [
-    'live runs by workers',
+    'live runs on workers',
     { live: true, deployment: 'memory', parallelism: 2 },
-    /spec\.live: .*live runs are played on hosts/,
+    /spec\.live: .*live runs execute on hosts/,
   ],
   [
     'hosts with memory',

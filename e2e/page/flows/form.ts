@@ -104,7 +104,7 @@ async function playsTheSame(
     );
     if (started.size < REPETITIONS) wrong.push(`${folder} has ${started.size} objects`);
     for (const key of differences(started, played)) {
-      if (!mayDiffer(key)) wrong.push(`${key} differs from that of: ${command}`);
+      if (!mayDiffer(key)) wrong.push(`${key} differs from the graph in: ${command}`);
     }
   }
   return wrong;

@@ -17,7 +17,7 @@ export async function leaving(stage: Stage): Promise<string[]> {
     const found = await inTab(stage, stage.url + link, async ({ page }) => {
       await typeAndLeave(page, label, text);
       const { hash } = new URL(page.url());
-      return hash === '#/hosts' ? [] : [`after leaving ${link}, the page is at ${hash}`];
+      return hash === '#/hosts' ? [] : [`after leaving ${link}, the web UI is at ${hash}`];
     });
     wrong.push(...found);
   }

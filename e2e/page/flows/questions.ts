@@ -30,7 +30,7 @@ export async function crashQuestion(stage: Stage): Promise<string[]> {
         wrong.push('the answer for 100 nodes stays');
       await page.keyboard.press('Backspace');
       await page.getByText(/^From \d+ of 20 runs so far/).waitFor();
-      await answer(page, /^Among 500 nodes, all know of a crash after/);
+      await answer(page, /^Among 500 nodes, every node knows of a crash after/);
       await page.waitForURL(/nodes=500$/);
       wrong.push(...(await differences(stage, page)), ...(await lookAt(tab, 'question-crash')));
       await page.keyboard.press('Shift+Tab');

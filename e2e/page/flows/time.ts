@@ -174,7 +174,7 @@ export async function timedLive(stage: Stage): Promise<string[]> {
     );
     try {
       await press(page, page.getByRole('link', { name: 'Watch it' }));
-      await page.getByText('This run is going on now.').waitFor();
+      await page.getByText('This run is in progress.').waitFor();
       await page.getByText(/ [1-9][\d,]* messages so far/).waitFor();
       const wrong = await lookAt(tab, 'time-live');
       await page.getByRole('heading', { name: 'Its prediction' }).waitFor();

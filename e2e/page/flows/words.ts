@@ -104,7 +104,7 @@ function measure(): string[] {
 
 async function form(tab: Tab): Promise<string[]> {
   const { page } = tab;
-  await page.getByText(/Each simulation searches with its own seed/).waitFor();
+  await page.getByText(/Each simulation uses its own seed/).waitFor();
   await page.getByText('More settings', { exact: true }).click();
   const wrong = await forMachines(page, 'form :is(label, legend, summary, p.quiet)');
   const fields = await page

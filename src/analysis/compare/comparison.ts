@@ -87,12 +87,12 @@ export function compare(samples: readonly Sample[], by: ComparisonRequest = {}):
     }
   });
   const without = (kind: string, { message }: GossipError) =>
-    `The runs in ${kind} are left out: ${message}.`;
+    `The ${kind === 'time' ? 'timed runs' : 'runs in rounds'} are left out: ${message}.`;
   if (inRounds instanceof GossipError) {
     if (!(inTime instanceof GossipError))
       return { ...inTime, leftOut: without('rounds', inRounds) };
     if (inRounds.message === inTime.message) throw inRounds;
-    throw inputError(`in rounds: ${inRounds.message}\nin time: ${inTime.message}`);
+    throw inputError(`in rounds: ${inRounds.message}\ntimed: ${inTime.message}`);
   }
   return {
     ...inRounds,

@@ -74,6 +74,6 @@ export function cutOffSentences(rows: readonly Ended[]): string[] {
 export function limitHints(rows: readonly (Ended & EndFields)[]): string[] {
   if (!rows.some((row) => stoppedOf(row) > 0 && cutOffRuleOf(row) === 'go on')) return [];
   return [
-    'Crashes may have cut nodes off from each other in the runs that did not converge: the earlier version that started them let such runs go on to the maximum number of rounds. Simulations in a new folder of results end them once no value can change.',
+    'Crashes may have cut nodes off from each other in the runs that did not converge: the earlier version of Gossip that started them let such runs continue to the maximum number of rounds. Simulations in a new results folder end such runs once no value can change.',
   ];
 }

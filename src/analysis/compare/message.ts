@@ -182,7 +182,7 @@ function unendedText(
 ): string {
   if (objection) return objection.problem;
   if (baseline.objection) return `with the baseline, ${baseline.objection.problem}`;
-  if (isReach) return 'nodes can lose interest, so runs are compared by what they reach';
+  if (isReach) return 'nodes can lose interest, so runs are compared by how many nodes they reach';
   return meanRounds === null
     ? `${shareText(runs - converged, runs, 'runs did not converge')}, so it has no mean`
     : 'some runs of the baseline did not converge, so the baseline has no mean';

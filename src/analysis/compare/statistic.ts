@@ -113,7 +113,7 @@ function reachesAll(run: ComparedRun, { conditions, settings }: Experiment): boo
  * colon.
  */
 export const unknownReach = (): string =>
-  `from ${UNSEEN_NODE.toLocaleString('en-US')} nodes on, the stored share of nodes does not show one missed node, so it can be unknown whether a run reached all`;
+  `from ${UNSEEN_NODE.toLocaleString('en-US')} nodes on, the stored share of nodes is too coarse to show a single missed node, so it can be unknown whether a run reached all nodes`;
 
 const SHARE_OF_RUNS = {
   dimension: 'share',
@@ -127,7 +127,7 @@ const MESSAGES = sourceOf(OUTCOME.messages);
 const CONVERGED: Source = {
   ...SHARE_OF_RUNS,
   heading: 'share of runs that converge',
-  definition: 'whether the run meets its rule for the end within the maximum number of rounds',
+  definition: 'whether the run meets its end condition within the maximum number of rounds',
   read: (run) => Number(run.converged),
 };
 
@@ -171,7 +171,7 @@ const ALL_DELIVERED: Source = {
 const VIEWS_CONVERGED: Source = {
   ...ALL_DELIVERED,
   definition:
-    'whether at the end full views have exactly the nodes that are up, partial views connect these, and any items were delivered to all live nodes',
+    'whether, at the end, full views contain exactly the nodes that are up, partial views connect those nodes, and any items were delivered to all surviving nodes',
 };
 const IN_TIME: ReadonlyMap<string, Source> = new Map([
   ...namedSources(OUTCOMES_IN_TIME),
@@ -379,16 +379,16 @@ export function lackText(statistic: Statistic, kinds: Kinds): string {
   const hasItems = kinds.some(({ timedKind }) => !timedKind?.isWithoutItems);
   if (!sourcesOf(kinds).has(outcome)) {
     return IN_TIME.has(outcome)
-      ? 'these runs are in rounds, but this outcome needs time: play them with --latency, or use an outcome such as rounds'
-      : `these runs are in time, but this is an outcome of rounds: use one such as ${hasItems ? 'mean_ms, delivered or bytes_per_item' : 'false_deaths or bytes_per_s'}`;
+      ? 'these runs are in rounds, but this outcome needs a timed simulation: run them with --latency, or use an outcome such as rounds'
+      : `these runs are timed, but this outcome exists only in rounds: use an outcome such as ${hasItems ? 'mean_ms, delivered or bytes_per_item' : 'false_deaths or bytes_per_s'}`;
   }
   const { exists, isAdded } = OUTCOMES_IN_TIME.find(({ name }) => name === outcome) ?? {};
   const applicable = kinds.filter(({ timedKind }) => timedKind && (exists?.(timedKind) ?? isAdded));
   if (applicable.length > 0) {
     if (!applicable.some((kind) => hasOutcome(kind, outcome)))
-      return 'these runs are older than this outcome: run them again with another --results';
+      return 'these runs are older than this outcome: run them again with a different --results folder';
     if (statistic.dimension === 'hops')
-      return 'hops are undefined in these runs, since nodes got items from relays that lacked them';
+      return 'hops are undefined in these runs, since nodes received items from relays that did not have those items themselves';
     return statistic.subject === 'detection'
       ? 'no node crashes in these runs: add a crash, such as --crash 1@10s'
       : 'no fault ends in these runs: add one, such as --partition 0.5@10s-40s, or a longer --duration';

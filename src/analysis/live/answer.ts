@@ -38,7 +38,7 @@ import {
 } from './summary.ts';
 
 /** A caption sentence for tables and figures that show differences for late runs. */
-export const LATE_DIFFERENCE = "The difference of late runs includes the hosts' lateness.";
+export const LATE_DIFFERENCE = "For late runs, the difference includes the hosts' lateness.";
 
 /** Returns "flood: 4 runs", or "flood: 1 late run". */
 export function rowTitle({ name, runs, isLate }: LiveRow): string {
@@ -144,7 +144,7 @@ function tableOf(part: LivePart): Table {
     column(
       'predicted',
       (own, name) => meanCell(own.predicted, own.predictedRuns, name),
-      'the same runs in the event engine, with the latencies that each measured',
+      'the same runs in the event engine, with the latencies measured in each run',
     ),
     {
       ...column(
@@ -201,8 +201,8 @@ export function lateSentences({ parts }: LiveSummary): string[] {
   const runsOf = (rows: readonly LiveRow[]) => rows.reduce((sum, { runs }) => sum + runs, 0);
   return [
     `${lateText(runsOf(late), runsOf(all))}: hosts were too busy to keep time.`,
-    `Late runs describe the hosts as well as the protocol, so they enter no ranking, trend or choice. In them, ${latenessText(late)}; the limits are ${MOST_LATENESS.p99} ms and ${MOST_LATENESS.max} ms.`,
-    'To keep time, stop other programs, use more cores or machines, leave each host a core of its own, give it fewer nodes, or send fewer or smaller items.',
+    `Late runs reflect the load on the hosts as well as the protocol, so they are excluded from rankings, trends and choices. In these runs, ${latenessText(late)}; the limits are ${MOST_LATENESS.p99} ms and ${MOST_LATENESS.max} ms.`,
+    'To keep time, stop other programs, use more cores or machines, give each host a dedicated core, use fewer nodes per host, or send fewer or smaller items.',
   ];
 }
 
@@ -241,7 +241,7 @@ export function hostSentences({ parts }: LiveSummary, explains = true): string[]
         .sort((a, b) => a - b);
       if (values.length === 0) return [];
       const range = [...new Set([values[0], values.at(-1)!].map(msText))].join(' to ');
-      return `${range.replace(' ms to', ' to')} ${isInside ? 'within one' : 'between them'}`;
+      return `${range.replace(' ms to', ' to')} ${isInside ? 'within a host' : 'between hosts'}`;
     });
     const emulated = [
       ...Map.groupBy(
@@ -256,9 +256,7 @@ export function hostSentences({ parts }: LiveSummary, explains = true): string[]
       `${measurements.size > 1 ? `Measurement ${measurement} ran` : 'Measured'} on ${processes} host${processes === '1' ? '' : 's'}, with median one-way latencies of ${latencies.join(' and ')}.`,
       emulated.length > 0 ? `Emulated on top: ${emulated.join('; ')}.` : 'Nothing was emulated.',
       ...(explains || rows.some((row) => row.clockUncertaintyMs > NOTABLE_CLOCKS_MS)
-        ? [
-            `Clocks differed by at most ${mostOf(rows, 'clockUncertaintyMs')} after their correction.`,
-          ]
+        ? [`Clocks differed by at most ${mostOf(rows, 'clockUncertaintyMs')} after correction.`]
         : []),
       ...(!explains || onTime.length === 0
         ? []
@@ -291,21 +289,22 @@ function tableNotes(parts: readonly LivePart[]): Note[] {
     ...warnings(
       'prediction',
       rows.some(({ outcomes }) => (outcomes.mean_ms?.predicted ?? SHORT_MS) < SHORT_MS) &&
-        'The prediction leaves out the time that hosts take to handle messages, which can be most of a time of a few milliseconds.',
+        'The prediction leaves out the time that hosts take to handle messages, which can dominate times of a few milliseconds.',
     ),
     ...warnings('late', rows.some(({ isLate }) => isLate) && LATE_DIFFERENCE),
     ...warnings(
       'few-runs',
       rows.some(({ runs }) => runs < FEWEST_LIVE_RUNS) &&
-        `Intervals need at least ${FEWEST_LIVE_RUNS} runs in a table; without one, a difference may be chance.`,
+        `Intervals need at least ${FEWEST_LIVE_RUNS} runs in a table; without an interval, a difference may be due to chance.`,
     ),
     ...warnings(
       'partial',
       isPartial('delivered') && 'Times count only the nodes that got an item.',
-      isPartial('detected') && 'Times leave out the crashes that did not get that far.',
+      isPartial('detected') &&
+        'Each time excludes the crashes that did not reach that stage of detection.',
       shown.some(({ row, measuredRuns, predictedRuns }) =>
         [measuredRuns, predictedRuns].some((runs) => runs > 0 && runs < row.runs),
-      ) && 'Where only some runs have a value, there is no difference.',
+      ) && 'Where only some runs have a value, no difference is computed.',
     ),
   ];
 }

@@ -39,7 +39,7 @@ export function latencyTable(
   if (groups.size > 1) {
     const folders = listText([...new Set(most.map(({ sample }) => sample.folder))]);
     notice(
-      `--save-latency: the runs may have had different hosts, so the table has only those of ${folders}; for others, use gossip compare FOLDER --save-latency FILE`,
+      `--save-latency: the runs may have had different hosts, so the table has only the latencies from ${folders}; for other folders, use gossip compare FOLDER --save-latency FILE`,
     );
   }
   if (onTime.length === 0)

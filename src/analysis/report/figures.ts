@@ -164,7 +164,7 @@ function hasSpeedUps(table: ComparedGraph): boolean {
 function ratioText([table]: readonly ComparedGraph[], baseline: string): string {
   const { subject, label } = rankedStatistic(table);
   const caveat = subject === 'delivery time' ? ' Times leave out what was never delivered.' : '';
-  return `The ${label} of ${baseline} / that of the row.${caveat}`;
+  return `The ${label} of ${baseline} divided by that of the row.${caveat}`;
 }
 
 /**
@@ -305,7 +305,7 @@ function ofGraph(
       panels.length > 0 && {
         name: file('curves'),
         title: `How the value spreads on ${place}`,
-        caption: `Solid line: median of the runs. Band: 10th to 90th percentile. A run keeps its last value after its end.${panels[0].spread.kind === 'spread' ? ' The axis is logarithmic, and a range of 0 is drawn as the lowest other one.' : ''}`,
+        caption: `Solid line: median of the runs. Band: 10th to 90th percentile. A run keeps its last value after its end.${panels[0].spread.kind === 'spread' ? ' The axis is logarithmic, and a range of 0 is drawn at the smallest positive range.' : ''}`,
         draw: (canvas) => drawCurves(canvas, panels, conditions.nodes, rowName),
       },
       costs.length > 1 &&

@@ -39,7 +39,7 @@ test('curves that differ tenfold get a logarithmic axis, and a run may deliver n
   const { cornersOf, figure } = read(compare([QUICK, SLOW]), 'over-time', { spreads });
   const rise = (name) => cornersOf(name, true).find(([, y]) => y > 0);
   assert.equal([...rise('quick'), ...rise('slow')], [16, 50, 2000, 100]);
-  assert.match(figure.caption, 'The axis of time is logarithmic.');
+  assert.match(figure.caption, 'The axis is logarithmic.');
 });
 
 test('time against bytes has units and intervals, and marks what delivered less', () => {
@@ -121,7 +121,7 @@ test('a report in time never speaks of rounds, and credits only the table that i
   };
   const shipped = await textOf('regions');
   assert.not.match(shipped, /\bround(?![ -]trip)|converge/i);
-  assert.match(shipped, /Azure.*CC BY 4\.0.*Not modeled are overflows of queues/);
+  assert.match(shipped, /Azure.*CC BY 4\.0.*The model does not include queue overflows/);
   assert.not.match(await textOf('table:3fa9c1d2'), /Azure|Jitter|Loss is drawn/);
 });
 

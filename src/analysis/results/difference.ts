@@ -52,7 +52,7 @@ export function lineDifference(
     return {
       key,
       where,
-      stored: 'nothing: this line is missing, and all later lines',
+      stored: 'nothing: this line and all later lines are missing',
       played: 'a run',
     };
   const column = played.findIndex((field, index) => field !== stored[index]);

@@ -50,7 +50,7 @@ export async function graphsOf(
   const flags = readingFlags(reading);
   if (flags !== '' && paths.length === 0) {
     throw inputError(
-      `${flags} applies to graph files that are named: name the file, or remove it, since the manifest says how its graphs were read`,
+      `${flags} only applies to graph files that you pass: pass the file, or omit the option, since the manifest records how its graphs were read`,
     );
   }
   const warnings: string[] = [];
@@ -175,7 +175,7 @@ export async function graphOf(
 
 function refuseMissing(wanted: WantedGraph, folder: string): never {
   throw inputError(
-    `the graph ${wanted.name} of ${folder} is not stored in its results, and ${wanted.file} is missing or has changed; name files or folders with the graph`,
+    `the graph ${wanted.name} of ${folder} is not stored in its results, and ${wanted.file} is missing or has changed; pass a file or folder that contains the graph`,
   );
 }
 
@@ -230,7 +230,7 @@ function refuseOther(given: readonly GraphSource[], { name }: WantedGraph, place
   const other = given.find((source) => source.name === name);
   if (other === undefined) return;
   throw inputError(
-    `${other.file}: the graph ${name} is not the graph of ${place}: its SHA-256 differs`,
+    `${other.file}: the graph ${name} does not match the graph of ${place}: its SHA-256 differs`,
   );
 }
 

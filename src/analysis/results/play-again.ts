@@ -92,7 +92,7 @@ async function comparer(
   const manifest = parseManifest(await objectOf(storage, key), place);
   if (rulesOf(manifest) > LATEST_RULES) {
     notice(
-      `${folder} was played by gossip ${manifest.versions.gossip}; this version (${VERSION.gossip}) has different simulation rules, so the ${manifest.spec.live ? 'outcomes may' : 'runs'} differ`,
+      `${folder} was run by gossip ${manifest.versions.gossip}; this version (${VERSION.gossip}) has different simulation rules, so the ${manifest.spec.live ? 'outcomes may' : 'runs'} differ`,
     );
   }
   const { plan, executionOf } = await rebuildSimulation(storage, folder, manifest, options);
@@ -159,7 +159,12 @@ function compareObjects(
     objects.clear();
     await createRecorder(memory, recorded, await drawers.get(graph)!).record(run.run, outcome);
     if (!objects.has(run.key)) {
-      return { key: run.key, where: '', stored: 'a run', played: 'nothing: it has another key' };
+      return {
+        key: run.key,
+        where: '',
+        stored: 'a run',
+        played: 'nothing: the repeated run is stored under a different key',
+      };
     }
     // Compare histories first, because a difference in a specific round is more informative than a difference in the
     // final result.

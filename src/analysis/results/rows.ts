@@ -88,7 +88,7 @@ async function* tableOf(
   const edited = (why: string) => {
     const line = firstLines(csvRecords(new TextDecoder().decode(bytes)))[record];
     return inputError(
-      `${place}, line ${line}: ${why}; remove the file, and its runs are read from their own objects`,
+      `${place}, line ${line}: ${why}; remove the file to read the runs from their individual records instead`,
     );
   };
   for (const row of parseRunsCsv(bytes, place, rowFormOf(manifest))) {
@@ -106,7 +106,7 @@ async function* tableOf(
   }
   const missing = expected.next().value;
   if (missing !== undefined) {
-    throw edited(`this line is missing, and all later lines: ${describeRun(missing)}`);
+    throw edited(`this line and all later lines are missing: ${describeRun(missing)}`);
   }
 }
 

@@ -45,7 +45,7 @@ export function parseSummary(bytes: Uint8Array, place: string): StoredSummary {
   const result = summary.safeParse(json);
   if (result.success) return result.data;
   const { path, message } = result.error.issues[0];
-  throw inputError(`${place} is not a run's summary: ${path.join('.')}: ${message}`);
+  throw inputError(`${place} is not a valid run summary: ${path.join('.')}: ${message}`);
 }
 
 /**

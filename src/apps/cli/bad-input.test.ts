@@ -119,7 +119,7 @@ refusesFile(
   graphYaml('letters', ['0 1', '1 x']),
   'line 10',
   'spec.adjacencyList[1]',
-  '"x" is not a node number',
+  '"x" is not a node id',
 );
 refusesFile(
   'a neighbor that is not a node',
@@ -138,7 +138,7 @@ refusesFile(
 refusesFile('an empty edge list', 'nothing.txt', '# nothing\n', 'empty');
 refusesFile('an empty file', 'nothing.yaml', '', 'the file is empty');
 refuses(
-  'an empty YAML file beside others',
+  'an empty YAML file for it alongside others',
   { 'graph.yaml': GRAPH, 'nothing.yaml': '---\n# nothing\n' },
   ['.'],
   'nothing.yaml',
@@ -237,7 +237,7 @@ refuses(
   'graph.doc',
   'a binary file',
 );
-refuses('no path', {}, [], 'no graphs: name');
+refuses('no path', {}, [], 'no graphs: pass');
 refuses(
   'results below a file',
   { 'graph.yaml': GRAPH, plain: '' },

@@ -21,7 +21,7 @@ export function certificatesCommand(): Command {
     .option('--days <n>', 'number of days until the certificates expire', integerFlag(1, 3650), 90)
     .option(
       '--name <name,…>',
-      'host names and IP addresses of the hosts, for browsers',
+      'DNS names and IP addresses under which browsers reach the hosts',
       namesFlag,
       ['localhost'],
     )
@@ -52,7 +52,7 @@ Start the runner with ca.pem, runner.pem and runner-key.pem:
 async function writeNew(folder: string, files: Readonly<Record<string, string>>): Promise<void> {
   const old = Object.keys(files).find((name) => existsSync(join(folder, name)));
   if (old !== undefined) {
-    throw inputError(`${join(folder, old)} already exists: name another folder`);
+    throw inputError(`${join(folder, old)} already exists: choose another folder`);
   }
   await mkdir(folder, { recursive: true });
   for (const [name, text] of Object.entries(files)) {
@@ -70,6 +70,6 @@ function namesFlag(text: string, before: readonly string[] = []): string[] {
   if (names.every((name) => /^(\*\.)?[\w-]+(\.[\w-]+)*$|^[\da-f:]+$/i.test(name)))
     return [...before, ...names];
   throw new InvalidArgumentError(
-    'It must be host names or IP addresses, such as lab.example.org,10.0.0.7.',
+    'It must be a list of host names or IP addresses, such as lab.example.org,10.0.0.7.',
   );
 }

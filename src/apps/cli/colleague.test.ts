@@ -91,7 +91,7 @@ test('archives large graphs unless they are left out, and --from finds them by t
     renameSync(ring, join(folder, 'renamed.edges'));
     const missing = await gossip(...again);
     assert.is(missing.code, 2);
-    assert.match(missing.stderr, /the graph ring .*name files or folders with the graph/);
+    assert.match(missing.stderr, /the graph ring .*pass a file or folder that contains the graph/);
     const { code, stderr } = await gossip(...again, join(folder, 'renamed.edges'));
     assert.is(code, 0, stderr);
     assert.equal(filesBelow(join(folder, 'again')), filesBelow(results));

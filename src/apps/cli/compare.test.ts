@@ -65,7 +65,7 @@ test('rejects flags that contradict the arguments', () =>
   inFolder({}, async (folder) => {
     assert.is((await gossip('run', KARATE, '--repetitions', '5', '--results', folder)).code, 0);
     const cases: [string[], string][] = [
-      [[folder, KARATE], `${KARATE} has no results, but other arguments have`],
+      [[folder, KARATE], `${KARATE} has no results, but other arguments do`],
       [[folder, '--repetitions', '9'], '--repetitions applies to new runs only'],
       [[folder, '--algorithm', 'none'], 'there is no simulation with none'],
       [[folder, '--baseline', 'none'], '--baseline none'],

@@ -49,7 +49,7 @@ export function compareCommand(done: (code: number) => void): Command {
     .description('compare algorithms and settings by any outcome, with confidence intervals')
     .argument(
       '[where...]',
-      'results to compare (folders, s3://bucket[/prefix]), or graphs to run on first, as for gossip run',
+      'results to compare (folders or s3://bucket[/prefix]), or graphs to simulate first, as with gossip run',
       [DEFAULT_RESULTS],
     )
     .option('--simulation <a,b,…>', 'only stored simulations with these names', listFlag)
@@ -77,7 +77,7 @@ export function compareCommand(done: (code: number) => void): Command {
         if (results.length === 0) return playAndCompare(where, flags, given);
         if (results.length < places.length) {
           throw inputError(
-            `${where[places.indexOf(null)]} has no results, but other arguments have: name either results or graphs`,
+            `${where[places.indexOf(null)]} has no results, but other arguments do: pass either results or graphs, not both`,
           );
         }
         const wrong = given.find((flag) => !OF_RESULTS.includes(flag));
@@ -108,7 +108,7 @@ function playAndCompare(
 ): Promise<number> {
   if (paths[0] === DEFAULT_RESULTS) {
     throw inputError(
-      `there are no results in ${DEFAULT_RESULTS}: name a folder with results, or graphs to run on`,
+      `there are no results in ${DEFAULT_RESULTS}: pass a folder with results, or graphs to simulate`,
     );
   }
   const wrong = (['simulation', 'graph'] as const).find((flag) => given.includes(flag));

@@ -58,7 +58,7 @@ test('a renamed copy of swim has its answer, its report and its plan', () =>
     assert.match(copied[3], 'SWIM (Das, Gupta and Motivala 2002)');
     assert.match(copied[3], 'Without Lifeguard');
     assert.not.match(copied[3], 'With Lifeguard');
-    assert.match(copied[6], 'faults of fewer nodes');
+    assert.match(copied[6], 'faults that affect fewer nodes');
   }));
 
 test('gossip/protocols can be imported outside a project, also by worker threads', () =>
@@ -140,7 +140,7 @@ test('an invalid description or cost is refused with its field, and a text in it
     ["description: { titel: 'x' }", 'description is invalid: it must not have titel'],
     [
       "description: { title: 'a\\u001bb' }",
-      'description.title is invalid: it must be a string of one line',
+      'description.title is invalid: it must be a single-line string',
     ],
     [
       "description: { kindLabels: { ping: 'x' } }",
@@ -150,10 +150,7 @@ test('an invalid description or cost is refused with its field, and a text in it
       "description: { methods: [{ text: 'x', when: { twise: true } }] }",
       'when.twise is invalid: it must be one of twice',
     ],
-    [
-      'estimateCost: () => ({ heap: { node: -1 } })',
-      'estimateCost has returned an invalid heap.node',
-    ],
+    ['estimateCost: () => ({ heap: { node: -1 } })', 'estimateCost returned an invalid heap.node'],
   ]) {
     await inFolder(relay(fields), async (folder) => {
       const args = `run ${RELAY} --protocols FOLDER/p`

@@ -238,7 +238,7 @@ test('a comparison with results from before the window names all that differs', 
   const { stdout, stderr } = await gossip('compare', ...folders, '--explain');
   assert.match(stderr, 'was recorded before streams had a congestion window');
   assert.match(stdout, 'gossipsub (streams retransmitted)');
-  assert.match(stdout, 'these differ too: stream timeout, outbound queue');
+  assert.match(stdout, 'ones: stream timeout, outbound queue');
 });
 
 test('comparisons of uncorrected results say so, and do not repeat their errors', async () => {

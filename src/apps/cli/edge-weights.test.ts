@@ -109,7 +109,11 @@ test("a user's own edge_weighted replaces the built-in one", () => {
 });
 
 const REFUSED: [what: string, text: string, message: RegExp, flags?: string[]][] = [
-  ['no numbers', 'source,target\na,b\n', /have no numbers: --weight count takes/],
+  [
+    'no numeric attributes',
+    'source,target\na,b\n',
+    /have no numeric attributes: --weight count uses the number of times/,
+  ],
   ['other numbers', 'source,target,km\na,b,2\n', /have only "km": --weight km takes/],
   [
     'an edge without a number',
@@ -119,7 +123,12 @@ const REFUSED: [what: string, text: string, message: RegExp, flags?: string[]][]
   ['a negative weight', table('a,b,1', 'b,c,-1'), /between "b" and "c" .* has the weight -1/],
   ['a bridge of weight 0', table('a,b,1', 'b,c,0', 'c,d,1'), /"b" and "c" .* into 2 parts/],
   ['a node that nobody pushes to', table('a,b,1', 'b,c,0'), /into 2 parts/, ['--protocol', 'push']],
-  ['added edges', table('a,b,1', 'c,d,1'), /edges that join the parts/, ['--connect', 'edges']],
+  [
+    'added edges',
+    table('a,b,1', 'c,d,1'),
+    /edges added to join the components/,
+    ['--connect', 'edges'],
+  ],
 ];
 
 for (const [what, text, message, flags = []] of REFUSED) {

@@ -48,7 +48,10 @@ export function generateCommand(done: (code: number) => void): Command {
   const command = new Command('generate')
     .description('generate graphs of a family, such as barabasi-albert')
     .argument('[family]', 'graph family; gossip generate FAMILY --help lists its parameters')
-    .option('--check <file>', 'regenerate the graphs of this file and check that they are equal')
+    .option(
+      '--check <file>',
+      'regenerate the graphs in this file and check that they match the file',
+    )
     .addHelpText(
       'after',
       formatExamples(
@@ -76,26 +79,26 @@ function familyCommand(name: string, family: Family): Command {
     .optionsGroup('Graphs:')
     .option(
       '--seed <n>',
-      'seed of the first graph; each further graph uses the next seed (default: drawn)',
+      'seed of the first graph; each later graph uses the next seed (default: random)',
       integerFlag(0, 2 ** 52),
     )
     .option(
       '--count <n>',
-      'number of graphs; MxN: N graphs for each of M parameter sets (default: 1)',
+      'number of graphs: 5 generates 5 graphs; 3x5 generates 5 graphs for each of 3 parameter sets (default: 1)',
     )
     .option(
       '--near <measure=value>',
-      'keep the graph whose measure is nearest to this value; with --count K/N, the K nearest of N',
+      'keep the graph whose measure is nearest to this value, as in transitivity=0.3; with --count 2/10, keep the 2 nearest of 10 graphs',
     )
     .option(...MEASURES_FLAG)
     .addOption(
       createChoiceOption(
         '--connect <how>',
-        'how to connect a graph in several parts: add edges, keep the largest part, or do nothing',
+        'how to handle a disconnected graph: add edges, keep the largest component, or do nothing',
         CONNECT,
       ).default('edges'),
     )
-    .option('--name <name>', 'name of the graph (default: made from the parameters)')
+    .option('--name <name>', 'name of the graph (default: derived from the parameters)')
     .option('--series <label>', 'series label, by which Simulations can select the graphs')
     .option('--values', 'add start values, drawn from 1 to the number of nodes')
     .optionsGroup('Output:')
@@ -128,7 +131,7 @@ function familyCommand(name: string, family: Family): Command {
       if (addedEdges > 0)
         notice(`added ${addedEdges} edges to connect the graphs (--connect none adds no edges)`);
       if (removedNodes > 0)
-        notice(`removed ${removedNodes} nodes that are not connected to the largest part`);
+        notice(`removed ${removedNodes} nodes that are not connected to the largest component`);
       notice(
         `generated ${graphs} ${graphs === 1 ? 'graph' : 'graphs'}; repeat with --seed ${seed}`,
       );
@@ -188,7 +191,7 @@ async function writeGraphs(
     throw inputError(`--${lost} is not supported by ${chosen} files: use --format yaml`);
   const isFolder = output !== undefined && named === null;
   if (several && !isFolder && chosen !== WHOLE)
-    throw inputError(`a ${chosen} file holds only one graph: name a folder with --output`);
+    throw inputError(`a ${chosen} file holds only one graph: pass a folder to --output`);
   if (!isFolder) {
     const write = WRITERS[chosen];
     const texts = function* () {
@@ -211,7 +214,7 @@ async function writeGraphs(
 async function checkOrigins(path: string): Promise<number> {
   const { graphs } = await readResources([path]);
   printRead(readLines(graphs));
-  if (graphs.length === 0) throw inputError('there is no graph in it', { place: path });
+  if (graphs.length === 0) throw inputError('the file contains no graph', { place: path });
   let code = 0;
   for (const source of graphs) {
     const { isSame, said } = checkOrigin(source);

@@ -53,44 +53,53 @@ const HOSTILE: Readonly<Record<string, [make: () => Promise<Uint8Array>, says: s
     'a long name': [() => withKey(`${top}/${'y'.repeat(2000)}`), 'is not a valid object key'],
     'a name with control characters': [
       () => withKey(`${top}/ring/\u001b[2J`),
-      'is not an object of',
+      'does not belong to the simulation',
     ],
     'a name with a right-to-left override': [
       () => withKey(`${top}/ring/\u202egnp`),
-      'is not an object of',
+      'does not belong to the simulation',
     ],
-    'a name that differs in its case': [() => withKey(`${top}/RUNS.csv`), 'is not an object of'],
+    'a name that differs in its case': [
+      () => withKey(`${top}/RUNS.csv`),
+      'does not belong to the simulation',
+    ],
     'the name of a temporary file': [
       () => withKey(`${top}/.gossip-01234567-1-0123456789ab.tmp`),
-      'is not an object of',
+      'does not belong to the simulation',
     ],
     'an object outside of the folder': [() => withKey('x'), 'is not in the folder'],
     'a second simulation': [
       () => withKey('other-1/manifest.json', honest[`${top}/manifest.json`]),
       'is not in the folder',
     ],
-    'code in the folder': [() => withKey(`${top}/second.js`), 'is not an object of'],
+    'code in the folder': [() => withKey(`${top}/second.js`), 'does not belong to the simulation'],
     'code beside the strategy': [
       () => withKey(`${top}/_gossip/_strategies/second.js`),
-      'is not an object of',
+      'does not belong to the simulation',
     ],
     'settings for the strategy': [
       () => withKey(`${top}/_gossip/_strategies/package.json`),
-      'is not an object of',
+      'does not belong to the simulation',
     ],
-    'a lease': [() => withKey(`${top}/_gossip/_lease-1-0-0-01234567`), 'is not an object of'],
-    'an unused graph': [() => withKey(`${top}/_gossip/star/graph.json`), 'is not an object of'],
+    'a lease': [
+      () => withKey(`${top}/_gossip/_lease-1-0-0-01234567`),
+      'does not belong to the simulation',
+    ],
+    'an unused graph': [
+      () => withKey(`${top}/_gossip/star/graph.json`),
+      'does not belong to the simulation',
+    ],
     'a run outside the simulation': [
       () => withKey(`${top}/ring/run-3/ring-first_summary.json`),
-      'is not an object of',
+      'does not belong to the simulation',
     ],
     'a run under another number': [
       () => withKey(`${top}/ring/run-01/ring-first_summary.json`),
-      'is not an object of',
+      'does not belong to the simulation',
     ],
     'a run from another simulation': [
       () => withKey(`${top}/ring/run-1/other_summary.json`),
-      'is not an object of',
+      'does not belong to the simulation',
     ],
     'an object twice': [() => withKey(`${top}/runs.csv`), 'twice'],
     'a symbolic link': [
@@ -105,7 +114,7 @@ const HOSTILE: Readonly<Record<string, [make: () => Promise<Uint8Array>, says: s
     'a device': [() => more([{ name: `${top}/x`, type: 'block-device' }]), 'is not a file'],
     'no manifest': [
       () => archiveOf(Object.entries(honest).filter(([key]) => !key.endsWith('manifest.json'))),
-      'is not an object of',
+      'does not belong to the simulation',
     ],
     'a run without manifest and summary': [
       () => {
@@ -143,13 +152,13 @@ const HOSTILE: Readonly<Record<string, [make: () => Promise<Uint8Array>, says: s
       () => changed('run-2/ring-first_run.json', (text) => text.replace('"run":2', '"run":1')),
       'expected run 2',
     ],
-    'a row of another seed': [
+    'a row of a different seed': [
       () => changed('run-2/ring-first_run.json', (text) => text.replace('"seed":1', '"seed":2')),
       'seed 2',
     ],
     'an invalid summary': [
       () => changed('run-1/ring-first_summary.json', () => '[]'),
-      "is not a run's summary",
+      'is not a valid run summary',
     ],
     'an incomplete table': [() => changed('runs.csv', (text) => text.slice(0, -20)), 'is invalid'],
     'binary data instead of text': [
@@ -158,11 +167,11 @@ const HOSTILE: Readonly<Record<string, [make: () => Promise<Uint8Array>, says: s
     ],
     'names of several megabytes': [
       () => more([{ name: `${top}/x`, pax: { comment: 'x'.repeat(3e6) } }]),
-      'too many bytes besides its objects',
+      'too much data outside of its files',
     ],
     'data after its end': [
       async () => gzipSync(Buffer.concat([gunzipSync(await more()), Buffer.alloc(3e6)])),
-      'too many bytes besides its objects',
+      'too much data outside of its files',
     ],
     'a missing end': [async () => (await more()).subarray(0, -100), 'is not a complete archive'],
     'the content of a script': [

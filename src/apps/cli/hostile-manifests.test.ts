@@ -55,10 +55,13 @@ const HOSTILE: Readonly<Record<string, [make: () => string, says: string, flags?
   ],
   'a million factors': [
     replaced('"repetitions"', `"factor": [${million('"x"')}], "repetitions"`),
-    'it has more values than any simulation',
+    'it has more values than a manifest can have',
   ],
-  'deeply nested lists': [() => '['.repeat(3e6), 'it has more values than any simulation'],
-  'megabytes of spaces': [() => ' '.repeat(65 * 2 ** 20), 'it has more values than any simulation'],
+  'deeply nested lists': [() => '['.repeat(3e6), 'it has more values than a manifest can have'],
+  'megabytes of spaces': [
+    () => ' '.repeat(65 * 2 ** 20),
+    'it has more values than a manifest can have',
+  ],
 };
 
 for (const [what, [make, says, flags = []]] of Object.entries(HOSTILE)) {

@@ -200,7 +200,10 @@ timedTest('shows a live run, once or each second until the host stops', () =>
     const { sent, received, delivered } = JSON.parse(json.stdout).live;
     assert.equal({ sent, received, delivered }, FLOODED);
     assert.is(why.code, 2);
-    assert.match(why.stderr, '--why explains a pick in rounds, but this host plays live runs');
+    assert.match(
+      why.stderr,
+      '--why explains partner choices in round-based runs, but this host executes live runs',
+    );
     await until(() => watchers.every(({ lines }) => lines().length >= 2));
     await run.end();
     await until(() => watchers.every(({ lines }) => /ended|"isOver":true/.test(lines().at(-1)!)));

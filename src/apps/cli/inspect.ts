@@ -36,7 +36,7 @@ export function inspectCommand(done: (code: number) => void): Command {
   const command = new Command('inspect')
     .summary('show the nodes of a running host')
     .description(
-      'show the nodes of a running host: values, weights and last exchanges; of a live run, its time, messages and lateness\n\nIf the host requires a token, set GOSSIP_TOKEN.',
+      'show the nodes of a running host: values, weights and last exchanges; for a live run, its time, its messages and how far it lags behind the clock\n\nIf the host requires a token, set GOSSIP_TOKEN.',
     )
     .argument('<address>', 'address of the host, as host:port')
     .addOption(
@@ -45,7 +45,7 @@ export function inspectCommand(done: (code: number) => void): Command {
         'print every round, or every second of a live run, until the host stops',
       ).conflicts('why'),
     )
-    .option('--why <node>', 'explain why this node chose its last partner (only in rounds)')
+    .option('--why <node>', 'explain why this node chose its last partner (round-based runs only)')
     .addOption(
       createChoiceOption('--format <format>', 'output format', ['table', 'json']).default('table'),
     )
@@ -94,7 +94,7 @@ async function explain(
   const { nodes, live } = await inspector.inspect();
   if (live !== undefined) {
     throw inputError(
-      '--why explains a pick in rounds, but this host plays live runs, which keep no picks: remove it, or use --watch',
+      '--why explains partner choices in round-based runs, but this host executes live runs, which do not record them: remove it, or use --watch',
     );
   }
   const node = nodes.find((node) => node.name === name)?.node;
@@ -107,7 +107,7 @@ async function explain(
 function notHeld(name: string, nodes: InspectResponse['nodes']): string {
   if (nodes.length === 0) return 'the host has not started a run yet: try again during a run';
   const some = nodes.slice(0, 5).map(({ name }) => name);
-  const more = nodes.length > some.length ? `, … (${nodes.length} in all)` : '';
+  const more = nodes.length > some.length ? `, … (${nodes.length} in total)` : '';
   return `this host does not have node ${name}; it has ${some.join(', ')}${more}`;
 }
 
@@ -191,7 +191,7 @@ function explanationText(explained: ExplainResponse): string {
   const share = (weight: number) => (sum > 0 ? weight / sum : 1 / explained.neighbors.length);
   const changed =
     valueBefore === valueAfter
-      ? `kept its ${valueAfter}`
+      ? `kept its value ${valueAfter}`
       : `went from ${valueBefore} to ${valueAfter}`;
   const lost = lostMessage(exchange);
   return [

@@ -261,7 +261,7 @@ function explainMissingLogs(
   const hosted = hasHosts({ requested });
   if (hosts && !hosted) return `${name} runs on workers, not on hosts: remove --hosts`;
   if (hosts && pods.length === 0)
-    return `${name} has no hosts at the moment; their logs are deleted with them`;
+    return `${name} has no hosts at the moment; the logs of hosts are deleted with their pods`;
   const last = hosted ? (graphs?.done ?? 0) : 0;
   if (state === 'Failed' && !hosts && !pods.some(({ graph }) => graph === last)) {
     const place = results === undefined ? '' : `; look for copies in ${logsFolder(results)}`;

@@ -63,7 +63,7 @@ export function measureCommand(): Command {
     .addOption(
       new Option(
         '--nodes',
-        'measure each node instead, with one row per node as CSV or in a .parquet file',
+        'measure each node instead of the whole graph; writes one row per node, as CSV or to a .parquet file',
       ).conflicts('measures'),
     )
     .addOption(
@@ -83,7 +83,7 @@ export function measureCommand(): Command {
     .addOption(
       createChoiceOption(
         '--connect <how>',
-        'what to measure of a graph in several parts: the parts joined with random edges, the largest part, or the graph as it is',
+        'how to measure a disconnected graph: join its components with random edges, keep the largest component, or leave it unchanged',
         CONNECT,
         'none',
       ),

@@ -38,9 +38,9 @@ interface NodeFlags extends TlsFlags, CodeFlags {
 export function nodeCommand(done: (code: number) => void): Command {
   const port = integerFlag(0, 65535);
   const command = new Command('node')
-    .summary('serve a host, whose nodes a runner configures')
+    .summary('serve a host for a runner to configure')
     .description(
-      'serve a host, whose nodes a runner configures (gossip runner --hosts)\n\nIf the environment describes a node of the published system (HOSTNAME, NEIGHBORS, ALGORITHM …), this command serves that node instead. GRPC_PORT (default: 50051) sets its port for the runner, on all addresses. PEER_PORT (default: 90) sets its port for exchanges, on the address of HOSTNAME.',
+      'serve a host: a process that holds the nodes that a runner assigns to it (gossip runner --hosts)\n\nIf the environment describes a node of the original Python implementation (HOSTNAME, NEIGHBORS, ALGORITHM …), this command serves that node instead. GRPC_PORT (default: 50051) sets its port for the runner, on all addresses. PEER_PORT (default: 90) sets its port for exchanges, on the address of HOSTNAME.',
     )
     .option(
       '--port <n>',
@@ -56,7 +56,7 @@ export function nodeCommand(done: (code: number) => void): Command {
     .option('--allow-origin <origin...>', 'allow browser requests from these origins', origins)
     .option(...STRATEGIES_FLAG)
     .option(...PROTOCOLS_FLAG)
-    .option('--no-token', 'allow everyone who can reach this host to control it')
+    .option('--no-token', 'allow anyone who can reach this host to control it')
     .option('--with-parent', 'print the ports, and exit when standard input closes')
     .addHelpText(
       'after',
@@ -95,13 +95,13 @@ function isPublishedNode(): boolean {
 async function publishedNode({ allowOrigin: allowOrigins, ...flags }: NodeFlags) {
   if (flags.tlsCert ?? flags.tlsKey ?? flags.tlsCa) {
     throw inputError(
-      'the environment describes a node of the published system (ALGORITHM, NEIGHBORS), which does not support TLS: remove --tls-cert, --tls-key and --tls-ca',
+      'the environment describes a node of the original Python implementation (ALGORITHM, NEIGHBORS), which does not support TLS: remove --tls-cert, --tls-key and --tls-ca',
     );
   }
   const [flag] = codeArguments(flags);
   if (flag !== undefined) {
     throw inputError(
-      `the environment describes a node of the published system, which does not support ${flag}: set STRATEGY_DIR for custom strategies`,
+      `the environment describes a node of the original Python implementation, which does not support ${flag}: set STRATEGY_DIR for custom strategies`,
     );
   }
   const { readNodeEnvironment, serveNode } = await import('../../cluster/published/node/index.ts');

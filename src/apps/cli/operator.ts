@@ -37,7 +37,7 @@ export function operatorCommand(done: (code: number) => void): Command {
     )
     .option(
       '--namespaces <a,b,…>',
-      "namespaces whose Simulations run (default: the operator's own, env: POD_NAMESPACE)",
+      "namespaces in which to run Simulations (default: the operator's namespace, env: POD_NAMESPACE)",
       namespacesOf,
     )
     .option(
@@ -59,18 +59,18 @@ export function operatorCommand(done: (code: number) => void): Command {
     )
     .option(
       '--most-hosts <n>',
-      'maximum number of hosts or workers of a Simulation; larger ones are refused',
+      'maximum number of hosts or workers of a Simulation; larger Simulations are rejected',
       integerFlag(1, MOST_HOSTS),
       5000,
     )
     .option(
       '--autoscaled',
-      'accept Simulations that do not fit the current machines, since an autoscaler adds more',
+      'accept Simulations that do not fit on the current machines, assuming that an autoscaler adds more',
     )
     .option('--results <place>', 'where to store results', placeOf, 's3://simulations')
     .option(
       '--storage-secret <name>',
-      'Secret in each namespace with the variables of the storage (MINIO_… or AWS_…)',
+      'Secret in each namespace that holds the environment variables for the storage (MINIO_… or AWS_…)',
       'gossip-storage',
     )
     .option('--port <n>', 'port for /metrics, /healthz and /readyz', integerFlag(0, 65535), 8080)

@@ -13,7 +13,7 @@ const LINES = (
   return neighbors.map((neighbor) => `v${node} v${neighbor}`);
 });
 
-const NOTICE = "; nodes play in the file's order";
+const NOTICE = "; nodes take turns in the file's order";
 
 test('warns that the order of lines matters, and --order-nodes name makes the rounds equal', () =>
   inFolder(

@@ -222,7 +222,7 @@ test('an exported page plays further runs and pages through many, but starts no 
       [offline.getGraph({ folder: folders[0], graph: 'x' }), 'has no finished run on x'],
       [offline.getMeasure({ ...place, measure: 'toString' }), 'unknown measure toString'],
       [offline.getValues({ place: { ...place, execution: 2 }, round: 0 }), 'of execution 2'],
-      [offline.compareSimulations({}), 'contestants: name at least one'],
+      [offline.compareSimulations({}), 'contestants: specify at least one'],
     ] as const) {
       const error = await (call as Promise<unknown>).catch(ConnectError.from);
       assert.match((error as ConnectError).message, says);

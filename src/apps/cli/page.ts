@@ -32,7 +32,7 @@ const LARGEST = 32 * 2 ** 20;
 /** Creates `gossip page`, which writes standalone HTML pages that need no server. */
 export function pageCommand(done: (code: number) => void): Command {
   const command = new Command('page').description(
-    'write pages that need no server, each as one file',
+    'write standalone HTML files that need no server',
   );
   command
     .command('export')
@@ -53,7 +53,7 @@ export function pageCommand(done: (code: number) => void): Command {
   command
     .command('playground')
     .description(
-      'write an HTML file that teaches gossip and plays small simulations in the browser',
+      'write an HTML file that teaches gossip protocols and runs small simulations in the browser',
     )
     .requiredOption('--output <file>', 'HTML file to write, such as playground.html')
     .addHelpText('after', formatExamples('gossip page playground --output playground.html'))
@@ -99,7 +99,7 @@ async function exportPage(
   const bytes = Buffer.byteLength(document);
   if (bytes > LARGEST) {
     throw inputError(
-      `the page would have ${megabytes(bytes)}, but the limit is ${megabytes(LARGEST)}: name fewer simulations`,
+      `the page would be ${megabytes(bytes)}, but the limit is ${megabytes(LARGEST)}: select fewer simulations`,
     );
   }
   await writeWhole(output, (temporary) => writeFile(temporary, document));
@@ -122,7 +122,7 @@ async function foldersOf(location: ResultsLocation, names: readonly string[]): P
   }
   if (inTime.size === 0) return [...folders];
   const which = inTime.size === 1 ? [...inTime][0] : `${inTime.size} simulations`;
-  const text = `an exported page cannot show ${which} in time: use gossip serve, gossip results or gossip compare`;
+  const text = `an exported page cannot show timed simulations (${which}): use gossip serve, gossip results or gossip compare`;
   if (folders.size === 0) throw inputError(text);
   notice(text);
   return [...folders];

@@ -144,7 +144,7 @@ test('counts processes with --on processes', async () => {
 
 test('rejects flags that have no effect on a plan', async () => {
   const rows: [string[], RegExp][] = [
-    [[], /no graphs: name/],
+    [[], /no graphs: pass/],
     [[KARATE, '--resume'], /--resume is not supported by gossip plan/],
     [[KARATE, '--format', 'csv'], /--format csv is not supported by gossip plan/],
     [[KARATE, '--most-pods', '3'], /--most-pods requires --on kubernetes/],

@@ -47,10 +47,10 @@ export function planCommand(done: (code: number) => void): Command {
     .option('--most-pods <n>', 'maximum number of pods', integerFlag(1, 1e9))
     .option(
       '--machines <n>',
-      'number of machines (default: those of the cluster, or one per 110 pods)',
+      'number of machines (default: as many as the cluster has, or one per 110 pods)',
       integerFlag(1, 1e6),
     )
-    .option('--cpu <cores>', 'available cores of all machines', numberFlag)
+    .option('--cpu <cores>', 'total number of available cores on all machines', numberFlag)
     .optionsGroup('Capacity:')
     .option(
       '--memory <bytes>',

@@ -87,7 +87,7 @@ export function protocolsCommand(done: (code: number) => void): Command {
     help: {
       command: 'list all protocols, or check a custom one',
       list: 'list all protocols with what they compute and support, or their parameters and presets',
-      check: 'play a protocol on small graphs, and name the rules that it breaks',
+      check: 'run a protocol on small graphs, and report the rules that it violates',
       file: 'protocol file (.ts, .js)',
       exampleFile: 'protocols/hear-twice.ts',
     },
@@ -113,7 +113,7 @@ export function protocolsCommand(done: (code: number) => void): Command {
       {
         columns: {
           'membership protocol': 24,
-          'what it does; its parameters with their defaults; its presets; its defaults of flags':
+          'what it does; its parameters with their defaults; its presets; its flag defaults':
             TIMED_WIDTH + 2,
         },
         cellsOf: ({ name, summary, timed }) =>

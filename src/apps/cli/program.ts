@@ -40,7 +40,7 @@ export async function runProgram(
     if (error instanceof GossipError) {
       const errors = [error, ...error.others];
       for (const { message } of errors.slice(0, MOST_ERRORS)) notice(message);
-      if (errors.length > MOST_ERRORS) notice(`these are the first ${MOST_ERRORS} problems`);
+      if (errors.length > MOST_ERRORS) notice(`only the first ${MOST_ERRORS} problems are shown`);
       return error.code === 'input' ? BAD_INPUT : FAILED;
     }
     console.error(error);

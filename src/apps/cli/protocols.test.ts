@@ -34,7 +34,7 @@ test('gossip protocols lists all protocols, with those of a folder', async () =>
     {
       name: 'hear-twice',
       summary:
-        'both nodes tell each other their value, and believe a better one when they hear it twice',
+        'both nodes send each other their value, and believe a better one when they hear it twice',
       speakers: 'both',
       aggregates: ['minimum', 'maximum'],
       keepsMean: false,

@@ -50,7 +50,7 @@ function printCodeAdvice(place: string, manifest: Manifest): void {
     const file = codeKey(place, code);
     const how = existsSync(file)
       ? `review ${file}${code.imports ? ' and its imports' : ''}, then run it with\n  ${words.map(shellWord).join(' ')}`
-      : `review it, then name its folder with ${flag}`;
+      : `review it, then pass its folder with ${flag}`;
     notice(`the simulation has a custom ${kind}, which was not run (SHA-256 ${sha256}): ${how}`);
   }
 }

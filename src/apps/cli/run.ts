@@ -36,7 +36,7 @@ export const RUNS_AT_ONCE_FLAG = [
 ] as const;
 export const RETRIES_FLAG = [
   '--retries <n>',
-  `how often to repeat a failed run (default: ${DEFAULT_RETRIES})`,
+  `how many times to retry a failed run (default: ${DEFAULT_RETRIES})`,
 ] as const;
 
 /**
@@ -64,7 +64,7 @@ export function runCommand(done: (code: number) => void): Command {
   runOptions(command)
     .option(
       '--trace <file>',
-      'in time, write each message of the first run to this file, as JSON Lines',
+      'in a timed simulation, write each message of the first run to this file, as JSON Lines',
     )
     .option(
       '--overlay <file>',
@@ -127,7 +127,7 @@ export function processesOf(
   if (on === 'memory') {
     if (live !== undefined) {
       throw inputError(
-        `${live.name} is live, so its nodes need hosts: use --on processes or --on kubernetes, or ${flags.live === undefined ? 'add --live false' : 'remove --live'} to play it in memory`,
+        `${live.name} is live, so its nodes need hosts: use --on processes or --on kubernetes, or ${flags.live === undefined ? 'add --live false' : 'remove --live'} to simulate it in memory`,
       );
     }
     const given = [nodesPerHost, processes, runsAtOnce, retries];

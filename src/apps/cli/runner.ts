@@ -63,7 +63,7 @@ export function runnerCommand(done: (code: number) => void): Command {
   const command = new Command('runner')
     .summary('run simulations on running hosts')
     .description(
-      'run simulations on running hosts (gossip node)\n\nWithout --hosts, this command acts as the runner of the published system. The environment (SIMULATION, NODES, ADJ_LIST …) then defines the simulation and its nodes.',
+      'run simulations on running hosts (gossip node)\n\nWithout --hosts, this command acts as the runner of the original Python implementation. The environment (SIMULATION, NODES, ADJ_LIST …) then defines the simulation and its nodes.',
     )
     .argument('[path...]', 'files and folders, as for gossip run')
     .addHelpText(
@@ -79,7 +79,7 @@ export function runnerCommand(done: (code: number) => void): Command {
     )
     .option(
       '--nodes-per-host <n>',
-      'nodes per host; an address can serve several hosts (default: shared evenly)',
+      'nodes per host; an address can serve several hosts (default: nodes are divided evenly)',
       integerFlag(1, 2 ** 32),
     )
     .option(...RUNS_AT_ONCE_FLAG, integerFlag(1, MOST_RUNS_AT_ONCE))
@@ -89,7 +89,7 @@ export function runnerCommand(done: (code: number) => void): Command {
     .option('--assignment <file>', 'run the assignment of an operator (set in its runner pods)')
     .option(
       '--port <n>',
-      'port of nodes that have none in NODES (default: 50051); with --assignment: port for /progress, /metrics and /healthz (default: 8080)',
+      'port for the nodes that NODES lists without a port (default: 50051); with --assignment: port for /progress, /metrics and /healthz (default: 8080)',
       integerFlag(1, 65535),
     );
   return tlsOptions(command).action(async (paths: string[], flags: RunnerFlags) =>
@@ -128,7 +128,7 @@ async function onHosts(paths: readonly string[], flags: RunnerFlags): Promise<nu
   const { hosts = [], nodesPerHost, runsAtOnce = null, retries = DEFAULT_RETRIES } = flags;
   const twice = hosts.find((host, index) => hosts.indexOf(host) < index);
   if (twice !== undefined)
-    throw inputError(`--hosts: ${twice} is given twice: name each host once`);
+    throw inputError(`--hosts: ${twice} is given twice: list each host once`);
   if (flags.port !== undefined)
     throw inputError('--port cannot be combined with --hosts, whose addresses have ports');
   const token = process.env.GOSSIP_TOKEN ?? '';
@@ -170,7 +170,7 @@ function largestOf(plans: readonly SimulationPlan[]): number {
 function onPublished(paths: readonly string[], flags: RunnerFlags): Promise<number> {
   if (process.env.SIMULATION === undefined && process.env.NODES === undefined) {
     throw inputError(
-      'there are no hosts to run on: use --hosts host:port,…, or set the environment of the published runner (SIMULATION, NODES …)',
+      'there are no hosts to run on: use --hosts host:port,…, or set the environment variables of the original Python runner (SIMULATION, NODES …)',
     );
   }
   const others = [...HOSTS_ONLY, ...READING_FIELDS]
@@ -179,7 +179,7 @@ function onPublished(paths: readonly string[], flags: RunnerFlags): Promise<numb
   const [wrong] = [...paths, ...simulationFlags({ ...flags, maxRounds: undefined }), ...others];
   if (wrong !== undefined) {
     throw inputError(
-      `${wrong} requires --hosts: without them, the environment defines the simulation`,
+      `${wrong} requires --hosts: without that flag, the environment defines the simulation`,
     );
   }
   const { maxRounds = null, port = PUBLISHED_PORT, format } = flags;

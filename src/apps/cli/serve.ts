@@ -50,33 +50,33 @@ export function serveCommand(done: (code: number) => void): Command {
   const command = new Command('serve')
     .summary('show and start simulations in a browser')
     .description(
-      'show and start simulations in a browser\n\nThe page and its gRPC service share one port. On addresses other than loopback they are read-only, unless --allow-start is given.',
+      'show and start simulations in a browser\n\nThe web UI and its gRPC service share one port. On addresses other than loopback they are read-only, unless --allow-start is given.',
     )
     .option('--results <where>', 'results folder or s3://bucket[/prefix]', DEFAULT_RESULTS)
     .option('--port <n>', 'port to listen on; 0: any free port', integerFlag(0, 65535), 8080)
     .option('--host <address>', 'address to listen on', '127.0.0.1')
     .option(
       '--public-url <url…>',
-      'URL of the page behind a proxy, such as https://gossip.example.org',
+      'URL of the web UI behind a proxy, such as https://gossip.example.org',
       publicUrl,
     )
     .option(
       '--allow-start',
-      'let everyone who has the token (env: GOSSIP_TOKEN) start and cancel simulations',
+      'let anyone who has the token (env: GOSSIP_TOKEN) start and cancel simulations',
     )
     .option(
       '--most-nodes <n>',
-      `maximum nodes of a graph in a started simulation; 0: no limit (default: ${LIMITS.nodes}, on loopback 0)`,
+      `maximum number of nodes per graph in a simulation that users start; 0: no limit (default: ${LIMITS.nodes}, or 0 on loopback)`,
       limit,
     )
     .option(
       '--most-runs <n>',
-      `maximum runs of a started simulation; 0: no limit (default: ${LIMITS.runs}, on loopback 0)`,
+      `maximum number of runs in a simulation that users start; 0: no limit (default: ${LIMITS.runs}, or 0 on loopback)`,
       limit,
     )
     .option(
       '--most-waiting <n>',
-      `maximum number of queued simulations; 0: no limit (default: ${LIMITS.waiting}, on loopback 0)`,
+      `maximum number of queued simulations; 0: no limit (default: ${LIMITS.waiting}, or 0 on loopback)`,
       limit,
     )
     .option(
@@ -98,7 +98,7 @@ export function serveCommand(done: (code: number) => void): Command {
     );
   return tlsOptions(
     command,
-    'certificate authority of --hosts, which then also receive the certificate',
+    'certificate authority of the hosts in --hosts; with it, --tls-cert is also presented to those hosts',
   ).action((flags: ServeFlags) => runInterruptible(done, (signal) => serve(flags, signal)));
 }
 
@@ -136,7 +136,7 @@ async function serve(flags: ServeFlags, signal: AbortSignal): Promise<number> {
   const url = `${credentials === undefined ? 'http' : 'https'}://${formatAddress({ host: here, port: server.port })}/`;
   console.log(`Gossip is at ${publicUrl[0] ?? url}`);
   if (!server.mayStart)
-    notice('the page is read-only; --allow-start lets users with a token start simulations');
+    notice('the web UI is read-only; --allow-start lets users with a token start simulations');
   if (!signal.aborted) await once(signal, 'abort');
   await server.stop(STOP_DEADLINE);
   return exitCodeOf(signal);
@@ -160,7 +160,7 @@ async function hostsIdentity(flags: ServeFlags): Promise<Identity> {
   const { hosts = [], tlsCa } = flags;
   if (tlsCa !== undefined && hosts.length === 0) {
     throw inputError(
-      '--tls-ca requires --hosts: the page itself does not ask browsers for certificates',
+      '--tls-ca requires --hosts: the web UI itself does not ask browsers for certificates',
     );
   }
   const token = process.env.GOSSIP_HOSTS_TOKEN ?? '';

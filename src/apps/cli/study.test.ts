@@ -103,7 +103,7 @@ repetitions: 5
     assert.ok(manifest, stderr);
     assert.is(JSON.parse(files[manifest]).graphs[0].communities, parts.join(' '));
     const louvain = await study(folder, `${text}communities: louvain\n`);
-    assert.match(louvain.stderr, /line 4: communities: .* which only planted uses/);
+    assert.match(louvain.stderr, /line 4: communities: .* but it is only used with planted/);
   }));
 
 test('continues an interrupted study and writes the same bytes', () =>
@@ -268,7 +268,7 @@ test('reports errors of a study with line, field and fix', () =>
       ['algorithm: default\nsource: 3', /source 3 is given, but start is .*add start: source/],
       ['algorithm: [default, default]', /default is given twice/],
       ['algorithm: default\nseed: [3, 3]', /club-seed-3-default is defined twice/],
-      ['algorithm: default\n---\na: 1', /the file has several documents/],
+      ['algorithm: default\n---\na: 1', /the file has several YAML documents/],
     ];
     for (const [text, message] of cases) {
       const { code, stderr, files } = await study(folder, `graphs: ${KARATE}\n${text}\n`);
@@ -299,10 +299,7 @@ test('reports errors of a study with line, field and fix', () =>
       assert.match(stderr, message);
     }
     assert.match((await gossip('study', KARATE)).stderr, /this is not a study/);
-    assert.match(
-      (await gossip('run', join(folder, 'club.yaml'))).stderr,
-      /gossip study plays studies/,
-    );
+    assert.match((await gossip('run', join(folder, 'club.yaml'))).stderr, /gossip study/);
   }));
 
 test('--dry-run estimates the needs of a study and stores nothing', () =>

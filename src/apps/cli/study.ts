@@ -27,7 +27,10 @@ export function studyCommand(done: (code: number) => void): Command {
     .description(
       'run and compare the simulations of a study file\n\nAn interrupted study continues when you run the same command again.',
     )
-    .argument('[file]', 'study file (YAML), or the .study.json of its results to repeat it')
+    .argument(
+      '[file]',
+      'study file (YAML); to repeat a study, pass the .study.json file from its results',
+    )
     .option(...RESULTS_FLAG);
   writtenOptions(questionOptions(preparingOptions(command)))
     .option('--dry-run', 'estimate runs, time and storage without running anything')
@@ -59,7 +62,7 @@ export function studyCommand(done: (code: number) => void): Command {
   return whereOptions(command).action(
     async (file: string | undefined, flags: StudyFlags & DryRun) => {
       if (file === undefined) {
-        throw inputError('no study file: name one, such as examples/studies/karate.yaml');
+        throw inputError('no study file: pass a file such as examples/studies/karate.yaml');
       }
       refuseElsewhere(flags, (flag) => command.getOptionValueSource(flag) === 'cli');
       if (flags.dryRun) refuseWithDryRun(flags);
@@ -67,7 +70,7 @@ export function studyCommand(done: (code: number) => void): Command {
         if (flags.dryRun) throw inputError('--dry-run requires the YAML file of a study');
         if (flags.sample !== undefined)
           throw inputError(
-            '--sample requires the YAML file of a study: its manifest fixes the sample',
+            '--sample requires the YAML file of a study: a manifest already determines the sample',
           );
         if (flags.on === 'kubernetes')
           throw inputError('--on kubernetes requires the YAML file of a study, not its manifest');

@@ -27,12 +27,12 @@ const CASES: Record<string, [host: Shown, caller: Shown, message: RegExp | null]
   'a caller from another authority': [
     ours.host,
     { ...other.runner, ca: ours.runner.ca },
-    /from the authority in the --tls-ca of the server/,
+    /issued by the authority in the server's --tls-ca/,
   ],
 };
 
 for (const [name, [credentials, caller, message]] of Object.entries(CASES)) {
-  timedTest(`the callers of hosts, with ${name}`, () =>
+  timedTest(`the callers of hosts with ${name}`, () =>
     inFolder({ ...caller }, (folder) =>
       withHosts(
         1,
@@ -66,9 +66,12 @@ timedTest("if a host only closes the connection, the caller's own certificate is
       const cause = (caller: Required<Credentials>, ca = ours.runner.ca) =>
         findTlsMismatch(`127.0.0.1:${port}`, { ...caller, ca });
       assert.is(await cause(ours.runner), null);
-      assert.match((await cause(other.runner))!, /--tls-cert must be valid now, and from/);
+      assert.match((await cause(other.runner))!, /--tls-cert must be valid now and be signed by/);
       const both = `${ours.runner.ca}\n${old.runner.ca}`;
-      assert.match((await cause(old.runner, both))!, /--tls-cert must be valid now, and from/);
+      assert.match(
+        (await cause(old.runner, both))!,
+        /--tls-cert must be valid now and be signed by/,
+      );
     },
     { credentials: ours.host, version: VERSION.gossip },
   ),

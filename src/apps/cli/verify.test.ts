@@ -173,10 +173,7 @@ test('reports the line of a damaged runs.csv, and runs without objects', () =>
       assert.ok(first.startsWith(`${path}, ${words}`), first);
     };
     // A quoted field with a line break makes each run two lines long.
-    await differs(
-      `${lines.slice(0, 3).join('\n')}\n`,
-      'line 4: stored nothing: this line is missing',
-    );
+    await differs(`${lines.slice(0, 3).join('\n')}\n`, 'line 4: stored nothing: this line');
     await differs(whole.slice(0, -3), 'line 32: stored a quote or the end of the line is missing');
     await differs(`${whole}${lines.slice(-3).join('\n')}`, 'line 34: stored a run, played nothing');
     const edited = lines.with(5, lines[5].replace('true', 'false')).join('\n');

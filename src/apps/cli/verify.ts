@@ -40,7 +40,7 @@ interface VerifyFlags extends ChoiceFlags, CodeFlags, Reading {
 export function verifyCommand(done: (code: number) => void): Command {
   const command = new Command('verify')
     .description(
-      'repeat a random sample of stored runs and compare the results; of live runs, recompute the outcomes from their traces',
+      'repeat a random sample of stored runs and compare the results; for live runs, recompute the outcomes from their traces',
     )
     .argument('<where>', LOCATION_ARGUMENT)
     .argument('[path...]', 'files and folders with the graphs, if the results do not contain them');
@@ -48,7 +48,7 @@ export function verifyCommand(done: (code: number) => void): Command {
     .option('--sample <n>', 'number of runs to check', integerFlag(1, 1e6), 20)
     .option(
       '--seed <n>',
-      'random seed that selects the runs (default: drawn)',
+      'random seed that selects the runs (default: random)',
       integerFlag(0, Number.MAX_SAFE_INTEGER),
     )
     .option(...STRATEGIES_FLAG)
@@ -103,7 +103,7 @@ async function verify(
     strategies: openNamedCode(flags),
   };
   for await (const difference of playAgain(place.storage, sample.items, options)) {
-    const verb = isLive[index++] ? 'recomputed' : 'played';
+    const verb = isLive[index++] ? 'recomputed' : 'repeated';
     if (difference === null) equal++;
     else
       console.log(
@@ -141,7 +141,7 @@ async function* repeatable(
     if (found < simulation.finished) {
       const { folder, finished } = simulation;
       const advice = live.has(folder)
-        ? 'gossip run --resume restores those that have a trace, and measures the others anew'
+        ? 'gossip run --resume restores the runs that have a trace, and measures the others again'
         : 'gossip run --resume repeats them';
       failed.add(
         inputError(

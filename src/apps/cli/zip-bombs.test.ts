@@ -44,7 +44,7 @@ function importedAlone(file: string, results: string) {
 }
 
 const BOMBS: Readonly<Record<string, [key: string, says: string]>> = {
-  'as a manifest': ['manifest.json', 'the limit for such an object is'],
+  'as a manifest': ['manifest.json', 'the limit for this kind of object is'],
   'as a history': ['a/run-1/own_node_value_history.json', 'is not text'],
 };
 

@@ -30,7 +30,7 @@ const others = z.object(
       )
       .optional(),
     sample: z.int('it must be an integer').min(1, 'it must be at least 1').optional(),
-    name: z.string('it must be a text').optional(),
+    name: z.string('it must be a string').optional(),
     rounds: z.boolean('it must be true or false').optional(),
     signal: z.custom(isSignal, 'it must be an AbortSignal').optional(),
   },
@@ -49,7 +49,7 @@ export function checkOptions(options: object, further: z.ZodRawShape = {}): void
   const unknown = Object.keys(Object(options)).find((name) => !known.includes(name));
   if (unknown === 'live') {
     throw inputError(
-      'live: simulate plays in memory, and live runs need hosts: remove it, or measure with gossip run --live --on processes',
+      'live: simulate runs in memory, but live runs need hosts: remove this option, or measure with gossip run --live --on processes',
     );
   }
   if (unknown !== undefined) {

@@ -56,7 +56,7 @@ export interface ComparisonResult extends Answer, Pick<Simulation, 'warnings'> {
   readonly rows: readonly (Row | TimedRow)[];
 }
 
-const name = z.string('it must be a text').optional();
+const name = z.string('it must be a string').optional();
 const QUESTION = {
   require: z
     .union(

@@ -16,7 +16,7 @@ export async function readContent(
   await readFound(file, chunksOf(file, content), found, reading);
   const [graph, ...others] = found.graphs;
   if (graph === undefined || others.length > 0) {
-    throw inputError(`it has ${found.graphs.length} graphs: a text with one graph is needed`, {
+    throw inputError(`it has ${found.graphs.length} graphs, but must contain exactly one`, {
       place: file,
     });
   }
@@ -31,7 +31,9 @@ export async function readContent(
 
 async function* chunksOf(file: string, content: string | Uint8Array): AsyncGenerator<Uint8Array> {
   if (/\.gz$/i.test(file)) {
-    throw inputError('it is packed: unpack it first, and leave out .gz', { place: file });
+    throw inputError('it is compressed: decompress it first, and remove .gz from the name', {
+      place: file,
+    });
   }
   yield typeof content === 'string' ? new TextEncoder().encode(content) : content;
 }

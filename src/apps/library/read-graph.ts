@@ -28,7 +28,7 @@ export async function readGraph(
   name?: string,
   reading: Reading = {},
 ): Promise<GraphSource> {
-  if (name !== undefined && typeof name !== 'string') throw inputError('name: it must be a text');
+  if (name !== undefined && typeof name !== 'string') throw inputError('name: it must be a string');
   const checked = parseReading(reading, 'reading');
   if (typeof input === 'string' || input instanceof Uint8Array) {
     // Imported lazily, so that callers who pass a graph object do not load the parsers of all formats.
@@ -54,7 +54,7 @@ async function sourceOf(
   // Check `offsets` too, because networkx node-link objects also have a field `graph`.
   if (isObject(input) && 'graph' in input && 'offsets' in Object(input.graph)) return input;
   throw inputError(
-    'the graph must be a text, a Uint8Array, a graphology Graph, or the result of readGraph',
+    'the graph must be a string, a Uint8Array, a graphology Graph, or the result of readGraph',
   );
 }
 

@@ -131,7 +131,7 @@ export async function playPlanning(
   const { rounds: keepRounds = false, sample, signal } = options;
   const plans = planning.planned.map(({ plan }) => plan);
   if (keepRounds && plans[0].timedKind !== undefined) {
-    throw inputError('rounds: a simulation in time has no rounds: remove this option');
+    throw inputError('rounds: a timed simulation has no rounds: remove this option');
   }
   refuseTooLarge(plans);
   const ofPlans = plans.flatMap((plan) => plan.warnings);
@@ -181,10 +181,12 @@ export async function graphsOf(graph: GraphInput | typeof NO_GRAPH, options: Tim
     return { graphs: [source], notices: [...source.warnings, ...notices], implied };
   }
   if ((options.nodes ?? options.nodeTable) === undefined) {
-    throw inputError('nodes: give their number, a nodeTable, or a graph as the first argument');
+    throw inputError(
+      'nodes: specify a number of nodes or a nodeTable, or pass a graph as the first argument',
+    );
   }
   if (options.values !== undefined) {
-    throw inputError('values: they belong to the nodes of a graph: give one in place of nodes');
+    throw inputError('values: this option requires a graph: pass a graph instead of nodes');
   }
   return { graphs: [], notices: [], implied: {} };
 }

@@ -202,7 +202,7 @@ test('options of a wrong type are refused, also if nothing uses them', async () 
   }
   // What networkx writes has a field `graph`.
   const nodeLink = { graph: {}, nodes: [{ id: 1 }], links: [] };
-  assert.match(await refusal({}, nodeLink as never), /^the graph must be a text/);
+  assert.match(await refusal({}, nodeLink as never), /^the graph must be a string/);
 });
 
 test('errors name the option, or the line of the graph', async () => {
@@ -233,7 +233,7 @@ test('errors name the option, or the line of the graph', async () => {
   );
   assert.match(await refusal({ protocol: 'hear' }), /unknown protocol "hear"/);
   assert.match(await refusal({}, 'ann bob\ncid\n'), /^graph\.txt, line 2: /);
-  assert.match(await refusal({}, 3 as never), /^the graph must be a text/);
+  assert.match(await refusal({}, 3 as never), /^the graph must be a string/);
   const one = readFileSync(KARATE, 'utf8');
   const error = await readGraph(`${one}\n---\n${one}`, 'two.yaml').catch((error) => error);
   assert.match(error.message, /^two\.yaml: it has 2 graphs/);
@@ -300,11 +300,8 @@ test('a timed protocol can be a value, and its errors name the node', async () =
   );
   const failure = (more) =>
     simulate('0 1', { ...options, ...more }).catch(({ message }) => message);
-  assert.match(await failure({ rounds: true }), /^rounds: a simulation in time has no rounds/);
-  assert.match(
-    await simulate(options).catch(({ message }) => message),
-    /^nodes: give their number/,
-  );
+  assert.match(await failure({ rounds: true }), /^rounds: a timed simulation has no rounds/);
+  assert.match(await simulate(options).catch(({ message }) => message), /^nodes: specify a number/);
   const broken = { ...once, receive: (node) => node.state.missing };
   assert.match(await failure({ protocols: { once: broken } }), /once.*node 1/);
 });

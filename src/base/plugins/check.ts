@@ -127,8 +127,8 @@ function endOf(step: Step, functions: string): string {
 /** Explains why a check takes too long. */
 function tooLong(step: Step, functions: string, seconds: number): string {
   return step === 'check'
-    ? `is still in ${functions} after ${seconds} s: look for an endless loop`
-    : `is not loaded after ${seconds} s: look for an endless loop or an await that does not settle`;
+    ? `is still running ${functions} after ${seconds} s: look for an endless loop`
+    : `has not finished loading after ${seconds} s: look for an endless loop or an await that does not settle`;
 }
 
 function failure(error: unknown, noun: string, functions: string): string {

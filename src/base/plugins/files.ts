@@ -111,7 +111,7 @@ export async function loadPluginFile<Code>(
   });
   if (!('default' in module)) {
     throw inputError(
-      `${file} has no default export: it must export a ${noun}, export default { … }`,
+      `${file} has no default export: it must export a ${noun} with export default { … }`,
     );
   }
   const result = shape.safeParse(module.default);

@@ -48,7 +48,7 @@ export function findMismatch(
   if (sha256 !== actual.sha256) {
     return typeof expected === 'string' && actual.imports !== undefined
       ? `it or one of its imports (${Object.keys(actual.imports).join(', ')}) is not the expected version: use the files that the simulation started with`
-      : `its SHA-256 is ${actual.sha256}, but expected was ${sha256 ?? `a built-in ${noun}`}`;
+      : `its SHA-256 is ${actual.sha256}, but ${sha256 ?? `a built-in ${noun}`} was expected`;
   }
   if (imports === undefined) return null;
   const found = actual.imports ?? {};

@@ -29,7 +29,7 @@ export function nameList(text: string, context: z.RefinementCtx): string[] {
   const names = text.split(',').map((name) => name.trim());
   const wrong = names.find((name) => !isName(name));
   if (wrong !== undefined) {
-    context.addIssue(`has ${shown(wrong)} in it: it must be names of nodes, separated by commas`);
+    context.addIssue(`contains ${shown(wrong)}: it must be node names, separated by commas`);
     return z.NEVER;
   }
   const seen = new Set<string>();
@@ -63,7 +63,7 @@ export function numberList(what: string, fits: (value: number) => boolean) {
       const wrong = values.findIndex((value) => !Number.isFinite(value) || !fits(value));
       if (wrong === -1) return values;
       context.addIssue(
-        `has ${shown(items[wrong])} at place ${wrong + 1}: it must be ${what}, separated by commas`,
+        `has ${shown(items[wrong])} at position ${wrong + 1}: it must be ${what}, separated by commas`,
       );
       return z.NEVER;
     });

@@ -52,7 +52,7 @@ const SERVERS = {
   'a handler that cannot be loaded': () =>
     onePort(
       () => {},
-      () => Promise.reject(new Error('not loaded')),
+      () => Promise.reject(new Error('not finished loading')),
     ),
   'a handler that rejects later': () => {
     const { metrics } = failing().pages;
@@ -73,7 +73,7 @@ for (const [what, serve] of Object.entries(SERVERS)) {
       });
       assert.is(lines.length, 1, JSON.stringify(lines));
       assert.is(lines[0].path, '/metrics');
-      assert.match(lines[0].problem, /Error: (broken|thrown|not loaded).*\n +at /);
+      assert.match(lines[0].problem, /Error: (broken|thrown|not finished loading).*\n +at /);
     } finally {
       await close();
     }

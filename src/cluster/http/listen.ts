@@ -46,10 +46,10 @@ function listenProblem(
       return `cannot listen on ${where}: the port is in use; stop the other process, or choose another port (${setting})`;
     case 'EACCES':
     case 'EPERM':
-      return `cannot listen on ${where}: ports below 1024 need a privilege (root, or CAP_NET_BIND_SERVICE); get it, or choose a port from 1024 on (${setting})`;
+      return `cannot listen on ${where}: ports below 1024 need a privilege (root, or CAP_NET_BIND_SERVICE); grant the privilege, or choose port 1024 or higher (${setting})`;
     case 'EADDRNOTAVAIL':
     case 'EINVAL': // Deno's code for the same error
-      return `cannot listen on ${where}: this machine does not have the address; choose one that it has (--host)`;
+      return `cannot listen on ${where}: the address does not belong to this machine; choose one of its addresses (--host)`;
     default:
       return `cannot listen on ${where}: ${error.message}`;
   }

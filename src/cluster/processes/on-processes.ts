@@ -33,7 +33,7 @@ export function refuseOnProcesses(
   for (const plan of plans) {
     refuseTimeOnHosts(
       plan,
-      'add --live to measure it by real clocks, or use gossip run without --on processes, --nodes-per-host and --hosts',
+      'add --live to measure it with real clocks, or use gossip run without --on processes, --nodes-per-host and --hosts',
     );
     if (plan.spec.live) refuseLiveSharing(plan, settings);
   }
@@ -41,7 +41,7 @@ export function refuseOnProcesses(
     const isFixed = algorithm.memory === 'none' && algorithm.strategy.learning === undefined;
     if (schedule === 'synchronous' && aggregate === 'mean' && !isFixed) {
       throw inputError(
-        `${name}: hosts in several processes cannot play ${algorithm.name} with schedule synchronous and aggregate mean: its picks depend on contacts, so no host can count the contacts of a round. Choose another schedule or aggregate, or --on memory`,
+        `${name}: hosts in several processes cannot run ${algorithm.name} with schedule synchronous and aggregate mean: its choice of partners depends on earlier contacts, so no single host can count the contacts in a round. Choose another schedule or aggregate, or --on memory`,
       );
     }
     for (const { source } of graphs) {
@@ -55,13 +55,13 @@ function refuseLiveSharing({ name, graphs }: SimulationPlan, settings: ProcessSe
   const { nodesPerHost, processes, runsAtOnce, start } = settings;
   if ((runsAtOnce ?? 1) > 1) {
     throw inputError(
-      '--runs-at-once cannot be combined with --live, whose runs would make each other late: remove it',
+      '--runs-at-once cannot be combined with --live, because concurrent live runs would delay each other: remove --runs-at-once',
     );
   }
   for (const { source } of graphs) {
     const count = Math.min(processes ?? Infinity, Math.ceil(source.graph.nodeCount / nodesPerHost));
     if (count <= MOST_LIVE_HOSTS) continue;
-    const fix = start ? 'name fewer --hosts' : `use --processes ${MOST_LIVE_HOSTS} or fewer`;
+    const fix = start ? 'list fewer --hosts' : `use --processes ${MOST_LIVE_HOSTS} or fewer`;
     throw inputError(
       `${name} would have ${count} processes, but a live run has at most ${MOST_LIVE_HOSTS}: ${fix}`,
     );

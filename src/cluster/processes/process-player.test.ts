@@ -27,7 +27,7 @@ test('closing a player during the start of its processes leaves none', async () 
   const outcome = player.play(setup, 1).catch((error: Error) => error.message);
   while (begun === null) await nextTurn();
   await player.close();
-  assert.is(await outcome, 'the player is closed');
+  assert.is(await outcome, 'the executor is closed');
   assert.is(
     await begun.then(
       () => 'started',

@@ -154,7 +154,7 @@ export function createProcessPlayer(settings: ProcessSettings): Player {
       } catch (error) {
         const mayPass = error instanceof GossipError && error.code === 'failed';
         if (!mayPass || failures++ >= settings.retries || abort.signal.aborted) throw error;
-        settings.notice(`run ${repetition}: ${error.message}; it is played again`);
+        settings.notice(`run ${repetition}: ${error.message}; retrying the run`);
       }
     }
   }
@@ -171,7 +171,7 @@ export function createProcessPlayer(settings: ProcessSettings): Player {
     playLive: (setup, repetition, onProgress) =>
       playWithRetries(setup, repetition, (run) => (run as LiveRun).play(repetition, onProgress)),
     async close() {
-      abort.abort(new Error('the player is closed'));
+      abort.abort(new Error('the executor is closed'));
       wake();
       await release();
       await acquisitions;

@@ -55,7 +55,7 @@ test('a failed start explains the cause and leaves no process', async () => {
 test('detects a process that hangs during its start long before the deadline', async () => {
   const before = childrenOf(process.pid);
   const error = await startProcesses(1, { commandOf: shell('kill -STOP $$') }).catch((e) => e);
-  assert.match(error.message, /^a host process hung during its start: /);
+  assert.match(error.message, /^a host process hung during startup: /);
   assert.equal(childrenOf(process.pid), before);
 });
 

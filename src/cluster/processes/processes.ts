@@ -201,7 +201,7 @@ const NO_MEMORY = `out of memory: raise the limit (ulimit -v, NODE_OPTIONS=--max
 /** Explanations for the system error codes that indicate an exhausted resource. */
 const SHORT_OF: Readonly<Record<string, string>> = {
   EMFILE: `too many open files: raise the limit (ulimit -n), or ${FEWER}`,
-  ENFILE: `this machine has too many open files: stop programs that hold many, or ${FEWER}`,
+  ENFILE: `this machine has too many open files: stop programs that keep many files open, or ${FEWER}`,
   EAGAIN: NO_THREADS,
   ENOMEM: NO_MEMORY,
 };
@@ -226,7 +226,7 @@ function howEnded(code: number | null, signal: string | null, said: string): str
 }
 
 /** Explanation for a process that hangs while it starts. */
-const HUNG = `hung during its start: ${SOMETHING_SHORT}`;
+const HUNG = `hung during startup: ${SOMETHING_SHORT}`;
 
 /** Returns a process's stderr without log entries and stack traces. */
 function lastWords(said: string): string {

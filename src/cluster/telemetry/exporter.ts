@@ -118,7 +118,9 @@ function checkHeaders(
     ? [/^[\w.-]+$/, /^[ -~]+$/]
     : [/^[\w!#$%&'*+.^`|~-]+$/, /^[\t -~\x80-\xff]+$/];
   if (headers.some(([key, text]) => !names.test(key) || !texts.test(text))) {
-    throw inputError(`${name} has a character that headers cannot have: write name=value,…`);
+    throw inputError(
+      `${name} contains a character that is not allowed in headers: write name=value,…`,
+    );
   }
   if (headers.length < entries.length) {
     notice(`${name} is partly ignored: each entry must be name=value, with %2C for a comma`);

@@ -134,7 +134,8 @@ function resourceOf(service: string, notice: (text: string) => void): Resource {
   const given = readVariable(
     ['OTEL_RESOURCE_ATTRIBUTES'],
     {
-      expected: 'key=value,… with up to 255 characters each, and %2C, %3D and %25 for , = and %',
+      expected:
+        'key=value,… with up to 255 characters per key and value, and with "," "=" and "%" escaped as %2C, %3D and %25',
       parse() {
         const resource = detectResources({ detectors: [resourceAttributesEnvDetector] });
         return Object.keys(resource.attributes).length > 0 ? resource : undefined;

@@ -51,7 +51,7 @@ export async function findTlsMismatch(
   const [from, to] = [new Date(certificate.valid_from), new Date(certificate.valid_to)];
   if (Date.now() > to.getTime()) {
     return said(
-      `has a certificate that expired at ${to.toISOString()}: create new ones with gossip certificates, and use them for the host and here`,
+      `has a certificate that expired at ${to.toISOString()}: create new ones with gossip certificates, and use them both for the host and for this command`,
     );
   }
   if (Date.now() < from.getTime()) {
@@ -73,7 +73,7 @@ export async function findTlsMismatch(
   // an error for the call.
   if (isVerified(credentials)) return null;
   return said(
-    'does not answer, and --tls-cert must be valid now, and from the authority in the --tls-ca of the server: use runner.pem and runner-key.pem from the folder of its certificates',
+    'does not answer; --tls-cert must be valid now and be signed by the authority in the --tls-ca of the server: use runner.pem and runner-key.pem from the folder of its certificates',
   );
 }
 

@@ -27,7 +27,7 @@ export async function readCredentials(files: CredentialFiles): Promise<Credentia
   const certificate = certificateOf('--tls-cert', files.tlsCert, cert);
   if (!certificate.checkPrivateKey(keyOf(files.tlsKey, key))) {
     throw inputError(
-      `--tls-key ${files.tlsKey} is not the key of ${files.tlsCert}: give a certificate and its own key`,
+      `--tls-key ${files.tlsKey} is not the key of ${files.tlsCert}: pass a certificate and its matching key`,
     );
   }
   if (ca === undefined) return { cert, key };

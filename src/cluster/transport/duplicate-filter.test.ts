@@ -55,7 +55,7 @@ test('a refused exchange does not replace the last one', () => {
   );
   assert.is(short(far), 'unknown-node');
   assert.is(answer({ round: 1 }), 1, 'the repeat is answered as before');
-  assert.is(answer({ round: 2 }), 2, 'the next one is not stale');
+  assert.is(answer({ round: 2 }), 2, 'the next community is not stale');
 });
 
 test('refuses another epoch', () => {

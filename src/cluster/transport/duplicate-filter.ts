@@ -47,7 +47,7 @@ export function createDuplicateFilter(): DuplicateFilter {
       return refused('old-epoch', `epoch ${request.epoch} is over: the current epoch is ${epoch}`);
     }
     if (request.epoch > epoch) {
-      return refused('not-configured', `epoch ${request.epoch} has not begun here`);
+      return refused('not-configured', `epoch ${request.epoch} has not begun on this host`);
     }
     if (request.initiator >= nodes) {
       return refused(

@@ -28,7 +28,7 @@ export function addressOf(server: Server): string {
 }
 
 const NOT_HERE =
-  'this machine does not have this address: use 0.0.0.0 or :: to listen on all that it has';
+  'this machine does not have this address: use 0.0.0.0 or :: to listen on all of its addresses';
 
 const HINTS: Record<string, string> = {
   EADDRINUSE: 'the port is in use: stop the program that uses it, or choose another port',

@@ -98,7 +98,7 @@ export function createTcp(settings: TcpSettings = {}): TcpTransport {
 
   function overloaded(): TransportError {
     const [[slowest]] = [...peers].sort(([, a], [, b]) => b.queued() - a.queued());
-    const text = `more than ${MOST_QUEUED / 2 ** 20} MiB wait to be sent, most of them to ${slowest}`;
+    const text = `more than ${MOST_QUEUED / 2 ** 20} MiB are waiting to be sent, most of them to ${slowest}`;
     return refused('overloaded', text);
   }
 

@@ -81,7 +81,7 @@ function sourceOf({ configuration, repetition, faults }: RunContext, item: numbe
 }
 
 function refusePick(): never {
-  throw new Error('pick needs picks: true in the protocol');
+  throw new Error('pick() requires picks: true in the protocol');
 }
 
 /**

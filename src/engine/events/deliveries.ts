@@ -80,7 +80,7 @@ export function createDeliveries(nodeCount: number, faults: TimedFaults): Delive
   function stateOf(item: number): Unfinished | null {
     const state = items[item];
     if (state !== undefined && typeof item === 'number') return state;
-    throw new Error(`${String(item)} is not the number of an item that was published`);
+    throw new Error(`${String(item)} is not the index of a published item`);
   }
 
   function finish(item: number): void {

@@ -192,7 +192,7 @@ function amongAll({ configuration }: RunContext, fanOut: number): Partners {
     behavior?.createLearner ||
     behavior?.protocol.numbers.neighbor
   ) {
-    throw new Error('numbers for each neighbor need a graph that lists its edges');
+    throw new Error('per-neighbor state requires a graph that lists its edges');
   }
   const offsets = Uint32Array.of(0, graph.nodeCount - 1);
   const neighbors = new Uint32Array(graph.nodeCount - 1);

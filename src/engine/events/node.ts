@@ -52,7 +52,9 @@ export function createNodeView(
 
   function viewsFor(method: string): Views {
     if (views !== undefined) return views;
-    throw new Error(`${method} needs membership in the protocol, such as { views: 'full' }`);
+    throw new Error(
+      `${method} requires the membership field in the protocol, such as { views: 'full' }`,
+    );
   }
 
   const node: { -readonly [Name in keyof Node]: Node[Name] } = {
@@ -95,9 +97,12 @@ export function createNodeView(
     sendDatagram: (peer, message, bytes) =>
       send(current.id, peer, 'datagram', message, bytes, false),
     setTimer(delay, timer) {
-      if (protocol.timeout === undefined) throw new Error('setTimer needs the handler timeout');
+      if (protocol.timeout === undefined)
+        throw new Error('setTimer requires a timeout handler in the protocol');
       if (typeof delay !== 'number' || !(delay >= 0)) {
-        throw new Error(`the delay of a timer is ${delay}, but must be milliseconds from 0`);
+        throw new Error(
+          `the delay of a timer is ${delay}, but must be a non-negative number of milliseconds`,
+        );
       }
       addTimer(current.time + Math.round(delay * 1000), current.id, timer);
     },

@@ -211,10 +211,10 @@ test('a wrong call says what would be right', () => {
     [(node) => node.send(1, new Set(), 1), 'contains an object of the class Set'],
     [(node) => node.send(1, circle, 1), 'contains itself'],
     [(node) => node.send(1, { kind: 'b' }, 1), "kind b, which is not among the protocol's kinds"],
-    [(node) => node.setTimer(Number.NaN, 0), 'must be milliseconds from 0'],
-    [(node) => node.has(1), '1 is not the number of an item'],
+    [(node) => node.setTimer(Number.NaN, 0), 'must be a non-negative number of milliseconds'],
+    [(node) => node.has(1), '1 is not the index of a published item'],
     [(node) => node.count('x'), "not among the protocol's counters"],
-    [(node) => node.pick(), 'needs picks: true'],
+    [(node) => node.pick(), '() requires picks: true'],
   ];
   for (const [publish, words] of cases) {
     assert.match(errorOf({ publish, kinds: ['a'], timeout() {} }), words);

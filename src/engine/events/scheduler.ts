@@ -81,7 +81,7 @@ export function hold({ queue }: Scheduler, objects: number): void {
 
 function refuseWaiting(): never {
   throw new Error(
-    `more than ${MOST_WAITING} messages and timers are waiting (an object counts as ${OBJECT}): make sure that nodes stop sending, or use fewer nodes or items at a time`,
+    `more than ${MOST_WAITING} messages and timers are waiting (each one that carries an object counts as ${OBJECT}): make sure that nodes stop sending, or use fewer nodes or items at a time`,
   );
 }
 

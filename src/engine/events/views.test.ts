@@ -131,7 +131,10 @@ test('wrong reports name their cause', () => {
     scripted([[1, 0, 1, 'gone']]),
     /a belief is gone, but must be alive, suspect, dead, unknown/,
   );
-  fails({ ...scripted([[1, 0, 1, 'dead']]), membership: undefined }, /believe needs membership/);
+  fails(
+    { ...scripted([[1, 0, 1, 'dead']]), membership: undefined },
+    /believe requires the membership/,
+  );
 });
 
 test('running totals equal a count of all pairs after each report', () => {

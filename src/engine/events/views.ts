@@ -92,7 +92,8 @@ export function createViews(run: RunContext, isFull: boolean): Views {
     isUp: (node) => up[node] === 1,
     believe(node, peer, name, time) {
       const belief = BELIEFS.indexOf(name);
-      if (belief === -1) throw new Error(`a belief is ${name}, but must be ${BELIEFS.join(', ')}`);
+      if (belief === -1)
+        throw new Error(`a belief is ${name}, but must be one of ${BELIEFS.join(', ')}`);
       const before = beliefs.get(node, checked(node, peer));
       if (belief === before) return;
       if (belief === DEAD) onDeath(peer, time);

@@ -105,7 +105,7 @@ export function createHostedRun(
     carry(arrival, from, to, transport, message, bytes, kind) {
       if (bytes > LARGEST_LIVE_MESSAGE) {
         throw new Error(
-          `a message has ${bytes} bytes, but in a live run at most ${LARGEST_LIVE_MESSAGE}`,
+          `a message has ${bytes} bytes, but a live run allows at most ${LARGEST_LIVE_MESSAGE}`,
         );
       }
       const left = driver.now();
@@ -184,7 +184,7 @@ function recordDeliveries(
 
     function keyOf(node: number, item: number): number {
       if (item >>> 0 === item && item < items) return item * nodeCount + node;
-      throw new Error(`${String(item)} is not the number of an item that was published`);
+      throw new Error(`${String(item)} is not the index of a published item`);
     }
 
     return {
@@ -212,7 +212,7 @@ function recordDeliveries(
 }
 
 function onlyJudged(): never {
-  throw new Error('a host has only a part of the deliveries');
+  throw new Error('a host sees only the deliveries to its own nodes');
 }
 
 function recordViews({ record }: Recorder): typeof createViews {

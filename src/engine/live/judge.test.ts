@@ -203,11 +203,11 @@ test('errors of a protocol name the handler and the node', () => {
   const failing = (publish) => () => playOnHosts(broadcastOf({ publish, receive() {} }, RING));
   assert.throws(
     failing((node) => node.send(1, 0, 2 ** 24 + 1)),
-    /publish of node 0 failed at 0ms in run 1: a message has 16777217 bytes, but in a live run at most 16777216/,
+    /publish of node 0 failed at 0ms in run 1: a message has 16777217 bytes, but a live run allows at most 16777216/,
   );
   assert.throws(
     failing((node) => node.has(1)),
-    /1 is not the number of an item/,
+    /1 is not the index of a published item/,
   );
   const lying = { ...flood, receive: (node, _, item) => node.deliver(item, node.id) };
   assert.throws(
@@ -225,12 +225,12 @@ test('a fact that cannot have happened is refused', () => {
     [[Number.NaN, FACT.deliver, 1, 0, 0, 0], /out of order/],
     [[Infinity, FACT.deliver, 1, 0, 0, 0], /after the run/],
     [[9e5, FACT.deliver, 4, 0, 0, 0], /the graph has 4 nodes/],
-    [[9e5, FACT.deliver, 1, 0, 1, 0], /1 is not the number of an item/],
-    [[9e5, FACT.stream, 1, 0, 9, 200], /no such fact/],
-    [[9e5, FACT.stream, 1, 0, 0, -1], /no such fact/],
-    [[9e5, FACT.stream, 1, 0, 0, Infinity], /no such fact/],
-    [[9e5, FACT.believe, 1, 0, 0, 0], /no such fact/],
-    [[9e5, FACT.change, 1, 0, 0, 0], /no such fact/],
+    [[9e5, FACT.deliver, 1, 0, 1, 0], /1 is not the index of a published item/],
+    [[9e5, FACT.stream, 1, 0, 9, 200], /kind of fact/],
+    [[9e5, FACT.stream, 1, 0, 0, -1], /kind of fact/],
+    [[9e5, FACT.stream, 1, 0, 0, Infinity], /kind of fact/],
+    [[9e5, FACT.believe, 1, 0, 0, 0], /kind of fact/],
+    [[9e5, FACT.change, 1, 0, 0, 0], /kind of fact/],
   ]) {
     const facts = [...trace.facts, Float64Array.from(fact)];
     assert.throws(() => judgeTrace(configuration, 1, { ...trace, facts }), problem, `${fact}`);

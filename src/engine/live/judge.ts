@@ -195,7 +195,7 @@ function createMeters(configuration: HostConfiguration, repetition: number, obse
       agreement.values[node] = amount;
       if (type === FACT.restart) agreement.restart(node);
       else agreement.hear(node, detail, type === FACT.change);
-    } else throw new Error('this simulation has no such fact');
+    } else throw new Error('this kind of fact cannot occur in this simulation');
     return true;
   }
 

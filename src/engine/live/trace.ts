@@ -112,7 +112,7 @@ export function createFactList(): FactList {
     add(time, type, node, peer, detail, amount) {
       if (++count > MOST_FACTS) {
         throw new Error(
-          `the trace of a live run has room for ${MOST_FACTS} messages, deliveries and beliefs: use fewer nodes or items, or a shorter duration`,
+          `the trace of a live run can hold at most ${MOST_FACTS} messages, deliveries and beliefs: use fewer nodes or items, or a shorter duration`,
         );
       }
       if (at === PIECE) {

@@ -120,7 +120,7 @@ export function explainPick(
   /** Explains the pick of one of several partners by replaying the draws for all earlier partners. */
   function several(): number {
     if (degree <= fanOut) {
-      steps.push(`all ${degree} neighbors are partners, since a turn has up to ${fanOut}`);
+      steps.push(`all ${degree} neighbors are partners, since a turn has up to ${fanOut} partners`);
       return begin + ordinal;
     }
     const left = weights.slice();

@@ -194,7 +194,7 @@ function chooseWeight(
   const values = numbers.get(name) ?? (name === 'count' ? new Float64Array(edges).fill(1) : null);
   if (values === null) {
     throw inputError(
-      `--weight ${excerpt(name)}: the edges have no such number; choose from ${[...names, 'count'].map(excerpt).join(', ')}`,
+      `--weight ${excerpt(name)}: the edges have no such numeric attribute; choose from ${[...names, 'count'].map(excerpt).join(', ')}`,
       { place: file },
     );
   }

@@ -134,7 +134,7 @@ async function parseDot(file: string, text: string): Promise<DotASTNode> {
         : 'the file ends too early and may be incomplete'
       : message.split(/\.\s/)[0].slice(0, 200);
     throw inputError(
-      `cannot read this DOT: ${reason}. If Graphviz reads it, simplify it with: dot -Tcanon`,
+      `cannot read this DOT file: ${reason}. If Graphviz reads it, simplify it with: dot -Tcanon`,
       { place: location ? { file, line: location.start.line } : file, cause },
     );
   }

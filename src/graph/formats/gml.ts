@@ -40,7 +40,8 @@ export async function readGml(chunks: AsyncGenerator<Uint8Array>, into: Collecto
     });
   const take = ({ values, place }: ReturnType<typeof items>[0], what: string, key: string) => {
     const text = textOf(values, key);
-    if (text === undefined) throw inputError(`this ${what} has no ${key}, or several`, { place });
+    if (text === undefined)
+      throw inputError(`this ${what} has no ${key}, or more than one`, { place });
     values.delete(key);
     return text;
   };

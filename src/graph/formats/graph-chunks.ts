@@ -97,7 +97,7 @@ async function read(chunks: AsyncGenerator<Uint8Array>, into: Collector): Promis
     const [control] = LIST_CONTROLS.filter((field) => reading[field] !== undefined);
     if (control !== undefined)
       into.warn(
-        `${readingFlags({ [control]: reading[control] })} has no effect: this file is no table.`,
+        `${readingFlags({ [control]: reading[control] })} has no effect: this file is not a table.`,
       );
     return reader(stream, into);
   }

@@ -70,7 +70,7 @@ function edgeNumbers({ graph, file }: GraphSource, texts: Readonly<Record<string
     const cells = text === '' && graph.edgeCount === 0 ? [] : text.split(',');
     if (cells.length !== graph.edgeCount) {
       throw inputError(
-        `it has ${cells.length} entries, but the graph has ${graph.edgeCount} edges: give each edge one number, sorted by its smaller node and then by its larger one`,
+        `the list has ${cells.length} entries, but the graph has ${graph.edgeCount} edges: give each edge one number, sorted by its smaller node and then by its larger one`,
         { place },
       );
     }

@@ -77,7 +77,7 @@ test('reads the partitions and vectors of a project as attributes', async () => 
 
 test('rejects ambiguous lines and other files with their line', async () => {
   for (const [content, message] of [
-    ['*Vertices 1\n1 New York', /line 2: put labels with blanks in quotes/],
+    ['*Vertices 1\n1 New York', /line 2: put labels with spaces in quotes/],
     ['*Vertices 1\n1 "say "hi""', /line 2: put labels .* must not contain quotes/],
     ['*Vertices 1\n1 "a" b "c"', /line 2: put labels/],
     ['*Vertices 1\n1 "a" 0 b" 0.0 0.0', /line 2: put labels/],

@@ -71,7 +71,7 @@ export async function readPajek(
       labels = new Array(readCount(words[1], text.length, place)).fill(undefined);
       if (/^\d+$/.test(words[2]) && Number(words[2]) < labels.length) firstMode = Number(words[2]);
     } else if (section === '') {
-      throw inputError('this is not a Pajek network: those begin with *Vertices', { place });
+      throw inputError('this is not a Pajek network: it must begin with *Vertices', { place });
     } else if (!isOfNetwork) {
       column.push(words[0]);
     } else if (section === 'vertices') {
@@ -164,7 +164,7 @@ function readLabel(line: string, place: Place): string | undefined {
   const plain = plainVertex.exec(line);
   if (plain !== null) return plain[2];
   throw inputError(
-    'put labels with blanks in quotes, such as 1 "New York"; they must not contain quotes',
+    'put labels with spaces in quotes, such as 1 "New York"; a label must not contain quotes itself',
     {
       place,
     },

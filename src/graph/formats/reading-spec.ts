@@ -47,7 +47,7 @@ export const readingSpec = z.strictObject(
       )
       .optional()
       .describe(
-        'columns with the nodes, by name or by number from 1, such as 2,3; with more than two, the first is joined with each of the others',
+        'columns that contain the nodes, by name or by number from 1, such as 2,3; with more than two, the first is connected to each of the others',
       ),
     header: yesOrNo.optional().describe('whether the first row has the names of the columns'),
     skipLines: z
@@ -68,20 +68,24 @@ export const readingSpec = z.strictObject(
     comments: yesOrNo.optional().describe('whether a word such as #ann begins a comment'),
     missing: items
       .transform((all) => all.map(String))
-      .refine((all) => all.length > 0, 'it must name a cell, or be none')
-      .refine((all) => all.length <= MOST_ITEMS, `it must name at most ${MOST_ITEMS} cells`)
+      .refine((all) => all.length > 0, 'it must list at least one value, or be none')
+      .refine((all) => all.length <= MOST_ITEMS, `it must list at most ${MOST_ITEMS} values`)
       .optional()
-      .describe('cells that mean no node, such as NA,-1; none if all cells are nodes'),
+      .describe(
+        'cell values that stand for a missing node, such as NA,-1; none treats every value as a node',
+      ),
     direction: z
       .enum(['any', 'mutual'], 'it must be any or mutual')
       .optional()
-      .describe('which arcs become edges: any, or only mutual ones, which have a reverse'),
+      .describe(
+        'which arcs become edges: any, or mutual for only those whose reverse is also listed',
+      ),
     weight: cell
       .transform(columnOf)
       .refine(isColumn, COLUMN)
       .optional()
       .describe(
-        'column or attribute with the weights of edges; count is how often an edge is listed',
+        'column or attribute with the edge weights; count uses the number of times an edge is listed',
       ),
   },
   { error: ({ code }) => (code === 'invalid_type' ? 'it must be an object' : undefined) },

@@ -75,7 +75,7 @@ export async function* textBlocks(
       if (IN_UTF8.test(byByte) && !hasMoreLegacy(byByte)) throw mixedError(file);
       if (before === undefined) {
         warn(
-          `it is not UTF-8, and was read as Windows-1252. If ${JSON.stringify(word)} is spelled wrong, save it as UTF-8.`,
+          `the file is not UTF-8, and was read as Windows-1252. If ${JSON.stringify(word)} is spelled wrong, save the file as UTF-8.`,
         );
       }
     }
@@ -96,7 +96,7 @@ function hasMoreLegacy(byByte: string): boolean {
 
 function mixedError(file: string): Error {
   return inputError(
-    'some of its text is UTF-8 and some is not, so one name could become two nodes: save all of it as UTF-8',
+    'part of the file is UTF-8 and part is not, so one name could become two nodes: save the whole file as UTF-8',
     { place: file },
   );
 }

@@ -19,6 +19,7 @@ export function checkSimple(graph: Graph): void {
       'neighbors are ascending, without duplicates',
     );
     assert.not(row.includes(node), 'no loop');
-    for (const neighbor of row) assert.ok(all[neighbor].includes(node), 'edges are in both rows');
+    for (const neighbor of row)
+      assert.ok(all[neighbor].includes(node), 'endpoints are in both rows');
   });
 }

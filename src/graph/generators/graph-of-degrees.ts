@@ -38,7 +38,7 @@ export function graphOfDegrees(degrees: Uint32Array, draw: () => number, switche
   const nodeCount = degrees.length;
   const stubs = degrees.reduce((sum, degree) => sum + degree, 0);
   if (stubs > 2 * MOST_EDGES)
-    throw inputError(`${stubs / 2} edges are too many: at most ${MOST_EDGES}`);
+    throw inputError(`${stubs / 2} edges are too many: the maximum is ${MOST_EDGES}`);
   if (stubs > nodeCount ** 2 / 2) {
     return complementOf(
       graphOfDegrees(

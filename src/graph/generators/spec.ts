@@ -39,7 +39,9 @@ export const generateSpec = z.strictObject({
   connect: z
     .enum(['edges', 'none'], 'it must be edges or none')
     .default('edges')
-    .describe('edges: join disconnected parts with random edges; none: leave the graph as it is'),
+    .describe(
+      'edges: join the connected components with random edges; none: leave the graph as it is',
+    ),
   ...parameters,
 });
 

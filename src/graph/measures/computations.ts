@@ -63,7 +63,7 @@ export function createComputations(graph: Graph, options: GraphMeasureOptions) {
       ? { scores: scores(), reason: null }
       : {
           scores: null,
-          reason: `distances are infinite, because the graph has ${partCount()} disconnected parts`,
+          reason: `distances are infinite, because the graph has ${partCount()} connected components`,
         };
   const distances = once(() => cached.distances(sample()));
   const leading = once(() => cached.eigenvector());

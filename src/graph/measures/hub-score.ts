@@ -18,7 +18,7 @@ export function hubScore(graph: Graph, leading: Scores = eigenvector(graph)): Sc
     return {
       scores: null,
       reason:
-        'hub scores are not unique: the graph (or the part of it that carries the leading eigenvector) is bipartite, ' +
+        'hub scores are not unique: the graph (or the connected component that carries the leading eigenvector) is bipartite, ' +
         'so the largest eigenvalue of the squared adjacency matrix is double',
     };
   }

@@ -43,7 +43,7 @@ export async function measureBy<Name extends string>(
   const remarks = new Set(found.map(({ remark }) => remark).filter((remark) => remark !== null));
   if (found.some(({ error }) => error > 0)) {
     remarks.add(
-      `numbers with an error are estimated from ${computations.pivots} of ${graph.nodeCount} nodes; the actual error is smaller with 95 % probability`,
+      `values shown with an error are estimated from ${computations.pivots} of ${graph.nodeCount} nodes; with 95 % probability, the actual error is smaller than the one shown`,
     );
   }
   return { findings, remarks: [...remarks] };

@@ -85,6 +85,6 @@ function ofPivots(of: Computations, scores: () => NodeScores): NodeScores {
   return {
     scores: null,
     reason:
-      'closeness and eccentricity were not computed, because they take long on this graph; gossip measure --exact computes them',
+      'closeness and eccentricity were not computed, because they are slow on this graph; gossip measure --exact computes them',
   };
 }

@@ -113,7 +113,7 @@ export const MEASURES = {
   estimatedPowerLawExponent: measure('exponent of the power law that fits the degrees best', (of) =>
     exactly(of.powerLaw()?.exponent ?? Number.NaN, FEW_DEGREES),
   ),
-  lowerBoundPowerLawRegion: measure('lowest degree that this power law describes', (of) =>
+  lowerBoundPowerLawRegion: measure('lowest degree that the fitted power law describes', (of) =>
     exactly(of.powerLaw()?.from ?? Number.NaN, FEW_DEGREES),
   ),
 } as const satisfies Record<string, Measure>;

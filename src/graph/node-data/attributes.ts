@@ -167,7 +167,7 @@ function alikeNote(texts: Iterable<string>): string {
     const other = seen.get(simple);
     if (other !== undefined) {
       const [a, b] = [other, text].map((one) => JSON.stringify(excerpt(one)));
-      return `. ${a} and ${b} are two communities; if they are one, spell it the same everywhere`;
+      return `. ${a} and ${b} are read as two communities; if they are the same community, spell it the same everywhere`;
     }
     seen.set(simple, text);
   }

@@ -68,7 +68,7 @@ export function cellsFor(whole: Columns, source: GraphSource, quantity: Quantity
     const nodes = find(text);
     const refuse = (problem: string) => inputError(problem, { place: { file, line: lines[row] } });
     if (nodes.length === 0 && text === '')
-      throw refuse('the cell of the node is empty: name a node, or remove the line');
+      throw refuse('the node cell is empty: name a node, or remove the line');
     if (nodes.length === 0)
       throw refuse(`graph ${name} has no node ${quoted(text)}: ${names.hintFor(text)}`);
     if (nodes.length > 1) throw refuse(`${quoted(text)} ${names.problemOf(text)}`);
@@ -163,7 +163,7 @@ function columnsFor(
     chosen !== undefined ? names.indexOf(chosen) : columns.length === 2 ? 1 - (called[0] ?? 0) : -1;
   if (cell < 0) {
     throw inputError(
-      `no column has the name "${noun}": give it to the right one of ${excerpt(names.join(', '))}`,
+      `no column has the name "${noun}": use that name for one of the columns ${excerpt(names.join(', '))}`,
       { place },
     );
   }
@@ -185,7 +185,7 @@ function columnsFor(
   );
   if (rival !== undefined && called.length === 0) {
     throw inputError(
-      `${quoted(names[node])} or ${quoted(names[rival])} may be the nodes: call the right column "node"`,
+      `${quoted(names[node])} or ${quoted(names[rival])} could be the node column: rename the correct one to "node"`,
       { place },
     );
   }

@@ -59,7 +59,7 @@ test('numbers texts in the order of the nodes, not of the rows', async () => {
 test('points out communities that look alike', async () => {
   const { communities, said } = await given('d,red\nb,blue\na,Red.\n');
   assert.is(communities, '0,1,2');
-  assert.match(said, '"red" and "Red." are two communities');
+  assert.match(said, '"red" and "Red." are read as two communities');
 });
 
 test('requires exactly one community for each node', async () => {

@@ -28,7 +28,7 @@ const MAX_COLUMNS = 100;
  */
 export const MAX_NODE_TABLE_LENGTH = 2 ** 24;
 /** The error message for a table that exceeds `MAX_NODE_TABLE_LENGTH`. */
-export const TOO_LONG = `a node table has at most ${MAX_NODE_TABLE_LENGTH} characters: remove the columns that are not used, or group nodes with count`;
+export const TOO_LONG = `a node table can have at most ${MAX_NODE_TABLE_LENGTH} characters: remove the columns that are not used, or group nodes with count`;
 
 /** A table whose rows are nodes, or groups of nodes. */
 export interface NodeTable {
@@ -71,7 +71,7 @@ export function createNodeTable({
     const [name] = cells;
     if (isNumeric(name) || name.length > 100)
       throw refuse(
-        `${quoted(name)} is no name of a column: begin the table with a header, such as node,region,upload`,
+        `${quoted(name)} is not a valid column name: begin the table with a header, such as node,region,upload`,
       );
     if (columns.has(name)) throw refuse(`two columns are called ${quoted(name)}: rename one`);
     columns.set(name, cells.slice(1));
@@ -110,7 +110,7 @@ export function parseNodeTable(text: string): NodeTable {
   const file = 'nodeTable';
   if (!/[\r\n]/.test(text.trim())) {
     throw inputError(
-      `nodeTable: ${quoted(text)} is no table: only the command line and studies can name a file; elsewhere, write its lines as CSV with a header`,
+      `nodeTable: ${quoted(text)} is not a table: only the command line and studies accept a file name; elsewhere, write the table itself as CSV with a header`,
       { field: 'spec.nodeTable' },
     );
   }
@@ -126,7 +126,7 @@ export function parseNodeTable(text: string): NodeTable {
     if (lines.push(row.line) === 1) for (const _ of cells) columns.push([]);
     if (cells.length !== columns.length) {
       throw inputError(
-        `this line has ${cells.length} cells, but the header has ${columns.length}: separate cells with commas, and put a text with a comma in quotes`,
+        `this line has ${cells.length} cells, but the header has ${columns.length}: separate cells with commas, and put any value that contains a comma in quotes`,
         { place: { file, line: row.line } },
       );
     }
@@ -178,7 +178,7 @@ export function tableLabels(table: NodeTable): string[] | null {
       const problem =
         name === '' ? `this row has no ${nodeColumn}` : `two nodes are called ${quoted(label)}`;
       throw inputError(
-        `${problem}: give each row a name of its own, or remove the column ${nodeColumn}`,
+        `${problem}: give each row a unique name, or remove the column ${nodeColumn}`,
         { place },
       );
     }
@@ -217,7 +217,7 @@ export function withNamedRows(source: GraphSource, table: NodeTable, isPart: boo
   const nodeColumn = table.nodeColumn ?? [...table.columns].slice(0, 1).find(hasNodes)?.[0];
   if (nodeColumn === undefined || table.countColumn !== undefined) {
     throw refuse(
-      `with the graph ${name}, each row must be one of its nodes: name them in a column "node", without a column "count"; or leave out the graph, to get the table's nodes`,
+      `with the graph ${name}, each row must be one of its nodes: list them in a column "node", without a column "count"; or omit the graph to create the nodes from the table`,
     );
   }
   const rows = new Map<string, number>();

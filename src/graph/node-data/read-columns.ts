@@ -71,7 +71,7 @@ function parseJsonPairs(file: string, text: string): Columns {
     line += linesIn(blanks.exec(text)![0]);
     if (match === null) {
       throw inputError(
-        'expected JSON such as {"ann": 0, "bob": 1}, with a number or a text for each node',
+        'expected JSON such as {"ann": 0, "bob": 1}, with a number or a string for each node',
         {
           place: { file, line },
         },

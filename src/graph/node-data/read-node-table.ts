@@ -59,7 +59,7 @@ function refuseTotals({ file, columns, lines }: Columns): void {
   const first = columns.map((cells) => cells.at(-1)!).find((cell) => cell !== '')!;
   if (lines.length < 3 || !/^((grand )?total|sum):?$/i.test(first)) return;
   throw inputError(
-    `the row ${quoted(first)} seems to sum up the others: remove it, or rename it if it is a node`,
+    `the row ${quoted(first)} looks like a total of the other rows: remove it, or rename it if it is a node`,
     {
       place: { file, line: lines.at(-1) },
     },

@@ -21,7 +21,7 @@ test('does not take the numbers of rows for nodes', async () => {
   assert.is(await given(',age,value\n1,2,10\n2,2,20\n3,1,30\n', path), '10,20,30');
   assert.match(
     await messageOf(given('nr,pupil,value\n1,3,10\n2,2,20\n3,1,30\n', path)),
-    /"nr" or "pupil" may be the nodes/,
+    /"nr" or "pupil" could be the node column/,
   );
 });
 
@@ -64,7 +64,7 @@ test('refuses a table without exactly one number for each node', async () => {
     ['a,"1,250"\nb,2\n=c,3', /"1,250", which is not a number/],
     ['a;1.250\nb;2,5\n=c;3', /line 1: "1.250" has a point, but "2,5" has a decimal comma/],
     ['a,1e301\nb,2\n=c,3', /"1e301", which is too large/],
-    ['node,x,y\na,1,2', /no column has the name "value": give it to the right one of node, x, y/],
+    ['node,x,y\na,1,2', /no column has the name "value": use that name for one of node, x, y/],
     ['', /the file is empty: write a node and its value/],
   ] as const) {
     assert.match(await messageOf(given(text)), problem);

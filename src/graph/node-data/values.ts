@@ -84,7 +84,7 @@ function withValues(
       text === ''
         ? `no value: ${fix}`
         : isNumeric(text)
-          ? `the value ${quoted(text)}, which is too large: at most ${GREATEST_VALUE}`
+          ? `the value ${quoted(text)}, which is too large: the maximum magnitude is ${GREATEST_VALUE}`
           : `the value ${quoted(text)}, which is not a number: ${fix}`;
     const named = nodeNamesOf(source).describe(node);
     throw inputError(`node ${named} of graph ${source.name} has ${problem}`, {

@@ -42,7 +42,7 @@ export function roundsOf(field: z.core.$ZodType): z.ZodNumber | undefined {
 }
 
 const moment = orDuration(
-  z.int().min(1, 'rounds count from 1; in time, write 0s').max(latestRound),
+  z.int().min(1, 'rounds count from 1; in a timed simulation, write 0s').max(latestRound),
   0,
 );
 /**
@@ -75,15 +75,19 @@ const selection = {
     .gt(0)
     .max(1)
     .optional()
-    .describe('share of the nodes that it affects, above 0 to 1; each run draws them'),
-  count: z.int().min(1).optional().describe('number of nodes that it affects; each run draws them'),
+    .describe('share of nodes affected, above 0 and at most 1; drawn at random for each run'),
+  count: z
+    .int()
+    .min(1)
+    .optional()
+    .describe('number of nodes affected; drawn at random for each run'),
   nodes: orOne(z.array(name).min(1).max(longestList))
     .optional()
-    .describe('the nodes that it affects, by id or name'),
+    .describe('the affected nodes, by id or name'),
   where: selectionText()
     .optional()
     .describe(
-      'the nodes that it affects, by an attribute, such as class=home or region=east-us+west-europe; != selects the others',
+      'the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection',
     ),
 };
 
@@ -118,14 +122,14 @@ export const faultSpec = z.strictObject({
   crash: z
     .strictObject({
       ...selection,
-      at: moment.optional().describe('the round or time from which on the nodes are down'),
+      at: moment.optional().describe('the round or time at which the nodes go down'),
       rate: z
         .number()
         .min(1e-6)
         .lt(1)
         .optional()
         .describe(
-          'probability per round, or in time per second, that a node crashes, instead of at',
+          'probability that a node crashes, per round (per second in a timed simulation); an alternative to the field at',
         ),
       recover: length
         .optional()
@@ -138,50 +142,52 @@ export const faultSpec = z.strictObject({
     .strictObject({
       ...selection,
       session: lengths.describe('how long a node is up each time'),
-      pause: lengths.describe('how long it is down each time'),
+      pause: lengths.describe('how long a node is down each time'),
       amnesia,
     })
     .optional()
-    .describe('nodes that leave and come back, again and again (default: all nodes)'),
+    .describe('nodes that repeatedly leave and come back (default: all nodes)'),
   partition: z
     .strictObject({
       ...selection,
       community: name
         .optional()
         .describe('the community that is cut off; requires communities: planted'),
-      from: moment.describe('the round or time from which on links between the two sides fail'),
-      until: moment.describe('the round or time from which on they work again'),
+      from: moment.describe('the round or time at which the links between the two sides fail'),
+      until: moment.describe('the round or time at which the links work again'),
       oneWay: z
         .boolean()
         .default(false)
-        .describe('lose only messages from the chosen nodes to the others'),
+        .describe('drop only messages from the selected nodes to the others'),
       inbound: z
         .boolean()
         .optional()
-        .describe('in time: lose only messages from the others to the chosen nodes'),
+        .describe('timed only: drop only messages from the other nodes to the selected nodes'),
       datagrams: z
         .boolean()
         .optional()
-        .describe('in time: lose only datagrams, as if UDP were blocked'),
+        .describe('timed only: drop only datagrams, as if UDP were blocked'),
       peers: selectionText('all')
         .optional()
         .describe(
-          'in time: the nodes on the other side, such as region=west-europe; all includes the chosen ones (default: the others)',
+          'timed only: the nodes on the other side, such as region=west-europe, or all, which includes the selected nodes (default: all other nodes)',
         ),
     })
     .optional()
-    .describe('a split of the network into the chosen nodes and the others'),
+    .describe('a split of the network into the selected nodes and the others'),
   pause: z
     .strictObject({
       ...selection,
       length: durationAbove0
         .optional()
-        .describe('in time: the length of repeated pauses, which from and until may limit'),
+        .describe(
+          'timed only: the length of each repeated pause; from and until can limit the period in which pauses occur',
+        ),
       every: durationAbove0
         .optional()
-        .describe('with length: the mean of the random time before each pause'),
-      from: moment.optional().describe('the round or time from which on the nodes are down'),
-      until: moment.optional().describe('the round or time from which on they are up again'),
+        .describe('with length: the mean time between pauses, which is random'),
+      from: moment.optional().describe('the round or time at which the nodes go down'),
+      until: moment.optional().describe('the round or time at which the nodes are up again'),
     })
     .optional()
     .describe('nodes that are down for a while and keep their state'),
@@ -189,36 +195,42 @@ export const faultSpec = z.strictObject({
     .strictObject({
       ...selection,
       from: duration.describe('the time at which the nodes crash'),
-      until: duration.describe('the time at which they start anew'),
+      until: duration.describe('the time at which the nodes start again'),
     })
     .optional()
-    .describe('in time: nodes that crash, and come back without their state'),
+    .describe('timed only: nodes that crash and come back without their state'),
   slow: z
     .strictObject({
       ...selection,
-      delay: duration.describe('how long each message waits at such a node before it is handled'),
-      from: duration.optional().describe('the time from which on the nodes are slow (default: 0s)'),
+      delay: duration.describe('how long each message waits at a slow node before it is handled'),
+      from: duration.optional().describe('the time at which the nodes become slow (default: 0s)'),
       until: duration
         .optional()
-        .describe('the time from which on they are no longer slow (default: never)'),
+        .describe('the time at which the nodes stop being slow (default: never)'),
     })
     .optional()
-    .describe('in time: overloaded nodes, which handle messages late while their timers run'),
+    .describe(
+      'timed only: overloaded nodes, which handle messages late while their timers keep running',
+    ),
   join: z
     .strictObject({
       ...selection,
       at: duration.describe('the time at which the nodes start'),
       over: duration
         .optional()
-        .describe('they start one by one at equal intervals, the last this long after the first'),
+        .describe(
+          'start the nodes one by one at equal intervals, with this much time between the first and the last',
+        ),
       contact: name
         .optional()
         .describe(
-          'with a membership protocol: the node through which nodes join, by id or name (default: a random one that is up)',
+          'with a membership protocol: the node through which nodes join, by id or name (default: a random running node)',
         ),
     })
     .optional()
-    .describe('in time: nodes that are not there at first, and then start knowing nobody'),
+    .describe(
+      'timed only: nodes that are absent at first, and start later without knowing any peers',
+    ),
 });
 
 /** The paths of the faults and fault fields that only apply to timed simulations. */
@@ -248,13 +260,13 @@ export const untilSpec = z.strictObject({
   among: z
     .enum(['up', 'all'])
     .optional()
-    .describe('nodes that must agree: those that are up, or all (default: up)'),
+    .describe('which nodes must agree: up (running nodes only) or all (default: up)'),
   rounds: z
     .int()
     .min(1)
     .max(1_000_000)
     .optional()
-    .describe('number of rounds in a row after which they must agree (default: 1)'),
+    .describe('number of consecutive rounds for which the nodes must agree (default: 1)'),
   coverage: z
     .number()
     .gt(0)

@@ -147,7 +147,7 @@ export function onMembership(
     timeout(node, timer) {
       const isLower = typeof timer !== 'number' && timer.isLower;
       const owner = isLower ? lower : upper;
-      if (owner.timeout === undefined) throw new Error('setTimer needs the handler timeout');
+      if (owner.timeout === undefined) throw new Error('setTimer requires a timeout handler');
       if (isLower) below(node, (layer) => lower.timeout!(layer, timer.value));
       else upper.timeout!(enter(node, 'upper'), unwrap(timer));
     },

@@ -43,8 +43,8 @@ const method = (parameters: string) =>
 const exchangeShape = z.object(
   {
     summary: z
-      .string('it must be a string of one line')
-      .regex(/^[^\r\n]+$/, 'it must be a string of one line'),
+      .string('it must be a single-line string')
+      .regex(/^[^\r\n]+$/, 'it must be a single-line string'),
     speakers: z.enum(
       ['both', 'initiator', 'partner'],
       "it must be 'both', 'initiator' or 'partner'",
@@ -156,12 +156,12 @@ function refuseParts(parts: readonly string[], isCustom: (name: string) => boole
   const name = quoted(parts.join('+'));
   if (parts.length > 2 || parts.includes('')) {
     throw inputError(
-      `${name} is no protocol: + joins one broadcast protocol and one membership protocol, as in plumtree+hyparview; commas separate protocols that are compared`,
+      `${name} is not a valid protocol: + joins one broadcast protocol and one membership protocol, as in plumtree+hyparview; to compare protocols, separate them with commas`,
     );
   }
   if (!parts.every(isCustom)) return;
   throw inputError(
-    `${name} joins two custom protocols, but a simulation has one custom file: write one that imports both, and exports onMembership(broadcast, membership), a function of the package gossip`,
+    `${name} joins two custom protocols, but a simulation can load only one custom protocol file: write a file that imports both and exports onMembership(broadcast, membership), using onMembership from the gossip package`,
   );
 }
 
@@ -218,10 +218,14 @@ function joined(names: readonly string[], codes: readonly Code[]): Code {
     names.findLast((_, part) => isMembership(codes[part])) ?? 'hyparview',
   ].join('+');
   if (!isTimedProtocol(upper) || isMembership(upper)) {
-    throw refuse(`${names[0]} is no broadcast protocol: write one first, as in ${fix}`);
+    throw refuse(
+      `${names[0]} is not a broadcast protocol: put a broadcast protocol before the +, as in ${fix}`,
+    );
   }
   if (!isMembership(lower)) {
-    throw refuse(`${names[1]} is no membership protocol: write one second, as in ${fix}`);
+    throw refuse(
+      `${names[1]} is not a membership protocol: put a membership protocol after the +, as in ${fix}`,
+    );
   }
   try {
     return onMembership(upper, lower);

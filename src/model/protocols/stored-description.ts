@@ -20,7 +20,7 @@ const MAX_ENTRIES = 200;
 const MAX_TEXT_LENGTH = 2000;
 
 function createSchemas(maxEntries: number, maxLength: number) {
-  const textRule = `it must be a string of one line, with at most ${maxLength} characters`;
+  const textRule = `it must be a single-line string of at most ${maxLength} characters`;
   const text = z
     .string(textRule)
     .max(maxLength, textRule)
@@ -35,7 +35,7 @@ function createSchemas(maxEntries: number, maxLength: number) {
       .refine((all) => Object.keys(all).length <= maxEntries, tooMany);
   const condition = z.union(
     [flag, z.strictObject({ below: z.number() })],
-    'it must be true, false, or such as { below: 1000 }',
+    'it must be true, false, or an object such as { below: 1000 }',
   );
   const conditional = z.strictObject(
     { text, when: byName(condition).optional() },

@@ -151,7 +151,7 @@ function settled({ name, file, protocol }: Named, values: TimedValues, given: Re
   try {
     result = protocol.settle === undefined ? values : protocol.settle(values, given);
   } catch (cause) {
-    throw inputError(`${file}: settle has thrown ${cause}`, { cause });
+    throw inputError(`${file}: settle threw ${cause}`, { cause });
   }
   if (typeof result === 'string') {
     throw inputError(`${name}: ${result}`, { field: 'spec.parameters' });
@@ -160,7 +160,7 @@ function settled({ name, file, protocol }: Named, values: TimedValues, given: Re
     const value = Object(result)[key];
     const problem = parameterProblem(parameter, value);
     if (problem === null) return [key, writtenValue(parameter, value)];
-    throw inputError(`${file}: settle has returned ${value} for ${key}: ${problem}`);
+    throw inputError(`${file}: settle returned ${value} for ${key}: ${problem}`);
   });
   return Object.fromEntries(written);
 }

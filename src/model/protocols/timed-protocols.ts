@@ -29,8 +29,8 @@ const MOST = 64;
 const OF_STRATEGIES = ['factor', 'favor', 'priorPartnerFactor', 'weightingParamA'];
 
 const line = z
-  .string('it must be a string of one line')
-  .regex(/^[^\r\n]{1,1000}$/, 'it must be a string of one line');
+  .string('it must be a single-line string')
+  .regex(/^[^\r\n]{1,1000}$/, 'it must be a single-line string');
 const method = (parameters: string) =>
   z.custom((value) => typeof value === 'function', `it must be a function (${parameters})`);
 const name = (pattern: RegExp, rule: string) => {
@@ -38,7 +38,10 @@ const name = (pattern: RegExp, rule: string) => {
   return z
     .string(error)
     .regex(pattern, error)
-    .refine((text) => !(text in Object.prototype), 'it must not be a name that every object has');
+    .refine(
+      (text) => !(text in Object.prototype),
+      'it must not be the name of a property of Object.prototype',
+    );
 };
 const column = name(/^[a-z][a-z0-9_]{0,39}$/, 'lower case letters, digits and _');
 const byName = <Value extends z.ZodType>(key: z.ZodString, value: Value) =>
@@ -76,7 +79,7 @@ const parameter = z.discriminatedUnion(
 );
 const parameterName = name(/^[a-z][a-zA-Z0-9_]{0,39}$/, 'letters, digits and _').refine(
   (text) => !OF_STRATEGIES.includes(text),
-  'it must have another name, since this one is a parameter of strategies',
+  'it must have another name, because this name is reserved for a strategy parameter',
 );
 const warmUp = `it must be from 0 to ${LONGEST_TIME / 1000} milliseconds`;
 const timeout = `it must be from 1 to ${LONGEST_TIME / 1000} milliseconds`;
@@ -183,7 +186,7 @@ function checkDescription(protocol: TimedProtocol, context: z.RefinementCtx): vo
   if (description === undefined) return;
   const checkNames = (named: object = {}, known: readonly string[], ...path: PropertyKey[]) => {
     for (const name of Object.keys(named).filter((name) => !known.includes(name))) {
-      const message = `it must be one of ${known.join(', ') || 'those that the protocol declares'}`;
+      const message = `it must be one of ${known.join(', ') || 'the names that the protocol declares'}`;
       context.addIssue({ code: 'custom', path: ['description', ...path, name], message });
     }
   };

@@ -149,6 +149,6 @@ function uniformOfRank({ k0, k1 }: Key, count: number, rank: number): number {
     if (below <= rank && rank < below + near.length)
       return Float64Array.from(near).sort()[rank - below];
     if (span === 2 ** 32 - 1)
-      throw new RangeError(`a round of ${count} ticks has no place ${rank}`);
+      throw new RangeError(`a round of ${count} ticks has no tick at position ${rank}`);
   }
 }

@@ -33,7 +33,7 @@ const WITHOUT_MEMORY = 'community_based';
 
 const priorPartnerFactor: ParameterSchema = {
   type: 'number',
-  description: 'factor that the weight of a previous partner is multiplied by',
+  description: 'factor that multiplies the weight of a previous partner',
   default: 0.5,
   minimum: 0,
   maximum: 1,
@@ -72,7 +72,7 @@ export function createStrategies(
     throw inputError(
       bases.includes(base)
         ? `${name}: ${base} has no version with memory; use ${base}`
-        : `unknown algorithm ${quoted(name)}${suggestion(name, names)} Available: ${bases.join(', ')}; all except ${WITHOUT_MEMORY} also with _memory or _complex_memory at the end`,
+        : `unknown algorithm ${quoted(name)}${suggestion(name, names)} Available: ${bases.join(', ')}; all except ${WITHOUT_MEMORY} also accept the suffix _memory or _complex_memory`,
     );
   }
 

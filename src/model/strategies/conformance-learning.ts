@@ -67,7 +67,10 @@ export function learnInCase(
       report('view unchanged', `${name} changes neighbors or lastMet; it must only read them`);
     }
     if (name === 'tell' && !isSame(keptBefore, [...node.kept, ...node.keptForNeighbors])) {
-      report('view unchanged', 'tell changes the kept numbers; only begin and hear may do that');
+      report(
+        'view unchanged',
+        'tell changes kept or keptForNeighbors; only begin and hear may do that',
+      );
     }
     const arrays = { kept: node.kept, keptForNeighbors: node.keptForNeighbors, told };
     const counts = { ...sizes, told: numbers.told };
@@ -79,13 +82,13 @@ export function learnInCase(
       if (wrong !== -1) {
         report(
           'numbers finite',
-          `${name} makes ${array}[${wrong}] ${own[wrong]}; it must be a finite number`,
+          `${name} sets ${array}[${wrong}] to ${own[wrong]}; it must be a finite number`,
         );
       }
       if (!values.subarray(count).every((value) => Object.is(value, beyond))) {
         report(
           'writes within its arrays',
-          `${name} writes beyond the ${count} entries of ${array}; learning.numbers must cover what it keeps and tells`,
+          `${name} writes beyond the ${count} entries of ${array}; learning.numbers must declare enough entries for everything it stores and sends`,
         );
       }
     }

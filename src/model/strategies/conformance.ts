@@ -112,7 +112,7 @@ function attempt(strategy: Strategy, testCase: StrategyCase, fill: Fill): Outcom
   if (kept().some((value, i) => !Object.is(value, keptBefore[i]))) {
     problems.set(
       'view unchanged',
-      'weigh changes the kept numbers; only begin and hear may do that',
+      'weigh changes kept or keptForNeighbors; only begin and hear may do that',
     );
   }
   for (const measure of strategy.measures) {
@@ -141,7 +141,7 @@ function compare(degree: number, first: Outcome, second: Outcome): Map<Check, st
   if (first.learned.some((value, i) => !Object.is(value, second.learned[i]))) {
     problems.set(
       'deterministic',
-      'what nodes keep or tell differs when the same exchanges are repeated; it must depend only on the arguments',
+      'the values that nodes store or send differ when the same exchanges are repeated; they must depend only on the arguments',
     );
     return problems;
   }

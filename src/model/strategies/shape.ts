@@ -46,7 +46,10 @@ const parameterName = z
     /^[a-z][A-Za-z0-9]{0,62}$/,
     'it must have only letters and digits, and begin with a lower case letter',
   )
-  .refine((name) => name !== 'priorPartnerFactor', 'this name is reserved for the memories');
+  .refine(
+    (name) => name !== 'priorPartnerFactor',
+    'this name is reserved for algorithms with memory',
+  );
 
 /** The maximum number of values that a strategy can send per message, or store per node or per neighbor. */
 const MOST_NUMBERS = 16;
@@ -88,8 +91,8 @@ function attributeNames(one: string, kind: string) {
 export const strategyShape = z.object(
   {
     summary: z
-      .string('it must be a string of one line')
-      .regex(/^[^\r\n]+$/, 'it must be a string of one line'),
+      .string('it must be a single-line string')
+      .regex(/^[^\r\n]+$/, 'it must be a single-line string'),
     parameters: z.record(parameterName, parameter, {
       error: (issue) =>
         issue.code === 'invalid_type' ? 'it must be an object, {} for none' : undefined,

@@ -5,7 +5,8 @@ const DEEPEST = 32;
 export function copyMessage(message: unknown, depth = 0): unknown {
   if (typeof message === 'function') throw notPlain('a function');
   if (typeof message !== 'object' || message === null) return message;
-  if (depth === DEEPEST) throw notPlain(`itself, or more than ${DEEPEST} levels`);
+  if (depth === DEEPEST)
+    throw notPlain(`a circular reference, or more than ${DEEPEST} levels of nesting`);
   if (message.constructor === Object) {
     const copy: Record<string, unknown> = { ...message };
     for (const field in copy) {

@@ -25,7 +25,9 @@ export function createDelay(
       return (from, to) => {
         const slot = slotOf(configuration.graph, from, to);
         if (slot !== -1) return latency.delays[slot];
-        throw new Error(`node ${to} is no neighbor, and latency edges has no delay for it`);
+        throw new Error(
+          `node ${to} is not a neighbor, and latency: edges only defines delays between neighbors`,
+        );
       };
     case 'regions': {
       const { count, delays, regionOf } = latency;

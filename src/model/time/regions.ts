@@ -26,7 +26,7 @@ function createRegionsSchema(max: number, error?: string) {
       .array(z.array(z.number().min(0).max(LONGEST_LATENCY)).max(max, error))
       .max(max, error)
       .describe(
-        'one-way latencies in milliseconds: a row for each region that sends, with a number for each that receives, in the order of the names',
+        'one-way latencies in milliseconds: one row per sending region, with one number per receiving region, in the order of the names',
       ),
   });
 }
@@ -45,12 +45,12 @@ export const regionsSpec = createRegionsSchema(MAX_REGIONS)
       .string()
       .optional()
       .describe(
-        `in place of ms, as results have more than ${MAX_LISTED_REGIONS} regions: the same numbers in microseconds, as unsigned 32-bit little-endian integers in base64`,
+        `replaces ms in results with more than ${MAX_LISTED_REGIONS} regions: the same numbers in microseconds, as unsigned 32-bit little-endian integers in base64`,
       ),
     byName: z
       .literal(true)
       .optional()
-      .describe('set in results if nodes are in the regions whose names they have'),
+      .describe('set in results if each node is placed in the region that it is named after'),
   });
 
 /**

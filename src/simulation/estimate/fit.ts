@@ -45,7 +45,7 @@ export function misfits(cluster: ClusterNeeds, limits: Limits, isLive = false): 
   const { hosts, pods, cpu, memory, quotas = [] } = limits;
   const bounds: Bound[] = [
     { resource: 'holders', most: hosts, says: 'at most', allowed: 'are allowed' },
-    { resource: 'holders', most: MOST_PODS_OF_A_JOB, says: 'a Job of Kubernetes has at most' },
+    { resource: 'holders', most: MOST_PODS_OF_A_JOB, says: 'a Kubernetes Job has at most' },
     { resource: 'secret', most: LARGEST_SECRET, says: 'a Secret holds' },
     { resource: 'pods', most: pods, says: 'the limit is' },
     { resource: 'requests.cpu', most: cpu, says: 'the limit is' },
@@ -98,8 +98,8 @@ function needOf(cluster: ClusterNeeds, resource: string): Need | null {
   const others = runner === null ? 0 : 1;
   const fewer = (most: number) => {
     if (most - others < 1) return 'it cannot run there';
-    if (runner === null) return `give parallelism: ${most} or less`;
-    return `give nodesPerHost: ${Math.ceil(nodes / (most - others))} or more`;
+    if (runner === null) return `set parallelism: ${most} or less`;
+    return `set nodesPerHost: ${Math.ceil(nodes / (most - others))} or more`;
   };
   const counted = (amount: number, one: string, instead?: Need['instead']): Need => ({
     ...{ amount, verb: 'needs', instead },

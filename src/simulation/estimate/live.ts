@@ -90,7 +90,7 @@ export function refuseLongTraces(plans: readonly SimulationPlan[]): void {
       if (facts <= MOST_FACTS) continue;
       const about = countText(Number(facts.toPrecision(2)));
       throw inputError(
-        `${plan.name}: a run has about ${about} messages and deliveries or more, but the trace of a live run has room for ${countText(MOST_FACTS)}: use fewer nodes, fewer items (--items) or a shorter duration (--duration), or play it in memory, without --live`,
+        `${plan.name}: a run has about ${about} or more messages and deliveries, but the trace of a live run has room for ${countText(MOST_FACTS)}: use fewer nodes, fewer items (--items) or a shorter duration (--duration), or simulate it in memory, without --live`,
       );
     }
   }

@@ -132,7 +132,7 @@ test('suggests a change for needs that exceed a limit', () => {
       {},
       {},
       [
-        /^it needs 1,000,000 hosts, but a Job of Kubernetes has at most 100,000 hosts: give nodesPerHost: 10 /,
+        /^it needs 1,000,000 hosts, but a Kubernetes Job has at most 100,000 hosts: give nodesPerHost: 10 /,
       ],
     ],
   ];

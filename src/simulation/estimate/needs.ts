@@ -233,11 +233,11 @@ function notesOf(
   const notes: string[] = [];
   if (graphBytes > LARGEST_GRAPH) {
     notes.push(
-      `a graph needs ${bytesText(graphBytes)}, but the limit of a resource is 1.4 MiB: upload its file to the storage, and name it in spec.source of the Graph`,
+      `a graph needs ${bytesText(graphBytes)}, but a Kubernetes resource is limited to 1.4 MiB: upload its file to the storage, and name it in spec.source of the Graph`,
     );
   } else if (graphBytes > LARGEST_APPLIED) {
     notes.push(
-      `a graph needs ${bytesText(graphBytes)}, but plain kubectl apply stops at 256 KiB: use kubectl apply --server-side`,
+      `a graph needs ${bytesText(graphBytes)}, but plain kubectl apply is limited to 256 KiB: use kubectl apply --server-side`,
     );
   }
   if (machines > 1 && given === undefined && cluster === undefined) {

@@ -7,7 +7,7 @@ import { isTimedProtocol, type TimedProtocol } from '../../model/protocols/timed
 import type { SimulationPlan } from '../plan/plan.ts';
 import { ADDED_PARAMETERS } from '../plan/rules.ts';
 
-const RULE = 'it must be a number from 0';
+const RULE = 'it must be a non-negative number';
 const amount = z.number(RULE).min(0, RULE);
 const copies = z.custom<number>((value) => typeof value === 'number' && value >= 0, RULE);
 const schema: z.ZodType<ProtocolCost> = z.strictObject({
@@ -48,13 +48,13 @@ export function declaredCost(
   try {
     cost = protocol.estimateCost(values);
   } catch (cause) {
-    throw inputError(`${file}: estimateCost has thrown ${cause}`, { cause });
+    throw inputError(`${file}: estimateCost threw ${cause}`, { cause });
   }
   const { data, error } = schema.safeParse(cost);
   if (error === undefined) return data;
   const [{ path, message }] = error.issues;
   throw inputError(
-    `${file}: estimateCost has returned an invalid ${path.join('.') || 'cost'}: ${message}`,
+    `${file}: estimateCost returned an invalid ${path.join('.') || 'cost'}: ${message}`,
   );
 }
 

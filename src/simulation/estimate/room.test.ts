@@ -72,14 +72,14 @@ const ROWS: [
     50,
     { pod: { tolerations: [{ key: 'gpu', value: 'no' }] } },
     [machine(110, { taints: [GPU] })],
-    /may use none of the 1 machine /,
+    /cannot be scheduled on any of the 1 machine /,
   ],
   [
     'a toleration with another effect',
     50,
     { pod: { tolerations: [{ operator: 'Exists', effect: 'NoExecute' }] } },
     [machine(110, { taints: [GPU] })],
-    /may use none/,
+    /cannot be scheduled on any/,
   ],
   [
     'a matching nodeSelector',

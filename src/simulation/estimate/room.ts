@@ -28,7 +28,7 @@ export function roomOn(
   const machines = usableMachines(all, deployment.pod);
   const room = { machines: machines.length, problems: [], notes: [] };
   if (machines.length === 0) {
-    const why = `its pods may use none of the ${manyText(all.length, 'machine')} of the cluster`;
+    const why = `its pods cannot be scheduled on any of the ${manyText(all.length, 'machine')} of the cluster`;
     const fix = 'change nodeSelector or tolerations of spec.pod, or wait until a machine is ready';
     return { ...room, problems: [`${why}: ${fix}`] };
   }
@@ -69,7 +69,7 @@ function fixFor(
   for (let nodesPerHost = Math.ceil(nodes / fitting); ; ) {
     const { holders, runner } = clusterNeeds(sizes, { ...deployment, nodesPerHost });
     if (podsThatFit(machines, holders, runner) >= holders.count)
-      return `give nodesPerHost: ${nodesPerHost}`;
+      return `set nodesPerHost: ${nodesPerHost}`;
     if (nodesPerHost === nodes) return 'it cannot run there';
     nodesPerHost = Math.min(nodes, Math.ceil(nodesPerHost * GROWTH));
   }

@@ -55,7 +55,7 @@ test('a run that cannot fit is refused with about the most nodes that do', async
   for (const [fields, problem, ...room] of [
     [{ nodes: 40_000 }, 'than full member lists can have, 32,768'],
     [{ nodes: 30_000 }, 'of memory, but the limit is 2 GiB', 2 * GIB],
-    [{ nodes: 10_000, faults }, 'faults of fewer nodes'],
+    [{ nodes: 10_000, faults }, 'faults that affect fewer nodes'],
     [{ nodes: 3000, protocol: 'plumtree+swim' }, 'waiting messages'],
     [{ nodes: 1_000_000, protocol: 'hyparview' }, '--max-old-space-size', 64 * GIB, GIB],
   ]) {

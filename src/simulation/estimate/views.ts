@@ -168,7 +168,7 @@ export function threadsFor(sizes: ViewSizes, nodes: number, jobs: number, memory
 
 /** Explains why fewer threads are used than were requested. */
 export function fewerThreadsText(threads: number, jobs: number): string {
-  return `the memory has room for the runs of ${manyText(threads, 'thread')}, not of ${jobs}`;
+  return `there is only enough memory for ${manyText(threads, 'thread')}, not ${jobs}`;
 }
 
 /** Estimates the work of a run that lasts `duration` seconds after a warm-up of `warmUp` seconds. */
@@ -197,7 +197,7 @@ export function guessViewEvents(
 function excessOf(sizes: ViewSizes, nodes: number, room: Partial<MemoryRoom>): string | null {
   const { memory = Infinity, heap = Infinity } = room;
   if (sizes.membership.views === 'full' && nodes > MOST_FULL_VIEWS) {
-    return `has more nodes than full member lists can have, ${countText(MOST_FULL_VIEWS)}`;
+    return `exceeds the limit of ${countText(MOST_FULL_VIEWS)} nodes for full member lists`;
   }
   const { lists, objects, waiting } = runOf(sizes, nodes);
   const isMeasured = sizes.cost.heap !== undefined;
@@ -207,7 +207,7 @@ function excessOf(sizes: ViewSizes, nodes: number, room: Partial<MemoryRoom>): s
   }
   if (!isMeasured) return null;
   if (waiting > MOST_WAITING)
-    return 'is expected to exceed the limit on waiting messages and timers';
+    return 'is expected to exceed the limit on pending messages and timers';
   const live = objects * VIEWS.liveShare;
   if (live <= heap) return null;
   return `needs about ${bytesText(live)} for JavaScript objects, but their limit (NODE_OPTIONS=--max-old-space-size=…, in MB) is ${bytesText(heap)}`;
@@ -233,7 +233,9 @@ export function misfitOf(
   const isFull = sizes.membership.views === 'full';
   const fixes = [
     most < 2 ? 'more memory' : `at most ${countText(most)} nodes (--nodes ${most})`,
-    ...(excessOf({ ...sizes, faults: {} }, nodes, room) === null ? ['faults of fewer nodes'] : []),
+    ...(excessOf({ ...sizes, faults: {} }, nodes, room) === null
+      ? ['faults that affect fewer nodes']
+      : []),
     ...(isFull ? [`${TYPICAL_PROTOCOLS.partialViews}, whose nodes know only a few others`] : []),
   ];
   return `a run of ${sizes.protocol} on ${countText(nodes)} nodes ${excess}: use ${fixes.join(', or ')}`;

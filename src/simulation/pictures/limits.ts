@@ -34,7 +34,7 @@ export function leftOut(name: string, graph: Graph): string | null {
   const size = `the graph ${name} has ${graph.nodeCount} nodes and ${graph.edgeCount} edges`;
   const rounds = mostRounds(graph);
   if (rounds === 0) {
-    return `visualize has no effect: ${size}, but the GEXF files of a run can have at most ${MOST_ELEMENTS} over all rounds`;
+    return `visualize has no effect: ${size}, but the GEXF files of a run can have at most ${MOST_ELEMENTS} nodes and edges over all rounds`;
   }
   if (isDrawn(graph)) return null;
   return `${size}, so its rounds are written as GEXF only: GIF and PNG support up to ${MOST_NODES} nodes and ${MOST_EDGES} edges`;

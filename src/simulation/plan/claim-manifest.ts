@@ -26,7 +26,7 @@ export async function claim(storage: Storage, folder: string, wanted: Manifest):
   }
   if (endsCutOff(found) === endsCutOff(wanted)) return found;
   throw inputError(
-    `${storage.describe()}/${folder} holds the same simulation with another rule: its runs ${endsCutOff(found) ? 'end' : 'go on'} when nodes are cut off for good; choose another --results`,
+    `${storage.describe()}/${folder} holds the same simulation with a different stopping rule: its runs ${endsCutOff(found) ? 'end' : 'continue'} when nodes are permanently cut off; choose another --results`,
   );
 }
 
@@ -51,7 +51,7 @@ export async function withStoredEnds(
   const earlier = plans.find((plan) => stored.get(plan) === false);
   if (earlier === undefined) return plans;
   notice(
-    `${earlier.name} was started by an earlier version and keeps its rule: runs whose nodes are cut off for good go on to maxRounds. With another --results, they end once no value can change`,
+    `${earlier.name} was started by an earlier version and keeps that version's stopping rule: runs whose nodes are permanently cut off continue until maxRounds. With another --results, such runs end once no value can change`,
   );
   return plans.map((plan) =>
     plan.endsCutOff && !stored.get(plan) ? { ...plan, endsCutOff: false } : plan,
@@ -63,7 +63,7 @@ export function refuseOtherRules(manifest: Manifest, place: string): void {
   const rules = rulesOf(manifest);
   if (rules <= LATEST_RULES) return;
   throw inputError(
-    `gossip ${manifest.versions.gossip} played its runs with rules ${rules}, but this version (${VERSION.gossip}) knows only rules up to ${LATEST_RULES}: use a version with rules ${rules}, or choose another --results to start again`,
+    `gossip ${manifest.versions.gossip} ran this simulation with rules ${rules}, but this version (${VERSION.gossip}) only supports rules up to ${LATEST_RULES}: use a version with rules ${rules}, or choose another --results to start again`,
     { place },
   );
 }

@@ -181,7 +181,7 @@ function refuseTooMany(lists: Lists, groups: readonly Overrides[], simulations: 
     [simulations, 'Simulations'],
   ].filter(([length]) => length !== 1);
   throw inputError(
-    `the lists give more than ${MOST} simulations (${factors.map(([length, of]) => `${of}: ${length}`).join(', ')}): use fewer values`,
+    `the lists result in more than ${MOST} simulations (${factors.map(([length, of]) => `${of}: ${length}`).join(', ')}): use fewer values`,
   );
 }
 
@@ -312,6 +312,6 @@ function doubleProblem({ plan }: PlannedSimulation, lists: Lists): PlanProblem {
       ([, values]) => new Set(values.map((value) => JSON.stringify(value))).size < values.length,
     ) ?? [];
   const options = { field: field && `spec.${field}` };
-  const error = inputError(`${plan.name} is defined twice: name each value once`, options);
+  const error = inputError(`${plan.name} is defined twice: list each value only once`, options);
   return { error, simulation: null };
 }

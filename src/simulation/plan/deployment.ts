@@ -111,7 +111,7 @@ const pod = z.strictObject({
       requests: quantities
         .optional()
         .describe('resources that a machine reserves for the container, such as cpu: 500m'),
-      limits: quantities.optional().describe('most resources that the container may use'),
+      limits: quantities.optional().describe('maximum resources that the container may use'),
     })
     .optional()
     .describe('resources of each host, or of each worker with deployment: memory'),
@@ -123,7 +123,7 @@ export const deploymentSpec = z.strictObject({
     .enum(['hosts', 'memory'])
     .optional()
     .describe(
-      'hosts: nodes live in pods that exchange over the network; memory: each worker plays whole runs in memory (default: hosts)',
+      'hosts: nodes run in pods that communicate over the network; memory: each worker simulates whole runs in memory (default: hosts)',
     ),
   nodesPerHost: z
     .int()
@@ -131,7 +131,7 @@ export const deploymentSpec = z.strictObject({
     .max(10_000_000)
     .optional()
     .describe(
-      `with deployment: hosts, number of nodes per pod (default: 1; with live, the fewest that take at most ${MOST_LIVE_HOSTS} pods)`,
+      `with deployment: hosts, number of nodes per pod (default: 1; with live, the smallest number that needs at most ${MOST_LIVE_HOSTS} pods)`,
     ),
   parallelism: z
     .int()
@@ -170,7 +170,7 @@ export const deploymentSpec = z.strictObject({
   protocols: name
     .optional()
     .describe('name of a ConfigMap with custom protocols, one file per protocol'),
-  pod: pod.optional().describe('further settings of the pods'),
+  pod: pod.optional().describe('additional settings of the pods'),
 });
 
 /** The settings that control how a cluster runs a Simulation. */
@@ -186,7 +186,7 @@ export function deploymentFor(spec: SimulationSpec, asked: DeploymentSpec): Depl
   if (spec.live) {
     if (asked.deployment !== 'memory' && asked.parallelism === undefined) return asked;
     throw inputError(
-      'live runs are played on hosts, one at a time, and not by workers: remove deployment (--deployment) and parallelism (--parallelism); nodesPerHost (--nodes-per-host) decides the number of pods',
+      'live runs execute on hosts, one at a time, not on workers: remove deployment (--deployment) and parallelism (--parallelism); nodesPerHost (--nodes-per-host) determines the number of pods',
     );
   }
   const isOpen = (asked.deployment ?? asked.nodesPerHost ?? asked.tls) === undefined;
@@ -209,7 +209,7 @@ export const deploymentRules: readonly Rule<Pick<SimulationSpec, 'live'> & Deplo
   {
     field: 'live',
     message:
-      'live runs are played on hosts, and not by workers: remove deployment and parallelism, or live',
+      'live runs execute on hosts, not on workers: remove deployment and parallelism, or remove live',
     holds: ({ live, deployment }) => !live || deployment !== 'memory',
     cel: "!has(self.live) || !self.live || !has(self.deployment) || self.deployment == 'hosts'",
   },

@@ -87,7 +87,7 @@ export function historyOf(plan: SimulationPlan, asked: HistoryKind | null): Hist
   if (plan.timedKind !== undefined) {
     if (asked === null || asked === 'none') return 'none';
     throw inputError(
-      `--history ${asked} (in a study, spec.history) stores rounds, but ${plan.name} is played in time: leave it out. gossip run --trace FILE writes the messages of a run`,
+      `--history ${asked} (in a study, spec.history) stores rounds, but ${plan.name} is a timed simulation: remove the option. gossip run --trace FILE writes the messages of a run`,
     );
   }
   const largest = Math.max(...plan.graphs.map(({ source }) => source.graph.nodeCount));

@@ -166,7 +166,7 @@ const format2 = z
   })
   .refine(({ timedKind, runsPerBlock }) => timedKind === undefined || runsPerBlock !== null, {
     path: ['runsPerBlock'],
-    error: 'it must be a number in a simulation in time',
+    error: 'it must be a number in a timed simulation',
   });
 
 const manifest = z
@@ -201,7 +201,7 @@ export function manifestText(manifest: Manifest): string {
 export function parseManifest(bytes: Uint8Array, place: string): Manifest {
   const refuse = (why: string, cause?: unknown) =>
     inputError(`${place} is not a manifest: ${why}`, { cause });
-  const tooMuch = 'it has more values than any simulation';
+  const tooMuch = 'it has more values than a manifest can have';
   if (bytes.length > LARGEST_MANIFEST || hasMore(bytes, MOST_VALUES)) throw refuse(tooMuch);
   let json: { readonly spec?: unknown } | null;
   let spec: string;

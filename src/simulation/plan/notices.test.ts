@@ -31,7 +31,7 @@ const CASES: [spec: object, ...warnings: string[]][] = [
   [{ redraw: 'run', start: 'source' }],
   ...[{ start: 'numbers' }, { start: 'source', source: '1' }].map((start): [object, string] => [
     { redraw: 'run', ...start },
-    's: redraw: run has no effect, since nothing is drawn for the start',
+    's: redraw: run has no effect, since the start is not random',
   ]),
   [{ ...weighted, factor: [1, 2], weightingParamA: [0.5, 1] }],
   [{ ...weighted, factor: [2], weightingParamA: [0, 1], priorPartnerFactor: [0, 1] }],
@@ -53,7 +53,7 @@ test('names exactly the fields that have no effect', async () => {
 test('warns if the source is a keyword and also the name of a node', async () => {
   const spec = { start: 'source', source: 'random', orderNodes: 'name' };
   assert.equal(await warningsOf(spec, 'a random\n'), [
-    'g: source random is a keyword, and does not select the node of this name',
+    'g: source random is a keyword, so it does not select the node with this name',
   ]);
   assert.equal(await warningsOf({ ...spec, source: 'a' }, 'a random\n'), []);
 });
@@ -68,7 +68,10 @@ test('explains the order of nodes once for all graphs', async () => {
     ...([graphs, strategies, 1] as const),
   );
   assert.is(warnings.length, 1);
-  assert.match(warnings[0], /^g0, g1, g3 and 2 more graphs: nodes play in the order in which/);
+  assert.match(
+    warnings[0],
+    /^g0, g1, g3 and 2 more graphs: nodes take turns in the order in which/,
+  );
 });
 
 test('values that are reported as equivalent give the same weights', async () => {

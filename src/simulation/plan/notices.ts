@@ -44,7 +44,7 @@ export function noticesOf(plan: Planned): string[] {
 }
 
 const FILE_ORDER =
-  'nodes play in the order in which the file names them, so the order of its lines affects the rounds; to sort nodes by name instead, set orderNodes: name (--order-nodes name)';
+  'nodes take turns in the order in which the file lists them, so the order of its lines affects the rounds; to sort nodes by name instead, set orderNodes: name (--order-nodes name)';
 
 /** Checks whether nodes take turns in the order of the graph's file, so that the order of its lines affects the results. */
 export function playsInFileOrder({ graph }: GraphSource, spec: SimulationSpec): boolean {
@@ -70,7 +70,7 @@ function orderNotices({ graphs, spec }: Planned): string[] {
   if (named.length > 0) notices.push(`${namesOf(named)}: ${FILE_ORDER}`);
   if (numbered.length > 0 && spec.orderNodes !== undefined) {
     notices.push(
-      `${namesOf(numbered)}: orderNodes has no effect: the labels are integers, which play in ascending order`,
+      `${namesOf(numbered)}: orderNodes has no effect: the labels are integers, so nodes take turns in ascending order`,
     );
   }
   return notices;
@@ -100,7 +100,7 @@ function unusedAttributes({ graphs, spec }: Planned): string[] {
       `${namesOf(withUploads)}: the node attribute ${findUploadAttribute(withUploads[0].source)} is not used; --upload nodes gives each node its uplink`,
     kind === undefined &&
       places.length > 0 &&
-      `the node table says where nodes are, but the latency is ${spec.latency}; --latency ${places[0]} uses their places`,
+      `the node table says where nodes are, but the latency is ${spec.latency}; --latency ${places[0]} uses their locations`,
     kind === 'regions' &&
       spec.nodes !== undefined &&
       spec.nodeTable !== undefined &&
@@ -127,7 +127,7 @@ function uselessFields({ spec, given, graphs, protocol }: Planned): string[] {
     notices.push(`tolerance has no effect, since aggregate is ${aggregate}, not mean`);
   }
   if (redraw === 'run' && !isDrawn && graphs.length > 0) {
-    notices.push('redraw: run has no effect, since nothing is drawn for the start');
+    notices.push('redraw: run has no effect, since the start is not random');
   }
   for (const field of ['source', 'itemInterval'] as const) {
     if (spec.items === 0 && given[field] !== undefined)
@@ -139,7 +139,7 @@ function uselessFields({ spec, given, graphs, protocol }: Planned): string[] {
   const { crash, join } = faults ?? {};
   if (join?.contact !== undefined && !isMembership(protocol.protocol)) {
     notices.push(
-      `faults.join.contact has no effect, since ${protocol.name} is no membership protocol: nodes that join have their neighbors in the graph`,
+      `faults.join.contact has no effect, since ${protocol.name} is not a membership protocol: joining nodes use their neighbors in the graph`,
     );
   }
   if (until?.among === 'all' && crash !== undefined && crash.recover === undefined) {
@@ -169,7 +169,7 @@ function lateFaults({ spec: { faults, duration } }: Planned): string[] {
     .map(({ field, value }) => {
       const when = field.endsWith('.over') ? `faults.join lasts until` : `${field} is`;
       const never = field.startsWith('faults.join')
-        ? `nodes that would join from then on are never there`
+        ? `nodes that are due after that never join`
         : 'this fault never happens';
       return `${when} ${value}, but runs end at ${duration}, so ${never}: raise duration (--duration)`;
     });

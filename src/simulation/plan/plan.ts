@@ -285,7 +285,7 @@ function withFields(plan: SimulationPlan, fields: Partial<SimulationSpec>): Simu
 function refuseLongName(name: string, place: Place | string): void {
   if (name.length <= LONGEST_NAME) return;
   throw inputError(
-    `the simulation's name, including the algorithm, has ${name.length} characters, but its files allow at most ${LONGEST_NAME}: choose a shorter one (--name)`,
+    `the simulation's name, including the algorithm, has ${name.length} characters, but file name limits allow at most ${LONGEST_NAME}: choose a shorter one (--name)`,
     { place, field: 'metadata.name' },
   );
 }
@@ -294,7 +294,7 @@ function unpictured({ name, graph, file }: GraphSource): string[] {
   if (name.length > LONGEST_PICTURED) {
     throw graphError(
       file,
-      `the name of the graph has ${name.length} characters, but the files of visualize allow at most ${LONGEST_PICTURED}`,
+      `the name of the graph has ${name.length} characters, but the file names that visualize writes allow at most ${LONGEST_PICTURED}`,
       { field: 'spec.visualize' },
     );
   }

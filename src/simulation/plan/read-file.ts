@@ -117,7 +117,9 @@ function kindOf(value: unknown, file: string, locate: Locate): 'Graph' | 'Simula
   const { apiVersion, kind } = value as Record<string, unknown>;
   if (apiVersion === undefined) {
     const advice =
-      'graphs' in value! ? 'gossip study plays studies' : `write apiVersion: ${API_VERSION}`;
+      'graphs' in value!
+        ? 'if this is a study, run it with gossip study'
+        : `write apiVersion: ${API_VERSION}`;
     throw inputError(`apiVersion is missing: ${advice}`, { place: placeOf(file, [], locate) });
   }
   if (apiVersion !== API_VERSION) return null;

@@ -176,7 +176,7 @@ export async function findFiles(paths: readonly string[], warnings: string[]): P
 function skippedWarning(folder: string, files: readonly string[]): string {
   const names = files.slice(0, MOST_NAMED).map((file) => basename(file));
   const more = files.length > MOST_NAMED ? ` and ${files.length - MOST_NAMED} more` : '';
-  return `${folder}: skipped ${names.join(', ')}${more}; to read such a file too, name it beside the folder`;
+  return `${folder}: skipped ${names.join(', ')}${more}; to read such a file too, pass its path in addition to the folder`;
 }
 
 /** Whether a path is a folder or a link to one. A broken link is not; reading it reports the error. */

@@ -37,12 +37,12 @@ export const CORRECTIONS = {
   },
   backlog: {
     revision: 2,
-    problem: 'its runs do not record what was left in the uplinks',
+    problem: 'its runs do not record the data that was still queued in the uplinks',
     affects: ({ spec }) => hasUplinks(spec),
   },
   updates: {
     revision: 2,
-    problem: 'its runs do not tell superseded updates from lost ones',
+    problem: 'its runs do not distinguish superseded updates from lost ones',
     affects: ({ spec }) => spec.protocol === 'swim' && spec.items! > 1,
   },
 } as const satisfies Record<string, Correction>;

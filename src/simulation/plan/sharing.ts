@@ -47,7 +47,9 @@ export function processesFor(nodeCount: number, { nodesPerHost, processes }: Sha
  */
 export function refuseTimeOnHosts({ name, timedKind, spec }: SimulationPlan, fix: string): void {
   if (timedKind === undefined || spec.live) return;
-  throw inputError(`${name} is played in time, so hosts cannot share the nodes of a run: ${fix}`);
+  throw inputError(
+    `${name} is a timed simulation, so the nodes of a run cannot be split among hosts: ${fix}`,
+  );
 }
 
 /** Returns the number of concurrent runs. By default, it decreases as the number of nodes per process grows. */

@@ -67,7 +67,7 @@ export const simulationResource = z.strictObject({
       },
       {
         field: 'nodes',
-        message: 'it stands in place of a graph: remove nodes or graphSelector',
+        message: 'it cannot be combined with graphSelector: remove one of them',
         holds: (spec) => spec.nodes === undefined || !hasLabels(spec),
         cel: `!has(self.nodes) || !${HAS_LABELS}`,
       },

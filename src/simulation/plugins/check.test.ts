@@ -52,13 +52,13 @@ const IDLE: Wrong = [strategy('setInterval(() => {}, 1000);'), /keeps the proces
 // Node detects that the await can never settle; Deno waits.
 const UNSETTLED: Wrong = [
   strategy('await new Promise(() => {});'),
-  /remove the top-level await|is not loaded after/,
+  /remove the top-level await|has not finished loading after/,
 ];
 
 /** Cases that use a full core each until the time limit. */
 const STUCK_SECONDS = 1;
 const STUCK: Wrong[] = [
-  [strategy('while (true);'), /is not loaded after \d+ s: look for an endless loop/],
+  [strategy('while (true);'), /has not finished loading after \d+ s: look for an endless loop/],
   [strategy('', 'while (true)'), /is still in weigh after \d+ s: look for an endless loop/],
 ];
 

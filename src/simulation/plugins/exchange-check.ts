@@ -42,9 +42,9 @@ const STARTS = {
 } as const;
 
 const CHANGING =
-  'the same exchanges give other values when they are repeated; the protocol must depend only on what its functions are given, and may read said only if the node has spoken';
+  'the same exchanges give different values when they are repeated; the protocol must depend only on the arguments of its functions, and may read node.said only if the node has spoken';
 const ORDERED =
-  'the outcome depends on the order in which nodes speak; say must not change numbers that a node keeps for its next messages, or set supports.synchronous to false';
+  'the outcome depends on the order in which nodes speak; make sure that say does not change state that the node uses for its next messages, or set supports.synchronous to false';
 
 /** The largest spread of values that counts as agreement on a mean, as a fraction of the initial spread. */
 const TOLERANCE = 1e-3;

@@ -67,7 +67,7 @@ test('does not run a file with another SHA-256 than expected', async ({ director
 
 test('names the file, the invalid field and what it must be', async ({ directory }) => {
   const wrong: [from: string, to: string, message: RegExp][] = [
-    ["summary: 'as push'", 'summary: 3', /summary is invalid: it must be a string of one line/],
+    ["summary: 'as push'", 'summary: 3', /summary is invalid: it must be a single-line string/],
     ["'initiator'", "'nobody'", /speakers is invalid: it must be 'both', 'initiator' or 'partner'/],
     ["['minimum']", '[]', /aggregates is invalid: it must have at least one entry/],
     ["['minimum']", "['sum']", /aggregates.0 is invalid: it must be minimum, maximum or mean/],

@@ -203,7 +203,7 @@ const BROKEN: [source: string, message: RegExp][] = [
   ],
   [
     withParameter("{ type: 'number', description: '', default: 1 }", 'priorPartnerFactor'),
-    /parameters\.priorPartnerFactor .* is reserved for the memories/,
+    /parameters\.priorPartnerFactor .* is reserved for algorithms with memory/,
   ],
   [
     withParameter("{ type: 'number', description: '', default: 1 }", '"--x"'),

@@ -87,7 +87,7 @@ const WRONG: [what: string, check: string, message: RegExp, changes: object][] =
   [
     'a timer without timeout',
     'runs',
-    /setTimer needs the handler timeout/,
+    /setTimer requires a timeout handler in the protocol/,
     { start: (node) => node.setTimer(1, 0) },
   ],
   [
@@ -104,7 +104,7 @@ const WRONG: [what: string, check: string, message: RegExp, changes: object][] =
       node.state = 1;
     }),
   ],
-  ['defaults that settle refuses', 'runs', /settle refuses .*: never/, { settle: () => 'never' }],
+  ['defaults that settle rejects', 'runs', /settle rejects .*: never/, { settle: () => 'never' }],
   [
     'onTimeout',
     'handlers called',
@@ -123,19 +123,19 @@ const WRONG: [what: string, check: string, message: RegExp, changes: object][] =
   [
     'one state for all',
     'own state',
-    /^node\.state is one object for the nodes 0 and 1/,
+    /^node\.state is shared by the nodes 0 and 1/,
     { start: () => oneState, ...receiving((node) => node.state.copies++) },
   ],
   [
     'one part in all states',
     'own state',
-    /^node\.state\.log is one object/,
+    /^node\.state\.log is shared by/,
     { start: () => ({ log: onePart }), ...receiving((node, from) => node.state.log.push(from)) },
   ],
   [
     'a variable that outlives a run',
     'own state',
-    /variables of the module/,
+    /variables/,
     sending((node, peer, item) => {
       const key = `${node.id} ${peer} ${item}`;
       if (!seen.has(key)) node.send(peer, item, 1);
@@ -145,7 +145,7 @@ const WRONG: [what: string, check: string, message: RegExp, changes: object][] =
   [
     'a variable that each run resets',
     'own state',
-    /variables of the module/,
+    /variables/,
     {
       start: () => {
         copies = 0;
@@ -184,7 +184,7 @@ const WRONG: [what: string, check: string, message: RegExp, changes: object][] =
   [
     'timers of 0',
     'ends',
-    /repeat no timer of 0/,
+    /repeat a timer with a delay of 0/,
     { start: (node) => node.setTimer(0, 0), timeout: (node) => node.setTimer(0, 0) },
   ],
   [
@@ -247,7 +247,7 @@ const WRONG_MEMBERSHIP = [
   [
     'impatience',
     'views',
-    /a node that is up is believed dead/,
+    /a running node is declared dead/,
     {
       ...heartbeat,
       receive(node, from, named) {
@@ -274,7 +274,7 @@ const WRONG_MEMBERSHIP = [
   [
     'wrong defaults',
     'runs',
-    /^defaults has returned a wrong items/,
+    /^defaults\(\) returned an invalid items/,
     { ...heartbeat, defaults: () => ({ items: -1 }) },
   ],
 ];

@@ -192,7 +192,7 @@ function settingsOf(protocol: TimedProtocol, file: string): [string, Settings | 
       parameters = `it throws ${error}`;
     }
     if (typeof parameters === 'string') {
-      return [name, `settle refuses the protocol's own values: ${parameters}`];
+      return [name, `settle rejects the protocol's own values: ${parameters}`];
     }
     try {
       const { afterFaults = 0 } = defaultsOf(
@@ -302,15 +302,15 @@ function viewsProblem(
 ): string | null {
   const lister = views.findIndex((view) => view?.some((peer) => views[peer] === null));
   if (lister !== -1) {
-    return `node ${lister} has a crashed node in its view, though timers ran for ${seconds} s; nodes must believe a silent peer dead, within the afterFaults of defaults`;
+    return `node ${lister} has a crashed node in its view, though timers ran for ${seconds} s; nodes must declare a silent peer dead within the afterFaults time that defaults returns`;
   }
-  const fix = 'nodes must join through node.contact, and believe their peers alive';
+  const fix = 'nodes must join through node.contact, and mark their peers as alive';
   if (!isWhole && overlay !== null) {
     return `the views connect only ${overlay.largestPart} of ${overlay.nodes} nodes; ${fix}`;
   }
   if (!isWhole) return `not all nodes that are up have each other in their views; ${fix}`;
   if (falseDeaths === 0) return null;
-  return 'a node that is up is believed dead, though no message to it is lost; wait longer for its answers';
+  return 'a running node is declared dead, though no message to it is lost; wait longer for its replies';
 }
 
 /** Returns the engine's error message without the file name, which already precedes each finding. */
@@ -337,7 +337,7 @@ function withoutAmbience<Result>(report: Observer['report'], work: () => Result)
     const note = () =>
       report(
         'deterministic',
-        `a handler calls ${name}, so a seed does not repeat a run; use ${fix}`,
+        `a handler calls ${name}, so runs with the same seed are not reproducible; use ${fix}`,
       );
     const spy = new Proxy(original, {
       apply(...call) {

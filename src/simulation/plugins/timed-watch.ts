@@ -109,7 +109,7 @@ export function watchProtocol(
       const problem = `the nodes send more than ${MOST_PER_SECOND.toLocaleString('en-US')} messages or set as many timers within a second`;
       report(
         'ends',
-        `${problem}; forward an item only if node.deliver returns true, and repeat no timer of 0`,
+        `${problem}; forward an item only if node.deliver returns true, and do not repeat a timer with a delay of 0`,
       );
       throw new Error(problem);
     }
@@ -159,7 +159,7 @@ export function watchProtocol(
       const { handler, facts } = differing;
       report(
         'own state',
-        `${handler} of node ${facts.id} at ${facts.now} ms acts differently when the same things happen to that node again, without the others; keep all that changes in the state that start returns, and nothing in variables of the module`,
+        `${handler} of node ${facts.id} at ${facts.now} ms acts differently when that node's events are replayed without the other nodes; keep all mutable data in the state that start returns, not in module variables`,
       );
     },
   };
@@ -197,7 +197,7 @@ function callHandler(
       if (!isOver || typeof name === 'symbol') return target[name];
       report(
         'own state',
-        `the node that ${handler} was given is used after ${handler} has returned; it stands for another node by then, so use the one that each handler is given`,
+        `the node object passed to ${handler} is used after ${handler} has returned; by then it represents a different node, so use the node object that each handler receives`,
       );
       throw new Error('node was kept');
     },
@@ -264,7 +264,7 @@ function createSharing() {
       if (ArrayBuffer.isView(value)) return;
       for (const [name, part] of Object.entries(value)) add(id, part, `${path}.${name}`);
     } else if (owner !== id && !shared.has(value)) {
-      const place = `${path} is one object for the nodes ${owner} and ${id}`;
+      const place = `${path} is shared by the nodes ${owner} and ${id}`;
       shared.set(value, { place, text: textOf(value) });
     }
   }

@@ -167,7 +167,7 @@ const TABLE = {
     ...COUNT,
     heading: 'exchanges',
     unit: 'exchanges',
-    definition: 'contacts between two nodes, also those in which neither tells a value',
+    definition: 'contacts between two nodes, including those in which neither sends a value',
     of: (run) => run.counts.exchanges,
     missing: UNTIL_THE_END,
   },
@@ -200,7 +200,7 @@ const TABLE = {
     ...MESSAGES,
     heading: 'messages',
     unit: 'messages',
-    definition: 'all requests and replies, also those without a value',
+    definition: 'all requests and replies, including those without a value',
     exists: (spec, _, isPlain) => !isPlain || spec.faults !== undefined,
     existsWith: '`protocol`, `fanOut`, `interest` or `faults`',
     of: (run) => run.counts.messages,
@@ -266,7 +266,7 @@ const TABLE = {
     heading: 'lost',
     label: 'lost messages',
     unit: 'messages',
-    definition: 'messages that were lost by simulated faults',
+    definition: 'messages that were lost to simulated faults',
     exists: (spec) => spec.faults !== undefined,
     existsWith: '`faults`',
     of: (run) => run.counts.lost,
@@ -286,20 +286,23 @@ const TABLE = {
     summary: { kind: 'mean', decimals: 1 },
     priority: 1,
   },
-  sum_up: partOfSum('up', 'what nodes that are up hold of the sum of all values'),
-  sum_down: partOfSum('down', 'what nodes that are down hold of the sum of all values'),
-  sum_missing: partOfSum('missing', 'what faults have removed from the sum; negative: added'),
+  sum_up: partOfSum('up', 'part of the sum of all values that is held by nodes that are up'),
+  sum_down: partOfSum('down', 'part of the sum of all values that is held by nodes that are down'),
+  sum_missing: partOfSum(
+    'missing',
+    'amount that faults removed from the sum; negative if they added to it',
+  ),
   cut_off: {
     ...SHARE,
     heading: 'cut off',
     label: 'share of nodes cut off',
     definition:
-      'share of all nodes that have crashed or are outside the largest part, in a run that was cut off; 0 in other runs',
+      'share of all nodes that have crashed or are outside the largest connected component, in a run that was cut off; 0 in other runs',
     // One node in a million must not be rounded to 0.
     storedDecimals: 12,
     exists: (_spec, _builtIn, _isPlain, endsCutOff) => endsCutOff,
     existsWith:
-      '`crash` without `recover`, or a graph that is played in several parts with the default `maxRounds`; not with `fixed`',
+      '`crash` without `recover`, or a disconnected graph that is simulated as is, with the default `maxRounds`; not with `fixed`',
     of: (run) => run.cutOff / run.nodes,
     implied: ({ converged }) => (converged ? 0 : null),
   },
@@ -426,5 +429,5 @@ export const COMMON_OUTCOMES = OUTCOMES.filter(({ exists }) => exists === undefi
 export function cutOffText(cutOff: number, runs: number): string {
   const [some, all] = [cutOff, runs].map((count) => count.toLocaleString('en-US'));
   const [were, they] = cutOff === 1 ? ['was', 'it'] : ['were', 'they'];
-  return `${some} of ${all} ${runs === 1 ? 'run' : 'runs'} ${were} cut off: crashes or a graph in several parts put nodes out of reach for good, so ${they} ended without converging once no value could change`;
+  return `${some} of ${all} ${runs === 1 ? 'run' : 'runs'} ${were} cut off: crashes or a disconnected graph made nodes permanently unreachable, so ${they} ended without converging once no value could change`;
 }

@@ -56,7 +56,7 @@ export function createRecorder(
     finished: async (repetition) =>
       (await readStoredRows(storage, place(repetition), null))[0] ?? null,
     async record(run, result) {
-      if (!('rounds' in result)) throw new Error('runs in time are stored in blocks');
+      if (!('rounds' in result)) throw new Error('timed runs must be stored in blocks');
       const at = place(run);
       const summaryText = summaryObject({ ...summary, rounds: result.rounds });
       const puts: Promise<unknown>[] = [storage.put(summaryKey(at), summaryText, JSON_TYPE)];

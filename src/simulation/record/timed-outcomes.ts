@@ -73,7 +73,7 @@ const OF_BROADCASTS = {
 };
 const OF_COPIES = {
   exists: (kind: TimedKind) => !kind.isMean && OF_ITEMS.exists(kind),
-  existsWith: '`items` above 0, and another aggregate than `mean`',
+  existsWith: '`items` above 0, and an aggregate other than `mean`',
 };
 const OF_MEMBERSHIP = {
   exists: ({ views }: TimedKind) => views !== undefined,
@@ -130,7 +130,7 @@ const detection = (name: keyof Membership['times'], heading: string, until: stri
       isUnfinished: ({ detected }: EndedRun) => (detected ?? 1) < 1,
       isMoot: ({ crashes }: EndedRun) => crashes === 0,
     },
-    definition: `time from a crash until ${until}; the mean over the crashes that got that far`,
+    definition: `time from a crash until ${until}; the mean over the crashes for which that happened`,
     isNullable: true,
     of: ({ membership }: TimedMeasurements) => membership!.times[name],
     summary: interval(0),
@@ -222,7 +222,7 @@ export const TIMED_OUTCOMES = {
     priority: 1,
     unit: 'share of pairs',
     definition:
-      'share of the pairs of an item and a live node other than its source that were delivered. With exchanges, the item is the final value, which nodes that are down at the end may lack; a mean is delivered to all at once, by the agreement',
+      'share of the pairs of an item and a surviving node other than its source that were delivered. With exchanges, the item is the final value, which nodes that are down at the end may lack; a mean counts as delivered to all nodes at once, when they agree',
     lessIsBetter: false,
     // With no (item, node) pairs, nothing was missed and the share is 1, unless no node survived.
     of: ({ spread: { pairs, delivered }, liveNodes }) =>
@@ -240,14 +240,14 @@ export const TIMED_OUTCOMES = {
     heading: 'duplicates',
     subject: 'item cost',
     priority: 3,
-    definition: 'further copies that a live node gets of an item',
+    definition: 'duplicate copies that a surviving node gets of an item',
     of: (run) => perNode(run, run.spread.duplicates) / run.spread.items,
   },
   first_duplicates: {
     ...COPIES,
     ...OF_BROADCASTS,
     heading: 'duplicates of the first item',
-    definition: 'further copies that a live node gets of the first item',
+    definition: 'duplicate copies that a surviving node gets of the first item',
     isDetail: true,
     of: (run) => perNode(run, run.spread.firstDuplicates),
   },
@@ -256,7 +256,7 @@ export const TIMED_OUTCOMES = {
     ...OF_BROADCASTS,
     heading: 'duplicates of later items',
     subject: 'item cost',
-    definition: 'further copies that a live node gets of an item after the first',
+    definition: 'duplicate copies that a surviving node gets of an item after the first',
     isNullable: true,
     isDetail: true,
     of: (run) => {
@@ -286,12 +286,12 @@ export const TIMED_OUTCOMES = {
     label: 'bytes per item',
     subject: 'item cost',
     priority: 2,
-    definition: 'all bytes that a live node sends, for each item, without transport headers',
+    definition: 'all bytes that a surviving node sends, for each item, without transport headers',
     of: (run) => perNode(run, run.traffic.bytes) / run.spread.items,
     summary: interval(0),
   },
   bytes_per_s: {
-    ...rate('bytes/s', 'bytes that a live node sends per second of the run', (run) =>
+    ...rate('bytes/s', 'bytes that a surviving node sends per second of the run', (run) =>
       perNode(run, run.traffic.bytes),
     ),
     label: 'bytes per second',
@@ -300,7 +300,7 @@ export const TIMED_OUTCOMES = {
   datagrams_per_s: {
     ...rate(
       'datagrams per second',
-      'datagrams that a live node sends per second of the run',
+      'datagrams that a surviving node sends per second of the run',
       (run) => perNode(run, run.traffic.datagrams),
     ),
     dimension: 'number',
@@ -310,7 +310,7 @@ export const TIMED_OUTCOMES = {
   busiest_bytes_per_s: {
     ...rate(
       'busiest node',
-      'bytes per second of the live node that sends most',
+      'bytes per second of the surviving node that sends most',
       (run) => run.traffic.busiestBytes,
     ),
     label: 'bytes per second of the busiest node',
@@ -318,7 +318,7 @@ export const TIMED_OUTCOMES = {
   cross_region_bytes_per_s: {
     ...rate(
       'between regions',
-      'bytes that a live node sends to other regions per second of the run',
+      'bytes that a surviving node sends to other regions per second of the run',
       (run) => perNode(run, run.traffic.crossRegionBytes),
     ),
     label: 'bytes per second between regions',
@@ -350,7 +350,7 @@ export const TIMED_OUTCOMES = {
     ...OF_MEMBERSHIP,
     heading: 'crashes',
     unit: 'crashes',
-    definition: 'crashes of nodes that another node, which stayed up, had in its view',
+    definition: 'crashes of nodes that were in the view of another node that stayed up',
     of: ({ membership }) => membership!.crashes,
   },
   detected: {
@@ -391,8 +391,7 @@ export const TIMED_OUTCOMES = {
     ...ofViews('full'),
     heading: 'node-hours',
     unit: 'hours',
-    definition:
-      'sum of the times for which each node was up, which it is also while slow, paused or cut off',
+    definition: 'total uptime of all nodes, including time spent slow, paused or cut off',
     of: ({ membership }) => membership!.upTime / HOUR,
   },
   false_suspicions: {
@@ -407,7 +406,7 @@ export const TIMED_OUTCOMES = {
     ...alarms(
       'falseDeaths',
       'false deaths',
-      "nodes that are up and go from dead in nobody's view to dead in somebody's",
+      'times that a node that is up is declared dead while no other node already considers it dead',
     ),
     priority: 1,
   },
@@ -415,7 +414,7 @@ export const TIMED_OUTCOMES = {
     ...alarms(
       'healthyDeaths',
       'healthy deaths',
-      'false deaths of nodes to which no fault but loss happens in the run',
+      'false deaths of nodes that are affected by no fault other than message loss during the run',
     ),
     label: 'false deaths of healthy nodes',
     priority: 1,
@@ -429,7 +428,7 @@ export const TIMED_OUTCOMES = {
     priority: 1,
     missing: { policy: 'partial', reason: 'ended before views agreed' },
     definition:
-      'time from the end of the last fault, such as a partition or a restart, until all views have exactly the nodes that are up, and no suspect',
+      'time from the end of the last fault, such as a partition or a restart, until every view contains exactly the nodes that are up, with no suspects',
     isNullable: true,
     of: ({ membership }) => membership!.agreed,
     summary: interval(0),
@@ -441,7 +440,7 @@ export const TIMED_OUTCOMES = {
     label: 'share of wrong entries',
     unit: 'share of pairs',
     definition:
-      'share of the other nodes that a view has although they are down, or lacks although they are up; the mean over the run',
+      'share of the other nodes that are in a view although they are down, or missing from it although they are up; the mean over the run',
     of: ({ membership }) => membership!.wrongShare,
     summary: interval(3),
   },
@@ -465,7 +464,8 @@ export const TIMED_OUTCOMES = {
     subject: 'overlay',
     priority: 4,
     unit: 'share of links',
-    definition: 'share of those neighbors that do not have the node in their own view',
+    definition:
+      'share of the running neighbors of a node that do not have that node in their own view',
     of: ({ membership }) => share(membership!.overlay!.oneSided, membership!.overlay!.links),
     summary: { ...interval(1), omittedAt: 0 },
   },
@@ -478,7 +478,7 @@ export const TIMED_OUTCOMES = {
     priority: 1,
     unit: 'share of nodes',
     definition:
-      'share of the nodes that are up at the end that are in the largest connected part of the overlay',
+      'share of the nodes that are up at the end that are in the largest connected component of the overlay',
     lessIsBetter: false,
     of: ({ membership }) => share(membership!.overlay!.largestPart, membership!.overlay!.nodes),
     summary: interval(1),
@@ -488,7 +488,7 @@ export const TIMED_OUTCOMES = {
     heading: 'late',
     unit: '0 or 1',
     definition:
-      'whether a host was too busy to keep time: more than 1 % of the timers of its nodes, or of its own, fired more than 5 ms late, or one more than 100 ms',
+      'whether a host was too busy to keep time: more than 1 % of the timers of its nodes, or of its own timers, fired more than 5 ms late, or any timer fired more than 100 ms late',
     of: (run) => +run.timekeeping!.isLate,
   },
   lateness_p99_ms: timekeeping(
@@ -496,11 +496,15 @@ export const TIMED_OUTCOMES = {
     'p99 lateness',
     '99th percentile of how late timers fired, at the host where it is highest',
   ),
-  lateness_max_ms: timekeeping('latenessMax', 'max lateness', 'how late the latest timer fired'),
+  lateness_max_ms: timekeeping(
+    'latenessMax',
+    'max lateness',
+    'longest delay with which a timer fired',
+  ),
   clock_uncertainty_ms: timekeeping(
     'clockUncertainty',
     'uncertainty of clocks',
-    'the most by which the clocks of two hosts may have differed after their correction, before or after the run',
+    'largest possible difference between the corrected clocks of two hosts, before or after the run',
   ),
   backlog_bytes: {
     ...BYTES,
@@ -543,7 +547,7 @@ export function outcomesOfProtocol(
   for (const kind of kinds) {
     outcomes[`bytes_per_s_${kind}`] = rate(
       `bytes per second of ${kind}`,
-      `bytes that a live node sends in messages of the kind ${kind} per second of the run`,
+      `bytes that a surviving node sends in messages of the kind ${kind} per second of the run`,
       (run) => perNode(run, run.traffic.bytesByKind[kind]),
     );
   }

@@ -105,7 +105,7 @@ export async function readTraceFile(
     } else if (line.startsWith(HASH)) {
       isWhole = line === HASH + hash.digest('hex');
       if (isWhole) return;
-      throw new Error('the lines before it have another hash, so the file has been changed');
+      throw new Error('the hash does not match the preceding lines, so the file has been changed');
     } else if (number - 2 > MOST_FACTS) throw new Error(`a run has at most ${MOST_FACTS} facts`);
     else addFact(line, facts);
   }

@@ -61,7 +61,7 @@ export async function openTrace(
   const bytes = await storage.get(traceKey(place));
   if (bytes === null)
     throw inputError(
-      `${name} is missing, and a live run does not follow from its seed: restore the file`,
+      `${name} is missing, and a live run cannot be reproduced from its seed: restore the file`,
     );
   const trace = await readTraceFile(bytes, name, place, facts);
   if (trace.hosts.at(-1)!.end === nodeCount) return trace;

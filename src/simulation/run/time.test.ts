@@ -200,9 +200,12 @@ test('a counter cannot have the name of another column', async () => {
 test('what only rounds have is refused by name, before anything is stored', () =>
   inFolder(FILES, async (folder) => {
     const cases = [
-      [['--history', 'changes'], /--history changes .* is played in time/],
-      [['--on', 'processes'], /is played in time.* without --on processes/],
-      [['--on', 'kubernetes', '--deployment', 'hosts'], /is played in time.* --deployment memory/],
+      [['--history', 'changes'], /--history changes .* is a timed simulation/],
+      [['--on', 'processes'], /is a timed simulation.* without --on processes/],
+      [
+        ['--on', 'kubernetes', '--deployment', 'hosts'],
+        /is a timed simulation.* --deployment memory/,
+      ],
       [['--on', 'kubernetes', '--trace', join(folder, 'trace')], /--trace requires --on memory/],
     ];
     for (const [flags, problem] of cases) {
@@ -211,7 +214,7 @@ test('what only rounds have is refused by name, before anything is stored', () =
       assert.match(stderr, problem);
     }
     const { stderr } = await gossip(...onPath(folder, '--trace', join(folder, 'trace')));
-    assert.match(stderr, /--trace writes the messages of a run in time: add --latency/);
+    assert.match(stderr, /--trace writes the messages of a timed run: add --latency/);
     assert.equal(filesBelow(folder), FILES);
   }));
 

@@ -87,7 +87,7 @@ export function createIfAbsentAttempts(
   function cannotLook(cause: unknown): never {
     if (!isForbidden(cause)) throw cause;
     throw inputError(
-      `cannot take turns in s3://${bucket}: ${server} forbids reading or listing (${shortly(cause)}); without conditional writes, its user needs the permissions to read, list and delete`,
+      `cannot coordinate writes in s3://${bucket}: ${server} forbids reading or listing (${shortly(cause)}); without conditional writes, its user needs the permissions to read, list and delete`,
       { reason: 'StorageSettings', cause },
     );
   }
@@ -127,7 +127,7 @@ export function createIfAbsentAttempts(
         if (performance.now() > end) {
           throw new GossipError(
             'failed',
-            `cannot write s3://${bucket}/${name}: ${rivals === null ? `the listings of ${server} lack new objects, so it cannot keep results safely; choose another server` : 'another command has claimed it for minutes; stop that command, then start again'}`,
+            `cannot write s3://${bucket}/${name}: ${rivals === null ? `the listings of ${server} do not show newly written objects, so it cannot store results safely; choose another server` : 'another command has claimed it for minutes; stop that command, then start again'}`,
           );
         }
         if (pause >= LONGEST_PAUSE && pause < 2 * LONGEST_PAUSE)

@@ -185,7 +185,7 @@ export function minioError(
     }
     case 'VirtualHostRequired':
       return setting(
-        `${server} wants the bucket in the host name`,
+        `${server} requires the bucket in the host name`,
         `set MINIO_ADDRESSING_STYLE to virtual${settings.useSsl && bucket.includes('.') ? ', and choose a bucket without dots' : ''}`,
       );
     case 'XMinioStorageFull':
@@ -216,14 +216,14 @@ export function minioError(
   if (statusOf(error) === 0 && /certificate|CERT_|_CERT/i.test(`${codeOf(error)} ${message}`)) {
     return codeOf(error) === 'ERR_TLS_CERT_ALTNAME_INVALID'
       ? setting(
-          `the certificate of ${server} is for another name`,
-          `set ${endpoint} to a name in it${settings.isVirtual ? ', or MINIO_ADDRESSING_STYLE to path' : ''}`,
+          `the certificate of ${server} is for a different host name`,
+          `set ${endpoint} to a host name in the certificate${settings.isVirtual ? ', or MINIO_ADDRESSING_STYLE to path' : ''}`,
         )
       : setting(
           `the certificate of ${server} is not trusted`,
           settings.authorities === null
             ? 'set MINIO_CA to the certificate of its CA, or NODE_EXTRA_CA_CERTS to a file with it'
-            : `only the certificates of ${authorities} count: add that of its CA, as PEM`,
+            : `only the certificates in ${authorities} are trusted: add the certificate of the server's CA, as PEM`,
         );
   }
   if (action === 'open' && isConnectionError(error)) {

@@ -101,7 +101,7 @@ test('trusts a self-signed certificate only if it is in MINIO_CA', () =>
         AWS_CA_BUNDLE: fileURLToPath(import.meta.url),
       };
       const { message } = await failure(openStorage('s3://bucket', AWS));
-      assert.match(message, /is not trusted .* only the certificates of AWS_CA_BUNDLE count/);
+      assert.match(message, /is not trusted .* only the certificates in AWS_CA_BUNDLE count/);
       const storage = await openStorage('s3://bucket', { ...settings, MINIO_CA: CERTIFICATE });
       assert.is(new TextDecoder().decode((await storage.get('a'))!), 'secret');
     },

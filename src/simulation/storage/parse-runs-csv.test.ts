@@ -44,7 +44,7 @@ test('rejects an invalid runs.csv with the line and the field', () => {
     } catch (error) {
       const { code, message } = error as { code: string; message: string };
       assert.is(code, 'input');
-      assert.match(message, /^a\/runs\.csv.*remove the file, and its runs are read/);
+      assert.match(message, /^a\/runs\.csv.*remove the file to read the runs/);
       for (const word of words) assert.match(message, word);
       return;
     }

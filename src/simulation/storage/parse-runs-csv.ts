@@ -69,7 +69,7 @@ function textOf(bytes: Uint8Array, place: string): string {
 
 function notOne(place: string, why: string, cause?: unknown): Error {
   return inputError(
-    `${place} is invalid: ${why}; remove the file, and its runs are read from their own objects`,
+    `${place} is invalid: ${why}; remove the file to have the runs read from their individual objects instead`,
     { cause },
   );
 }

@@ -104,7 +104,7 @@ export function rowOfRecord<Record extends RunCurve>({
   return row;
 }
 
-const ADVICE = 'remove the file to play its runs again';
+const ADVICE = 'remove the file to redo its runs';
 /** Maximum length of a record in characters, enough for a curve of two million rounds. */
 const LONGEST = 2 ** 24;
 

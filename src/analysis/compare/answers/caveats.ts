@@ -37,7 +37,7 @@ function supersededSentences(rows: readonly Row[]): string[] {
   const where =
     rows.length === 1 ? 'In' : `With ${worst.name}${others.length > 0 ? ', at worst' : ''}, in`;
   return [
-    `${where} ${Number((100 * share(worst)).toPrecision(3))} % of the cases, a node missed an update, but got a newer one that superseded it; the newest update of each source reached ${newest === 1 ? 'all nodes' : `${percentText(newest)} of the nodes`} (newest_delivered).`,
+    `${where} ${Number((100 * share(worst)).toPrecision(3))} % of the cases, a node missed an update but received a newer one that superseded it; the newest update of each source reached ${newest === 1 ? 'all nodes' : `${percentText(newest)} of the nodes`} (newest_delivered).`,
   ];
 }
 
@@ -79,7 +79,7 @@ function stalledSentences(rows: readonly Row[]): string[] {
     .map((bytes) => (bytes > SEGMENT_BYTES ? bytes : 0));
   if (new Set(windowedSizes).size < 2) return [];
   return [
-    'Under this fault, do not compare bytes across item sizes or streams: copies for unreachable peers count in full, unless they stall in a congestion window.',
+    'Under this fault, do not compare bytes across item sizes or stream types: copies sent to unreachable peers count in full, unless they stall in a congestion window.',
   ];
 }
 

@@ -179,7 +179,7 @@ function decide(choice: Choice, all: readonly (Alternative | Candidate)[], where
       open.length === 0 &&
         cheaper.length > 0 &&
         !cheaper.some(isDisputed) &&
-        'All cheaper ones fail.',
+        'All cheaper combinations fail.',
     ),
   ];
 }
@@ -219,8 +219,8 @@ function nearestText(choice: Choice, all: readonly Alternative[], isAlone: boole
     return `So far, ${which} estimates meet the limits; ${effortText([hope])}.`;
   }
   const nearest = nearestOf(all);
-  if (nearest === undefined) return 'The table says which values are unknown.';
-  const which = isAlone ? 'The runs have' : `Nearest is ${nameOf(choice, nearest)}, with`;
+  if (nearest === undefined) return 'The table shows which values are unknown.';
+  const which = isAlone ? 'The runs have' : `The closest is ${nameOf(choice, nearest)}, with`;
   const effort = nearest.verdict === 'undecided' ? `; ${effortText([nearest])}` : '';
   return `${which} ${missedText(choice, nearest)}${effort}.`;
 }
@@ -251,7 +251,7 @@ function timedTexts({ cases, requirements, cost }: Choice, { name }: Alternative
         : `But the choice delivered only ${share}; --require 'delivered>=${least < 0.999 ? 0.999 : 0.99999}' would limit this.`),
     own[0].isExchange === true &&
       cost.outcome === 'bytes_per_item' &&
-      'The bytes per item of the choice end when the nodes agree, but real nodes go on sending: see --minimize bytes_per_s.',
+      'The bytes per item of the choice are counted only until the nodes agree, but real nodes keep sending: see --minimize bytes_per_s.',
   ].filter((text) => text !== false);
 }
 
@@ -269,7 +269,7 @@ function membershipTexts({ cases, requirements, cost }: Choice, { name }: Altern
       `${limited.includes('detected') ? 'The choice detected' : 'But the choice detected only'} ${percentText(least)} of the crashes${where}.`,
     deaths !== undefined &&
       ![cost.outcome, ...limited].some((outcome) => outcome.endsWith('_deaths')) &&
-      `But the choice declared nodes dead that were up, at a rate of ${bareText(deaths, statisticOf('false_deaths'))} per node and hour${where}; --require 'false_deaths<${10 ** Math.floor(Math.log10(deaths.value!) - 1)}' would limit this.`,
+      `But the choice declared running nodes dead, at a rate of ${bareText(deaths, statisticOf('false_deaths'))} per node and hour${where}; --require 'false_deaths<${10 ** Math.floor(Math.log10(deaths.value!) - 1)}' would limit this.`,
   ].filter((text) => text !== false);
 }
 
@@ -282,21 +282,21 @@ function bareText(estimate: Estimate, statistic: Statistic): string {
 function effortText(open: readonly Alternative[]): string {
   const counts = open.flatMap(({ runsToDecide }) => runsToDecide ?? []);
   if (counts.length === 0)
-    return 'the estimates are on a limit or unknown, so more runs may not decide';
+    return 'the estimates are at a limit or unknown, so more runs may not give a verdict';
   const which = counts.length < open.length ? ` ${counts.length} of them` : '';
   const most = Math.max(...counts);
-  const effort = `${aboutRuns(most)} repetitions would decide${which}, if their runs are like these`;
+  const effort = `${aboutRuns(most)} repetitions would give a verdict${which && ` on${which}`}, if further runs are like these`;
   const { exposure } = open.find(({ runsToDecide }) => runsToDecide === most)!;
   if (exposure === undefined) return effort;
   const { nodeHours, nodeHoursToDecide, duration } = exposure;
   const longer =
     duration !== null && open.every((one) => one.exposure)
-      ? `, and so would as many as now with --duration ${roundDuration(duration)}`
+      ? `, and so would the current number of repetitions with --duration ${roundDuration(duration)}`
       : '';
   const had = Number(nodeHours.toPrecision(3)).toLocaleString('en-US', {
     maximumFractionDigits: 9,
   });
-  return `${had} node-hours are too few to tell, since that takes ${aboutRuns(nodeHoursToDecide)}: ${effort}${longer}`;
+  return `${had} node-hours are too few, since ${aboutRuns(nodeHoursToDecide)} are needed: ${effort}${longer}`;
 }
 
 /** Rounds a duration in milliseconds up to whole minutes, or to whole hours if it exceeds two hours. */
@@ -338,8 +338,11 @@ function eachCase(choice: Choice): Note[] {
   );
   if (groups.length === 1 && overall.length > 0 && groups[0][0] === nameIn(overall)) {
     return groups[0][0] === 'none'
-      ? [...findings('each-case', 'Nor is any chosen in a single case.'), ...doubt]
-      : explanations('each-case', 'It is also the choice in each single case.');
+      ? [
+          ...findings('each-case', 'No combination is chosen in any individual case either.'),
+          ...doubt,
+        ]
+      : explanations('each-case', 'The same combination is chosen in each individual case.');
   }
   const texts = groups.slice(0, FEW).map(([name, some]) => {
     return `${name} ${some.length === 1 ? placeText(some[0].levels, ofCases) : `in ${some.length} cases`}`;
@@ -436,9 +439,9 @@ function choiceNotes(choice: Choice): Note[] {
     ...warnings(
       'assumption',
       assuming.length > 0 &&
-        `Verdicts on ${listText(assuming.map(({ text }) => text))} assume that no rare runs lie far beyond those seen.`,
+        `Verdicts on ${listText(assuming.map(({ text }) => text))} assume that there are no rare outliers far beyond the observed runs.`,
       assuming.some(({ statistic }) => statistic.outcome === 'delivered') &&
-        `Verdicts do not cover rare failures to deliver: if 1 run in ${10 * fewest} delivered nothing, ${fewest} run${fewest === 1 ? '' : 's'} would miss it 9 times in 10. A limit on converged covers them.`,
+        `Verdicts do not cover rare failures to deliver: if 1 run in ${10 * fewest} delivered nothing, ${fewest} run${fewest === 1 ? '' : 's'} would miss it 9 times in 10. A limit on the outcome converged covers such failures.`,
     ),
     ...warnings(
       'partial',
@@ -449,21 +452,21 @@ function choiceNotes(choice: Choice): Note[] {
     ...explanations(
       'statistic',
       ...definitionsOf(...statisticsOf(choice)),
-      `Each value is from ${runs} run${runs === '1' ? '' : 's'}. Its 95 % confidence interval, if it has one, is for further runs on the same graphs.`,
+      `Each value is from ${runs} run${runs === '1' ? '' : 's'}. Its 95 % confidence interval, if it has one, applies to further runs on the same graphs.`,
     ),
     ...explanations(
       'verdict',
       requirements.length > 0 &&
-        `Verdicts are from one-sided tests${candidates.length > 1 ? `, adjusted for all ${candidates.length} candidates (Bonferroni)` : ''}. The probability of accepting any that fails a requirement is at most 5 %.`,
+        `Verdicts are from one-sided tests${candidates.length > 1 ? `, adjusted for all ${candidates.length} candidates (Bonferroni)` : ''}. The probability of accepting any candidate that fails a requirement is at most 5 %.`,
       assuming.length > 0 &&
-        `A limit on a quantile over runs, such as ${assuming[0].statistic.outcome}:p90, needs no assumption on rare runs.`,
+        `A limit on a quantile over runs, such as ${assuming[0].statistic.outcome}:p90, needs no assumption about rare outliers.`,
       hasRates &&
-        'A rate meets a limit if its one-sided Poisson bound does. That is widened if events come in clusters, but runs without events cannot show whether they do.',
+        'A rate meets a limit if its one-sided Poisson bound does. The bound is widened if events come in clusters, but runs without events cannot reveal clustering.',
     ),
     ...context(
       'shortened',
       isShortened(choice) &&
-        'The table has the choice of each case, or else the nearest, and the cheapest undecided ones; --details shows all.',
+        'For each case, the table shows the chosen combination (or else the closest) and the cheapest undecided ones; --details shows all.',
     ),
   ];
 }

@@ -158,7 +158,7 @@ export function columnNotes(
     ),
     ...explanations(
       'intervals',
-      `Values are means over runs. Those of the main outcomes have their 95 % confidence interval, and others only if it exceeds ±${100 * WIDE} %.`,
+      `Values are means over runs. The 95 % confidence interval is shown for the main outcomes, and for other outcomes only if it exceeds ±${100 * WIDE} %.`,
     ),
   ];
 }

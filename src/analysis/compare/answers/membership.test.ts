@@ -119,7 +119,7 @@ test('rows with a passing fault have the number of false deaths, whatever their 
     [0, 1].map((row) => cellOf(table, row, 'deaths/run')),
     ['4', '4'],
   );
-  assert.match(table.text, 'so rates fall with its length');
+  assert.match(table.text, 'so longer runs have lower rates');
   const steady = summaryOf([quiet('a'), quiet('b')]);
   assert.not.ok(steady.head.includes('deaths/run'));
 });
@@ -127,7 +127,7 @@ test('rows with a passing fault have the number of false deaths, whatever their 
 test('views that did not agree are explained by the faults', () => {
   const textOf = (given) => summaryOf([quiet('a', given)]).text;
   const cut = { partition_from_ms: 1000, partition_until_ms: 9000 };
-  assert.match(textOf(cut), 'gives them more time.');
+  assert.match(textOf(cut), 'gives these runs more time.');
   assert.match(textOf({ ...cut, loss: 0.3 }), 'may never agree while loss');
   assert.match(textOf({ pause_length_ms: 5000 }), 'no fault had ended yet, or views');
 });
@@ -144,7 +144,10 @@ test('a ranking names an overlay that fell apart', () => {
     return { ...sample, timedKind: { ...sample.timedKind, views: 'partial' } };
   };
   const textOf = (part) => headlineOf(compare([overlay('a', 1), overlay('b', part)])).join(' ');
-  assert.match(textOf(0.5), 'stay connected: with b, its largest part ends with 50 %');
+  assert.match(
+    textOf(0.5),
+    'stay connected: with b, its largest connected component ends with 50 %',
+  );
   assert.not.match(textOf(1), 'connected');
 });
 

@@ -52,7 +52,7 @@ function detectionText(row: OutcomeRow, isFull: boolean): string | null {
     ? [
         ['first_suspect_ms', 'suspected'],
         ['first_dead_ms', 'first declared dead'],
-        ['all_dead_ms', 'dead for all'],
+        ['all_dead_ms', 'considered dead by all nodes'],
       ]
     : [
         ['first_dead_ms', 'dropped by the first of its neighbors'],
@@ -67,7 +67,7 @@ function detectionText(row: OutcomeRow, isFull: boolean): string | null {
   const caveat =
     detected === 1
       ? ''
-      : `, but ${detected === 0 ? 'no crash' : `only ${percentText(detected)} of the crashes`} became known to all ${before}, and the times leave out those that did not get that far`;
+      : `, but ${detected === 0 ? 'no crash' : `only ${percentText(detected)} of the crashes`} became known to all nodes ${before}, and each time excludes the crashes that did not reach that stage`;
   return `On average, a crashed node is ${listText(reached)}${caveat}.`;
 }
 
@@ -87,10 +87,10 @@ export function remedies(undetected: OutcomeRow[], unagreed: OutcomeRow[]): stri
     !unagreed.every(isExplained('agreed_ms'));
   const texts = [
     needsTime &&
-      `A longer --duration gives them more time${unagreed.some(hasLastingFault) ? ', but views may never agree while loss or another fault goes on' : ''}.`,
+      `A longer --duration gives these runs more time${unagreed.some(hasLastingFault) ? ', but views may never agree while loss or another fault persists' : ''}.`,
     undetected.some(isRestarted) && 'A node that restarts soon enough is never marked failed.',
     unagreed.some(endsAtRandom) &&
-      'A run in which no fault has ended yet has no time for views to agree.',
+      'The time until views agree is undefined for a run in which no fault has ended yet.',
     ...absenceCaveats(undetected, 'all_dead_ms'),
     ...absenceCaveats(unagreed, 'agreed_ms'),
   ];
@@ -136,7 +136,9 @@ function alarmsTexts(row: OutcomeRow): (string | false)[] {
   const including = hasUnhealthy
     ? `, including nodes that were ${troubles.join(' or ')} at some time`
     : '';
-  const byWhom = troubles.includes('cut off') ? ', counting the views of those cut off' : '';
+  const byWhom = troubles.includes('cut off')
+    ? ', counting the views of the nodes that were cut off'
+    : '';
   return [
     `${deaths.events ? `A running node was marked failed ${countOf(deaths)}` : 'No running node was marked failed'} ${hours}${including}: ${rateOf(deaths, 'false death')}.`,
     hasUnhealthy &&
@@ -153,7 +155,7 @@ function overlayText(row: OutcomeRow): string {
   const state =
     part === 1
       ? 'the overlay connects all nodes that are up'
-      : `the largest part of the overlay has only ${percentText(part!)} of the nodes that are up, on average`;
+      : `the largest connected component of the overlay has only ${percentText(part!)} of the nodes that are up, on average`;
   return `At the end, a node has ${meanText(row, 'view_size')} neighbors, and ${state}.`;
 }
 
@@ -162,7 +164,7 @@ function deliveryText(row: OutcomeRow): string | null {
   if (delivered === null) return null;
   const time = meanText(row, 'mean_ms');
   const { itemLabel = 'items' } = row.timedKind!.description ?? {};
-  return `${capitalized(itemLabel)} reach ${percentText(delivered)} of the live nodes${time ? `, in a mean time of ${time}` : ''}.`;
+  return `${capitalized(itemLabel)} reach ${percentText(delivered)} of the surviving nodes${time ? `, in a mean time of ${time}` : ''}.`;
 }
 
 function trafficTexts(row: OutcomeRow): [total: string, byKind: string | false] {
@@ -204,7 +206,7 @@ export function configSentences(rows: readonly OutcomeRow[]): string[] {
     }
     const preset = hasSeveralPresets ? `, preset ${some[0].settings.preset}` : '';
     const fixed = others.length > 0 ? ` That block has no setting for: ${others.join(', ')}.` : '';
-    return `In ${product}'s words${preset} (${block}): ${named.join(', ')}.${fixed}`;
+    return `In ${product}'s terms${preset} (${block}): ${named.join(', ')}.${fixed}`;
   });
 }
 

@@ -85,7 +85,7 @@ export function rankingTables(comparison: Comparison, names = createNames(compar
       hint: '95 % CI',
       type: 'number',
       priority: 1,
-      definition: `speed-up: ${by.label} of ${baseline} / that of the row, with intervals that are adjusted for all rows (Bonferroni).`,
+      definition: `speed-up: ${by.label} of ${baseline} divided by that of the row, with intervals that are adjusted for all rows (Bonferroni).`,
     }) as const;
 
   function ofSeries(over: ComparedSeries): Table {
@@ -260,7 +260,7 @@ function tableConclusions({ graphs, baseline }: Comparison, index: number, names
   const table = { ...whole, rows };
   const wording = wordingOf(rows[0]);
   const isPart = rows.length > 1 && rows.length < whole.rows.length;
-  const place = `${names.graphName(index)}${isPart ? ', of the others' : ''}`;
+  const place = `${names.graphName(index)}${isPart ? ', among the remaining rows' : ''}`;
   const isAlone = graphs.length === 1 && whole.rows.length === 1;
   if (rows.length === 1)
     return wording.describeRow(rows[0], place, names.rowName(rows[0]), isAlone);
@@ -335,7 +335,7 @@ function reachConclusions(rows: readonly RankedRow[], place: string, { rowName }
     'reach',
     `On ${place}, ${rowName(first)} reaches ${reachText(first)}.`,
     cheapest === first
-      ? 'No other reaches more, or sends fewer messages.'
+      ? 'No other row reaches more nodes or sends fewer messages.'
       : `The fewest messages are sent by ${rowName(cheapest)}: it reaches ${reachText(cheapest)}.`,
   );
 }
@@ -363,7 +363,7 @@ function seriesConclusions(series: ComparedSeries, comparison: Comparison, names
     rivals > 0 &&
       ` (${rivals} ${rivals === 1 ? 'other is' : 'others are'} not significantly slower)`,
     !first.isBaseline && `: ${range}${further ?? ''}`,
-    least < 1 && `, but on one, it delivered only ${percentText(least)}`,
+    least < 1 && `, but on one graph, it delivered only ${percentText(least)}`,
   ];
   return findings(
     'series',
@@ -412,7 +412,7 @@ export function rankingNotes({ graphs, series, baseline }: Comparison, names: Na
     ...warnings(
       'series',
       series.length > 0 &&
-        `Over several graphs, intervals need at least ${FEWEST_FOR_INTERVAL} graphs, and assume that these are a random sample.`,
+        `Over several graphs, intervals need at least ${FEWEST_FOR_INTERVAL} graphs, and assume that the graphs are a random sample.`,
     ),
   ];
 }

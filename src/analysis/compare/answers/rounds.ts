@@ -120,7 +120,7 @@ export const ROUNDS_WORDING: Wording = {
       type: 'number',
       priority: 2,
       definition:
-        'p: p-value, adjusted for all comparisons in the table (Bonferroni). The intervals of speed-ups are adjusted in the same way: they exclude 1 exactly if p is below 0.05.',
+        'p: p-value, adjusted for all comparisons in the table (Bonferroni). The intervals of speed-ups are adjusted in the same way: they exclude 1 if and only if p is below 0.05.',
       cell: ({ contrast }) => probabilityCell(contrast?.probability ?? null),
     },
     {
@@ -188,7 +188,7 @@ export const ROUNDS_WORDING: Wording = {
         )
         .map(
           ({ behavior }) =>
-            `With protocol ${behavior.protocol}, nodes agree on a value that can differ much from the mean.`,
+            `With protocol ${behavior.protocol}, nodes agree on a value that can differ greatly from the mean.`,
         ),
     ),
   notes: (rows) => [

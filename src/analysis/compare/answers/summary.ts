@@ -98,7 +98,7 @@ function summarize<Row extends Line>(
         'speed-up',
         isCompared &&
           rows.some(({ speedUp }) => speedUp === null) &&
-          'No speed-up (-): the baseline has no runs under the same conditions, or the runs of one of the two do not support it.',
+          'No speed-up (-): the baseline has no runs under the same conditions, or the runs of the row or of the baseline do not support a comparison.',
       ),
     ],
   });
@@ -116,7 +116,7 @@ function speedUpColumn({ label }: Statistic, baselines: readonly string[]): Colu
     label: 'speed-up',
     type: 'number',
     priority: 1,
-    definition: `speed-up: ${label} of ${anyOf([...new Set(baselines)])} / that of the row, under the same conditions and with the same random draws. Its 95 % interval is adjusted for the number of such rows.`,
+    definition: `speed-up: ${label} of ${anyOf([...new Set(baselines)])} divided by that of the row, under the same conditions and with the same random draws. Its 95 % interval is adjusted for the number of such rows.`,
     cell({ isBaseline, speedUp, speedUpRange }) {
       if (isBaseline) return BASELINE_CELL;
       if (speedUp !== null) return numberCell(speedUp.ratio, PLAIN, speedUp.interval);
@@ -182,7 +182,7 @@ export function roundsAnswer(rows: readonly SummaryRow[]): Answer {
       ...explanations(
         'pairs',
         rows.some(({ speedUp }) => speedUp?.isPaired === false) &&
-          'Runs with another seed than their baseline are not paired: they are compared as independent samples.',
+          'Runs with a different seed from their baseline are not paired: they are compared as independent samples.',
       ),
     ],
   });
@@ -195,7 +195,7 @@ const SIZE_COLUMN: ColumnOf<RoundsLine> = {
   type: 'number',
   priority: 1,
   definition:
-    'size: estimated number of nodes, the number of sources / the mean; in parentheses, the estimates that single nodes can have with this tolerance.',
+    'size: estimated number of nodes (the number of sources divided by the mean); in parentheses, the range of estimates that individual nodes can have with this tolerance.',
   cell({ size }) {
     if (!size) return EMPTY_CELL;
     const range = `${size.low.toFixed(1)} to ${size.high?.toFixed(1) ?? 'any number'}`;
@@ -239,7 +239,7 @@ function overGraphsNotes(rows: readonly SummaryRow[]): Note[] {
     ...warnings(
       'series',
       rows.some(({ interval, speedUp }) => interval || speedUp?.interval) &&
-        'Over all graphs, intervals apply to further graphs if these are a random sample.',
+        'Over all graphs, intervals apply to further graphs if the simulated graphs are a random sample.',
     ),
     ...context(
       'ranges',
@@ -253,7 +253,7 @@ function overGraphsNotes(rows: readonly SummaryRow[]): Note[] {
       rows.some(({ meanRounds }) => meanRounds !== null) &&
         "Over all graphs, rounds are the mean of the graphs' means.",
       rows.some(({ meanRounds, interval }) => meanRounds !== null && interval === null) &&
-        'Their interval needs at least 5 graphs.',
+        'An interval for this mean needs at least 5 graphs.',
       compared.some(({ speedUp }) => speedUp !== null) &&
         'The speed-up over all graphs is the geometric mean of their speed-ups.',
     ),

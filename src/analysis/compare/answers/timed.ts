@@ -116,14 +116,14 @@ export const TIMED_WORDING: Wording = {
       ...warnings(
         'bursts',
         estimates.some(({ events }) => events === 0) &&
-          '"at most" holds unless false alarms come in rare bursts.',
+          'The "at most" bounds hold unless false alarms come in rare bursts.',
       ),
       ...warnings('duration', ...durationSentences(statistics, rows)),
       ...warnings(
         'exchanges',
         isMixed &&
           outcomes.includes('bytes_per_item') &&
-          'The bytes per item of exchanges count only until the nodes agree; real nodes go on sending.',
+          'The bytes per item of exchanges count only until the nodes agree; real nodes keep sending.',
       ),
       ...warnings(
         'edges',
@@ -161,7 +161,8 @@ export const TIMED_WORDING: Wording = {
       ),
       ...warnings(
         'partial',
-        isPartial('detected') && 'Times leave out the crashes that did not get that far.',
+        isPartial('detected') &&
+          'Each time excludes the crashes that did not reach that stage of detection.',
       ),
       ...warnings('partial', ...remedies(gaps('detection'), gaps('agreement'))),
       ...warnings('wrong-views', ...wrongViewsText(rows)),
@@ -181,7 +182,7 @@ export const TIMED_WORDING: Wording = {
 function withFirstItem(column: OutcomeColumn): OutcomeColumn {
   return {
     ...column,
-    definition: `${column.definition} With "first item", the value is that of the later ones.`,
+    definition: `${column.definition} Where "first item" is shown, the main value covers only the later items.`,
     cell(row) {
       const [first, later] = [
         row.estimates.first_duplicates?.value,
@@ -207,7 +208,7 @@ function deathsPerRun({ statistic }: OutcomeColumn): OutcomeColumn {
     type: 'number',
     priority: 1,
     definition:
-      'deaths/run: the mean number of false deaths. Compare rows by this: a fault lasts only for a part of a run, so rates fall with its length.',
+      'deaths/run: the mean number of false deaths. Compare rows by this column: a fault lasts for only part of a run, so longer runs have lower rates.',
     statistic,
     cell(row) {
       const events = estimateIn(row, 'false_deaths')?.events;
@@ -264,7 +265,7 @@ function brokenOverlay({ rows }: ComparedGraph, { rowName }: Names): string | nu
     .filter((row) => partOf(row) < 1)
     .sort((a, b) => partOf(a) - partOf(b));
   if (worst === undefined) return null;
-  return `The overlay did not always stay connected${others.length > 0 ? ` in ${others.length + 1} rows` : ''}: with ${rowName(worst)}, its largest part ends with ${percentText(partOf(worst))} of the nodes that are up, on average.`;
+  return `The overlay did not always stay connected${others.length > 0 ? ` in ${others.length + 1} rows` : ''}: with ${rowName(worst)}, its largest connected component ends with ${percentText(partOf(worst))} of the nodes that are up, on average.`;
 }
 
 function fewestBytes({ rows }: ComparedGraph, { rowName }: Names): string | null {

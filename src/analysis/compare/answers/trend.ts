@@ -171,7 +171,7 @@ function ratioColumn({ by, statistic, baseline, degradations }: Trend): ColumnOf
       ...(by !== null && { hint: `${above} / ${below}` }),
       type: 'number',
       priority: 2,
-      definition: `ratio: ${statistic.label} with ${above} / that with ${below}.${statistic.kind === 'mean' ? adjusted : ''}`,
+      definition: `ratio: ${statistic.label} with ${above} divided by that with ${below}.${statistic.kind === 'mean' ? adjusted : ''}`,
       cell: ({ isBaseline, ratio }) =>
         isBaseline
           ? BASELINE_CELL

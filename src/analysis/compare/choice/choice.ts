@@ -157,7 +157,7 @@ export function criteriaOf(
   const cost = statisticOf(minimize ?? (limitsTraffic ? speed : traffic), '--minimize', kinds);
   if (cost.lessIsBetter !== false) return { requirements, cost };
   throw inputError(
-    `--minimize ${quoted(minimize!)}: more of this is better, so it is no cost; minimize ${speed === 'rounds' ? 'residue, ' : ''}${[...new Set([traffic, speed])].join(' or ')}, or use --require '${cost.name}>=0.99'`,
+    `--minimize ${quoted(minimize!)}: more of this is better, so it is not a cost; minimize ${speed === 'rounds' ? 'residue, ' : ''}${[...new Set([traffic, speed])].join(' or ')}, or use --require '${cost.name}>=0.99'`,
   );
 }
 

@@ -26,7 +26,7 @@ test('a longer run is no advice if it would dilute a fault', () => {
   const cut = members('swim', { partition_from_ms: 1000, partition_until_ms: 9000 });
   const comparison = compare([cut], SAFE);
   assert.not.match(saidOf(comparison), '--duration');
-  assert.match(saidOf(comparison), 'they depend on the duration');
+  assert.match(saidOf(comparison), 'rates depend on the duration');
 });
 
 test('the fastest that is safe is chosen, and deaths in one burst count as little evidence', () => {
@@ -39,7 +39,7 @@ test('the fastest that is safe is chosen, and deaths in one burst count as littl
   ];
   assert.equal(verdictsOf(samples, SAFE), ['fails', 'undecided', 'meets', 'meets']);
   const fastest = saidOf(compare(samples, { minimize: 'all_dead_ms' }));
-  assert.match(fastest, /hasty has the lowest.* But the choice declared nodes dead that were up/);
+  assert.match(fastest, /hasty has the lowest.* But the choice declared running nodes dead/);
 });
 
 test('a setting that misses crashes is never the fastest, and meets no limit on the time', () => {

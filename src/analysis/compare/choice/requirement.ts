@@ -100,10 +100,12 @@ export function requirementOf(given: string, kinds: Kinds = []): Requirement {
   const requirement = { statistic, relation, limit, text: `${statistic.name}${relation}${limit}` };
   const [best, worst] = isUpper(requirement) ? [min, max] : [max, min];
   if (limit === worst && relation.endsWith('='))
-    throw refuse(`all runs meet this; use ${isUpper(requirement) ? '>=' : '<='}, or another limit`);
+    throw refuse(
+      `every possible run meets this; use ${isUpper(requirement) ? '>=' : '<='}, or another limit`,
+    );
   if (limit === best && (statistic.kind !== 'quantile' || !relation.endsWith('='))) {
     throw refuse(
-      `no number of runs can show this, since the next run may differ; leave some room, as in '${roomyExample(statistic)}'`,
+      `no number of runs can show this, since the next run may differ; allow a margin, as in '${roomyExample(statistic)}'`,
     );
   }
   return requirement;

@@ -27,7 +27,7 @@ export function describeWorkloads({ following, placed }: Design): string[] {
   return [
     ...(labels.length === 0
       ? []
-      : [`Along with what is varied, these differ too: ${labels.join(', ')}.`]),
+      : [`These settings also change along with the varied ones: ${labels.join(', ')}.`]),
     ...[...kinds].map(([kind, some]) => (kind ? broadcastText(some) : exchangeText(some))),
     ...generalCaveats(placed.map(({ sample }) => sample)),
   ];
@@ -74,7 +74,7 @@ function exchangeText(samples: readonly Sample[]): string {
     ? 'the mean, which all nodes get at once by agreeing on it'
     : said('start') === 'source' && !said('aggregate').includes('mean')
       ? 'a rumor'
-      : 'the final value, with which several nodes may start';
+      : 'the final value, which several nodes may hold from the start';
   const faults = [
     'crash_at_ms',
     'partition_from_ms',
@@ -83,18 +83,18 @@ function exchangeText(samples: readonly Sample[]): string {
     'slow_from_ms',
   ];
   const isLate = samples.some(({ settings }) => faults.some((name) => settings[name]));
-  const joined = said('join_at_ms') && ' and none is still to join';
+  const joined = said('join_at_ms') && ' and all nodes have joined';
   const mayBeDown = samples.some(({ settings }) =>
     Object.keys(settings).some(
       (name) => /^(pause_|churn_|restart_|crash_recover)/.test(name) && settings[name],
     ),
   );
-  return `With ${listText(valuesOf(samples, 'protocol'))}, each node ${knows}takes a turn every ${said('period_ms')}, and a run has one item, ${item}. It ends when the ${mayBeDown ? 'nodes that are up' : 'live nodes'} agree${joined}${isLate ? `, even before ${joined ? 'another' : 'a'} fault begins` : ''}, or else after ${said('max_duration_ms')}. Bytes per item count only until then; real nodes go on sending at their bytes per second.`;
+  return `With ${listText(valuesOf(samples, 'protocol'))}, each node ${knows}takes a turn every ${said('period_ms')}, and a run has one item, ${item}. It ends when the ${mayBeDown ? 'nodes that are up' : 'surviving nodes'} agree${joined}${isLate ? `, even before ${joined ? 'another' : 'a'} fault begins` : ''}, or else after ${said('max_duration_ms')}. Bytes per item count only until then; real nodes keep sending at the reported bytes per second.`;
 }
 
 /** The caveat about rates, for runs in which `isSteady` is false. */
 export const UNSTEADY =
-  'Rates are means over whole runs, but a fault lasts only for a part of them, so they depend on the duration.';
+  'Rates are means over whole runs, but a fault lasts for only part of a run, so rates depend on the duration.';
 
 /** Returns caveats for the statistics that depend on the run duration because a fault is transient. */
 export function durationSentences(
@@ -109,7 +109,7 @@ export function durationSentences(
     ...(isPassing && statistics.some(({ kind }) => kind === 'rate') ? [UNSTEADY] : []),
     ...(isOnce && statistics.some(({ outcome }) => outcome === 'wrong_views')
       ? [
-          'wrong_views is a mean over whole runs, but a fault happens only once, so it depends on the duration.',
+          'wrong_views is a mean over whole runs, but a fault happens only once, so the mean depends on the duration.',
         ]
       : []),
   ];

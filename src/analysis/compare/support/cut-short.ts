@@ -73,7 +73,7 @@ function findUnsettledItems(experiment: Experiment, claim: Claim): Problem | nul
   if (incomplete.some((run) => run.duration_ms! < duration && wouldReturn(run))) {
     return {
       problem: 'runs ended when the nodes that were up agreed, before the others came back',
-      fix: 'cut these nodes off with --partition instead, since runs wait for those',
+      fix: 'use --partition instead, because runs wait for partitioned nodes to reconnect',
     };
   }
   // If more is missing than can still arrive, the delivered share would be too low even in a longer run.
@@ -91,7 +91,7 @@ function findUnsettledItems(experiment: Experiment, claim: Claim): Problem | nul
   const release = Math.max(lastItem, ...holdingFaults(experiment).map(({ until }) => until));
   const settling = open.reduce((longest, run) => Math.max(longest, settlingOf(run)), 0);
   return {
-    problem: `runs ended at ${timeText(duration)} with ${percentText(1 - missing)} ${deliveredWord(experiment)}, while more may have been on its way`,
+    problem: `runs ended at ${timeText(duration)} with ${percentText(1 - missing)} ${deliveredWord(experiment)}, while more may have been in transit`,
     fix: `use ${durationFlag(release + 3 * settling)}${timedKind?.isBroadcast ? ` --items ${items}` : ''}`,
   };
 }
@@ -167,7 +167,7 @@ function describeOverload(experiment: Experiment, isRate: boolean): Problem {
   const drained = (2 * (duration + (drainTime || 0))) / delivered;
   return {
     problem,
-    fix: `${canRaiseUpload ? 'raise --upload, or ' : ''}let it drain with ${durationFlag(drained)} --items ${items}`,
+    fix: `${canRaiseUpload ? 'raise --upload, or ' : ''}let the backlog drain with ${durationFlag(drained)} --items ${items}`,
   };
 }
 
@@ -257,8 +257,8 @@ function findShortOutages(experiment: Experiment, claim: Claim): Problem | null 
   const noticed = mean(runs.flatMap((run) => run[outcome as OutcomeName] ?? []));
   if (!canBeShort || noticed > above || runs.every((run) => (run.detected ?? 1) === 1)) return null;
   return {
-    problem: 'some nodes came back, or the run ended, before all knew of their crash',
-    fix: 'time a permanent crash alone (--crash 1@10s), or limit detected or wrong_views',
+    problem: 'some nodes came back, or the run ended, before all nodes knew of the crash',
+    fix: 'measure a permanent crash by itself (--crash 1@10s), or set a limit on detected or wrong_views',
   };
 }
 

@@ -15,7 +15,7 @@ export function findEarlyEnd(experiment: Experiment, claim: Claim): Objection | 
     return null;
   const partial = runs.filter((run) => run.converged && run.reached! < 1);
   const isPermanent = hasFault(experiment, 'crash') && !('crash_recover' in settings);
-  const orLimit = 'or say how many nodes are enough, with a --require on reached';
+  const orLimit = 'or specify how many nodes are enough, with a --require on the outcome reached';
   if (partial.length > 0 && !isPermanent && hasFault(experiment, 'pause', 'churn', 'crash')) {
     return {
       reason: 'cut-short',
@@ -29,6 +29,6 @@ export function findEarlyEnd(experiment: Experiment, claim: Claim): Objection | 
   return {
     reason: 'incomplete',
     problem: `${lost.length} of ${runs.length} runs lost the rumor, and so ended early`,
-    fix: `start it at more --sources, ${orLimit}`,
+    fix: `start the rumor at more --sources, ${orLimit}`,
   };
 }

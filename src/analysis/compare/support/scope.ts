@@ -19,11 +19,11 @@ export function findProvisos(experiment: Experiment, claim: Claim): string[] {
     const { from, until, meanWait } = window;
     const lead = `the limit applies to the mean of ${items} items`;
     if (meanWait !== undefined)
-      return `${lead}, and those that meet the ${faultName(window)} may miss it`;
+      return `${lead}, and the items affected by the ${faultName(window)} may miss the limit`;
     const during = Math.min(items, Math.ceil(until / interval)) - Math.ceil(from / interval);
     if (until === Infinity || during === items) return [];
     return during > 0
-      ? `${lead}, and the ${during} published during the ${faultName(window)} may miss it`
+      ? `${lead}, and the ${during} published during the ${faultName(window)} may miss the limit`
       : `no item was published during the ${faultName(window)}`;
   });
   return exceedsUplink(experiment) ? [...provisos, EXCESS_LOAD] : provisos;

@@ -112,8 +112,8 @@ function findIncomplete(experiments: readonly Experiment[], claim: Claim): Objec
   if (standard && share < standard.completeShare - MISS_TOLERANCE) {
     return {
       reason: 'incomplete',
-      problem: `${own} were ${verb}, against ${percentText(standard.completeShare)} in the runs to compare with`,
-      fix: `compare --outcome ${name}, or say how much is enough, as in ${example}`,
+      problem: `${own} were ${verb}, against ${percentText(standard.completeShare)} in the runs being compared with`,
+      fix: `compare --outcome ${name}, or specify how much is enough, as in ${example}`,
     };
   }
   const tolerance = outcome === 'max_ms' ? 0 : MISS_TOLERANCE;
@@ -121,6 +121,6 @@ function findIncomplete(experiments: readonly Experiment[], claim: Claim): Objec
   return {
     reason: 'incomplete',
     problem: `${own} were ${verb}, and times leave out the rest`,
-    fix: `say how much is enough, as in ${example}`,
+    fix: `specify how much is enough, as in ${example}`,
   };
 }

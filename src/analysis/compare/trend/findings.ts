@@ -220,12 +220,12 @@ export function trendCaveats(design: Design, statistic: Statistic, by: Variable 
     );
     const why =
       (isFailure && statistic.missing?.reason) ||
-      `do not have the outcome ${statistic.outcome}, or did not get that far`;
+      `do not have the outcome ${statistic.outcome}, or ended before reaching it`;
     const names = lacking.map(({ levels }) => nameText(levels, variables) || 'these settings');
     texts.push(`There is no final value for ${listText(names)}: some of these runs ${why}.`);
     if (isDetection(statistic) && detectedIn(samples) < 1) {
       texts.push(
-        'A longer --duration may detect more; for nodes that come back or keep crashing, see --outcome detected or wrong_views.',
+        'A longer --duration may detect more crashes; for nodes that come back or keep crashing, see --outcome detected or wrong_views.',
       );
     }
   }
@@ -247,7 +247,7 @@ export function trendCaveats(design: Design, statistic: Statistic, by: Variable 
   const hasty = runs.filter(({ false_deaths }) => false_deaths).length;
   if (isDetection(statistic) && hasty > 0) {
     texts.push(
-      `${hasty} of ${runs.length} runs declared nodes dead that were up, so faster need not be better: see --outcome false_deaths.`,
+      `${hasty} of ${runs.length} runs declared running nodes dead, so faster need not be better: see --outcome false_deaths.`,
     );
   }
   texts.push(...durationSentences([statistic], samples));

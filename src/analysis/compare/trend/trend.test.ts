@@ -286,7 +286,7 @@ test('measures a graph that lacks the parameter on the axis, or leaves it out', 
   ]);
   const comparison = compare(samples, { by: 'nodeCount' });
   assert.equal(pointsOf(comparison), [['', '', '10: 12', '20: 24']]);
-  assert.is(warningsOf(comparison)[0], 'Left out, without a value of nodeCount: file.');
+  assert.is(warningsOf(comparison)[0], 'Left out because they have no value of nodeCount: file.');
 });
 
 test('splits lines by seed only if nothing else tells samples apart', () => {
@@ -330,7 +330,10 @@ test('never mixes samples that differ in any setting, and drops none', () => {
 
 test('refuses a question that the runs cannot answer, with a fix', () => {
   for (const [question, message] of [
-    [{ by: 'los' }, '--by "los": no setting that varies, and no measure, has this name; use loss'],
+    [
+      { by: 'los' },
+      '--by "los": this is not the name of a varying setting or of a graph measure; use loss',
+    ],
     [{ by: 'fanOut' }, 'all runs have the value 1; use protocol or loss'],
     [{ by: 'loss', panels: ['loss'] }, 'this is the horizontal axis'],
     [{ outcome: 'round' }, 'there is no such outcome; use rounds'],

@@ -282,7 +282,9 @@ function designFor(samples: readonly Sample[], { by = '', panels = [], measured 
       asked,
     ),
     notes:
-      lacking.size === 0 ? [] : [`Left out, without a value of ${by}: ${listText([...lacking])}.`],
+      lacking.size === 0
+        ? []
+        : [`Left out because they have no value of ${by}: ${listText([...lacking])}.`],
   };
 }
 
@@ -296,7 +298,7 @@ function variableOf({ variables, shared }: Design, given: string, flag: string):
   const same = named(shared);
   const why = same
     ? `all runs have the value ${same.unit ? levelValue(same.levels[0], same) : same.levels[0]}`
-    : 'no setting that varies, and no measure, has this name';
+    : 'this is not the name of a varying setting or of a graph measure';
   const near = same ? null : nearest(name, names);
   const fix =
     names.length === 0 ? 'remove it, or vary a setting' : `use ${near ?? names.join(' or ')}`;

@@ -44,7 +44,8 @@ export function choiceFigure(choice: Choice): Figure {
     others && `${drawn ? 'Also required' : 'Required'}, but not drawn: ${others}.`,
     all.some(({ isChosen }) => isChosen) &&
       `Chosen: the cheapest${requirements.length > 0 ? ' that is shown to meet all requirements' : ''}.`,
-    !all.every(isKnown) && 'A dot is missing where runs lack an outcome or did not get that far.',
+    !all.every(isKnown) &&
+      'A dot is missing where runs lack an outcome or ended before reaching it.',
     boundSentence(known.flatMap((one) => [one.cost, one.outcome].map((it) => spotOf(null, it)))),
     shareSentence(all.map(markedOf)),
     ...logSentences({ [cost.label]: x, [outcome.label]: y }),

@@ -59,7 +59,7 @@ export function drawCurves(
     y: { axis, label, height: panels.length > columns ? 72 : 150 },
     key: [
       ...(kinds.length > 1 ? kinds : []).map((kind) => ({
-        name: kind === null ? 'unknown what nodes know' : `nodes know ${kind}`,
+        name: kind === null ? 'required knowledge unknown' : `nodes know ${kind}`,
         style: solid(kind),
       })),
       ...(baseline ? [{ name: rowName(baseline.row), style: dashed }] : []),

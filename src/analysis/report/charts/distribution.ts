@@ -58,7 +58,7 @@ export function drawDistribution(
         const [least, first, median, third, most] = [0, 0.25, 0.5, 0.75, 1].map((share) =>
           quantile(rounds as number[], share),
         );
-        const quartiles = { least, first, median, third, most };
+        const quartiles = { min: least, first, median, third, max: most };
         return [{ ...quartiles, ...withEnds(meanRounds, interval), y: y + height * 0.26, color }];
       });
       const box = {
@@ -69,7 +69,7 @@ export function drawDistribution(
       const r = { value: 'r', scale: null };
       return [
         dot(discs, { x: 'rounds', y: 'y', r, fill: OWN_COLOR, fillOpacity: 0.55 }),
-        ruleY(boxes, { x1: 'least', x2: 'most', y: 'y', stroke: OWN_COLOR, strokeWidth: 1 }),
+        ruleY(boxes, { x1: 'min', x2: 'max', y: 'y', stroke: OWN_COLOR, strokeWidth: 1 }),
         rectX(boxes, { x1: 'first', x2: 'third', fill: palette.ground, ...box }),
         ruleX(boxes, { x: 'median', strokeWidth: 2, ...box }),
         ruleY(boxes, { x1: 'low', x2: 'high', y: 'y', stroke: palette.ink, strokeWidth: 1.5 }),

@@ -29,7 +29,7 @@ export function liveFigures(summary: LiveSummary): Figure[] {
       : []),
     ...(parts.some(({ row }) => row.isLate)
       ? [
-          'In late runs, hosts were too busy to keep time: they describe the hosts as well as the protocol.',
+          'In late runs, hosts were too busy to keep time: such runs reflect the load on the hosts as well as the protocol.',
         ]
       : []),
     ...summary.setting,
@@ -110,7 +110,7 @@ function outcomesFigure(parts: readonly LivePart[]): Drawing {
     );
     return drawGrid(canvas, { panels, columns: canvas.isNarrow ? 1 : 2, y: 24, key });
   }
-  return { caption: 'Means of the runs, where each of them has a value.', draw };
+  return { caption: 'Means of the runs, shown only where every run has a value.', draw };
 }
 
 function differencesFigure(parts: readonly LivePart[]): Drawing | null {
@@ -202,9 +202,9 @@ function deliveryFigure(all: readonly LivePart[]): Drawing | null {
     });
   }
   const sentences = [
-    'Share of the pairs of an item and a live node other than its source that were delivered within this time; means of the runs.',
-    'Shares are known at 16 times in each doubling from 1 ms on, and are joined by straight lines.',
-    parts.length > 1 && 'Each panel has its own axis of time.',
+    'Share of (item, node) pairs delivered within this time, counting surviving nodes other than the source of the item; means of the runs.',
+    'Shares are sampled at 16 points per doubling of time, starting at 1 ms, and are joined by straight lines.',
+    parts.length > 1 && 'Each panel has its own time axis.',
     axes.some(({ axis }) => axis.isLog) && 'An axis that does not begin at 0 is logarithmic.',
   ];
   return { caption: sentences.filter(Boolean).join(' '), draw };

@@ -44,7 +44,7 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
     arises: (row) => detectedOf(row) !== null,
     note: (row) => (detectedOf(row) === 1 ? '' : `${percentText(detectedOf(row)!)} detected`),
     ofNotes:
-      'Where not all crashes were detected, which is to become known to all, the row has their share, and a hollow dot leaves out the crashes that did not get that far.',
+      'Where not all crashes were detected (became known to all nodes), the row shows the detected share, and a hollow dot excludes the crashes that did not reach its stage of detection.',
   },
   'Time until views agree': {
     outcomes: ['agreed_ms'],
@@ -64,7 +64,7 @@ const QUESTIONS: Readonly<Record<string, Question>> = {
   'The overlay at the end': {
     outcomes: ['largest_part'],
     arises: (row) => estimateIn(row, 'largest_part') !== undefined,
-    label: 'share of the nodes in the largest connected part',
+    label: 'share of the nodes in the largest connected component',
   },
   Traffic: {
     outcomes: ['bytes_per_s'],
@@ -197,7 +197,7 @@ function dotsFigure(tables: readonly ComparedGraph[], question: Question): Drawi
     isRate && !rows.every(isSteady) && UNSTEADY,
     rows.some(noteOf) && question.ofNotes,
     ...outcomes.map((name) => `“${OUTCOME[name].heading}”: ${OUTCOME[name].definition}.`),
-    outcome.dimension === 'byte rate' && 'Bytes are without transport headers.',
+    outcome.dimension === 'byte rate' && 'Bytes exclude transport headers.',
     ...outcomeCaveats(rows, outcomes),
     ...logSentences({ [question.label]: x.axis }),
   ];

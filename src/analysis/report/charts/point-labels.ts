@@ -143,7 +143,7 @@ export function shareSentence(estimates: readonly Estimate[]): string | false {
     drawn.some(({ detected }) => detected === undefined) &&
       'A percentage beside a point is its share delivered, where that is below 100 %.',
     drawn.some(({ detected }) => detected !== undefined) &&
-      'Where not all crashes became known to all nodes, a point has the share that was so detected.',
+      'Where not all crashes became known to all nodes, a point is labeled with the share of crashes that did.',
   ];
   return drawn.length > 0 && sentences.filter(Boolean).join(' ');
 }

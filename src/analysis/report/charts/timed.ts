@@ -158,9 +158,9 @@ export function deliveryFigure(
   }
 
   const sentences = [
-    'Share of the pairs of an item and a live node other than its source that were delivered within this time.',
+    'Share of (item, node) pairs delivered within this time, counting surviving nodes other than the source of the item.',
     hasBands && 'Lines: means of the runs. Bands: 10th to 90th percentile of the runs.',
-    'Shares are known at 16 times in each doubling from 1 ms on, and are joined by straight lines. A run keeps its last share after its last delivery.',
+    'Shares are sampled at 16 points per doubling of time, starting at 1 ms, and are joined by straight lines. A run keeps its last share after its last delivery.',
     all.some(({ row }) => deliveredOf(row) < 1) &&
       'Final shares below 100 % are stated above their panel.',
     ...logSentences({ time: x.axis }),
@@ -270,7 +270,7 @@ export function bytesFigure(tables: readonly ComparedGraph[]): Drawing | null {
     'Each point is a combination, at the means of its runs. Lower is faster, and further left is cheaper.',
     all.some(({ bytes, time }) => !Number.isNaN(bytes.low) || !Number.isNaN(time.low)) &&
       'Bars: 95 % confidence intervals, which a symbol may hide.',
-    'Time is from publishing an item until a node first gets it. Bytes are all that a node sends, without transport headers.',
+    'Time is from publishing an item until a node first receives it. Bytes include everything that a node sends, except transport headers.',
     all.some(({ row }) => deliveredOf(row) < 1) &&
       'A hollow point delivered only the share in its label, and its time leaves out what never arrived.',
     missing > 0 &&

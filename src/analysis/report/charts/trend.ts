@@ -65,7 +65,7 @@ export function trendFigure(trend: Trend): Figure | null {
     boundSentence(spots),
     by !== null &&
       !points.every(isKept) &&
-      `A point is missing where runs lack the outcome or did not get that far${panels.length < trend.panels.length ? ', and so is a panel without any' : ''}.`,
+      `A point is missing where runs lack the outcome or ended before reaching it${panels.length < trend.panels.length ? ', and panels without points are omitted' : ''}.`,
     shareSentence(points),
     ...logSentences({ [statistic.label]: axis }),
     ...(isLine ? logSentences({ [by.label]: levelAxis(by.levels as number[]) }) : []),

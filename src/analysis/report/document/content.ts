@@ -49,11 +49,15 @@ export function contentOf(
   const answers = comparisons.map(answerOf);
   const conclusions = comparisons.map(
     (one, index) =>
-      html`${isMixed ? html`<h2>In ${kindName(one)}</h2>` : null}${conclusionsIn(answers[index])}`,
+      html`${isMixed ? html`<h2>${kindName(one) === 'time' ? 'Timed runs' : 'Runs in rounds'}</h2>` : null}${conclusionsIn(answers[index])}`,
   );
   const sections = parts.map((part, index) => {
     const { shown, details } = sectionsOf(part, answers[index], document);
-    const kind = isMixed ? ` in ${kindName(part.comparison)}` : '';
+    const kind = isMixed
+      ? kindName(part.comparison) === 'time'
+        ? ' for timed runs'
+        : ' for runs in rounds'
+      : '';
     return html`<section>
 ${isMixed || live ? html`<h2>Figures and tables${kind}</h2>` : html`<h2 class="unseen">Figures and tables</h2>`}
 ${shown}
@@ -87,7 +91,7 @@ function liveSection(live: LiveSummary, isAlone: boolean, document: Document): H
   const tables = answer.tables.map(shownTable);
   const [first, ...more] = liveFigures(live).map((figure) => drawnFigure(figure, document));
   return html`<section>
-<h2>Measured beside predicted</h2>
+<h2>Measured and predicted</h2>
 ${first ?? null}
 ${tables.length > FEW.tables ? fold(`${tables.length} tables`, html`${tables}`) : tables}
 <p class="quiet">${[...notesOf(answer, 'warning'), ...captionOf(answer)].join(' ')}</p>
@@ -188,7 +192,8 @@ ${problems.length === 0 ? null : fold('Limitations', listOf(problems), 'ranking'
 /** Returns a title such as "Gossip: 30 algorithms on ba-1000". */
 export function titleOf(...parts: readonly Comparison[]): string {
   const subjects = parts.map(
-    (one) => `${parts.length > 1 ? `in ${kindName(one)}, ` : ''}${subjectOf(one)}`,
+    (one) =>
+      `${parts.length > 1 ? `${kindName(one) === 'time' ? 'timed' : 'in rounds'}, ` : ''}${subjectOf(one)}`,
   );
   return `Gossip: ${subjects.join('; ') || 'late live runs'}`;
 }
@@ -247,7 +252,7 @@ ${
   rows.some((row) => row.version !== null && !isLive(row))
     ? html`<p><code>gossip run --from FOLDER/manifest.json</code> repeats the runs of a folder${hasLive ? ', unless they are live' : ''}.</p>`
     : null
-}${hasLive ? html`<p>Live runs do not follow from their seed. <code>gossip verify FOLDER</code> computes their outcomes again from their traces.</p>` : null}
+}${hasLive ? html`<p>Live runs cannot be reproduced from their seed. <code>gossip verify FOLDER</code> computes their outcomes again from their traces.</p>` : null}
 ${tableOf(resultTable)}
 </details>
 <details class="printed"><summary>Cite Gossip</summary>

@@ -27,7 +27,7 @@ export function methodsOf(comparison: Comparison): string[] {
   return [
     paragraph([
       known.length > 0 &&
-        `${isPart ? 'Some simulations' : 'Simulations'} were run with Gossip ${known.join(', ')}${isPart ? '; the program of the others is unknown' : ''}.`,
+        `${isPart ? 'Some simulations' : 'Simulations'} were run with Gossip ${known.join(', ')}${isPart ? '; the program that ran the others is unknown' : ''}.`,
       `The comparison has ${runsText(comparison)}.`,
       comparison.late ?? false,
       ...settingOf(graphs),
@@ -51,11 +51,11 @@ export function liveMethods(live: LiveSummary, hasModel: boolean): string[] {
   );
   return [
     paragraph([
-      'In a live run, the nodes were spread over hosts (processes or pods), ran on real timers, and sent all messages over TCP, padded to their size. Senders emulated what the settings ask for on top of the real network.',
-      'The seed decides the sources of items, the faults and the random numbers of nodes, but not the timing, so a repeat gives other results. Outcomes were computed from the recorded trace of each run.',
-      'Before each run, the hosts exchanged pings. The one-way latency is half of the median round trip, and clocks were corrected by the shortest one.',
+      'In a live run, the nodes were spread over hosts (processes or pods), ran on real timers, and sent all messages over TCP, padded to their size. Senders emulated the configured network conditions on top of the real network.',
+      'The seed determines the sources of items, the faults and the random numbers of nodes, but not the timing, so repeating a run gives different results. Outcomes were computed from the recorded trace of each run.',
+      'Before each run, the hosts exchanged pings. The one-way latency is half of the median round trip, and clocks were corrected using the shortest round trip.',
       ...hostSentences(live),
-      `A run counts as late if, at any host, more than 1 % of the timers of its nodes, or of its own, fired more than ${MOST_LATENESS.p99} ms late, or one more than ${MOST_LATENESS.max} ms. Late runs are shown apart and enter no ranking, trend or choice.`,
+      `A run counts as late if, at any host, more than 1 % of the timers of its nodes, or of the host's own timers, fired more than ${MOST_LATENESS.p99} ms late, or any timer fired more than ${MOST_LATENESS.max} ms late. Late runs are shown separately and are excluded from rankings, trends and choices.`,
     ]),
     paragraph([
       parts.some(isPredicted) &&
@@ -113,7 +113,7 @@ function choiceMethods({ requirements, cost, outcome, cases }: Choice): string {
         `The requirement ${text} was tested by a one-sided ${LIMIT_TESTS[statistic.kind]}.`,
     ),
     assuming.length > 0 &&
-      `For ${listText(assuming)}, this assumes that no rare runs lie far beyond those seen.`,
+      `For ${listText(assuming)}, this assumes that there are no rare outliers far beyond the observed runs.`,
     requirements.length > 0 &&
       `A combination was accepted if it passed every test at a level of 5 %${all.length > 1 ? `, divided by the ${all.length} candidates (Bonferroni)` : ''}.`,
     `Of ${requirements.length > 0 ? 'those accepted' : 'all combinations'}, the one with the lowest ${cost.label} is chosen.`,
@@ -136,7 +136,7 @@ function trendMethods(trend: Trend): string {
     points.some(({ graphs }) => graphs > 1) && 'The runs on graphs that share a point were pooled.',
     intervalsText(statistic, points),
     points.some(({ isAlike, interval }) => isAlike && interval === null) &&
-      'Values that all their runs have in common get no interval.',
+      'Where all runs have the same value, no interval is given.',
     tests.length > 0 &&
       `The best combinations under each set of conditions are those that no other beats at a level of 5 %, adjusted for the number of others (Bonferroni), by ${tests.map((test) => (statistic.kind === 'rate' ? TESTS[test].replace('exact ', '') : TESTS[test])).join(', or by ')}.`,
     degradations.length > 0 &&
@@ -195,7 +195,7 @@ function runsText({ graphs }: Comparison): string {
   const why =
     cutOff === 0
       ? ''
-      : `; in ${cutOff}, nodes were cut off for good, and the rounds were counted until no value could change`;
+      : `; in ${cutOff}, nodes were permanently cut off, and the rounds were counted until no value could change`;
   const [done, undone] = describeEnds(rows);
   const end = endless === 0 ? `all of which ${done}` : `${endless} of which ${undone}${why}`;
   const what = `${kindOf(rows[0]).rowSubject} configuration`;

@@ -21,15 +21,16 @@ export function modelOfMembership(all: readonly ModeledRow[]): (string | false)[
   return [
     [
       "A membership protocol finds its own peers, and ignores a graph's edges.",
-      'The simulator compares what nodes believe with what is true. A node is up unless it is crashed or has yet to join, so also while it is slow, paused or cut off.',
+      'The simulator compares what nodes believe with what is true. A node is up unless it is crashed or has yet to join, so a slow, paused or cut-off node counts as up.',
       hasCrashes &&
-        `Times of detection are from a crash until ${has('first_suspect_ms') ? 'one node suspects it, until ' : ''}one node declares it dead, and until no node that is up has it in its view. Only then is the crash detected. Each time is a mean over the crashes that got that far.`,
+        `Detection times are measured from a crash until ${has('first_suspect_ms') ? 'one node suspects the crashed node, until ' : ''}one node declares the crashed node dead, and until no node that is up has it in its view. Only then does the crash count as detected. Each time is a mean over the crashes that reached that stage.`,
       has('false_suspicions') && 'A false suspicion is a failed probe of a node that is up.',
       hasViews('full') &&
-        "A false death is a node that is up and goes from dead in nobody's view to dead in somebody's; it is healthy if no fault but loss happens to it in the run. Rates are all events divided by all hours for which nodes were up. Their 95 % confidence intervals are Poisson intervals (Garwood 1936), widened if the runs show that events come in clusters, so a rate without events has an upper bound.",
+        'A false death occurs when a node that is up goes from being dead in no view to being dead in at least one view; the node counts as healthy if no fault other than loss affects it in the run. Rates are all events divided by all hours for which nodes were up. Their 95 % confidence intervals are Poisson intervals (Garwood 1936), widened if the runs show that events come in clusters, so a rate without events has an upper bound.',
       rows.some(hasEndingFault) &&
-        'Views agree once, after the last fault has ended, all have exactly the nodes that are up, and no suspect.',
-      hasViews('partial') && 'The overlay is that of the nodes that are up at the end of a run.',
+        'Views agree as soon as, after the last fault has ended, every view contains exactly the nodes that are up and has no suspects.',
+      hasViews('partial') &&
+        'The overlay is evaluated on the nodes that are up at the end of a run.',
     ],
   ];
 }

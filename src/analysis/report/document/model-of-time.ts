@@ -8,21 +8,21 @@ import { type ModeledRow, modelOfMembership } from './model-of-membership.ts';
 const LATENCIES: readonly (readonly [form: RegExp, sentence: string])[] = [
   [
     /^[\d.].*\.\./,
-    'From a range, a latency is drawn uniformly for each pair of nodes and each run, and is the same in both directions.',
+    'If the latency is a range, it is drawn uniformly for each pair of nodes and each run, and is the same in both directions.',
   ],
-  [/^edges/, 'With the latency edges, each edge of the graph gives its own.'],
+  [/^edges/, 'With the latency "edges", each edge of the graph specifies its own latency.'],
   [
     /^distance$/,
-    'With the latency distance, a message travels along a great circle at 200 km per millisecond. A node without coordinates is placed at the center of its neighbors.',
+    'With the latency "distance", a message travels along a great circle at 200 km per millisecond. A node without coordinates is placed at the center of its neighbors.',
   ],
   [
     /^(regions|table)/,
-    "Regions have equal shares of the nodes, unless an attribute or its name gives each node's region.",
+    "Regions have equal shares of the nodes, unless each node's region is given by an attribute or by the node's name.",
   ],
   [/^regions/, REGIONS_CREDIT],
   [
     /^table/,
-    'A latency called table is by regions, from a table that the user gave and the manifest contains.',
+    'With the latency "table", latencies between regions come from a user-supplied table, which the manifest contains.',
   ],
 ];
 
@@ -40,7 +40,7 @@ function describeProtocols(rows: readonly ModeledRow[]): (string | false)[][] {
       return [
         title !== undefined && `The protocol ${name} is ${title}.`,
         name.includes('+') &&
-          'In a name with +, the first protocol spreads items over the neighbors that the second gives it.',
+          'In a name with +, the first protocol spreads items over the neighbors that the second protocol provides.',
         ...methodSentences(own),
       ].filter(isNew);
     },
@@ -69,7 +69,7 @@ export function modelOfTime(rows: readonly ModeledRow[]): (string | false)[][] {
   return [
     [
       rows.some(({ timedKind }) => timedKind!.isLive)
-        ? 'Live runs are measurements. This paragraph describes the event engine, which plays their predictions and all other runs with a virtual clock in microseconds, and whose network their senders emulate.'
+        ? 'Live runs are measurements. This paragraph describes the event engine, which simulates their predictions and all other runs with a virtual clock in microseconds. The senders in live runs emulate the network model of this engine.'
         : 'Runs are discrete-event simulations with a virtual clock in microseconds.',
       'A message takes the one-way latency from its sender to its receiver.',
       ...LATENCIES.map(
@@ -77,12 +77,12 @@ export function modelOfTime(rows: readonly ModeledRow[]): (string | false)[][] {
       ),
       has(/^jitter_ms$/) && 'Jitter is the mean of an exponential extra delay of each message.',
       rows.some(({ settings }) => settings.round_trip === 'true') &&
-        'Where the edges have round trips, these are halved.',
+        'Where edges specify round-trip times, these are halved.',
       has(/^node_table$/) &&
         'A node table, which the manifest contains, gives the nodes their attributes.',
       limited.length === 0 && 'Bandwidth is unlimited.',
       has(/^upload$/) &&
-        'With the upload nodes, each node has the uplink that its attribute gives.',
+        'With the upload "nodes", each node has the uplink rate given by its attribute.',
       limited.some(({ settings }) => settings.uplink !== 'fifo') &&
         'A fair uplink, the default, is shared equally among the peers that its node is sending to, first in, first out for each peer.',
       has(/^uplink$/, limited) &&
@@ -97,41 +97,44 @@ export function modelOfTime(rows: readonly ModeledRow[]): (string | false)[][] {
           : 'Loss is drawn for each message, whatever its size.'),
       has(/^loss$/, exchanges) && 'Exchanges use datagrams, which are not sent again.',
       (has(/^loss$/, retransmitted) || has(/^(partition|crash|churn|restart|join)_/, broadcasts)) &&
-        'Streams keep their order. They send a message that is lost entirely again after 200 ms plus a round trip, and double this wait until the stream timeout.',
+        'Streams keep their order. If a message is lost entirely, they retransmit it after 200 ms plus a round trip, and double this wait on each attempt until the stream timeout.',
       has(/^loss$/, reliable) && 'Loss does not affect reliable streams.',
       has(/^(crash|churn|restart)_/) && 'A crashed node is silent.',
       rows.some(({ settings }) => settings.partition_inbound === 'true') &&
         'An inbound partition loses only the messages to the chosen nodes.',
       rows.some(({ settings }) => settings.partition_datagrams === 'true') &&
-        'A partition of datagrams spares streams.',
+        'A datagram partition does not affect streams.',
       has(/^partition_peers$/) &&
-        'A partition with peers cuts only the links between them and the chosen nodes.',
+        'A partition with peers cuts only the links between those peers and the chosen nodes.',
       has(/^restart_/) && "A node that restarts has lost its protocol's state.",
       has(/^pause_/) && 'A paused node handles nothing, and its messages wait.',
-      has(/^pause_every_/) && 'The time before each of the repeated pauses is exponential.',
+      has(/^pause_every_/) &&
+        'The time before each of the repeated pauses is exponentially distributed.',
       has(/^slow_/) &&
         'A slow node handles each message a fixed delay after it has arrived. Its timers fire on time, and what it sends leaves at once.',
-      has(/^join_/) && 'A node that joins is absent until then, also in the warm-up.',
-      has(/^warm_up_ms$/) && 'Nothing is published, fails or is counted in the warm-up.',
+      has(/^join_/) &&
+        'A node that joins late is absent until it joins, including during the warm-up.',
+      has(/^warm_up_ms$/) &&
+        'During the warm-up, nothing is published, nothing fails and nothing is counted.',
       has(
         /^loss$/,
         rows.filter(({ timedKind }) => timedKind!.views === 'full'),
       ) &&
         'A protocol with full views loses messages in the warm-up too, so that it has settled under that loss.',
       has(/^peers$/, onGraphs) && 'The peers of a broadcast protocol form a random regular graph.',
-      'Not modeled are overflows of queues in the network, socket buffers, limits of downloads, shared links, bursts of loss, the set-up of lasting connections, and CPU time, except for waits that a protocol sets itself.',
+      'The model does not include queue overflows in the network, socket buffers, download limits, shared links, bursts of loss, the setup of persistent connections, or CPU time, except for waits that a protocol sets itself.',
     ],
     ...describeProtocols(rows),
     ...modelOfMembership(rows),
     [
       hasItems &&
-        'The share delivered is of the pairs of an item and a live node other than its source.',
+        'The share delivered is the share of (item, node) pairs, counting surviving nodes other than the source of the item.',
       exchanges.length > 0 &&
         'With exchanges, the item is the final value, and only nodes that are up at the end count.',
       has(/^tolerance$/) && 'A mean is delivered to all nodes at once, when they agree.',
       hasItems &&
         'Times are from publishing an item to its first delivery at a node, and leave out what never arrived. Their means and quantiles (nearest rank) are computed for each item, and then averaged over the items of a run.',
-      'Bytes are what one live node sends on average, without transport headers and retransmissions.',
+      'Bytes are what one surviving node sends on average, without transport headers and retransmissions.',
     ],
   ];
 }

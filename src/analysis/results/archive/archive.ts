@@ -72,7 +72,9 @@ export async function* readArchive(file: string, most: number): AsyncGenerator<A
         continue;
       }
       if (type !== 'file') {
-        throw inputError(`${shown} is not a file (${type}); an archive of results has only files`);
+        throw inputError(
+          `${shown} is not a file (${type}); an archive of results contains only files`,
+        );
       }
       keySegments(name);
       if (size > LARGEST_OBJECT) throw tooLarge(shown, size);
@@ -114,7 +116,7 @@ function limited(room: { all: number; beyondObjects: number }, file: string, mos
       }
       if (room.beyondObjects < 0) {
         throw inputError(
-          `${file} is not an archive of results: it has too many bytes besides its objects`,
+          `${file} is not an archive of results: it has too much data outside of its files`,
         );
       }
       yield piece;
@@ -135,7 +137,7 @@ function readable(error: unknown, file: string): unknown {
     const reason = code === 'ENOENT' ? 'there is no such file' : message;
     return inputError(`cannot read ${file}: ${reason}`, { cause: error });
   }
-  return inputError(`${file} is not a complete archive of gossip results export: ${message}`, {
+  return inputError(`${file} is not a complete archive from gossip results export: ${message}`, {
     cause: error,
   });
 }

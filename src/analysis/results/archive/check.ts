@@ -61,7 +61,7 @@ export async function simulationInArchive(
     const kind = kindOf(key);
     if (kind === null) {
       throw inputError(
-        `${file}: the entry ${JSON.stringify(key)} is not an object of ${simulation.name}`,
+        `${file}: the entry ${JSON.stringify(key)} does not belong to the simulation ${simulation.name}`,
       );
     }
     refuseLarge(file, key, size, kind);
@@ -77,7 +77,7 @@ export async function simulationInArchive(
 function refuseLarge(file: string, key: string, size: number, kind: ObjectKind): void {
   if (size <= LARGEST[kind]) return;
   throw inputError(
-    `${file}: the entry ${JSON.stringify(key)} has ${size} bytes, but the limit for such an object is ${LARGEST[kind]}`,
+    `${file}: the entry ${JSON.stringify(key)} has ${size} bytes, but the limit for this kind of object is ${LARGEST[kind]}`,
   );
 }
 
@@ -91,12 +91,12 @@ function simulationOf(
   const outside = keys.find((key) => !key.startsWith(`${folder}/`));
   if (outside !== undefined) {
     throw inputError(
-      `${file}: the entry ${JSON.stringify(outside)} is not in the folder ${folder}; an archive has one simulation, in its folder`,
+      `${file}: the entry ${JSON.stringify(outside)} is not in the folder ${folder}; an archive must contain a single simulation folder`,
     );
   }
   const name = manifest?.simulation ?? firstRun(keys)?.simulation;
   if (folder === undefined || name === undefined) {
-    throw inputError(`${file} has no simulation: it has neither a manifest nor a run's summary`);
+    throw inputError(`${file} contains no simulation: it has neither a manifest nor a run summary`);
   }
   const isItsFolder =
     manifest === null
@@ -149,7 +149,7 @@ const CHECKS: Readonly<Partial<Record<ObjectKind, Check>>> = {
       const expected = codeObjects(folder, code).get(key);
       if (expected === undefined || expected === sha256) continue;
       throw inputError(
-        `${place} is not the ${code.kind} in the manifest: its SHA-256 is ${sha256}`,
+        `${place} does not match the ${code.kind} in the manifest: its SHA-256 is ${sha256}`,
       );
     }
   },

@@ -60,7 +60,7 @@ export async function packInto(
   async function* keys() {
     for await (const key of keysOf(storage, simulation.folder)) {
       if (kindOf(key) !== null) yield key;
-      else notice(`${key} is not packed: it is not an object of a simulation`);
+      else notice(`${key} is not packed: it is not part of a simulation's results`);
     }
   }
   async function* objects() {

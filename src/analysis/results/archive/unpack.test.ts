@@ -97,7 +97,7 @@ test('packs only the given simulation', async () => {
   const notices: string[] = [];
   const count = await pack(storage, top, file, (text) => void notices.push(text));
   assert.is(count, Object.keys(objects).length);
-  assert.equal(notices, [`${note} is not packed: it is not an object of a simulation`]);
+  assert.equal(notices, [`${note} is not packed: it is not part of a simulation`]);
 });
 
 test('packing a simulation during play includes a mark only with the objects of its run', async () => {
@@ -309,7 +309,7 @@ test('stops unpacking a file at the size limit', async () => {
   const tail = newFile();
   const tar = gunzipSync(await readAll(await packed(objects, top)));
   writeFileSync(tail, gzipSync(Buffer.concat([tar, Buffer.alloc(30e6)])));
-  await refused(tail, storage, 'too many bytes besides its objects');
+  await refused(tail, storage, 'too much data outside of its files');
   // Also for a false size in the header.
   const claim = packTar();
   claim.entry({ name: `${top}/x`, size: 2 ** 33 });

@@ -4,7 +4,7 @@ import * as assert from 'uvu/assert';
 import { gossip, inFolder, KARATE } from '../command.fixture.ts';
 
 const FEW = '--repetitions 5 --seed 1 --jobs 1';
-const POINTER = /\n--explain says more\.\n$/;
+const POINTER = /\n--explain for details\.\n$/;
 const FLOOD = '--nodes 20 --protocol flood,gossipsub --peers 4 --items 2 --warm-up 3s';
 
 async function printed(...args: string[]): Promise<string> {
@@ -30,7 +30,7 @@ const CASES = [
     /^rounds: mean/m,
   ],
   ['compare KARATE --loss 0,0.2', /5 runs each; seed 1\./, /Student's t/],
-  ['compare KARATE --fan-out 1,2 --require rounds<=9', /no rare runs/, /Bonferroni/],
+  ['compare KARATE --fan-out 1,2 --require rounds<=9', /no rare outliers/, /Bonferroni/],
   [`compare ${FLOOD} --partition 0.5@0s-60s`, /Times count only the nodes/, /^delivered: /m],
   [`run ${FLOOD} --partition 0.5@0s-60s`, /Times count only the nodes/, /^delivered: /m],
   [`run ${FLOOD}`, /^Bytes are per node\.\nIntervals have 95 % confidence/m, /transport headers/],

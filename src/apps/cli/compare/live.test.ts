@@ -48,7 +48,7 @@ test('each run is predicted with the latencies that it measured, on top of the e
     assert.match(stdout, 'Emulated on top: latency 20ms.');
     assert.not.match(stdout, /Datagrams|late run|prediction leaves out/);
     assert.not.match(stdout, /delivered: |predicted: |timers fired/);
-    assert.match(stdout, /\n--explain says more\.\n$/);
+    assert.match(stdout, /\n--explain for details\.\n$/);
     const explained = (await compare(folder, '--explain')).stdout;
     for (const text of [
       'With flood, each',
@@ -127,7 +127,7 @@ test('late runs are shown apart, and enter no ranking or curve', () =>
       tables,
       /plumtree: 6 late runs\n\noutcome +measured \(late\) +predicted +difference/,
     );
-    assert.match(tables, /difference of late runs includes the hosts' lateness/);
+    assert.match(tables, /For late runs, the difference includes the hosts' lateness/);
     const report = contentOf(`${folder}/r.html`);
     for (const text of ['live-outcomes', 'live-differences', 'live-delivery', 'measured, late'])
       assert.match(report, text);
@@ -199,7 +199,7 @@ test('a copy of a measurement counts once, but other runs under its name are ref
     writeFileSync(`${folder}/b/${basename(first)}/_gossip/8-nodes/other`, '');
     const said = await gossip('compare', `${folder}/a`, `${folder}/b`);
     assert.is(said.code, 2);
-    assert.match(said.stderr, 'compare them one at a time');
+    assert.match(said.stderr, 'compare them separately');
   }));
 
 const CUSTOM = `export default {
@@ -246,7 +246,10 @@ test('saved latencies are the medians of runs that kept time, and predict 10,000
 
     await measure(`${folder}/r`, `${FLOOD} --repetitions 1`);
     const { stderr } = await compare(`${folder}/r`, '--save-latency', file);
-    assert.match(stderr, 'the runs may have had different hosts, so the table has only those of');
+    assert.match(
+      stderr,
+      'the runs may have had different hosts, so the table has only the latencies from',
+    );
   }));
 
 test('--save-latency is refused before any run without --live or a file to write', () =>
@@ -256,7 +259,7 @@ test('--save-latency is refused before any run without --live or a file to write
       [`${folder}/l.csv`, [], 'requires live runs'],
       [`${folder}/none/l.csv`, live, 'there is no folder'],
       [`${folder}/file/l.csv`, live, 'cannot write in'],
-      [folder, live, 'names no file'],
+      [folder, live, 'is not a file'],
     ] as const) {
       const flags = [...FLOOD.split(' '), ...more, '--results', `${folder}/r`];
       const said = await gossip('run', ...flags, '--save-latency', file);

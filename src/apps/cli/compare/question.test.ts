@@ -85,7 +85,10 @@ test('reports all problems of the question in a study, each with its line', () =
       stderr,
       /line 6.*"traffic": these runs do not have this outcome, which needs interest/,
     );
-    assert.match(stderr, /line 7.*"lost": no setting that varies, and no measure, has this name/);
+    assert.match(
+      stderr,
+      /line 7.*"lost": this is not the name of a varying setting or of a graph measure/,
+    );
     assert.match(stderr, /line 8.*write a list as \[rounds<20, reached>0.9\]/);
   });
 });

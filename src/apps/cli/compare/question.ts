@@ -31,29 +31,29 @@ export function questionOptions(command: Command): Command {
   return command
     .option(
       '--outcome <name>',
-      'what to compare, such as rounds, messages, residue or reached_all, or in time p99_ms, delivered or bytes_per_item; add :median or :p90 for a quantile over runs (default: rounds, residue with --interest; in time mean_ms, or for membership what fits the faults)',
+      'what to compare, such as rounds, messages, residue or reached_all; in a timed simulation, such as p99_ms, delivered or bytes_per_item; for a quantile over runs, add :median or :p90, as in rounds:p90 (default: rounds; residue with --interest; mean_ms in a timed simulation; for membership protocols, an outcome that suits the faults)',
     )
     .option(
       '--by <setting>',
-      'the setting or graph measure to draw it against, such as loss (default: a fault or number that varies)',
+      'the setting or graph measure to plot the outcome against, such as loss (default: a fault or numeric setting that varies)',
     )
     .option(
       '--panels <a,b,…>',
-      'the settings that get a panel for each value, such as family; or none (default: chosen for legibility)',
+      'draw one panel per value of these settings, such as family; none draws a single panel (default: chosen for legibility)',
       listFlag,
     )
     .option(
       '--require <limit,…>',
-      "name the cheapest combination that meets this with 95 % confidence, such as 'rounds<=20', 'rounds:p99<=30', 'reached_all>=0.99', 'p99_ms<=0.5s' or 'false_deaths<0.001'; repeat it for several",
+      "find the cheapest combination that meets this limit with 95 % confidence; an upper limit: 'rounds<=20' or 'false_deaths<0.001'; a lower limit: 'reached_all>=0.99'; a limit on a quantile: 'rounds:p99<=30'; a limit with a unit: 'p99_ms<=0.5s'; repeat the flag for several limits",
       listFlag,
     )
     .option(
       '--minimize <outcome>',
-      'the cost of a combination (default with --require: messages, bytes_per_item in time, or bytes_per_s without items)',
+      'the outcome to use as the cost of a combination (default with --require: messages; in a timed simulation, bytes_per_item, or bytes_per_s if there are no items)',
     )
     .option(
       '--details',
-      'also rank by rounds or by the main outcome in time, for each graph and set of conditions',
+      'also print a ranking for each graph and set of conditions, by rounds or by the main timed outcome',
     );
 }
 

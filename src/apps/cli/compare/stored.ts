@@ -129,7 +129,7 @@ async function refuseNamesakes(first: Storage, second: Storage, folder: string):
     const [one, other] = await Promise.all([first.get(key), second.get(key)]);
     if (one !== null && other !== null && Buffer.compare(one, other) === 0) continue;
     throw inputError(
-      `${second.describe()}/${folder} has live runs that ${first.describe()}/${folder} lacks, although both have one name: compare them one at a time`,
+      `${second.describe()}/${folder} has live runs that ${first.describe()}/${folder} lacks, although the folders have the same name: compare them separately`,
     );
   }
 }

@@ -31,7 +31,7 @@ test('exchanges and broadcasts share one table, whose caption states both worklo
     assert.match(table, /^flood +0 +100 % .* 50\.0 ms +100 ms \(all alike\)/m);
     assert.match(table, /^plumtree .* \(first item 18\.\d+\)$/m);
     assert.match(caption, 'With push-pull, each node knows all others');
-    assert.match(caption, 'real nodes go on sending');
+    assert.match(caption, 'real nodes keep sending');
     assert.match(caption, 'each node has 20 peers, and a run of 22s has 4 items');
 
     const { rows } = await json(...run, '--baseline', 'flood');
@@ -105,15 +105,18 @@ test('rounds and time get separate answers, and a kind that cannot answer says w
       'The runs in rounds are left out: --outcome p99_ms: these runs are in rounds',
     );
     for (const [args, message] of [
-      [[timed, '--outcome', 'rounds'], 'these runs are in time, but this is an outcome of rounds'],
+      [
+        [timed, '--outcome', 'rounds'],
+        'these runs are timed, but this outcome exists only in rounds',
+      ],
       [[timed, '--outcome', 'p99'], 'there is no such outcome; use p99_ms'],
       [[timed, '--outcome', 'mean_error'], 'which needs aggregate: mean'],
       [[timed, '--require', 'p99_ms<=2kB'], 'or one with a unit, such as 0.5s'],
       [[timed, '--baseline', 'flood'], 'choose one of push-pull, default'],
-      [[KARATE, '--results', timed, '--outcome', 'p99_ms'], 'play them with --latency'],
+      [[KARATE, '--results', timed, '--outcome', 'p99_ms'], 'run them with --latency'],
       [
         [KARATE, '--results', timed, '--latency', '1ms', '--minimize', 'messages'],
-        'an outcome of rounds',
+        'outcome exists only in rounds',
       ],
     ]) {
       const { code, stderr } = await gossip('compare', ...args);

@@ -23,7 +23,10 @@ export function writtenOptions(command: Command): Command {
       '--figures <folder>',
       'write the main figures for a paper, as SVG and PDF, with their captions',
     )
-    .option('--all-figures', 'with --figures: write all figures, one and two columns wide')
+    .option(
+      '--all-figures',
+      'with --figures: write all figures, in both one-column and two-column widths',
+    )
     .option('--table <file>', 'write the tables for a paper, as .tex, .md or .csv', (file) => {
       if (TABLE_FILE.test(file)) return file;
       throw new InvalidArgumentError('It must end in .tex, .md or .csv.');

@@ -23,14 +23,17 @@ const SPAN = `@${TIME}-${TIME}`;
 export const FAULT_FLAGS: readonly (readonly [string, string, (text: string) => object])[] = [
   [
     '--crash <nodes@round>',
-    'stop nodes for good from this round on: a share such as 0.1@5, or a number such as 3@5; in time, 3@30s. Every fault also takes a selection, such as class=home@30s or name=ann+bob@30s; 0 is no crash',
-    faultFlag('nodes@round, such as 0.1@5, or in time 0.1@30s', [`@${TIME}`, (at) => ({ at })]),
+    'stop nodes permanently: 0.1@5 stops a tenth of the nodes in round 5; 3@5 stops 3 nodes; 3@30s stops them at 30s in a timed simulation; class=home@30s or name=ann+bob@30s selects the nodes, which works for every fault; 0 means no crash',
+    faultFlag('nodes@round, such as 0.1@5, or nodes@time in a timed simulation, such as 0.1@30s', [
+      `@${TIME}`,
+      (at) => ({ at }),
+    ]),
   ],
   [
     '--partition <nodes@from-until>',
-    'cut off a share or a number of nodes in these rounds: 0.5@5-25 cuts off half, and reconnects them in round 25; in time, 0.5@10s-40s; 1:one-way@10s-40s loses only what 1 node sends; in time, :inbound only what it receives, :datagrams only datagrams, and region=east-us:region=west-europe@10s-40s only the links between two selections; 0 is no partition',
+    'cut off a share or a number of nodes: 0.5@5-25 cuts off half in round 5 and reconnects them in round 25; 1:one-way@5-25 drops only what 1 node sends; 0 means no partition. In a timed simulation: 0.5@10s-40s cuts off half from 10s to 40s; 1:inbound@10s-40s drops only what 1 node receives; 1:datagrams@10s-40s drops only datagrams; region=east-us:region=west-europe@10s-40s cuts only the links between two selections',
     faultFlag(
-      'nodes@from-until, such as 0.5@5-25, or in time 0.5@10s-40s; :one-way, :inbound, :datagrams, and :all or a second selection can follow the nodes, as in 1:inbound@10s-40s',
+      'nodes@from-until, such as 0.5@5-25, or 0.5@10s-40s in a timed simulation; the nodes can be followed by :one-way, :inbound, :datagrams, and either :all or a second selection, as in 1:inbound@10s-40s',
       [
         `(:(?:one-way|inbound|datagrams|all)(?::[^@]+)?|:[^=:@]+=[^@]+|)${SPAN}`,
         (options, from, until) => ({ ...spanOf(from, until), ...partitionFields(String(options)) }),
@@ -39,9 +42,9 @@ export const FAULT_FLAGS: readonly (readonly [string, string, (text: string) => 
   ],
   [
     '--pause <nodes@from-until>',
-    'freeze nodes, which keep their state: once, as in 3@5-25, or in time 3@10s-15s; or again and again, as in 3:2s/30s, for 2s after a mean of 30s, and with @10s-40s only in that time; 0 is no pause',
+    'freeze nodes without losing their state: 3@5-25 pauses 3 nodes from round 5 to 25; 3@10s-15s pauses them once in a timed simulation; 3:2s/30s pauses them repeatedly, for 2s after a mean of 30s; 3:2s/30s@10s-40s repeats only from 10s to 40s; 0 means no pause',
     faultFlag(
-      'nodes@from-until, such as 3@5-25, or in time 3@10s-15s; for repeated pauses, nodes:length/every, such as 3:2s/30s or 3:2s/30s@10s-5min',
+      'nodes@from-until, such as 3@5-25, or 3@10s-15s in a timed simulation; for repeated pauses, nodes:length/every, such as 3:2s/30s or 3:2s/30s@10s-5min',
       // Try this form first, because the value in a selection may contain a colon.
       [
         `:${TIME}/${TIME}(?:${OPEN_SPAN})?`,
@@ -52,20 +55,23 @@ export const FAULT_FLAGS: readonly (readonly [string, string, (text: string) => 
   ],
   [
     '--churn <nodes:down/up>',
-    'let nodes crash and start anew, again and again: with 0.1:5/50, a tenth is down for a mean of 5 rounds and up for 50, in turn; in time, 0.1:20s/5min; 0 is no churn',
-    faultFlag('nodes:down/up with mean lengths, such as 0.1:5/50, or in time 0.1:20s/5min', [
-      `:${TIME}/${TIME}`,
-      (down, up) => ({ session: { mean: up }, pause: { mean: down }, amnesia: true }),
-    ]),
+    'crash and restart nodes repeatedly: 0.1:5/50 makes a tenth of the nodes alternate between a mean of 5 rounds down and 50 rounds up; 0.1:20s/5min gives the means as durations in a timed simulation; 0 means no churn',
+    faultFlag(
+      'nodes:down/up with the mean downtime and uptime, such as 0.1:5/50, or 0.1:20s/5min in a timed simulation',
+      [
+        `:${TIME}/${TIME}`,
+        (down, up) => ({ session: { mean: up }, pause: { mean: down }, amnesia: true }),
+      ],
+    ),
   ],
   [
     '--restart <nodes@from-until>',
-    'crash nodes, and start them anew without their state: 1@10s-15s; 0 is no restart',
+    'crash nodes and restart them without their state: 1@10s-15s crashes 1 node at 10s and restarts it at 15s; 0 means no restart',
     faultFlag('nodes@from-until, such as 1@10s-15s', [SPAN, spanOf]),
   ],
   [
     '--slow <nodes:delay>',
-    'overload nodes, which handle each message this late while their timers run: 4:2s, or for a while 4:2s@10s-40s; 0 is no slow node',
+    'overload nodes, delaying their messages but not their timers: 4:2s makes 4 nodes handle each message 2s late; 4:2s@10s-40s does so only from 10s to 40s; 0 means no slow nodes',
     faultFlag('nodes:delay, such as 4:2s, or nodes:delay@from-until, such as 4:2s@10s-40s', [
       `:${TIME}(?:${OPEN_SPAN})?`,
       (delay, from, until) => ({ delay, ...spanOf(from, until, delay) }),
@@ -73,7 +79,7 @@ export const FAULT_FLAGS: readonly (readonly [string, string, (text: string) => 
   ],
   [
     '--join <nodes@time>',
-    'let some of the nodes start late, knowing nobody: 10@30s, or one by one 10@30s-60s; 0 is no join',
+    'start some nodes late, without any known peers: 10@30s starts 10 nodes at 30s; 10@30s-60s starts them one by one from 30s to 60s; 0 means no late joins',
     faultFlag('nodes@time, such as 10@30s, or nodes@first-last, such as 10@30s-60s', [
       OPEN_SPAN,
       joinTimes,
@@ -95,7 +101,7 @@ function faultFlag(usage: string, ...forms: [string, (...times: Time[]) => objec
       return { ...nodeFields(nodes), ...fields };
     }
     throw new InvalidArgumentError(
-      `It must be ${usage}. The nodes are a share, a number, or a selection such as class=home or name=ann+bob.`,
+      `It must be ${usage}. Specify the nodes as a share, a count, or a selection such as class=home or name=ann+bob.`,
     );
   };
 }
@@ -123,7 +129,7 @@ function partitionFields(text: string): object {
   );
   if (wrong !== undefined)
     throw new InvalidArgumentError(
-      `:${wrong} is none of :one-way, :inbound, :datagrams, :all and a selection.`,
+      `:${wrong} is not valid: use :one-way, :inbound, :datagrams, :all or a selection.`,
     );
   const fields = options.map((option) =>
     PARTITION_WORDS.has(option) ? [PARTITION_WORDS.get(option), true] : ['peers', option],
@@ -131,7 +137,7 @@ function partitionFields(text: string): object {
   if (new Set(fields.map(([name]) => name)).size === fields.length)
     return Object.fromEntries(fields);
   throw new InvalidArgumentError(
-    'It can have each word once, and two selections at most: join values with +, as in region=a+b.',
+    'It can have each option only once, and at most two selections: combine values with +, as in region=a+b.',
   );
 }
 

@@ -76,9 +76,10 @@ export function rangeOf(value: unknown): number[] | string | null {
   const [, first, last, drawn] = (typeof value === 'string' && RANGE.exec(value.trim())) || [];
   const [from, to] = [Number(first), Number(last)];
   if (Number.isNaN(from + to)) return null;
-  if (drawn !== undefined) return 'only graphs draw values from a range: remove the "?"';
+  if (drawn !== undefined)
+    return 'only graph parameters can be drawn at random from a range: remove the "?"';
   if (!Number.isSafeInteger(from) || !Number.isSafeInteger(to))
-    return 'a range stands for the integers between its ends: list other numbers one by one';
+    return 'both ends of a range must be integers: list other numbers individually';
   const length = Math.abs(to - from) + 1;
   if (length > MOST_VALUES) return `a setting can have at most ${MOST_VALUES} values`;
   return Array.from({ length }, (_, index) => from + index * Math.sign(to - from));

@@ -23,7 +23,7 @@ const REFUSED: Readonly<Record<string, string>> = {
   processes: 'use --nodes-per-host to set the number of nodes per pod',
   runsAtOnce: 'the runner in the cluster chooses the number of concurrent runs',
   retries: 'Kubernetes restarts failed pods',
-  from: 'a manifest is repeated on this machine; name its original files and its --seed instead',
+  from: 'a manifest can only be repeated on this machine; pass its original files and its --seed instead',
   resume: 'run the same command again to follow an existing Simulation',
   history: 'Simulation resources have no such field',
   exact: 'Simulation resources have no such field',
@@ -47,7 +47,7 @@ export function kubernetesOptions(command: Command): Command {
         '--deployment <how>',
         'run nodes in host pods, or whole runs in worker pods',
         ['hosts', 'memory'],
-        'hosts; memory in time',
+        'hosts; memory for timed simulations',
       ),
     )
     .option(

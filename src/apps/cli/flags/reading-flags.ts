@@ -24,7 +24,7 @@ const VALUES: Partial<Record<keyof Reading, string>> = {
  * them from the parsed flags.
  */
 export function readingOptions(command: Command): Command {
-  command.optionsGroup('Reading graph files (default: found from their content):');
+  command.optionsGroup('Reading graph files (default: detected from their content):');
   for (const field of READING_FIELDS) {
     const description = readingSpec.shape[field].description!;
     const flag = flagOf(field);

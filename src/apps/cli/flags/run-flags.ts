@@ -34,7 +34,7 @@ export interface RunFlags extends SettingFlags, Reading {
 /** The flag shared by all commands that print an answer. The formats for papers always include the definitions. */
 export const EXPLAIN_FLAG = [
   '--explain',
-  'with --format table, also print further findings, all settings, the definitions of the columns and the methods',
+  'with --format table, also print additional findings, all settings, the definitions of the columns and the methods',
 ] as const;
 
 /** Adds the options of RunFlags: the simulation, its preparation, and its results. */
@@ -48,12 +48,12 @@ export function runOptions(
   settingOptions(command)
     .option(
       '--values <which>',
-      'start values: a table with the value of each node, or a node attribute; implies --start values',
+      'start values: a table file with the value of each node, or the name of a node attribute; implies --start values',
     )
     .option('--name <name>', 'name of the simulation (default: from the first path)')
     .option(
       '--from <manifest>',
-      'repeat the simulation of this manifest.json; a live one is continued in its folder, or measured anew into another --results',
+      'repeat the simulation of this manifest.json; a live simulation resumes in its folder, or is measured again if --results names another location',
     );
   readingOptions(command).optionsGroup('Preparation:');
   return preparingOptions(command)
@@ -61,12 +61,12 @@ export function runOptions(
     .option(...RESULTS_FLAG)
     .option(
       '--resume',
-      'continue an interrupted simulation with its seed; with --live, the latest measurement of the command',
+      'continue an interrupted simulation with its seed; with --live, continue the latest measurement of the same command',
     )
     .addOption(
       createChoiceOption(
         '--history <kind>',
-        'details to store of each run',
+        'how much detail to store for each run',
         ['rounds', 'changes', 'summaries', 'none'],
         'rounds, or none above 10000 nodes',
       ),
@@ -80,7 +80,7 @@ export function runOptions(
     .option('--with-measures <a,b,…>', 'also print these measures of the graphs', listFlag)
     .option(
       '--save-latency <file>',
-      'of live runs, write the latencies between the hosts as a CSV table for --latency',
+      'write the latencies between hosts, as measured in live runs, to a CSV table for --latency',
     );
 }
 

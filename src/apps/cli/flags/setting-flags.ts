@@ -65,14 +65,14 @@ const SYNTAX: Readonly<Partial<Record<SettingName, readonly Flag[]>>> = {
   interest: [
     [
       '--interest <after,by,k>',
-      'nodes lose interest in a rumor after feedback or blind, by counter or coin: feedback,counter,2 (one rule; default: never)',
+      'when nodes stop spreading a rumor: feedback,counter,2 stops after 2 exchanges in a row with nodes that already knew it; blind,counter,2 stops after any 2 exchanges; feedback,coin,2 stops with probability 1/2 after each exchange with a node that already knew it; blind,coin,2 stops with probability 1/2 after any exchange (one rule only; default: never)',
       interestFlag,
     ],
   ],
   clock: [
     [
       '--clock <rate>',
-      'with --schedule asynchronous, turns per round of each node: 1, degree or a node attribute (default: 1)',
+      'with --schedule asynchronous, the rate at which each node takes turns: 1 gives every node a mean of one turn per round; degree uses the degree of the node; any other name, such as speed, uses that node attribute (default: 1)',
       (text) => ({ rate: text === '1' ? 1 : text }),
     ],
   ],
@@ -88,7 +88,7 @@ const SYNTAX: Readonly<Partial<Record<SettingName, readonly Flag[]>>> = {
   until: [
     [
       '--until <rule>',
-      'when runs end: all (all nodes agree, also those that are down), rounds=3 (nodes agree 3 rounds in a row), coverage=0.99 (this share holds the final value), or fixed=50 (after 50 rounds) (default: all nodes that are up agree)',
+      'when a run ends: all waits until all nodes agree, including those that are down; rounds=3 waits until the nodes agree for 3 rounds in a row; coverage=0.99 waits until that share of the nodes has the final value; fixed=50 stops after 50 rounds (default: when all running nodes agree)',
       several(untilFlag),
     ],
   ],
@@ -97,7 +97,7 @@ const SYNTAX: Readonly<Partial<Record<SettingName, readonly Flag[]>>> = {
   communities: [
     [
       '--communities <which>',
-      'louvain: detect communities; planted: use those of the graph; or a file or a node attribute with the community of each node (default: louvain)',
+      'how to assign nodes to communities: louvain detects them; planted uses the communities of the graph; a file, such as groups.csv, lists the community of each node; any other name, such as club, uses that node attribute (default: louvain)',
       String,
     ],
   ],
@@ -189,7 +189,7 @@ function several(parse: Parse, split: (text: string) => string[] = listFlag) {
     if (values.length > MOST_VALUES)
       throw new InvalidArgumentError(`A setting can have at most ${MOST_VALUES} values.`);
     if (new Set(values.map((value) => JSON.stringify(value))).size < values.length)
-      throw new InvalidArgumentError('A value is given twice: name each value once.');
+      throw new InvalidArgumentError('A value is given twice: list each value once.');
     return values.length === 1 ? values[0] : values;
   };
 }
@@ -252,7 +252,7 @@ function interestFlag(text: string): { after: string; by: string; k: number } {
   const [after, by, k, ...others] = text.split(',').map((part) => part.trim());
   if (!k || others.length > 0 || rangeOf(k) !== null) {
     throw new InvalidArgumentError(
-      'It must have three parts, such as feedback,counter,2. A study can compare several rules: interest: {k: 1..4}.',
+      'It must have three parts, such as feedback,counter,2. To compare several rules, use a study with interest: {k: 1..4}.',
     );
   }
   return { after, by, k: Number(k) };

@@ -19,13 +19,13 @@ export function watchFlags(command: Command): void {
       throw inputError(`${option.long} ${problem}`);
     };
     const check = (value: string | null | undefined) => {
-      if (given.has(option) && !isList(option)) refuse('is given twice: give it once');
+      if (given.has(option) && !isList(option)) refuse('is given twice: specify it only once');
       given.add(option);
       // The flag has no value, or its optional value was left out.
       if (typeof value !== 'string') return;
       if (value.trim() === '') refuse('is empty: add a value, or remove the flag');
       if (command.options.some(({ long }) => long === value)) {
-        refuse(`has no value: ${value} follows it`);
+        refuse(`has no value: it is followed by the flag ${value}`);
       }
       if (option.flags.includes(',…') && value.split(',').some((item) => item.trim() === '')) {
         refuse(`has an empty item in ${JSON.stringify(value)}: remove the extra comma`);

@@ -102,7 +102,7 @@ export function parseCount(text: string): Count {
   const total = (count.sets ?? 1) * count.graphs;
   if (total >= 1 && total <= MOST_GRAPHS && count.keep !== 0) return count;
   throw inputError(
-    `--count ${text}: use N for N graphs, MxN for N graphs of each of M parameter sets, or K/N with --near to generate N and keep the K nearest; at most ${MOST_GRAPHS} graphs in total`,
+    `--count ${text}: use N for N graphs, MxN for N graphs for each of M parameter sets, or K/N with --near to generate N and keep the K nearest; at most ${MOST_GRAPHS} graphs in total`,
   );
 }
 
@@ -130,7 +130,7 @@ export function parameterSets(
   const wrong = lists.find(({ values }) => values.length !== length);
   if (wrong !== undefined) {
     throw inputError(
-      `${wrong.flag.written} has ${wrong.values.length} values for ${length} parameter sets: the numbers must be equal`,
+      `${wrong.flag.written} has ${wrong.values.length} values for ${length} parameter sets: give one value per set`,
     );
   }
   const key = deriveKey([Purpose.graph, ...seedWords(seed), PARAMETERS]);

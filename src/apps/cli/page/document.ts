@@ -37,7 +37,7 @@ function documentOf(parts: PageParts, data: string, allowed: readonly string[]):
   // The font is embedded in the file and loads immediately, so there is no need for a fallback font.
   const style = parts.style.replaceAll('font-display:optional', 'font-display:block');
   if (/<\/style|\r/i.test(style)) {
-    throw new Error('the style has an end tag, or a carriage return, in it');
+    throw new Error('the stylesheet contains an end tag or a carriage return');
   }
   const policy = [
     "default-src 'none'",
@@ -74,7 +74,7 @@ function documentOf(parts: PageParts, data: string, allowed: readonly string[]):
 /** Escapes a string for embedding in a script element. An end tag closes the element even inside a string literal. */
 function insideScript(text: string): string {
   if (/<!--|\r/.test(text)) {
-    throw new Error('a script has the beginning of a comment, or a carriage return, in it');
+    throw new Error('a script contains the start of an HTML comment or a carriage return');
   }
   return text.replaceAll(/<\/(script)/gi, '<\\/$1');
 }

@@ -86,7 +86,7 @@ export async function gather(
     listed += runs.length;
     if (listed > MOST_RUNS) {
       throw inputError(
-        `an exported page can have at most ${MOST_RUNS} runs: name fewer simulations`,
+        `an exported page can have at most ${MOST_RUNS} runs: select fewer simulations`,
       );
     }
     const plays: ExportedPlay[] = [];
@@ -100,13 +100,13 @@ export async function gather(
       const problem = playProblem(host);
       if (problem !== null) {
         throw inputError(
-          `${folder} cannot be exported, because ${problem}: name other simulations, or use gossip serve`,
+          `${folder} cannot be exported, because ${problem}: select other simulations, or use gossip serve`,
         );
       }
       weighed += host.weights?.length ?? 0;
       if (weighed > MOST_WEIGHTS) {
         throw inputError(
-          'the weights of these simulations are too large for one file: name fewer simulations',
+          'the weights of these simulations are too large for one file: select fewer simulations',
         );
       }
       const on = await graphOf(folder, graph, host);
@@ -197,13 +197,13 @@ function refuse(
 ): void {
   if (manifest === '') {
     throw inputError(
-      `${folder} has no manifest, so its seed is unknown and its runs cannot be replayed: name other simulations`,
+      `${folder} has no manifest, so its seed is unknown and its runs cannot be replayed: select other simulations`,
     );
   }
   const large = graphs.find(({ nodes }) => nodes > MOST_NODES);
   if (large === undefined) return;
   throw inputError(
-    `${folder} has runs on ${large.name} with ${large.nodes} nodes, but an exported page supports at most ${MOST_NODES}: name other simulations, or use gossip serve`,
+    `${folder} has runs on ${large.name} with ${large.nodes} nodes, but an exported page supports at most ${MOST_NODES}: select other simulations, or use gossip serve`,
   );
 }
 

@@ -29,7 +29,7 @@ export async function roomInCluster(flags: KubernetesFlags): Promise<ClusterRoom
     return await ask(flags, isNamed ? {} : BRIEFLY);
   } catch (error) {
     if (isNamed || !(error instanceof GossipError)) throw error;
-    const fits = `Whether it fits a cluster is unknown, because no cluster answered: ${error.message}.`;
+    const fits = `Whether it fits a cluster is unknown, because no cluster responded: ${error.message}.`;
     return { limits: {}, fits };
   }
 }

@@ -77,7 +77,7 @@ function holderLines(
       `${each}; ${podText(holders)}`,
     ],
     ...(runner === null ? [] : [['runner', manyText(1, 'pod'), podText(runner)] as const]),
-    ['machines', countText(machines), 'assumed in the estimate of the time'],
+    ['machines', countText(machines), 'assumed for the time estimate'],
     [
       'addresses',
       countText(pods),
@@ -91,11 +91,11 @@ function holderLines(
 }
 
 const LOOPS: Readonly<Record<Needs['loops'][number], string>> = {
-  lanes: 'in WebAssembly if it is available, or else the general loop',
-  fast: 'in WebAssembly if it is available, or else the general loop',
+  lanes: 'WebAssembly if available, otherwise the general loop',
+  fast: 'WebAssembly if available, otherwise the general loop',
   general: 'exchange by exchange, since no faster loop supports these settings',
-  events: 'event by event, in time',
-  shards: 'each host plays its own nodes',
+  events: 'event by event, as a timed simulation',
+  shards: 'each host simulates its own nodes',
 };
 
 function commonLines(
@@ -123,21 +123,19 @@ function commonLines(
 function roundsText({ tried, unfinished }: RoundsEstimate): string {
   if (tried === 0)
     return 'rough guess from the number of nodes, which is too large for a pilot run';
-  if (unfinished > 0)
-    return `at least; ${unfinished} of ${manyText(tried, 'pilot run')} did not finish in time`;
+  if (unfinished > 0) return `at least; ${unfinished} of ${manyText(tried, 'pilot run')} timed out`;
   return `estimated from ${manyText(tried, 'pilot run')} in memory`;
 }
 
 function eventsText({ tried, unfinished }: RoundsEstimate): string {
   const guess = 'rough guess from the graph and the settings';
   if (tried === 0) return `${guess}, which are too large for a pilot run`;
-  if (unfinished > 0)
-    return `${guess}; ${unfinished} of ${manyText(tried, 'pilot run')} did not finish in time`;
+  if (unfinished > 0) return `${guess}; ${unfinished} of ${manyText(tried, 'pilot run')} timed out`;
   return `counted in ${manyText(tried, 'pilot run')} in memory`;
 }
 
 function timeText({ starting, measuring, configuring, playing, storing }: Needs['time']): string {
-  const parts = { starting, measuring, configuring, playing, storing };
+  const parts = { starting, measuring, configuring, running: playing, storing };
   return Object.entries(parts)
     .filter(([, seconds]) => seconds >= 0.05)
     .map(([name, seconds]) => `${name} ${secondsText(seconds)}`)

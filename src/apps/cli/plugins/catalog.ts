@@ -70,7 +70,7 @@ export function describeFeatures({ aggregates, keepsMean, supports }: ProtocolRo
 } {
   return {
     computed: aggregates.map((aggregate) =>
-      aggregate === 'mean' && !keepsMean ? 'mean (about)' : aggregate,
+      aggregate === 'mean' && !keepsMean ? 'mean (approx.)' : aggregate,
     ),
     features: (['synchronous', 'fanOut', 'interest'] as const)
       .filter((feature) => supports[feature])

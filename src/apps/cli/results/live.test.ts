@@ -46,7 +46,7 @@ test('verify names a changed row and a damaged trace, and checks the other runs'
     [key, bytesOf(key).toString().replace(from, to)] as const;
   const cases: [string, string | Uint8Array | null, RegExp][] = [
     ...DAMAGED_TRACES,
-    [traceOf(2), null, /run-2\/\S+ is missing, and a live run does not follow from its seed/],
+    [traceOf(2), null, /run-2\/\S+ is missing, and a live run cannot be reproduced from its seed/],
     [
       ...changed(`${FOLDER}/_gossip/10-nodes/runs-2-2.jsonl`, /"mean_ms":[\d.]+/, '"mean_ms":1'),
       /runs-2-2\.jsonl, line 1, field mean_ms: stored 1, recomputed \d\d/,
@@ -90,12 +90,12 @@ test('an archive with a damaged trace, or a trace of no live run, is refused who
   const [other] = readdirSync(PREDICTED);
   const cases: [string, string, Uint8Array, RegExp][] = [
     ...DAMAGED_TRACES.map((one): (typeof cases)[0] => [LIVE, ...one]),
-    [LIVE, traceOf(6), bytesOf(traceOf(1)), /is not an object of 10-nodes-default/],
+    [LIVE, traceOf(6), bytesOf(traceOf(1)), /does not belong to the simulation 10-nodes-default/],
     [
       PREDICTED,
       `${other}/_gossip/calls/run-1/calls-default_trace.csv.gz`,
       bytesOf(traceOf(1)),
-      /is not an object of calls-default/,
+      /does not belong to the simulation calls-default/,
     ],
   ];
   for (const [results, key, content, expected] of cases) {

@@ -94,7 +94,7 @@ export function createNotFoundError(
   const { simulation, algorithm, graph } = flags;
   if (simulation === undefined && algorithm === undefined && graph === undefined) {
     return inputError(
-      `there is no simulation in ${where}: name the folder or s3://bucket that was used as --results`,
+      `there is no simulation in ${where}: pass the folder or s3://bucket that was used as --results`,
     );
   }
   const names = simulation === undefined ? '' : ` ${simulation.join(' or ')}`;
@@ -119,7 +119,7 @@ export async function oneSimulation(
   if (found.length === 1) return found[0];
   const folders = found.slice(0, 20).map(({ folder }) => folder);
   throw inputError(
-    `there are ${found.length} simulations${name === undefined ? '' : ` with the name ${name}`} in ${location.storage.describe()}: name the folder of one: ${folders.join(', ')}${found.length > 20 ? ' …' : ''}`,
+    `there are ${found.length} simulations${name === undefined ? '' : ` with the name ${name}`} in ${location.storage.describe()}: specify one of these folders: ${folders.join(', ')}${found.length > 20 ? ' …' : ''}`,
   );
 }
 

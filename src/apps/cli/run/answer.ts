@@ -75,7 +75,7 @@ function refuseSeveralParts(plans: readonly SimulationPlan[]): void {
     if (new Set(same.map(({ connection, words }) => connection && words.join())).size === 1)
       continue;
     throw inputError(
-      `--with-measures: the Simulations play different parts of ${name}, whose measures differ; run them without this flag, then use gossip results --format table --with-measures`,
+      `--with-measures: the Simulations run on different components of ${name}, whose measures differ; run them without this flag, then use gossip results --format table --with-measures`,
     );
   }
 }

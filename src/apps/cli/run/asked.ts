@@ -40,7 +40,7 @@ export async function askedFor(
 ): Promise<readonly PlannedSimulation[]> {
   if (paths.length === 0 && (flags.nodes ?? flags.nodeTable) === undefined) {
     throw inputError(
-      'no graphs: name files or folders, such as examples/karate.yaml, or a number of nodes, such as --nodes 200',
+      'no graphs: pass files or folders, such as examples/karate.yaml, or a number of nodes, such as --nodes 200',
     );
   }
   const strategies = openNamedCode(flags);
@@ -74,7 +74,7 @@ async function planAll(
   }
   if (paths.length > 0 && simulations.length + graphs.length === 0) {
     throw inputError(
-      `there is no graph in ${paths.join(', ').slice(0, 200)}: name a file with one, such as examples/karate.yaml`,
+      `there is no graph in ${paths.join(', ').slice(0, 200)}: pass a graph file, such as examples/karate.yaml`,
     );
   }
   const { complete, implied } = await nodeDataOf(flags);
@@ -149,7 +149,7 @@ const WORDS = ['louvain', 'planted'];
 
 const CHOICES = {
   communities:
-    'louvain, planted, or a file or a node attribute with the community of each node; only the two words can be listed',
+    'louvain, planted, or a file or a node attribute with the community of each node; a list may contain only louvain and planted',
   values: 'a table or a node attribute with the value of each node',
 };
 

@@ -198,16 +198,19 @@ test('a warning about an algorithm is printed once for all combinations', () =>
 test('refuses lists that make no sense, and stores nothing', () =>
   inFolder({}, async (folder) => {
     for (const [flags, message] of [
-      ['--repetitions 5,10', 'It takes one value: fewer repetitions are the first runs of more'],
+      [
+        '--repetitions 5,10',
+        'It takes one value: a larger number of repetitions includes the runs of a smaller one',
+      ],
       ['--visualize true,false', 'It takes one value: pictures do not change the runs'],
       ['--loss 0.1,0.10', 'A value is given twice'],
       ['--fan-out 1..3,2', 'A value is given twice'],
       ['--protocol push,', 'It has an empty item'],
-      ['--loss 0..0.3', 'list other numbers one by one'],
+      ['--loss 0..0.3', 'list other numbers individually'],
       ['--fan-out 1..3?', 'remove the "?"'],
       ['--fan-out 0..3', 'from 1 to 1000'],
       ['--seed 1..1000000000000', 'at most 1000 values'],
-      ['--interest blind,coin,1..4', 'A study can compare several rules'],
+      ['--interest blind,coin,1..4', 'To compare several rules'],
       [
         '--seed 1..1000 --fan-out 1..1000 --max-rounds 1..1000',
         'more than 10000 simulations (--fan-out: 1000, --seed: 1000, --max-rounds: 1000)',

@@ -46,7 +46,7 @@ test('crashes on a sparse graph give a mean of a few rounds, and the reason', ()
     await printed('compare', folder, '--report', report);
     assert.match(
       readFileSync(report, 'utf8'),
-      /12 of which did not converge; in 12, nodes were cut off/,
+      /12 of which did not converge; in 12, nodes were permanently cut off/,
     );
   }));
 
@@ -111,7 +111,10 @@ test('the same command continues an earlier simulation under its rule, and says 
     cpSync(HALF, folder, { recursive: true });
     const text = await printed('run', ...SAME, '--results', folder);
     assert.equal(filesBelow(folder), filesBelow(EARLIER));
-    assert.match(text, 'friends-default was started by an earlier version and keeps its rule');
+    assert.match(
+      text,
+      "friends-default was started by an earlier version and keeps that version's stopping rule",
+    );
     assert.match(text, /3 of 5 did not converge.*Crashes may have cut nodes off/s);
     assert.not.match(text, 'or until no value can change');
     const more = await printed(
@@ -155,7 +158,10 @@ test('runs with and without the rule share neither a folder nor a sample', async
       const manifest = join(from, FOLDER, 'manifest.json');
       const { code, stderr } = await gossip('run', '--from', manifest, '--results', folder);
       assert.is(code, 2);
-      assert.match(stderr, `the same simulation with another rule: its runs ${rule} when`);
+      assert.match(
+        stderr,
+        `the same simulation with a different stopping rule: its runs ${rule} when`,
+      );
       assert.equal(filesBelow(folder), filesBelow(into));
     });
   }

@@ -134,7 +134,7 @@ test('--from uses the graph in the results if its file was edited or deleted', (
 
 refuses('with a flag that changes the simulation', () => ['--seed', '3'], '--seed', '--from');
 refuses(
-  'if the manifest is not JSON',
+  'if the manifest can only be not JSON',
   (_, manifest) => void writeFileSync(manifest, 'no'),
   'manifest.json',
 );
@@ -187,7 +187,7 @@ test('--from rejects a folder and asks for its manifest.json', () =>
   inFolder({}, async (folder) => {
     const { code, stderr } = await gossip('run', '--from', folder);
     assert.is(code, 2);
-    assert.match(stderr, 'is a folder: name the manifest.json');
+    assert.match(stderr, 'is a folder: pass the manifest.json');
   }));
 
 test.run();

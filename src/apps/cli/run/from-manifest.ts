@@ -58,7 +58,7 @@ export async function repetitionOf(
   const isGiven = (path: string) => paths.some((one) => resolve(path).startsWith(resolve(one)));
   if (paths.length > 0 && !graphs.some((graph) => isGiven(graph.file))) {
     throw inputError(
-      `${paths.join(', ')}: no graph of ${file} found; without this argument, the graphs in its results are used`,
+      `${paths.join(', ')}: contains none of the graphs of ${file}; omit this argument to use the graphs stored with the results`,
     );
   }
   const plan = await planOfManifest(manifest, file, graphs, strategies);
@@ -92,7 +92,7 @@ async function bytesOf(file: string): Promise<Uint8Array> {
     return await readFile(file);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'EISDIR') {
-      throw inputError(`--from ${file} is a folder: name the manifest.json of a simulation`);
+      throw inputError(`--from ${file} is a folder: pass the manifest.json of a simulation`);
     }
     throw inputError(`--from ${file}: ${(error as Error).message}`, { cause: error });
   }

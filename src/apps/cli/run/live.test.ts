@@ -150,7 +150,7 @@ const REFUSED: readonly [flags: readonly string[], problem: RegExp][] = [
   [[...LIVE, '--trace', 'x.jsonl'], /--trace cannot .*_trace\.csv\.gz/],
   [['--live', '--on', 'kubernetes', '--trace', 'x.jsonl'], /--trace cannot .*_trace\.csv\.gz/],
   [[...LIVE, '--protocol', 'hyparview', '--overlay', 'x.txt'], /--overlay cannot/],
-  [[...LIVE, '--max-rounds', '3'], /maxRounds has no meaning in time/],
+  [[...LIVE, '--max-rounds', '3'], /maxRounds has no meaning in a timed simulation/],
 ];
 
 test('refuses what cannot be played live before it writes anything', () =>

@@ -23,7 +23,7 @@ export function refuseLive(plans: readonly SimulationPlan[], { trace, overlay }:
   }
   if (overlay !== undefined) {
     throw inputError(
-      '--overlay cannot be combined with --live: remove --live and --on for the overlay of a predicted run. Live runs store what their nodes believe of their peers with their results, in files that end in _trace.csv.gz',
+      '--overlay cannot be combined with --live: remove --live and --on to get the overlay of a simulated run. Live runs record what each node believes about its peers in result files that end in _trace.csv.gz',
     );
   }
   refuseLongTraces(plans);
@@ -45,7 +45,7 @@ export function checkSaveLatency(file: string | undefined, hasLiveRuns: boolean)
       cause,
     });
   }
-  throw inputError(`--save-latency: "${file}" names no file: use one such as latency.csv`);
+  throw inputError(`--save-latency: "${file}" is not a file name: use a name such as latency.csv`);
 }
 
 /** Counts down the wall-clock time that the remaining live runs will take. */

@@ -81,7 +81,10 @@ test('prints a notice about estimates for JSON and CSV, which have no errors', (
     const args = ['--repetitions', '1', '--max-rounds', '1', '--results', join(folder, 'results')];
     const measured = ['--with-measures', 'averagePathLength', '--format', 'csv'];
     const { stderr } = await gossip('run', join(folder, 'large.txt'), ...args, ...measured);
-    assert.match(stderr, /^gossip: large: numbers with an error are estimated from \d+ of 25000/m);
+    assert.match(
+      stderr,
+      /^gossip: large: values shown with an error are estimated from \d+ of 25000/m,
+    );
     assert.match(stderr, /^gossip: large: estimated: averagePathLength ± \d+/m);
   }));
 

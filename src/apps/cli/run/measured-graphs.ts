@@ -43,7 +43,7 @@ export async function measureGraphs(
     // Several different graphs can share a name only if --nodes generated them.
     if (others.some((other) => kindOf(other) !== kindOf(first))) {
       notice(
-        `${name} is not measured, since it stands for several graphs: gossip results --with-measures measures that of each run`,
+        `${name} is not measured, because the name refers to several graphs: use gossip results --with-measures to measure the graph of each run`,
       );
       measured.set(name, new Map());
       continue;

@@ -30,7 +30,7 @@ test('one run of swim is answered in sentences, with the names that Consul has',
       assert.match(text, /go to other regions\..*by kind: .*syncs of whole member lists \d/s);
       assert.not.match(text, /ping_req|nack/);
       assert.match(text, '(gossip_lan): probe_interval 1s, probe_timeout 500ms');
-      assert.match(text, 'With swim, member lists count uncompressed');
+      assert.match(text, 'With swim, member lists are counted uncompressed');
       assert.not.match(text, /peers|item|Nothing fails|no setting/);
       const [head, row] = (await compare('--format', 'csv')).split('\n');
       assert.match(head, /,ranked_by,.*,false_deaths_high,false_deaths_events,/);
@@ -96,21 +96,21 @@ test('a trend of detection times has the false alarms beside it', () =>
   played('--protocol swim --crash 0,1@2s --duration 20s', async (_, compare) => {
     const text = await compare();
     assert.match(text, /False alarms per node and hour.*\n +1 +0 \(at most/s);
-    assert.not.match(text, 'is no crash');
+    assert.not.match(text, 'means no crash');
   }));
 
 test('a restart that nobody marks is not blamed on the duration', () =>
   played('--protocol swim --restart 1@1s-3s --duration 20s', (text) => {
     assert.match(text, /or the node came back.*restarts soon enough is never marked failed/s);
     assert.not.match(text, 'A longer --duration');
-    assert.match(text, 'so they depend on the duration');
+    assert.match(text, 'so rates depend on the duration');
   }));
 
 test('a short warm-up of hyparview is named, and its traffic is told by purpose', async () => {
   const flags = '--protocol hyparview --items 1 --duration 5s';
   await played(`${flags} --warm-up 2s --explain`, (text) => {
-    assert.match(text, `much less than the default of ${hyparview.warmUp / 1000}s`);
-    assert.match(text, /by kind: (?=.*items \d)(?=.*upkeep of the overlay \d)/);
+    assert.match(text, `much shorter than the default of ${hyparview.warmUp / 1000}s`);
+    assert.match(text, /by kind: (?=.*items \d)(?=.*overlay maintenance \d)/);
   });
   await played(flags, (text) => assert.not.match(text, 'settled'));
 });

@@ -241,9 +241,9 @@ test('an alias gives the same simulation as the name of its parameter', async ()
 
 test('names what is wrong with a table or a selection', async () => {
   for (const [flags, table, problem] of [
-    ['', 'a,5\nb,6\n', /line 1: "5" is no name of a column/],
+    ['', 'a,5\nb,6\n', /line 1: "5" is not a valid column/],
     ['', 'count,class\n1.5,a\n', /t.csv, line 2: the count is "1.5"/],
-    ['', 'class,count\na,2\nb,3\nTotal,5\n', /line 4: the row "Total" seems to sum up/],
+    ['', 'class,count\na,2\nb,3\nTotal,5\n', /line 4: the row "Total" looks like a total of/],
     ['', 'node;upload_mbit\na;8,5\nb;1.000\n', /"1.000" has a point, but "8,5"/],
     ['', 'count\n2000000\n', /the limit is 1000000/],
     ['', 'node,class\na,x\n', /at least 2/],
@@ -263,7 +263,7 @@ test('names what is wrong with a table or a selection', async () => {
     ['--crash tier=a@1s', GROUPS, /no attribute "tier"/],
     ['--crash class!=home+dc@1s', GROUPS, /selects no node/],
     ['--partition 1:inbound:one-way@1s-2s', GROUPS, /remove both/],
-    ['--partition 1:inbound:udp@1s-2s', GROUPS, /none of :one-way/],
+    ['--partition 1:inbound:udp@1s-2s', GROUPS, /not valid: use :one-way/],
   ])
     assert.match(
       (await flood(`--node-table t.csv ${flags}`.trim(), { 't.csv': table })).stderr,

@@ -103,7 +103,7 @@ export async function playOnKubernetes(
       interruption.stop();
       await print(finished, answer, storage);
       if (complete.some(({ status }) => status.lateRuns))
-        console.error(`gossip: to keep time in a cluster, ${LATE_FIX}`);
+        console.error(`gossip: to avoid late runs in a cluster, ${LATE_FIX}`);
       printResults(
         storage,
         finished.map(({ plan }) => plan),
@@ -149,7 +149,7 @@ async function readFinished(
     const place = `${storage.describe()}/${folder}`;
     throw new GossipError(
       'failed',
-      `the results of ${name} are in ${place}, not in ${plan.folder} as expected: the cluster has another version of gossip; show them with gossip results ${shellPath(place)} --format table`,
+      `the results of ${name} are in ${place}, not in ${plan.folder} as expected: the cluster runs a different version of gossip; show them with gossip results ${shellPath(place)} --format table`,
     );
   }
   const rows: RunRow[] = [];

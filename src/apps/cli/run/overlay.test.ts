@@ -46,10 +46,13 @@ test('--overlay keeps the names of the nodes in each format, and replaces an ear
 test('--overlay says what becomes of nodes that are down or alone, and of one-sided links', () =>
   inFolder(FILES, async (folder) => {
     const down = await run(folder, 'names.txt', 'out.yaml', '--crash', '1@0s');
-    assert.match(down.stderr, '3 nodes and 3 edges. Left out, since they are down: 1 node\n');
+    assert.match(down.stderr, '3 nodes and 3 edges. Omitted because they are down: 1 node\n');
     const cut = ['--partition', '0.25@0s-900s', '--duration', '800s'];
     const listed = await run(folder, 'names.txt', 'out.txt', ...cut);
-    assert.match(listed.stderr, '3 nodes and 3 edges. Left out for lack of a neighbor: 1 node');
+    assert.match(
+      listed.stderr,
+      '3 nodes and 3 edges. Omitted because they have no neighbor: 1 node',
+    );
     for (const file of ['out.adjlist', 'out.yaml']) {
       const { stderr } = await run(folder, 'names.txt', file, ...cut);
       assert.match(stderr, '4 nodes and 3 edges. Without a neighbor: 1 node');
@@ -58,7 +61,7 @@ test('--overlay says what becomes of nodes that are down or alone, and of one-si
     // Only one end of a link has sent a shuffle over it by then.
     const early = ['--partition', '0.25@0s-900s', '--duration', '80s', '--items', '0'];
     const { stderr } = await run(folder, 'names.txt', 'out.yaml', ...early);
-    assert.match(stderr, /Edges that only one of their nodes has in its view: [123]/);
+    assert.match(stderr, /Edges that are in the view of only one endpoint: [123]/);
   }));
 
 test('--overlay refuses what it cannot write, before anything is stored', () =>
@@ -67,7 +70,12 @@ test('--overlay refuses what it cannot write, before anything is stored', () =>
       ['names.txt', 'names.txt', [], /this file exists and is not an overlay/],
       ['names.txt', 'out.gexf', [], /it must end in one of \.yaml, /],
       ['names.txt', 'no/out.txt', [], /cannot write this file/],
-      ['blanks.csv', 'out.txt', [], /cannot hold the name .ann lee.; use a file that ends in/],
+      [
+        'blanks.csv',
+        'out.txt',
+        [],
+        /cannot represent the node name .ann lee.; use a file that ends in/,
+      ],
       ['names.txt', 'out.txt', ['--on', 'kubernetes'], /--overlay requires --on memory/],
     ]) {
       const { code, stderr } = await run(folder, graph, file, ...flags);
@@ -76,7 +84,7 @@ test('--overlay refuses what it cannot write, before anything is stored', () =>
     }
     const swim = ['--nodes', '5', '--protocol', 'swim', '--results', join(folder, 'results')];
     const { stderr } = await gossip('run', ...swim, '--overlay', join(folder, 'out.txt'));
-    assert.match(stderr, /partial views .* such as --protocol hyparview/);
+    assert.match(stderr, /partial views .* as in --protocol hyparview/);
     assert.equal(filesBelow(folder), FILES);
   }));
 

@@ -48,7 +48,7 @@ export async function writeOverlay(
   const plan = plans.find(({ timedKind }) => timedKind?.views === 'partial');
   if (plan === undefined) {
     throw inputError(
-      '--overlay writes the neighbors that a membership protocol with partial views has chosen: use one, such as --protocol hyparview, or leave out --overlay',
+      '--overlay writes the neighbors that a membership protocol with partial views has chosen: use such a protocol, as in --protocol hyparview, or remove --overlay',
     );
   }
   const { graph } = plan.graphs[0].source;
@@ -68,15 +68,15 @@ export async function writeOverlay(
     const alone = nodesOf(overlay).filter((node) => degreeOf(overlay, node) === 0).length;
     const lacking = format === 'edgelist' ? alone : 0;
     const remarks = [
-      [oneSided, `Edges that only one of their nodes has in its view: ${oneSided}`],
+      [oneSided, `Edges that are in the view of only one endpoint: ${oneSided}`],
       [
         graph.nodeCount - overlay.nodeCount,
-        `Left out, since they are down: ${manyText(graph.nodeCount - overlay.nodeCount, 'node')}`,
+        `Omitted because they are down: ${manyText(graph.nodeCount - overlay.nodeCount, 'node')}`,
       ],
       [alone - lacking, `Without a neighbor: ${manyText(alone, 'node')}`],
       [
         lacking,
-        `Left out for lack of a neighbor: ${manyText(alone, 'node')}, which .adjlist and .yaml keep`,
+        `Omitted because they have no neighbor: ${manyText(alone, 'node')} (.adjlist and .yaml files keep such nodes)`,
       ],
     ].flatMap(([count, remark]) => (count === 0 ? [] : [remark]));
     const size = `${manyText(overlay.nodeCount - lacking, 'node')} and ${manyText(overlay.edgeCount, 'edge')}`;
@@ -96,7 +96,7 @@ function formatOf(file: string, { labels }: Graph): string {
   const odd = format === 'yaml' ? undefined : labels?.find((label) => !WORD.test(label));
   if (odd === undefined) return format;
   throw inputError(
-    `--overlay ${file}: a list cannot hold the name ${quoted(odd)}; use a file that ends in .yaml`,
+    `--overlay ${file}: an edge list or adjacency list cannot represent the node name ${quoted(odd)}; use a file that ends in .yaml`,
   );
 }
 

@@ -65,27 +65,27 @@ withFiles('plays the largest part as a file with only this part, and says so', a
     whole.stdout,
     'Runs on islands used the largest of 3 parts, with 5 of 10 nodes left out.',
   );
-  assert.match(whole.stderr, 'the results are about only 5 of its 10 nodes');
+  assert.match(whole.stderr, 'the results cover only 5 of its 10 nodes');
   assert.equal((await run('./islands.txt --connect largest')).files, whole.files);
   assert.is((await run('./islands.txt --connect largest --max-rounds 9')).row.nodes, '5');
 });
 
-withFiles('nodes keep their numbers', async ({ run }) => {
+withFiles('nodes keep their indices', async ({ run }) => {
   const { row, stderr } = await run('./numbers.txt --start numbers');
   assert.equal([row.nodes, row.left_out_nodes, row.value], ['4', '2', '2']);
-  assert.not.match(stderr, 'about only');
+  assert.not.match(stderr, 'cover only');
 });
 
 withFiles('plays the part of named sources', async ({ run }) => {
   const { row, stdout } = await run('./islands.txt --start source --source max,kim');
   assert.equal([row.nodes, row.left_out_nodes, row.converged], ['3', '7', 'true']);
-  assert.match(stdout, "the source's part, one of 3, with 7 of 10 nodes left out");
+  assert.match(stdout, "the source's component, one of 3, with 7 of 10 nodes left out");
 });
 
 withFiles('refusals name flags that work', async ({ run, said }) => {
   for (const [line, words] of [
-    ['--start source --source ann,kim', /the sources ann and kim are in different parts/],
-    ['--start source --sources 6', /has 5 nodes\. What is played of islands is the largest of 3/],
+    ['--start source --source ann,kim', /the sources ann and kim are in different components/],
+    ['--start source --sources 6', /has 5 nodes\. Runs on islands is the largest of 3/],
     ['./crash.yaml', /zoe .* 5 of 10 nodes left out/],
   ]) {
     const { code, stderr } = await said(`run ./islands.txt ${line} --results ./none`);
@@ -101,7 +101,7 @@ withFiles('refusals name flags that work', async ({ run, said }) => {
 withFiles('joins the parts in the same way for every seed and algorithm', async ({ run, said }) => {
   const { row, stdout } = await run('./islands.txt --connect edges');
   assert.equal([row.nodes, row.edges, row.added_edges, row.converged], ['10', '10', '2', 'true']);
-  assert.match(stdout, '3 parts, joined by 2 random edges');
+  assert.match(stdout, '3 components, joined by 2 random edges');
   const other = await said(
     'run ./islands.txt --connect edges --algorithm default_memory --seed 2 --format csv --results ./other',
   );
@@ -111,10 +111,10 @@ withFiles('joins the parts in the same way for every seed and algorithm', async 
 withFiles('plays all parts with --max-rounds, with the id of earlier versions', async ({ run }) => {
   const { row, files, stderr } = await run('./islands.txt --max-rounds 9');
   assert.equal([row.id, row.nodes, row.left_out_nodes], ['fa806ff3', '10', undefined]);
-  assert.match(stderr, 'all its 3 parts are played, since maxRounds is given');
+  assert.match(stderr, 'all its 3 parts are simulated because maxRounds is set');
   const asked = await run('./islands.txt --max-rounds 9 --connect none');
   assert.equal(asked.files, files);
-  assert.not.match(asked.stderr, 'since maxRounds');
+  assert.not.match(asked.stderr, 'simulated because maxRounds');
 });
 
 withFiles('--connect changes no byte of a connected graph', async ({ run }) => {
@@ -211,7 +211,7 @@ withFiles(
   async ({ said }) => {
     const { code, stderr } = await said('run ./all.yaml --with-measures density --results ./none');
     assert.is(code, 2);
-    assert.match(stderr, 'the Simulations play different parts of g');
+    assert.match(stderr, 'the Simulations run on different components of g');
   },
   {
     'all.yaml': [
@@ -227,7 +227,7 @@ withFiles(
   async ({ said }) => {
     const { code, stdout, stderr } = await said('study ./study.yaml --results ./results');
     assert.is(code, 0, stderr);
-    assert.match(stdout, '3 parts, joined by 2 random edges');
+    assert.match(stdout, '3 components, joined by 2 random edges');
   },
   {
     ...FILES,

@@ -46,12 +46,15 @@ test('rejects missing and incomplete planted communities', async () => {
   assert.match(await play('none', '', ...planted), /planted, but the graph none has none/);
   assert.match(
     await play('far', '  communities: 0,1,999999999,0,0,0\n', ...planted),
-    /has "999999999" among them: each must be an integer from 0 to 9999999/,
+    /has "999999999" among its communities: each must be an integer from 0 to 9999999/,
   );
-  assert.match(await play('few', '  communities: 0,1\n', ...planted), /has 2 of them for 6 nodes/);
+  assert.match(
+    await play('few', '  communities: 0,1\n', ...planted),
+    /has 2 community entries for 6 nodes/,
+  );
   assert.match(
     await play('wrong', '  communities: 0,1,x,0,0,0\n', ...planted),
-    /has "x" among them/,
+    /has "x" among its communities/,
   );
 });
 

@@ -168,11 +168,11 @@ function goingOnLive(
   { resume, from, results = DEFAULT_RESULTS }: RunFlags,
 ): string {
   if (resume) return SAME_COMMAND;
-  if (finished === 0) return 'To measure, run the same command again.';
+  if (finished === 0) return 'To start the measurement, run the same command again.';
   if (from === undefined)
     return 'To continue, run the same command with --resume; without it, a new measurement begins.';
   if (results.startsWith('s3://'))
-    return 'To continue, run the command that made the manifest, with this --results and --resume.';
+    return 'To continue, run the command that created the manifest, with this --results and --resume.';
   return `To continue, run the same command with --from ${shellWord(join(results, manifestKey(folder)))}`;
 }
 

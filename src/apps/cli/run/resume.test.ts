@@ -99,7 +99,10 @@ test('--resume rejects a simulation with another name, spec, graph or seed', () 
     for (const other of others) {
       const { code, stderr } = await gossip(...other, '--resume');
       assert.is(code, 2);
-      assert.match(stderr, /\(1 with this name has another spec, other graphs or another seed\)/);
+      assert.match(
+        stderr,
+        /\(1 with this name has a different spec, different graphs or a different seed\)/,
+      );
     }
     const { code, stderr } = await gossip(...args, '--resume', '--from', 'manifest.json');
     assert.is(code, 2);

@@ -113,7 +113,7 @@ function describeEarlier(earlier: SimulationPlan, current: SimulationPlan): stri
     ),
     (['algorithm', 'protocol'] as const).some(
       (code) => current[code].imports && !earlier[code].imports,
-    ) && 'no record of the files that its code imports, so a change in them goes unnoticed',
+    ) && 'no record of the files that its code imports, so changes to them are not detected',
   ];
   return `--resume: ${earlier.folder} continues as it was started, with ${new Intl.ListFormat('en').format(differences.filter((text) => typeof text === 'string'))}. Without --resume, this command starts a new simulation`;
 }
@@ -184,7 +184,7 @@ function createNotFoundError(
   const hint =
     others === 0
       ? ''
-      : ` (${others} with this name ${others === 1 ? 'has' : 'have'} another spec, other graphs or another seed)`;
+      : ` (${others} with this name ${others === 1 ? 'has' : 'have'} a different spec, different graphs or a different seed)`;
   return inputError(
     `--resume: found no ${names} to resume in ${storage.describe()}${hint}; start without --resume`,
   );

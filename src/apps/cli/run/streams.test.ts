@@ -61,7 +61,7 @@ test('a burst overflows the 32 frames that wait behind the one being written', a
 test('the fix for a backlog in congestion windows works', async () => {
   const flags = '--protocol flood --item-size 1MB --loss 0.05';
   const { stdout } = await run(flags);
-  const [, fix] = /to fix this, let it drain with (.+)\.$/m.exec(stdout);
+  const [, fix] = /to fix this, let the backlog drain with (.+)\.$/m.exec(stdout);
   const { runs } = await run(`${flags} ${fix}`);
   assert.equal([runs[0].delivered, runs[0].backlog_bytes], [1, 0]);
 });
@@ -78,8 +78,8 @@ test('a saturated uplink is not taken for a small window', async () => {
 
 test('a run that outlasts all retries after a cut is not cut short', async () => {
   const flags = '--protocol flood --partition 0.5@0s-41s --items 2 --item-interval 42s --duration';
-  assert.match((await run(`${flags} 54s`)).stdout, 'more may have been on its way');
-  assert.not.match((await run(`${flags} 65s`)).stdout, 'more may have been on its way');
+  assert.match((await run(`${flags} 54s`)).stdout, 'more may have been in transit');
+  assert.not.match((await run(`${flags} 65s`)).stdout, 'more may have been in transit');
 });
 
 test('the answer says if only some rows count copies for unreachable peers', async () => {

@@ -32,7 +32,7 @@ const SENTENCES = {
   t99: 't99: first round',
   tolerance: 'within the tolerance',
   speedUp: 'speed-up: mean rounds of default / that of the row',
-  unpaired: 'Runs with another seed than their baseline are not paired',
+  unpaired: 'Runs with a different seed from their baseline are not paired',
   noSpeedUp: 'No speed-up (-)',
   intervals: /^95 % intervals apply to further runs/m,
   sameValues: 'with the same start values',
@@ -41,8 +41,8 @@ const SENTENCES = {
   sameNodes: 'from the same informed nodes',
   newNode: 'each from a newly drawn informed node',
   fewRuns: 'need at least 5 repetitions',
-  sample: / to further graphs if these are a random sample/,
-  fewGraphs: 'Their interval needs at least 5 graphs',
+  sample: / to further graphs if the simulated graphs are a random sample/,
+  fewGraphs: 'An interval for this mean needs at least 5 graphs',
   sizes: 'If graphs differ in size',
   common: 'The speed-up over all graphs is the geometric mean',
   range: 'has the range of their speed-ups',
@@ -62,7 +62,7 @@ const SENTENCES = {
   faults: /loss 0.1;.* partition \(?share 0.5/,
   reached: 'reached: share of all nodes that hold the final value at the end.',
   late: 'The partition in round 9000 had no effect on 30 of 30 runs, which ended earlier.',
-  nearMean: 'With protocol push, nodes agree on a value that can differ much from the mean.',
+  nearMean: 'With protocol push, nodes agree on a value that can differ greatly from the mean.',
 } as const;
 type Sentence = keyof typeof SENTENCES;
 
@@ -230,7 +230,7 @@ for (const [args, sentences] of CASES) {
       );
       const isUsualEnd = expected.includes('agree') || expected.includes('agreeUp');
       assert.is(short.includes('Runs last until'), !isUsualEnd, short);
-      assert.match(short, /\n--explain says more\.\n$/);
+      assert.match(short, /\n--explain for details\.\n$/);
     }));
 }
 

@@ -35,7 +35,7 @@ export async function traceFirstRun(
   const plan = plans.find(({ timedKind }) => timedKind !== undefined);
   if (plan === undefined) {
     throw inputError(
-      '--trace writes the messages of a run in time: add --latency, or use --history for the values of each round',
+      '--trace writes the messages of a timed run: add --latency, or use --history for the values of each round',
     );
   }
   const { host } = await setupOf(plan, { history: 'none' }, 0, 0, options, false);
@@ -110,7 +110,7 @@ export function openOutput(output: Output, file: string): number {
   } catch (error) {
     throw fileError(output, file, error);
   }
-  throw inputError(`${flag} ${file}: this file exists and is not ${noun}; name another file`);
+  throw inputError(`${flag} ${file}: this file exists and is not ${noun}; choose another file`);
 }
 
 function begins(file: string, beginning: string): boolean {

@@ -149,7 +149,9 @@ function noticeOnce(log: Log): (text: string) => void {
 
 function workerOf(text = '0'): number {
   if (/^\d{1,9}$/.test(text)) return Number(text);
-  throw inputError(`JOB_COMPLETION_INDEX is ${JSON.stringify(text)}: it must be a number from 0`);
+  throw inputError(
+    `JOB_COMPLETION_INDEX is ${JSON.stringify(text)}: it must be a non-negative integer`,
+  );
 }
 
 /**

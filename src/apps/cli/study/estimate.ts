@@ -51,14 +51,14 @@ export async function estimateStudy(
       ({ needs: { events } }) => events && (events.tried === 0 || events.unfinished > 0),
     );
     const guessed = isGuessed
-      ? ' Where those in time took too long, their work is a rough guess.'
+      ? ' For timed simulations whose pilot runs would take too long, the estimate is a rough guess.'
       : '';
     console.log(
       `\n${study.name}: ${manyText(runs, 'run')} on ${graphs}, estimated from a few pilot runs.${guessed} No results were stored.`,
     );
     if (until !== undefined) {
       console.log(
-        `This is for ${until.atMost} repetitions, the maximum of until. Fewer are used, but at least ${until.atLeast}, if they give all speed-ups the requested accuracy. Finding the number takes up to the same time again.`,
+        `This estimate assumes ${until.atMost} repetitions, the maximum that until allows. The study uses fewer, but at least ${until.atLeast}, if they give all speed-ups the requested accuracy. Determining the number can take as long again.`,
       );
     }
     for (const problem of problems) console.log(`Does not fit: ${problem}.`);

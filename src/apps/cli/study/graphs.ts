@@ -36,7 +36,7 @@ export async function graphsOfStudy(
   await attempt(['graphs'], () => {
     refuseDoubles(all);
     if (spec.graphs.length > 0 && all.length === 0 && errors.length === before)
-      throw inputError('these files have no graph');
+      throw inputError('these files contain no graph');
   });
   return all;
 }

@@ -25,7 +25,7 @@ export async function initStudy(file: string, person: Person | null): Promise<vo
     await writeFile(file, text, { flag: 'wx' });
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
-    const why = code === 'EEXIST' ? 'the file already exists: name another one' : message;
+    const why = code === 'EEXIST' ? 'the file already exists: choose another name' : message;
     throw inputError(why, { place: file, cause: error });
   }
 }

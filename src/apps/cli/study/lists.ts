@@ -134,6 +134,8 @@ function formOf(schema: z.ZodType, value: unknown): string | null {
         ]
       : []),
   ];
-  const several = isInt ? 'a list such as [1, 2] or a range such as 1..3' : 'a list of them in [ ]';
+  const several = isInt
+    ? 'a list such as [1, 2] or a range such as 1..3'
+    : 'a list of such numbers in square brackets';
   return `it must be ${isInt ? 'an integer' : 'a number'} ${bounds.join(' ')}${asList || `, or ${several}`}`;
 }

@@ -79,7 +79,7 @@ export function untilText(until: Accuracy, repetitions: number, comparison: Comp
     return `${repetitions} repetitions: all ${which} are accurate to ±${percent(known)} or better, ${confidence}`;
   }
   if (known === Infinity && plain.has('false_deaths'))
-    return `${repetitions} repetitions, the maximum (atMost): a rate without events has only an upper bound; a longer duration lowers it`;
+    return `${repetitions} repetitions, the maximum (atMost): no events were observed, so the rate has only an upper bound; a longer duration lowers that bound`;
   return `${repetitions} repetitions, the maximum (atMost): ${what('speed-ups')} are accurate only to ±${percent(known)} instead of ±${percent(until.ratioCI)}, ${confidence}`;
 }
 

@@ -61,8 +61,8 @@ test('reports a problem of many combinations once', () =>
       'clock: {rate: degree}',
     ],
     /line 3: protocol: protocol push-sum cannot compute the minimum: set aggregate: mean/,
-    /line 6: faults\.crash: it is unknown when nodes crash/,
-    /line 7: clock: only the schedule asynchronous has clocks/,
+    /line 6: faults\.crash: the crash time is missing/,
+    /line 7: clock: only to the asynchronous schedule/,
   ));
 
 test('reports no problem that only follows from another one', async () => {
@@ -83,7 +83,7 @@ test('refuses too many values before it combines them', async () => {
   await study(['graphs: path.txt', crash], /faults\.crash: it has more than 1000 values/);
   await study(
     ['graphs: path.txt', 'seed: 1..1000', 'fanOut: 1..1000', 'maxRounds: 1..1000'],
-    /^s\.yaml.*: the lists give more than 10000 simulations/,
+    /^s\.yaml.*: the lists result in more than 10000 simulations/,
   );
 });
 

@@ -54,8 +54,10 @@ const { family, seed: _, connect: __, ...parameters } = generateSpec.shape;
 /** Generated graphs. The fields are the flags of gossip generate. */
 const generated = z.strictObject({
   family,
-  seed: seed.default(0).describe('seed of the first graph; each further graph uses the next seed'),
-  count: z.union([z.int().min(1), text], 'it must be a number, or 4x3, or 5/100').default(1),
+  seed: seed.default(0).describe('seed of the first graph; each later graph uses the next seed'),
+  count: z
+    .union([z.int().min(1), text], 'it must be a number, MxN such as 4x3, or K/N such as 5/100')
+    .default(1),
   near: text.optional().describe('measure and value, such as modularity=0.9'),
   connect: z.enum(CONNECT).default('edges'),
   name: text.optional(),
@@ -82,14 +84,14 @@ const graphs = z
   })
   .refine(({ file, values }) => values === undefined || file !== undefined, {
     path: ['values'],
-    error: 'it requires file; for generated graphs, set values: true below generate',
+    error: 'it requires file; for generated graphs, set values: true under generate',
   })
   .superRefine((one, context) => {
     for (const field of one.file === undefined ? Object.keys(pickReading(one)) : [])
       context.addIssue({
         code: 'custom',
         path: [field],
-        message: 'it requires file; generated graphs are not read',
+        message: 'it requires file; it does not apply to generated graphs',
       });
   });
 export type StudyGraphs = z.output<typeof graphs>;
@@ -200,9 +202,11 @@ const studySpec = z
     latencyUnit: single('latencyUnit'),
     latencyColumn: single('latencyColumn'),
     simulationProperties: single('simulationProperties'),
-    measures: oneOrMore(z.enum(MEASURE_NAMES, 'it must be a measure of gossip measure')).optional(),
+    measures: oneOrMore(
+      z.enum(MEASURE_NAMES, 'it must be one of the measures that gossip measure computes'),
+    ).optional(),
     outcome: text.optional().describe('what to compare, such as messages or rounds:p90'),
-    by: text.optional().describe('the setting or graph measure to draw the outcome against'),
+    by: text.optional().describe('the setting or graph measure to plot the outcome against'),
     panels: oneOrMore(text).optional(),
     details: z.boolean().optional(),
     require: oneOrMore(text).optional().describe('limits such as rounds<=20'),
@@ -214,7 +218,7 @@ const studySpec = z
     allFigures: z
       .boolean()
       .optional()
-      .describe('whether this folder gets all figures, in two widths'),
+      .describe('whether to write all figures to that folder, in both widths'),
     table: text
       .regex(TABLE_FILE, 'it must end in .tex, .md or .csv')
       .optional()
@@ -225,12 +229,12 @@ const studySpec = z
     ({ graphs, nodes, nodeTable }) => graphs.length > 0 || (nodes ?? nodeTable) !== undefined,
     {
       path: ['graphs'],
-      error: 'it is missing: name graphs, or a number of nodes (nodes: 200)',
+      error: 'it is missing: specify graphs, or a number of nodes (nodes: 200)',
     },
   )
   .refine(({ repetitions, until }) => repetitions === undefined || until?.accuracy === undefined, {
     path: ['repetitions'],
-    error: 'until already determines the number: remove one of them',
+    error: 'until already determines the number of repetitions: remove either repetitions or until',
   })
   .refine(({ interest, until }) => interest === undefined || until?.accuracy === undefined, {
     path: ['until'],
@@ -265,7 +269,9 @@ export async function readStudy(file: string): Promise<StudyFile> {
   const [{ value, locate }, ...more] = await readDocuments(file);
   const place = placeOf(file, [], locate);
   if (more.length > 0)
-    throw inputError('the file has several documents: a study must be the only one', { place });
+    throw inputError('the file has several YAML documents: a study must be the only document', {
+      place,
+    });
   if (typeof value !== 'object' || Array.isArray(value) || 'apiVersion' in value!) {
     throw inputError(
       'this is not a study, which has fields such as graphs and algorithm; create one with gossip study init, or run Simulations with gossip run',
@@ -310,7 +316,7 @@ function withHint(error: GossipError): GossipError {
   const { field, place } = error;
   if (field === 'live') {
     return inputError(
-      'a study follows from its seed, and live runs do not: remove it, or measure with gossip run --live --on processes, whose flags take lists',
+      'a study must be reproducible from its seed, and live runs are not: remove this field, or measure with gossip run --live --on processes, whose flags take lists',
       { place: place! },
     );
   }
@@ -324,7 +330,7 @@ function withPlanted(spec: StudySpec, place: Place): StudySpec {
   if (graphs.every((one) => one.communities === undefined)) return spec;
   if (communities.includes('planted')) return { ...spec, communities };
   throw inputError(
-    'a graph has a file with communities, which only planted uses: set communities: planted, or remove the file',
+    'a graph has a file with communities, but it is only used with planted: set communities: planted, or remove the file',
     { place },
   );
 }
@@ -334,7 +340,10 @@ function withValues(spec: StudySpec, place: Place): StudySpec {
   const { graphs, start = ['values'] } = spec;
   if (graphs.every((one) => one.values === undefined)) return spec;
   if (start.includes('values')) return { ...spec, start };
-  throw inputError('a graph has values, which only start: values uses: set that, or remove them', {
-    place,
-  });
+  throw inputError(
+    'a graph has values, but they are only used with start: values; set start: values, or remove the values',
+    {
+      place,
+    },
+  );
 }

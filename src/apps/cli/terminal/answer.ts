@@ -55,7 +55,7 @@ export function renderAnswers(
   });
   const pointers = [
     isCut && 'A wider terminal shows more columns.',
-    !explain && '--explain says more.',
+    !explain && 'Use --explain for details.',
   ];
   const last = paragraph([pointers.filter(Boolean).join(' ')]);
   return `${blocks.filter(Boolean).join('\n\n')}${last && `\n${last}`}`;

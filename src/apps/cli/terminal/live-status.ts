@@ -3,8 +3,8 @@ import type { LiveStatus, WatchResponse } from '../../../base/gen/gossip/v1/host
 import { MOST_LATENESS } from '../../../engine/events/measurements.ts';
 import { bytesText, countText } from '../../../simulation/estimate/words.ts';
 
-const LATE = `This host is late: its timers exceed ${MOST_LATENESS.p99} ms at the 99th percentile or ${MOST_LATENESS.max} ms at most, so the times
-describe a busy host as well as the protocol. Use more cores or machines, or fewer nodes or items.`;
+const LATE = `This host is late: its timer delays exceed ${MOST_LATENESS.p99} ms (p99) or ${MOST_LATENESS.max} ms (max), so the measured times
+reflect the load on the host as well as the protocol. Use more cores or machines, or fewer nodes or items.`;
 
 /**
  * Checks whether to print a watch message from a host. Every round is printed. For a live run, one message per second

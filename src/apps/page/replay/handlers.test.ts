@@ -186,7 +186,7 @@ test('explains which run, round or node does not exist', async () => {
   ]);
   assert.equal(await refusal(client.getValues({ round: 1 })), [
     'InvalidArgument',
-    'place is missing: name a run',
+    'place is missing: specify a run',
   ]);
 });
 

@@ -178,7 +178,7 @@ async function tooLate(run: OpenedRun, round: number, signal: AbortSignal): Prom
  */
 function wholePlace(place: RunPlace | undefined): RunPlace {
   if (place === undefined) {
-    throw new ConnectError('place is missing: name a run', Code.InvalidArgument);
+    throw new ConnectError('place is missing: specify a run', Code.InvalidArgument);
   }
   const { folder, graph, execution, run } = place;
   return create(RunPlaceSchema, {

@@ -202,7 +202,7 @@ test('refuses values that are not start values', () => {
   const run = { aggregate: 'minimum', tolerance: 0, start: Float64Array.of(1, 2) } as const;
   const encoder = createHistoryEncoder(run);
   encoder.add(0, run.start);
-  assert.throws(() => encoder.add(1, Float64Array.of(1, 1.5)), /a node holds 1\.5/);
+  assert.throws(() => encoder.add(1, Float64Array.of(1, 1.5)), /a node has the value 1\.5/);
 });
 
 test('explains why a history is invalid', () => {

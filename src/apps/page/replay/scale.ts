@@ -33,7 +33,7 @@ function levelScale(levels: readonly number[]): CodeScale {
       codes ??= new Map(levels.map((level, code) => [level, code]));
       const code = codes.get(value);
       if (code === undefined) {
-        throw inputError(`a node holds ${value}, which is not a start value of any node`);
+        throw inputError(`a node has the value ${value}, which is not a start value of any node`);
       }
       return code;
     },

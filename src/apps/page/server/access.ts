@@ -53,7 +53,7 @@ export function createAccess(settings: AccessSettings): Access {
       if (!STARTING.includes(path)) return 'unauthenticated';
       return {
         code: 'unauthenticated',
-        message: `starting and canceling need the token of this server: send it in the header ${TOKEN_HEADER}`,
+        message: `starting and canceling simulations require the token of this server: send it in the header ${TOKEN_HEADER}`,
       };
     },
     methods: { [START]: 'large message', [PREVIEW]: 'large message' },

@@ -116,7 +116,7 @@ export function serverMetrics({ calls, jobs }: ServerFigures): Metric[] {
     {
       name: 'gossip_server_jobs',
       type: 'gauge',
-      help: 'Simulations started on this server, by state. Only recently finished ones are included.',
+      help: 'Simulations started on this server, by state. Finished simulations are included only if they are recent.',
       labels: ['state'],
       read: () => Object.entries(jobs()).map(([state, count]) => [{ state }, count]),
     },

@@ -43,7 +43,7 @@ export function graphOfHosts(
   const missing = names.indexOf(undefined);
   if (missing >= 0) {
     throw inputError(
-      `none of these hosts has node ${missing} of ${nodeCount} (from 0): name all hosts of the simulation`,
+      `none of these hosts has node ${missing} of ${nodeCount} (numbered from 0): list all hosts of the simulation`,
     );
   }
   const graph = graphFromEdges(nodeCount, Uint32Array.from(sources), Uint32Array.from(targets));
@@ -51,7 +51,7 @@ export function graphOfHosts(
 }
 
 function doNotFit(): GossipError {
-  return new GossipError('failed', 'the hosts name nodes that their graph does not have');
+  return new GossipError('failed', 'the hosts report nodes that are not in their graph');
 }
 
 /** Returns a function that lays out the hosts' graph and detects its communities, using seed 0. */

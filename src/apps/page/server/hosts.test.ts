@@ -173,7 +173,7 @@ timedTest('hosts: sends the graph, then the same rounds as in memory', async () 
     );
     await one.end();
     await driver.play(1, 5, 2);
-    await until('the last round', () => two.lastRound() === 6);
+    await until('the last completed round', () => two.lastRound() === 6);
     assert.is(two.decoder.rounds.at(-1)?.distinct, new Set(played[6]).size);
     await two.end();
     await until('nobody watches', () => proxies.every(({ open }) => open() === 0));
@@ -281,7 +281,7 @@ timedTest('hosts: reports hosts that cannot be watched', async () => {
   await said(
     [client.address],
     processes.token,
-    /^none of these hosts has node 17 of 34 \(from 0\): name all hosts/,
+    /^none of these hosts has node 17 of 34 \(from 0\): list all hosts/,
   );
   const none = watcher([], '');
   const call = createClient(
@@ -298,11 +298,11 @@ timedTest('hosts: reports hosts that cannot be watched', async () => {
     for await (const _ of call.watchHosts({})) assert.unreachable();
     assert.unreachable();
   } catch (error) {
-    assert.match((error as Error).message, 'name them with gossip serve --hosts');
+    assert.match((error as Error).message, 'specify them with gossip serve --hosts');
   }
 });
 
-timedTest('hosts: says that a host has a live run, and how to watch it', () =>
+timedTest('hosts: says that a host is in a live run, and how to watch it', () =>
   withHosts(1, async (started) => {
     const address = `127.0.0.1:${started[0].port}`;
     const watching = watcher([address], '');
@@ -312,7 +312,7 @@ timedTest('hosts: says that a host has a live run, and how to watch it', () =>
       const driver = liveDriverOf(started);
       await driver.configure();
       const run = await driver.start();
-      await until('it is live', () => /has a live run/.test(one.problems()[0]));
+      await until('it is live', () => /is in a live run/.test(one.problems()[0]));
       assert.match(one.problems()[0], `use gossip inspect ${address} --watch`);
       await run.end();
       await one.end();

@@ -45,7 +45,7 @@ export function hosts({
     async *watchHosts(_, { signal }) {
       if (addresses.length === 0) {
         throw new ConnectError(
-          'no hosts are configured: name them with gossip serve --hosts',
+          'no hosts are configured: specify them with gossip serve --hosts',
           Code.FailedPrecondition,
         );
       }

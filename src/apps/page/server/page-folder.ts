@@ -48,17 +48,17 @@ async function folderWith(
   if (!existsSync(configFile)) {
     throw new GossipError(
       'failed',
-      `the page is missing: ${fileURLToPath(new URL(file, folder))} does not exist`,
+      `the web UI is missing: ${fileURLToPath(new URL(file, folder))} does not exist`,
     );
   }
-  notice('building the page, since it was not built yet (npm run page builds it again)');
+  notice('building the web UI, since it has not been built yet (npm run page rebuilds it)');
   try {
     const { build } = (await import(BUILDER)) as typeof import('vite');
     await build({ configFile, logLevel: 'error' });
   } catch (cause) {
     throw new GossipError(
       'failed',
-      `cannot build the page (${(cause as Error).message}): run npm run page`,
+      `cannot build the web UI (${(cause as Error).message}): run npm run page`,
       { cause },
     );
   }

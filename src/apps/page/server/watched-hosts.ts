@@ -97,7 +97,7 @@ function followAll(
     if (unreachable.has(address)) return unreachable.get(address)!;
     if (holds === undefined) return null;
     if (holds.isLive)
-      return `the host at ${address} has a live run, but this view draws only rounds: serve the results of its runner, or use gossip inspect ${address} --watch`;
+      return `the host at ${address} is in a live run, but this view shows only round-based runs: serve its runner's results folder, or use gossip inspect ${address} --watch`;
     if (holds.nodes.length === 0) return `the host at ${address} is waiting for a runner`;
     if (holds.epoch === simulation.epoch) return null;
     return `the host at ${address} has nodes of another simulation`;

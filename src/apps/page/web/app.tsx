@@ -33,7 +33,7 @@ const VIEWS: Readonly<Record<Exclude<ViewName, 'ask'>, PageView>> = {
 const TITLES: Readonly<Record<ViewName, string>> = {
   simulations: '',
   run: 'Run',
-  time: 'Run in time',
+  time: 'Timed run',
   compare: 'Compare',
   trend: 'Outcome by setting',
   start: 'New simulation',

@@ -230,8 +230,8 @@ function seedTexts(
 
 const STARTS = new Map([
   ['source', 'a rumor'],
-  ['values', 'values of the graph'],
-  ['numbers', 'node numbers as values'],
+  ['values', 'values from the graph'],
+  ['numbers', 'node ids as values'],
   ['random', 'random values'],
 ]);
 

@@ -111,7 +111,7 @@ function refusalOf(address: string, variable: string, error: ConnectError): Goss
       return inputError(`the host at ${address} requires its token: set ${variable}`, cause);
     case Code.PermissionDenied:
     case Code.InvalidArgument:
-      return inputError(`the host at ${address} refused the request: ${said}`, cause);
+      return inputError(`the host at ${address} rejected the request: ${said}`, cause);
     case Code.Unimplemented:
       return inputError(
         `${address} is not a host that can be inspected: use the --port of a \`gossip node\` that a runner configures`,

@@ -22,7 +22,7 @@ export function encodeEnvelope(id: number, { from, to, left, message }: Envelope
     const length = HEAD + Buffer.byteLength(text);
     if (length > LARGEST_LIVE_MESSAGE) {
       throw new Error(
-        `a message takes ${length} bytes as JSON, but in a live run at most ${LARGEST_LIVE_MESSAGE}`,
+        `a message takes ${length} bytes as JSON, but a live run allows at most ${LARGEST_LIVE_MESSAGE}`,
       );
     }
     if (length > scratch.length) scratch = Buffer.alloc(Math.min(2 * length, LARGEST_LIVE_MESSAGE));
@@ -46,13 +46,13 @@ export function decodeEnvelope(id: number | undefined, bytes: Uint8Array): Envel
     ? bytes
     : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
   const end = buffer.length < HEAD ? Infinity : HEAD + buffer.readUInt32LE(18);
-  if (end > buffer.length) throw garbage('a message is shorter than its content');
+  if (end > buffer.length) throw garbage('a message is shorter than its declared length');
   if (buffer.readUInt32LE(0) !== id) return null;
   try {
     const message = parsePlainData(buffer.toString('utf8', HEAD, end));
     const left = buffer.readUIntLE(12, 6);
     return { from: buffer.readUInt32LE(4), to: buffer.readUInt32LE(8), left, message };
   } catch {
-    throw garbage('the content of a message is no plain data');
+    throw garbage('the content of a message is not plain data');
   }
 }

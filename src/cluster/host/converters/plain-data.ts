@@ -38,7 +38,7 @@ function refuseDeep(text: string): void {
     else if (isQuoted) at += +(sign === '\\');
     else if (sign === ']' || sign === '}') depth--;
     else if ((sign === '[' || sign === '{') && ++depth > DEEPEST) {
-      throw new Error(`plain data has at most ${DEEPEST} levels`);
+      throw new Error(`plain data must not be nested more than ${DEEPEST} levels deep`);
     }
   }
 }
@@ -88,6 +88,6 @@ function revive(value: unknown): unknown {
     return text[0] === '-' ? -BigInt(`0x${text.slice(1)}`) : BigInt(`0x${text}`);
   if (type === 'undefined') return undefined;
   const Type = ARRAYS.get(type);
-  if (Type === undefined) throw new Error(`${type.slice(0, 40)} is no type of plain data`);
+  if (Type === undefined) throw new Error(`${type.slice(0, 40)} is not a plain data type`);
   return new Type(new Uint8Array(Buffer.from(text, 'base64')).buffer);
 }

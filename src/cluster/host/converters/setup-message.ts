@@ -41,7 +41,7 @@ export function configureRequest(configuration: HostConfiguration, epoch: number
   } = others;
   unsent satisfies Record<string, never>;
   if (time !== undefined && !time.isLive)
-    throw inputError('hosts play only rounds and live runs: play this simulation in memory');
+    throw inputError('hosts support only round-based and live runs: run this simulation in memory');
   // A host's copy of the graph has no node ids, so start values that derive from them are sent explicitly.
   const numbers = () =>
     Float64Array.from({ length: graph.nodeCount }, (_, at) => numberOf(graph, at));

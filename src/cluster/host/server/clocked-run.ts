@@ -54,10 +54,10 @@ export function processesOf({ peers }: Configured): (NodeRange & { readonly addr
     end: all.at(-1)!.end,
   }));
   if (processes.some(({ first }, index) => first !== (processes[index - 1]?.end ?? 0))) {
-    throw inputError('peers: in a live run, the nodes of each process must be adjacent');
+    throw inputError('peers: in a live run, the nodes of each process must be contiguous');
   }
   if (processes.length <= MOST_LIVE_HOSTS) return processes;
-  throw inputError(`peers: a live run has at most ${MOST_LIVE_HOSTS} processes`);
+  throw inputError(`peers: a live run can have at most ${MOST_LIVE_HOSTS} processes`);
 }
 
 /**
@@ -76,7 +76,7 @@ export function createClockedRun(
   const processes = processesOf(configuration);
   const count = processes.length;
   const nodes = processes.find(({ first }) => ranges.some((range) => range.first === first));
-  if (nodes === undefined) throw inputError('nodes must be those of one process');
+  if (nodes === undefined) throw inputError('nodes must be the node ranges of one process');
   if (latencies.length !== count ** 2) throw inputError(`latencies must be ${count ** 2} numbers`);
   const measured = onHosts(
     configuration,
@@ -105,7 +105,7 @@ export function createClockedRun(
   function onLost(error: TransportError): void {
     const text =
       error.refusal === 'overloaded'
-        ? `${error.message}: send less, by smaller or fewer items (--item-size, --item-interval) or a limited uplink (--upload)`
+        ? `${error.message}: reduce the traffic with smaller or fewer items (--item-size, --item-interval) or a limited uplink (--upload)`
         : `messages to a peer may be lost: ${error.message}`;
     stop(new GossipError('failed', text, { cause: error }));
   }
@@ -166,7 +166,7 @@ export function createClockedRun(
       if (envelope === null) return;
       const { from, to } = envelope;
       if (from >= graph.nodeCount || from === to || to < nodes.first || to >= nodes.end) {
-        throw garbage(`this host takes no message from node ${from} to node ${to}`);
+        throw garbage(`this host does not accept a message from node ${from} to node ${to}`);
       }
       try {
         hosted.receive(envelope);

@@ -232,7 +232,7 @@ function problemOf(
   last: number,
 ): string | null {
   if (round < 1 || round > last + MOST_ROUNDS)
-    return `round ${round} is out of range: the last round played is ${last}`;
+    return `round ${round} is out of range: the last completed round is ${last}`;
   if (shards.isPlanned(round, turn, initiator, partner)) return null;
   return `node ${initiator} does not pick ${partner} in turn ${turn} of round ${round}`;
 }

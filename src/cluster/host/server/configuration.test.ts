@@ -114,7 +114,7 @@ const BAD: readonly (readonly [what: string, given: Configuration, says: string]
   [
     'rates with which a round would not end',
     { ...PATH, rates: [1, 1e300, 0] },
-    'rates add up to 1e+300, but this graph has at most 3000',
+    'rates add up to 1e+300, but the limit for this graph is 3000',
   ],
   ['a factor beyond 1', { priorPartnerFactor: 1.5 }, 'prior_partner_factor must be 0..1'],
   ['a factor that is NaN', { priorPartnerFactor: Number.NaN }, 'prior_partner_factor must be 0..1'],

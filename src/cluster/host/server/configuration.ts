@@ -64,7 +64,9 @@ export function parseConfiguration(request: proto.ConfigureRequest): Setup & Pla
     );
   }
   if (setup.time && request.token === '') {
-    throw inputError('token must not be empty for live runs: peers show it to send messages');
+    throw inputError(
+      'token must not be empty for live runs: peers must present it to send messages',
+    );
   }
   const ranges = request.nodes.map((range) => parseRange(range, 'nodes', graph.nodeCount));
   const peers = request.peers.map(({ nodes, address }) => {

@@ -228,7 +228,7 @@ timedTest('a peer that does not read fails the run, and the next run has no back
     const large = liveFlood({ graph, items: 100, interval: 1000, itemBytes: 2 ** 23 });
     await driver.configure(large, [deaf.address]);
     const [error] = await (await driver.start()).ended;
-    const said = `^more than 256 MiB wait to be sent, most of them to ${deaf.address}: send less`;
+    const said = `^more than 256 MiB are waiting to be sent, most of them to ${deaf.address}: send less`;
     assertError(error, Code.Aborted, new RegExp(said));
     const next = openLive(driver.clients[0]);
     await next.ask(prepare(2, 2));

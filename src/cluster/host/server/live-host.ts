@@ -44,7 +44,7 @@ export interface LiveHost {
 /** The time between two reports to the runner, in milliseconds. */
 const REPORT = 100;
 const WRONG_STEP =
-  "step must be probe, or once prepare and then once start, within a minute of this host's clock";
+  "step must be probe, or a single prepare followed by a single start, with a start time within a minute of this host's clock";
 
 /**
  * Creates the part of a host that executes live runs.
@@ -92,7 +92,7 @@ export function createLiveHost(
       return { links: await Promise.all(links) };
     } catch (cause) {
       const fix =
-        'each host must reach the peer port of every host, also its own, at the address that the runner has for it';
+        'each host must reach the peer port of every host, including its own, at the address that the runner uses for that host';
       const text = `cannot measure the link to a peer: ${(cause as Error).message}; ${fix}`;
       throw new GossipError('failed', text, { cause });
     }
@@ -151,7 +151,7 @@ export function createLiveHost(
       if (current?.time === undefined) return undefined;
       if (BigInt(epoch) === current.epoch) return { value: clock() };
       const reason = epoch < current.epoch ? 'old-epoch' : 'not-configured';
-      return refused(reason, `this host has the epoch ${current.epoch}, not ${epoch}`);
+      return refused(reason, `this host is in epoch ${current.epoch}, not ${epoch}`);
     },
     status: () => latest?.status() ?? last,
     totals,

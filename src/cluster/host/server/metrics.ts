@@ -17,24 +17,31 @@ const TRAFFIC = {
 const TOTALS = {
   runs: ['gossip_live_runs_total', 'Live runs that were prepared.'],
   sent: ['gossip_live_sent_messages_total', 'Messages that nodes sent in live runs.'],
-  sentBytes: ['gossip_live_sent_bytes_total', 'Stated sizes of the messages that nodes sent.'],
+  sentBytes: [
+    'gossip_live_sent_bytes_total',
+    'Declared size of the messages that nodes sent, in bytes.',
+  ],
   received: ['gossip_live_received_messages_total', 'Messages that arrived in live runs.'],
   delivered: ['gossip_live_deliveries_total', 'First copies of items, or changes of values.'],
 } as const;
 
 const GAUGES: readonly (readonly [string, string, (status: LiveStatus) => number])[] = [
-  ['playing', '1 while a live run is prepared or played.', ({ isOver }) => +!isOver],
+  ['playing', '1 while a live run is prepared or running.', ({ isOver }) => +!isOver],
   ['repetition', 'Repetition of the latest live run.', ({ repetition }) => repetition],
-  ['time_seconds', 'Time of the latest live run, with its warm-up.', ({ time }) => time / 1e6],
-  ['queued_bytes', 'Bytes that wait to be written to peers.', ({ queuedBytes }) => queuedBytes],
+  [
+    'time_seconds',
+    'Elapsed time of the latest live run, including its warm-up.',
+    ({ time }) => time / 1e6,
+  ],
+  ['queued_bytes', 'Bytes waiting to be written to peers.', ({ queuedBytes }) => queuedBytes],
   [
     'lateness_p99_seconds',
-    '99th percentile of how late timers fired in the latest live run.',
+    '99th percentile of timer lateness in the latest live run.',
     ({ lateness }) => lateness.p99 / 1e6,
   ],
   [
     'lateness_max_seconds',
-    'Maximum of how late timers fired in the latest live run.',
+    'Maximum timer lateness in the latest live run.',
     ({ lateness }) => lateness.max / 1e6,
   ],
   ['late', '1 if this host is late in the latest live run.', ({ isLate }) => +isLate],

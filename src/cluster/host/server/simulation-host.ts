@@ -84,7 +84,9 @@ export function createSimulationHost(
     }
     if (configured.time) throw inputError('this host is configured for live runs: call PlayLive');
     if (lane < runs.length) return runs[lane];
-    throw inputError(`lane ${lane} does not exist: this host has ${runs.length}, numbered from 0`);
+    throw inputError(
+      `lane ${lane} does not exist: this host's lanes are numbered from 0, and it has ${runs.length}`,
+    );
   }
 
   /** Returns the latest run, for inspecting a node. Throws if the node is on another host. */
@@ -92,7 +94,8 @@ export function createSimulationHost(
     if (indexOf(node, configured?.ranges ?? []) < 0) {
       throw inputError(`node ${node} is not on this host`);
     }
-    if (configured!.time) throw inputError('this host plays live runs, which have no rounds');
+    if (configured!.time)
+      throw inputError('this host is configured for live runs, which have no rounds');
     if (latest === null) throw inputError('no run has begun on this host yet');
     return latest;
   }

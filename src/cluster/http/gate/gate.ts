@@ -135,8 +135,8 @@ export function createGate(
 /** Returns the rejection for a caller that has no valid runner certificate. */
 function uncertified({ authorized }: TLSSocket): Refusal {
   const problem = authorized
-    ? 'this one has another role; use runner.pem and runner-key.pem'
-    : 'it must be valid now, and from the authority in the --tls-ca of the server';
+    ? 'the presented certificate has another role; use runner.pem and runner-key.pem'
+    : "the certificate must be currently valid, and issued by the authority in the server's --tls-ca";
   return {
     code: 'permission_denied',
     message: `this server requires the certificate of a runner (--tls-cert, --tls-key): ${problem}`,

@@ -89,8 +89,8 @@ export function createNameCheck(
     // Only hosts have the flag --allow-origin, and they do not serve a web UI.
     const allowed = settings.allowOrigins
       ? '--allow-origin adds an origin'
-      : 'only its own page is';
-    return `a page of ${quoted(origin)} is not allowed to call this server: ${allowed}`;
+      : 'only its own web UI is allowed';
+    return `a page from ${quoted(origin)} is not allowed to call this server: ${allowed}`;
   };
 }
 

@@ -189,7 +189,7 @@ function users(mock: MockCluster): KubeconfigCase[] {
     },
     { name: 'a missing tokenFile', user: { tokenFile: 'none' }, expected: /ENOENT.*home\/none/ },
     {
-      name: 'a tokenFile that changes',
+      name: 'a tokenFile mutable data',
       user: { tokenFile: 'token' },
       files: { 'home/token': 'busy' },
       expected: 'Bearer busy → Bearer fresh',
@@ -219,7 +219,7 @@ function users(mock: MockCluster): KubeconfigCase[] {
     {
       name: 'a client key that is not PEM',
       user: { ...CERTIFICATE, 'client-key': 'token' },
-      expected: /certificate and its key are not both PEM/,
+      expected: /certificate and its key must both be in PEM/,
     },
     {
       name: 'client certificate without a key',
@@ -256,7 +256,7 @@ function users(mock: MockCluster): KubeconfigCase[] {
     {
       name: 'as-groups without as',
       user: { token: 'a', 'as-groups': ['dev'] },
-      expected: /no user to impersonate; add the field as$/,
+      expected: /no user to impersonate; add the field "as$/,
     },
     {
       name: 'a server with a path',
@@ -458,7 +458,7 @@ function proxies(mock: MockCluster): KubeconfigCase[] {
       exec: true,
     },
     {
-      name: 'proxy-url, whatever the variables say',
+      name: 'proxy-url, whatever the environment variables say',
       cluster: { ...cluster, 'proxy-url': proxy },
       environment: { HTTPS_PROXY: refusing, NO_PROXY: '*' },
       expected,

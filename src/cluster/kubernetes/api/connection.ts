@@ -128,12 +128,12 @@ function checkCertificate({ cert, key }: ApiCredentials['tls'], server: string):
   // first block.
   const block = (pem: Buffer | string, label: string) =>
     new RegExp(`-----BEGIN [A-Z0-9 ]*${label}-----[^]*?-----END .*`).exec(String(pem))?.[0] ?? '';
-  let problem = 'belong to different pairs';
+  let problem = 'do not match';
   try {
     const certificate = new X509Certificate(block(cert, 'CERTIFICATE'));
     if (certificate.checkPrivateKey(createPrivateKey(block(key, 'PRIVATE KEY')))) return;
   } catch {
-    problem = 'are not both PEM without a password';
+    problem = 'must both be in PEM format, without a password';
   }
   throw inputError(
     `cannot get credentials for ${server}: the client certificate and its key ${problem}; correct the user in the kubeconfig`,
@@ -170,7 +170,7 @@ export async function textOf(response: IncomingMessage): Promise<string> {
   let size = 0;
   for await (const chunk of response) {
     size += chunk.length;
-    if (size > MOST_BYTES) throw new Error(`an answer has more than ${MOST_BYTES} bytes`);
+    if (size > MOST_BYTES) throw new Error(`a response has more than ${MOST_BYTES} bytes`);
     chunks.push(chunk);
   }
   return Buffer.concat(chunks).toString('utf8');

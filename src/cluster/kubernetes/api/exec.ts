@@ -51,7 +51,7 @@ export async function execute(
   });
   written.catch(reject);
   const { server, proxy } = connection;
-  const task = `run a command in the pod "${pod}" of ${namespace}`;
+  const task = `run a command in the pod "${pod}" in the namespace ${namespace}`;
   const subject = { task, verb: 'get and create', resource: 'pods/exec', server, proxy };
 
   function open(access: ApiAccess) {
@@ -91,8 +91,13 @@ export async function execute(
     throw error;
   });
   const lost = (why: string) =>
-    reject(new GossipError('failed', `the connection to the pod "${pod}" of ${namespace} ${why}`));
-  const silence = setTimeout(() => lost('is silent'), LONGEST_SILENCE);
+    reject(
+      new GossipError(
+        'failed',
+        `the connection to the pod "${pod}" in the namespace ${namespace} ${why}`,
+      ),
+    );
+  const silence = setTimeout(() => lost('timed out without output'), LONGEST_SILENCE);
   const abort = () => reject(signal.reason);
   signal.addEventListener('abort', abort);
   if (signal.aborted) abort();

@@ -128,7 +128,7 @@ export function loadKubeConfig(
   const extras = Object.keys(user['as-user-extra'] ?? {});
   if (!user.as && (user['as-uid'] || user['as-groups']?.length || extras.length > 0))
     throw wrong(
-      `has as-uid, as-groups or as-user-extra for the user ${inQuotes(chosen.user!)}, but no user to impersonate; add the field as`,
+      `has as-uid, as-groups or as-user-extra for the user ${inQuotes(chosen.user!)}, but no user to impersonate; add the field "as"`,
     );
   return { cluster: { ...cluster, server }, user, namespace: chosen.namespace ?? 'default' };
 }

@@ -86,7 +86,7 @@ export function refusal(
     case 401:
       return because(
         'input',
-        `${server} does not accept the credentials (401 Unauthorized${/^(Unauthorized|status 401)$/.test(said) ? '' : `: ${said}`}); they may have expired, or be of another cluster`,
+        `${server} does not accept the credentials (401 Unauthorized${/^(Unauthorized|status 401)$/.test(said) ? '' : `: ${said}`}); they may have expired, or belong to another cluster`,
       );
     case 403: {
       // Quotas, Pod Security and other admission checks also use this status, with an explanation.
@@ -95,7 +95,7 @@ export function refusal(
         return because('input', `${server} forbids it: ${said}`);
       return because(
         'input',
-        `${who} is not allowed to (403 Forbidden); a Role must allow the verb${verb.includes(' ') ? 's' : ''} ${verb} on ${resource}`,
+        `${who} is not allowed to do this (403 Forbidden); a Role must allow the verb${verb.includes(' ') ? 's' : ''} ${verb} on ${resource}`,
       );
     }
     case 404:
@@ -130,7 +130,7 @@ export function failure(subject: RequestSubject, error: unknown): KubernetesErro
   if (reason === 'ERR_TLS_CERT_ALTNAME_INVALID')
     return because(
       'input',
-      `the certificate of ${whose} is for another name (${said}); server or tls-server-name of its entry in KUBECONFIG must be a name in it`,
+      `the certificate of ${whose} is for another name (${said}); in the cluster's entry in KUBECONFIG, set server or tls-server-name to a name in the certificate`,
       null,
     );
   // Also match the message, because some certificate error codes do not contain "CERT", such as
@@ -138,20 +138,24 @@ export function failure(subject: RequestSubject, error: unknown): KubernetesErro
   if (/certificate|CERT_|_CERT|ERR_TLS/i.test(`${reason} ${said}`))
     return because(
       'input',
-      `the certificate of ${whose} is not trusted (${reason || said}); certificate-authority of its entry in KUBECONFIG must be the cluster's`,
+      `the certificate of ${whose} is not trusted (${reason || said}); in the cluster's entry in KUBECONFIG, set certificate-authority to the cluster's CA certificate`,
       null,
     );
   if (proxy !== undefined)
     return because(
       'failed',
-      `${server} does not answer through the proxy ${proxy}: ${reason || said}; both must run, or NO_PROXY must name the server if a variable names the proxy`,
+      `${server} does not answer through the proxy ${proxy}: ${reason || said}; check that both are running, or, if the proxy comes from an environment variable, add the server to NO_PROXY`,
       0,
     );
   if (/SSL|EPROTO/.test(reason))
-    return because('input', `${server} does not speak TLS (${reason}); is it http://?`, null);
+    return because(
+      'input',
+      `${server} does not speak TLS (${reason}); should its URL start with http://?`,
+      null,
+    );
   return because(
     'failed',
-    `${server} does not answer (${reason || said}); KUBECONFIG must name a cluster that runs and can be reached from here`,
+    `${server} does not answer (${reason || said}); KUBECONFIG must name a cluster that is running and can be reached from here`,
     0,
   );
 }
@@ -160,7 +164,7 @@ export function failure(subject: RequestSubject, error: unknown): KubernetesErro
 export function notKubernetes(subject: RequestSubject): KubernetesError {
   return new KubernetesError(
     'input',
-    `${cannot(subject)}: ${subject.server} is not an API server of Kubernetes; KUBECONFIG must name one`,
+    `${cannot(subject)}: ${subject.server} is not a Kubernetes API server; KUBECONFIG must name one`,
     { status: 200, reason: '', retryAfter: null },
   );
 }

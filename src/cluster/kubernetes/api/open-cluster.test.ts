@@ -256,7 +256,7 @@ test('errors explain the problem, the place and the fix', async () => {
     ],
     [
       status(403, 'Forbidden', 'jobs is forbidden: User "sa" cannot list resource "jobs"'),
-      /: sa is not allowed to \(403 Forbidden\); a Role must allow the verb list on jobs\.batch$/,
+      /: sa is not allowed to do this \(403 Forbidden\); a Role must allow the verb list on jobs\.batch$/,
     ],
     [status(403, 'Forbidden', 'exceeded quota: pods=50'), /forbids it: exceeded quota: pods=50$/],
     [status(404, 'NotFound', 'namespaces "ns" not found'), /there is no such namespace/],
@@ -268,8 +268,8 @@ test('errors explain the problem, the place and the fix', async () => {
       status(422, 'Invalid', 'spec.x: \u001b[31mInvalid'),
       /^cannot list jobs\.batch in the namespace "ns": spec\.x: {2}\[31mInvalid$/,
     ],
-    [(response) => response.end('<html>'), /is not an API server of Kubernetes/],
-    [(response) => response.end('"text"'), /is not an API server of Kubernetes/],
+    [(response) => response.end('<html>'), /is not a Kubernetes API server/],
+    [(response) => response.end('"text"'), /is not a Kubernetes API server/],
   ];
   for (const [answer, message] of cases) {
     await answering([answer], async (cluster) => {

@@ -195,7 +195,7 @@ timedTest('logs an outage of the server once, and once when it is over', async (
     assert.equal(changes, ['a 5 a', 'a gone', 'b 15 b']);
     assert.is(notices.length, 2);
     assert.match(notices[0], /^cannot watch configmaps: \S+ does not answer .*; trying again …$/);
-    assert.is(notices[1], 'the watch of configmaps works again');
+    assert.is(notices[1], 'the watch of configmaps has recovered');
   });
 });
 

@@ -119,7 +119,7 @@ export function watchAll<T extends KubernetesObject>(
       try {
         const version = await list(namespace, resync);
         listed();
-        if (away) notice(`the watch of ${resourceOf(kind)} works again`);
+        if (away) notice(`the watch of ${resourceOf(kind)} has recovered`);
         away = false;
         resync = await follow(namespace, version);
       } catch (error) {

@@ -267,7 +267,7 @@ timedTest('finds a host that is replaced during a run, with the same results', (
       };
       const { notices, phases, names } = await playGraph(cluster, folder, 0, replace);
       assert.ok(replaced);
-      assert.match(notices.join('\n'), /run \d+: .*g?.*; it is played again/);
+      assert.match(notices.join('\n'), /run \d+: .*g?.*; retrying the run/);
       assert.ok(phases.lastIndexOf('waiting') > phases.indexOf('playing'), phases.join());
       const asked = cluster.queries.filter((question) => question === names[0]).length;
       assert.is(asked, 2, 'each is looked up once a time');
@@ -277,34 +277,42 @@ timedTest('finds a host that is replaced during a run, with the same results', (
   ),
 );
 
-timedTest('plays the largest part of an object on only as many hosts as it needs', () =>
-  withCluster((cluster) =>
-    inFolder({ 'hosts/g.txt': PARTS, 'memory/g.txt': PARTS }, async (folder) => {
-      const graph = {
-        ...{ apiVersion: 'gossip.io/v1', kind: 'Graph', metadata: { name: 'g' } },
-        spec: { source: { object: 'g.txt', nodes: 8 } },
-      };
-      // The operator knows only the size of the whole graph.
-      const hosts = { on: 'hosts', graph: 0, hosts: 4, nodesPerHost: 2, startDeadlineSeconds: 120 };
-      const names = { job: 'j', service: 's', namespace: NAMESPACE };
-      for (const name of hostNames(names, 2, 'cluster.test')) await hostFor(cluster, name);
-      for (const play of [
-        { ...hosts, ...names },
-        { on: 'memory', workers: 1 },
-      ]) {
-        await playAssignment(
-          { ...(await accepted()), graphs: [{ name: 'g', sha256: null }], play },
-          dependencies(`${folder}/${play.on}`, {
-            readGraph: async () => graph,
-            lookup: cluster.lookup,
-            hostPort: cluster.port,
-          }),
-        );
-      }
-      assert.equal(comparable(`${folder}/hosts`), comparable(`${folder}/memory`));
-      assert.match(Object.values(comparable(`${folder}/hosts`)).join(), '"leftOutNodes": 4');
-    }),
-  ),
+timedTest(
+  'plays the largest connected component of an object on only as many hosts as it needs',
+  () =>
+    withCluster((cluster) =>
+      inFolder({ 'hosts/g.txt': PARTS, 'memory/g.txt': PARTS }, async (folder) => {
+        const graph = {
+          ...{ apiVersion: 'gossip.io/v1', kind: 'Graph', metadata: { name: 'g' } },
+          spec: { source: { object: 'g.txt', nodes: 8 } },
+        };
+        // The operator knows only the size of the whole graph.
+        const hosts = {
+          on: 'hosts',
+          graph: 0,
+          hosts: 4,
+          nodesPerHost: 2,
+          startDeadlineSeconds: 120,
+        };
+        const names = { job: 'j', service: 's', namespace: NAMESPACE };
+        for (const name of hostNames(names, 2, 'cluster.test')) await hostFor(cluster, name);
+        for (const play of [
+          { ...hosts, ...names },
+          { on: 'memory', workers: 1 },
+        ]) {
+          await playAssignment(
+            { ...(await accepted()), graphs: [{ name: 'g', sha256: null }], play },
+            dependencies(`${folder}/${play.on}`, {
+              readGraph: async () => graph,
+              lookup: cluster.lookup,
+              hostPort: cluster.port,
+            }),
+          );
+        }
+        assert.equal(comparable(`${folder}/hosts`), comparable(`${folder}/memory`));
+        assert.match(Object.values(comparable(`${folder}/hosts`)).join(), '"leftOutNodes": 4');
+      }),
+    ),
 );
 
 timedTest('the runners of two graphs fill one live folder, and the last counts the late runs', () =>

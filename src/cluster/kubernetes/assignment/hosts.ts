@@ -63,7 +63,7 @@ export function waitForHosts(
   return {
     settings: { ...sharing, retries: RETRIES, notice, start, signOfLife: SIGN_OF_LIFE },
     async end() {
-      ended.abort(new Error('the player is closed'));
+      ended.abort(new Error('the executor is closed'));
       await first?.then(
         (hosts) => hosts.kill(),
         () => {},

@@ -105,7 +105,7 @@ export async function playAssignment(
     const runs = finished.now().ofShare;
     return { folder, runs, ...(cutOff && { cutOff }), ...(late !== undefined && { late }) };
   } finally {
-    failed.abort(new Error('the player is closed'));
+    failed.abort(new Error('the executor is closed'));
     await hosts?.end();
     await leases
       ?.end(isComplete)
@@ -115,7 +115,7 @@ export async function playAssignment(
 
 function lateText(row: RunRow, { executions }: SimulationPlan): string {
   const execution = executions.length > 1 ? `, execution ${row.execution},` : '';
-  return `run ${row.run} on ${row.graph}${execution} was late: timers fired up to ${row.lateness_max_ms} ms late, and 99 % within ${row.lateness_p99_ms} ms; ${LATE_FIX}`;
+  return `run ${row.run} on ${row.graph}${execution} was late: timers fired up to ${row.lateness_max_ms} ms late (p99: ${row.lateness_p99_ms} ms); ${LATE_FIX}`;
 }
 
 /**

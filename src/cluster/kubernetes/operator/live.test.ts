@@ -97,7 +97,7 @@ test('each node has a pod, up to 100 pods', async () => {
 test('refuses workers and more than 100 hosts, and warns of a limit on the CPU', async () => {
   assert.match(
     live({ deployment: 'memory' }).requested as string,
-    /spec\.live: live runs are played on hosts/,
+    /spec\.live: live runs execute on hosts/,
   );
   assert.equal(await judge(live({ nodes: 250, nodesPerHost: 2 })), {
     ...{ accepted: false, reason: 'DoesNotFit' },

@@ -41,9 +41,10 @@ export async function runOperator(options: OperatorOptions): Promise<void> {
     options;
   const installed = await readInstallation(cluster, installation);
   const settings = { ...options.settings, ...installed };
-  const labeled = namespaceSelector === undefined ? '' : ` and those with ${namespaceSelector}`;
+  const labeled =
+    namespaceSelector === undefined ? '' : ` and namespaces matching ${namespaceSelector}`;
   notice(
-    `plays Simulations in ${namespaces.join(', ')}${labeled}, with the image ${settings.image}`,
+    `running Simulations in ${namespaces.join(', ')}${labeled}, with the image ${settings.image}`,
   );
   let leader: Leader | null = null;
   const metrics = createMetrics({

@@ -35,7 +35,7 @@ export function readCodeFiles(field: CodeField, directories: readonly string[]):
       if (!ENDINGS.includes(extname(name)) || !statSync(file).isFile()) continue;
       if (!KEY.test(name)) {
         throw inputError(
-          `${file}: rename the file; on Kubernetes, names of files with code can have only letters, digits, "-", "_" and "."`,
+          `${file}: rename the file; on Kubernetes, code file names can contain only letters, digits, "-", "_" and "."`,
         );
       }
       if (Object.hasOwn(data, name)) {
@@ -49,7 +49,7 @@ export function readCodeFiles(field: CodeField, directories: readonly string[]):
   }
   if (bytes > MOST_BYTES) {
     throw inputError(
-      `the ${field} in ${directories.join(' and ')} have ${bytes} bytes, but Kubernetes allows at most ${MOST_BYTES}: use a folder with only the required files`,
+      `the ${field} in ${directories.join(' and ')} total ${bytes} bytes, but Kubernetes allows at most ${MOST_BYTES}: use a folder with only the required files`,
     );
   }
   const hash = createHash('sha256').update(JSON.stringify(Object.entries(data).sort()));
@@ -70,7 +70,7 @@ export function refuseUnsentImports(
   );
   if (unsent === undefined) return;
   throw inputError(
-    `--${field}: ${file} imports ${unsent}, but Kubernetes gets only the ${ENDINGS.join(', ')} files directly in its folder: move the code into such a file, and update the import`,
+    `--${field}: ${file} imports ${unsent}, but only the ${ENDINGS.join(', ')} files directly in its folder are uploaded to Kubernetes: move the code into such a file, and update the import`,
   );
 }
 

@@ -93,7 +93,7 @@ async function waitUntilRunning(
     if (pod === null || phase !== 'Pending' || performance.now() > end) {
       throw new GossipError(
         'failed',
-        `the pod ${name} in ${namespace}, which downloads the results, does not start: ${trouble ?? `it is ${phase}`}; run the same command to try again`,
+        `the pod ${name} in ${namespace}, which downloads the results, did not start: ${trouble ?? `it is ${phase}`}; run the same command to try again`,
       );
     }
     await sleep(POLL, undefined, { signal }).catch(() => signal.throwIfAborted());
@@ -168,7 +168,7 @@ export async function templateOf(
   const source = operator ?? runner;
   if (source === undefined) {
     throw inputError(
-      `cannot find the gossip image to download the results with: there is neither a Job in ${namespace} nor a Deployment of the operator that you may list; read them from the storage with gossip results export (docs/operate/kubernetes/use.md)`,
+      `cannot find the gossip image to download the results with: there is neither a Job in ${namespace} nor an operator Deployment that you are allowed to list; read the results from the storage with gossip results export (docs/operate/kubernetes/use.md)`,
     );
   }
   const { storageSecret } = runner ?? source;

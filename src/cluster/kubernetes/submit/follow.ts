@@ -125,7 +125,7 @@ function noOperator(name: string, cluster: Cluster, namespace: string): Error {
 }
 
 function remedy(namespace: string): string {
-  return `check that one is installed and runs Simulations of the namespace ${namespace} (see "Several namespaces" in docs/operate/kubernetes/install.md)`;
+  return `check that an operator is installed and watches the namespace ${namespace} (see "Several namespaces" in docs/operate/kubernetes/install.md)`;
 }
 
 /** Number of progress lines to print while the hosts become ready. */
@@ -146,7 +146,7 @@ export function endOf(status: SimulationStatus): End | null {
   return {
     problem: {
       code: refused || reason === 'InvalidInput' ? 'input' : 'failed',
-      message: `${refused ? 'it is refused' : 'it failed'}: ${message || 'its status has no details'}`,
+      message: `${refused ? 'it was rejected' : 'it failed'}: ${message || 'its status has no details'}`,
     },
   };
 }

@@ -82,8 +82,8 @@ export async function findGraph(
     existing !== null &&
     sourceHash(useAttributes(existing, used)) === sourceHash(useAttributes(source, used));
   if (!isSame(source)) {
-    const how = isSame({}) ? ' in the numbers of its nodes or edges, or lacks them' : '';
-    throw inputError(`${place}, which differs from that of ${file}${how}: ${hint}`);
+    const how = isSame({}) ? ' in its node or edge attributes, or lacks them' : '';
+    throw inputError(`${place}, which differs from the graph in ${file}${how}: ${hint}`);
   }
   const own = found.metadata?.labels ?? {};
   for (const [label, value] of Object.entries(labels)) {
@@ -122,7 +122,7 @@ export async function refuseFurther(
   const labels = Object.entries(matchLabels).map((entry) => entry.join('='));
   const shown = others.slice(0, 10).map(({ name }) => name);
   throw inputError(
-    `${simulation} selects Graphs with ${labels.join(',')}, but the namespace ${namespace} has others with these labels: ${shown.join(', ')}${others.length > 10 ? ' …' : ''}; use another --namespace, or delete them first`,
+    `${simulation} selects Graphs with ${labels.join(',')}, but the namespace ${namespace} has other Graphs with these labels: ${shown.join(', ')}${others.length > 10 ? ' …' : ''}; use another --namespace, or delete them first`,
   );
 }
 
@@ -151,6 +151,6 @@ export async function makeGraph(
   }
   throw new GossipError(
     'failed',
-    `others keep changing the Graph ${source.name} in the namespace ${namespace}: try again`,
+    `other clients keep modifying the Graph ${source.name} in the namespace ${namespace}: try again`,
   );
 }

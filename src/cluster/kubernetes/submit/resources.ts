@@ -52,7 +52,7 @@ function isOf(source: GraphSource, resource: GraphResource): boolean {
 
 function tooLarge({ name, file, graph }: GraphSource): Error {
   return inputError(
-    `${file}: the graph ${name} (${graph.nodeCount} nodes, ${graph.edgeCount} edges) is too large for a Kubernetes resource (1.4 MiB): upload its file to the storage with the results, apply a Graph whose spec.source names that object ("object: graphs/${name}.txt.gz", "nodes: ${graph.nodeCount}") and a Simulation that selects it (docs/operate/kubernetes/use.md)`,
+    `${file}: the graph ${name} (${graph.nodeCount} nodes, ${graph.edgeCount} edges) is too large for a Kubernetes resource (1.4 MiB): upload its file to the results storage, then apply a Graph whose spec.source names that object ("object: graphs/${name}.txt.gz", "nodes: ${graph.nodeCount}") and a Simulation that selects it (docs/operate/kubernetes/use.md)`,
   );
 }
 

@@ -279,7 +279,7 @@ test(
     const other = bring(cluster, folder, ['ring.txt'], { name: 'third' });
     assert.match(
       await refused(other),
-      /the namespace n already has a Graph ring, which differs from that of .*ring\.txt: .*kubectl delete graph ring -n n/,
+      /the namespace n already has a Graph ring, which differs from the graph in .*ring\.txt: .*kubectl delete graph ring -n n/,
     );
     assert.is(cluster.changes.length, length);
   }),
@@ -298,7 +298,7 @@ test(
     const flags = { name: 'again' };
     assert.match(
       await refused(bring(cluster, folder, ['star.yaml', 'sim.yaml'], flags)),
-      /^again selects Graphs with series=tests, but the namespace n has others with these labels: further;/,
+      /^again selects Graphs with series=tests, but the namespace n has other Graphs with these labels: further;/,
     );
   }),
 );
@@ -391,7 +391,7 @@ test(
     const { said } = await bring(cluster, folder, ['ring.txt'], flags);
     assert.equal(said, ['once-default already exists; following it']);
     const byWorkers = bring(cluster, folder, ['ring.txt'], flags, { parallelism: 2 });
-    assert.match(await refused(byWorkers), /^live runs are played on hosts/);
+    assert.match(await refused(byWorkers), /^live runs execute on hosts/);
   }),
 );
 

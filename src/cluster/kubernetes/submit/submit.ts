@@ -136,7 +136,7 @@ function refuseDoubles(all: readonly PlannedSimulation[]): void {
   const double = names.find((name, index) => names.indexOf(name) !== index);
   if (double === undefined) return;
   throw inputError(
-    `two simulations have the name ${double}, which must be unique in a cluster: name each algorithm once, with lists of parameters`,
+    `two simulations have the name ${double}, which must be unique in a cluster: list each algorithm once, and give its parameters as lists of values`,
   );
 }
 

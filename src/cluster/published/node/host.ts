@@ -87,7 +87,7 @@ export function createPublishedHost(
     });
     if (kind === 'lost') {
       throw new ConnectError(
-        `the exchange of ${node.name} with ${partner} was lost, ${reason}: it is unknown whether ${partner} took part, so play the run again`,
+        `the exchange of ${node.name} with ${partner} was lost, ${reason}: it is unknown whether ${partner} took part, so repeat the run`,
         Code.Aborted,
       );
     }

@@ -80,7 +80,7 @@ const publishedRunnerVariables = z.object({
   ADJ_LIST: required('the lines of the adjacency list, each with a comma at its end').describe(
     'adjacency list with each edge once: "0 1 2,1 2,2,"',
   ),
-  NODES: required('the names of the nodes in the order of play, separated by commas')
+  NODES: required('the names of the nodes in turn order, separated by commas')
     .transform(nodeNames)
     .describe(
       'names that end in -n and a number, optionally with an address: name:port or name=host:port',
@@ -125,7 +125,7 @@ function nodeNames(text: string, context: z.RefinementCtx): PublishedNodeName[] 
   const seen = new Set<number>();
   const double = named.find(({ number }) => seen.size === seen.add(number).size);
   if (double === undefined) return named;
-  context.addIssue(`has two nodes of the number ${double.number}: it must name each node once`);
+  context.addIssue(`has two nodes with the number ${double.number}: it must name each node once`);
   return z.NEVER;
 }
 
@@ -267,7 +267,9 @@ function* contradictions(
     NODE_COMMUNITIES.length !== known.size
   ) {
     const what =
-      without === undefined ? 'has nodes twice or not in ADJ_LIST' : `has no node ${without}`;
+      without === undefined
+        ? 'has duplicate nodes or nodes that are not in ADJ_LIST'
+        : `has no node ${without}`;
     yield {
       path: ['NODE_COMMUNITIES'],
       message: `${what}: it must have each node of ADJ_LIST once`,

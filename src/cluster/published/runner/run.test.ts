@@ -172,7 +172,7 @@ for (const call of CALLS) {
   });
 }
 
-onRing('VISUALIZE: each round as GEXF, whatever the order of play', [5, 1, 7, 3], async (ring) => {
+onRing('VISUALIZE: each round as GEXF, whatever turn order', [5, 1, 7, 3], async (ring) => {
   const { error, notices, texts, rows } = await played({
     NODES: [2, 0, 3, 1].map((number) => ring.names[number]).join(','),
     NODE_COMMUNITIES: '{"3": 9, "0": 8, "1": 7, "2": 6}',
@@ -279,7 +279,7 @@ test('refuses a graph in parts without --max-rounds', async () => {
   const parts = { ADJ_LIST: '0 1,1,2 3,3,', NODES: 'x-n0,x-n1,x-n2,x-n3' };
   const { error } = await played(parts);
   assert.is((error as GossipError).code, 'input');
-  assert.match(String(error), /ADJ_LIST is a graph in 2 parts.*--max-rounds/);
+  assert.match(String(error), /ADJ_LIST is a disconnected graph with 2 parts.*--max-rounds/);
 });
 
 test.run();

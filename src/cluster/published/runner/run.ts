@@ -64,7 +64,7 @@ export async function playPublishedNodes(
   const { count } = components(graph);
   if (count > 1 && maxRounds === null) {
     throw inputError(
-      `ADJ_LIST is a graph in ${count} parts, so one value can never reach all; connect them, or give --max-rounds to play it anyway`,
+      `ADJ_LIST is a disconnected graph with ${count} connected components, so no value can reach all nodes; connect them, or pass --max-rounds to run it anyway`,
     );
   }
   const addresses = nodes.map(({ name, address }) => address ?? `${name}:${options.port}`);

@@ -73,8 +73,11 @@ export async function readAdjacencyList(sample: Sample, into: Collector): Promis
       const half = labels?.find((label) => !isInteger(label) && !withLine.has(label));
       if (reading.inputFormat !== undefined) return;
       if (half !== undefined)
-        warn(`${quoted(half)} has no line. If it is part of a label, separate labels with tabs.`);
-      else if (count !== nodeCount || isRepeated) warn(`not each node has one line. ${AS_EDGES}.`);
+        warn(
+          `${quoted(half)} has no line of its own. If it is part of a label, separate labels with tabs.`,
+        );
+      else if (count !== nodeCount || isRepeated)
+        warn(`some nodes do not have exactly one line. ${AS_EDGES}.`);
       else if (loop && !isInteger(loop[0]))
         warn(`${quoted(loop[0])} is its own neighbor. Check that no label contains the separator.`);
     },
@@ -129,7 +132,8 @@ export async function readSif(sample: Sample, into: Collector): Promise<About> {
   const { lines, firstLine, reading, givenSeparator, error } = sample;
   // As in Cytoscape, labels may contain spaces if the file is tab-separated.
   const separator = givenSeparator ?? (lines.some((line) => /\S\t/.test(line)) ? '\t' : ' ');
-  const form = 'a line of SIF has a node, an interaction and further nodes, such as "a pp b"';
+  const form =
+    'a SIF line must have a node, an interaction and one or more other nodes, such as "a pp b"';
   await readNeighbors(sample, { separator, hasQuotes: true, firstLine }, 2, into, (row, cells) => {
     if (cells === 2) throw error(reading.inputFormat ? form : `${form}. ${AS_EDGES}`, row.line);
   });

@@ -13,7 +13,7 @@ const ROUTES = [...'abcdefghijk'].map((stop, at) => `LH,7,${stop},${'bcdefghijkl
 const REFUSED: Case[] = [
   [
     'ID,Wahl1,Wahl2,Wahl3\n1,2,3,4\n2,1,3,4\n',
-    /a person and those named/,
+    /a person and the people they named/,
     '1–2 1–3 1–4 2–3 2–4',
     '1–3 2–3',
   ],
@@ -23,17 +23,27 @@ const REFUSED: Case[] = [
     '1–2 1–3 1–4 2–3 2–4 3–4',
   ],
   ['1 2 0.5\n2 3\n3 4 2\n', /but line \d has/, '1–2 1–0.5 2–3 3–4', '1–2 2–3 3–4'],
-  ['ego alter1 alter2\n1 2 3\n2 3 4\n', /a person and those named/, '1–2 1–3 2–3 2–4', '2–3 3–4'],
+  [
+    'ego alter1 alter2\n1 2 3\n2 3 4\n',
+    /a person and the people they named/,
+    '1–2 1–3 2–3 2–4',
+    '2–3 3–4',
+  ],
   [
     'name,friend1,friend2,friend3\nann,bob,cid,\nbob,cid,dan,eva\n',
-    /a person and those named/,
+    /a person and the people they named/,
     'ann–bob ann–cid bob–cid bob–dan bob–eva',
     'bob–cid cid–dan',
   ],
-  ['id,friend_1,friend_2\n1,2,3\n2,3,1\n', /a person and those named/, '1–2 1–3 2–3', '1–3 2–3'],
+  [
+    'id,friend_1,friend_2\n1,2,3\n2,3,1\n',
+    /a person and the people they named/,
+    '1–2 1–3 2–3',
+    '1–3 2–3',
+  ],
   [
     'ann bob cid\nbob cid dan\ndan ann bob\n',
-    /in the columns 1, 2, 3/,
+    /in columns 1, 2, 3/,
     'ann–bob ann–cid ann–dan bob–cid bob–dan',
     'bob–cid bob–ann cid–dan',
     'ann–bob ann–dan bob–cid',
@@ -48,30 +58,25 @@ const REFUSED: Case[] = [
     /If the nodes are "team1", "team2"/,
     'ann–bob bob–cid',
   ],
-  ['0,ann,bob\n1,bob,cid\n', /in the columns 2, 3/, 'ann–bob bob–cid', '0–ann 1–bob'],
-  ['0,5,7\n1,7,8\n2,8,5\n', /in the columns 2, 3/, '5–7 5–8 7–8', '0–5 1–7 2–8'],
-  [
-    'ann knows bob\nbob knows cid\n',
-    /in the columns 1, 3/,
-    'ann–bob bob–cid',
-    'ann–knows knows–bob',
-  ],
-  ['1 pp 2\n2 pp 3\n', /in the columns 1, 3/, '1–2 2–3', '1–pp pp–2'],
+  ['0,ann,bob\n1,bob,cid\n', /in columns 2, 3/, 'ann–bob bob–cid', '0–ann 1–bob'],
+  ['0,5,7\n1,7,8\n2,8,5\n', /in columns 2, 3/, '5–7 5–8 7–8', '0–5 1–7 2–8'],
+  ['ann knows bob\nbob knows cid\n', /in columns 1, 3/, 'ann–bob bob–cid', 'ann–knows knows–bob'],
+  ['1 pp 2\n2 pp 3\n', /in columns 1, 3/, '1–2 2–3', '1–pp pp–2'],
   [
     '2020-01-01\tann\tbob\n2020-01-02\tbob\tcid\n',
-    /in the columns 2, 3/,
+    /in columns 2, 3/,
     'ann–bob bob–cid',
     '2020-01-01–ann 2020-01-02–bob',
   ],
   [
     '7 1 2\n7 2 3\n8 3 1\n8 1 2\n9 3 4\n',
-    /in the columns 2, 3/,
+    /in columns 2, 3/,
     '1–2 1–3 2–3 3–4',
     '1–7 1–8 2–7 3–8 3–9',
   ],
   [
     ROUTES,
-    /in the columns 3, 4/,
+    /in columns 3, 4/,
     [...'abcdefghijk'].map((stop, at) => `${stop}–${'bcdefghijkl'[at]}`).join(' '),
     'LH–7',
   ],
@@ -141,18 +146,18 @@ const WARNED: Case[] = [
     'ann–bob bob–cid',
   ],
   ['from,to\nann,bob\nbob,-\n', /the nodes include "-"/, 'ann–bob bob–-', 'ann–bob'],
-  ['0,1\n1,2\n2,3\n', /line 1 was read as an edge of "0" and "1"/, '0–1 1–2 2–3', '1–2 2–3'],
+  ['0,1\n1,2\n2,3\n', /line 1 was read as an edge between "0" and "1"/, '0–1 1–2 2–3', '1–2 2–3'],
   ['u,v\nann,bob\nbob,cid\n', /an edge of "u" and "v"/, 'u–v ann–bob bob–cid', 'ann–bob bob–cid'],
   [
     '4 3\n1 2\n2 3\n1 4\n',
-    /line 1 was read as the numbers of nodes and edges/,
+    /line 1 was read as the node and edge counts/,
     '1–2 1–4 2–3',
     '1–2 1–4 2–3 3–4',
   ],
   ['34 3\n1 2\n2 3\n1 4\n', /line 1 was read as an edge/, '1–2 1–4 2–3 3–34', '1–2 1–4 2–3'],
   [
     '"from","to"\n"ann","bob"\n"bob",NA\n',
-    /line 3 lacks a node and gave no edge/,
+    /line 3 lacks a node, so no edge/,
     'ann–bob',
     'ann–bob bob–NA',
   ],
@@ -166,14 +171,14 @@ const WARNED: Case[] = [
   ['1 2\n2 3\n3 4\n-1 -1\n4 -1\n', /the nodes include "-1"/, '1–2 2–3 3–4 4–-1', '1–2 2–3 3–4'],
   [
     'userId,movieId\n1,1\n1,3\n2,1\n',
-    /equal numbers in "userId" and "movieId"/,
+    /the same number in "userId" and "movieId"/,
     '1–2 1–3',
     'a1–b1 a1–b3 b1–a2',
   ],
   ['a b,c d\nc d,e f\n', /was split into "a b" and "c d"/, 'a b–c d c d–e f', 'a–b,c c–d,e'],
   [
     '1 2 3\n2 3 4\n3 4 1\n',
-    /may be in the columns 1, 2, 3/,
+    /may be in columns 1, 2, 3/,
     '1–2 2–3 3–4',
     '1–2 1–3 2–3 2–4 3–4',
     '1–4 2–3 3–4',
@@ -219,8 +224,8 @@ test('names the cause where no flag can help', async () => {
     [/a web page/, '\n<!DOCTYPE html>\n<html>', '<html lang="en">'],
     [/XML, but neither GraphML nor GEXF/, '<?xml version="1.0"?>\n<osm/>'],
     [/a Kubernetes resource/, '# x\napiVersion: gossip.io/v1\nkind: Graph\n'],
-    [/within labels in brackets/, '(0, 0) (1, 0)\n', "('a', 'b') ('b', 'c') {}\n"],
-    [/a multiline adjacency list/, 'a 2\nb {}\nc {}\nb 1\nc {}\nc 0\n'],
+    [/within bracketed labels/, '(0, 0) (1, 0)\n', "('a', 'b') ('b', 'c') {}\n"],
+    [/a networkx multiline adjacency list/, 'a 2\nb {}\nc {}\nb 1\nc {}\nc 0\n'],
     [/the graph is empty/, '', '\n\n', '# nothing\n'],
   ];
   for (const [pattern, ...contents] of files) {
@@ -236,7 +241,7 @@ test('names the cause where no flag can help', async () => {
   const refused = (content: string) => messageOf(read(content));
   assert.match(await refused('Id,Label\n1,ann\n2,bob\n'), /a table of nodes/);
   assert.match(await refused('a->b\nb->c\n'), /with arrows/);
-  assert.match(await refused('1, 2 0.5\n2, 3 0.5\n'), /both blanks and commas stand between/);
+  assert.match(await refused('1, 2 0.5\n2, 3 0.5\n'), /both blanks and commas appear between/);
   assert.match(await refused(',e1,e2\nann,1,0\nbob,0,1\ncid,1,1\n'), /as many rows as columns/);
 });
 

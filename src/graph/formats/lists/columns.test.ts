@@ -88,7 +88,7 @@ test('finds times in the first column, but takes no sorted nodes for times', asy
   assert.is(ratings.read.format, 'edge list, columns 1 and 2');
   const friends = await read('ann bob friend\ncid dan enemy\n');
   assert.is(edgesOf(friends), 'ann–bob cid–dan');
-  assert.match(friends.warnings[0], /it has no header, so columns 1 and 2 were read/);
+  assert.match(friends.warnings[0], /the file has no header, so columns 1 and 2 were read/);
   assert.equal((await read('1 2 900\n2 3 901\n')).warnings, []);
 });
 
@@ -101,7 +101,7 @@ test('reads the columns that the user gives, by name or number, in lines of any 
   ]) {
     const source = await read(content, 'g.csv', { columns, header: true });
     assert.equal([edgesOf(source), source.graph.nodeCount], ['ann–bob bob–cid', 4]);
-    assert.match(source.warnings[0], /line 4 lacks a node and gave no edge\.$/);
+    assert.match(source.warnings[0], /line 4 lacks a node, so no edge\.$/);
   }
   const named = await read(content, 'g.csv', { columns: ['who', 'whom', 'also'] });
   assert.equal([edgesOf(named), named.warnings], ['ann–bob bob–cid bob–dan', []]);
@@ -120,7 +120,7 @@ test('keeps the numbers of edges by name, and chooses the weights', async () => 
   assert.is(edgesOf(await read(table, 'g', { weight: 'count' }), 'weight'), 'a–b:2 b–c:1');
   assert.match(
     await messageOf(read(table, 'g', { weight: 'kind' })),
-    /--weight kind: the edges have no such number; choose from Weight, km, count/,
+    /--weight kind: the edges have no such numeric attribute; choose from Weight, km, count/,
   );
   assert.is(
     edgesOf(await read("1 2 {'weight': np.float64(2.5), 'a': 'x'}\n2 3 {'weight': 3}\n"), 'weight'),

@@ -92,7 +92,7 @@ function endsByNames(table: Named, names: readonly string[]): readonly number[] 
   if (ends.length !== 2) {
     const likely = alike.length > 0 ? alike : possible.length > 2 ? possible.slice(0, 2) : [0, 1];
     throw error(
-      `${called}, which does not tell the ends of edges. ${ifNodes(likely)}, or name others`,
+      `${called}, which does not identify the endpoints of edges. ${ifNodes(likely)}, or specify other columns`,
     );
   }
   // In "ego, alter1, alter2", the two numbered columns are not the endpoints of an edge. In "id, node1, node2", they
@@ -104,10 +104,12 @@ function endsByNames(table: Named, names: readonly string[]): readonly number[] 
   const isChoice = chosen.length > 2 || /friend|alter|nomin|choice/i.test(stem);
   if (person < chosen[0] && (isChoice || (isAlike && isPossible(person))))
     throw error(
-      `${called}. If each line is a person and those named, ${use([person, ...chosen])}. If it is one edge, ${use(ends)}`,
+      `${called}. If each line is a person and the people they named, ${use([person, ...chosen])}. If each line is one edge, ${use(ends)}`,
     );
   if (alike.length > 0 && alikeColumns(edges, ends).length === 0)
-    warn(`other columns have more values in common than those that were read. ${ifNodes(alike)}.`);
+    warn(
+      `other columns have more values in common than the columns that were read as nodes. ${ifNodes(alike)}.`,
+    );
   return ends;
 }
 
@@ -130,14 +132,15 @@ function endsByValues({ edges, width, separator, error, warn }: Named): readonly
   const isLinked = b.some((cell) => c.includes(cell)) && b.every((cell, at) => cell !== c[at]);
   if (isTimed && (alike.length > 0 ? alike.join() === '1,2' : isLinked)) return [1, 2];
   if (alike.some((column) => column > 1)) {
-    const words = `the nodes may be in the columns ${alike.map((column) => column + 1).join(', ')}. If so, use ${columnFlags(alike)}${alike[1] === 1 ? '. If the first is a time, use --columns 2,3' : ''}`;
+    const words = `the nodes may be in columns ${alike.map((column) => column + 1).join(', ')}. If so, use ${columnFlags(alike)}${alike[1] === 1 ? '. If column 1 is a timestamp, use --columns 2,3' : ''}`;
     // Weights can be mistaken for nodes if there are few lines, or if the first two columns also look like nodes.
     const mayBeWeights =
       !isText && !isNumbered && isNumber(b[0]) && (edges.length < 5 || alike[0] === 0);
-    if (!mayBeWeights) throw error(`${words}. If they are in the first two, use --columns 1,2`);
-    warn(`it has no header, so columns 1 and 2 were read, but ${words}.`);
+    if (!mayBeWeights)
+      throw error(`${words}. If the nodes are in the first two columns, use --columns 1,2`);
+    warn(`the file has no header, so columns 1 and 2 were read, but ${words}.`);
   } else if (isText || isIndex || isTimed) {
-    warn('it has no header, so columns 1 and 2 were read. --columns chooses others.');
+    warn('the file has no header, so columns 1 and 2 were read. --columns selects other columns.');
   }
   return [0, 1];
 }

@@ -69,8 +69,8 @@ export function areCounts(
   const isSure = hasAll && nodes - largest <= 1 && Number(first.at(-1)) <= count;
   warn(
     isSure
-      ? `line ${firstLine} was read as the numbers of nodes and edges. If it is an edge, use --no-header.`
-      : `line ${firstLine} was read as an edge. If it has the numbers of nodes and edges, use --skip-lines ${firstLine}.`,
+      ? `line ${firstLine} was read as the node and edge counts. If it is an edge, use --no-header.`
+      : `line ${firstLine} was read as an edge. If it holds the node and edge counts, use --skip-lines ${firstLine}.`,
   );
   return isSure;
 }
@@ -102,10 +102,12 @@ export function reviewEdges(
   const isNumbering =
     separator !== ' ' && firstLine === 1 && cells.every((cell, at) => cell === `${at}`);
   if (names === null && reading.header === undefined && (isAlone || isNumbering))
-    warn(`line ${firstLine} was read as an edge of ${both}. If it is a header, use --header.`);
+    warn(`line ${firstLine} was read as an edge between ${both}. If it is a header, use --header.`);
   const isGuess = (reading.columns ?? reading.inputFormat ?? namedEnds(rows)) === null;
   if (hasHeader && labels === null && isGuess && first.every(({ length }) => length > 1))
-    warn(`equal numbers in ${both} are one node. If they are two, use --input-format bipartite.`);
+    warn(
+      `the same number in ${both} is read as the same node. If the columns hold different kinds of nodes, use --input-format bipartite.`,
+    );
 
   const words = labels?.filter((label) => !isNumber(label) || label[0] === '-') ?? [];
   const isOdd = (word: string) => MISSING.includes(word) || (hasHeader && first.includes(word));

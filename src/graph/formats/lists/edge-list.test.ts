@@ -177,7 +177,7 @@ test('rejects a file without edges', async () => {
 
 test('rejects invalid encodings and huge labels', async () => {
   const mixed = [Buffer.from('Zoë Al\n'), Buffer.from('Zoë Bo\n', 'latin1')];
-  assert.match(await refused(Buffer.concat(mixed)), /some of its text is UTF-8 and some is not/);
+  assert.match(await refused(Buffer.concat(mixed)), /part of the file is UTF-8 and part is not/);
   assert.match(await refused('0 1\na\u0001 b\n'), /line 2: the label "a\\u0001" has control/);
   assert.match(await refused(`0 ${'9'.repeat(2000)}`), /line 1: a label has 2000 characters/);
 });

@@ -96,7 +96,7 @@ export async function readEdgeList(
     if (row.mayHaveComment) comments.strip(row);
     if (refusesTabs && hasTab(row))
       throw error(
-        'this line has a tab, but the first has blanks. If both separate cells, use --separator blank',
+        'this line has a tab, but the first line is separated by spaces. If both separate cells, use --separator blank',
         row.line,
       );
     if (filledCount(row) > 0) addRow(row);
@@ -105,10 +105,10 @@ export async function readEdgeList(
   if (held !== undefined && !areCounts(layout, count, largest)) addRow(held);
   comments.finish();
   const asNode =
-    isRagged || reading.missing ? '' : ' If NA and the like are nodes, use --missing none.';
+    isRagged || reading.missing ? '' : ' If values such as NA are nodes, use --missing none.';
   if (lacking > 0)
     warn(
-      `line ${firstLacking} lacks a node and gave no edge${lacking > 1 ? `, as did ${lacking - 1} more` : ''}.${asNode}`,
+      `line ${firstLacking} lacks a node, so no edge was added${lacking > 1 ? `; the same applies to ${lacking - 1} more` : ''}.${asNode}`,
     );
 
   const all = ends.map(shown);
@@ -133,7 +133,7 @@ function unevenError(
 ): Error {
   const asList = 'If each line is a node and its neighbors, use --input-format adjlist. ';
   return error(
-    `this line has ${row.count === 1 ? 'only one cell' : `${row.count} cells`}, but line ${firstLine} has ${width}, separated by ${separatorName(separator)}s. ${hasHeader || reading.inputFormat ? '' : asList}If the ends of edges are in the same columns in all lines, use ${columnFlags(ends)}`,
+    `this line has ${row.count === 1 ? 'only one cell' : `${row.count} cells`}, but line ${firstLine} has ${width}, separated by ${separatorName(separator)}s. ${hasHeader || reading.inputFormat ? '' : asList}If the endpoints are in the same columns on every line, use ${columnFlags(ends)}`,
     row.line,
   );
 }
@@ -175,7 +175,7 @@ function findNumbers(layout: Layout, into: Collector) {
     pointed.every((cell) => /^[1-9]\d{0,2}\.\d{3}$/.test(cell))
   )
     layout.warn(
-      `the point in ${pointed[0]} was read as a decimal point. If it is none, remove it.`,
+      `the point in ${pointed[0]} was read as a decimal point. If it separates thousands, remove it.`,
     );
   // The third column is probably not a weight if node pairs repeat (then it is likely a time), or if it has negative
   // values (then it is likely a relation type).

@@ -55,7 +55,9 @@ function formatOfLines(sample: Sample, named: InputFormat | undefined): InputFor
     plain.length < lines.length &&
     plain.every((line) => /[\s,;]\d+\s*$/.test(line))
   )
-    throw sample.error('this is a multiline adjacency list of networkx: use write_adjlist');
+    throw sample.error(
+      'this is a networkx multiline adjacency list, which is not supported: use write_adjlist',
+    );
   if (lines.every((line) => /^[^\s,;:]+:(\s|$)/.test(line))) return 'adjlist';
   if (named !== 'adjlist') return named === 'sif' ? named : undefined;
   // Ignore the adjacency-list extension if the lines are edges with weights or arrows, or the rows of a square matrix,
@@ -86,7 +88,7 @@ function refuseOtherTable(table: Table, isGuess: boolean): void {
   const between = /^\w+([^\w\s.'-])\w/.exec(first[0])?.[1];
   if (first.length === 1)
     throw error(
-      `this line has only one cell, but an edge needs two, such as "4 17"${between && !reading.separator ? `. If "${between}" separates them, use --separator ${shellWord(between)}` : ''}`,
+      `this line has only one cell, but an edge needs two, such as "4 17"${between && !reading.separator ? `. If "${between}" separates the nodes, use --separator ${shellWord(between)}` : ''}`,
     );
   const isOnce = (cell: string) => all.filter((cells) => cells.includes(cell)).length === 1;
   const header = rows

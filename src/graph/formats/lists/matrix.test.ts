@@ -53,7 +53,10 @@ test('takes no edge list with many numbers for a matrix', async () => {
 test('rejects a matrix whose rows and columns differ', async () => {
   const refused = (content: string) => messageOf(read(content, 'g', { inputFormat: 'matrix' }));
   assert.match(await refused(',a,b\nx,0,1\ny,1,0\n'), /must have the same names/);
-  assert.match(await refused(',a,b\na,0,1\na,1,0\n'), /line 3: "a" has two rows or no column/);
+  assert.match(
+    await refused(',a,b\na,0,1\na,1,0\n'),
+    /line 3: "a" has more than one row, or no matching column/,
+  );
   assert.match(await refused(',a,a\na,0,1\na,1,0\n'), /need 2 different names/);
   assert.match(
     await messageOf(read(',a,b,c\na,0,1,1\nb,1,0,x\nc,1,0,0\n')),

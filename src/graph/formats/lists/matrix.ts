@@ -104,7 +104,7 @@ export async function readMatrix(table: Table, into: Collector): Promise<About> 
     const node = offset === 1 ? textAt(row, 0) : names[size - unread.size];
     if (!unread.delete(node))
       throw error(
-        `${quoted(node)} has two rows or no column: rows and columns must have the same names`,
+        `${quoted(node)} has more than one row, or no matching column: rows and columns must have the same names`,
         row.line,
       );
     for (let cell = offset; cell < offset + size; cell++) {

@@ -19,7 +19,10 @@ export async function readDimacs(sample: Sample, into: Collector): Promise<About
       if (/^([cn%#]|$)/.test(kind)) return;
       if (nodes === 0) {
         if (kind !== 'p')
-          throw sample.error('DIMACS begins with a line such as "p edge 34 78"', row.line);
+          throw sample.error(
+            'a DIMACS file must begin with a line such as "p edge 34 78"',
+            row.line,
+          );
         nodes = integerAt(row, 2, 1);
         announced = integerAt(row, 3, 0);
         return;

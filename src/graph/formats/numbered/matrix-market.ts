@@ -46,6 +46,6 @@ export async function readMatrixMarket(
   if (count !== announced) refuseCount(into, 'entries', announced, count);
   addNodes(into, rows, count, rows === columns ? undefined : 'a');
   if (rows !== columns) addNodes(into, columns, count, 'b');
-  if (zeros > 0) into.warn(`${zeros} of its entries are 0, and were read as no edge.`);
+  if (zeros > 0) into.warn(`${zeros} of the matrix entries are 0, and were read as no edge.`);
   return { format: rows === columns ? 'Matrix Market' : 'Matrix Market, bipartite' };
 }

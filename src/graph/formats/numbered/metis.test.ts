@@ -38,7 +38,7 @@ test('rejects a file that contradicts its first line', async () => {
     await refused('2 1\n2\n1 3\n'),
     /line 3: found "3" instead of an integer from 1 to 2/,
   );
-  assert.match(await refused('2 1\n2\n1\n1 2\n'), /line 4: .* the line of one more/);
+  assert.match(await refused('2 1\n2\n1\n1 2\n'), /line 4: .* the line would add another/);
   assert.match(await refused('999999999 2\n2\n1 3\n2\n'), /announces 999999999 nodes, but has 3/);
 });
 

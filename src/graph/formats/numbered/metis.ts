@@ -61,7 +61,7 @@ export function isMetis(sample: Sample, isNamed: boolean): boolean {
 export async function readMetis(sample: Sample, into: Collector): Promise<About> {
   const header = headerOf(sample.lines[0]);
   if (header === null)
-    throw sample.error('METIS begins with the numbers of nodes and edges, such as "34 78"');
+    throw sample.error('a METIS file must begin with the node and edge counts, such as "34 78"');
   const { nodes, edges, offset, step } = header;
   let node = 0;
   let count = 0;
@@ -76,7 +76,7 @@ export async function readMetis(sample: Sample, into: Collector): Promise<About>
         return;
       if (++node > nodes)
         throw sample.error(
-          `the first line announces ${nodes} nodes, but this is the line of one more`,
+          `the first line declares ${nodes} nodes, but this line would add another`,
           row.line,
         );
       into.node(node);

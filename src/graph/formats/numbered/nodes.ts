@@ -44,7 +44,7 @@ export function refuseCount(
   found: number,
 ): never {
   throw inputError(
-    `the file announces ${announced} ${what}, but has ${found}; it may be incomplete`,
+    `the file declares ${announced} ${what}, but has ${found}; it may be incomplete`,
     { place: file },
   );
 }

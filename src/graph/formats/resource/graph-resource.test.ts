@@ -116,7 +116,7 @@ test('rejects invalid adjacency lines with their line', () => {
   const bad = (...adjacencyList: string[]) => refused(resource({ adjacencyList }));
   assert.is(
     bad('0 1,', '1 x2,'),
-    'g.yaml, line 13: spec.adjacencyList[1] "1 x2,": "x2" is not a node number: use integers from 0; each line is a node and its neighbors, such as "4 2 6,"',
+    'g.yaml, line 13: spec.adjacencyList[1] "1 x2,": "x2" is not a node id: use integers from 0; each line is a node and its neighbors, such as "4 2 6,"',
   );
   for (const word of ['-1', '1.5', '01', '0,1', '9007199254740992', '1e3']) {
     assert.ok(bad('0 1', `1 ${word},`).includes(`"${word}" is not a node`), word);
@@ -124,7 +124,7 @@ test('rejects invalid adjacency lines with their line', () => {
   assert.match(bad('0 1,', '1,', ','), /adjacencyList\[2\] ",": the line is empty/);
   assert.match(
     bad('0 1,', '1 4,'),
-    /adjacencyList\[1\] "1 4,": neighbor 4 of node 1 has no line: add one/,
+    /adjacencyList\[1\] "1 4,": neighbor 4 of node 1 has no line of its own: add one/,
   );
   assert.match(bad(), /line 12: spec\.adjacencyList: the graph g has no nodes/);
 });

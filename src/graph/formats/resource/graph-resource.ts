@@ -40,7 +40,7 @@ export const graphResource = z.strictObject({
         .array(z.string().max(longestList))
         .max(mostLines)
         .optional()
-        .describe('one line per node: its number and its neighbors, such as "4 2 6,"'),
+        .describe('one line per node: its id and its neighbors, such as "4 2 6,"'),
       nodeLabels: z
         .array(z.string().max(longestLabel))
         .max(mostLines)
@@ -69,21 +69,21 @@ export const graphResource = z.strictObject({
         .string()
         .max(longestList)
         .optional()
-        .describe('start values in the order of the node numbers, such as 51,14,98'),
+        .describe('start values in ascending order of node id, such as 51,14,98'),
       communities: z
         .string()
         .max(longestList)
         .optional()
-        .describe('communities in the order of the node numbers, such as 0,0,1'),
+        .describe('the community of each node, in ascending order of node id, such as 0,0,1'),
       nodeAttributes: mapOf(longestKey, z.string().max(longestList), mostEntries)
         .optional()
         .describe(
-          'numeric node attributes that strategies and clock.rate can name: each a list in the order of the node numbers, such as 0.5,1,0.25',
+          'numeric node attributes that strategies and clock.rate can refer to: each is a list in ascending order of node id, such as 0.5,1,0.25',
         ),
       edgeAttributes: mapOf(longestKey, z.string().max(longestList), mostEntries)
         .optional()
         .describe(
-          'numeric edge attributes that strategies can name, such as weight: each a list with a number per edge, sorted by the smaller node of the edge and then by its larger one',
+          'numeric edge attributes that strategies can refer to, such as weight: each is a list with one number per edge, sorted by the smaller node of the edge and then by its larger one',
         ),
       origin: originSpec.optional().describe('how gossip generate made the graph'),
       graphProperties: mapOf(longestKey, z.union([text, z.number(), z.boolean()]), mostEntries)
@@ -107,7 +107,7 @@ export const graphResource = z.strictObject({
       {
         field: 'nodeLabels',
         message:
-          'remove this field or add an adjacencyList; the file of a source has its own labels',
+          'remove this field or add an adjacencyList; with spec.source, the labels come from the file',
         holds: ({ adjacencyList, nodeLabels }) =>
           nodeLabels === undefined || adjacencyList !== undefined,
         cel: '!has(self.nodeLabels) || has(self.adjacencyList)',
@@ -150,7 +150,7 @@ export function parseGraphResource(
   }
   if (adjacencyList === undefined) {
     throw inputError(
-      "this resource refers to an object in a storage, which only gossip on a cluster can read; use the graph's file instead",
+      "this resource refers to an object in the results storage, which only gossip on a cluster can read; use the graph's file instead",
       { place: placeOf(file, ['spec', 'source'], locate) },
     );
   }
@@ -163,7 +163,7 @@ export function parseGraphResource(
     spec.edgeAttributes === undefined || isAscending(adjacencyList)
       ? []
       : [
-          `${file}: edgeAttributes belong to the edges sorted by their smaller node and then by their larger one, which is not the order of this adjacencyList`,
+          `${file}: edgeAttributes are matched to the edges sorted by their smaller node and then by their larger one, but this adjacencyList is in a different order`,
         ];
   return withAttributeTexts({ ...described, graph, adjacencyText, read, warnings }, spec);
 }

@@ -20,7 +20,7 @@ export const originSpec = z.strictObject({
     .int()
     .min(1)
     .max(1_000_000)
-    .describe('version of the generators; another version may give another graph'),
+    .describe('version of the generators; a different version may produce a different graph'),
   near: z
     .strictObject({
       measure: z.string().max(LONGEST).describe('name of the measure'),
@@ -33,5 +33,5 @@ export const originSpec = z.strictObject({
         .describe("SHA-256 of the measure's file, for a custom measure"),
     })
     .optional()
-    .describe('the criterion that chose this graph among others: a measure near a value'),
+    .describe('how this graph was selected among candidates: by a measure close to a target value'),
 });

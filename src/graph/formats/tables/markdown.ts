@@ -43,9 +43,12 @@ export function fromMarkdown(
     hasEnded ||= !text.includes('|');
     if (!isRule(text)) return hasEnded ? '' : splitRow(text).join('\t');
     if (!hasEnded || !text.includes('|')) return '';
-    throw inputError(`a second table begins here, after that of line ${headerLine}: keep one`, {
-      place: { file, line: line - 1 },
-    });
+    throw inputError(
+      `a second table begins here, after the table at line ${headerLine}: keep only one`,
+      {
+        place: { file, line: line - 1 },
+      },
+    );
   }
 
   return (async function* () {

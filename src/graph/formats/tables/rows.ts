@@ -42,7 +42,7 @@ export const SURE_COMMENT = /^[#%](?:[\s#%]|$)/;
 
 /** The message for an unclosed quote, or for text directly after a closing quote. */
 export const MISPLACED_QUOTE =
-  'misplaced quote: write quotes within a label twice, as in "say ""hi"""';
+  'misplaced quote: double each quote within a label, as in "say ""hi"""';
 
 const TAB = 9;
 const LINE_FEED = 10;

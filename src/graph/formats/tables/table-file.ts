@@ -85,7 +85,7 @@ export function forEachFilledRow(
     if (filledCount(row) === 0 || (isSuspect && isComment(row, length))) return;
     if (row.count === length) return onRow(row);
     throw table.error(
-      `this line has ${row.count} cells, but line ${model.line} has ${length}; put a text that contains the separator (${separatorName(table.separator)}) in quotes`,
+      `this line has ${row.count} cells, but line ${model.line} has ${length}; put any value that contains the separator (${separatorName(table.separator)}) in quotes`,
       row.line,
     );
   });

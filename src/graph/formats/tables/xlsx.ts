@@ -29,7 +29,7 @@ export async function sheetAsCsv(
     const parts = await unpack(file, chunks);
     if (!parts.has('xl/workbook.xml')) {
       throw inputError(
-        'this is a zip archive, but no .xlsx workbook: unpack it first, or save a spreadsheet as .xlsx or CSV',
+        'this is a zip archive, but not an .xlsx workbook: unpack it first, or save a spreadsheet as .xlsx or CSV',
         { place: file },
       );
     }
@@ -117,7 +117,7 @@ function checkExtent(file: string, xml: string): void {
     }
     if (row <= MOST_ROWS && rows * columns <= MOST_CELLS) return;
     throw inputError(
-      `a sheet reaches to row ${row} and column ${columns}, but may span at most ${MOST_CELLS} cells: save the first sheet as CSV`,
+      `a sheet extends to row ${row} and column ${columns}, but may span at most ${MOST_CELLS} cells: save the first sheet as CSV`,
       { place: file },
     );
   });

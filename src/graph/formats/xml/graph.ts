@@ -104,7 +104,8 @@ export async function readXmlGraph(
   }
 
   await readXmlPlaces(chunks, into, format, { open: onOpen, close: onClose });
-  if (isNested) into.warn('ignored the hierarchy: a node is not joined with the nodes in it.');
+  if (isNested)
+    into.warn('ignored the hierarchy: a parent node is not connected to the nodes nested in it.');
   const defaults = [...columns.values()].filter((one) => one.default !== undefined);
   const itemsOf = ({ of }: Column): Mapped[][] => [
     of === 'node' || of === 'all' ? nodes : [],

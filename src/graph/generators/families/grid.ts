@@ -21,7 +21,7 @@ export default createFamily({
     // Each node has an edge to the right and an edge down.
     if (2 * nodeCount > MOST_EDGES)
       throw inputError(
-        `${rows} x ${columns} nodes are too many: at most ${Math.floor(MOST_EDGES / 2)}`,
+        `${rows} x ${columns} nodes are too many: the maximum is ${Math.floor(MOST_EDGES / 2)}`,
       );
     const edges = createEdgeList(2 * nodeCount);
     for (let row = 0; row < rows; row++) {

@@ -12,7 +12,7 @@ import { nodeCount, real } from '../parameters.ts';
  * Phys. Rev. E 82, 036106, 2010) at temperature 0.
  */
 export default createFamily({
-  summary: 'random points in a hyperbolic disk; near points are joined: hubs and high clustering',
+  summary: 'random points in a hyperbolic disk; nearby points are joined: hubs and high clustering',
   parameters: z.strictObject({
     nodeCount: nodeCount(2),
     averageDegree: real(0.01, 1_000_000, 'approximate average degree of the nodes'),

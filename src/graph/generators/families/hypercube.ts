@@ -5,7 +5,7 @@ import { integer } from '../parameters.ts';
 
 /** The hypercube: two nodes are neighbors if their indices differ in exactly one bit. */
 export default createFamily({
-  summary: '2^dimension nodes; two are neighbors if their numbers differ in one bit',
+  summary: '2^dimension nodes; two are neighbors if their indices differ in one bit',
   parameters: z.strictObject({
     dimension: integer(0, 'number of dimensions; the graph has 2^dimension nodes', 26),
   }),

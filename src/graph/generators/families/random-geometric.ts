@@ -10,7 +10,7 @@ import { nodeCount, real } from '../parameters.ts';
  * Only points in the same cell or in neighboring cells are compared, so the time is proportional to nodes and edges.
  */
 export default createFamily({
-  summary: 'random points in a square; near points are joined',
+  summary: 'random points in a square; nearby points are joined',
   parameters: z.strictObject({
     nodeCount: nodeCount(),
     radius: real(0, 1.5, 'maximum distance between neighbors; the side of the square is 1'),

@@ -21,7 +21,7 @@ export function ring(nodeCount: number): Graph {
 }
 
 export default createFamily({
-  summary: 'a circle of nodes, each joined with the next',
+  summary: 'a cycle of nodes, each joined with the next',
   parameters: z.strictObject({ nodeCount: nodeCount(3, MOST_EDGES) }),
   sizeOf: ({ nodeCount }) => ({ nodes: nodeCount, edges: nodeCount }),
   make: ({ nodeCount }) => ({ graph: ring(nodeCount) }),

@@ -25,7 +25,7 @@ export default createFamily({
       edgeMultiplier: real(
         1,
         1000,
-        'number of such graphs to merge; a fraction adds part of another one',
+        'number of scale-free graphs to merge; a fractional part adds that share of the edges of one more graph',
       ).default(1),
     })
     .refine(

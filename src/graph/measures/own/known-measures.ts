@@ -26,8 +26,8 @@ const RESERVED = ['errors', 'remarks', 'files'];
 const shape = z.strictObject(
   {
     meaning: z
-      .string('it must be a string of one line')
-      .regex(/^[^\r\n]+$/, 'it must be a string of one line'),
+      .string('it must be a single-line string')
+      .regex(/^[^\r\n]+$/, 'it must be a single-line string'),
     isCount: z.boolean('it must be true or false').optional(),
     measure: z.custom((value) => typeof value === 'function', 'it must be a function (graph)'),
   },

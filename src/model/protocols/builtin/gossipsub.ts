@@ -94,23 +94,23 @@ export default {
     "libp2p's protocol: a node forwards items to a mesh of peers, and announces them to others",
   parameters: {
     d: {
-      ...count('the aim for the size of the mesh; bounds that are not given follow it', 6),
+      ...count('the target size of the mesh; bounds that are not set are derived from it', 6),
       aliases: ['D', 'mesh_n'],
     },
     dLow: {
-      ...count('a smaller mesh is filled up to d', 5),
+      ...count('a mesh smaller than this is filled up to d', 5),
       aliases: ['Dlo', 'D_low', 'mesh_n_low'],
     },
     dHigh: {
-      ...count('a mesh of this size is cut down to d', 12),
+      ...count('a mesh of this size or larger is pruned to d', 12),
       aliases: ['Dhi', 'D_high', 'mesh_n_high'],
     },
     dOut: {
-      ...count('the least number of peers in the mesh that the node has dialed', 2),
+      ...count('the minimum number of outbound peers (peers that the node dialed) in the mesh', 2),
       aliases: ['Dout', 'D_out', 'mesh_outbound_min'],
     },
     dLazy: {
-      ...count('the least number of peers that get IHAVE at a heartbeat', 6),
+      ...count('the minimum number of peers that receive IHAVE at each heartbeat', 6),
       aliases: ['Dlazy', 'D_lazy', 'gossip_lazy'],
     },
     heartbeat: {
@@ -131,18 +131,19 @@ export default {
       default: false,
     },
     idontwant: {
-      description: 'whether a node tells its mesh at once that it has an item of 1KiB or more',
+      description:
+        'whether a node notifies its mesh as soon as it receives an item of 1KiB or more',
       type: 'boolean',
       default: true,
     },
     validate: {
-      description: 'the time that a node checks an item before it delivers and forwards it',
+      description: 'the time a node spends validating an item before it delivers and forwards it',
       type: 'duration',
       default: 0,
       minimum: 0,
     },
     outboundQueue: count(
-      'the number of frames that can wait for a peer; further ones are dropped. 0: no limit, and IDONTWANT waits its turn',
+      'the maximum number of frames queued for a peer; further frames are dropped. 0: no limit, and IDONTWANT gets no priority',
       32,
     ),
   },
@@ -255,11 +256,11 @@ function settle(values: Values, given: ReadonlySet<keyof Values>): Values | stri
   const mostOut = Math.max(0, Math.min(dLow - 1, half));
   if (!given.has('dOut')) dOut = Math.min(dOut, mostOut, Math.max(0, half - 1));
 
-  const fix = 'or leave it out, so that it follows d';
-  if (dLow > d) return `dLow=${dLow} is above d=${d}: give at most ${d}, ${fix}`;
-  if (dHigh < d) return `dHigh=${dHigh} is below d=${d}: give at least ${d}, ${fix}`;
+  const fix = 'or omit it to derive it from d';
+  if (dLow > d) return `dLow=${dLow} is above d=${d}: use at most ${d}, ${fix}`;
+  if (dHigh < d) return `dHigh=${dHigh} is below d=${d}: use at least ${d}, ${fix}`;
   if (dOut > mostOut) {
-    return `dOut=${dOut} must be below dLow=${dLow} and at most half of d=${d}: give at most ${mostOut}, ${fix}`;
+    return `dOut=${dOut} must be below dLow=${dLow} and at most half of d=${d}: use at most ${mostOut}, ${fix}`;
   }
   return { ...values, dLow, dHigh, dOut };
 }

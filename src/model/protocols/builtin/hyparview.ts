@@ -119,7 +119,7 @@ export default {
   parameters: {
     activeView: {
       ...count(
-        'the most neighbors of a node (paper: active view size, fanout + 1; iroh: active_view_capacity)',
+        'the maximum number of neighbors of a node (paper: active view size, fanout + 1; iroh: active_view_capacity)',
         5,
         2,
       ),
@@ -127,7 +127,7 @@ export default {
     },
     passiveView: {
       ...count(
-        'the most peers in reserve (paper: passive view size; iroh: passive_view_capacity)',
+        'the maximum number of peers in reserve (paper: passive view size; iroh: passive_view_capacity)',
         30,
         1,
         1000,
@@ -136,7 +136,7 @@ export default {
     },
     activeWalk: {
       ...count(
-        'the hops of a join, until a node becomes a neighbor of the newcomer (paper: ARWL; iroh: active_random_walk_length)',
+        'the number of hops a join is forwarded before a node adds the newcomer as a neighbor (paper: ARWL; iroh: active_random_walk_length)',
         6,
         0,
       ),
@@ -144,7 +144,7 @@ export default {
     },
     passiveWalk: {
       ...count(
-        'the hops that a join has left where the newcomer is put in reserve (paper: PRWL; iroh: passive_random_walk_length)',
+        'a node puts the newcomer in reserve if the join has this many hops left (paper: PRWL; iroh: passive_random_walk_length)',
         3,
         0,
       ),
@@ -152,19 +152,23 @@ export default {
     },
     shuffleWalk: {
       ...count(
-        'the hops of a shuffle (paper: its time to live; iroh: shuffle_random_walk_length)',
+        'the number of hops a shuffle is forwarded (paper: its time to live; iroh: shuffle_random_walk_length)',
         6,
         0,
       ),
       aliases: ['shuffle_random_walk_length'],
     },
     shuffleActive: {
-      ...count('the neighbors in a shuffle (paper: ka; iroh: shuffle_active_view_count)', 3, 0),
+      ...count(
+        'the number of neighbors sent in a shuffle (paper: ka; iroh: shuffle_active_view_count)',
+        3,
+        0,
+      ),
       aliases: ['shuffle_active_view_count'],
     },
     shufflePassive: {
       ...count(
-        'the peers from the reserve in a shuffle (paper: kp; iroh: shuffle_passive_view_count)',
+        'the number of reserve peers sent in a shuffle (paper: kp; iroh: shuffle_passive_view_count)',
         4,
         0,
       ),
@@ -179,7 +183,7 @@ export default {
     },
     neighborTimeout: {
       ...duration(
-        'the wait for a peer that is asked to be a neighbor, before the next is asked (iroh: neighbor_request_timeout)',
+        'how long to wait for the reply to a neighbor request before asking the next peer (iroh: neighbor_request_timeout)',
         500,
       ),
       aliases: ['neighbor_request_timeout'],
@@ -192,15 +196,15 @@ export default {
     title: 'HyParView',
     citation: 'Leitão, Pereira and Rodrigues 2007',
     methods: [
-      'In HyParView, each node has a small symmetric active view, its neighbors, and a larger passive view from which it replaces those that it loses. It notices a failure only when a write times out. Where the paper is silent, the model follows iroh-gossip.',
+      'In HyParView, each node has a small symmetric active view (its neighbors) and a larger passive view from which it replaces lost neighbors. It notices a failure only when a write times out. Where the paper is silent, the model follows iroh-gossip.',
     ],
     caveats: [
       {
-        text: `nodes join during the warm-up. With much less than the default of ${WARM_UP / 1000}s, the overlay may not have settled, and items can be late or lost without any fault`,
+        text: `nodes join during the warm-up. If the warm-up is much shorter than the default of ${WARM_UP / 1000}s, the overlay may not have settled, and items can be late or lost without any fault`,
         when: { warmUp: { below: WARM_UP / 4 } },
       },
     ],
-    kindLabels: Object.fromEntries(KINDS.map((kind) => [kind, 'upkeep of the overlay'])),
+    kindLabels: Object.fromEntries(KINDS.map((kind) => [kind, 'overlay maintenance'])),
     probes: false,
     suspects: false,
   },

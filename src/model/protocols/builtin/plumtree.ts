@@ -68,19 +68,19 @@ export default {
     "iroh's protocol: a node forwards items along a tree, and announces them to its other peers",
   parameters: {
     graftTimeout: {
-      ...duration('the wait for an announced item, before the announcer is grafted', 80),
+      ...duration('how long to wait for an announced item before grafting the announcer', 80),
       aliases: ['graft_timeout_1'],
     },
     graftRetry: {
-      ...duration('the wait after a graft, before the next announcer is grafted', 40),
+      ...duration('how long to wait after a graft before grafting the next announcer', 40),
       aliases: ['graft_timeout_2'],
     },
     dispatchTimeout: {
-      ...duration('the time for which announcements are collected', 5),
+      ...duration('how long announcements are batched before they are sent', 5),
       aliases: ['dispatch_timeout'],
     },
     threshold: {
-      description: 'a lazy link replaces an eager one if it saves this many hops',
+      description: 'a lazy link replaces an eager one if it saves at least this many hops',
       aliases: ['optimization_threshold'],
       type: 'integer',
       default: 7,

@@ -4,4 +4,4 @@ import { tellValues } from './values.ts';
  * The initiator sends its value to the partner. Demers et al., "Epidemic algorithms for replicated database
  * maintenance", 1987.
  */
-export default tellValues('a node tells its partner its value', 'initiator');
+export default tellValues('a node sends its value to its partner', 'initiator');

@@ -19,9 +19,11 @@ export interface Connection {
 export function connectionText(connection: Connection, nodes: number): string {
   const { played, parts, leftOutNodes, addedEdges } = connection;
   if (played === 'joined')
-    return `${parts} parts, joined by ${addedEdges} random edge${addedEdges === 1 ? '' : 's'}`;
+    return `${parts} components, joined by ${addedEdges} random edge${addedEdges === 1 ? '' : 's'}`;
   const which =
-    played === 'largest' ? `the largest of ${parts} parts` : `the source's part, one of ${parts}`;
+    played === 'largest'
+      ? `the largest of ${parts} components`
+      : `the source's component, one of ${parts}`;
   return `${which}, with ${leftOutNodes} of ${nodes + leftOutNodes} nodes left out`;
 }
 
@@ -63,8 +65,8 @@ export function connectionSentences(
     const range = [...new Set([Math.min(...counts), Math.max(...counts)])].join(' to ');
     const what =
       played === 'joined'
-        ? `all parts, joined by random edges (${range} per graph)`
-        : `only the ${played === 'largest' ? 'largest' : "source's"} part (nodes left out: ${range} per graph)`;
-    return `On ${some.length} graph${some.length === 1 ? '' : 's'} in several parts, runs used ${what}.`;
+        ? `all components, joined by random edges (${range} per graph)`
+        : `only the ${played === 'largest' ? 'largest' : "source's"} component (nodes left out: ${range} per graph)`;
+    return `On ${some.length} disconnected graph${some.length === 1 ? '' : 's'}, runs used ${what}.`;
   });
 }

@@ -27,13 +27,13 @@ export function edgeAttributesOf(
 ): Record<string, Float64Array> {
   const { name: graph, file, listedEdges } = source;
   const entries = (algorithm.strategy.edgeAttributes ?? []).map((name) => {
-    const needs = `${algorithm.name} needs the number ${quoted(name)} of each edge`;
+    const needs = `${algorithm.name} needs the numeric attribute ${quoted(name)} on each edge`;
     if (!listedEdges?.attributes.has(name))
       throw graphError(file, `${needs}, but ${otherNumbers(source, name)}`, FIELD);
     if (connection?.addedEdges) {
       throw graphError(
         file,
-        `${needs}, but the edges that join the parts of the graph ${graph} have none: play one part with --connect largest (connect: largest), or add edges with numbers to the file`,
+        `${needs}, but the edges added to join the components of the graph ${graph} do not have it: simulate one component with --connect largest (connect: largest), or add connecting edges with this attribute to the file`,
         { field: 'spec.connect' },
       );
     }
@@ -48,7 +48,7 @@ export function edgeAttributesOf(
     }
     if (summed > 0 && !(name === 'weight' && source.reading?.weight === 'count')) {
       warnings.push(
-        `${graph}: ${summed} of ${source.graph.edgeCount} edges are listed more than once; the ${quoted(name)} of each is the sum of its numbers`,
+        `${graph}: ${summed} of ${source.graph.edgeCount} edges are listed more than once; the ${quoted(name)} of each is the sum of its listed values`,
       );
     }
     return [name, values] as const;
@@ -63,11 +63,12 @@ export function edgeAttributesOf(
 function otherNumbers(source: GraphSource, wanted: string): string {
   const { name, listedEdges } = source;
   const known = [...(listedEdges?.attributes.keys() ?? [])].slice(0, 10);
-  const has = `the edges of the graph ${name} have ${known.length === 0 ? 'no numbers' : `only ${known.map(quoted).join(', ')}`}`;
+  const has = `the edges of the graph ${name} have ${known.length === 0 ? 'no numeric attributes' : `only ${known.map(quoted).join(', ')}`}`;
   if (!takesFlags(source)) return `${has}: list it in edgeAttributes of a Graph resource`;
   if (wanted !== 'weight') return `${has}: add it to the file`;
-  const named = known.length === 0 ? '' : `--weight ${shellWord(known[0])} takes that number, and `;
-  return `${has}: ${named}--weight count takes how often an edge is listed, as for repeated contacts`;
+  const named =
+    known.length === 0 ? '' : `--weight ${shellWord(known[0])} uses that attribute, and `;
+  return `${has}: ${named}--weight count uses the number of times an edge is listed, as for repeated contacts`;
 }
 
 /** Whether reading flags such as --weight apply to a graph. They do not apply to Graph resources or generated graphs. */
@@ -85,7 +86,7 @@ function checkWeights(source: GraphSource, weights: Float64Array, spec: Simulati
   if (negative !== -1) {
     throw graphError(
       file,
-      `${edgeText(source, negative)} has the weight ${weights[negative]}, but partners are picked in proportion to weights, which must be at least 0: use other numbers${takesFlags(source) ? ' (--weight NAME, --weight count)' : ''}, or a strategy of your own that reads signs`,
+      `${edgeText(source, negative)} has the weight ${weights[negative]}, but partners are picked in proportion to weights, which must be at least 0: use other weights${takesFlags(source) ? ' (--weight NAME, --weight count)' : ''}, or a custom strategy that handles negative values`,
       FIELD,
     );
   }
@@ -108,7 +109,7 @@ function checkWeights(source: GraphSource, weights: Float64Array, spec: Simulati
   );
   const cut = entries.find((_, edge) => partOf[sources[edge]] !== partOf[targets[edge]]);
   if (cut === undefined) return [];
-  const problem = `${edgeText(source, cut)} has the weight 0, and such edges divide the graph into ${count} parts, so values may never reach all nodes`;
+  const problem = `${edgeText(source, cut)} has the weight 0, and such edges divide the graph into ${count} components, so values may never reach all nodes`;
   if ((spec.maxRounds ?? spec.duration) !== undefined) return [`${name}: ${problem}`];
   throw graphError(
     file,

@@ -34,7 +34,7 @@ export function namedNode(
     throw inputError(`${field}: ${problem}`, { place, field: `spec.${field}` });
   const keywords =
     nodes.length === 0
-      ? '. Give nodes, a selection such as class=home, or else random or max-degree'
+      ? '. Use node ids or names, a selection such as class=home, random, or max-degree'
       : '';
   throw graphError(source.file, `source ${problem}${keywords}`, { field: 'spec.source' });
 }
@@ -117,7 +117,7 @@ export function withNodeLabels({ spec, place }: SimulationSource, graphs: readon
         (at) => `${excerpt(all[at].join())} in ${graphs[at].name}`,
       );
       throw inputError(
-        `${field} names ${here}, but ${there}, and a simulation has the same ids on all its graphs: play these graphs one by one`,
+        `${field} names ${here}, but ${there}, and a simulation must use the same ids on all its graphs: run these graphs one by one`,
         { place, field: `spec.${field}` },
       );
     }

@@ -48,7 +48,7 @@ export function attributesOf(
     if (typeof values === 'string') {
       throw graphError(
         file,
-        `node ${JSON.stringify(values.slice(0, 60))} of graph ${graph} has no number as its attribute ${name}: give each node one number`,
+        `node ${JSON.stringify(values.slice(0, 60))} of graph ${graph} has no numeric value for the attribute ${name}: give each node exactly one number`,
         { field },
       );
     }
@@ -94,7 +94,11 @@ export function ratesOf(
     );
   }
   if (ticks > 0) return rates;
-  throw graphError(file, `${clock.rate} is 0 for all nodes of graph ${name}: no node would play`, {
-    field,
-  });
+  throw graphError(
+    file,
+    `${clock.rate} is 0 for all nodes of graph ${name}: no node would ever take a turn`,
+    {
+      field,
+    },
+  );
 }

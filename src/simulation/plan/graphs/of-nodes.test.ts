@@ -150,7 +150,10 @@ test('measures are those of the graph that was played', () =>
     const measured = ['--with-measures', 'density', '--format', 'json'];
     assert.match((await gossip(...run, ...measured)).stdout, /"density": 1\b/);
     const both = await gossip(...run, ...measured, '--protocol', 'push,flood', '--peers', '4');
-    assert.match(both.stderr, /11-nodes is not measured, since it stands for several graphs/);
+    assert.match(
+      both.stderr,
+      /11-nodes is not measured, because the name refers to several graphs/,
+    );
     const rows = JSON.parse((await gossip('results', folder, ...measured)).stdout);
     assert.equal(rows.map(({ density }) => density).sort(), [0.4, 1, 1]);
   }));

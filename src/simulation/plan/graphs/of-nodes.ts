@@ -79,7 +79,7 @@ export async function withNodes(
   const isListed = !isTimed || !isUniform || keepsPairs || spec.clock?.rate === 'degree';
   if (isListed && nodes > MOST_COMPLETE) {
     throw inputError(
-      `nodes is ${nodes}, but a complete graph has at most ${MOST_COMPLETE} nodes: only the algorithm default in time (--latency), with equal clocks and a protocol that keeps nothing for each neighbor, needs no memory for the pairs; use that, fewer nodes, or a sparse graph of gossip generate`,
+      `nodes is ${nodes}, but a complete graph has at most ${MOST_COMPLETE} nodes: a larger one requires a timed simulation (--latency) with the algorithm default, equal clocks and a protocol without per-neighbor state; use those settings, fewer nodes, or a sparse graph from gossip generate`,
       { field: 'spec.nodes' },
     );
   }
@@ -140,7 +140,7 @@ export function withAllEdges({ name, graph, isComplete }: GraphSource): Graph {
   if (!isComplete) return graph;
   if (graph.nodeCount <= MOST_COMPLETE) return complete(graph.nodeCount);
   throw inputError(
-    `the graph ${name} is complete, and only one of up to ${MOST_COMPLETE} nodes can be measured: leave out the measures`,
+    `the graph ${name} is complete, and measures can only be computed for complete graphs of up to ${MOST_COMPLETE} nodes: omit the measures`,
   );
 }
 

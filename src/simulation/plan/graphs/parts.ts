@@ -81,13 +81,13 @@ function choosePart(whole: GraphSource, spec: SimulationSpec): number {
   const label = (node: number) => excerpt(labelOf(graph, node));
   const problem =
     other !== undefined
-      ? `the sources ${label(named[0])} and ${label(other)} are in different parts of the graph ${name}, but only one part is played: name sources of one part,`
+      ? `the sources ${label(named[0])} and ${label(other)} are in different components of the graph ${name}, but only one component is simulated: name sources in one component,`
       : graph.edgeCount > 0
         ? `the source ${label(named[0])} has no neighbors in the graph ${name}: name another source,`
         : `the graph ${name} has ${graph.nodeCount} nodes, but no edges: check its file,`;
   throw graphError(
     file,
-    `${problem} join the parts with --connect edges (connect: edges), or play them as they are with --connect none`,
+    `${problem} join the components with --connect edges (connect: edges), or simulate the graph as it is with --connect none`,
     { field: graph.edgeCount > 0 ? 'spec.source' : 'spec.connect' },
   );
 }
@@ -120,12 +120,12 @@ export function partsWarnings({ source, connection }: PlayedGraph, spec: Simulat
     const all = graph.nodeCount + connection.leftOutNodes;
     if (2 * graph.nodeCount > all) return [];
     return [
-      `${name}: the results are about only ${graph.nodeCount} of its ${all} nodes, since it is in ${connection.parts} parts; --connect edges joins the parts, and --connect none plays them as they are`,
+      `${name}: the results cover only ${graph.nodeCount} of its ${all} nodes, because it has ${connection.parts} connected components; --connect edges joins the components, and --connect none simulates the graph as it is`,
     ];
   }
   if (spec.connect !== undefined || source.isComplete || partsOf(source).count === 1) return [];
   return [
-    `${name}: all its ${partsOf(source).count} parts are played, since maxRounds is given, but no value can get from one to another; --connect largest (connect: largest) plays one part`,
+    `${name}: all ${partsOf(source).count} of its connected components are simulated because maxRounds is set, but no value can cross between them; --connect largest (connect: largest) simulates only the largest`,
   ];
 }
 
@@ -142,7 +142,7 @@ export function inPart<T>({ source, connection }: PlayedGraph, make: () => T): T
     const played = connectionText(connection, source.graph.nodeCount);
     throw new GossipError(
       error.code,
-      `${error.words}. What is played of ${source.name} is ${played}; --connect edges and --connect none keep all nodes`,
+      `${error.words}. Runs on ${source.name} use ${played}; --connect edges and --connect none keep all nodes`,
       {
         place: error.place ?? undefined,
         reason: error.reason ?? undefined,

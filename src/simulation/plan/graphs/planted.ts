@@ -44,12 +44,14 @@ export function plantedOf(source: GraphSource, spec: SimulationSpec): Uint32Arra
   }
   const texts = nodeTexts(communities);
   if (texts.length !== graph.nodeCount)
-    throw refuse(`has ${texts.length} of them for ${graph.nodeCount} nodes: give one per node`);
+    throw refuse(
+      `has ${texts.length} community entries for ${graph.nodeCount} nodes: give one per node`,
+    );
   // Limit the community numbers, because arrays indexed by community have an entry for every number up to the largest.
   const wrong = texts.find((text) => !/^\d{1,7}$/.test(text));
   if (wrong !== undefined)
     throw refuse(
-      `has "${wrong.slice(0, 40)}" among them: each must be an integer from 0 to 9999999`,
+      `has "${wrong.slice(0, 40)}" among its communities: each must be an integer from 0 to 9999999`,
     );
   return Uint32Array.from(texts, Number);
 }

@@ -62,7 +62,7 @@ function lineOf(subject: string, all: readonly Read[]): string {
       all.map(({ source }) => source.graph.edgeCount),
       'edge',
     ),
-    counted(all.map(countParts), 'part'),
+    counted(all.map(countParts), 'component'),
   ];
   const connections = all.flatMap(({ uses }) => uses.flatMap(({ connection }) => connection ?? []));
   const kinds = Map.groupBy(connections, ({ played }) => played);
@@ -81,7 +81,7 @@ function lineOf(subject: string, all: readonly Read[]): string {
   return visibleLine(`${subject}: ${clauses.join('; ')}`);
 }
 
-const ORDER = "nodes play in the file's order (--order-nodes name sorts them)";
+const ORDER = "nodes take turns in the file's order (--order-nodes name sorts them)";
 
 /** Counts a graph's connected components, reusing the result from planning if there is one. */
 function countParts({ source, uses: [use] }: Read): number {
@@ -95,7 +95,7 @@ function playingText(some: readonly Connection[], isOfSeveral: boolean): string 
     played === 'joined'
       ? `all, joined by ${counted(counts, 'random edge')}`
       : `the ${played === 'largest' ? 'largest' : "source's"}, without ${counted(counts, 'node')}`;
-  return `${isOfSeveral ? 'of several parts, ' : ''}playing ${what}`;
+  return `${isOfSeveral ? 'of several components, ' : ''}using ${what}`;
 }
 
 /** Turns "dropped 1 self-loop" and "dropped 2 self-loops" into "dropped some self-loops". */

@@ -39,7 +39,10 @@ function noGraph(
   const wanted = labels.map(([label, value]) => `${label}: ${value}`).join(', ');
   const names = graphs.map(({ name }) => name).slice(0, MOST_NAMED);
   const more = graphs.length > MOST_NAMED ? ' and more' : '';
-  const there = names.length === 0 ? 'no graph was given' : `there are ${names.join(', ')}${more}`;
+  const there =
+    names.length === 0
+      ? 'no graph was given'
+      : `the available graphs are ${names.join(', ')}${more}`;
   return inputError(`graphSelector ${wanted} matches no graph; ${there}`, {
     place,
     reason: 'NoGraph',

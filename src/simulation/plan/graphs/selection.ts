@@ -60,7 +60,7 @@ export function selectNodes(source: Selectable, selection: string, field: string
   }
   const selected = [...isMatched.keys()].filter((node) => (isMatched[node] === 0) === isNegated);
   if (selected.length > 0) return selected;
-  throw refuse(`${selection} selects no node of the graph ${source.name}: exclude fewer`);
+  throw refuse(`${selection} selects no node of the graph ${source.name}: exclude fewer values`);
 }
 
 /**
@@ -124,7 +124,7 @@ function attributeSearch(
       if (alike.includes(value) && source.nodeTable?.columns.includes(name!))
         return byText.get(value)!;
       throw refuse(
-        `${quoted(value)} may mean ${alike.map(quoted).join(' or ')}: give the nodes their ${attribute} with --node-table FILE, and write it as there`,
+        `${quoted(value)} may mean ${alike.map(quoted).join(' or ')}: give the nodes their ${attribute} with --node-table FILE, and write the value exactly as in that table`,
       );
     },
     problem: (value) =>

@@ -66,7 +66,7 @@ export function startOf(source: Selectable, spec: SimulationSpec, warnings: stri
     if (valueList === null)
       throw graphError(
         file,
-        `start is values, but the graph ${name} has no valueList and no node attribute "value": name a table with the value of each node (--values FILE), or a node attribute (--values NAME); ${listAttributes(source, true)}`,
+        `start is values, but the graph ${name} has no valueList and no node attribute "value": specify a table with the value of each node (--values FILE), or a node attribute (--values NAME); ${listAttributes(source, true)}`,
         {
           field: 'spec.start',
         },
@@ -104,7 +104,7 @@ export function startOf(source: Selectable, spec: SimulationSpec, warnings: stri
   if (sources > 1) return { kind, source: 'random', count: sources };
   if (spec.source !== undefined && graph.labels?.includes(given)) {
     warnings.push(
-      `${name}: source ${given} is a keyword, and does not select the node of this name`,
+      `${name}: source ${given} is a keyword, so it does not select the node with this name`,
     );
   }
   return { kind, source: given === 'random' ? given : 'max-degree' };

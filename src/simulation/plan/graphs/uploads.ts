@@ -41,7 +41,7 @@ export function readUploads(source: GraphSource): Float64Array {
   if (!texts) {
     throw graphError(
       file,
-      `upload nodes needs the node attribute upload or host_bandwidth_up, but ${listAttributes(source, false)}: add it with --node-table FILE, or give all nodes one rate, such as --upload 20Mbit`,
+      `--upload nodes needs the node attribute upload or host_bandwidth_up, but ${listAttributes(source, false)}: add it with --node-table FILE, or give all nodes one rate, such as --upload 20Mbit`,
       FIELD,
     );
   }

@@ -50,13 +50,13 @@ export function distanceLatency(
   if (unplaced !== undefined) {
     const coordinate = COORDINATES[Number.isNaN(latitudes[unplaced]) ? 0 : 1];
     const why =
-      hasRealEdges && half === undefined ? ', and is not connected to a node that has' : '';
+      hasRealEdges && half === undefined ? ', and is not connected to a node with coordinates' : '';
     throw refuse(source, coordinate, unplaced, `none${why}`);
   }
   if (lacking.length > 0) {
     const shown = lacking.slice(0, 3).map((node) => quoted(labelOf(graph, node)));
     warnings.push(
-      `${name}: ${lacking.length} of its ${graph.nodeCount} nodes ${lacking.length === 1 ? 'has' : 'have'} no coordinates, and ${lacking.length === 1 ? 'is' : 'are'} placed among the neighbors: ${shown.join(', ')}${lacking.length > 3 ? ' …' : ''}`,
+      `${name}: ${lacking.length} of its ${graph.nodeCount} nodes ${lacking.length === 1 ? 'has' : 'have'} no coordinates, and ${lacking.length === 1 ? 'is' : 'are'} placed at the center of neighboring nodes: ${shown.join(', ')}${lacking.length > 3 ? ' …' : ''}`,
     );
   }
   return { kind: 'distance', latitudes, longitudes };
@@ -72,7 +72,7 @@ function refuse(
 ): Error {
   return graphError(
     source.file,
-    `the latency distance needs the ${what} of each node, but node ${quoted(labelOf(source.graph, node))} of the graph ${source.name} has ${has}: set its attribute ${findAttribute(source, names)} to a number of degrees from -${max} to ${max}`,
+    `--latency distance needs the ${what} of each node, but node ${quoted(labelOf(source.graph, node))} of the graph ${source.name} has ${has}: set its attribute ${findAttribute(source, names)} to a number of degrees from -${max} to ${max}`,
     FIELD,
   );
 }
@@ -83,7 +83,7 @@ function readDegrees(source: GraphSource, coordinate: Coordinate): Float64Array 
   if (name === undefined) {
     throw graphError(
       source.file,
-      `the latency distance needs the ${coordinate.what} of each node, but ${listAttributes(source, true)}: give the nodes the attributes latitude and longitude in degrees, or use another latency`,
+      `--latency distance needs the ${coordinate.what} of each node, but ${listAttributes(source, true)}: give the nodes the attributes latitude and longitude in degrees, or use another latency`,
       FIELD,
     );
   }

@@ -57,7 +57,7 @@ export function findEdgeAttribute(spec: SimulationSpec, source: GraphSource): st
   if (found.length < 2) return found[0] ?? WEIGHTS[0];
   throw graphError(
     source.file,
-    `the latency of an edge may be any of ${found.map(quoted).join(', ')}: name the right one, as in ${flagFor(found[0])}`,
+    `the latency of an edge may be any of ${found.map(quoted).join(', ')}: specify which one, as in ${flagFor(found[0])}`,
     FIELD,
   );
 }
@@ -98,7 +98,7 @@ export function withEdgeMeaning(
   const other = all.findIndex((meaning) => JSON.stringify(meaning) !== JSON.stringify(all[0]));
   if (other < 0) return { ...named, ...(all[0] ?? given) };
   throw inputError(
-    `the latencies of the graphs ${graphs[0].name} and ${graphs[other].name} differ in their unit, or in being round trips: run these graphs one by one`,
+    `the latencies of the graphs ${graphs[0].name} and ${graphs[other].name} differ in their unit or in whether they are round trips: run these graphs one by one`,
     FIELD,
   );
 }
@@ -160,7 +160,7 @@ export function edgeLatency(
 ): { latency: Latency; summary: string } {
   const { graph, file, listedEdges } = source;
   const name = findEdgeAttribute(spec, source);
-  const needs = `the latency is the number ${quoted(name)} of each edge`;
+  const needs = `the latency is read from the edge attribute ${quoted(name)}`;
   const found = listedEdges && latenciesByEntry(graph, listedEdges, name);
   if (!found)
     throw graphError(
@@ -182,7 +182,7 @@ export function edgeLatency(
   const delays = values.map((value) => Math.round(value * factor * 1000));
   if (differing !== -1) {
     warnings.push(
-      `${edgeText(source, differing)} is listed with different latencies; such an edge has the smallest of them in both directions, here ${delays[differing] / 1000} ms`,
+      `${edgeText(source, differing)} is listed with different latencies; the smallest is used in both directions, here ${delays[differing] / 1000} ms`,
     );
   }
   const original = findOriginalName(source, name);
@@ -207,7 +207,9 @@ function adviseOthers(source: GraphSource): string {
   const names = listNumbers(source);
   const [likely] = [...findLatencyNames(names), ...names.filter((name) => !isOtherMeasure(name))];
   const has =
-    names.length === 0 ? 'no numbers' : `only ${names.slice(0, 10).map(quoted).join(', ')}`;
+    names.length === 0
+      ? 'no numeric attributes'
+      : `only ${names.slice(0, 10).map(quoted).join(', ')}`;
   return likely === undefined
     ? `${has}: add latencies to its file, or use another latency, such as 10ms..150ms`
     : `${has}: if ${quoted(likely)} is the latency, use ${flagFor(likely)}`;
@@ -220,7 +222,7 @@ function unusedNumbers(spec: SimulationSpec, source: GraphSource, used: string):
   const hasLoss = source.listedEdges!.attributes.get('packet_loss')?.some((loss) => loss > 0);
   return [
     rival !== undefined &&
-      `${source.name}: the latencies are the weights of the edges, although these also have ${quoted(rival)}; to use that, write ${flagFor(rival)}`,
+      `${source.name}: the latencies are the weights of the edges, although the edges also have ${quoted(rival)}; to use that attribute, pass ${flagFor(rival)}`,
     hasLoss &&
       `${source.name}: the packet_loss of its edges is not used; --loss sets one loss rate for all links`,
   ].filter((warning) => typeof warning === 'string');

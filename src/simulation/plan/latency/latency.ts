@@ -43,7 +43,7 @@ export function withLatency(
   for (const [field, value] of Object.entries(spec.regions ? { latencyColumn } : reading)) {
     if (value === undefined) continue;
     warnings.push(
-      `${field} (${flagOf(field)}) has no effect with ${spec.latency ? `the latency ${spec.latency}` : 'the default latency'}: it applies to the numbers in a file`,
+      `${field} (${flagOf(field)}) has no effect with ${spec.latency ? `the latency ${spec.latency}` : 'the default latency'}: it applies only to latencies that are read from a file`,
     );
   }
   return kind === 'regions' ? withRegions(spec, reading, graphs) : spec;
@@ -82,7 +82,7 @@ export function planLatency(
   const range = parseRange(latency);
   if (range === null) {
     throw inputError(
-      `latency: ${quoted(latency)} is none of 50ms, 10ms..150ms, edges, edges:NAME, distance, regions and regions:A,B,C; only the command line and studies can name a file, elsewhere the field regions has the table`,
+      `latency: ${quoted(latency)} is not one of 50ms, 10ms..150ms, edges, edges:NAME, distance, regions or regions:A,B,C; a file is accepted only on the command line and in studies; elsewhere, put the table in the field regions`,
       FIELD,
     );
   }

@@ -77,7 +77,7 @@ export function findLayout(table: Table, latencyColumn?: string): PairLayout | M
       [from, to].some((end) => sites.has(regionKey(top[end] ?? '')))
     );
   if (ends === null && filled.length !== 3 && (ofSites.length !== 2 || filled.length < 3))
-    throw table.error(`this is no table of latencies: ${LATENCY_TABLE.form}`);
+    throw table.error(`this is not a latency table: ${LATENCY_TABLE.form}`);
   const header = hasHeader ? top : null;
   const others = filled.filter((column) => column !== from && column !== to);
   const latency =
@@ -86,7 +86,7 @@ export function findLayout(table: Table, latencyColumn?: string): PairLayout | M
       : columnOf({ ...table, names: header }, latencyColumn, 'latency-column');
   if (latency === from || latency === to)
     throw table.error(
-      `--latency-column: ${quoted(latencyColumn!)} has the sites: name the column with the numbers`,
+      `--latency-column: ${quoted(latencyColumn!)} holds the sites: specify the column with the latencies`,
     );
   return { kind: 'pairs', header, from, to, latency };
 }
@@ -282,9 +282,9 @@ function chooseLatency(
   if (names.length === 0) throw error(`the table has no latencies: ${LATENCY_TABLE.form}`);
   const problem =
     found.length === 0
-      ? `the numbers are called ${quotedList(names)}, and none of these is a latency`
+      ? `none of the columns ${quotedList(names)} looks like a latency`
       : `the latencies may be in any of the columns ${quotedList(found)}`;
   throw error(
-    `${problem}: name the right column, as in --latency-column ${shellWord(found[0] ?? names[0])}`,
+    `${problem}: specify the column, as in --latency-column ${shellWord(found[0] ?? names[0])}`,
   );
 }

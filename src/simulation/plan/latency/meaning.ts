@@ -42,7 +42,7 @@ export function findMeaning(
   const latencyUnit = given.latencyUnit ?? unitInName(name);
   if (latencyUnit === undefined && units.length > 1) {
     throw refuse(
-      `the title names the units ${units.join(' and ')}: say which one the latencies have, with ${units.map((unit) => `--latency-unit ${unit}`).join(' or ')}`,
+      `the title mentions the units ${units.join(' and ')}: specify the unit of the latencies with ${units.map((unit) => `--latency-unit ${unit}`).join(' or ')}`,
     );
   }
   const text = [name, title].find((one) => roundTripMentions(one).length > 0);

@@ -88,7 +88,7 @@ test('tells the names of a matrix from its numbers', async () => {
 test('keeps a zero that may be meant, with a warning', async () => {
   const { ms, said } = await read('a,b,0\na,c,50\nb,c,50\n');
   assert.is(ms[0][1], 0);
-  assert.match(said, /are 0, such as that between "a" and "b"/);
+  assert.match(said, /are 0, for example between "a" and "b"/);
   assert.is(await cellsOf('a,b,50\na,c,50\nc,b,0\n'), '1 50 50|50 1 0|50 0 1');
 });
 
@@ -98,7 +98,7 @@ test('says in one line what it has read', async () => {
   );
   assert.match(
     said,
-    /^\/t.csv: latencies between 3 sites; column "avg_rtt_us" by "from" and "to", medians of 4 samples; in us, round trips halved; 1 to 4.5 ms one way; left out without data: "c"; called table:\w{8} in results$/,
+    /^\/t.csv: latencies between 3 sites; column "avg_rtt_us" by "from" and "to", medians of 4 samples; in us, round trips halved; 1 to 4.5 ms one way; skipped for lack of data: "c"; called table:\w{8} in results$/,
   );
 });
 
@@ -163,14 +163,14 @@ test('says what is wrong with a table, and where', async () => {
   for (const [text, problem] of [
     ['', /empty: write rows of from,to,ms/],
     ['from,to,ms\n', /has no latencies/],
-    ['a,b\nc,d\n', /no table of latencies/],
+    ['a,b\nc,d\n', /not a latency table/],
     ['{"a": {"b": 1}}', /this is JSON/],
     ['0 1 2 3\n1 0 4 5.5\n', /has 2 rows of 4 numbers/],
     ['a,b,5\nb,c,6\n', /no latency between "a" and "c"/],
     ['a,b,5\na,c,-6\n', /t.csv, line 2.*from "a" to "c" is "-6"/],
     ['a,b,"1,234"\n', /without thousands separators/],
     ['a;b;1.000\nb;a;2,5\n', /line 2.*has a point, but "2,5" has a decimal comma/],
-    ['a,b,5\na,,5\n', /"" is no name/],
+    ['a,b,5\na,,5\n', /"" is not/],
     [',rome,london\nrome,1,2\nlondn,3,4\n', /line 3: the row "londn" has no column/],
     [',a,b\na,1,2\nb,3,4\na,1,2\n', /line 4: the row "a" is already in line 2/],
     ['a,b,slow\nb,a,5\n', /line 1.*is "slow"/],

@@ -105,7 +105,7 @@ async function readRegions(
     `${describeLayout(layout)}${hasRepeats ? `, medians of ${samples.size()} samples` : ''}`,
     describeMeaning(reader.hasOnlyUnits() ? { ...meaning, latencyUnit: 'ms' } : meaning, range),
     zeros > 0 && `${zeros} zero${zeros === 1 ? '' : 's'} read as missing`,
-    leftOut.length > 0 && `left out without data: ${quotedList(leftOut)}`,
+    leftOut.length > 0 && `skipped for lack of data: ${quotedList(leftOut)}`,
     `called ${regionTableName(regions)} in results`,
   ];
   onRead(`${file}: ${clauses.filter(Boolean).join('; ')}`);
@@ -119,7 +119,7 @@ async function readRegions(
   ].filter(Boolean);
   if (unmatched.length > 0)
     table.warn(
-      `the matrix has ${unmatched.join(', and ')}. Each is read as a site: remove what is none, and spell each site in one way.`,
+      `the matrix has ${unmatched.join(', and ')}. Each is read as a site: remove any that are not sites, and spell each site consistently.`,
     );
   if (layout.kind === 'matrix' && reading.latencyColumn !== undefined)
     table.warn('--latency-column has no effect: this table is a matrix.');
@@ -303,7 +303,7 @@ function findUnmatched(
   if (strays.length !== 1 || rowless.length !== 1 || nearest(columnless[0], rowless) === null)
     return { columnless, rowless };
   throw error(
-    `the row ${quoted(columnless[0])} has no column, and the column ${quoted(rowless[0])} has no row: if they are one site, spell it the same`,
+    `the row ${quoted(columnless[0])} has no column, and the column ${quoted(rowless[0])} has no row: if they are the same site, use the same spelling`,
     lines.get(strays[0]),
   );
 }

@@ -39,7 +39,7 @@ export function withRegions(
   const { argument } = parseForm(spec);
   if (custom === undefined && latency!.startsWith('table')) {
     throw inputError(
-      `the latency ${quoted(latency!)} stands for a table that is not given: name its file on the command line or in a study, or add the field regions`,
+      `the latency ${quoted(latency!)} refers to a table that was not provided: specify its file on the command line or in a study, or add the field regions`,
       FIELD,
     );
   }
@@ -83,7 +83,7 @@ function checkTable(regions: Regions): Float64Array {
   const wrong = names.findIndex((name, region) => regionKey(name) === '' || find(name) !== region);
   if (wrong === -1) return delays;
   throw refuse(
-    `${quoted(names[wrong])} is no name of its own: names must have letters or digits, and differ in more than their case`,
+    `${quoted(names[wrong])} is not a valid, unique name: names must contain letters or digits, and differ in more than case`,
   );
 }
 
@@ -96,7 +96,7 @@ function chooseRegions(table: Regions, list: string | undefined, factor: number)
     const region = find(name);
     if (region !== undefined) return region;
     throw inputError(
-      `latency: unknown region ${quoted(name.trim())}: choose from ${listRegions(names)}, or give a table of your own (--latency FILE.csv)`,
+      `latency: unknown region ${quoted(name.trim())}: choose from ${listRegions(names)}, or provide a custom table (--latency FILE.csv)`,
       FIELD,
     );
   }) ?? [...names.keys()];
@@ -198,7 +198,7 @@ export function regionLatency(
     const region = find(text);
     if (region !== undefined) return region;
     const has = !isByRegion
-      ? 'a name that is no region of the table, unlike most nodes'
+      ? 'a name that is not a region in the table, unlike most nodes'
       : text === ''
         ? `no ${placement.attribute}`
         : `the unknown ${placement.attribute} ${quoted(text)}`;
@@ -212,7 +212,7 @@ export function regionLatency(
     ? `by their attribute ${quoted(placement!.attribute!)}`
     : (placement ?? findNames(source, regions))
       ? 'by their names'
-      : 'in equal shares, in their order';
+      : 'in equal shares, in node order';
   const summary = `nodes placed in ${new Set(regionOf).size} of ${names.length} regions ${how}`;
   return { latency: { kind: 'regions', count: names.length, delays, regionOf }, summary };
 }

@@ -184,7 +184,7 @@ function warnOfZeros(
   const zeros = delays.reduce((sum, delay, cell) => sum + Number(isZero(delay, cell)), 0);
   if (zeros === 0) return [];
   return [
-    `${zeros === 1 ? '1 latency is' : `${zeros} latencies are`} 0, such as that ${pairText(delays.findIndex(isZero))}. If 0 means "not measured", leave such cells empty.`,
+    `${zeros === 1 ? '1 latency is' : `${zeros} latencies are`} 0, for example ${pairText(delays.findIndex(isZero))}. If 0 means "not measured", leave such cells empty.`,
   ];
 }
 
@@ -219,6 +219,6 @@ function estimateMissing(
     }
   }
   return [
-    `${missing} of the ${pairs} pairs of sites ${missing === 1 ? 'has' : 'have'} no latency, and ${missing === 1 ? 'gets' : 'get'} that of the fastest path through another site, such as ${delays[first] / 1000} ms ${pairText(first)}.`,
+    `${missing} of the ${pairs} pairs of sites ${missing === 1 ? 'has' : 'have'} no latency, and ${missing === 1 ? 'uses' : 'use'} the fastest path through another site, such as ${delays[first] / 1000} ms ${pairText(first)}.`,
   ];
 }

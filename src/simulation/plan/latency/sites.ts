@@ -48,7 +48,7 @@ export function createSites({ error }: Table): Sites {
   function checkName(text: string, line: number): string {
     if (regionKey(text) === '' || text.length > LONGEST_REGION) {
       throw error(
-        `${quoted(text)} is no name of a site, which has letters or digits and at most ${LONGEST_REGION} characters: ${LATENCY_TABLE.form}`,
+        `${quoted(text)} is not a valid site name (a name has letters or digits, and at most ${LONGEST_REGION} characters): ${LATENCY_TABLE.form}`,
         line,
       );
     }

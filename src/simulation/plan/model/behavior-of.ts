@@ -53,14 +53,14 @@ export function behaviorOf(
   if (clock !== undefined && schedule !== 'asynchronous') {
     refuse(
       'clock',
-      'only the schedule asynchronous has clocks',
+      'clock applies only to the asynchronous schedule',
       'add schedule: asynchronous (--schedule asynchronous)',
     );
   }
   if (sources !== undefined && start !== 'source') {
     refuse(
       'sources',
-      'sources is the number of informed nodes',
+      'sources sets the number of initially informed nodes, so it needs a start at a source',
       'add start: source (--start source)',
     );
   }

@@ -88,7 +88,7 @@ export function lackedParameter(wrong: string, all: readonly SimulationCode[]): 
   );
   const name = names.length === 1 ? names[0] : `each of ${names.join(', ')}`;
   if (wrong === 'preset' && noun === 'protocol') {
-    return 'preset is no parameter, but a setting of its own: write preset: NAME (--preset NAME)';
+    return 'preset is a setting, not a parameter: write preset: NAME (--preset NAME)';
   }
   return unknownParameter(wrong, { name, parameters }, noun);
 }

@@ -106,7 +106,7 @@ test('rejects faults that make no sense, with the field and the fix', () => {
     [{ crash: { share: 0.1 } }, 'crash', /add at or rate/],
     [{ crash: { share: 0.1, at: 1, rate: 0.1 } }, 'crash.rate', /remove one/],
     [{ crash: { at: 1 } }, 'crash', /add share, count, nodes or where/],
-    [{ crash: { at: 1, share: 1 } }, 'crash', /all nodes would be down for good/],
+    [{ crash: { at: 1, share: 1 } }, 'crash', /all nodes would be down permanently/],
     [{ crash: { at: 1, count: 11 } }, 'crash.count', /has 10 nodes/],
     [{ crash: { at: 1, share: 0.01 } }, 'crash.share', /use count: 1/],
     [{ crash: { at: 1, nodes: ['x'] } }, 'crash.nodes', /x is not a node/],
@@ -131,7 +131,7 @@ test('rejects faults that make no sense, with the field and the fix', () => {
     [{ slow: { delay: '1s' } }, 'slow', /add share/],
     [{ slow: { count: 1, delay: '1s', from: '2s', until: '2s' } }, 'slow.until', /after from/],
     [{ join: { share: 1, at: '1s' } }, 'join', /choose fewer/],
-    [{ join: { nodes: [1, 2], at: '1s', contact: 2 } }, 'join.contact', /one of the nodes that/],
+    [{ join: { nodes: [1, 2], at: '1s', contact: 2 } }, 'join.contact', /one of the joining nodes/],
     [{ join: { count: 1, at: '1s', contact: 'x' } }, 'join.contact', /x is not a node/],
   ];
   for (const [spec, field, problem] of cases) {

@@ -110,19 +110,19 @@ function crashOf(source: Selectable, { crash }: FaultSpec, isInTime: boolean): O
   const field = 'faults.crash';
   const { at, rate, recover, amnesia } = crash;
   if (at === undefined && rate === undefined) {
-    throw refusal(field, 'it is unknown when nodes crash: add at or rate');
+    throw refusal(field, 'the crash time is missing: add at or rate');
   }
   if (at !== undefined && rate !== undefined) {
     throw refusal(`${field}.rate`, 'at and rate are both given: remove one');
   }
   if (amnesia && recover === undefined) {
-    throw refusal(`${field}.amnesia`, 'it is for nodes that come back: add recover');
+    throw refusal(`${field}.amnesia`, 'it applies only to nodes that recover: add recover');
   }
   const nodes = selectionOf(source, crash, field, rate !== undefined);
   if (at !== undefined && recover === undefined && sizeOf(nodes) >= source.graph.nodeCount) {
     throw refusal(
       field,
-      'all nodes would be down for good: choose fewer, or add recover (the mean time until a node is up again)',
+      'all nodes would be down permanently: choose fewer, or add recover (the mean time until a node is up again)',
     );
   }
   // With this mean, a running node crashes within one round (or one second, if timed) with probability `rate`.
@@ -155,7 +155,7 @@ function pauseOf(source: Selectable, pause: NonNullable<FaultSpec['pause']>): Ou
     );
     throw refusal(
       field,
-      `one pause has from and until, and repeated pauses in time have length and every: add ${missing.join(' and ')}`,
+      `a single pause needs from and until, and repeated pauses (timed simulations only) need length and every: add ${missing.join(' and ')}`,
     );
   }
   const span = spanOf(pause, field);
@@ -188,14 +188,17 @@ function joiningOf(source: Selectable, join: NonNullable<FaultSpec['join']>): Jo
   const field = 'faults.join';
   const nodes = selectionOf(source, join, field, false);
   if (sizeOf(nodes) >= source.graph.nodeCount) {
-    throw refusal(field, 'no node would be there for the others to join: choose fewer');
+    throw refusal(
+      field,
+      'all nodes would join late, leaving none for them to contact: choose fewer',
+    );
   }
   const contact =
     join.contact === undefined ? null : namedNode(source, join.contact, `${field}.contact`);
   if (nodes.kind === 'nodes' && nodes.nodes.some((node) => node === contact)) {
     throw refusal(
       `${field}.contact`,
-      'it is one of the nodes that join: name one that is there from the beginning',
+      'it is one of the joining nodes: choose a node that is present from the start',
     );
   }
   return { nodes, at: lengthOf(join.at), over: lengthOf(join.over ?? 0), contact };
@@ -212,7 +215,7 @@ function partitionOf(
   if (isOneWay && inbound) {
     throw refusal(
       `${field}.inbound`,
-      'oneWay loses only what the nodes send, and inbound only what they receive: remove both to lose everything',
+      'oneWay (drop only outgoing messages) and inbound (drop only incoming messages) cannot be combined: remove one, or remove both to drop all messages',
     );
   }
   const span = spanOf(partition, field);
@@ -301,7 +304,7 @@ function durationOf(lengths: LengthsSpec, field: string): Duration {
     return { kind: 'pareto', shape, minimum: (mean * (shape - 1)) / shape };
   throw refusal(
     `${field}.shape`,
-    `${shape} must be at least ${SMALLEST_PARETO}, since a Pareto distribution has no mean up to 1`,
+    `${shape} must be at least ${SMALLEST_PARETO}, since a Pareto distribution has no finite mean if its shape is 1 or less`,
   );
 }
 
@@ -353,7 +356,7 @@ function selectionOf(
   if (chosen === 0) {
     throw refuse(
       'share',
-      `share ${share} of the ${nodeCount} nodes of ${name} is no node: use count: 1`,
+      `share ${share} of the ${nodeCount} nodes of ${name} rounds to 0 nodes: use count: 1`,
     );
   }
   return { kind: 'random', count: chosen };

@@ -27,7 +27,7 @@ test('a range and a list of regions are each one latency', async () => {
   );
   assert.is(await names('--period 1s --jitter 0,5ms'), 'jitter-0ms jitter-5ms');
   assert.match(await problemOf('--latency 50'), /^--latency: "50": add a unit/);
-  assert.match(await problemOf('--latency 50ms,0.05s'), 'name each value once');
+  assert.match(await problemOf('--latency 50ms,0.05s'), 'list each value once');
 });
 
 test('an unlimited uplink can be listed, and is the same as none', async () => {
@@ -38,7 +38,7 @@ test('an unlimited uplink can be listed, and is the same as none', async () => {
 });
 
 test('says how a range and a preset are written', async () => {
-  assert.match(await problemOf('--latency 10..150ms'), 'a range is written 10ms..150ms');
+  assert.match(await problemOf('--latency 10..150ms'), 'a range as 10ms..150ms');
   assert.match(
     await problemOf('--protocol gossipsub --parameter preset=ethereum'),
     '--preset NAME',
@@ -52,7 +52,7 @@ test('the flags of faults take durations', async () => {
     [crash.share, crash.at, partition.from, partition.until],
     [0.3, '0ms', '0ms', '90s'],
   );
-  assert.match(await problemOf('--protocol flood --crash 1@0'), 'in time, write 0s');
+  assert.match(await problemOf('--protocol flood --crash 1@0'), 'in a timed simulation, write 0s');
 });
 
 test('each protocol of a list is played once with each value that it uses', async () => {

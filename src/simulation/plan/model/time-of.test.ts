@@ -200,12 +200,15 @@ const REFUSED: readonly [fields: object, problem: RegExp][] = [
   [{ latency: 50 }, /^latency: add a unit/],
   [{ latency: '10..150ms' }, /^latency: add a unit/],
   [{ latency: '-5ms' }, /^latency: it must be from 0ms to 120h/],
-  [{ latency: '9ms..1ms' }, /the lower one first/],
+  [{ latency: '9ms..1ms' }, /the lower bound first/],
   [{ jitter: 0.5 }, /^jitter: .*add a unit/],
   [{ period: 0 }, /^period: it must be from 0.001ms/],
   [{ upload: '20MB' }, /^upload: .*bit, kbit, Mbit, Gbit/],
   [{ itemSize: '2GiB' }, /^itemSize: it must be from 1B to 1GiB/],
-  [{ period: '1s', schedule: 'synchronous' }, /schedule synchronous has no meaning in time/],
+  [
+    { period: '1s', schedule: 'synchronous' },
+    /schedule synchronous has no meaning in a timed simulation/,
+  ],
   [{ ...FLOOD, start: 'random' }, /start random has no meaning/],
   [{ ...FLOOD, algorithm: 'default_memory' }, /algorithm has no meaning for flood/],
   [{ protocol: 'picker', algorithm: 'community_label_propagation' }, /learns from exchanges/],
@@ -250,7 +253,7 @@ test('a custom timed protocol has a checked shape, and may replace a built-in on
     assert.match(await problemWith({ counters: { [name]: 'x' } }), `counter ${name} has the name`);
   }
   assert.match(await problemWith({ settle: () => ({}) }), 'returned undefined for wait');
-  assert.match(await problemWith({ settle: () => null.x }), 'protocols.mine: settle has thrown');
+  assert.match(await problemWith({ settle: () => null.x }), 'protocols.mine: settle threw');
   const number = { type: 'number', description: 'x', default: 1 };
   const waiting = { summary: 'x', parameters: { wait: number }, measures: [], weigh() {} };
   assert.match(

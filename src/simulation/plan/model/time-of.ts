@@ -94,7 +94,7 @@ export function withTime(
     const most = amountText(LARGEST_LIVE_ITEM, 'size');
     throw specError(
       'itemSize',
-      `itemSize is ${timed.itemSize}, but a live message has at most ${amountText(LARGEST_LIVE_MESSAGE, 'size')} with its header: lower it (--item-size ${most}), or play it in memory, without live`,
+      `itemSize is ${timed.itemSize}, but a live message has at most ${amountText(LARGEST_LIVE_MESSAGE, 'size')} with its header: lower it (--item-size ${most}), or remove live to simulate in memory`,
     );
   }
   return timed;
@@ -128,14 +128,14 @@ export function findSharedWork(
 function withoutMeaning(field: string, setting: Setting, mode: Mode, protocol: string): string {
   const remove = `remove it (${flagOf(field)})`;
   if (mode === 'rounds' && appliesIn(setting, 'exchanges')) {
-    return `${field} has no meaning in rounds: play in time by adding latency (--latency ${DEFAULT_LATENCY}), or ${remove}`;
+    return `${field} has no meaning in rounds: make the simulation timed by adding latency (--latency ${DEFAULT_LATENCY}), or ${remove}`;
   }
   if (appliesIn(setting, 'broadcasts')) {
     return `${field} has no meaning for the exchange protocol ${protocol}: choose a broadcast protocol (--protocol ${TYPICAL_PROTOCOLS.broadcast}), or ${remove}`;
   }
   return mode === 'broadcasts'
     ? `${field} has no meaning for the broadcast protocol ${protocol}: ${remove}`
-    : `${field} has no meaning in time, only in rounds: ${remove}`;
+    : `${field} has no meaning in a timed simulation, only in rounds: ${remove}`;
 }
 
 /**
@@ -148,7 +148,7 @@ function refuseOtherUnit({ faults }: SimulationSpec, mode: Mode): void {
     const field = `faults.${path.join('.')}`;
     throw specError(
       field,
-      `${field} has no meaning in rounds: play in time by adding latency (--latency ${DEFAULT_LATENCY}), or remove faults.${path[0]} (${flagOf(path[0])})`,
+      `${field} has no meaning in rounds: make the simulation timed by adding latency (--latency ${DEFAULT_LATENCY}), or remove faults.${path[0]} (${flagOf(path[0])})`,
     );
   }
   for (const { field, value } of faultTimes(faults)) {
@@ -156,8 +156,8 @@ function refuseOtherUnit({ faults }: SimulationSpec, mode: Mode): void {
     throw specError(
       field,
       mode === 'rounds'
-        ? `${field}: ${value} is a duration, but the simulation is played in rounds: write a number of rounds, or play in time by adding latency (--latency ${DEFAULT_LATENCY})`
-        : `${field}: ${value} has no unit, but the simulation is played in time: add a unit, as in ${value}s`,
+        ? `${field}: ${value} is a duration, but the simulation runs in rounds: write a number of rounds, or make the simulation timed by adding latency (--latency ${DEFAULT_LATENCY})`
+        : `${field}: ${value} has no unit, but the simulation is timed: add a unit, as in ${value}s`,
     );
   }
 }
@@ -172,7 +172,7 @@ function ofBroadcasts(
   if (!picks && algorithm.name !== 'default') {
     throw specError(
       'algorithm',
-      `algorithm has no meaning for ${name}, which picks no partners by a strategy: remove it (--algorithm)`,
+      `algorithm has no meaning for ${name}, which does not use a strategy to pick partners: remove it (--algorithm)`,
     );
   }
   if (algorithm.strategy.learning !== undefined) {
@@ -184,7 +184,7 @@ function ofBroadcasts(
   if ((spec.start ?? 'source') !== 'source') {
     throw specError(
       'start',
-      `start ${spec.start} has no meaning for the broadcast protocol ${name}, whose nodes publish items: remove it (--start, --values); source (--source) says who publishes`,
+      `start ${spec.start} has no meaning for the broadcast protocol ${name}, whose nodes publish items: remove it (--start, --values); source (--source) selects the publishers`,
     );
   }
   if (isMembership(loaded.protocol)) refuseEdges(spec, name);
@@ -209,7 +209,7 @@ function refuseEdges(spec: SimulationSpec, protocol: string): void {
     if (fix === undefined) continue;
     throw specError(
       field,
-      `${field} ${value} has no meaning for ${protocol}, whose nodes find their peers themselves and use no edges of a graph: ${fix}`,
+      `${field} ${value} has no meaning for ${protocol}, whose nodes find their peers themselves and ignore the graph's edges: ${fix}`,
     );
   }
 }
@@ -219,7 +219,7 @@ function ofExchanges(spec: SimulationSpec): Partial<SimulationSpec> {
   if (schedule !== 'ascending' && schedule !== 'asynchronous') {
     throw specError(
       'schedule',
-      `schedule ${schedule} has no meaning in time: remove it for a turn in every period, or choose exponential waits (--schedule asynchronous)`,
+      `schedule ${schedule} has no meaning in a timed simulation: remove it to get one turn per period, or choose exponential waits (--schedule asynchronous)`,
     );
   }
   const limit = Math.min(LONGEST_TIME, latestFault(spec) + DEFAULT_PERIODS * microseconds(period));

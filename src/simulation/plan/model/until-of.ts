@@ -24,10 +24,16 @@ export function untilOf({
   }
   if ((coverage ?? fixed) !== undefined && given.length > 1) {
     const names = given.map(([name]) => name).join(' and ');
-    refuse(`${names} are given, but coverage and fixed are rules of their own: keep one`, '');
+    refuse(
+      `${names} are given, but coverage and fixed cannot be combined with other fields: keep one`,
+      '',
+    );
   }
   if (fixed !== undefined && fixed > maxRounds) {
-    refuse(`maxRounds stops runs after ${maxRounds} rounds, before ${fixed}: raise it`, '.fixed');
+    refuse(
+      `maxRounds stops runs after ${maxRounds} rounds, before round ${fixed}: raise maxRounds`,
+      '.fixed',
+    );
   }
   if (coverage !== undefined) return { kind: 'coverage', share: coverage };
   if (fixed !== undefined) return { kind: 'rounds', rounds: fixed };

@@ -76,10 +76,10 @@ test('the defaults of custom code are checked', async () => {
   assert.is(await workOf(...own(() => ({ items: 2, streamTimeout: 1.5 }))), '2 200B 16s 1.5ms');
   for (const [defaults, problem] of [
     [() => undefined, 'it must be an object'],
-    [() => ({ item: 1 }), 'no other fields than items'],
+    [() => ({ item: 1 }), 'only the fields items'],
     [() => ({ items: 1.5 }), 'wrong items: it must be an integer'],
     [() => ({ afterFaults: Number.NaN }), 'wrong afterFaults'],
-    [() => JSON.parse('{'), 'defaults has thrown SyntaxError'],
+    [() => JSON.parse('{'), 'defaults() threw SyntaxError'],
   ]) {
     assert.match(await problemOf(...own(defaults)), problem);
   }

@@ -53,7 +53,7 @@ const defaultsShape = z.strictObject(
     warmUp: anyTime,
     afterFaults: anyTime,
   },
-  'it must be an object with no other fields than items, itemBytes, streamTimeout, warmUp and afterFaults',
+  'it must be an object with only the fields items, itemBytes, streamTimeout, warmUp and afterFaults',
 );
 
 /** Returns the maximum of each field. An absent field counts as the global default. */
@@ -92,13 +92,13 @@ export function defaultsOf(
     try {
       returned = protocol.defaults!(timedValuesOf(protocol, execution), preset);
     } catch (cause) {
-      throw inputError(`${file}: defaults has thrown ${cause}`, { cause });
+      throw inputError(`${file}: defaults() threw ${cause}`, { cause });
     }
     const { data, error } = defaultsShape.safeParse(returned);
     if (error !== undefined) {
       const [{ path, message }] = error.issues;
       throw inputError(
-        `${file}: defaults has returned a wrong ${String(path[0] ?? 'value')}: ${message}`,
+        `${file}: defaults() returned an invalid ${String(path[0] ?? 'value')}: ${message}`,
       );
     }
     return data;
@@ -155,7 +155,7 @@ export function workloadOf(
   if (duration > LONGEST_TIME) {
     throw specError(
       'items',
-      `${items} items, one every ${itemInterval}, take longer than a run can last, ${LONGEST_TIME / 3.6e9}h: ${fewer}`,
+      `${items} items, one every ${itemInterval}, exceed the maximum run duration of ${LONGEST_TIME / 3.6e9}h: ${fewer}`,
     );
   }
   if ((items - 1) * interval >= duration) {

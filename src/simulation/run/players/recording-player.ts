@@ -45,7 +45,7 @@ export function recordRounds(player: Player): RecordingPlayer {
   function playTimed(setup: RunSetup, run: number, onProgress?: TimedListeners['onProgress']) {
     if (!setup.host.time!.isLive) return playInTime(setup.host, run, { signal, onProgress });
     if (player.playLive !== undefined) return player.playLive(setup, run, onProgress);
-    throw inputError('a live run needs hosts: play it with gossip run --on processes');
+    throw inputError('a live run needs hosts: use gossip run --on processes');
   }
 
   return {

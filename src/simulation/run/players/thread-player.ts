@@ -39,7 +39,7 @@ export function createThreadPlayer(): RecordingPlayer {
     broken = error;
     waiting?.reject(error);
   };
-  const worker = startThread('src/simulation/run/players/thread-player.worker', null, fail);
+  const worker = startThread('src/simulation/run/players/thread-executor.worker', null, fail);
   worker.on('message', (reply: ThreadReply) => {
     if ('error' in reply) waiting?.reject(reply.error);
     else if ('code' in reply) {

@@ -142,7 +142,7 @@ export function createEdges(nodeCount: number, begin: number): Edges {
     for (const peer of known[node]) {
       if (peer >>> 0 !== peer || peer >= nodeCount) {
         throw new Error(
-          `drawing.edges has ${peer}, but must have nodes from 0 to ${nodeCount - 1}`,
+          `drawing.edges contains ${peer}, but must contain only node indices from 0 to ${nodeCount - 1}`,
         );
       }
       if (!had.has(peer)) hasRoom = changes.add(time, node, peer, 1);

@@ -68,7 +68,7 @@ export async function recordRun(
     await yieldIfDue();
   }
   throw inputError(
-    `the run has more than ${MOST_EVENTS} events, which is the limit for pictures: use fewer nodes or items, or a shorter duration`,
+    `the run has more than ${MOST_EVENTS} events, which is the limit for visualization: use fewer nodes or items, or a shorter duration`,
   );
 }
 

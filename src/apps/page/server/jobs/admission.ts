@@ -45,7 +45,7 @@ export function refuseBeyond(
     }
     if (isBeyond(runs, limits.runs)) {
       problems.push(
-        `${name} has ${runs} runs (graphs, combinations of parameters and repetitions): at most ${limits.runs} are allowed on this server`,
+        `${name} has ${runs} runs (graphs × parameter combinations × repetitions): at most ${limits.runs} are allowed on this server`,
       );
     }
   }
@@ -75,7 +75,7 @@ function fileProblems(files: readonly UploadedFile[]): Problem[] {
   if (bytes > MOST_BYTES) {
     return [
       ofRequest(
-        `the files have ${Math.ceil(bytes / 2 ** 20)} MiB: at most ${MOST_BYTES / 2 ** 20} MiB are accepted; use gossip run for larger files`,
+        `the files total ${Math.ceil(bytes / 2 ** 20)} MiB: at most ${MOST_BYTES / 2 ** 20} MiB are accepted; use gossip run for larger files`,
       ),
     ];
   }

@@ -47,7 +47,7 @@ const EXAMPLES: readonly Example[] = [
     name: 'holme-kim',
     title: 'Holme-Kim graph',
     summary:
-      'A published graph with hubs and triangles. It takes a quarter of the rounds if nodes prefer neighbors on many shortest paths.',
+      'A published graph with hubs and triangles. A value spreads in a quarter of the rounds if nodes prefer neighbors that lie on many shortest paths.',
     nodes: 1000,
     edges: 1145,
     repetitions: 30,

@@ -189,7 +189,7 @@ const CANCEL_TIMEOUT = 5000;
 function startPlaying(request: JobRequest, onEvent: (event: PlayEvent) => void): Playing {
   const { promise, resolve } = Promise.withResolvers<JobEnding>();
   let timer: NodeJS.Timeout | undefined;
-  const thread = startThread('src/apps/page/server/jobs/play.worker', request, (error) =>
+  const thread = startThread('src/apps/page/server/jobs/run-job.worker', request, (error) =>
     end({ ...failureOf(error), cpuSeconds: 0 }),
   );
   let ending: JobEnding | null = null;

@@ -111,7 +111,7 @@ export async function prepare(request: PrepareRequest): Promise<Preparation> {
 function inTime({ name, timedKind }: SimulationPlan): GossipError | null {
   if (timedKind === undefined) return null;
   return inputError(
-    `${name} is played in time, which the page shows but does not start: play it with gossip run`,
+    `${name} is a timed simulation, which the web UI can show but not start: start it with gossip run`,
   );
 }
 

@@ -65,7 +65,7 @@ test('refuses a Simulation in time, and names the command that plays it', async 
   for (const field of ['protocol: flood', 'live: true']) {
     const yaml = file('late.yaml', simulationYaml('late', 'triangle', field));
     const [{ text }] = await problems(started, TRIANGLE, yaml);
-    assert.match(text, /late is played in time.* gossip run$/);
+    assert.match(text, /late is a timed simulation.* gossip run$/);
   }
 });
 

@@ -169,7 +169,7 @@ test('rejects invalid contestants', async () => {
   const client = reader(memoryStorage(objects).storage);
   const contestant = { folder, graph: 'a', execution: 1 };
   const refusals: [Partial<typeof contestant>[], Code, RegExp][] = [
-    [[], Code.InvalidArgument, /0 are given. Use 1 to 16/],
+    [[], Code.InvalidArgument, /0 entries\. Use 1 to 16/],
     [Array(17).fill(contestant), Code.InvalidArgument, /17 are given/],
     [
       [contestant, { ...contestant, execution: 2 }],

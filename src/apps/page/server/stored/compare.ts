@@ -119,13 +119,13 @@ export function createEnterContestants(
 
 function refuseCount({ length }: readonly Contestant[], most: number): void {
   if (length < 1 || length > most)
-    throw invalid(`contestants: ${length} are given. Use 1 to ${most}`);
+    throw invalid(`contestants: the list has ${length} entries. Use 1 to ${most}`);
 }
 
 function refuseLarge(samples: number, runs: number): void {
   const over =
     samples > MOST_OF_TREND.samples
-      ? `${MOST_OF_TREND.samples} executions on graphs`
+      ? `${MOST_OF_TREND.samples} combinations of execution and graph`
       : runs > MOST_OF_TREND.runs && `${MOST_OF_TREND.runs} runs`;
   if (over)
     throw tooLarge(`these simulations have over ${over}: select fewer, or use gossip compare`);

@@ -37,8 +37,8 @@ export function createFindSimulation(storage: Storage, ended: () => number): Fin
     if (isTimed === (played === 'time')) return simulation;
     throw impossible(
       isTimed
-        ? `${folder} is played in time, and this needs rounds: watch it from the overview, or use gossip results or gossip compare`
-        : `${folder} is played in rounds, and this needs time: open it from the overview`,
+        ? `${folder} is a timed simulation, but this request needs a round-based one: watch it from the overview, or use gossip results or gossip compare`
+        : `${folder} is a round-based simulation, but this request needs a timed one: open it from the overview`,
     );
   };
 }

@@ -193,7 +193,7 @@ test('shows a graph that is in memory but not in the results', () =>
       const call = reader(bare, { graphs }).getGraph(request);
       assert.match(
         await refused(call, Code.FailedPrecondition),
-        /random cannot be rebuilt .* values of such files only in histories/,
+        /random cannot be rebuilt .* values from such files only in run histories/,
       );
     }
     const graphs = new Map([[sourceHash(source), source]]);

@@ -42,7 +42,7 @@ export function createOpenRun(
     const history = await readStoredHistory(storage, historyKeys(place));
     if (history !== null) return fromHistory(simulation, graph, history, setup.problem);
     throw impossible(
-      `${described(asked)} cannot be shown: it has no stored history and cannot be played again: ${setup.problem}`,
+      `${described(asked)} cannot be shown: it has no stored history and cannot be replayed: ${setup.problem}`,
     );
   }
 
@@ -64,7 +64,7 @@ export function createOpenRun(
     if (history === null) throw missing(`there is no history of ${described(asked)}`);
     const graph = await graphIn(simulation, asked.graph);
     const problem =
-      'it has no manifest: the published system stores no seed, so the exchanges of its rounds are unknown';
+      'it has no manifest: the original Python implementation stores no seed, so the exchanges of its rounds are unknown';
     return fromHistory(simulation, graph, history, problem);
   }
 
@@ -87,7 +87,9 @@ function fromHistory(
   // Even without the graph, the node values of each round can be shown.
   const names = 'problem' in graph ? numbers.map(String) : namesOf(graph);
   if (names.length !== numbers.length) {
-    throw impossible(`its history has ${numbers.length} nodes, and its graph has ${names.length}`);
+    throw impossible(
+      `the run's history has ${numbers.length} nodes, but its graph has ${names.length}`,
+    );
   }
   return {
     names,
@@ -171,7 +173,7 @@ async function readStoredHistory(
     if (bytes === null) continue;
     if (bytes.length > LARGEST) {
       throw tooLarge(
-        `${key} has ${bytes.length} bytes: at most ${LARGEST} can be read, so this run cannot be shown unless it can be played again`,
+        `${key} has ${bytes.length} bytes: at most ${LARGEST} can be read, so this run cannot be shown unless it can be replayed from its seed`,
       );
     }
     const place = `${storage.describe()}/${key}`;
@@ -179,7 +181,7 @@ async function readStoredHistory(
     const nodes = Object.keys(rounds?.[0]?.nodes ?? {}).length;
     if (rounds !== null && rounds.length * nodes > MOST_VALUES) {
       throw tooLarge(
-        `${key} has ${rounds.length} rounds of ${nodes} nodes: at most ${MOST_VALUES} values can be read, so this run cannot be shown unless it can be played again`,
+        `${key} has ${rounds.length} rounds of ${nodes} nodes: at most ${MOST_VALUES} values can be read, so this run cannot be shown unless it can be replayed from its seed`,
       );
     }
     return historyOf(rounds, place);

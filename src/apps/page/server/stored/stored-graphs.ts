@@ -56,8 +56,8 @@ export function createGraphOf(storage: Storage, known: ReadonlyMap<string, Graph
     if (source !== null) return storedGraph(source, sha256);
     throw impossible(
       simulation.finished === 0
-        ? `no run of ${folder} is finished yet: the graph ${name} is rebuilt from the results of a finished run`
-        : `the graph ${name} cannot be rebuilt from the results in ${folder}: results omit graph files over 1 MiB, and store the values of such files only in histories`,
+        ? `no run of ${folder} is finished yet: the graph ${name} can only be rebuilt from the results of a finished run`
+        : `the graph ${name} cannot be rebuilt from the results in ${folder}: results omit graph files over 1 MiB, and keep the node values from such files only in run histories`,
     );
   }
 
@@ -84,7 +84,7 @@ export function storedGraph(source: GraphSource, sha256: string): StoredGraph {
 function refuseSize(name: string, nodes: number, edges: number): void {
   if (nodes <= MOST_NODES && edges <= MOST_EDGES) return;
   throw tooLarge(
-    `the graph ${name} has ${nodes} nodes and ${edges} edges: graphs are shown up to ${MOST_NODES} nodes and ${MOST_EDGES} edges`,
+    `the graph ${name} has ${nodes} nodes and ${edges} edges: the web UI shows graphs with up to ${MOST_NODES} nodes and ${MOST_EDGES} edges`,
   );
 }
 

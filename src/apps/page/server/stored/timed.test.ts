@@ -43,10 +43,16 @@ test('summarizes a simulation in time, and records its runs with the names of th
     const refusal = (request, code) => refused(client.getRecording({ place, ...request }), code);
     assert.match(await refusal({ item: 4 }, Code.InvalidArgument), 'no item 4: use at most 3');
     assert.match(await refusal({ predicted: true }, Code.InvalidArgument), 'only live runs');
-    assert.match(await refusal({ place: undefined }, Code.InvalidArgument), 'place: it is missing');
+    assert.match(
+      await refusal({ place: undefined }, Code.InvalidArgument),
+      'place: this field is required',
+    );
     assert.match(await refusal({ place: { ...place, run: 3 } }, Code.NotFound), 'no run 3');
     const inRounds = { ...place, folder: (await playInto(storage, 'default')).plan.folder };
-    assert.match(await refusal({ place: inRounds }, Code.FailedPrecondition), 'played in rounds');
+    assert.match(
+      await refusal({ place: inRounds }, Code.FailedPrecondition),
+      'a round-based simulation',
+    );
   }));
 
 test('shows no replay that differs from the stored row', () =>
@@ -55,7 +61,10 @@ test('shows no replay that differs from the stored row', () =>
     const file = join(path, 'results', plan.folder, 'runs.csv');
     writeFileSync(file, readFileSync(file, 'utf8').replace(`,${rows[0].mean_ms},`, ',1,'));
     const call = reader(storage).getRecording({ place: { folder: plan.folder, graph: 'karate' } });
-    assert.match(await refused(call, Code.FailedPrecondition), 'another mean_ms than is stored');
+    assert.match(
+      await refused(call, Code.FailedPrecondition),
+      'another mean_ms that differs from the stored',
+    );
   }));
 
 test('opens the runs in time that releases have stored, and the predictions of the live ones', async () => {

@@ -121,7 +121,9 @@ export function getRecording(
     const { host } = setup;
     const { nodeCount } = host.graph;
     if (hasFullViews(host.timedProtocol) && nodeCount > MOST_MEMBERS) {
-      throw tooLarge(`the run has ${nodeCount} nodes: full views are shown up to ${MOST_MEMBERS}`);
+      throw tooLarge(
+        `the run has ${nodeCount} nodes: full membership views can be shown for up to ${MOST_MEMBERS} nodes`,
+      );
     }
     const outcomes = outcomesIn(simulation, predicted);
     const regions = manifest.spec.regions?.names.map(wellFormed);
@@ -138,13 +140,14 @@ export function getRecording(
     );
     if (other === undefined) return recording;
     throw impossible(
-      `${described(asked)} cannot be shown: played again, it has another ${other.name} than is stored. Check it with gossip verify`,
+      `${described(asked)} cannot be shown: replaying it gives a value of ${other.name} that differs from the stored value. Check it with gossip verify`,
     );
   }
 
   async function answer(request: GetRecordingRequest, signal: AbortSignal): Promise<Recording> {
     const { item, predicted, place } = request;
-    if (place === undefined) throw invalid('place: it is missing. Name a folder and a graph');
+    if (place === undefined)
+      throw invalid('place: this field is required. Specify a folder and a graph');
     const asked = { ...place, execution: place.execution || 1, run: place.run || 1 };
     const simulation = await find(asked.folder, 'time');
     refuseGraph(simulation, asked.graph);

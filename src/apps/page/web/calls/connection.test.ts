@@ -84,7 +84,7 @@ test('closes the stream while the page is hidden', async () => {
   assert.is(open.now, 1);
   show(false);
   await until(() => open.now === 0);
-  assert.is(source.now().state, 'connected', 'hiding the page is not an outage');
+  assert.is(source.now().state, 'connected', 'hiding the web UI is not an outage');
   show(true);
   await comes(({ jobs }) => jobs[0].id === '2');
   assert.is(source.now().version, 0);

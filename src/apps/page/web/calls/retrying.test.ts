@@ -83,7 +83,7 @@ test('distinguishes unreachable servers from refused requests', () => {
   for (const error of [
     new ConnectError('no', Code.InvalidArgument),
     new ConnectError('a bug', Code.Internal),
-    new TypeError('a bug of the page'),
+    new TypeError('a bug of the web UI'),
   ])
     assert.not(isAway(error), String(error));
 });

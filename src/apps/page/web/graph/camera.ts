@@ -19,9 +19,9 @@ export interface Movable {
 
 /** The camera's keyboard shortcuts, for the help dialog. */
 export const CAMERA_KEYS = [
-  ['+ −', 'zoom (focus in the graph)'],
-  ['← ↑ → ↓', 'move (focus in the graph)'],
-  ['0', 'reset zoom (focus in the graph)'],
+  ['+ −', 'zoom (when the graph has focus)'],
+  ['← ↑ → ↓', 'move (when the graph has focus)'],
+  ['0', 'reset zoom (when the graph has focus)'],
 ] as const;
 
 /** How far one key press pans, as a fraction of the visible area. */

@@ -75,7 +75,7 @@ void main(void) {
     float beside = smoothstep(0.2 - soft, 0.2 + soft, 0.707 * abs(at.x - at.y));
     color = mix(v_fill.a < 0.5 ? u_edge : color, u_ground, beside);
   } else if (v_fill.a < 0.5 && v_pixel < 0.3) {
-    // Where there is room, nodes with other values have an outline.
+    // Nodes without the final value get an outline if they are large enough.
     float inner = 1.0 - max(1.6 * v_pixel, 0.12);
     vec3 inside = v_fill.a > 0.2 ? u_ground : color;
     vec3 outline = v_fill.a > 0.2 ? u_edge : mix(color, u_edge, 0.6);

@@ -32,8 +32,8 @@ export default function GraphMeasures({ folder, graph, isTime = true }: GraphMea
       )}
       {some.value && (
         <p class="quiet remark">
-          A random search finds the communities with this simulation's seed. The preview and other
-          seeds may find more or fewer.
+          Community detection is randomized and uses this simulation's seed. The preview and other
+          seeds may find more or fewer communities.
         </p>
       )}
       {some.value?.remarks.map((remark) => (

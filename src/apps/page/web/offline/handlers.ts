@@ -139,7 +139,7 @@ export function exportedHandlers(
     },
     compareSimulations({ contestants: asked, baseline }) {
       if (asked.length === 0) {
-        throw new ConnectError('contestants: name at least one', Code.InvalidArgument);
+        throw new ConnectError('contestants: specify at least one', Code.InvalidArgument);
       }
       if (baseline > asked.length) {
         throw new ConnectError(

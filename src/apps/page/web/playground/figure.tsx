@@ -47,7 +47,7 @@ export function Figure({ game, communities = false }: FigureProps) {
   }, [isReady]);
   const [selected, select] = useState<number | null>(null);
   const { track, beside } = pair;
-  if (picture === undefined || track === null) return <p class="quiet waiting">Playing…</p>;
+  if (picture === undefined || track === null) return <p class="quiet waiting">Simulating…</p>;
   const view = {
     ...{ picture, places, selected, link, onSelect: select },
     communities: communities ? game.graph.communities : null,

@@ -25,7 +25,7 @@ function InRounds({ lesson }: { lesson: Lesson }) {
     <div class="lesson">
       <Article {...{ lesson, chosen, choose }} text={lesson.text}>
         <p class="result" role="status" aria-busy={isPlaying}>
-          {game === null ? 'Playing…' : lesson.result(game)}
+          {game === null ? 'Simulating…' : lesson.result(game)}
         </p>
         {problem !== '' && <p class="wrong">{problem}</p>}
         {game !== null && <Rounds sides={game.sides} />}
@@ -46,7 +46,7 @@ function InTime({ lesson }: { lesson: TimedLesson }) {
     <div class="lesson">
       <Article {...{ lesson, chosen, choose, text }}>
         <p class="result" role="status" aria-busy={!isOver}>
-          {headline ?? 'Playing…'}
+          {headline ?? 'Simulating…'}
         </p>
         {problem !== undefined && <p class="wrong">{problem}</p>}
         {lesson.charts.map((chart) => (

@@ -54,8 +54,8 @@ export const ROUND_LESSONS: readonly Lesson[] = [
         </p>
         <p>
           Nobody leads, and nobody knows the whole network. Still, the rumor reaches everyone, and
-          soon: while few know it, their number grows by a factor in every round. Twice as many
-          nodes need only about one round more.
+          quickly: while few nodes know it, their number multiplies in every round. Twice as many
+          nodes need only about one more round.
         </p>
       </>
     ),
@@ -100,12 +100,12 @@ export const ROUND_LESSONS: readonly Lesson[] = [
     text: (
       <>
         <p>
-          People talk mostly to people near them. Within such a community, a rumor spreads at once.
-          To reach the next one, it has to cross one of few bridges.
+          People talk mostly to people near them. Within such a community, a rumor spreads quickly.
+          To reach the next community, it has to cross one of a few bridges.
         </p>
         <p>
-          A node at a bridge rarely picks it, since most of its neighbors are at home. So the rumor
-          waits at the border. Watch whole areas change color one after the other.
+          A node rarely calls across a bridge, since most of its neighbors are in its own community.
+          So the rumor waits at the border. Watch whole areas change color one after the other.
         </p>
       </>
     ),
@@ -155,20 +155,20 @@ export const ROUND_LESSONS: readonly Lesson[] = [
       },
     })),
     result: (game) =>
-      `Over 30 runs, ${rounds(game)} rounds without memory, and ${rounds(game, 1)} with it.`,
+      `Over 30 runs, the rumor needs on average ${rounds(game)} rounds without memory, and ${rounds(game, 1)} with it.`,
   },
   {
     name: 'order',
-    title: 'The order of play',
+    title: 'The order of turns',
     short: 'Order',
     text: (
       <>
         <p>
-          What is a round? On the left, nodes take turns, and each exchange counts at once. A rumor
-          can travel several steps within one round.
+          What is a round? On the left, nodes take turns, and each exchange takes effect
+          immediately. A rumor can travel several steps within one round.
         </p>
         <p>
-          On the right, all nodes call at the same time, and what they hear counts in the next
+          On the right, all nodes call at the same time, and what they hear takes effect in the next
           round. Results of two studies are comparable only if both use the same order.
         </p>
       </>
@@ -190,6 +190,6 @@ export const ROUND_LESSONS: readonly Lesson[] = [
       },
     })),
     result: (game) =>
-      `Over 30 runs, ${rounds(game)} rounds in turn, and ${rounds(game, 1)} all at once.`,
+      `Over 30 runs, the rumor needs on average ${rounds(game)} rounds in turn, and ${rounds(game, 1)} all at once.`,
   },
 ];

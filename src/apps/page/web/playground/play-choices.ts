@@ -19,7 +19,7 @@ export async function playChoices({ graph: chosenGraph, sides }: GameChoices): P
   const made = generate(request);
   const { graph } = made;
   if (graph.nodeCount > MOST_NODES) {
-    throw inputError(`the playground has graphs with up to ${MOST_NODES} nodes`);
+    throw inputError(`the playground supports graphs with up to ${MOST_NODES} nodes`);
   }
   const source = describe(request, made, {
     ...{ name: 'playground', labels: {}, valueList: null, file: 'playground' },

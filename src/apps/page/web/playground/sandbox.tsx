@@ -68,7 +68,7 @@ export function Sandbox() {
           </label>
         </div>
         <p class="result" role="status" aria-busy={isPlaying}>
-          {game === null ? 'Playing…' : resultOf(game.sides)}
+          {game === null ? 'Simulating…' : resultOf(game.sides)}
         </p>
         {problem !== '' && <p class="wrong">{problem}</p>}
         {game !== null && <Rounds sides={game.sides} />}

@@ -43,7 +43,7 @@ export const TIMED_LESSONS: readonly TimedLesson[] = [
     title: 'Lost messages',
     short: 'Loss',
     paragraphs: [
-      'Real networks have no rounds: messages take time, and some never arrive. Here, each of 50 nodes calls a random other one five times a second, and a message takes 50 ms.',
+      'Real networks have no rounds: messages take time, and some never arrive. Here, each of 50 nodes calls a random other node five times a second, and a message takes 50 ms.',
       'Nobody notices a loss, and nobody sends a message again. The next call simply does the job. So the rumor still reaches everyone, even if half of all messages are lost. It only takes longer.',
     ],
     question: 'How many messages are lost?',
@@ -59,8 +59,8 @@ export const TIMED_LESSONS: readonly TimedLesson[] = [
     title: 'Flood, mesh or tree',
     short: 'Broadcast',
     paragraphs: [
-      'With flooding, a node passes each new item on to all its peers. The item takes the shortest path, but most copies reach a node that has it already.',
-      'Gossipsub passes it on only to a few peers, its mesh. Plumtree drops each link that brought a duplicate, until a tree is left. Both merely announce the item to other peers, who can ask for it. That saves bytes, and costs time.',
+      'With flooding, a node passes each new item on to all its peers. The item takes the shortest path, but most copies reach a node that already has the item.',
+      'Gossipsub passes an item on only to a few peers, its mesh. Plumtree drops each link that brought a duplicate, until a tree is left. Both merely announce the item to other peers, who can ask for it. That saves bytes, and costs time.',
     ],
     question: 'Which protocols?',
     variants: [
@@ -76,8 +76,8 @@ export const TIMED_LESSONS: readonly TimedLesson[] = [
     title: 'Noticing a crash',
     short: 'Crashes',
     paragraphs: [
-      'A crashed node cannot say so. With SWIM, each node probes another one every second. If no answer comes, even through others, it spreads a suspicion. A suspect that does not object in time is marked failed.',
-      'How long is in time? Here, patient nodes wait four times as long as hasty ones. Haste notices a crash sooner. But a lost message looks just like a crash, so on a bad network, haste marks more running nodes failed.',
+      'A crashed node cannot say so. With SWIM, each node probes another node every second. If no answer comes, even via other nodes, it spreads a suspicion. A suspect that does not refute the suspicion before a timeout is marked failed.',
+      'How long should that timeout be? Here, patient nodes wait four times as long as hasty ones. Hasty nodes notice a crash sooner. But a lost message looks just like a crash, so on a bad network, hasty nodes wrongly mark more running nodes as failed.',
     ],
     question: 'How many messages are lost?',
     variants: [0, 30].map((loss) => {

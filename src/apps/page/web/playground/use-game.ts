@@ -30,7 +30,7 @@ export function useGame(choices: GameChoices): {
  * `folder` is the `graphKey`.
  */
 export function gameHandlers(): Partial<ServiceImpl<typeof SimulationService>> {
-  const missing = () => new ConnectError('this game was not played', Code.NotFound);
+  const missing = () => new ConnectError('this experiment has not been run', Code.NotFound);
   return {
     ...runHandlers({
       async open({ folder, execution, run }) {

@@ -75,7 +75,7 @@ async function judge(request: AcceptRequest): Promise<Acceptance> {
     : await planUnknown(playable, request, strategies);
   if (isTimed(plan.spec) && !spec.live && onHosts(deployment)) {
     throw inputError(
-      'spec.deployment: workers play a simulation in time, not hosts: add deployment: memory, or live: true to measure on hosts',
+      'spec.deployment: a timed simulation runs on workers, not on hosts: add deployment: memory, or live: true to measure on hosts',
     );
   }
   const accepted = acceptedGraphs(plan, unlisted);

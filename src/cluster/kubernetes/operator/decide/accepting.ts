@@ -29,7 +29,7 @@ export function accepting(observed: Observation): Decision {
 const FROM_BEFORE: Why = {
   reason: 'FoundBeforeInstallation',
   message:
-    'the Simulation is older than the operator, so another operator may already have played it; to play it, set the annotation gossip.io/play: "true"',
+    'the Simulation is older than the operator, so another operator may already have run it; to run it, set the annotation gossip.io/play: "true"',
 };
 
 /**

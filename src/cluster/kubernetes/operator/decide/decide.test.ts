@@ -209,7 +209,7 @@ test('the status mentions a runner that was restarted', () => {
   all.setJob('runner', { ready: 1, failed: 2 });
   all.reconcile();
   const running = all.get().status.conditions?.find(({ type }) => type === 'Running');
-  assert.is(running?.message, 'playing; the runner failed 2 times and was restarted');
+  assert.is(running?.message, 'running; the runner failed 2 times and was restarted');
 });
 
 test('explains a runner that failed without a message by the state of its pods', () => {

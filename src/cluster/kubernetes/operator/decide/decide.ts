@@ -116,7 +116,7 @@ function playing(play: Play): Decision {
   if (left <= 0) return tooLate(play);
   if (isHeldUp(play) && lookups.unscheduled === undefined) return needsLookup('unscheduled');
   if (findsNoMachine(play))
-    return tooLate(play, `found no machine within ${LONGEST_WITHOUT_MACHINE} s`);
+    return tooLate(play, `could not be scheduled within ${LONGEST_WITHOUT_MACHINE} s`);
   const isUnmade = isHeldUp(play) && hosts !== undefined && lacksPods(hosts);
   const waits = isUnmade || Boolean(lookups.unscheduled?.since);
   if (waits && lookups.missing === undefined) return needsLookup('missing');
@@ -140,11 +140,11 @@ function hasStarted({ observed, hosts, player, onHosts, pods }: Play): boolean {
 /** Returns the status message of a running Simulation, which mentions any pods that failed and were replaced. */
 function playingHow({ player, onHosts }: Play): string {
   const failed = player?.status?.failed ?? 0;
-  if (failed === 0) return 'playing';
+  if (failed === 0) return 'running';
   const times = failed === 1 ? 'once' : `${failed} times`;
   return onHosts
-    ? `playing; the runner failed ${times} and was restarted`
-    : `playing; workers failed ${times} and were restarted`;
+    ? `running; the runner failed ${times} and was restarted`
+    : `running; workers failed ${times} and were restarted`;
 }
 
 function startingWhat({ status, deployment, onHosts, graph, pods, noun }: Play): string {

@@ -84,7 +84,7 @@ function graphDone(play: Play): Decision {
   const note = cutOff && played ? `; ${cutOffText(cutOff, played.total)}` : '';
   const lateRuns = ending && 'late' in ending ? ending.late : undefined;
   const late = lateRuns ? `; ${lateText(lateRuns)}` : '';
-  const why = { reason: 'Complete', message: `played ${what}${note}${late}${where}` };
+  const why = { reason: 'Complete', message: `completed ${what}${note}${late}${where}` };
   const completionTime = observed.now.toISOString();
   const over = statusIn(observed, 'Complete', why, { ...changes, lateRuns, completionTime });
   return decided(observed, over, { removals, again: 0 });
@@ -92,7 +92,7 @@ function graphDone(play: Play): Decision {
 
 function lateText(runs: number): string {
   const [were, their] = runs === 1 ? ['run was', 'its'] : ['runs were', 'their'];
-  return `${runs} ${were} late, so ${their} times show busy hosts and not only the protocol: ${LATE_FIX}`;
+  return `${runs} ${were} late, so ${their} timings reflect overloaded hosts, not just the protocol: ${LATE_FIX}`;
 }
 
 /** Marks a Simulation as Failed. Removes running pods, and keeps finished ones for their logs. */

@@ -89,7 +89,7 @@ test('a Simulation without room beside others releases its pods, and is tried ag
   assert.is(state(all, 'b'), 'Queued');
   assert.is(
     line(all, 'b'),
-    '2 of 3 hosts did not start within 600 s: 2: exceeded quota; trying again when no other Simulation is playing',
+    '2 of 3 hosts did not start within 600 s: 2: exceeded quota; trying again when no other Simulation is running',
   );
   assert.equal(all.calls.slice(-2), ['make 0', 'remove 0: hosts runner']);
   all.reconcile({}, {}, 'b');

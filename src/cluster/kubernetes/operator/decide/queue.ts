@@ -44,7 +44,9 @@ export function startPermit({
       `for one of ${playing.length} Simulations to end (--simulations-at-once: ${simulationsAtOnce})`,
     );
   if (waitsForRoom(simulation) && playing.length > 0)
-    return waits('until no other Simulation is playing, since there was no room beside others');
+    return waits(
+      'until no other Simulation is running, because the cluster had no room for it alongside others',
+    );
   return { alone: playing.length === 0 };
 }
 

@@ -136,7 +136,7 @@ test('fails after 120 s if hosts find no machine, unless the spec sets a deadlin
   cluster.world.wait(130);
   cluster.reconcile({ since, machinesComing: false });
   const { progress } = cluster.world.get().status;
-  assert.is(progress, '400 of 400 hosts found no machine within 120 s: 9: Too many pods');
+  assert.is(progress, '400 of 400 hosts could not be scheduled within 120 s: 9: Too many pods');
 });
 
 test.run();

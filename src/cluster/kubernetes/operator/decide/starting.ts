@@ -123,7 +123,7 @@ export function noRoom(play: Play, why: Why): Decision {
   if (isAdmitted || startReason(play) === ALONE) return failed(play, why);
   const waits = {
     reason: WAITING_FOR_ROOM,
-    message: `${why.message}; trying again when no other Simulation is playing`,
+    message: `${why.message}; trying again when no other Simulation is running`,
   };
   return decided(observed, statusIn(observed, 'Queued', waits, { hosts: undefined }), {
     removals: [podsOnly(graph)],

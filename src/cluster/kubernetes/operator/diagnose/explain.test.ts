@@ -90,11 +90,7 @@ for (const [what, status, words] of [
     container({ waiting: { reason: 'ContainerCreating' } }),
     'starting',
   ],
-  [
-    'explains a pod that is not ready yet',
-    { phase: 'Running' },
-    'running, but does not answer yet',
-  ],
+  ['explains a pod that is not ready yet', { phase: 'Running' }, 'running, but not responding yet'],
   [
     'explains an evicted pod',
     { phase: 'Failed', reason: 'Evicted', message: 'The node was low on resource: memory.' },

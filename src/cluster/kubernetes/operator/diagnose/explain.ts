@@ -129,7 +129,7 @@ function problemOf(pod: Pod): string | null {
   );
   if (unscheduled !== undefined)
     return notScheduled(unscheduled.message ?? unscheduled.reason ?? '');
-  return phase === 'Running' ? 'running, but does not answer yet' : 'starting';
+  return phase === 'Running' ? 'running, but not responding yet' : 'starting';
 }
 
 function failureOf(reason = 'Error', exitCode: number, message = ''): string {

@@ -46,7 +46,7 @@ for (const [what, found, said] of [
     obstacleOf(
       pod({ waiting: { reason: 'ImagePullBackOff', message: 'Back-off pulling image "x"' } }),
     ),
-    'Back-off pulling image "x": set an image that the machines can pull, in images: of the installed overlay',
+    'Back-off pulling image "x": set an image that the machines can pull, under images: in the installed Kustomize overlay',
   ],
   [
     'a missing program',

@@ -29,7 +29,10 @@ const REMEDIES: readonly (readonly [message: RegExp, remedy: string])[] = [
   [/PriorityClass/, 'create it, or set another one in spec.pod.priorityClassName'],
   [/couldn't find key|non-existent/, 'add the key'],
   [/(secret|configmap) "[^"]*" not found/, 'create it in this namespace'],
-  [/image/i, 'set an image that the machines can pull, in images: of the installed overlay'],
+  [
+    /image/i,
+    'set an image that the machines can pull, under images: in the installed Kustomize overlay',
+  ],
 ];
 
 /**

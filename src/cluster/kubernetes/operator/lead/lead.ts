@@ -90,7 +90,7 @@ export function lead(dependencies: LeaderDependencies, signal: AbortSignal): Lea
 
   /** Records an Event on each starting or running Simulation, to inform its users that the leader has changed. */
   function tellOfTakeover(): void {
-    const message = 'an operator became the leader and continues this Simulation';
+    const message = 'a new operator became the leader and took over this Simulation';
     for (const { namespace, name, status } of known.all())
       if (holdsPods(status))
         tell(`${namespace}/${name}`, { type: 'Normal', reason: 'LeaderChanged', message });

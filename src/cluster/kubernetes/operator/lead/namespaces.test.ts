@@ -88,7 +88,7 @@ test('in a namespace that lost its label, playing Simulations end and no others 
     label(cluster, 'a', 'true');
     await known('a/later', 'a/queued', 'a/running');
   });
-  assert.ok(said.includes('left the namespace a'), said.join('\n'));
+  assert.ok(said.includes('stopped watching the namespace a'), said.join('\n'));
 });
 
 test('reports a namespace without Roles once, plays the others, and plays it when it has them', async () => {

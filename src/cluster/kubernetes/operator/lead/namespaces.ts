@@ -182,7 +182,7 @@ function playedNamespace(
     if (!isIdle() || signal.aborted) return;
     left.abort();
     for (const key of jobs) onJob(key, null);
-    notice(`left the namespace ${namespace}`);
+    notice(`stopped watching the namespace ${namespace}`);
     onLeft();
   }
 
@@ -196,7 +196,7 @@ function playedNamespace(
     state = 'refused';
     settle();
     notice(
-      `Simulations of the namespace ${namespace} are not played: the operator's Roles are missing there; install deploy/namespace; trying again …`,
+      `cannot run Simulations in the namespace ${namespace}: the operator's Roles are missing there; install deploy/namespace; trying again …`,
     );
     void leaveIfIdle();
   }
@@ -220,7 +220,7 @@ function playedNamespace(
     const ended = Promise.all([made.ended, watched.ended]);
     try {
       await Promise.all([made.synced, watched.synced]);
-      notice(`plays Simulations of the namespace ${namespace}`);
+      notice(`running Simulations in the namespace ${namespace}`);
       state = 'played';
       simulations = watched.objects;
       tellAll();

@@ -62,7 +62,7 @@ function metricsOf(
     {
       name: 'gossip_operator_queue_depth',
       type: 'gauge',
-      help: 'Number of Simulations that wait to be reconciled.',
+      help: 'Number of Simulations waiting to be reconciled.',
       read: () => leader()?.queueDepth ?? 0,
     },
     {
@@ -81,7 +81,7 @@ function metricsOf(
     {
       name: 'gossip_operator_namespaces',
       type: 'gauge',
-      help: 'Number of namespaces by state: played, or refused if the Roles of the operator are missing.',
+      help: 'Number of namespaces by state: played (the operator runs their Simulations) or refused (its Roles are missing).',
       labels: ['state'],
       read: () => counted('state', leader()?.namespaces),
     },

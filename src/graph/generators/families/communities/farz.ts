@@ -40,7 +40,7 @@ export default createFamily({
       .boolean('it must be true or false')
       .optional()
       .describe(
-        "follow the program of FARZ's authors where it differs from the paper: new neighbors have common neighbors (otherwise they are random), degrees are compared by the square of their difference, and epsilon is the probability of a random neighbor (default: false)",
+        "follow the FARZ authors' implementation where it differs from the paper: a node picks among nodes with common neighbors (or at random if there are none), degrees are compared by the square of their difference, and epsilon is the probability of a random neighbor (default: false)",
       ),
   }),
   sizeOf: ({ nodeCount, m, b }) => ({
@@ -54,7 +54,7 @@ export default createFamily({
     const { nodeCount, m, communityCount } = parameters;
     if (2 * m >= nodeCount)
       throw inputError(
-        `${nodeCount} nodes have no room for ${m} edges each: lower m below ${nodeCount / 2}`,
+        `${nodeCount} nodes are too few for ${m} edges each: lower m below ${nodeCount / 2}`,
         {
           field: 'm',
         },

@@ -104,10 +104,10 @@ function parseProbabilities(text: string, count: number): number[][] {
     inputError(`probabilities: ${problem}`, { field: 'probabilities' });
   const rows = text.split(';').map((line) => line.split(','));
   if (rows.length !== count)
-    throw wrong(`${count} sizes need ${count} rows separated by ";", not ${rows.length}`);
+    throw wrong(`${count} communities need ${count} rows separated by ";", not ${rows.length}`);
   const matrix = rows.map((cells, i) => {
     if (cells.length !== count)
-      throw wrong(`row ${i + 1} has ${cells.length} values; ${count} sizes need ${count}`);
+      throw wrong(`row ${i + 1} has ${cells.length} values; ${count} communities need ${count}`);
     return cells.map((cell, j) => {
       const value = numberIn(cell);
       if (value >= 0 && value <= 1) return value;

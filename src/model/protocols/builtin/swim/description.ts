@@ -26,21 +26,21 @@ export const DESCRIPTION: ProtocolDescription = {
   title: 'SWIM',
   citation: 'Das, Gupta and Motivala 2002',
   methods: [
-    'SWIM is modeled as hashicorp/memberlist 0.7 runs it. Each node lists all members, and probes one after the other, directly and then through helpers. A member that does not answer is suspected, and declared dead unless it refutes that in time. News rides on probes and on rounds of gossip, in datagrams that are not sent again. The first nodes start with full lists.',
+    'SWIM is modeled as hashicorp/memberlist 0.7 runs it. Each node keeps a list of all members and probes them one at a time, first directly and then through helpers. A member that does not answer is suspected, and declared dead unless it refutes the suspicion before a timeout. Updates are piggybacked on probes and sent in rounds of gossip, in datagrams that are not retransmitted. The initial nodes start with full member lists.',
     {
       text: 'With the TCP fallback, a probe without an ack is also repeated on a stream.',
       when: { tcpFallback: true },
     },
     {
-      text: 'In a push-pull, two nodes swap their whole lists on a stream. These count without compression, so memberlist sends fewer bytes.',
+      text: 'In a push-pull, two nodes exchange their full member lists on a stream. The lists are counted uncompressed, so the real memberlist sends fewer bytes.',
       when: { pushPullInterval: true },
     },
     {
-      text: `With ${LIFEGUARD}, a node that may itself be at fault probes more slowly, a suspicion lasts longer unless others confirm it, and a suspect is told so when it is probed.`,
+      text: `With ${LIFEGUARD}, a node that may itself be at fault probes more slowly, a suspicion lasts longer unless others confirm it, and a suspect is notified of the suspicion when it is probed.`,
       when: { lifeguard: true },
     },
     {
-      text: `Without ${LIFEGUARD}, probes keep their pace, and each suspicion has the shortest timeout.`,
+      text: `Without ${LIFEGUARD}, the probe rate is constant, and each suspicion has the shortest timeout.`,
       when: { lifeguard: false },
     },
     {
@@ -51,7 +51,7 @@ export const DESCRIPTION: ProtocolDescription = {
   ],
   caveats: [
     {
-      text: "member lists count uncompressed, unlike memberlist's",
+      text: 'member lists are counted uncompressed, whereas memberlist compresses them',
       about: ['bytes_per_s', 'bytes_per_s_push_pull'],
     },
     {
@@ -71,7 +71,7 @@ export const DESCRIPTION: ProtocolDescription = {
     tcp_ack: PROBES,
     push_pull: 'syncs of whole member lists',
   },
-  itemLabel: 'updates of metadata',
+  itemLabel: 'metadata updates',
   probes: true,
   suspects: true,
   configs: {

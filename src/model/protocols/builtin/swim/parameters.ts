@@ -56,7 +56,7 @@ export const SETTINGS = {
   parameters: {
     probeInterval: {
       ...duration(
-        'the time between two probes of a node (memberlist: ProbeInterval; Consul: probe_interval)',
+        'the time between two probes by a node (memberlist: ProbeInterval; Consul: probe_interval)',
         1000,
         1,
       ),
@@ -64,7 +64,7 @@ export const SETTINGS = {
     },
     probeTimeout: {
       ...duration(
-        'the wait for an ack, before others are asked to probe (memberlist: ProbeTimeout; Consul: probe_timeout)',
+        'how long to wait for an ack before asking other nodes to probe (memberlist: ProbeTimeout; Consul: probe_timeout)',
         500,
         1,
       ),
@@ -72,7 +72,7 @@ export const SETTINGS = {
     },
     indirectChecks: {
       ...count(
-        'the number of nodes that are asked to probe (memberlist: IndirectChecks; Consul: fixed)',
+        'the number of nodes that are asked to probe indirectly (memberlist: IndirectChecks; Consul: fixed)',
         3,
         0,
       ),
@@ -88,7 +88,7 @@ export const SETTINGS = {
     },
     gossipNodes: {
       ...count(
-        'the number of nodes in a round of gossip (memberlist: GossipNodes; Consul: gossip_nodes)',
+        'the number of nodes that a node gossips to per round (memberlist: GossipNodes; Consul: gossip_nodes)',
         3,
         0,
       ),
@@ -96,7 +96,7 @@ export const SETTINGS = {
     },
     retransmitMult: {
       ...count(
-        'news is sent this many times for each digit of the number of nodes (memberlist: RetransmitMult; Consul: retransmit_mult)',
+        'each update is sent this many times per decimal digit of the number of nodes (memberlist: RetransmitMult; Consul: retransmit_mult)',
         4,
         1,
       ),
@@ -104,7 +104,7 @@ export const SETTINGS = {
     },
     suspicionMult: {
       ...count(
-        'a suspect is dead after at least this many probe intervals times log10 of the number of nodes (memberlist: SuspicionMult; Consul: suspicion_mult)',
+        'a suspect is declared dead after at least this many probe intervals times log10 of the number of nodes (memberlist: SuspicionMult; Consul: suspicion_mult)',
         4,
         1,
       ),
@@ -112,7 +112,7 @@ export const SETTINGS = {
     },
     pushPullInterval: {
       ...duration(
-        'the time between two exchanges of whole lists, at up to 32 nodes; 0: never (memberlist: PushPullInterval; Consul: fixed)',
+        'the time between two exchanges of full member lists, for up to 32 nodes (longer with more); 0: never (memberlist: PushPullInterval; Consul: fixed)',
         30_000,
         0,
       ),
@@ -120,7 +120,7 @@ export const SETTINGS = {
     },
     gossipToDead: {
       ...duration(
-        'for how long the dead are listed and get gossip (memberlist: GossipToTheDeadTime; Consul: fixed)',
+        'how long dead members stay in the list and receive gossip (memberlist: GossipToTheDeadTime; Consul: fixed)',
         30_000,
         0,
       ),
@@ -128,7 +128,7 @@ export const SETTINGS = {
     },
     reconnectInterval: {
       ...duration(
-        'the time between two attempts of the cluster to rejoin a dead node; 0: never, as in memberlist alone (Serf: ReconnectInterval; Consul: fixed)',
+        'the time between two attempts by the cluster to reconnect to a dead node; 0: never, as in memberlist without Serf (Serf: ReconnectInterval; Consul: fixed)',
         30_000,
         0,
       ),
@@ -138,7 +138,7 @@ export const SETTINGS = {
       'whether a probe without an ack is repeated over TCP (memberlist: not DisableTcpPings; Consul: on)',
     ),
     lifeguard: on(
-      'whether nodes wait longer when they may be at fault themselves, or nobody confirms a suspicion (memberlist: AwarenessMaxMultiplier 8, SuspicionMaxTimeoutMult 6; Consul: on)',
+      'whether nodes wait longer when they may be at fault themselves, or when no other node confirms a suspicion (memberlist: AwarenessMaxMultiplier 8, SuspicionMaxTimeoutMult 6; Consul: on)',
     ),
     coordinates: {
       description:

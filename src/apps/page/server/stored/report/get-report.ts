@@ -42,7 +42,7 @@ const MOST_WAITING = 8;
 const MOST_READ = 50_000;
 /** The maximum number of values in all curves of a report. It is limited because the curves are held in memory. */
 const MOST_NUMBERS = 4_000_000;
-const ELSEWHERE = 'gossip compare --report writes larger reports';
+const ELSEWHERE = 'use gossip compare --report for a report of this size';
 
 /** Implements SimulationService.getReport. `signal` stops the worker threads. */
 export function getReport(
@@ -100,7 +100,7 @@ async function curvesOf(storage: Storage, entered: readonly Entered[]): Promise<
       if (!runs.has(execution) || record.is_late) continue;
       numbers += (holding ?? spread ?? delivery ?? []).length;
       if (numbers > MOST_NUMBERS) {
-        throw tooLarge(`the curves of these runs have over ${MOST_NUMBERS} numbers: ${ELSEWHERE}`);
+        throw tooLarge(`the curves of these runs have over ${MOST_NUMBERS} values: ${ELSEWHERE}`);
       }
       runs.get(execution)!.push({ holding, spread, delivery });
     }

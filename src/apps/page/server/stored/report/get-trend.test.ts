@@ -100,7 +100,7 @@ test('refuses what the runs cannot answer, and names the field', async () => {
   const client = reader(memoryStorage(objects).storage);
   const contestants = [{ folder }];
   const refusals: [Parameters<typeof client.getTrend>[0], Code, RegExp][] = [
-    [{}, Code.InvalidArgument, /0 are given. Use 1 to 500/],
+    [{}, Code.InvalidArgument, /0 entries\. Use 1 to 500/],
     [{ contestants: Array(501).fill({ folder }) }, Code.InvalidArgument, /501 are given/],
     [{ contestants: [{ folder: 'other' }] }, Code.NotFound, /"other"/],
     [

@@ -152,7 +152,7 @@ function Control({ setting, label, value, onChange }: ControlProps) {
       {isWrong && (
         <p class="wrong" role="alert">
           Enter {unit === undefined ? 'a whole number' : 'a number'} from {least} to {most}. The
-          answer is for {now}.
+          answer shown is for {now}.
         </p>
       )}
     </div>

@@ -36,7 +36,7 @@ export function FirstRun({ start, played }: { start: () => Worker; played: reado
   return (
     <div class="first-run" ref={box}>
       {problem !== undefined ? (
-        <p class="wrong">There is no picture: {problem}</p>
+        <p class="wrong">The run cannot be shown: {problem}</p>
       ) : sides.length < played.length ? (
         <p class="quiet">Recording…</p>
       ) : (

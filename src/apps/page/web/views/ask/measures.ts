@@ -38,7 +38,7 @@ export interface Chart {
 
 /** The charts for broadcasts: how long an item takes to spread, and how many bytes it costs. */
 export const BROADCAST_CHARTS: readonly Chart[] = [
-  { title: 'Time until 99 % have an item', measures: [MEASURES.reach] },
+  { title: 'Time until 99 % of nodes have an item', measures: [MEASURES.reach] },
   { title: 'What a node sends per item', measures: [MEASURES.perItem] },
 ];
 
@@ -47,9 +47,9 @@ export const CRASH_CHARTS: readonly Chart[] = [
   {
     title: 'Time from the crash until',
     measures: [
-      { ...MEASURES.suspected, caption: 'one suspects it' },
-      { ...MEASURES.firstDead, caption: 'one marks it failed' },
-      { ...MEASURES.allDead, caption: 'all know' },
+      { ...MEASURES.suspected, caption: 'a node suspects it' },
+      { ...MEASURES.firstDead, caption: 'a node marks it failed' },
+      { ...MEASURES.allDead, caption: 'all nodes know' },
     ],
   },
   {
@@ -63,7 +63,7 @@ export const CRASH_CHARTS: readonly Chart[] = [
 
 /** The crash detection charts for comparing two clusters. */
 export const CRASH_COMPARED: readonly Chart[] = [
-  { title: 'Time until all know of a crash', measures: [MEASURES.allDead] },
+  { title: 'Time until all nodes know of a crash', measures: [MEASURES.allDead] },
   { title: 'Wrongly marked failed, per node and hour', measures: [MEASURES.deaths] },
   { title: 'What a node sends', measures: [MEASURES.perSecond] },
   { title: 'Wrongly suspected, per node and hour', measures: [MEASURES.suspicions] },

@@ -104,7 +104,7 @@ const CRASH: Question = {
   examples: {
     '500 nodes': 'nodes=500',
     'WAN instead of LAN': 'latency=50&preset=lan,wan',
-    'Less patience on a bad network': 'nodes=30&loss=30&suspicionMult=4,1',
+    'Shorter suspicion on a lossy network': 'nodes=30&loss=30&suspicionMult=4,1',
   },
   sides(values) {
     const changed = OF_PRESET.filter((name) => values[name] !== inPreset(name, values));
@@ -120,7 +120,7 @@ const CRASH: Question = {
   charts: (sides) => (sides.length > 1 ? CRASH_COMPARED : CRASH_CHARTS),
   notes: () => [
     'The nodes run SWIM as memberlist does. In each run, one node crashes.',
-    'Each message is lost independently. Bursts of loss and overloaded nodes cause more false alarms. Bytes are without transport headers and compression.',
+    'Each message is lost independently. Bursts of loss and overloaded nodes cause more false alarms. Byte counts exclude transport headers and assume no compression.',
   ],
 };
 
@@ -186,11 +186,11 @@ const BROADCAST: Question = {
         'Each node has up to 20 peers, over TCP with slow start. A run has 20 items from random nodes, one every 3 s.',
       protocols.includes('plumtree') && 'Plumtree floods the first item, which builds its tree.',
       protocols.includes('push-pull') &&
-        `${hasStreams ? 'Push-pull does other work, so it is not ranked' : 'With push-pull'}: each node knows all others and calls one every 200 ms, and a run has one item. Its bytes count only until all have it, but real nodes go on sending.`,
+        `${hasStreams ? 'Push-pull has a different workload, so it is not ranked' : 'With push-pull'}: each node knows all others and calls one every 200 ms, and a run has one item. Bytes are counted only until all nodes have the item, but real nodes would keep sending.`,
       hasStreams &&
         hasLoss &&
         'Between peers, a lost packet is sent again, which takes time but is not counted in the bytes.',
-      'Bytes are without transport headers.',
+      'Byte counts exclude transport headers.',
     ].filter((note) => note !== false);
   },
 };

@@ -51,8 +51,8 @@ test('calls none fastest within noise', () => {
 
 test('compares nothing with fewer than five runs', () => {
   const few = [spread('flood', 100, 9000, 1, 4), spread('mesh', 900, 5000, 1, 4)];
-  assert.is(broadcastWords(few).headline, 'It takes more runs to compare.');
-  assert.is(broadcastWords(few, 'this').headline, 'It takes more runs to compare.');
+  assert.is(broadcastWords(few).headline, 'More runs are needed for a comparison.');
+  assert.is(broadcastWords(few, 'this').headline, 'More runs are needed for a comparison.');
 });
 
 test('does not rank push-pull, and says so if it would win', () => {
@@ -85,14 +85,14 @@ test('says what a change saves, and then what it costs', () => {
   assert.is(changed(MESH), 'With this, these runs show no clear difference.');
   assert.is(
     changed(spread('a', 10, 10, 0.9)),
-    'With this, 90 % of the deliveries were made, against 100 %.',
+    'With this, 90 % of the deliveries were made, compared with 100 %.',
   );
 });
 
 test('gives the time of a crash only if all crashes became known', () => {
   assert.is(
     crashWords([swim({})]).headline,
-    'Among 100 nodes, all know of a crash after 10.0 s on average.',
+    'Among 100 nodes, every node knows of a crash after 10.0 s on average.',
   );
   const words = crashWords([swim({ detected: [1, 1, 1, 1, 0] })]);
   assert.match(words.headline, '80 % of the crashes');
@@ -112,7 +112,7 @@ test('claims more false alarms only beyond chance', () => {
   );
   const once = hasty([0.5, 0, 0, 0, 0]);
   assert.not.match(once.headline, 'false alarms');
-  assert.match(once.details.join(' '), 'which may be chance');
+  assert.match(once.details.join(' '), 'which may be due to chance');
 });
 
 test('bytes that a backlog cuts short do not win', () => {

@@ -32,7 +32,7 @@ export interface Words {
 
 const { reach, perItem, suspected, firstDead, allDead, deaths, perSecond } = MEASURES;
 const LIST = new Intl.ListFormat('en');
-const TOO_FEW = 'It takes more runs to compare.';
+const TOO_FEW = 'More runs are needed for a comparison.';
 
 function meanText({ rows }: Played, measure: Measure): string | undefined {
   const found = estimate(rows, measure);
@@ -59,14 +59,14 @@ export function crashWords(played: readonly Played[], change?: string): Words {
   const price = [`The price: each node sends ${meanText(side, perSecond)}.`, `${alarms}.`];
   if (!isComplete(side)) {
     return {
-      headline: `${among}, ${shareText(side)} of the crashes became known to all before the run ended.`,
+      headline: `${among}, ${shareText(side)} of the crashes became known to all nodes before the run ended.`,
       details: price,
     };
   }
   return {
-    headline: `${among}, all know of a crash after ${meanText(side, allDead)} on average.`,
+    headline: `${among}, every node knows of a crash after ${meanText(side, allDead)} on average.`,
     details: [
-      `One node suspects it after ${meanText(side, suspected)}, and one marks it failed after ${meanText(side, firstDead)}.`,
+      `The crashed node is first suspected after ${meanText(side, suspected)}, and first marked failed after ${meanText(side, firstDead)}.`,
       ...price,
     ],
   };
@@ -80,12 +80,12 @@ function crashChange(played: readonly Played[], change: string): Words {
   const alarms = (isMore || isFewer) && `there are ${isMore ? 'more' : 'fewer'} false alarms`;
   const wrongly =
     before.value + after.value === 0
-      ? 'With neither was a running node marked failed.'
-      : `Per node and hour, running nodes were marked failed ${formatValue(after.value, deaths)} times instead of ${formatValue(before.value, deaths)}${alarms ? '' : ', which may be chance'}.`;
+      ? 'In neither case was a running node marked failed.'
+      : `Per node and hour, running nodes were marked failed ${formatValue(after.value, deaths)} times instead of ${formatValue(before.value, deaths)}${alarms ? '' : ', which may be due to chance'}.`;
   const bytes = `Each node sends ${instead(played, perSecond)}.`;
   if (!played.every(isComplete)) {
     return {
-      headline: `With ${change}, ${shareText(other)} of the crashes became known to all, against ${shareText(base)}.`,
+      headline: `With ${change}, ${shareText(other)} of the crashes became known to all nodes, compared with ${shareText(base)}.`,
       details: [wrongly, bytes],
     };
   }
@@ -93,7 +93,11 @@ function crashChange(played: readonly Played[], change: string): Words {
   const price = alarms ? { text: alarms, isBetter: isFewer } : bytesChange(played, perSecond);
   return {
     headline: hasFewRuns(base) ? TOO_FEW : changeText(change, time, price),
-    details: [`On average, all know of a crash after ${instead(played, allDead)}.`, wrongly, bytes],
+    details: [
+      `On average, all nodes know of a crash after ${instead(played, allDead)}.`,
+      wrongly,
+      bytes,
+    ],
   };
 }
 
@@ -154,7 +158,7 @@ function sideTexts(played: readonly Played[]): string[] {
       ? []
       : [
           `An item reaches 99 % of the nodes in ${LIST.format(times)}.`,
-          `For that, a node sends ${LIST.format(bytes)}.`,
+          `To achieve that, a node sends ${LIST.format(bytes)}.`,
           ...loadTexts(complete),
         ]),
     ...played
@@ -191,11 +195,8 @@ function broadcastChange(played: readonly Played[], change: string): Words {
   const bytes = `A node sends ${instead(played, perItem, ' per item')}.`;
   if (!played.every(isComplete)) {
     return {
-      headline: `With ${change}, ${shareText(other)} of the deliveries were made, against ${shareText(base)}.`,
-      details: [
-        'Times are only of the deliveries that were made, so they are not compared.',
-        bytes,
-      ],
+      headline: `With ${change}, ${shareText(other)} of the deliveries were made, compared with ${shareText(base)}.`,
+      details: ['Times cover only the deliveries that were made, so they are not compared.', bytes],
     };
   }
   const time = timeChange(played, reach, 'items take');
@@ -204,7 +205,7 @@ function broadcastChange(played: readonly Played[], change: string): Words {
     details: [
       `An item reaches 99 % of the nodes in ${instead(played, reach)}.`,
       bytes,
-      'With both, every item reached every node.',
+      'In both cases, every item reached every node.',
       ...loadTexts(played),
     ],
   };
@@ -212,7 +213,7 @@ function broadcastChange(played: readonly Played[], change: string): Words {
 
 function instead([base, other]: readonly Played[], measure: Measure, per = ''): string {
   const [before, after] = [meanText(base, measure), meanText(other, measure)];
-  return `${after}${per} ${before === after ? 'with both' : `instead of ${before}`}`;
+  return `${after}${per} ${before === after ? 'in both cases' : `instead of ${before}`}`;
 }
 
 /** A statistically significant difference between two sides. */

@@ -78,7 +78,7 @@ export function Pictures({
       )}
       {all.length > shown.length && (
         <p class="quiet small">
-          Graphs are shown for the first {shown.length}. Charts and the table include all{' '}
+          Graphs are shown for the first {shown.length} executions. Charts and the table include all{' '}
           {all.length}.
         </p>
       )}

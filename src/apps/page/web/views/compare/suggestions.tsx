@@ -32,7 +32,7 @@ export function Suggestions({
     return (
       <div class="nothing">
         <p class="answer-text">Nothing to compare yet.</p>
-        <p>It takes two strategies that ran on the same graph with the same seed.</p>
+        <p>A comparison needs two strategies that ran on the same graph with the same seed.</p>
         {state !== 'none' && (
           <p>
             <a

@@ -105,7 +105,7 @@ export function holdingText(
   }: Pick<HistoryBeginning, 'nodes' | 'final' | 'aggregate' | 'levels'>,
 ): string {
   const some = `${count(holding)} of ${counted(nodes, 'node')}`;
-  if (isRumor({ aggregate, levels })) return `${some} know it`;
+  if (isRumor({ aggregate, levels })) return `${some} know the rumor`;
   return aggregate === Aggregate.MEAN
     ? `${some} within the tolerance of ${formatNumber(final)}, spread ${formatNumber(spread)}`
     : `${some} with the final value ${formatNumber(final)}, ${counted(distinct, 'distinct value')}`;

@@ -36,5 +36,5 @@ export function withMessage(
 /** Describes the state of all nodes after a round. */
 export function roundText(run: number, { round, distinct, holding }: RoundFigures, nodes: number) {
   const values = distinct === 1 ? '1 distinct value' : `${distinct} distinct values`;
-  return `Run ${run}, round ${round}: ${nodes} nodes hold ${values}, ${holding} of them the final value`;
+  return `Run ${run}, round ${round}: ${nodes} nodes hold ${values}, and ${holding} of the nodes hold the final value`;
 }

@@ -31,11 +31,15 @@ export function LiveRun({ id }: { id: string }) {
   const { picture, places, error: problem } = usePicture(folder, graph);
   const stored = useCall('getSimulation', folder === '' ? null : { folder }).value?.simulation;
   const [title] = titlesOf([stored ?? { algorithm: job?.algorithm ?? '', fields: {} }]);
-  useTitle(job === undefined ? 'Live' : `${titleText(title, job.graphs.join(', '))} · live`);
+  useTitle(
+    job === undefined
+      ? 'Simulation progress'
+      : `${titleText(title, job.graphs.join(', '))} · progress`,
+  );
   if (job === undefined) {
     return (
       <>
-        <h1>Live</h1>
+        <h1>Simulation progress</h1>
         {error === undefined ? (
           <p class="quiet">Loading…</p>
         ) : (

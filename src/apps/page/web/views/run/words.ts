@@ -65,7 +65,7 @@ function whenText({ position, last, isWhole, exchanges }: Moment): string {
 
 function holdingText(moment: Moment): string {
   const { nodes, holding, final, isMean, isRumor, spread, position } = moment;
-  if (isRumor) return `${count(holding)} of ${count(nodes)} nodes know it`;
+  if (isRumor) return `${count(holding)} of ${count(nodes)} nodes know the rumor`;
   if (!isMean) return `${count(holding)} of ${count(nodes)} nodes hold ${formatNumber(final)}`;
   // The nodes within the tolerance are counted only at the end of a round.
   if (position.exchange !== null) return `the mean is ${formatNumber(final)}`;

@@ -35,7 +35,7 @@ export function Chosen({
     : chosen.length < 2
       ? 'Select another simulation to compare.'
       : chosen.length > MOST_COMPARED
-        ? `You can compare up to ${MOST_COMPARED} run by run.`
+        ? `You can compare up to ${MOST_COMPARED} simulations run by run.`
         : 'problem' in result
           ? result.problem
           : null;

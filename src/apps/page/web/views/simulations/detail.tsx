@@ -144,7 +144,7 @@ export function Detail({
       </Scroll>
       {total('cutOff') > 0 && (
         <p class="quiet">
-          {cutOffText(total('cutOff'), total('runs'))}. The rounds include these runs.
+          {cutOffText(total('cutOff'), total('runs'))}. The round statistics include these runs.
         </p>
       )}
       {measured !== '' && (

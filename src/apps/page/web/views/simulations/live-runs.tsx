@@ -22,7 +22,7 @@ export function LiveRuns({ only }: { only?: string }) {
           title && (
             <p key={folder} class="notice row">
               <span class="grow">
-                Going on now: {titleText(title, graph)}, run {run} of {kin[0].about.repetitions}.
+                In progress: {titleText(title, graph)}, run {run} of {kin[0].about.repetitions}.
               </span>
               <a
                 class="button main"

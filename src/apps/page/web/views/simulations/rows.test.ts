@@ -75,7 +75,7 @@ test('sorts by each column, numbers as numbers, in both directions', () => {
   ] as const) {
     assert.is(names(sorted(rows, parseSort(sort))).join(''), expected, sort);
   }
-  assert.equal(names(rows), ['b', 'a', 'c'], 'the rows given stay as they are');
+  assert.equal(names(rows), ['b', 'a', 'c'], 'the rows given stay as it is');
 });
 
 test('the URL contains the sort order, except for the default', () => {

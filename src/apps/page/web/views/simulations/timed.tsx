@@ -24,10 +24,10 @@ export function TimedSimulations({ simulations }: { simulations: readonly Simula
   );
   return (
     <section class="stored timed" aria-labelledby="timed">
-      <h2 id="timed">Simulations in time</h2>
+      <h2 id="timed">Timed simulations</h2>
       <p class="quiet">
-        Select one to watch its messages. The numbers are means over its runs, and times count only
-        the nodes that got an item. For rankings, use <code>gossip compare</code>.
+        Select a simulation to watch its messages. Values are means over its runs. Times include
+        only the nodes that received an item. For rankings, use <code>gossip compare</code>.
       </p>
       <QuestionLinks />
       {error !== undefined && <p class="notice wrong">{error}</p>}
@@ -36,7 +36,7 @@ export function TimedSimulations({ simulations }: { simulations: readonly Simula
       ))}
       {simulations.length > most && (
         <button type="button" onClick={() => setMost(most + PAGE)}>
-          Show more of {count(simulations.length)}
+          Show more ({count(simulations.length)} in total)
         </button>
       )}
     </section>

@@ -224,7 +224,7 @@ function CommandLine({
       text={commands.map((command) => `${command} ${reading.flags}`.trim()).join('\n')}
       note={
         graph.kind === 'stored'
-          ? `Replace ${graph.name}.yaml with the file of the graph.`
+          ? `Replace ${graph.name}.yaml with the path of the graph file.`
           : graph.kind === 'generated'
             ? `Download ${FORM_FILE} first. It contains the graph.`
             : undefined

@@ -18,7 +18,7 @@ const INTENTS: readonly Intent[] = [
   },
   {
     title: 'How does a rumor spread?',
-    summary: 'One node knows it at the start.',
+    summary: 'One node knows the rumor at the start.',
     algorithms: ['default'],
     fields: { start: 'source' },
   },

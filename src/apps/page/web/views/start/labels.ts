@@ -13,7 +13,7 @@ function selection(fault: string, verb: string): Record<string, Words> {
   return {
     [`faults.${fault}.share`]: [
       `Share of nodes that ${verb}`,
-      'Such as 0.1 for 10 %. Each run draws the nodes anew.',
+      'Such as 0.1 for 10 %. Each run selects the nodes again at random.',
     ],
     [`faults.${fault}.count`]: [`Number of nodes that ${verb}`, 'Use this instead of a share.'],
   };
@@ -28,7 +28,7 @@ function lengths(field: string, state: string): Record<string, Words> {
     ],
     [`faults.churn.${field}.distribution`]: [
       `Distribution of rounds ${state}`,
-      'How much these lengths vary. Pareto has a few very long ones.',
+      'How much the durations vary. Pareto produces a few very long durations.',
     ],
     [`faults.churn.${field}.shape`]: [
       `Shape for rounds ${state}`,
@@ -49,47 +49,47 @@ const WORDS = new Map(
     favor: ['Favored neighbors'],
     randomInitialization: [
       'Random start values',
-      'Draws them from 0 to 100. By default, only if the graph has no values.',
+      'Draws start values from 0 to 100. By default, this happens only if the graph has no values.',
     ],
     visualize: [
       'Save pictures',
-      'Stores each run as GIF, PNG and GEXF. This page does not need them.',
+      'Stores each run as GIF, PNG and GEXF. The web UI does not need these files.',
     ],
     aggregate: ['What nodes agree on'],
     protocol: [
       'Protocol',
-      'What two nodes tell each other: push-pull, push, pull, push-sum, flow-updating, or a custom protocol.',
+      'What two nodes send each other: push-pull, push, pull, push-sum, flow-updating, or a custom protocol.',
     ],
     fanOut: ['Fan-out', 'Number of partners that a node chooses in each turn.'],
     tolerance: [
       'Tolerance',
-      'Nodes agree when the range of their values has fallen to this share of its start.',
+      'Nodes agree when the range of their values has fallen to this share of the initial range.',
     ],
     orderNodes: ['Order of named nodes', 'As in the file (the default), or sorted by name.'],
     connect: [
-      'If the graph has several parts',
-      'Play the largest part, join the parts with random edges, or do none of this. The default is the largest part, unless the rounds are limited.',
+      'If the graph is disconnected',
+      'Use only the largest connected component, join the components with random edges, or leave the graph as it is. The default is the largest component, unless the rounds are limited.',
     ],
     start: [
       'Start values',
-      "The graph's values, the numbers of the nodes, random values, or a rumor at a source. By default, the graph's values if it has any, or else random ones.",
+      "The graph's values, the node numbers, random values, or a rumor at a source. By default, the graph's values if it has any, or else random ones.",
     ],
     source: [
       'Informed node',
-      'Who knows the rumor at the start: names such as ann,bob, or random, or max-degree.',
+      'The nodes that know the rumor at the start: names such as ann,bob, or random, or max-degree.',
     ],
-    sources: ['Number of informed nodes', 'They are random, unless you name them.'],
+    sources: ['Number of informed nodes', 'The nodes are chosen at random, unless you name them.'],
     'clock.rate': [
       'Turns per round',
-      "1, degree, or the name of a number that the graph's file has for each node.",
+      "1, degree, or the name of a numeric node attribute in the graph's file.",
     ],
     redraw: [
       'Draw start values for each',
-      'With graph, all runs start alike. With run, each has its own start.',
+      'With "graph", all runs on a graph share their start values. With "run", each run draws new ones.',
     ],
     communities: [
       'Communities',
-      "Louvain (the default) searches for them. Planted uses those of the graph's file or generator.",
+      "Louvain (the default) detects communities. Planted uses the communities from the graph's file or generator.",
     ],
     maxRounds: [
       'Round limit',
@@ -97,20 +97,20 @@ const WORDS = new Map(
     ],
     measureDecimals: [
       'Decimals of measures',
-      'Strategies use measures rounded to these. By default 4, and all above 1,000 nodes.',
+      'Strategies use measures rounded to this many decimals. The default is 4, or no rounding above 1,000 nodes.',
     ],
-    nodes: ['Nodes without a graph', 'Leave this empty to play on the selected graph.'],
+    nodes: ['Nodes without a graph', 'Leave this empty to use the selected graph.'],
     'interest.after': [
       'Exchanges that count',
-      'With feedback, only those with a node that knew the rumor. With blind, all.',
+      'With "feedback", only exchanges with a node that already knew the rumor count. With "blind", all exchanges count.',
     ],
     'interest.by': [
       'How a node gives up',
-      'With counter, after k exchanges that count. With coin, with a chance of 1 in k after each.',
+      'With "counter", a node stops spreading the rumor after k counted exchanges. With "coin", it stops with probability 1/k after each one.',
     ],
     'interest.k': [
       'Exchanges until it gives up (k)',
-      'Nodes never give up unless you change a field of this group. Then k is 1 by default.',
+      'Nodes never give up unless you change a field in this group. Then k is 1 by default.',
     ],
     'faults.loss': [
       'Share of lost messages',
@@ -118,16 +118,19 @@ const WORDS = new Map(
     ],
     ...selection('crash', 'crash'),
     'faults.crash.at': ['Round of the crash', 'The nodes are down from this round on.'],
-    'faults.crash.rate': ['Chance of a crash per round', 'Use this instead of one round for all.'],
+    'faults.crash.rate': [
+      'Chance of a crash per round',
+      'Use this instead of a fixed round in which all selected nodes crash.',
+    ],
     'faults.crash.recover': [
       'Mean rounds until recovery',
       'By default, crashed nodes never come back.',
     ],
-    'faults.crash.amnesia': ['Forget in a crash'],
+    'faults.crash.amnesia': ['Lose state in a crash'],
     ...selection('churn', 'come and go'),
     ...lengths('session', 'up'),
     ...lengths('pause', 'down'),
-    'faults.churn.amnesia': ['Forget while away'],
+    'faults.churn.amnesia': ['Lose state while away'],
     ...selection('partition', 'are cut off'),
     'faults.partition.community': [
       'Community that is cut off',
@@ -137,19 +140,25 @@ const WORDS = new Map(
       'Round of the split',
       'Links between the two sides fail from this round on.',
     ],
-    'faults.partition.until': ['Round of the repair', 'They work again from this round on.'],
+    'faults.partition.until': ['Round of the repair', 'The links work again from this round on.'],
     'faults.partition.oneWay': [
       'Cut one way only',
-      'Messages from the cut-off nodes are lost, and those to them arrive.',
+      'Messages from the cut-off nodes are lost, but messages to them still arrive.',
     ],
     ...selection('pause', 'pause'),
     'faults.pause.from': [
       'Round in which they stop',
       'The nodes are down from this round on, and keep their state.',
     ],
-    'faults.pause.until': ['Round in which they resume', 'They are up again from this round on.'],
-    'until.among': ['Nodes that must agree', 'Those that are up (the default), or all.'],
-    'until.rounds': ['Rounds of agreement', 'They must agree after this many rounds in a row.'],
+    'faults.pause.until': [
+      'Round in which they resume',
+      'The nodes are up again from this round on.',
+    ],
+    'until.among': ['Nodes that must agree', 'The nodes that are up (the default), or all nodes.'],
+    'until.rounds': [
+      'Rounds of agreement',
+      'The nodes must agree for this many consecutive rounds.',
+    ],
     'until.coverage': [
       'Share of nodes to reach',
       'Ends a run when this share of all nodes holds the final value, such as 0.99.',

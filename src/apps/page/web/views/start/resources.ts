@@ -50,7 +50,7 @@ export function resourcesOf(
   if (algorithms.length === 0) note('algorithm', 'Choose at least one algorithm.');
   const name = form.name.trim() || (graph?.name ?? '');
   const problem = name === '' ? null : nameProblem(name);
-  if (problem !== null) note('name', `It ${problem}.`);
+  if (problem !== null) note('name', `The name ${problem}.`);
   const fields = fieldsOf(form, known, note);
   const resources = algorithms.map((algorithm): Resource => {
     if (known.parameters[algorithm] === undefined)

@@ -94,7 +94,7 @@ export function parseValue(schema: FieldSchema, text: string): Parsed<number | s
 export function parseList(schema: FieldSchema, text: string): Parsed<(number | string)[]> {
   const items = text.split(/[,;\s]+/).filter(Boolean);
   if (items.length > LONGEST_LIST)
-    return { problem: `${items.length} values are too many. Enter at most ${LONGEST_LIST}.` };
+    return { problem: `Too many values (${items.length}). Enter at most ${LONGEST_LIST}.` };
   const values: (number | string)[] = [];
   for (const item of items) {
     const parsed = parseValue(schema, item);

@@ -24,7 +24,7 @@ export interface Arrangement extends Places {
 /** The labels of the available arrangements, keyed by their names in the URL. */
 export const ARRANGEMENTS = {
   regions: 'by region',
-  map: 'on their coordinates',
+  map: 'by their coordinates',
   arrival: 'by time of arrival',
   links: 'by their links',
   disc: 'evenly',

@@ -23,10 +23,10 @@ const USUAL = 20_000;
 const STEPS = 100;
 
 const KEYS: KeyGroup = {
-  title: 'Run in time',
+  title: 'Timed run',
   keys: [
     ['Space', 'play or pause'],
-    ['← →', 'a hundredth of the time back or forward; with Shift, a tenth'],
+    ['← →', 'step back or forward by 1 % of the run; with Shift, by 10 %'],
     ['Home End', 'beginning, end'],
   ],
 };

@@ -193,13 +193,13 @@ function Explanations({ scenes, labels, subjects, node, onSelect, onTime }: Expl
             {beliefs && <Beliefs {...given} node={subject!} />}
             {beliefs && <Notable {...given} />}
             {item === 0 && !beliefs && subject !== null && (
-              <p class="quiet">Only an item has paths to nodes.</p>
+              <p class="quiet">Select an item to see its path to this node.</p>
             )}
             {Object.entries(lists).map(
               ([name, list]) =>
                 list?.cutAt !== undefined && (
                   <p key={name} class="wrong">
-                    {name} after {timeText(list.cutAt)} are left out, since there are too many.
+                    {name} after {timeText(list.cutAt)} are omitted because there are too many.
                   </p>
                 ),
             )}

@@ -53,7 +53,7 @@ const TimeView: PageView = ({ params }) => {
   const loaded = useRecordings(first, predicted || second);
   const title = own
     ? `${titleText(titlesOf([own])[0], own.summary.graph)}, run ${run}`
-    : 'Run in time';
+    : 'Timed run';
   useTitle(title);
 
   const problem = error ?? loaded.error;
@@ -62,7 +62,7 @@ const TimeView: PageView = ({ params }) => {
       <div class="timed-run">
         <h1 class="unseen">{title}</h1>
         {problem === undefined ? (
-          <p class="quiet">Playing the run again…</p>
+          <p class="quiet">Simulating the run again…</p>
         ) : (
           <p class="notice">
             <span class="wrong">{problem}</span>{' '}
@@ -109,20 +109,21 @@ const TimeView: PageView = ({ params }) => {
       {recording.item > 0 && slowest !== recording.item && (
         <p>
           <a href={linkWith('time', params, { item: `${slowest}`, time: null, node: null })}>
-            The slowest of this run is item {slowest}
+            The slowest item in this run is item {slowest}
           </a>
         </p>
       )}
       <p role="status" class={loaded.value.problem ? 'wrong' : 'quiet'}>
-        {loaded.isPending ? 'Playing the run again…' : loaded.value.problem}
+        {loaded.isPending ? 'Simulating the run again…' : loaded.value.problem}
         {recording.isRunning &&
           (recording.length > 0
-            ? 'This run is going on now. Its prediction follows when it ends.'
+            ? 'This run is in progress. Its prediction appears when it ends.'
             : 'The nodes are warming up.')}
       </p>
       {recording.outcomes.is_late === 1 && (
         <p class="wrong">
-          This run is late: its hosts were too busy to keep time, so its times are too long.
+          This run is late: its hosts were overloaded and fell behind the clock, so the measured
+          times are too high.
         </p>
       )}
       {!recording.isRunning && <LiveRuns only={folder} />}
@@ -148,7 +149,7 @@ const TimeView: PageView = ({ params }) => {
         {recording.isLive && (
           <p class="quiet">
             A live run measures when messages leave and when copies of items arrive. Other messages
-            are drawn with the modeled latency, also those that were lost.
+            are drawn with the modeled latency, even if they were lost.
           </p>
         )}
       </TimedFigure>

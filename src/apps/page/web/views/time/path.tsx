@@ -22,7 +22,7 @@ export function Spread({ scene, onSelect }: Explaining) {
   return (
     <>
       <p class="finding">
-        {recording.items.length > 1 ? `Item ${recording.item}` : 'It'}{' '}
+        {recording.items.length > 1 ? `Item ${recording.item}` : 'The item'}{' '}
         {reached === 0
           ? `reached none of ${counted(receivers, 'receiver')}.`
           : `reached ${some} ${counted(receivers, 'receiver')} in ${timeText(last)}.`}
@@ -35,7 +35,7 @@ export function Spread({ scene, onSelect }: Explaining) {
         )}
         {reached < receivers && missed !== -1 && (
           <button type="button" onClick={() => onSelect(missed)}>
-            Show a node without it
+            Show a node that missed it
           </button>
         )}
       </p>
@@ -47,15 +47,15 @@ export function Spread({ scene, onSelect }: Explaining) {
 export function Path({ scene, node, onSelect, onTime }: Explaining & { node: number }) {
   const { names, recording } = scene;
   const path = pathTo(scene, node);
-  if (path.length === 0) return <p class="finding">It got no copy of this item.</p>;
-  if (path.at(-1)!.isSource) return <p class="finding">It is a source of this item.</p>;
+  if (path.length === 0) return <p class="finding">This node did not receive the item.</p>;
+  if (path.at(-1)!.isSource) return <p class="finding">This node is a source of the item.</p>;
   const { text, hops, totals } = roundPath(path);
   const total = hops.at(-1)!.time;
   const [[largest, most] = []] = totals;
   return (
     <div class="path">
       <p class="finding">
-        It got the item after <span class="total">{text(total)}</span>
+        This node received the item after <span class="total">{text(total)}</span>
         {path[0].isSource && ` and ${counted(path.length - 1, 'hop')}`}
         {largest !== undefined &&
           `, ${most === total ? 'all' : text(most!)} of it ${SPENT.get(largest)}`}
@@ -97,7 +97,7 @@ export function Path({ scene, node, onSelect, onTime }: Explaining & { node: num
                 <button type="button" class="link" onClick={() => onSelect(node)}>
                   Node <Name text={names[node]} />
                 </button>{' '}
-                {isSource ? 'has it' : 'gets it'}
+                {isSource ? 'has the item' : 'receives the item'}
               </span>
               <button type="button" class="link" onClick={() => onTime(time)}>
                 at {text(hops[hop].time)}
@@ -108,7 +108,7 @@ export function Path({ scene, node, onSelect, onTime }: Explaining & { node: num
       </ol>
       {recording.isLive && (
         <p class="quiet">
-          A live run measures when nodes get an item, but not what the time is spent on.
+          A live run measures when nodes receive an item, but not what the time is spent on.
         </p>
       )}
     </div>

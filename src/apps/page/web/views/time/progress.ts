@@ -44,7 +44,7 @@ function ofItem({ recording, hopOf, deliveries }: Scene): Progress {
   const { receivers } = recording.items[recording.item - 1] ?? { receivers: 0 };
   const times = deliveries.map(({ time }) => time);
   return {
-    legend: ['does not have it', 'just got it', 'has it'],
+    legend: ['does not have the item', 'just received it', 'has it'],
     unit: 'share of nodes',
     curve: times.map((time, at) => [time, (at + 1) / receivers]),
     at(time, states) {
@@ -77,8 +77,8 @@ function ofBeliefs(scene: Scene, subject: number): Progress {
   return {
     ...(hasFullViews
       ? {
-          legend: [`no doubt about ${name}`, 'suspects it', 'holds it dead'],
-          unit: `hold ${name} dead`,
+          legend: [`does not suspect ${name}`, 'suspects it', 'considers it dead'],
+          unit: `consider ${name} dead`,
           doubts: curveOf(SUSPECT),
         }
       : { legend: ['others', '', `has ${name} in its view`], unit: `views with ${name}` }),
@@ -93,7 +93,7 @@ function ofBeliefs(scene: Scene, subject: number): Progress {
       return hasFullViews
         ? {
             figure: percent(counts[DEAD], sum(counts) || 1),
-            text: `${dead} hold ${name} dead, ${suspect} suspect it, ${alive} hold it alive`,
+            text: `${dead} consider ${name} dead, ${suspect} suspect it, ${alive} consider it alive`,
           }
         : { figure: alive, text: `${name} is in ${counted(counts[ALIVE], 'view')}` };
     },

@@ -35,13 +35,13 @@ export function Beliefs({ scene, node, onTime }: Explaining & { node: number }) 
     ({ what, sinceCrash }) => what === 'dropped by all' && sinceCrash !== undefined,
   );
   const verbs = hasFullViews
-    ? ['holds # alive', 'suspects #', 'holds # dead', 'forgets #']
+    ? ['considers # alive', 'suspects #', 'considers # dead', 'forgets #']
     : ['adds #', 'suspects #', '', 'drops #'];
   const own = changes!.times.flatMap((time, at): Entry[] => {
     if (changes!.nodes[at] !== node || time <= 0) return [];
     const peer = changes!.peers[at];
     const verb = verbs[changes!.values[at]].replace('#', () => `node ${names[peer]}`);
-    return [[time, peer === node ? 'starts anew, and knows nobody' : verb]];
+    return [[time, peer === node ? 'restarts with an empty view' : verb]];
   });
   return (
     <>
@@ -79,8 +79,8 @@ function milestoneText(
     'is up': 'it is up',
     suspected: `first suspected, by node ${names[by!]}`,
     'declared dead': `first declared dead, by node ${names[by!]}`,
-    'dropped by all': isFull ? 'dead for all' : 'in no view',
-    trusted: 'alive for all again',
+    'dropped by all': isFull ? 'considered dead by all nodes' : 'removed from all views',
+    trusted: 'considered alive by all nodes again',
   }[what];
   return sinceCrash === undefined ? words : `${words}: ${timeText(sinceCrash)} after the crash`;
 }

@@ -79,7 +79,7 @@ export function Timeline({ clock, sides }: TimelineProps) {
       </div>
       <select
         aria-label="Speed"
-        title="Speed, beside real time"
+        title="Speed relative to real time"
         value={speed}
         onChange={(event) => clock.setSpeed(Number(event.currentTarget.value))}
       >

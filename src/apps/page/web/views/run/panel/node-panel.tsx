@@ -112,7 +112,7 @@ function Learning({
   onRound: (round: number) => void;
 }) {
   const changes = changesOf(values, rumor);
-  if (changes.length === 0) return <p>It does not learn it in this run.</p>;
+  if (changes.length === 0) return <p>It does not learn the rumor in this run.</p>;
   return (
     <p>
       {changes.slice(0, FEW).map(({ round, text }) => (
@@ -208,18 +208,18 @@ function LastPick({ history, rumor, onSelect }: NodeHistoryProps & { rumor: numb
         {describeLoss(exchange.fate)}. {ownChangeText(exchange, rumor)}
       </p>
       {choice.draws.length === 0 ? (
-        <p>It asks every neighbor in each turn, so it drew no partner.</p>
+        <p>It asks every neighbor in each turn, so no partner was drawn at random.</p>
       ) : (
         <>
           <p>
-            It drew from {counted(rows.length, 'neighbor')} by their weights. This one had the
-            weight {formatNumber(partner.weight)}, a chance of <b>{percent(partner.chance)}</b> in
-            one draw.
+            It drew from {counted(rows.length, 'neighbor')} by their weights. The selected neighbor
+            had weight {formatNumber(partner.weight)}, a chance of <b>{percent(partner.chance)}</b>{' '}
+            in one draw.
           </p>
           <details>
             <summary>The draw in numbers</summary>
             <p>
-              Weights by place, from 0:{' '}
+              Weights by neighbor position, starting at 0:{' '}
               {choice.neighbors.map(({ weight }) => formatNumber(weight)).join(', ')}
             </p>
             <p class="derivation">{choice.derivation}</p>

@@ -22,7 +22,7 @@ test('says in words when a node learns and forgets a rumor', () => {
   const said = (...values: (number | null)[]) =>
     changesOf(values, 0).map(({ text, round }) => `${text} ${round}`);
   assert.equal(said(1, 1), []);
-  assert.equal(said(0, 0), ['It knows it from 0']);
+  assert.equal(said(0, 0), ['It knows the rumor from 0']);
   assert.equal(said(1, 0, 1, null, 0), [
     'It learns it in 1',
     'It forgets it in 2',

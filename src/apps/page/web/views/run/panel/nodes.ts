@@ -72,7 +72,10 @@ export function changesOf(
     if (value === null || (value === rumor) === knows) return [];
     knows = !knows;
     const when = values[round - 1] === null ? 'by' : 'in';
-    const text = round === 0 ? 'It knows it from' : `It ${knows ? 'learns' : 'forgets'} it ${when}`;
+    const text =
+      round === 0
+        ? 'It knows the rumor from'
+        : `It ${knows ? 'learns' : 'forgets'} the rumor ${when}`;
     return { round, text };
   });
 }

@@ -30,8 +30,8 @@ export function Share({ link, children }: { link: string; children: ComponentChi
             <input readOnly aria-label="Link to this moment" value={url} /> {copied.said}{' '}
             {LOCAL_HOSTS.test(location.hostname) && (
               <>
-                The link works only on this computer. For others, send a picture, or the file of{' '}
-                <code>gossip page export</code>.
+                The link works only on this computer. To share with others, send an image, or a file
+                created with <code>gossip page export</code>.
               </>
             )}
           </>

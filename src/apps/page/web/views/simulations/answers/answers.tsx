@@ -183,7 +183,7 @@ function Film({ compared }: { compared: Compared | undefined }) {
                 <Sketch
                   picture={picture!}
                   states={states}
-                  label={`${heard} of ${states.length} nodes ${isRumor ? 'know it' : 'hold the final value'}`}
+                  label={`${heard} of ${states.length} nodes ${isRumor ? 'know the rumor' : 'hold the final value'}`}
                 />
                 <span class="quiet">
                   round {round} · <b>{count(heard)}</b> of {count(states.length)}

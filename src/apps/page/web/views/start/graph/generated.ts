@@ -60,7 +60,7 @@ export const PAGE_FAMILIES: readonly PageFamily[] = [
   {
     name: 'random-regular',
     title: 'Random',
-    summary: 'Random edges, the same number for every node.',
+    summary: 'Random edges. Every node has the same number of neighbors.',
     sliders: [nodes, { name: 'degree', label: 'Neighbors', low: 2, high: 12, step: 2, usual: 4 }],
   },
   {

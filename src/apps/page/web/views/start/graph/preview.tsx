@@ -62,8 +62,8 @@ export function GraphPreview({
         })}
       </dl>
       <figcaption class="quiet">
-        A random search finds the communities. Each simulation searches with its own seed, and may
-        find more or fewer.
+        Community detection is randomized. Each simulation uses its own seed, and may find more or
+        fewer communities.
       </figcaption>
     </figure>
   );

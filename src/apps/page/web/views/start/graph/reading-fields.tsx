@@ -68,7 +68,7 @@ export function ReadingFields({
   return (
     <Folded
       title="How to read the file"
-      says={flags || 'found from its content'}
+      says={flags || 'detected automatically'}
       isOpen={own.length > 0}
     >
       <div class="fields">
