@@ -1,6 +1,6 @@
 /**
  * Bundles the program into dist/, which then needs neither node_modules nor a compiler: `node dist/bin/gossip.js`.
- * Whatever is named by a path (src/base/runtime/own-files.ts) lies at the same path below dist/ as in the checkout. With the
+ * Whatever is named by a path (src/base/runtime/program-files.ts) lies at the same path below dist/ as in the checkout. With the
  * library in it, dist/ also is the package that others install.
  */
 import { globSync } from 'node:fs';
@@ -112,7 +112,10 @@ await rm(BUNDLE, { recursive: true, force: true });
 // bin/gossip.js names run.js, to compile it at once.
 const all = await bundle(['src/apps/cli/main.ts', 'src/apps/cli/run.ts'], runInOneFile);
 // By themselves, since they need little of that file.
-const threads = await bundle(['src/base/runtime/own-files.ts', ...globSync('src/**/*.worker.ts')]);
+const threads = await bundle([
+  'src/base/runtime/program-files.ts',
+  ...globSync('src/**/*.worker.ts'),
+]);
 // Only so that LoadedStrategy.file exists: the command has its own copy, in fewer files.
 await bundle(globSync('src/model/strategies/builtin/*.ts'));
 // By itself, since modules are shared by being cut into files, each of which takes time to load.
@@ -184,7 +187,7 @@ function bundle(entryPoints: string[], ...plugins: Plugin[]) {
     entryPoints,
     outdir: BUNDLE,
     outbase: '.',
-    // As deep as src/base/runtime/own-files.ts is.
+    // As deep as src/base/runtime/program-files.ts is.
     chunkNames: 'src/base/chunks/[name]-[hash]',
     platform: 'node',
     target: 'node22',

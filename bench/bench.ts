@@ -7,7 +7,7 @@ import { MORE_ROWS, measureRounds, ROWS, type Row, type Table } from './rounds.t
 
 const ALL_ROWS = [...ROWS, ...MORE_ROWS];
 const namesOf = (rows: readonly Row[]): string => rows.map(({ name }) => name).join(', ');
-const [FEWEST_NODES, MOST_NODES] = [100, 2 ** 22];
+const [FEWEST_NODES, MAX_NODES] = [100, 2 ** 22];
 /** Duration in minutes. */
 const SOAK = 30;
 
@@ -20,7 +20,7 @@ Only rounds:
                        ${namesOf(ROWS)}
                        and of these:
                        ${namesOf(MORE_ROWS)}
-  --nodes <n,…>        sizes of the graph, from ${FEWEST_NODES} to ${MOST_NODES} (default: 10000,100000)
+  --nodes <n,…>        sizes of the graph, from ${FEWEST_NODES} to ${MAX_NODES} (default: 10000,100000)
   --seconds <s>        time for the pairs of each row and size (default: 0.6)
   --beside <checkout>  also play the rows with the sources of this checkout
 To profile a row: node --cpu-prof bench/bench.ts --rows push --nodes 10000 --seconds 5
@@ -103,11 +103,9 @@ function tableOf(flags: {
 }): Table {
   const { rows, nodes = '10000,100000', seconds = '0.6' } = flags;
   const sizes = nodes.split(',').map(Number);
-  if (
-    !sizes.every((size) => Number.isInteger(size) && size >= FEWEST_NODES && size <= MOST_NODES)
-  ) {
+  if (!sizes.every((size) => Number.isInteger(size) && size >= FEWEST_NODES && size <= MAX_NODES)) {
     throw new Error(
-      `--nodes ${nodes}: give integers from ${FEWEST_NODES} to ${MOST_NODES}, such as 1000,10000`,
+      `--nodes ${nodes}: give integers from ${FEWEST_NODES} to ${MAX_NODES}, such as 1000,10000`,
     );
   }
   if (!(Number(seconds) > 0 && Number(seconds) <= 3600)) {

@@ -1,9 +1,9 @@
-import { createPlayer } from '../src/simulation/index.ts';
+import { createExecutor } from '../src/simulation/index.ts';
 import { benchConfiguration, benchGraph, DEGREE, processorSeconds, speed } from './workload.ts';
 
 const NODES = 10_000_000;
 const RUNS = 64;
-const MOST_MEMORY = 2 * 2 ** 30;
+const MAX_MEMORY = 2 * 2 ** 30;
 
 /** Plays `default` to convergence on a large graph. Throws if the process exceeds its memory limit. */
 export async function playLarge(): Promise<void> {
@@ -18,7 +18,7 @@ export async function playLarge(): Promise<void> {
   const repetitions = Array.from({ length: RUNS }, (_, index) => index + 1);
   const before = processorSeconds();
   let exchanges = 0;
-  await createPlayer().playAll!(setup, repetitions, async (_, outcome) => {
+  await createExecutor().executeAll!(setup, repetitions, async (_, outcome) => {
     exchanges += outcome.counts.exchanges;
   });
   const run = { exchanges, seconds: processorSeconds() - before };
@@ -31,5 +31,5 @@ export async function playLarge(): Promise<void> {
     ['peak memory', `${(memory / 2 ** 30).toFixed(2)} GiB, making the graph included`],
   ];
   for (const [name, value] of lines) console.log(`${name.padEnd(20)} ${value}`);
-  if (memory > MOST_MEMORY) throw new Error('the peak is above 2 GiB');
+  if (memory > MAX_MEMORY) throw new Error('the peak is above 2 GiB');
 }

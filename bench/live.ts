@@ -7,27 +7,27 @@ import { cpus } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { GossipError } from '../src/base/errors/index.ts';
-import { MOST_LATENESS } from '../src/engine/events/measurements.ts';
-import { MOST_FACTS } from '../src/engine/live/trace.ts';
+import { MAX_LATENESS } from '../src/engine/events/measurements.ts';
+import { MAX_FACTS } from '../src/engine/live/trace.ts';
 import { row } from './events.ts';
 import { probeHost } from './live/host.ts';
 import { BYTES, DURATION, NODES, type Probe, WAIT, WARM_UP } from './live/load.ts';
 
 const SECONDS = DURATION / 1000;
-const LEAST_RATE = 10_000;
+const MIN_RATE = 10_000;
 /** The search ends when the rates that did and did not hold differ by less than this factor. */
 const PRECISION = 1.07;
 /** One stall of the machine can spoil a probe. */
 const TRIES = 2;
-const LEAST_RATIO = 0.5;
+const MIN_RATIO = 0.5;
 
 const BARE = fileURLToPath(new URL('live/bare.ts', import.meta.url));
 const bare = (writes: string) => async (rate: number) =>
   JSON.parse(`${execFileSync(process.execPath, [BARE, writes, String(rate)])}`) as Probe;
 /** With the highest rate of the search. Each message of a host is a fact of its trace. */
 const PROGRAMS = {
-  host: { play: probeHost, mostRate: MOST_FACTS / SECONDS },
-  plain: { play: bare('plain'), mostRate: MOST_FACTS / SECONDS },
+  host: { play: probeHost, mostRate: MAX_FACTS / SECONDS },
+  plain: { play: bare('plain'), mostRate: MAX_FACTS / SECONDS },
   joined: { play: bare('joined'), mostRate: 20e6 },
 };
 type Program = keyof typeof PROGRAMS;
@@ -46,7 +46,7 @@ if ((isProbe && !(Number(values.probe) > 0)) || !positionals.every(isKnown)) {
 
 console.log(`${cpus()[0].model}, ${cpus().length} cores, Node ${process.versions.node}
 One process has ${NODES} nodes. Each sets a timer every ${WAIT} ms, and then sends some messages of ${BYTES} B. The process sends them
-to itself over TCP, so it writes and reads each. A rate holds if 99 % of the timers are under ${MOST_LATENESS.p99} ms late and 99 % of the
+to itself over TCP, so it writes and reads each. A rate holds if 99 % of the timers are under ${MAX_LATENESS.p99} ms late and 99 % of the
 messages arrive, for ${SECONDS} s after a warm-up of ${WARM_UP / 1000} s, in a new process. µs: processor time for each message, with that of the timers.
 host:   a custom protocol in a live run; messages are objects, and each is recorded and judged by the runner
 plain:  node:net alone, with a write for each frame; frames have a length and two numbers, and are only counted
@@ -68,15 +68,15 @@ if (isProbe) {
   for (const [name, rate] of Object.entries({ host, plain, joined })) {
     row(name, rate || 'none', rate > 0 && host > 0 ? (host / rate).toFixed(2) : '');
   }
-  if (!(plain > 0 && host >= LEAST_RATIO * plain)) {
-    console.error(`The host must sustain ${LEAST_RATIO} of the plain program, on a quiet machine.`);
+  if (!(plain > 0 && host >= MIN_RATIO * plain)) {
+    console.error(`The host must sustain ${MIN_RATIO} of the plain program, on a quiet machine.`);
     process.exitCode = 1;
   }
 }
 
 /** Returns the most messages a second that were received at a rate that held; 0 if none did. */
 async function search(name: Program): Promise<number> {
-  let [low, high, most] = [LEAST_RATE, PROGRAMS[name].mostRate, 0];
+  let [low, high, most] = [MIN_RATE, PROGRAMS[name].mostRate, 0];
   while (high / low > PRECISION) {
     const rate = Math.round(Math.sqrt(low * high));
     let received = 0;
@@ -95,7 +95,7 @@ async function probe(name: Program, rate: number): Promise<number> {
   try {
     const { sent, received, p99, load, runnerLoad } = await PROGRAMS[name].play(rate);
     const perSecond = Math.round(received / SECONDS);
-    const holds = p99 < MOST_LATENESS.p99 && received >= 0.99 * sent;
+    const holds = p99 < MAX_LATENESS.p99 && received >= 0.99 * sent;
     const costs = [load, runnerLoad].map((share) =>
       share === undefined ? '' : ((1e6 * share) / perSecond).toFixed(2),
     );

@@ -8,11 +8,11 @@ import { fileURLToPath } from 'node:url';
 import { isDeepStrictEqual } from 'node:util';
 import { median } from '../src/base/statistics/index.ts';
 import { type CLoop, compile, describeC } from './c-loop.ts';
-import type { Batch } from './rounds-player.ts';
+import type { Batch } from './rounds-executor.ts';
 import { benchGraph, DEGREE, randomWeights } from './workload.ts';
 
 const HERE = fileURLToPath(new URL('..', import.meta.url));
-const PLAYER = join(HERE, 'bench/rounds-player.ts');
+const PLAYER = join(HERE, 'bench/rounds-executor.ts');
 const COMMON = '--start source --jobs 1 --history none';
 
 /** A kind of simulation. */

@@ -61,7 +61,7 @@ async function besiege(name: string, { args, path }: { args: string[]; path: str
 /** Returns the time of a health check over a new connection, in milliseconds. */
 async function waitFor(port: number): Promise<number> {
   const begin = performance.now();
-  const settings = { whom: 'the server', deadline: 60_000 };
+  const settings = { peerDescription: 'the server', deadline: 60_000 };
   const { unary, close } = createCaller(`127.0.0.1:${port}`, settings);
   await unary(Health.method.check)({}).finally(close);
   return performance.now() - begin;

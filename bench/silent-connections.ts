@@ -14,12 +14,12 @@ import { type MeasuredHosts, startMeasured } from './measured-hosts.ts';
 import { startCallers } from './silent-callers.ts';
 
 /** Silent connections that both ports allow, and those that the system accepts before the first of them are closed. */
-const MOST_SILENT = 2 * 256;
-const MOST_WAITING = 2048;
+const MAX_SILENT = 2 * 256;
+const MAX_WAITING = 2048;
 /** Limit in bytes per connection. A leaked connection leaves a socket, or at least a table entry with its key. */
-const MOST_HEAP_LEFT = 100;
+const MAX_HEAP_LEFT = 100;
 /** Normal variation of memory outside the heap. */
-const MOST_OWN_LEFT = 1000;
+const MAX_OWN_LEFT = 1000;
 /** Maximum time until finished connections are closed, in milliseconds. */
 const CLOSING = 15_000;
 const NEWCOMER_DEADLINE = 10_000;
@@ -99,7 +99,7 @@ async function besiege(hosts: MeasuredHosts, game: Playing): Promise<Taken> {
   const all = perPort * addresses.length;
   const kept = most - before.descriptors;
   if (opened < all) problems.push(`only ${opened} of ${all} were opened: see \`ulimit -n\``);
-  if (kept > MOST_SILENT + MOST_WAITING) problems.push(`${kept} were open at once`);
+  if (kept > MAX_SILENT + MAX_WAITING) problems.push(`${kept} were open at once`);
   if (after.descriptors > before.descriptors) problems.push('not all descriptors were closed');
   print([
     opened,
@@ -120,8 +120,8 @@ function judge(first: Taken, last: Taken, connections: number): void {
   console.log(
     `bytes a connection that remain after the first round: ${heap.toFixed(1)} of heap, ${own.toFixed(1)} in all`,
   );
-  if (heap > MOST_HEAP_LEFT) problems.push(`more than ${MOST_HEAP_LEFT} bytes of heap remain`);
-  if (own > MOST_OWN_LEFT) problems.push(`more than ${MOST_OWN_LEFT} bytes in all remain`);
+  if (heap > MAX_HEAP_LEFT) problems.push(`more than ${MAX_HEAP_LEFT} bytes of heap remain`);
+  if (own > MAX_OWN_LEFT) problems.push(`more than ${MAX_OWN_LEFT} bytes in all remain`);
 }
 
 async function look(hosts: MeasuredHosts): Promise<Taken> {

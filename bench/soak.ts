@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { deriveKey, sequence } from '../src/base/random/index.ts';
-import { createProcessPlayer } from '../src/cluster/processes/process-player.ts';
+import { createProcessExecutor } from '../src/cluster/processes/process-executor.ts';
 import { type Figures, figuresOf } from '../testing/process-figures.ts';
 import { collectGarbage } from './collect-garbage.ts';
 import { type MeasuredHosts, startMeasured } from './measured-hosts.ts';
@@ -31,7 +31,7 @@ const TICKS = 100;
  */
 export async function soak(minutes: number, share: number): Promise<void> {
   let hosts: MeasuredHosts | null = null;
-  const player = createProcessPlayer({
+  const player = createProcessExecutor({
     nodesPerHost: NODES_PER_HOST,
     processes: PROCESSES,
     runsAtOnce: null,

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { edgeList } from '../src/apps/cli/command.fixture.ts';
 import { median } from '../src/base/statistics/index.ts';
-import { createMeasurer, playRows, runSimulations } from '../src/simulation/index.ts';
+import { createMeasurer, runSimulations, simulateRows } from '../src/simulation/index.ts';
 import { planSimulation, readResources, simulationSpec } from '../src/simulation/plan/index.ts';
 import { openStrategies } from '../src/simulation/plugins/index.ts';
 import { createDirectoryStorage } from '../src/simulation/storage/index.ts';
@@ -39,7 +39,7 @@ try {
   const plan = await planSimulation(named, graphs, openStrategies([]), 1);
 
   const play = () =>
-    playRows([plan], { first: 1, end: repetitions + 1 }, { measurer, jobs: 1, notice });
+    simulateRows([plan], { first: 1, end: repetitions + 1 }, { measurer, jobs: 1, notice });
   const store = async () => {
     const results = mkdtempSync(join(folder, 'results-'));
     await runSimulations([plan], {

@@ -7,8 +7,8 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { z } from 'zod';
 import { FIELDS } from '../src/apps/library/check-options.ts';
 import { defaultValues } from '../src/model/setting-values.ts';
-import { helpOf, SETTINGS, valuesOf } from '../src/model/settings.ts';
-import { LISTED } from '../src/simulation/plan/combinations.ts';
+import { formatSettingHelp, SETTINGS, unwrapSchema } from '../src/model/settings.ts';
+import { LISTABLE_SETTINGS } from '../src/simulation/plan/combinations.ts';
 
 type Schema = z.core.JSONSchema.JSONSchema;
 
@@ -33,9 +33,9 @@ function typeOf(schema: Schema, indent: string): string {
 }
 
 const fields = FIELDS.map((name): [string, Schema] => {
-  const schema = z.toJSONSchema(valuesOf(SETTINGS[name]), { io: 'input' });
+  const schema = z.toJSONSchema(unwrapSchema(SETTINGS[name]), { io: 'input' });
   const values = name === 'source' ? { type: 'array' as const, items: schema } : schema;
-  return [name, { ...values, description: helpOf(SETTINGS[name]) }];
+  return [name, { ...values, description: formatSettingHelp(SETTINGS[name]) }];
 });
 // A field has no text for a feature that is off or unlimited.
 const defaults = Object.entries(defaultValues())
@@ -47,7 +47,7 @@ export interface SettingOptions ${typeOf({ type: 'object', properties: Object.fr
 
 /** The settings of which a comparison can have several values. */
 export type ListedSetting =
-${LISTED.map((name) => `  | '${name}'`).join('\n')};
+${LISTABLE_SETTINGS.map((name) => `  | '${name}'`).join('\n')};
 `,
   'model/setting-defaults.gen.ts': `/** The defaults of settings as texts, by the names of their columns. */
 export const SETTING_DEFAULTS: Readonly<Record<string, string>> = {

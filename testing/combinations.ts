@@ -1,5 +1,5 @@
 import { deriveKey, sequence } from '../src/base/random/index.ts';
-import { refuseOnProcesses } from '../src/cluster/index.ts';
+import { validatePlansForProcesses } from '../src/cluster/index.ts';
 import {
   planSimulation,
   type SimulationPlan,
@@ -66,7 +66,7 @@ export async function planOf(
   const spec = simulationSpec.parse({ graphSelector: { matchLabels: {} }, ...specOf(fields) });
   const simulation = { name, spec, place: name };
   const plan = await planSimulation(simulation, graphs, strategies, SEED);
-  refuseOnProcesses([plan], {
+  validatePlansForProcesses([plan], {
     ...{ nodesPerHost: 1, processes: 4, retries: 0, runsAtOnce: null },
     notice() {},
   });

@@ -26,7 +26,7 @@ const TOOL = fileURLToPath(new URL('minio-server', import.meta.url));
 const USER = 'gossip-ci';
 const PASSWORD = 'gossip-ci-password';
 const DEADLINE = 300_000;
-const MOST_SAID = 10_000;
+const MAX_SAID = 10_000;
 
 /** Starts a server with a temporary folder on a free port. Resolves when the server responds. */
 export async function startMinio(below = tmpdir()): Promise<MinioServer> {
@@ -79,7 +79,7 @@ export async function startMinio(below = tmpdir()): Promise<MinioServer> {
       let said = '';
       started.stderr.on('data', (data) => {
         // The server logs every failed request.
-        if (said.length < MOST_SAID) said += data;
+        if (said.length < MAX_SAID) said += data;
       });
       const failed = new Promise<never>((_, reject) => {
         started.once('error', reject);

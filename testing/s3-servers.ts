@@ -50,7 +50,7 @@ root_domain = ".localhost"
   process.once('exit', () => child.kill('SIGKILL'));
   for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => process.exit(1));
   const garage = (...args: string[]) => promisify(execFile)('garage', ['-c', file, ...args]);
-  const starting = { patience: 60_000, firstPause: 50, longestPause: 500, onRetry: () => {} };
+  const starting = { patience: 60_000, initialBackoffMs: 50, maxBackoffMs: 500, onRetry: () => {} };
   await retry(() => garage('status'), { ...starting, delayOf: () => 0 });
   const [node] = (await garage('node', 'id', '--quiet')).stdout.split('@');
   await garage('layout', 'assign', '--zone', 'here', '--capacity', '1G', node);

@@ -10,7 +10,7 @@ const isJoined = process.argv[2] === 'joined';
 const batch = batchOf(Number(process.argv[3]));
 const JOINED_BYTES = 2 ** 20;
 /** Beyond this many waiting bytes, frames are dropped, so that a rate that is too high fails without filling memory. */
-const MOST_QUEUED = 2 ** 28;
+const MAX_QUEUED = 2 ** 28;
 
 const received = new Float64Array(NODES);
 let sent = 0;
@@ -67,7 +67,7 @@ function onTimer(node: number, due: number): void {
   setTimer(node, WAIT);
   const count = Math.floor(batch + Math.random());
   sent += count;
-  if (socket.writableLength > MOST_QUEUED) return;
+  if (socket.writableLength > MAX_QUEUED) return;
   for (let index = 0; index < count; index++) send(node, index % NODES);
 }
 

@@ -1,9 +1,9 @@
 /** The work of load.ts as a live run: one host process, with this process as its runner. */
 import { fileURLToPath } from 'node:url';
-import { createProcessPlayer } from '../../src/cluster/processes/process-player.ts';
+import { createProcessExecutor } from '../../src/cluster/processes/process-executor.ts';
 import { startProcesses } from '../../src/cluster/processes/processes.ts';
 import { processorTime } from '../../src/cluster/processes/remote-process.ts';
-import { createCodeOfPlan, loadSetup } from '../../src/model/setup.ts';
+import { createCodeFromPlan, loadSetup } from '../../src/model/setup.ts';
 import { planResources, simulationSpec } from '../../src/simulation/plan/index.ts';
 import { plannedSetup } from '../../src/simulation/plan/plan.ts';
 import { openProtocols, openStrategies } from '../../src/simulation/plugins/index.ts';
@@ -26,9 +26,9 @@ export async function probeHost(rate: number): Promise<Probe> {
   });
   if (problems.length > 0) throw problems[0].error;
   const [{ plan }] = planned;
-  const host = await loadSetup(plannedSetup(plan, plan.graphs[0]), createCodeOfPlan(plan));
+  const host = await loadSetup(plannedSetup(plan, plan.graphs[0]), createCodeFromPlan(plan));
   const pids = [process.pid];
-  const player = createProcessPlayer({
+  const player = createProcessExecutor({
     ...{ nodesPerHost: NODES, processes: 1, runsAtOnce: 1, retries: 0, notice() {} },
     async start(count, signal) {
       const hostArguments = ['--protocols', PROTOCOLS];
@@ -40,7 +40,7 @@ export async function probeHost(rate: number): Promise<Probe> {
   const samples: { time: number; ticks: number[] }[] = [];
   try {
     const run = { maxRounds: 0, history: 'none', aggregate: 'minimum', numbers: null } as const;
-    const { counters, timekeeping } = await player.playLive!({ host, run }, 1, (share) => {
+    const { counters, timekeeping } = await player.executeLive!({ host, run }, 1, (share) => {
       if (share * (WARM_UP + DURATION) < WARM_UP) return;
       samples.push({ time: performance.now(), ticks: pids.map(processorTime) });
     });

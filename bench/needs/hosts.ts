@@ -6,7 +6,7 @@ import { startProcesses } from '../../src/cluster/processes/processes.ts';
 import { contentHash, wordsOfHash } from '../../src/graph/content-hash.ts';
 import type { HostConfiguration, MemoryKind } from '../../src/model/index.ts';
 import { hostBytes } from '../../src/simulation/estimate/pods.ts';
-import { runsFor } from '../../src/simulation/plan/sharing.ts';
+import { concurrentRunsFor } from '../../src/simulation/plan/sharing.ts';
 import { benchGraph, DEGREE, randomWeights } from '../workload.ts';
 
 /** A host to measure, on a graph of degree 8. */
@@ -57,7 +57,7 @@ async function measure(
   program: readonly string[],
 ) {
   const settings = { nodesPerHost, processes: Number.POSITIVE_INFINITY, runsAtOnce: null };
-  const runsAtOnce = runsFor(nodes, settings);
+  const runsAtOnce = concurrentRunsFor(nodes, settings);
   const started = await startProcesses(2, { commandOf: () => program });
   try {
     const [{ client, peerAddress }, rest] = started.remotes;

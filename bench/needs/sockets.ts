@@ -8,8 +8,8 @@ import { contentHash, wordsOfHash } from '../../src/graph/content-hash.ts';
 import type { HostConfiguration, MemoryKind } from '../../src/model/index.ts';
 import type { SimulationSizes } from '../../src/simulation/estimate/index.ts';
 import { configureSeconds, runOnHosts, type Work } from '../../src/simulation/estimate/work.ts';
-import { runsFor } from '../../src/simulation/plan/sharing.ts';
-import { playRun } from '../../src/simulation/run/players/play-run.ts';
+import { concurrentRunsFor } from '../../src/simulation/plan/sharing.ts';
+import { executeRun } from '../../src/simulation/run/executors/execute-run.ts';
 import { benchGraph, DEGREE } from '../workload.ts';
 
 interface Case {
@@ -90,7 +90,7 @@ async function measure(
       redraw: 'run',
       tolerance: 0.001,
     };
-    const runs = runsFor(nodes, { nodesPerHost, processes, runsAtOnce: null });
+    const runs = concurrentRunsFor(nodes, { nodesPerHost, processes, runsAtOnce: null });
     const hosts = createRemoteHosts(started.remotes, nodesPerHost);
     const lanes = await hosts.configure(configuration, runs);
     const configured = work();
@@ -100,7 +100,7 @@ async function measure(
       Promise.all(
         lanes.map(async (lane, index) => {
           for (let i = 0; i < count; i++) {
-            rounds += (await playRun(lane, settings, (from + i) * runs + index + 1)).rounds;
+            rounds += (await executeRun(lane, settings, (from + i) * runs + index + 1)).rounds;
           }
         }),
       );

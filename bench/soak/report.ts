@@ -18,14 +18,14 @@ export interface Course {
 }
 
 /** Garbage collection causes variation, so a new peak must exceed the previous one by this share to count as growth. */
-const MOST_PEAK_GROWTH = 0.15;
+const MAX_PEAK_GROWTH = 0.15;
 /**
  * Tolerance at rest, when there is little garbage, because memory outside the heap is not completely returned to the
  * system.
  */
-const MOST_OWN_GROWTH = 0.1;
+const MAX_OWN_GROWTH = 0.1;
 /** Limit of growth in half of the time, in bytes. A leak per run, call or watcher exceeds it. */
-const MOST_HEAP_GROWTH = 2 ** 20;
+const MAX_HEAP_GROWTH = 2 ** 20;
 const MB = 2 ** 20;
 const COLUMNS = [
   ['process', 10],
@@ -51,9 +51,9 @@ export function report(courses: readonly Course[]): boolean {
     const [early, late] = halves.map((half) => Math.max(...half));
     const [quarter, half, end] = atRest;
     const isFlat =
-      late <= early * (1 + MOST_PEAK_GROWTH) &&
-      end.own <= Math.max(quarter.own, half.own) * (1 + MOST_OWN_GROWTH) &&
-      end.heap <= Math.max(quarter.heap, half.heap) + MOST_HEAP_GROWTH &&
+      late <= early * (1 + MAX_PEAK_GROWTH) &&
+      end.own <= Math.max(quarter.own, half.own) * (1 + MAX_OWN_GROWTH) &&
+      end.heap <= Math.max(quarter.heap, half.heap) + MAX_HEAP_GROWTH &&
       descriptors[1] <= descriptors[0];
     print([
       name,

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { contentHash, wordsOfHash } from '../../src/graph/content-hash.ts';
 import type { HostConfiguration } from '../../src/model/index.ts';
 import {
-  createPlayer,
-  type Player,
+  createExecutor,
+  type Executor,
   type RecordedRun,
   type RecordingSetup,
   recordRounds,
@@ -33,8 +33,8 @@ export interface Runs {
 }
 
 /** Number of runs that this player has played, with their histories. */
-export function createRuns(player: Player): Runs {
-  const memory = recordRounds(createPlayer());
+export function createRuns(player: Executor): Runs {
+  const memory = recordRounds(createExecutor());
   const elsewhere = recordRounds(player);
   const setups = SETTINGS.map(setupOf);
   let count = 0;
@@ -45,10 +45,12 @@ export function createRuns(player: Player): Runs {
     async play(simulation = Math.floor(count / RUNS_A_SETUP) % setups.length) {
       const setup = setups[simulation];
       const repetitions = Array.from({ length: player.atOnce }, (_, index) => count + index + 1);
-      const outcomes = await Promise.all(repetitions.map((one) => elsewhere.play(setup, one)));
+      const outcomes = await Promise.all(
+        repetitions.map((repetition) => elsewhere.execute(setup, repetition)),
+      );
       for (const [index, repetition] of repetitions.entries()) {
         const { timing: _, ...outcome } = outcomes[index] as RecordedRun;
-        assert.deepEqual(outcome, await memory.play(setup, repetition));
+        assert.deepEqual(outcome, await memory.execute(setup, repetition));
       }
       count += repetitions.length;
     },

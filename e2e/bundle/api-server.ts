@@ -3,7 +3,7 @@ import type { AddressInfo } from 'node:net';
 import { parse } from 'yaml';
 import { kubeConfig } from '../../src/cluster/kubernetes/api/api-server.fixture.ts';
 import { GRAPHS } from '../../src/cluster/kubernetes/assignment/assignment.fixture.ts';
-import { LABELS, namesOf } from '../../src/cluster/kubernetes/operator/names.ts';
+import { createObjectNames, LABELS } from '../../src/cluster/kubernetes/operator/names.ts';
 import { spansOf } from '../../src/cluster/telemetry/collector.fixture.ts';
 
 /** An API server of a cluster with Graphs and one finished Simulation. It also collects traces. */
@@ -27,7 +27,7 @@ const runner = {
     name: 'runner-0',
     labels: {
       [LABELS.component]: 'runner',
-      'batch.kubernetes.io/job-name': namesOf(metadata, 0).runner,
+      'batch.kubernetes.io/job-name': createObjectNames(metadata, 0).runner,
     },
   },
   status: { phase: 'Succeeded' },

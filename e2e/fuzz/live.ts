@@ -3,7 +3,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Code, ConnectError } from '@connectrpc/connect';
 import fc from 'fast-check';
 import { LivePreparationSchema } from '../../src/base/gen/gossip/v1/host_pb.ts';
-import { parsePlainData, plainDataText } from '../../src/cluster/host/converters/plain-data.ts';
+import {
+  parsePlainData,
+  stringifyPlainData,
+} from '../../src/cluster/host/converters/plain-data.ts';
 import { clock } from '../../src/cluster/host/server/clock.ts';
 import {
   FLOODED,
@@ -77,7 +80,7 @@ export function oddRunnerOf(host: { port: number; peerAddress: string }, token: 
       const [fields, field] = leaves[place % leaves.length];
       fields[field] = value;
     }
-    const live = plainDataText(data);
+    const live = stringifyPlainData(data);
     try {
       await client.configure({ ...request, live });
       const stream = openLive(client, epoch);

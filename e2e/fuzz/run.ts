@@ -13,7 +13,7 @@ import { watch } from './watch.ts';
 const AT_ONCE = 32;
 /** Number of inputs per batch. */
 const SOME = 500;
-const MOST_MEGABYTES = 512;
+const MAX_MEGABYTES = 512;
 
 const { values: flags } = parseArgs({
   options: {
@@ -83,7 +83,7 @@ async function check(
     const seconds = ((performance.now() - begin) / 1000).toFixed(1);
     const figures = `${megabytes.toFixed(0)} MB and ${silence} ms of silence at most`;
     console.log(`${what}: ${seconds} s, ${played} times played meanwhile; ${figures}`);
-    if (megabytes > MOST_MEGABYTES) throw new Error(`over ${MOST_MEGABYTES} MB`);
+    if (megabytes > MAX_MEGABYTES) throw new Error(`over ${MAX_MEGABYTES} MB`);
   } catch (error) {
     process.exitCode = 1;
     console.log(`FAIL ${what}: ${inspect(error)}`);

@@ -21,7 +21,7 @@ const ESTIMATED = [
 ] as const satisfies readonly MeasureName[];
 
 const TRIALS = 200;
-const MOST_OUTSIDE = 0.05 * TRIALS;
+const MAX_OUTSIDE = 0.05 * TRIALS;
 
 const graphs: Readonly<Record<string, () => Promise<Graph>>> = {
   'a random graph with tails': async () =>
@@ -50,7 +50,7 @@ for (const [what, make] of Object.entries(graphs)) {
       }
     }
     for (const [name, count] of outside) {
-      assert.ok(count <= MOST_OUTSIDE, `${name}: ${count} of ${TRIALS} are outside`);
+      assert.ok(count <= MAX_OUTSIDE, `${name}: ${count} of ${TRIALS} are outside`);
     }
   });
 }

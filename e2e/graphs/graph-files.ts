@@ -25,7 +25,7 @@ type Verdict = 'same' | 'unclear' | 'refused' | 'WRONG';
 type Totals = Map<string, Record<Verdict, number>>;
 
 /** Maximum percentage of unambiguous files that may be rejected in formats that are not exact. */
-const MOST_REFUSED = 5;
+const MAX_REFUSED = 5;
 
 const [files = '2000', seed = '1'] = process.argv.slice(2);
 const folder = temporaryFolder();
@@ -56,7 +56,7 @@ console.table(Object.fromEntries(byKind));
 console.table(Object.fromEntries(byFormat));
 for (const [group, example] of [...examples].sort()) console.log(`${group}\n    ${example}`);
 const bad = [...byFormat].filter(([format, { same, unclear, refused, WRONG }]) => {
-  const most = exact.has(format) ? 0 : (MOST_REFUSED / 100) * (same + unclear + refused + WRONG);
+  const most = exact.has(format) ? 0 : (MAX_REFUSED / 100) * (same + unclear + refused + WRONG);
   return WRONG > 0 || refused > most;
 });
 console.log(bad.length === 0 ? 'ok' : `not ok: ${bad.map(([format]) => format).join('; ')}`);

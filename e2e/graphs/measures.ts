@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { type FamilyParameters, generate } from '../../src/graph/generators/index.ts';
 import { type Graph, type GraphSource, numberOf } from '../../src/graph/index.ts';
 import { measureGraph, measureNodes } from '../../src/graph/measures/index.ts';
-import { edgesOf } from '../../src/graph/writers.ts';
+import { iterateEdges } from '../../src/graph/writers.ts';
 import { readResources } from '../../src/simulation/plan/index.ts';
 import { python } from '../../testing/python.ts';
 import { temporaryFolder } from '../../testing/temporary-folder.ts';
@@ -39,7 +39,7 @@ async function dump({ graph, properties }: Pick<GraphSource, 'graph' | 'properti
   const { findings } = await measureGraph(graph, { seed: 1 });
   const { columns } = await measureNodes(graph, { seed: 1 });
   return {
-    edges: [...edgesOf(graph)],
+    edges: [...iterateEdges(graph)],
     nodes: Object.fromEntries(
       [...columns].map(([name, scores]) => [name, byNumber(graph, scores)]),
     ),

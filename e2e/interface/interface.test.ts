@@ -29,7 +29,7 @@ function git(...args: readonly string[]): void {
   const settings = ['user.name=Test', 'user.email=test@example.org', 'commit.gpgsign=false'];
   // In a git hook, variables such as GIT_DIR name the project's own repository.
   const env = { PATH: process.env.PATH };
-  execFileSync('git', [...settings.flatMap((one) => ['-c', one]), ...args], {
+  execFileSync('git', [...settings.flatMap((setting) => ['-c', setting]), ...args], {
     cwd: folder,
     env,
     stdio: 'pipe',

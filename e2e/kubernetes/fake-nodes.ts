@@ -2,7 +2,7 @@
 // each, and one with a quarter of them, on fake nodes of a separate cluster. Prints the cost for the operator and the
 // API server, its growth with the number of hosts, and an extrapolation to 100,000 hosts.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { quantityOf } from '../../src/base/schema/quantity.ts';
+import { parseQuantity } from '../../src/base/schema/quantity.ts';
 import {
   apply,
   circle,
@@ -169,7 +169,7 @@ function compare(one: Costs, other: Costs): void {
     spec: { template: { spec: { containers: { resources: { limits: { memory: string } } }[] } } };
   }>(...['get', 'deployment', 'gossip-operator']).spec.template.spec.containers[0].resources.limits
     .memory;
-  const room = quantityOf(limit) ?? 0;
+  const room = parseQuantity(limit) ?? 0;
   report(
     `the operator stays below its limit of ${limit}`,
     other.memory < room ? [] : [mebibytes(other.memory)],

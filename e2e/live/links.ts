@@ -13,7 +13,7 @@ import { measure } from './measure.ts';
 import { compare } from './prediction.ts';
 
 /** One way, in milliseconds. What is measured has the time of the delay line and of the hosts on top. */
-const [DELAY, MOST_DELAY] = [20, 22];
+const [DELAY, MAX_DELAY] = [20, 22];
 const BOUNDS = { mean_ms: 0.15, bytes_per_item: 0.15, bytes_per_s: 0.15 };
 /** With few nodes on a host and few peers, an item crosses several links. */
 const [HOSTS, NODES] = [8, 32];
@@ -65,7 +65,5 @@ function areDelays(what: string, times: number[]): string[] {
   const [least, middle, most] = [Math.min(...times), median(times), Math.max(...times)];
   const range = times.length > 1 ? ` (${least.toFixed(2)} to ${most.toFixed(2)})` : '';
   console.log(`  ${what}: ${middle.toFixed(2)} ms${range}`);
-  return least >= DELAY && middle <= MOST_DELAY
-    ? []
-    : [`${what}: not ${DELAY} to ${MOST_DELAY} ms`];
+  return least >= DELAY && middle <= MAX_DELAY ? [] : [`${what}: not ${DELAY} to ${MAX_DELAY} ms`];
 }

@@ -1,6 +1,6 @@
 /** Compares the bars of an answer in time with what its commands print. */
 import type { Page } from 'playwright-core';
-import { OUTCOMES_IN_TIME } from '../../src/simulation/record/outcomes.ts';
+import { TIMED_OUTCOME_LIST } from '../../src/simulation/record/outcomes.ts';
 
 /**
  * Runs the commands that a page shows, and returns the numbers of the page that they do not print.
@@ -17,7 +17,7 @@ export async function unprinted(
   }
   const wrong: string[] = [];
   let compared = 0;
-  for (const { name: outcome, heading: head } of OUTCOMES_IN_TIME) {
+  for (const { name: outcome, heading: head } of TIMED_OUTCOME_LIST) {
     const cells = await page.locator(`.bars [data-outcome=${outcome}] .number`).all();
     for (const [side, cell] of cells.entries()) {
       const shown = await cell.locator('b').innerText();

@@ -5,7 +5,7 @@ import { generate } from '../../src/graph/generators/index.ts';
 import { components, type Graph } from '../../src/graph/index.ts';
 import { PLAIN } from '../../src/model/node/settings.ts';
 import labelPropagation from '../../src/model/strategies/builtin/community_label_propagation.ts';
-import { createLearnerOf } from '../../src/model/strategies/learner.ts';
+import { createLearnerFactory } from '../../src/model/strategies/learner.ts';
 
 /** A published network of Sirocchi and Bogliolo: the parameters of FARZ, and a number for our seeds. */
 export interface Network {
@@ -59,7 +59,7 @@ export async function averageNetwork(network: Network, runs: number): Promise<Ra
     return mean(rates);
   }
 
-  const createLearner = createLearnerOf(labelPropagation, {
+  const createLearner = createLearnerFactory(labelPropagation, {
     ...{ parameters: {}, measures: {}, attributes: {}, numbers: null },
   });
   return {

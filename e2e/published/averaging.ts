@@ -18,7 +18,7 @@ interface Published extends Network {
 }
 
 /** Maximum distance of the means, in standard errors. */
-const MOST_ERRORS = 3;
+const MAX_ERRORS = 3;
 /** Number of networks from which the share of faster networks and the slope are judged. */
 const MANY = 100;
 
@@ -54,9 +54,9 @@ for (const selection of ['random', 'community'] as const) {
   const differences = ours.map((rate, i) => rate - theirs[i]);
   const errors = mean(differences) / (standardDeviation(differences) / Math.sqrt(rows.length));
   console.log(
-    `${selection}: mean rate ${mean(ours).toFixed(4)}, published ${mean(theirs).toFixed(4)}; they differ by ${errors.toFixed(1)} standard errors (at most ${MOST_ERRORS})`,
+    `${selection}: mean rate ${mean(ours).toFixed(4)}, published ${mean(theirs).toFixed(4)}; they differ by ${errors.toFixed(1)} standard errors (at most ${MAX_ERRORS})`,
   );
-  if (!(Math.abs(errors) <= MOST_ERRORS)) isSame = false;
+  if (!(Math.abs(errors) <= MAX_ERRORS)) isSame = false;
 }
 const gains = rates.map(({ random, community }) => community - random);
 const faster = gains.filter((gain) => gain > 0).length;

@@ -22,7 +22,7 @@ interface Options {
 }
 
 /** Maximum number of groups with a |z| of at least UNUSUAL. */
-const MOST_UNUSUAL = 2;
+const MAX_UNUSUAL = 2;
 
 const program = new Command('published')
   .description('Replays a folder of published runs and says whether ours agree')
@@ -98,7 +98,7 @@ function verdict(rows: readonly Row[]): boolean {
     judged.map(({ t }) => t),
   ); // for people only
   console.log(
-    `Ours ${agree ? 'agree' : 'DO NOT AGREE'} with the published runs: |z| must be below ${LIMIT}, and ${UNUSUAL} or more in at most ${MOST_UNUSUAL} groups; the same for z of logs.`,
+    `Ours ${agree ? 'agree' : 'DO NOT AGREE'} with the published runs: |z| must be below ${LIMIT}, and ${UNUSUAL} or more in at most ${MAX_UNUSUAL} groups; the same for z of logs.`,
   );
   return agree;
 }
@@ -109,5 +109,5 @@ function within(name: string, values: readonly number[]): boolean {
   console.log(
     `|${name}|: largest ${largest.toFixed(2)}; ${UNUSUAL} or more in ${count(UNUSUAL)}, ${LIMIT} or more in ${count(LIMIT)} groups`,
   );
-  return count(LIMIT) === 0 && count(UNUSUAL) <= MOST_UNUSUAL;
+  return count(LIMIT) === 0 && count(UNUSUAL) <= MAX_UNUSUAL;
 }

@@ -4,14 +4,14 @@ import type { Host } from '../../src/engine/host.ts';
 import type { GraphSource } from '../../src/graph/index.ts';
 import { communities } from '../../src/graph/measures/index.ts';
 import type { Measure } from '../../src/model/strategies/index.ts';
-import { createMeasurer, createPlayer, type RunSetup } from '../../src/simulation/index.ts';
+import { createExecutor, createMeasurer, type RunSetup } from '../../src/simulation/index.ts';
 import {
   planSimulation,
   type SimulationPlan,
   simulationSpec,
 } from '../../src/simulation/plan/index.ts';
 import { openStrategies } from '../../src/simulation/plugins/index.ts';
-import { playRun } from '../../src/simulation/run/players/play-run.ts';
+import { executeRun } from '../../src/simulation/run/executors/execute-run.ts';
 import type { Group } from './runs.ts';
 import { createUnresetHost } from './unreset-host.ts';
 import { createWeigher } from './weigher.ts';
@@ -62,7 +62,7 @@ export async function replayGraph(task: Task): Promise<Map<number, number[]>> {
   const measurer = createMeasurer({ jobs: 1, exact: true, sample: null, notice: () => {} });
   const measures = await measurer.measure(planned, lasting, task.seed);
   const host = task.wrong === 'memory' ? createUnresetHost() : null;
-  const player = createPlayer();
+  const player = createExecutor();
   const key = [Purpose.community, ...seedWords(task.seed), ...planned.words];
   for (let from = 0; from < task.repetitions; from += TOGETHER) {
     const partitions = Array.from({ length: Math.min(TOGETHER, task.repetitions - from) }, (_, i) =>
@@ -83,7 +83,7 @@ export async function replayGraph(task: Task): Promise<Map<number, number[]>> {
       for (const { weights, indices } of weighAll(plan)) {
         const setup = createSetup(plan, weights);
         const runs = indices.map((partition) => firstRun + from + partition);
-        if (host === null) await player.playAll!(setup, runs, keep);
+        if (host === null) await player.executeAll!(setup, runs, keep);
         else for (const run of runs) await keep(run, await playSecond(host, setup, run));
       }
     }
@@ -139,6 +139,6 @@ function createSetup(plan: SimulationPlan, weights: Float64Array | null): RunSet
 /** Plays a run after an earlier one, whose memory the host keeps. */
 async function playSecond(host: Host, setup: RunSetup, run: number) {
   await host.configure(setup.host);
-  await playRun(host, setup.run, EARLIER + run);
-  return playRun(host, setup.run, run);
+  await executeRun(host, setup.run, EARLIER + run);
+  return executeRun(host, setup.run, run);
 }

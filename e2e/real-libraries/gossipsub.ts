@@ -13,7 +13,7 @@ const COLUMNS = {
 };
 const LARGE_TOLERANCE = 25;
 /** The library missed none in its few runs, which does not rule out a rare miss. */
-const LEAST_DELIVERED = 0.9999;
+const MIN_DELIVERED = 0.9999;
 
 type Row = Record<string, string>;
 
@@ -67,7 +67,7 @@ export function compareGossipsub(): Section {
   const compared = rowsOf(readFileSync(`${FOLDER}/gossipsub.csv`, 'utf8')).map((row) => {
     const ours = playRow(row);
     const name = `${row.transport}, ${row.graph}, ${nameOf(row)}`;
-    if (!(ours('delivered') >= LEAST_DELIVERED))
+    if (!(ours('delivered') >= MIN_DELIVERED))
       misses.push(`${name}: delivered is ${ours('delivered')}`);
     const errors: Record<string, number> = {};
     const cells = Object.entries(COLUMNS).map(([column, { decimals }]) => {

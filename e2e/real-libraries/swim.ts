@@ -20,7 +20,7 @@ const ERRORS = 3;
 /** With this many expected events, none is as unlikely as a value three standard errors off: -ln(0.00135). */
 const UNSEEN = 6.61;
 /** Among some 300 noisy measurements, this many may miss by chance. */
-const MOST_MISSES = 3;
+const MAX_MISSES = 3;
 
 const sum = (values: number[]) => values.reduce((total, value) => total + value, 0);
 
@@ -154,7 +154,7 @@ ${table(['scenario', 'outcome', 'within tolerance', 'median difference', 'larges
 
 An *error* is the standard error of the difference, from both samples. For a sample without events, the Poisson bound of ${UNSEEN}
 events stands for three of its errors. The differences leave out the rows in which both values are 0. The measurements are noisy,
-so the check allows ${MOST_MISSES} misses. ${missed.length === 0 ? 'There is none.' : `These miss, as the library / Gossip:\n\n${missed.map((miss) => `- ${miss}.`).join('\n')}`}
+so the check allows ${MAX_MISSES} misses. ${missed.length === 0 ? 'There is none.' : `These miss, as the library / Gossip:\n\n${missed.map((miss) => `- ${miss}.`).join('\n')}`}
 
 ### Method
 
@@ -208,5 +208,5 @@ ${tableOf(verdicts, 'steady')}
 - More than 64 nodes, the preset \`local\`, jitter, and latencies that differ by pair.
 - \`lifeguard=false\`, which memberlist cannot be set to entirely: it always sends nacks, and tells a suspect first.
 `;
-  return { text, misses: missed.length > MOST_MISSES ? missed : [] };
+  return { text, misses: missed.length > MAX_MISSES ? missed : [] };
 }

@@ -3,20 +3,20 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GossipError } from '../../src/base/errors/errors.ts';
 import type { HostClient } from '../../src/cluster/host/client/host-client.ts';
-import type { ProcessSettings } from '../../src/cluster/processes/process-player.ts';
-import { createProcessPlayer } from '../../src/cluster/processes/process-player.ts';
+import type { ProcessSettings } from '../../src/cluster/processes/process-executor.ts';
+import { createProcessExecutor } from '../../src/cluster/processes/process-executor.ts';
 import { gone } from '../../src/cluster/processes/processes.fixture.ts';
 import { type Processes, startProcesses } from '../../src/cluster/processes/processes.ts';
 import { within } from '../../src/cluster/transport/within.fixture.ts';
 import { contentHash } from '../../src/graph/content-hash.ts';
 import { ring } from '../../src/graph/generators/index.ts';
 import type { RecordedRun } from '../../src/simulation/record/history.ts';
-import { createPlayer } from '../../src/simulation/run/players/player.ts';
+import { createExecutor } from '../../src/simulation/run/executors/executor.ts';
 import {
-  type RecordingPlayer,
+  type RecordingExecutor,
   type RecordingSetup,
   recordRounds,
-} from '../../src/simulation/run/players/recording-player.ts';
+} from '../../src/simulation/run/executors/recording-executor.ts';
 
 const NODES = 300;
 const graph = ring(NODES);
@@ -39,14 +39,14 @@ const SETUP: RecordingSetup = {
 };
 
 /** The stored objects must be those of the last attempt of a run. */
-const playerOf = (settings: ProcessSettings) => recordRounds(createProcessPlayer(settings));
+const playerOf = (settings: ProcessSettings) => recordRounds(createProcessExecutor(settings));
 
 /** Plays on two processes. The second one gets this signal during a run, the given number of times. */
 async function disturbed<T>(
   signal: NodeJS.Signals,
   times: number,
   more: Partial<ProcessSettings>,
-  play: (player: RecordingPlayer) => Promise<T>,
+  play: (player: RecordingExecutor) => Promise<T>,
 ) {
   const notices: string[] = [];
   const all: Processes[] = [];
@@ -77,10 +77,11 @@ async function disturb({ remotes, pids }: Processes, signal: NodeJS.Signals): Pr
   process.kill(pids[1], signal);
 }
 
-const playOne = (player: RecordingPlayer) => player.play(SETUP, 1).catch((error: Error) => error);
+const playOne = (player: RecordingExecutor) =>
+  player.execute(SETUP, 1).catch((error: Error) => error);
 
 function undisturbed(): Promise<RecordedRun> {
-  return recordRounds(createPlayer()).play(SETUP, 1);
+  return recordRounds(createExecutor()).execute(SETUP, 1);
 }
 
 test('a run whose host is killed is repeated on new processes, with the same results', async () => {
@@ -105,10 +106,10 @@ test('a host that is killed in a run with simulated faults is no simulated fault
   const nodes = { kind: 'random', count: 30 } as const;
   const faults = { loss: 0.1, outages: [{ ...outage, nodes }], partitions: [] };
   const faulty: RecordingSetup = { host: { ...SETUP.host, faults }, run: SETUP.run };
-  const play = (player: RecordingPlayer) => player.play(faulty, 1);
+  const play = (player: RecordingExecutor) => player.execute(faulty, 1);
   const { outcome } = await disturbed('SIGKILL', 1, { retries: 2 }, play);
   const { timing, ...rest } = outcome;
-  assert.equal(rest, await recordRounds(createPlayer()).play(faulty, 1));
+  assert.equal(rest, await recordRounds(createExecutor()).execute(faulty, 1));
   assert.is(timing!.replays, 1);
 });
 
@@ -122,10 +123,10 @@ test('concurrent runs of two setups whose host is killed have the same results, 
     'SIGKILL',
     1,
     { runsAtOnce: 2, retries: 1 },
-    (player) => Promise.all(asked.map((setup, i) => player.play(setup, i + 1))),
+    (player) => Promise.all(asked.map((setup, i) => player.execute(setup, i + 1))),
   );
   for (const [index, { timing, ...rest }] of outcome.entries()) {
-    assert.equal(rest, await recordRounds(createPlayer()).play(asked[index], index + 1));
+    assert.equal(rest, await recordRounds(createExecutor()).execute(asked[index], index + 1));
     assert.is(timing?.runsAtOnce, 2);
   }
   assert.is(all.length, 2);
@@ -133,7 +134,12 @@ test('concurrent runs of two setups whose host is killed have the same results, 
 });
 
 test('a hanging host fails the run at the deadline, is named, and is stopped', async () => {
-  const { outcome, notices, all } = await disturbed('SIGSTOP', 9, { signOfLife: 3000 }, playOne);
+  const { outcome, notices, all } = await disturbed(
+    'SIGSTOP',
+    9,
+    { livenessTimeoutMs: 3000 },
+    playOne,
+  );
   assert.instance(outcome, GossipError);
   assert.is((outcome as GossipError).code, 'failed');
   assert.match(
@@ -167,7 +173,7 @@ for (const [moment, callsOf] of Object.entries(HANGS)) {
       processes: 2,
       runsAtOnce: 1,
       retries: 1,
-      signOfLife: 1000,
+      livenessTimeoutMs: 1000,
       notice: (text) => notices.push(text),
       async start(count, signal) {
         const started = await startProcesses(count, { signal });
@@ -179,7 +185,7 @@ for (const [moment, callsOf] of Object.entries(HANGS)) {
       },
     });
     try {
-      const { timing, ...outcome } = await within(moment, player.play(SETUP, 1));
+      const { timing, ...outcome } = await within(moment, player.execute(SETUP, 1));
       assert.equal(outcome, await undisturbed());
       assert.is(notices.length, 1);
       assert.match(

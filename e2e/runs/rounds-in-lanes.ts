@@ -4,10 +4,14 @@ import { createHost, createLanes, loadRoundsKernel } from '../../src/engine/inde
 import { generate } from '../../src/graph/generators/index.ts';
 import { BASE, randomWeights } from '../../src/model/configuration.fixture.ts';
 import type { HostConfiguration } from '../../src/model/index.ts';
-import { type OnRound, playLanes, playRun } from '../../src/simulation/run/players/play-run.ts';
+import {
+  executeInLanes,
+  executeRun,
+  type OnRound,
+} from '../../src/simulation/run/executors/execute-run.ts';
 
 /** Limits nodes times repetitions, since large cases take long in JavaScript. */
-const MOST_NODES = 40_000;
+const MAX_NODES = 40_000;
 const FAMILIES: Readonly<Record<string, (nodeCount: number) => Record<string, number>>> = {
   'barabasi-albert': (nodeCount) => ({ nodeCount: Math.max(4, nodeCount), newEdges: 3 }),
   'erdos-renyi': (nodeCount) => ({ nodeCount, probability: Math.min(1, 9 / nodeCount) }),
@@ -56,15 +60,15 @@ export async function roundsInLanes(count: number): Promise<number[]> {
     const host = createHost();
     await host.configure(configuration);
     const settings = { maxRounds: 15, aggregate };
-    const repetitions = Array.from({ length: Math.min(runs, MOST_NODES / nodes) }, (_, i) => i + 1);
+    const repetitions = Array.from({ length: Math.min(runs, MAX_NODES / nodes) }, (_, i) => i + 1);
     const inLanes: number[] = [];
     const alone: number[] = [];
-    await playLanes(
+    await executeInLanes(
       createLanes(kernel, configuration, lanes)!,
       settings,
       repetitions,
       async (run, outcome) => {
-        const expected = await playRun(host, settings, run, undefined, hashInto(alone, run));
+        const expected = await executeRun(host, settings, run, undefined, hashInto(alone, run));
         if (inLanes[run] === alone[run] && JSON.stringify(outcome) === JSON.stringify(expected))
           return;
         throw new Error(`run ${run} differs: ${JSON.stringify(one)}`);

@@ -3,19 +3,19 @@
 // All rounds must be the same. By default, plays just enough combinations to cover all pairs of values, on karate. With
 // COUNT, also plays them on a graph of 200 nodes. Needs deno.
 import { isDeepStrictEqual } from 'node:util';
-import { createProcessPlayer } from '../../src/cluster/processes/process-player.ts';
+import { createProcessExecutor } from '../../src/cluster/processes/process-executor.ts';
 import { startProcesses } from '../../src/cluster/processes/processes.ts';
 import { generate } from '../../src/graph/generators/index.ts';
 import {
+  createExecutor,
+  createInterruptibleSetup,
   createMeasurer,
-  createPlayer,
   type RecordedRun,
   recordRounds,
-  setupOf,
 } from '../../src/simulation/index.ts';
 import { readResources } from '../../src/simulation/plan/index.ts';
 import { CODE, combinations, planOf } from '../../testing/combinations.ts';
-import { createNaivePlayer } from '../../testing/naive-player.ts';
+import { createNaivePlayer } from '../../testing/naive-executor.ts';
 import { DENO, NODE } from '../../testing/played-files.ts';
 
 const PROCESSES = 4;
@@ -34,12 +34,12 @@ const graphs = count === 0 ? [karate] : [karate, largerGraph()];
 const { chosen, covering } = await combinations([karate], count);
 console.log(`${chosen.length} combinations; the first ${covering} cover all pairs of values`);
 
-const memory = recordRounds(createPlayer());
+const memory = recordRounds(createExecutor());
 const naive = recordRounds(createNaivePlayer());
 const hostArguments = ['--strategies', CODE.strategies, '--protocols', CODE.protocols];
 // All combinations are played on the same processes, which are configured again for each of them.
 const processes = recordRounds(
-  createProcessPlayer({
+  createProcessExecutor({
     ...{ nodesPerHost: NODES_PER_HOST, processes: PROCESSES, retries: 0, runsAtOnce: 1, notice },
     start: (count, signal) =>
       startProcesses(count, {
@@ -56,16 +56,24 @@ try {
     const plan = await planOf(`combination-${index}`, fields, graphs);
     for (const [graph, { source }] of plan.graphs.entries()) {
       const options = { measurer, notice };
-      const setup = await setupOf(plan, { history: 'rounds' }, graph, 0, options, false);
+      const setup = await createInterruptibleSetup(
+        plan,
+        { history: 'rounds' },
+        graph,
+        0,
+        options,
+        false,
+      );
       const what = `${source.name}: ${JSON.stringify(fields)}`;
-      const expected = await memory.play(setup, 1);
+      const expected = await memory.execute(setup, 1);
       const begin = performance.now();
-      const { timing: _, ...onProcesses } = await processes.play(setup, 1);
+      const { timing: _, ...onProcesses } = await processes.execute(setup, 1);
       times.push({ seconds: (performance.now() - begin) / 1000, what });
       const differs = [
         ...(isDeepStrictEqual(onProcesses, expected) ? [] : ['on processes']),
         // The simple implementation only has the built-in protocols.
-        ...(plan.protocol.sha256 !== null || isSameBesidesSums(await naive.play(setup, 1), expected)
+        ...(plan.protocol.sha256 !== null ||
+        isSameBesidesSums(await naive.execute(setup, 1), expected)
           ? []
           : ['in the simple implementation']),
       ];

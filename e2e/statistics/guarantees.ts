@@ -3,18 +3,21 @@
  * `node e2e/statistics/guarantees.ts [trials, 2000]`. Each trial draws its runs from many runs on the karate club, whose
  * statistics are therefore the true values. Exits with 1 if less than 94 % of the trials are right.
  */
-import { choiceOf } from '../../src/analysis/compare/choice/choice.ts';
-import { evidenceOf, requirementOf } from '../../src/analysis/compare/choice/requirement.ts';
-import { levelOf } from '../../src/analysis/compare/contrast.ts';
+import { computeChoice } from '../../src/analysis/compare/choice/choice.ts';
+import {
+  evaluateRequirement,
+  parseRequirement,
+} from '../../src/analysis/compare/choice/requirement.ts';
+import { bonferroniLevel } from '../../src/analysis/compare/contrast.ts';
 import { estimate } from '../../src/analysis/compare/estimate.ts';
 import type { Sample } from '../../src/analysis/compare/index.ts';
-import { statisticOf, valuesIn } from '../../src/analysis/compare/statistic.ts';
+import { parseStatistic, valuesIn } from '../../src/analysis/compare/statistic.ts';
 import { deriveKey, Purpose, sequence } from '../../src/base/random/index.ts';
 import { mean, meanInterval } from '../../src/base/statistics/index.ts';
 import { playSample } from './play.ts';
 
 const TRIALS = Number(process.argv[2] ?? 2000);
-const LEAST = 0.94;
+const MIN = 0.94;
 /** Number of combinations in a choice among many. */
 const MANY = 20;
 
@@ -40,7 +43,7 @@ function check(
   isPromised = true,
 ) {
   const shares = counts.map((runs) => shareOf(() => isRight(runs)));
-  const holds = Math.min(...shares) >= LEAST;
+  const holds = Math.min(...shares) >= MIN;
   failed ||= isPromised && !holds;
   const texts = shares.map((share, at) => `${percent(share)} with ${counts[at]}`);
   console.log(
@@ -50,7 +53,7 @@ function check(
 
 /** Returns the true value of a statistic. A quantile is the lowest value that this share of the runs does not exceed. */
 function truthOf(pool: Sample, name: string): number {
-  const statistic = statisticOf(name);
+  const statistic = parseStatistic(name);
   const values = valuesIn([pool], statistic).sort((a, b) => a - b);
   const { probability } = statistic;
   return probability === null ? mean(values) : values[Math.ceil(probability * values.length) - 1];
@@ -78,7 +81,7 @@ function withShare(share: number): Sample {
 }
 
 function checkInterval(what: string, pool: Sample, name: string, counts: number[]): void {
-  const [statistic, truth] = [statisticOf(name), truthOf(pool, name)];
+  const [statistic, truth] = [parseStatistic(name), truthOf(pool, name)];
   check(what, counts, (runs) => {
     const { interval } = estimate([drawn(pool, runs)], statistic);
     return interval !== null && interval.low <= truth && truth <= interval.high;
@@ -95,7 +98,9 @@ checkInterval('90 % quantile of messages', skewed, 'messages:p90', [50, 200]);
 /** Returns the requirement that the pool fails by a hair. */
 function barelyFailed(pool: Sample, name: string): string {
   const truth = truthOf(pool, name);
-  return statisticOf(name).lessIsBetter ? `${name}<=${truth - 1e-9}` : `${name}>=${truth + 1e-9}`;
+  return parseStatistic(name).lessIsBetter
+    ? `${name}<=${truth - 1e-9}`
+    : `${name}>=${truth + 1e-9}`;
 }
 
 function checkGuarantee(
@@ -105,13 +110,14 @@ function checkGuarantee(
   counts: number[],
   isPromised = true,
 ) {
-  const requirement = requirementOf(barelyFailed(pool, name));
+  const requirement = parseRequirement(barelyFailed(pool, name));
   const title = `${what} (${name} ${Number(truthOf(pool, name).toPrecision(3))})`;
   for (const combinations of [1, MANY]) {
     const never = (isAccepted: (sample: Sample) => boolean) => (runs: number) =>
       !Array.from({ length: combinations }, () => drawn(pool, runs)).some(isAccepted);
-    const level = levelOf(combinations);
-    const meets = (sample: Sample) => evidenceOf([sample], requirement, level).verdict === 'meets';
+    const level = bonferroniLevel(combinations);
+    const meets = (sample: Sample) =>
+      evaluateRequirement([sample], requirement, level).verdict === 'meets';
     check(`${title}, 1 of ${combinations}`, counts, never(meets), isPromised);
     if (requirement.statistic.kind !== 'mean' || combinations === 1) continue;
     const byStudent = (sample: Sample) =>
@@ -147,6 +153,6 @@ check('share', [44], (runs) => {
     ...drawn(nearly, runs),
     settings: { ...nearly.settings, fan_out: fanOut },
   }));
-  return !choiceOf(samples, { require })!.cases[0].candidates.some(({ isChosen }) => isChosen);
+  return !computeChoice(samples, { require })!.cases[0].candidates.some(({ isChosen }) => isChosen);
 });
 process.exitCode = failed ? 1 : 0;

@@ -1,7 +1,12 @@
 /** Plays runs in this process without storing them. */
-import { type Sample, samplesPlayed } from '../../src/analysis/compare/index.ts';
+import { buildCompletedSamples, type Sample } from '../../src/analysis/compare/index.ts';
 import { createHost } from '../../src/engine/index.ts';
-import { createMeasurer, playRows, playRun, setupOf } from '../../src/simulation/index.ts';
+import {
+  createInterruptibleSetup,
+  createMeasurer,
+  executeRun,
+  simulateRows,
+} from '../../src/simulation/index.ts';
 import { planOn, readResources, simulationSpec } from '../../src/simulation/plan/index.ts';
 import { openStrategies } from '../../src/simulation/plugins/index.ts';
 
@@ -21,8 +26,8 @@ function planOf({ seed = 1, ...fields }: Fields) {
 export async function playSample(repetitions: number, fields: Fields): Promise<Sample> {
   const plans = [await planOf({ ...fields, repetitions })];
   const part = { first: 0, end: repetitions };
-  const [played] = await playRows(plans, part, { measurer, jobs: 1, notice: quiet });
-  return samplesPlayed(played)[0];
+  const [played] = await simulateRows(plans, part, { measurer, jobs: 1, notice: quiet });
+  return buildCompletedSamples(played)[0];
 }
 
 /**
@@ -37,12 +42,12 @@ export async function playRounds(
 ): Promise<Float64Array> {
   const plan = await planOf({ algorithm, ...fields });
   const options = { measurer, notice: quiet };
-  const setup = await setupOf(plan, { history: 'none' }, 0, 0, options, false);
+  const setup = await createInterruptibleSetup(plan, { history: 'none' }, 0, 0, options, false);
   const host = createHost();
   await host.configure(setup.host);
   const rounds = new Float64Array(count);
   for (let run = 1; run <= count; run++) {
-    rounds[run - 1] = (await playRun(host, setup.run, run)).rounds;
+    rounds[run - 1] = (await executeRun(host, setup.run, run)).rounds;
   }
   await host.stop();
   return rounds;

@@ -65,7 +65,7 @@ for (const [clusters, size, least] of CASES) {
   const shares = [...found.map(([ours]) => ours), ...found.at(-1)!.slice(1)];
   const what = size === 1 ? 'alone' : `cluster${clusters > 1 ? 's' : ''} of ${size}`;
   console.log(
-    `| ${clusters} ${what} | ${shares.map((one) => `${(100 * one).toFixed(1)} %`).join(' | ')} |`,
+    `| ${clusters} ${what} | ${shares.map((share) => `${(100 * share).toFixed(1)} %`).join(' | ')} |`,
   );
   if (found.every(([ours]) => ours >= least)) continue;
   console.error(`${clusters} ${what}: the coverage is below ${least}`);

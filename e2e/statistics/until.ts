@@ -8,18 +8,18 @@
  */
 
 import type { Comparison } from '../../src/analysis/compare/index.ts';
-import { exactness, nextRepetitions } from '../../src/apps/cli/study/repetitions.ts';
+import { computeAccuracy, nextRepetitions } from '../../src/apps/cli/study/repetitions.ts';
 import { deriveKey, sequence } from '../../src/base/random/index.ts';
 import { mean, pairedMeans, ratioInterval } from '../../src/base/statistics/index.ts';
-import { createMeasurer, playRows } from '../../src/simulation/index.ts';
+import { createMeasurer, simulateRows } from '../../src/simulation/index.ts';
 import { planOn, readResources, simulationSpec } from '../../src/simulation/plan/index.ts';
 import { openStrategies } from '../../src/simulation/plugins/index.ts';
 
 const POPULATION = 40_000;
 const CONFIDENCE = 0.95;
-const LEAST = 0.93;
+const MIN = 0.93;
 const [studies = 4000, atLeast = 30] = process.argv.slice(2).map(Number);
-const allowed = LEAST - (studies < 4000 ? 3 * Math.sqrt((LEAST * (1 - LEAST)) / studies) : 0);
+const allowed = MIN - (studies < 4000 ? 3 * Math.sqrt((MIN * (1 - MIN)) / studies) : 0);
 
 const quiet = { jobs: 1, notice: () => {} };
 const measurer = createMeasurer({ ...quiet, exact: true, sample: null });
@@ -44,7 +44,7 @@ async function roundsOf(algorithm: string): Promise<Float64Array> {
   });
   const plan = await planOn({ name: 'until', spec, place: 'here' }, graphs, openStrategies(), 1);
   const all = { first: 1, end: POPULATION + 1 };
-  const [{ rows }] = await playRows([plan], all, { ...quiet, measurer });
+  const [{ rows }] = await simulateRows([plan], all, { ...quiet, measurer });
   return Float64Array.from(rows, (row) => row.num_rounds);
 }
 
@@ -64,7 +64,7 @@ function play(slow: Float64Array, fast: Float64Array, ratioCI: number) {
       means = pairedMeans(of(slow), of(fast));
       // These are the only fields of a comparison that are used.
       const comparison = { graphs: [{ rows: [{ contrast: { means } }], comparisons: 1 }] };
-      const known = exactness(comparison as unknown as Comparison, CONFIDENCE);
+      const known = computeAccuracy(comparison as unknown as Comparison, CONFIDENCE);
       next = nextRepetitions(next, known, until);
     }
     // Identical runs have no interval, only a ratio.

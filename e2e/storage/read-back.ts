@@ -20,9 +20,9 @@ import { startMinio } from '../../testing/minio.ts';
 import { differences, objectsOf } from '../../testing/objects.ts';
 
 const RUNS = 10_000;
-const MOST = 200;
-const MOST_FILES = 100;
-const MOST_BYTES = 30e6;
+const MAX = 200;
+const MAX_FILES = 100;
+const MAX_BYTES = 30e6;
 const PUBLISHED = '../shared/published/example/objects';
 
 /** Makes a process write its maximum memory, in KiB, to the file that PEAK names. */
@@ -70,7 +70,7 @@ function inLittleMemory(): void {
   );
   report(
     `${RUNS} runs without histories: ${files.length} files, ${(bytes / 1e6).toFixed(1)} MB`,
-    files.length < MOST_FILES && bytes < MOST_BYTES ? [] : ['too much'],
+    files.length < MAX_FILES && bytes < MAX_BYTES ? [] : ['too much'],
   );
   const table = join(results, simulation, 'runs.csv');
   const expected = readFileSync(table, 'utf8');
@@ -86,7 +86,7 @@ function inLittleMemory(): void {
     ]) {
       const { stdout, memory } = gossip(['results', results, ...more]);
       const wrong: string[] = [];
-      if (memory > MOST) wrong.push(`more than ${MOST} MiB`);
+      if (memory > MAX) wrong.push(`more than ${MAX} MiB`);
       if (more[1] === 'csv' && asStored(stdout, expected) !== expected)
         wrong.push('it differs from runs.csv');
       if (more[1] === 'json' && JSON.parse(stdout).length !== RUNS) wrong.push('runs are missing');
@@ -103,7 +103,7 @@ function inLittleMemory(): void {
   for (const [what, { memory }] of Object.entries({ export: packed, import: restored })) {
     report(
       `${RUNS} runs, ${what}: ${memory.toFixed(0)} MiB`,
-      memory > MOST ? [`more than ${MOST} MiB`] : [],
+      memory > MAX ? [`more than ${MAX} MiB`] : [],
     );
   }
 }

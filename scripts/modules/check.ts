@@ -8,7 +8,7 @@ import { TIMED_PROTOCOLS } from '../../src/model/protocols/timed-protocols.ts';
 import { CORRECTIONS, IN_BROWSERS, PROTOCOL_NEUTRAL, RULES, TESTS } from './rules.ts';
 
 /** Maximum number of files in a folder, without tests. Larger folders need subfolders. */
-const MOST_FILES = 25;
+const MAX_FILES = 25;
 /** Generated files. */
 const GENERATED = 'src/apps/page/web/dist';
 
@@ -94,9 +94,9 @@ function namedProtocols(folder: string, files: readonly string[]): string[] {
 function crowded(files: readonly string[]): string[] {
   const untested = files.filter((file) => !/\.(test|fixture|conformance)\./.test(file));
   return [...Map.groupBy(untested, dirname)]
-    .filter(([, { length }]) => length > MOST_FILES)
+    .filter(([, { length }]) => length > MAX_FILES)
     .map(
-      ([folder, { length }]) => `at most ${MOST_FILES} files in a folder: ${folder} has ${length}`,
+      ([folder, { length }]) => `at most ${MAX_FILES} files in a folder: ${folder} has ${length}`,
     );
 }
 

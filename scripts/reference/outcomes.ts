@@ -1,8 +1,8 @@
 /** The reference of outcomes, from their declarations. */
 import {
   OUTCOMES,
-  OUTCOMES_IN_TIME,
   type RunOutcome,
+  TIMED_OUTCOME_LIST,
 } from '../../src/simulation/record/outcomes.ts';
 import { code, table, text } from './markdown.ts';
 
@@ -24,7 +24,7 @@ export function outcomesPage(): string[] {
     'In a synchronous round, all nodes use the values that they had at its start. Several exchanges can then bring a node the same\nvalue, and each of them is `useful`, so a rumor can have more useful exchanges than there are nodes. A custom protocol says\nwith `isNews` which values count.',
     '## Timed simulations',
     'With an exchange protocol, the final value is the only item. A time is empty if nothing was delivered, and a rate is empty if\nthe run ends at once.',
-    outcomesTable(OUTCOMES_IN_TIME),
+    outcomesTable(TIMED_OUTCOME_LIST),
     'A timed protocol adds a column `bytes_per_s_KIND` for each kind of message that it declares, and one for each of its counters.\n[Protocols and strategies](protocols.md) lists those of the built-in protocols.',
   ];
 }

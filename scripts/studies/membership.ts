@@ -82,7 +82,7 @@ async function fastDetection(own: Answered, ask: Ask): Promise<Answer> {
     `${events || 'no'} false death${events! > 1 ? 's' : ''} in ${Math.round(nodeHours!).toLocaleString('en-US')} node-hours`;
   const bytes = (await ask('bytes_per_s')).choice!.cases[0].candidates;
   const [more, less] = [fast, usual].map(
-    ({ name }) => bytes.find((one) => one.name === name)!.outcome,
+    ({ name }) => bytes.find((byte) => byte.name === name)!.outcome,
   );
   return {
     sentences: [

@@ -1,4 +1,4 @@
-import { captionOf, notesOf } from '../../src/analysis/answer/answer.ts';
+import { buildCaption, listNoteTexts } from '../../src/analysis/answer/answer.ts';
 import { markdownTable, markdownText } from '../../src/analysis/answer/markdown.ts';
 import { answerFigures } from '../../src/analysis/report/figures.ts';
 import { type Claim, testClaims } from './claims.ts';
@@ -28,15 +28,15 @@ export function pageOf({ name, yaml, comparison, claims }: RenderedStudy): strin
   return `${[
     `# ${question}`,
     background.join(' '),
-    ...[whole.headline, notesOf(whole, 'finding')].map((sentences) =>
+    ...[whole.headline, listNoteTexts(whole, 'finding')].map((sentences) =>
       markdownText(sentences.join(' ')),
     ),
     `![${shown}, with 95 % intervals](${name}.svg)`,
     ...tables.map(markdownTable),
-    ...notesOf(whole, 'warning')
+    ...listNoteTexts(whole, 'warning')
       .filter(() => answer)
       .map(markdownText),
-    `<details><summary>What the columns mean</summary>\n\n${captionOf(whole, tables)
+    `<details><summary>What the columns mean</summary>\n\n${buildCaption(whole, tables)
       .map((text) => `- ${markdownText(text)}`)
       .join('\n')}\n\n</details>`,
     ...(tested === null

@@ -12,13 +12,16 @@
  * - published/: implements the protocol of the original Python implementation.
  */
 export { createLookup, readClusterDomain } from './kubernetes/assignment/dns.ts';
-export { type PlayedAssignment, playAssignment } from './kubernetes/assignment/play-assignment.ts';
+export {
+  type AssignmentResult,
+  executeAssignment,
+} from './kubernetes/assignment/execute-assignment.ts';
 export {
   createProgressTracker,
   type ProgressTracker,
   runnerMetrics,
-  type StorageTrouble,
+  type StorageProblem,
 } from './kubernetes/assignment/progress.ts';
 export { openHosts, stopHosts } from './processes/addresses.ts';
-export { refuseOnProcesses } from './processes/on-processes.ts';
-export type { ProcessSettings } from './processes/process-player.ts';
+export { validatePlansForProcesses } from './processes/on-processes.ts';
+export type { ProcessSettings } from './processes/process-executor.ts';

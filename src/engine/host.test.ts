@@ -5,7 +5,7 @@ import { graphFromEdges } from '../graph/index.ts';
 import { BASE, randomWeights } from '../model/configuration.fixture.ts';
 import type { HostConfiguration } from '../model/configuration.ts';
 import { AGGREGATES } from '../model/node/aggregate.ts';
-import { NO_COUNTS } from '../model/node/counters.ts';
+import { ZERO_COUNTS } from '../model/node/counters.ts';
 import { SCHEDULES } from '../model/schedule/schedule.ts';
 import { hostConformance } from './host.conformance.ts';
 import { createHost } from './host.ts';
@@ -21,7 +21,7 @@ test('two nodes, by hand', async () => {
   const start = { kind: 'values', values: Float64Array.of(6, 0) } as const;
   const graph = graphFromEdges(2, Uint32Array.of(0), Uint32Array.of(1));
   const ends = { minimum: [0, 0], maximum: [6, 6], mean: [3, 3] };
-  const sent = { ...NO_COUNTS, messages: 4, arrivals: [] };
+  const sent = { ...ZERO_COUNTS, messages: 4, arrivals: [] };
   for (const aggregate of AGGREGATES) {
     for (const schedule of SCHEDULES) {
       // The number of turns is random.

@@ -1,6 +1,6 @@
 import type { HostConfiguration } from '../model/configuration.ts';
 import type { Damage } from '../model/faults/sum-balance.ts';
-import type { Played, Progress } from '../model/node/progress.ts';
+import type { Progress, RoundActivity } from '../model/node/progress.ts';
 import type { Engine } from './rounds/engine.ts';
 import { createFast } from './rounds/fast.ts';
 import { createGeneral } from './rounds/general.ts';
@@ -12,7 +12,7 @@ export interface Host {
   /** Begins a run (repetition counts from 1): sets the start values and clears participations and memory. */
   reset(repetition: number): Promise<Progress>;
   /** Executes one round (counted from 1). */
-  play(round: number): Promise<Played & Progress>;
+  play(round: number): Promise<RoundActivity & Progress>;
   /** Returns the current values by node, valid until the next call. */
   values(): Promise<Float64Array>;
   /** Returns the number of exchanges of this run in which each node took part, valid until the next call. */

@@ -31,10 +31,10 @@ interface NumberedEdges {
 }
 
 /** Placeholder for the second node of a pair, for a node that was added without an edge. */
-const nobody = -1;
+const NO_NODE = -1;
 
 /** Maximum size of a JavaScript Map. */
-const mostTexts = 2 ** 24 - 1;
+const MAX_TEXT_LABELS = 2 ** 24 - 1;
 
 /**
  * Creates a graph builder. If all labels are non-negative integers in canonical form (no sign, no leading zero, at most
@@ -60,29 +60,29 @@ export function createGraphBuilder(): GraphBuilder {
         ? orderNumbers(collected, largest)
         : { nodeCount: labels.length, numbers: null, nodeOf: (index: number) => index };
     largest = -1;
-    return { nodes: { nodeCount, numbers, labels }, ...edgesOf(collected, nodeOf) };
+    return { nodes: { nodeCount, numbers, labels }, ...drainEdges(collected, nodeOf) };
   }
 
   return {
     list,
     addNode(label) {
       if (texts === null) {
-        const integer = integerOf(label);
+        const integer = parseIntegerLabel(label);
         if (integer > largest) largest = integer;
-        if (integer >= 0) return pairs.push(integer, nobody);
-        texts = toTexts(pairs);
+        if (integer >= 0) return pairs.push(integer, NO_NODE);
+        texts = convertToTextLabels(pairs);
       }
-      pairs.push(indexOf(texts, String(label)), nobody);
+      pairs.push(internLabel(texts, String(label)), NO_NODE);
     },
     addEdge(a, b) {
       if (texts === null) {
-        const first = integerOf(a);
-        const second = integerOf(b);
+        const first = parseIntegerLabel(a);
+        const second = parseIntegerLabel(b);
         largest = Math.max(largest, first, second);
         if (first >= 0 && second >= 0) return pairs.push(first, second);
-        texts = toTexts(pairs);
+        texts = convertToTextLabels(pairs);
       }
-      pairs.push(indexOf(texts, String(a)), indexOf(texts, String(b)));
+      pairs.push(internLabel(texts, String(a)), internLabel(texts, String(b)));
     },
     build() {
       const { nodes, sources, targets } = list();
@@ -93,19 +93,19 @@ export function createGraphBuilder(): GraphBuilder {
 }
 
 /** Returns the integer that a label represents, or -1. */
-export function integerOf(label: Label): number {
+export function parseIntegerLabel(label: Label): number {
   if (typeof label === 'number') return label;
   if (!/^(0|[1-9]\d{0,15})$/.test(label)) return -1;
   const integer = Number(label);
   return integer <= Number.MAX_SAFE_INTEGER ? integer : -1;
 }
 
-function indexOf(texts: Map<string, number>, text: string): number {
+function internLabel(texts: Map<string, number>, text: string): number {
   const known = texts.get(text);
   if (known !== undefined) return known;
-  if (texts.size === mostTexts) {
+  if (texts.size === MAX_TEXT_LABELS) {
     throw inputError(
-      `the graph has more than ${mostTexts} nodes with text labels: use integers as labels`,
+      `the graph has more than ${MAX_TEXT_LABELS} nodes with text labels: use integers as labels`,
     );
   }
   // Copy the string, because a slice would keep its whole source string in memory.
@@ -113,13 +113,13 @@ function indexOf(texts: Map<string, number>, text: string): number {
   return texts.size - 1;
 }
 
-function toTexts(pairs: CompactPairs): Map<string, number> {
+function convertToTextLabels(pairs: CompactPairs): Map<string, number> {
   const texts = new Map<string, number>();
-  pairs.map((id) => (id === nobody ? nobody : indexOf(texts, String(id))));
+  pairs.map((id) => (id === NO_NODE ? NO_NODE : internLabel(texts, String(id))));
   return texts;
 }
 
-function edgesOf(
+function drainEdges(
   pairs: CompactPairs,
   nodeOf: (id: number) => number,
 ): Omit<NumberedEdges, 'nodes'> {
@@ -128,7 +128,7 @@ function edgesOf(
   let edges = 0;
   for (const chunk of pairs.drain()) {
     for (let i = 0; i < chunk.length; i += 2) {
-      if (chunk[i + 1] === nobody) continue;
+      if (chunk[i + 1] === NO_NODE) continue;
       sources[edges] = nodeOf(chunk[i]);
       targets[edges++] = nodeOf(chunk[i + 1]);
     }

@@ -19,25 +19,25 @@ export function components(graph: Graph): Components {
   for (let root = 0; root < nodeCount; root++) {
     if (found[root] < nodeCount) continue;
     const start = length;
-    const part = sizes.length;
-    found[root] = part;
+    const component = sizes.length;
+    found[root] = component;
     queue[length++] = root;
     for (let at = start; at < length; at++) {
       const end = offsets[queue[at] + 1];
       for (let edge = offsets[queue[at]]; edge < end; edge++) {
         const neighbor = neighbors[edge];
         if (found[neighbor] < nodeCount) continue;
-        found[neighbor] = part;
+        found[neighbor] = component;
         queue[length++] = neighbor;
       }
     }
     sizes.push(length - start);
   }
-  const bySize = sizes.map((_, part) => part).sort((a, b) => sizes[b] - sizes[a]);
+  const bySize = sizes.map((_, component) => component).sort((a, b) => sizes[b] - sizes[a]);
   const place = new Uint32Array(sizes.length);
-  bySize.forEach((part, index) => {
-    place[part] = index;
+  bySize.forEach((component, index) => {
+    place[component] = index;
   });
   for (let node = 0; node < nodeCount; node++) found[node] = place[found[node]];
-  return { count: sizes.length, sizes: bySize.map((part) => sizes[part]), partOf: found };
+  return { count: sizes.length, sizes: bySize.map((component) => sizes[component]), partOf: found };
 }

@@ -40,8 +40,8 @@ export function wordsOfHash(hash: Uint8Array): number[] {
 export function contentHash(graph: Graph): Uint8Array {
   const { nodeCount, edgeCount, offsets, neighbors, numbers, labels } = graph;
   const hash = createSha256();
-  const known = labels !== null ? byText : numbers !== null ? byNumber : byIndex;
-  hash.update(Uint8Array.of(version, known));
+  const idKind = labels !== null ? byText : numbers !== null ? byNumber : byIndex;
+  hash.update(Uint8Array.of(version, idKind));
   update(hash, Float64Array.of(nodeCount, edgeCount));
   update(hash, offsets);
   update(hash, neighbors);
@@ -64,7 +64,7 @@ export function contentHash(graph: Graph): Uint8Array {
  */
 export function sourceHash(source: GraphSource): string {
   const { name, graph, graphType, valueList, communities, properties, adjacencyText } = source;
-  const own = adjacencyText !== null && adjacencyText !== canonicalText(graph);
+  const hasCustomText = adjacencyText !== null && adjacencyText !== canonicalText(graph);
   const hash = createSha256();
   hash.update(
     `${JSON.stringify([
@@ -74,13 +74,13 @@ export function sourceHash(source: GraphSource): string {
       graphType,
       valueList,
       Object.entries(properties),
-      own,
+      hasCustomText,
       ...(communities === undefined ? [] : [communities]),
       ...(source.usedAttributes === undefined ? [] : [Object.entries(usedTexts(source))]),
       ...(source.usedEdgeAttributes === undefined ? [] : [{ edges: source.usedEdgeAttributes }]),
     ])}\n`,
   );
-  if (own) hash.update(adjacencyText);
+  if (hasCustomText) hash.update(adjacencyText);
   for (const [, values] of usedEdgeValues(source)) update(hash, values);
   return bytesToHex(hash.digest());
 }

@@ -33,8 +33,8 @@ export function createEdgeList(expected = 16): EdgeList {
     },
     add(source, target) {
       if (length === sources.length) {
-        sources = grown(sources);
-        targets = grown(targets);
+        sources = growArray(sources);
+        targets = growArray(targets);
       }
       sources[length] = source;
       targets[length++] = target;
@@ -45,7 +45,7 @@ export function createEdgeList(expected = 16): EdgeList {
 }
 
 /** Lists the edges of a graph, each once. */
-export function edgeListOf({ nodeCount, edgeCount, offsets, neighbors }: Graph): EdgeList {
+export function toEdgeList({ nodeCount, edgeCount, offsets, neighbors }: Graph): EdgeList {
   const edges = createEdgeList(edgeCount);
   for (let node = 0; node < nodeCount; node++) {
     for (let edge = offsets[node]; edge < offsets[node + 1]; edge++)
@@ -55,7 +55,7 @@ export function edgeListOf({ nodeCount, edgeCount, offsets, neighbors }: Graph):
 }
 
 /** Returns, for each node of a graph, its position in `nodes`, or `nodeCount` if `nodes` does not contain it. */
-export function placesOf(nodeCount: number, nodes: Uint32Array): Uint32Array {
+export function computeNodePositions(nodeCount: number, nodes: Uint32Array): Uint32Array {
   const places = new Uint32Array(nodeCount).fill(nodeCount);
   for (let place = 0; place < nodes.length; place++) places[nodes[place]] = place;
   return places;
@@ -64,7 +64,7 @@ export function placesOf(nodeCount: number, nodes: Uint32Array): Uint32Array {
 /** Returns the subgraph induced by `nodes`, without labels. Its node i is node `nodes[i]` of `graph`. */
 export function subgraph(graph: Graph, nodes: Uint32Array): Graph {
   const { nodeCount, edgeCount, offsets, neighbors } = graph;
-  const places = placesOf(nodeCount, nodes);
+  const places = computeNodePositions(nodeCount, nodes);
   const edges = createEdgeList(edgeCount);
   nodes.forEach((node, place) => {
     for (let edge = offsets[node]; edge < offsets[node + 1]; edge++) {
@@ -75,7 +75,7 @@ export function subgraph(graph: Graph, nodes: Uint32Array): Graph {
 }
 
 /** Returns a longer copy of an array. */
-export function grown<T extends Uint8Array | Int32Array | Uint32Array | Float64Array>(
+export function growArray<T extends Uint8Array | Int32Array | Uint32Array | Float64Array>(
   array: T,
   length = Math.ceil(array.length * 1.5),
 ): T {

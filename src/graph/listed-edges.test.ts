@@ -2,7 +2,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { sourceHash } from './content-hash.ts';
 import { createCollector } from './formats/collector.ts';
-import { graphResourceOf, parseGraphResource } from './formats/index.ts';
+import { parseGraphResource, toGraphResource } from './formats/index.ts';
 import { type GraphSource, orderNodes, pickNodes, useAttributes } from './index.ts';
 import { filterEdges, valuesByEntry } from './listed-edges.ts';
 
@@ -56,11 +56,11 @@ test('a part has the numbers that its edges have in the whole graph', () => {
 test('only used numbers enter the hash and the resource, which gives the same hash again', () => {
   const [one, other] = [sourceOf('c b 1e-7', 'b a -2', 'a c'), sourceOf('c b 5', 'b a -2', 'a c')];
   assert.is(sourceHash(one), sourceHash(sourceOf('c b', 'b a', 'a c')));
-  assert.not('edgeAttributes' in graphResourceOf(one).spec);
+  assert.not('edgeAttributes' in toGraphResource(one).spec);
   const used = useAttributes(one, WEIGHT);
   assert.is.not(sourceHash(used), sourceHash(one));
   assert.is.not(sourceHash(used), sourceHash(useAttributes(other, WEIGHT)));
-  const resource = graphResourceOf(used);
+  const resource = toGraphResource(used);
   assert.equal(resource.spec.edgeAttributes, { weight: '1e-7,,-2' });
   const back = parseGraphResource(resource, 'g.yaml', () => undefined);
   assert.is(sourceHash(back), sourceHash(used));

@@ -34,7 +34,7 @@ export function filterEdges(edges: ListedEdges, isKept: (edge: number) => boolea
 }
 
 /** Returns the index in `graph.neighbors` of the edge from one node to another. The edge must exist. */
-export function entryOf({ offsets, neighbors }: Graph, from: number, to: number): number {
+export function findEdgeEntry({ offsets, neighbors }: Graph, from: number, to: number): number {
   return firstFrom(neighbors, to, offsets[from], offsets[from + 1]);
 }
 
@@ -51,9 +51,11 @@ export interface EdgeValues {
  * lists every edge in both directions with the same value, that value counts only once.
  */
 export function valuesByEntry(graph: Graph, edges: ListedEdges, name: string): EdgeValues {
-  const own = sumsOf(graph, edges, name);
-  const { sums, counts, reverse } = own;
-  const { isMirrored } = edges.whole ? sumsOf(edges.whole.graph, edges.whole.edges, name) : own;
+  const totals = sumByDirection(graph, edges, name);
+  const { sums, counts, reverse } = totals;
+  const { isMirrored } = edges.whole
+    ? sumByDirection(edges.whole.graph, edges.whole.edges, name)
+    : totals;
   let summed = 0;
   const values = sums.map((sum, entry) => {
     const other = reverse[entry];
@@ -66,13 +68,13 @@ export function valuesByEntry(graph: Graph, edges: ListedEdges, name: string): E
 }
 
 /** Sums the listed values separately for each direction of each edge. */
-function sumsOf(graph: Graph, { sources, targets, attributes }: ListedEdges, name: string) {
+function sumByDirection(graph: Graph, { sources, targets, attributes }: ListedEdges, name: string) {
   const values = attributes.get(name) ?? new Float64Array(0);
   const sums = new Float64Array(graph.neighbors.length);
   const counts = new Uint32Array(sums.length);
   for (let edge = 0; edge < values.length; edge++) {
     if (sources[edge] === targets[edge]) continue;
-    const entry = entryOf(graph, sources[edge], targets[edge]);
+    const entry = findEdgeEntry(graph, sources[edge], targets[edge]);
     sums[entry] += values[edge];
     counts[entry]++;
   }
@@ -84,7 +86,7 @@ function sumsOf(graph: Graph, { sources, targets, attributes }: ListedEdges, nam
 }
 
 /** The prefix that marks a used edge attribute as latencies: "latency:x" holds the latencies derived from attribute x. */
-export const LATENCY_OF = 'latency:';
+export const LATENCY_PREFIX = 'latency:';
 
 /**
  * Returns an edge attribute as latencies, in the order of `graph.neighbors`. A repeated edge gets the smallest of its
@@ -95,17 +97,17 @@ export const LATENCY_OF = 'latency:';
  */
 export function latenciesByEntry(graph: Graph, edges: ListedEdges, name: string) {
   const { sources, targets, attributes } = edges;
-  const listed = attributes.get(LATENCY_OF + name) ?? attributes.get(name);
+  const listed = attributes.get(LATENCY_PREFIX + name) ?? attributes.get(name);
   if (listed === undefined) return null;
   const values = new Float64Array(graph.neighbors.length).fill(Infinity);
   let differing = -1;
   for (let edge = 0; edge < listed.length; edge++) {
     if (sources[edge] === targets[edge]) continue;
-    const entry = entryOf(graph, sources[edge], targets[edge]);
+    const entry = findEdgeEntry(graph, sources[edge], targets[edge]);
     if (differing === -1 && values[entry] !== Infinity && values[entry] !== listed[edge])
       differing = entry;
     values[entry] = Math.min(values[entry], listed[edge]);
-    values[entryOf(graph, targets[edge], sources[edge])] = values[entry];
+    values[findEdgeEntry(graph, targets[edge], sources[edge])] = values[entry];
   }
   return { values: values.map((value) => (value === Infinity ? Number.NaN : value)), differing };
 }

@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { graphFromEdges } from './csr.ts';
-import { nodeNamesOf } from './node-names.ts';
+import { createNodeNames } from './node-names.ts';
 
 /** Returns the lookup for nodes with these labels, whose attributes are in the order of the nodes. */
 function namesOf(labels: string[] | number[], attributes: Record<string, string[]> = {}) {
@@ -11,7 +11,7 @@ function namesOf(labels: string[] | number[], attributes: Record<string, string[
   };
   const byLabel = (texts: string[]) => new Map(texts.map((text, i) => [`${labels[i]}`, text]));
   const entries = Object.entries(attributes).map(([name, texts]) => [name, byLabel(texts)]);
-  return nodeNamesOf({ name: 'g', graph, attributes: new Map(entries) });
+  return createNodeNames({ name: 'g', graph, attributes: new Map(entries) });
 }
 
 test('finds a label, then a name, then an id, then the same number, also with an index', () => {
@@ -48,17 +48,17 @@ test('splits a list, but not a name with a comma', () => {
 });
 
 test('says what to write instead', () => {
-  const { problemOf } = namesOf(['n0', 'n1', 'n2', 'n3'], {
+  const { findProblem } = namesOf(['n0', 'n1', 'n2', 'n3'], {
     name: ['Anna', 'Jon-Snow', 'Hanna', 'Hanna'],
   });
   assert.match(
-    problemOf('ANNA'),
+    findProblem('ANNA'),
     'not a node of the graph g: the nearest names are "Anna", "Hanna"',
   );
-  assert.match(problemOf('jon'), 'the nearest name is "Jon-Snow"');
-  assert.match(problemOf('x'), 'names such as "Anna", "Jon-Snow", "Hanna"');
-  assert.match(problemOf('Hanna'), 'names 2 nodes of the graph g, whose ids are "n2", "n3"');
-  assert.match(namesOf([3, 9]).problemOf('4'), 'its 2 nodes have ids between 3 and 9');
+  assert.match(findProblem('jon'), 'the nearest name is "Jon-Snow"');
+  assert.match(findProblem('x'), 'names such as "Anna", "Jon-Snow", "Hanna"');
+  assert.match(findProblem('Hanna'), 'names 2 nodes of the graph g, whose ids are "n2", "n3"');
+  assert.match(namesOf([3, 9]).findProblem('4'), 'its 2 nodes have ids between 3 and 9');
 });
 
 test.run();

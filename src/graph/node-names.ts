@@ -17,7 +17,7 @@ export interface NodeNames {
    * Explains why a string does not name exactly one node, and what to write instead. The result is a phrase to append
    * to the string.
    */
-  problemOf(text: string): string;
+  findProblem(text: string): string;
   /** Returns a hint for a string that names no node: the most similar names, or else examples of valid names. */
   hintFor(text: string): string;
   /** Returns a node's quoted label, followed by its name attribute if that differs. */
@@ -26,27 +26,27 @@ export interface NodeNames {
 
 const NAME = /^(name|label|alias)$/i;
 /** Maximum number of nodes in a message. */
-const MOST_SHOWN = 3;
+const MAX_SHOWN = 3;
 /** Names longer than this are truncated in messages. */
-const LONGEST_SHOWN = 200;
+const MAX_SHOWN_LENGTH = 200;
 /**
  * Number of lookups that scan all nodes before an index is built. Building the index costs as much as many scans, and
  * only tables need that many lookups.
  */
-const SCANS = 16;
+const MAX_SCANS_BEFORE_INDEX = 16;
 /** Number of batches into which names are divided when searching for similar names. */
 const BATCHES = 10_000;
 /** Maximum number of comma-separated pieces that a single name in a list may span. */
-const MOST_PIECES = 8;
+const MAX_PIECES = 8;
 
 /** Creates the node name lookup for a graph. All work is deferred until a name is looked up. */
-export function nodeNamesOf({
+export function createNodeNames({
   name,
   graph,
   attributes = new Map(),
 }: Pick<GraphSource, 'name' | 'graph' | 'attributes'>): NodeNames {
   const { nodeCount, labels, numbers } = graph;
-  const textsOf = (isWanted: (attribute: string) => boolean) =>
+  const createAttributeGetters = (isWanted: (attribute: string) => boolean) =>
     [...attributes]
       .filter(([attribute]) => isWanted(attribute))
       .map(
@@ -54,8 +54,8 @@ export function nodeNamesOf({
           (node: number): string | undefined =>
             texts.get(labelOf(graph, node)),
       );
-  const names = textsOf((attribute) => NAME.test(attribute));
-  const ids = textsOf((attribute) => attribute === 'id');
+  const names = createAttributeGetters((attribute) => NAME.test(attribute));
+  const ids = createAttributeGetters((attribute) => attribute === 'id');
 
   function withNumber(number: number): number[] {
     const node = numbers === null ? number : firstFrom(numbers, number, 0, nodeCount);
@@ -83,7 +83,9 @@ export function nodeNamesOf({
     if (nodes.length > 0) return nodes;
     // An accented letter may be encoded as one character or as two, which look the same, so also try the other Unicode
     // normalization.
-    const other = [text.normalize('NFC'), text.normalize('NFD')].find((one) => one !== text);
+    const other = [text.normalize('NFC'), text.normalize('NFD')].find(
+      (normalized) => normalized !== text,
+    );
     return other === undefined ? nodes : byRules(other);
   }
 
@@ -102,47 +104,52 @@ export function nodeNamesOf({
     const texts: string[] = [];
     for (let start = 0, end = 0; start < pieces.length; start = end) {
       let found: string | undefined;
-      for (end = Math.min(pieces.length, start + MOST_PIECES) + 1; !found && end > start + 1; ) {
+      for (end = Math.min(pieces.length, start + MAX_PIECES) + 1; !found && end > start + 1; ) {
         const joined = pieces.slice(start, --end).join();
-        found = [joined, joined.trim()].find((one) => find(one).length > 0);
+        found = [joined, joined.trim()].find((candidate) => find(candidate).length > 0);
       }
       texts.push(found ?? pieces[start].trim());
     }
-    return texts.filter((one) => one !== '');
+    return texts.filter((piece) => piece !== '');
   }
 
-  function problemOf(text: string): string {
+  function describeProblem(text: string): string {
     const nodes = find(text);
     if (nodes.length > 1) {
-      const shown = listed(nodes.slice(0, MOST_SHOWN).map((node) => labelOf(graph, node)));
-      return `names ${nodes.length} nodes of the graph ${name}, whose ids are ${shown}${nodes.length > MOST_SHOWN ? ' …' : ''}: give one of these ids`;
+      const shown = formatNames(nodes.slice(0, MAX_SHOWN).map((node) => labelOf(graph, node)));
+      return `names ${nodes.length} nodes of the graph ${name}, whose ids are ${shown}${nodes.length > MAX_SHOWN ? ' …' : ''}: give one of these ids`;
     }
     return `is not a node of the graph ${name}: ${hintFor(text)}`;
   }
 
   function hintFor(text: string): string {
     const known: string[] = [];
-    for (const textOf of [...names, ...(labels === null ? [] : [(node: number) => labels[node]])]) {
+    for (const getName of [
+      ...names,
+      ...(labels === null ? [] : [(node: number) => labels[node]]),
+    ]) {
       for (let node = 0; node < nodeCount; node++) {
-        const one = textOf(node);
-        if (one) known.push(one);
+        const nodeName = getName(node);
+        if (nodeName) known.push(nodeName);
       }
     }
     const near = nearestNames(text, known);
     return near.length > 0
-      ? `the nearest ${near.length === 1 ? 'name is' : 'names are'} ${listed(near)}`
+      ? `the nearest ${near.length === 1 ? 'name is' : 'names are'} ${formatNames(near)}`
       : known.length > 0
-        ? `its nodes have names such as ${listed(known.slice(0, MOST_SHOWN))}`
+        ? `its nodes have names such as ${formatNames(known.slice(0, MAX_SHOWN))}`
         : `its ${nodeCount} nodes have ids between ${numberOf(graph, 0)} and ${numberOf(graph, nodeCount - 1)}`;
   }
 
   function describe(node: number): string {
     const label = labelOf(graph, node);
-    const other = names.map((textOf) => textOf(node)).find((one) => one && one !== label);
-    return `${listed([label])}${other === undefined ? '' : ` (${listed([other])})`}`;
+    const other = names
+      .map((getName) => getName(node))
+      .find((nodeName) => nodeName && nodeName !== label);
+    return `${formatNames([label])}${other === undefined ? '' : ` (${formatNames([other])})`}`;
   }
 
-  return { find, split, problemOf, hintFor, describe };
+  return { find, split, findProblem: describeProblem, hintFor, describe };
 }
 
 /**
@@ -156,22 +163,22 @@ function exactNumber(text: string): number | undefined {
 }
 
 /**
- * Creates a function that returns the nodes with a given key, in ascending order. Each function in `keysOf` returns one
+ * Creates a function that returns the nodes with a given key, in ascending order. Each function in `keyGetters` returns one
  * key of a node.
  */
 function createSearch<Key>(
   nodeCount: number,
-  keysOf: readonly ((node: number) => Key | undefined)[],
+  keyGetters: readonly ((node: number) => Key | undefined)[],
 ): (key: Key) => readonly number[] {
-  if (keysOf.length === 0) return () => [];
+  if (keyGetters.length === 0) return () => [];
   let scans = 0;
   let index: Map<Key | undefined, number | number[]> | undefined;
 
   function indexed() {
     const all = new Map<Key | undefined, number | number[]>();
     for (let node = 0; node < nodeCount; node++) {
-      for (const keyOf of keysOf) {
-        const key = keyOf(node);
+      for (const getKey of keyGetters) {
+        const key = getKey(node);
         const before = all.get(key) ?? node;
         if (typeof before === 'number') all.set(key, before === node ? node : [before, node]);
         else if (before.at(-1) !== node) before.push(node);
@@ -181,15 +188,15 @@ function createSearch<Key>(
   }
 
   return (key) => {
-    if (++scans > SCANS) {
+    if (++scans > MAX_SCANS_BEFORE_INDEX) {
       index ??= indexed();
       const found = index.get(key) ?? [];
       return typeof found === 'number' ? [found] : found;
     }
     const nodes: number[] = [];
     for (let node = 0; node < nodeCount; node++) {
-      for (const keyOf of keysOf)
-        if (keyOf(node) === key && nodes.at(-1) !== node) nodes.push(node);
+      for (const getKey of keyGetters)
+        if (getKey(node) === key && nodes.at(-1) !== node) nodes.push(node);
     }
     return nodes;
   };
@@ -209,11 +216,11 @@ function nearestNames(text: string, known: readonly string[]): string[] {
   };
   for (let at = 0; at < known.length; at += size)
     best.push(...closestIn(known.slice(at, at + size)));
-  for (let place = 0; place < MOST_SHOWN; place++) {
-    for (const name of closestIn(best.filter((one) => !found.has(one)))) found.add(name);
+  for (let place = 0; place < MAX_SHOWN; place++) {
+    for (const name of closestIn(best.filter((name) => !found.has(name)))) found.add(name);
   }
   for (const name of word.length > 2 ? known : []) {
-    if (found.size === MOST_SHOWN) break;
+    if (found.size === MAX_SHOWN) break;
     if (name.toLowerCase().includes(word)) found.add(name);
   }
   return [...found];
@@ -223,8 +230,8 @@ function nearestNames(text: string, known: readonly string[]): string[] {
  * Formats names as a quoted list. Names are shown in full where possible, so that users can copy them; the public key
  * of a Lightning node has 66 characters.
  */
-function listed(names: readonly string[]): string {
+function formatNames(names: readonly string[]): string {
   return names
-    .map((name) => JSON.stringify(name.length > LONGEST_SHOWN ? excerpt(name) : name))
+    .map((name) => JSON.stringify(name.length > MAX_SHOWN_LENGTH ? excerpt(name) : name))
     .join(', ');
 }

@@ -1,5 +1,5 @@
-import { placesOf, subgraph } from './edge-list.ts';
-import { numericAttributesOf } from './formats/numeric-attributes.ts';
+import { computeNodePositions, subgraph } from './edge-list.ts';
+import { findNumericAttributes } from './formats/numeric-attributes.ts';
 import { type Graph, labelOf, numberOf } from './graph.ts';
 import { filterEdges, type ListedEdges } from './listed-edges.ts';
 import type { GraphSource, NodeAttributes } from './source.ts';
@@ -30,10 +30,10 @@ export function orderNodes(
  */
 export function pickNodes(source: GraphSource, nodes: Uint32Array): GraphSource {
   const { graph: whole, valueList, communities, numericAttributes, listedEdges } = source;
-  const graph = { ...subgraph(whole, nodes), ...namesOf(whole, nodes) };
+  const graph = { ...subgraph(whole, nodes), ...pickNames(whole, nodes) };
   const isAll = nodes.length === whole.nodeCount;
   const attributes =
-    source.attributes && (isAll ? source.attributes : textsOf(graph, source.attributes));
+    source.attributes && (isAll ? source.attributes : filterAttributes(graph, source.attributes));
   const pickedList = (list: string): string => {
     const values = list.replace(/,\s*$/, '').split(',');
     // Leave a list of the wrong length unchanged, because it is rejected later when it is parsed.
@@ -45,7 +45,7 @@ export function pickNodes(source: GraphSource, nodes: Uint32Array): GraphSource 
     // The nodes without a numeric value may have been removed, so parse the attribute again.
     const texts = isAll ? undefined : attributes?.get(name);
     if (texts === undefined) return values;
-    return numericAttributesOf(graph, new Map([[name, texts]])).get(name) ?? labelOf(graph, 0);
+    return findNumericAttributes(graph, new Map([[name, texts]])).get(name) ?? labelOf(graph, 0);
   };
   return {
     ...source,
@@ -66,7 +66,7 @@ export function pickNodes(source: GraphSource, nodes: Uint32Array): GraphSource 
 }
 
 /** Returns the labels or numeric ids of the given nodes, in the form that a file with only those nodes would produce. */
-function namesOf(graph: Graph, nodes: Uint32Array): Pick<Graph, 'labels' | 'numbers'> {
+function pickNames(graph: Graph, nodes: Uint32Array): Pick<Graph, 'labels' | 'numbers'> {
   const { labels } = graph;
   if (labels !== null) return { labels: Array.from(nodes, (node) => labels[node]), numbers: null };
   const numbers = Float64Array.from(nodes, (node) => numberOf(graph, node));
@@ -74,7 +74,7 @@ function namesOf(graph: Graph, nodes: Uint32Array): Pick<Graph, 'labels' | 'numb
 }
 
 /** Restricts node attributes to the nodes of the given graph. */
-function textsOf(graph: Graph, attributes: NodeAttributes): NodeAttributes {
+function filterAttributes(graph: Graph, attributes: NodeAttributes): NodeAttributes {
   const labels = new Set(Array.from({ length: graph.nodeCount }, (_, n) => labelOf(graph, n)));
   return new Map(
     Array.from(attributes, ([name, texts]) => [
@@ -86,7 +86,7 @@ function textsOf(graph: Graph, attributes: NodeAttributes): NodeAttributes {
 
 function pickedEdges(edges: ListedEdges, graph: Graph, nodes: Uint32Array): ListedEdges {
   const { nodeCount } = graph;
-  const places = placesOf(nodeCount, nodes);
+  const places = computeNodePositions(nodeCount, nodes);
   const isKept = (edge: number) =>
     places[edges.sources[edge]] < nodeCount && places[edges.targets[edge]] < nodeCount;
   const kept =

@@ -10,8 +10,8 @@ export interface PairList<Chunk = Float64Array> {
   chunks(): Generator<Chunk>;
 }
 
-const smallest = 1 << 10;
-const largest = 1 << 21;
+const MIN_CHUNK_LENGTH = 1 << 10;
+const MAX_CHUNK_LENGTH = 1 << 21;
 
 /** A pair list that uses 8 bytes per pair until a number is not a 32-bit integer, and 16 bytes per pair from then on. */
 export type CompactPairs = PairList<Int32Array | Float64Array>;
@@ -23,9 +23,10 @@ export function createPairList(): PairList {
 
 /** Creates an empty list. */
 export function createCompactPairs(isWide = false): CompactPairs {
-  const chunkOf = (length: number) => (isWide ? new Float64Array(length) : new Int32Array(length));
+  const createChunk = (length: number) =>
+    isWide ? new Float64Array(length) : new Int32Array(length);
   let full: (Int32Array | Float64Array)[] = [];
-  let last = chunkOf(smallest);
+  let last = createChunk(MIN_CHUNK_LENGTH);
   let used = 0;
   let length = 0;
 
@@ -36,7 +37,7 @@ export function createCompactPairs(isWide = false): CompactPairs {
     push(a, b) {
       if (used === last.length) {
         full.push(last);
-        last = chunkOf(Math.min(largest, 2 * last.length));
+        last = createChunk(Math.min(MAX_CHUNK_LENGTH, 2 * last.length));
         used = 0;
       }
       if (!isWide && ((a | 0) !== a || (b | 0) !== b)) {
@@ -60,7 +61,7 @@ export function createCompactPairs(isWide = false): CompactPairs {
     *drain() {
       const chunks = [...full, last.subarray(0, used)].reverse();
       full = [];
-      last = chunkOf(smallest);
+      last = createChunk(MIN_CHUNK_LENGTH);
       used = 0;
       length = 0;
       while (chunks.length > 0) yield chunks.pop()!;

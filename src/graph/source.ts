@@ -3,7 +3,7 @@ import type { Reading } from './formats/reading.ts';
 import { type Graph, labelOf } from './graph.ts';
 import {
   ascendingEdges,
-  LATENCY_OF,
+  LATENCY_PREFIX,
   type ListedEdges,
   latenciesByEntry,
   valuesByEntry,
@@ -128,9 +128,9 @@ export type UsedAttributes = Pick<GraphSource, 'usedAttributes' | 'usedEdgeAttri
 export function useAttributes(source: GraphSource, ...uses: UsedAttributes[]): GraphSource {
   let result = source;
   for (const kind of ['usedAttributes', 'usedEdgeAttributes'] as const) {
-    const ofTable = kind === 'usedAttributes' ? source.nodeTable?.columns : [];
+    const tableColumns = kind === 'usedAttributes' ? source.nodeTable?.columns : [];
     const names = [...new Set(uses.flatMap((use) => use[kind] ?? []))]
-      .filter((name) => !ofTable?.includes(name))
+      .filter((name) => !tableColumns?.includes(name))
       .sort();
     if (JSON.stringify(names) === JSON.stringify(source[kind] ?? [])) continue;
     const { [kind]: _, ...rest } = result;
@@ -142,17 +142,17 @@ export function useAttributes(source: GraphSource, ...uses: UsedAttributes[]): G
 /** Returns the values of each used node attribute as a comma-separated string such as 0.5,1,0.25, by name. */
 export function usedTexts(source: GraphSource) {
   const { graph, usedAttributes = [], numericAttributes, attributes } = source;
-  const listOf = (name: string): string => {
+  const formatValues = (name: string): string => {
     const values = numericAttributes?.get(name) ?? '';
     if (typeof values !== 'string') return String(values);
     // Keep incomplete attributes, because the nodes without a numeric value may be outside the subgraph that is
     // simulated.
-    const textOf = (node: number) => attributes?.get(name)?.get(labelOf(graph, node)) ?? '';
+    const getText = (node: number) => attributes?.get(name)?.get(labelOf(graph, node)) ?? '';
     return Array.from({ length: graph.nodeCount }, (_, node) =>
-      textOf(node).replaceAll(',', ';'),
+      getText(node).replaceAll(',', ';'),
     ).join();
   };
-  return Object.fromEntries(usedAttributes.map((name) => [name, listOf(name)]));
+  return Object.fromEntries(usedAttributes.map((name) => [name, formatValues(name)]));
 }
 
 /**
@@ -164,8 +164,8 @@ export function usedEdgeValues(source: GraphSource): [name: string, values: Floa
   if (listedEdges === undefined || usedEdgeAttributes.length === 0) return [];
   const { entries } = ascendingEdges(graph);
   return usedEdgeAttributes.map((name) => {
-    const latencies = name.startsWith(LATENCY_OF)
-      ? latenciesByEntry(graph, listedEdges, name.slice(LATENCY_OF.length))
+    const latencies = name.startsWith(LATENCY_PREFIX)
+      ? latenciesByEntry(graph, listedEdges, name.slice(LATENCY_PREFIX.length))
       : null;
     const { values } = latencies ?? valuesByEntry(graph, listedEdges, name);
     return [name, new Float64Array(entries.length).map((_, edge) => values[entries[edge]])];

@@ -1,7 +1,7 @@
 import { stringify } from 'yaml';
 import { inputError } from '../base/errors/index.ts';
 import { adjacencyLine } from './adjacency-text.ts';
-import { besideList } from './formats/resource/graph-resource-of.ts';
+import { specWithoutAdjacencyList } from './formats/resource/to-graph-resource.ts';
 import { degreeOf, type Graph, numberOf } from './graph.ts';
 import type { GraphSource } from './source.ts';
 
@@ -30,7 +30,7 @@ function* writeResource(source: GraphSource): Generator<string> {
     apiVersion: 'gossip.io/v1',
     kind: 'Graph',
     metadata,
-    spec: besideList(source),
+    spec: specWithoutAdjacencyList(source),
   };
   yield `---\n${stringify(resource, { lineWidth: 0 })}  adjacencyList:\n`;
   for (let node = 0; node < graph.nodeCount; node++) yield `  - "${adjacencyLine(graph, node)},"\n`;
@@ -48,7 +48,7 @@ function* writeEdgeList({ graph }: GraphSource): Generator<string> {
       `node ${numberOf(graph, node)} has no neighbor, so it cannot be in an edge list: use .adjlist or .yaml`,
     );
   }
-  for (const [source, target] of edgesOf(graph)) yield `${source} ${target}\n`;
+  for (const [source, target] of iterateEdges(graph)) yield `${source} ${target}\n`;
 }
 
 /**
@@ -81,7 +81,7 @@ function* writeGexf({ graph, communities }: GraphSource): Generator<string> {
   }
   yield '    </nodes>\n    <edges>\n';
   let id = 0;
-  for (const [source, target] of edgesOf(graph))
+  for (const [source, target] of iterateEdges(graph))
     yield `      <edge id="${id++}" source="${source}" target="${target}" />\n`;
   yield '    </edges>\n  </graph>\n</gexf>\n';
 }
@@ -101,7 +101,7 @@ function* writeGraphml({ graph, communities }: GraphSource): Generator<string> {
       ? `    ${tag} />\n`
       : `    ${tag}><data key="community">${planted[node]}</data></node>\n`;
   }
-  for (const [source, target] of edgesOf(graph))
+  for (const [source, target] of iterateEdges(graph))
     yield `    <edge source="${source}" target="${target}" />\n`;
   yield '  </graph>\n</graphml>\n';
 }
@@ -119,7 +119,7 @@ function* writeNodeLink({ graph, communities }: GraphSource): Generator<string> 
   }
   yield '\n],\n"edges": [';
   let separator = '';
-  for (const [source, target] of edgesOf(graph)) {
+  for (const [source, target] of iterateEdges(graph)) {
     yield `${separator}\n{"source": ${source}, "target": ${target}}`;
     separator = ',';
   }
@@ -127,7 +127,7 @@ function* writeNodeLink({ graph, communities }: GraphSource): Generator<string> 
 }
 
 /** Yields each edge once, as a pair of numeric node ids. */
-export function* edgesOf(graph: Graph): Generator<[source: number, target: number]> {
+export function* iterateEdges(graph: Graph): Generator<[source: number, target: number]> {
   const { nodeCount, offsets, neighbors } = graph;
   for (let node = 0; node < nodeCount; node++) {
     for (let edge = offsets[node]; edge < offsets[node + 1]; edge++) {

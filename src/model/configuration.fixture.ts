@@ -191,7 +191,9 @@ function fitting(
 ): HostConfiguration {
   const { protocol, interest } = behavior;
   const { aggregate, schedule, start } = configuration;
-  const aggregates = protocol.aggregates.filter((one) => interest === null || one !== 'mean');
+  const aggregates = protocol.aggregates.filter(
+    (aggregate) => interest === null || aggregate !== 'mean',
+  );
   return {
     ...configuration,
     aggregate: aggregates.includes(aggregate) ? aggregate : aggregates[0],

@@ -12,14 +12,14 @@
 export type { HostConfiguration, Until } from './configuration.ts';
 export {
   createFaults,
-  type Fate,
+  type DeliveryResult,
   type FaultsConfiguration,
   type RoundFaults,
 } from './faults/faults.ts';
 export type {
   Duration,
   FaultSettings,
-  Joining,
+  LateJoin,
   Outage,
   Partition,
   Selection,
@@ -27,27 +27,27 @@ export type {
 export type { Damage } from './faults/sum-balance.ts';
 export { AGGREGATES, type Aggregate, finalValue, spread } from './node/aggregate.ts';
 export { hasBalance } from './node/arrays.ts';
-export { createEnding } from './node/ending.ts';
 export { exchange, learn } from './node/exchange.ts';
 export type { Message } from './node/message.ts';
 export {
-  addParts,
-  type Beginning,
-  beginningOf,
+  computeProgress,
+  computeRunStart,
   countHolding,
   isOver,
-  type PlayedPart,
+  mergeRoundActivity,
+  type PartialRoundActivity,
   type Progress,
-  progressOf,
+  type RunStart,
 } from './node/progress.ts';
 export type {
   BehaviorOrigin,
   LearningOrigin,
 } from './node/settings.ts';
 export { RANDOM_START_MAXIMUM, type Start } from './node/start.ts';
+export { createStoppingRules } from './node/stopping-rules.ts';
 export { createChoice, pickOne, resetChoice } from './partners/choice.ts';
 export type { Learner } from './partners/learner.ts';
 export type { MemoryKind } from './partners/memory.ts';
 export type { Schedule } from './schedule/schedule.ts';
-export { mostTicks } from './schedule/ticks.ts';
+export { maxTicksPerRound } from './schedule/ticks.ts';
 export { createOrder } from './schedule/turns.ts';

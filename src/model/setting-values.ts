@@ -1,13 +1,13 @@
-import { wordsOf } from '../base/errors/index.ts';
+import { splitCamelCase } from '../base/errors/index.ts';
 import {
   appliesIn,
-  defaultOf,
-  modeOf,
-  numberOf,
+  inferMode,
+  resolveDefault,
   SETTINGS,
   type SettingName,
   type SimulationSpec,
   settingsWhere,
+  toNumericColumn,
 } from './settings.ts';
 
 /** Settings flattened to scalar values, keyed by column name: `fan_out`, `loss`, `crash_share`. */
@@ -17,13 +17,13 @@ export type SettingValues = Readonly<Record<string, number | string>>;
  * The settings to omit, because they are part of the graph or its start values, only select which runs are made, or do
  * not affect the runs.
  */
-const LEFT_OUT: readonly SettingName[] = [
+const OMITTED_SETTINGS: readonly SettingName[] = [
   ...(['orderNodes', 'connect', 'randomInitialization', 'seed', 'repetitions'] as const),
   ...(['visualize', 'simulationProperties', 'nodes', 'regions'] as const),
 ];
 /** The settings to include. Parameters are excluded because they belong to individual executions. */
-const PLAYED = settingsWhere(({ role }) => role !== 'parameter').filter(
-  ([name]) => !LEFT_OUT.includes(name),
+const INCLUDED_SETTINGS = settingsWhere(({ role }) => role !== 'parameter').filter(
+  ([name]) => !OMITTED_SETTINGS.includes(name),
 );
 
 /**
@@ -34,11 +34,13 @@ const PLAYED = settingsWhere(({ role }) => role !== 'parameter').filter(
  */
 export function settingValues(spec: Partial<SimulationSpec>): SettingValues {
   const isSource = spec.start === 'source' && spec.items !== 0;
-  const mode = modeOf(spec);
-  const values = PLAYED.filter(([, setting]) => appliesIn(setting, mode)).map(([name, setting]) => {
-    const value = spec[name] ?? setting.default;
-    return numberOf(name, setting, value) ?? [name, value];
-  });
+  const mode = inferMode(spec);
+  const values = INCLUDED_SETTINGS.filter(([, setting]) => appliesIn(setting, mode)).map(
+    ([name, setting]) => {
+      const value = spec[name] ?? setting.default;
+      return toNumericColumn(name, setting, value) ?? [name, value];
+    },
+  );
   const filled: Record<string, unknown> = {
     ...Object.fromEntries(values),
     source: isSource ? String(spec.source ?? 'random') : undefined,
@@ -53,31 +55,33 @@ export function settingValues(spec: Partial<SimulationSpec>): SettingValues {
   };
   const { faults: _, ...settings } = filled;
   return Object.fromEntries(
-    fieldsOf({ ...settings, ...spec.faults, loss: spec.faults?.loss ?? 0 }, ''),
+    flattenFields({ ...settings, ...spec.faults, loss: spec.faults?.loss ?? 0 }, ''),
   );
 }
 
 /** Returns the default of every setting that has one, in the format of `settingValues`. */
 export function defaultValues(): SettingValues {
   const values = settingsWhere(() => true)
-    .filter(([name]) => !LEFT_OUT.includes(name))
+    .filter(([name]) => !OMITTED_SETTINGS.includes(name))
     .map(([name, setting]) => {
-      const value = defaultOf(setting);
-      return numberOf(name, setting, value) ?? [name, value];
+      const value = resolveDefault(setting);
+      return toNumericColumn(name, setting, value) ?? [name, value];
     });
-  return Object.fromEntries(fieldsOf({ ...Object.fromEntries(values), loss: 0 }, ''));
+  return Object.fromEntries(flattenFields({ ...Object.fromEntries(values), loss: 0 }, ''));
 }
 
 /** The fault fields that hold either a number of rounds or a duration. */
 const TIMES = ['at', 'from', 'until', 'recover', 'mean', 'length', 'every', 'delay', 'over'];
 
-function fieldsOf(fields: object, prefix: string): [string, number | string][] {
+function flattenFields(fields: object, prefix: string): [string, number | string][] {
   return Object.entries(fields).flatMap(([field, value]): [string, number | string][] => {
-    const name = prefix + wordsOf(field, '_');
+    const name = prefix + splitCamelCase(field, '_');
     if (value === undefined) return [];
     if (Array.isArray(value)) return [[name, value.join(' ')]];
-    if (typeof value === 'object') return fieldsOf(value, `${name}_`);
-    const time = TIMES.includes(field) ? numberOf(name, { dimension: 'duration' }, value) : null;
+    if (typeof value === 'object') return flattenFields(value, `${name}_`);
+    const time = TIMES.includes(field)
+      ? toNumericColumn(name, { dimension: 'duration' }, value)
+      : null;
     return [time ?? [name, typeof value === 'number' ? value : String(value)]];
   });
 }

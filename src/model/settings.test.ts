@@ -3,7 +3,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { settingOptions } from '../apps/cli/flags/setting-flags.ts';
 import { simulate } from '../apps/library/index.ts';
-import { wordsOf } from '../base/errors/index.ts';
+import { splitCamelCase } from '../base/errors/index.ts';
 import { namesWhere, SETTINGS, settingsWhere, simulationSpec } from './settings.ts';
 
 const RING = '0 1\n1 2\n2 3\n3 0';
@@ -49,7 +49,7 @@ test('every setting has a flag with its name, its help and its default', () => {
   const { options } = settingOptions(new Command());
   const others = ['parameters', 'faults'];
   for (const name of namesWhere(({ flag }) => flag !== null)) {
-    const option = options.find(({ long }) => long === `--${wordsOf(name, '-')}`);
+    const option = options.find(({ long }) => long === `--${splitCamelCase(name, '-')}`);
     if (!others.includes(name)) assert.match(option.description, 'default: ', name);
   }
   const fanOut = options.find(({ long }) => long === '--fan-out');

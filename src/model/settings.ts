@@ -6,11 +6,11 @@
 
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { z } from 'zod';
-import { wordsOf } from '../base/errors/index.ts';
+import { splitCamelCase } from '../base/errors/index.ts';
 import { createSha256 } from '../base/runtime/sha256.ts';
 import { amountIn, amountProblem, withUnit } from '../base/schema/amount.ts';
-import { isList, mapOf, orOne } from '../base/schema/index.ts';
-import { amountOf, amountText, type Dimension } from '../base/schema/units.ts';
+import { createMapSchema, isList, orOne } from '../base/schema/index.ts';
+import { amountText, type Dimension, parseAmount } from '../base/schema/units.ts';
 import { CONNECT } from '../graph/generators/connect.ts';
 import { NODE_ORDERS } from '../graph/index.ts';
 import { MAX_NODE_TABLE_LENGTH, TOO_LONG } from '../graph/node-data/node-table.ts';
@@ -21,9 +21,9 @@ import { regionsSpec, SHIPPED_REGIONS } from './time/regions.ts';
 import {
   DEFAULT_ITEM_BYTES,
   DEFAULT_STREAMS,
-  LONGEST_TIME,
+  MAX_ITEMS,
+  MAX_TIME_MICROS,
   MAX_UPLOAD,
-  MOST_ITEMS,
   STREAMS,
   UPLINKS,
 } from './time/settings.ts';
@@ -57,7 +57,7 @@ export interface Setting {
   readonly modes?: readonly Mode[];
   /**
    * The dimension (duration, size or rate) of a setting whose values have a unit. Tables store such values as plain
-   * numbers; see `numberOf`.
+   * numbers; see `toNumericColumn`.
    */
   readonly dimension?: Dimension;
   /** The value that is equivalent to omitting the setting. Ids, manifests and rows leave this value out. */
@@ -73,7 +73,7 @@ export interface Setting {
    * Whether the setting is passed to the nodes as part of their behavior. With a non-default value, they then run in
    * the general loop.
    */
-  readonly isOfNodes?: true;
+  readonly isNodeSetting?: true;
   /** False if a simulation's id already covers the setting through its graphs or executions. */
   readonly isInId?: false;
   /**
@@ -92,7 +92,7 @@ export interface Setting {
    * If set, flags and studies accept only one value, and error messages give this reason. Default: they accept a list,
    * and every value is simulated.
    */
-  readonly whyOne?: string;
+  readonly singleValueReason?: string;
   /** False if studies do not have this field. */
   readonly isInStudy?: false;
   /** False if the library's `simulate` does not have this option. */
@@ -103,10 +103,10 @@ const text = z.string().max(1000);
 const list = <T extends z.ZodType>(item: T) => z.array(item).min(1).max(1000);
 const parameter = z.union([z.number(), text, z.boolean().transform(String)]);
 /** The maximum length of a label key: a prefix, a slash and a name. */
-const LONGEST_KEY = 317;
+const MAX_LABEL_KEY_LENGTH = 317;
 
 /** The maximum length of the `source` string. */
-export const LONGEST_SOURCE = 10_000;
+export const MAX_SOURCE_LENGTH = 10_000;
 
 /** Matches the file name of a table. */
 export const TABLE_FILE = /\.(csv|tsv|txt|md|xlsx|gz)$/i;
@@ -122,8 +122,8 @@ export function tableName(content: string): string {
 }
 
 const node = z.union(
-  [z.int().min(0), z.string().max(LONGEST_SOURCE)],
-  `it must be a node or a list of nodes, with at most ${LONGEST_SOURCE} characters`,
+  [z.int().min(0), z.string().max(MAX_SOURCE_LENGTH)],
+  `it must be a node or a list of nodes, with at most ${MAX_SOURCE_LENGTH} characters`,
 );
 /**
  * A list of nodes is converted to a JSON string, so that the field has the same type in manifests, rows and cluster
@@ -170,7 +170,7 @@ const TIME = ['exchanges', 'broadcasts'] as const;
 const TURNS = ['rounds', 'exchanges'] as const;
 const BROADCASTS = ['broadcasts'] as const;
 
-const TIMES = { least: 0, most: LONGEST_TIME };
+const TIMES = { least: 0, most: MAX_TIME_MICROS };
 const time = { schema: amountIn('duration', TIMES), dimension: 'duration', modes: TIME } as const;
 const positiveTime = { ...time, schema: amountIn('duration', { ...TIMES, least: 1 }) } as const;
 
@@ -178,16 +178,16 @@ const positiveTime = { ...time, schema: amountIn('duration', { ...TIMES, least: 
  * A duration or a range of durations is normalized to its canonical string. Any other string is left for the planner to
  * interpret.
  */
-const latency = withUnit((text, refuse) => {
-  if (text.trim() === '') return refuse('it is empty: use a duration, such as 50ms');
+const latency = withUnit((text, reject) => {
+  if (text.trim() === '') return reject('it is empty: use a duration, such as 50ms');
   if (!/^-?\.?\d/.test(text.trim()) || TABLE_FILE.test(text) || /[/\\]/.test(text)) return text;
   const ends = text.split('..');
   const problem = ends.map((end) => amountProblem(end, 'duration', TIMES)).find(Boolean);
   if (problem)
-    return refuse(ends.length > 1 ? `${problem}; write a range as 10ms..150ms` : problem);
-  const [low, high = low] = ends.map((end) => amountOf(end, 'duration')!);
+    return reject(ends.length > 1 ? `${problem}; write a range as 10ms..150ms` : problem);
+  const [low, high = low] = ends.map((end) => parseAmount(end, 'duration')!);
   if (ends.length > 2 || high < low) {
-    return refuse('a range must have two bounds with the lower bound first, such as 10ms..150ms');
+    return reject('a range must have two bounds with the lower bound first, such as 10ms..150ms');
   }
   return [...new Set([low, high])].map((end) => amountText(end, 'duration')).join('..');
 });
@@ -214,7 +214,7 @@ export const SETTINGS = {
     defaultText: `30, but 1 in a Simulation resource; ${LIVE_REPETITIONS} if live`,
     role: 'other',
     column: null,
-    whyOne:
+    singleValueReason:
       'a larger number of repetitions includes the runs of a smaller one, so use the largest number',
   },
   randomInitialization: {
@@ -232,7 +232,7 @@ export const SETTINGS = {
     role: 'other',
     modes: ROUNDS,
     column: null,
-    whyOne: 'pictures do not change the runs',
+    singleValueReason: 'pictures do not change the runs',
     isInStudy: false,
     isInLibrary: false,
   },
@@ -266,7 +266,9 @@ export const SETTINGS = {
     flag: 'side',
   },
   parameters: {
-    schema: mapOf(1000, z.union([...parameter.options, list(parameter)]), 100).default({}),
+    schema: createMapSchema(1000, z.union([...parameter.options, list(parameter)]), 100).default(
+      {},
+    ),
     help: 'parameters of a custom strategy or a broadcast protocol, by name: a value, or a list of values to sweep',
     role: 'parameter',
     isInId: false,
@@ -289,7 +291,7 @@ export const SETTINGS = {
     default: 1,
     role: 'compared',
     modes: TURNS,
-    isOfNodes: true,
+    isNodeSetting: true,
     flag: 'k',
   },
   interest: {
@@ -298,7 +300,7 @@ export const SETTINGS = {
     defaultText: 'never',
     role: 'compared',
     modes: ROUNDS,
-    isOfNodes: true,
+    isNodeSetting: true,
     text: (rule?: z.output<typeof interest>) =>
       rule === undefined ? 'never lost' : `${rule.after} ${rule.by} ${rule.k}`,
   },
@@ -442,7 +444,7 @@ export const SETTINGS = {
     modes: TIME,
     flag: null,
     column: null,
-    whyOne: 'to compare several tables, list their files in latency',
+    singleValueReason: 'to compare several tables, list their files in latency',
   },
   roundTrip: {
     schema: z.boolean(),
@@ -450,7 +452,7 @@ export const SETTINGS = {
     defaultText: 'inferred from the header, title or name, or else false',
     role: 'condition',
     modes: TIME,
-    whyOne: 'the latencies in a file are either one-way or round-trip times',
+    singleValueReason: 'the latencies in a file are either one-way or round-trip times',
   },
   latencyUnit: {
     schema: z.enum(['s', 'ms', 'us', 'ns']),
@@ -459,7 +461,7 @@ export const SETTINGS = {
     role: 'condition',
     modes: TIME,
     flag: 'unit',
-    whyOne: 'the latencies in a file have only one unit',
+    singleValueReason: 'the latencies in a file have only one unit',
   },
   latencyColumn: {
     schema: text.min(1),
@@ -468,7 +470,8 @@ export const SETTINGS = {
     role: 'other',
     modes: TIME,
     column: null,
-    whyOne: 'to compare edge attributes, list them in latency, as in edges:min,edges:max',
+    singleValueReason:
+      'to compare edge attributes, list them in latency, as in edges:min,edges:max',
   },
   jitter: {
     ...time,
@@ -511,7 +514,7 @@ export const SETTINGS = {
     modes: BROADCASTS,
   },
   items: {
-    schema: z.int().min(0).max(MOST_ITEMS),
+    schema: z.int().min(0).max(MAX_ITEMS),
     help: 'number of items that are published in a run; 0 only with a membership protocol',
     assumed: 20,
     defaultText: '20, or as many as fit into the duration; 0 with swim',
@@ -570,7 +573,7 @@ export const SETTINGS = {
     default: false,
     role: 'condition',
     modes: TIME,
-    whyOne: 'the results of a live simulation already show its prediction',
+    singleValueReason: 'the results of a live simulation already show its prediction',
     isInStudy: false,
     isInLibrary: false,
   },
@@ -584,17 +587,17 @@ export const SETTINGS = {
     role: 'other',
     modes: TIME,
     flag: null,
-    whyOne: 'each command is one measurement',
+    singleValueReason: 'each command is one measurement',
     isInStudy: false,
     isInLibrary: false,
   },
   simulationProperties: {
-    schema: mapOf(1000, text, 1000).default({}),
+    schema: createMapSchema(1000, text, 1000).default({}),
     help: 'additional properties of the simulation, copied into its results',
     role: 'other',
     flag: null,
     column: null,
-    whyOne: 'properties do not change the runs',
+    singleValueReason: 'properties do not change the runs',
     isInLibrary: false,
   },
 } as const satisfies Readonly<Record<string, Setting>>;
@@ -612,7 +615,9 @@ export type SettingValue<Name extends SettingName> = z.output<Table[Name]['schem
 
 /** Returns the name and declaration of each setting that satisfies `test`, in table order. */
 export function settingsWhere(test: (setting: Setting) => unknown): [SettingName, Setting][] {
-  return (Object.entries(SETTINGS) as [SettingName, Setting][]).filter(([, one]) => test(one));
+  return (Object.entries(SETTINGS) as [SettingName, Setting][]).filter(([, setting]) =>
+    test(setting),
+  );
 }
 
 /** Returns the names of the settings that satisfy `test`, in table order. */
@@ -629,7 +634,7 @@ export function isTimed(spec: Partial<SimulationSpec>): boolean {
 }
 
 /** Returns the mode in which a planned spec runs. */
-export function modeOf(spec: Partial<SimulationSpec>): Mode {
+export function inferMode(spec: Partial<SimulationSpec>): Mode {
   if (!isTimed(spec)) return 'rounds';
   return spec.period === undefined ? 'broadcasts' : 'exchanges';
 }
@@ -640,7 +645,7 @@ export function appliesIn({ modes }: Setting, mode: Mode): boolean {
 }
 
 /** The unit that tables use for each dimension, and the size of that unit in microseconds, bytes or bits per second. */
-const IN_TABLES = { duration: ['ms', 1e3], size: ['bytes', 1], rate: ['mbit', 1e6] } as const;
+const TABLE_UNITS = { duration: ['ms', 1e3], size: ['bytes', 1], rate: ['mbit', 1e6] } as const;
 
 /**
  * Converts a quantity with a unit to a column name and a number, such as `['jitter_ms', 5]`. Returns null if the value
@@ -648,25 +653,25 @@ const IN_TABLES = { duration: ['ms', 1e3], size: ['bytes', 1], rate: ['mbit', 1e
  *
  * @param name the name of the setting or field
  */
-export function numberOf(
+export function toNumericColumn(
   name: string,
   { dimension, column }: Pick<Setting, 'dimension' | 'column'>,
   value: unknown,
 ): [column: string, value: number] | null {
-  const amount = dimension && typeof value === 'string' ? amountOf(value, dimension) : null;
+  const amount = dimension && typeof value === 'string' ? parseAmount(value, dimension) : null;
   if (amount === null) return null;
-  const [unit, factor] = IN_TABLES[dimension!];
-  return [column ?? `${wordsOf(name, '_')}_${unit}`, amount / factor];
+  const [unit, factor] = TABLE_UNITS[dimension!];
+  return [column ?? `${splitCamelCase(name, '_')}_${unit}`, amount / factor];
 }
 
 /** Returns a setting's schema without its zod default. */
-export function valuesOf({ schema }: Setting): z.ZodType {
+export function unwrapSchema({ schema }: Setting): z.ZodType {
   return schema instanceof z.ZodDefault ? (schema.unwrap() as z.ZodType) : schema;
 }
 
 /** Returns whether a setting only accepts integers. */
 export function isInteger(setting: Setting): boolean {
-  const values = valuesOf(setting);
+  const values = unwrapSchema(setting);
   return values instanceof z.ZodNumber && values.isInt;
 }
 
@@ -674,13 +679,13 @@ export function isInteger(setting: Setting): boolean {
  * Returns the value that a setting has when it is omitted. Returns undefined if there is no default, or if the default
  * depends on other settings.
  */
-export function defaultOf({ schema, assumed, default: value }: Setting): unknown {
+export function resolveDefault({ schema, assumed, default: value }: Setting): unknown {
   return assumed ?? value ?? schema.safeParse(undefined).data;
 }
 
 /** Returns a setting's help text, followed by its default. */
-export function helpOf(setting: Setting): string {
-  const shown = setting.defaultText ?? describeValue(defaultOf(setting) ?? 'none');
+export function formatSettingHelp(setting: Setting): string {
+  const shown = setting.defaultText ?? describeValue(resolveDefault(setting) ?? 'none');
   return `${setting.help} (default: ${shown || 'none'})`;
 }
 
@@ -713,7 +718,9 @@ type Field<Schema extends z.ZodType> = Schema extends z.ZodDefault ? Schema : z.
 export const simulationSpec = z.strictObject({
   graphSelector: z
     .strictObject({
-      matchLabels: mapOf(LONGEST_KEY, text, 100).describe('the labels that a Graph must have'),
+      matchLabels: createMapSchema(MAX_LABEL_KEY_LENGTH, text, 100).describe(
+        'the labels that a Graph must have',
+      ),
     })
     .default({ matchLabels: {} })
     .describe(
@@ -723,7 +730,7 @@ export const simulationSpec = z.strictObject({
     settingsWhere(() => true).map(([name, setting]) => {
       const { schema, help } = setting;
       if (schema instanceof z.ZodDefault) return [name, schema.describe(help)];
-      return [name, schema.optional().describe(helpOf(setting))];
+      return [name, schema.optional().describe(formatSettingHelp(setting))];
     }),
   ) as { -readonly [Name in SettingName]: Field<Table[Name]['schema']> }),
 });
@@ -733,14 +740,14 @@ export type SimulationSpec = z.infer<typeof simulationSpec>;
 
 /** The settings that are passed to nodes. An omitted setting has its default, or null if it has no default. */
 export type NodeSettings = {
-  readonly [Name in NamesWith<{ isOfNodes: true }>]:
+  readonly [Name in NamesWith<{ isNodeSetting: true }>]:
     | SettingValue<Name>
     | (Table[Name] extends { default: unknown } ? never : null);
 };
 
 /** Extracts the settings that are passed to nodes from a spec. */
-export function nodeSettingsOf(spec: Partial<SimulationSpec>): NodeSettings {
-  const settings = settingsWhere(({ isOfNodes }) => isOfNodes);
+export function extractNodeSettings(spec: Partial<SimulationSpec>): NodeSettings {
+  const settings = settingsWhere(({ isNodeSetting }) => isNodeSetting);
   return Object.fromEntries(
     settings.map(([name, setting]) => [name, spec[name] ?? setting.default ?? null]),
   ) as NodeSettings;
@@ -749,7 +756,7 @@ export function nodeSettingsOf(spec: Partial<SimulationSpec>): NodeSettings {
 /** Returns a copy of a spec without the settings that equal their `default`. */
 export function withoutDefaults(spec: SimulationSpec): SimulationSpec {
   const shorter: Record<string, unknown> = { ...spec };
-  for (const [name, setting] of settingsWhere((one) => one.default !== undefined)) {
+  for (const [name, setting] of settingsWhere((candidate) => candidate.default !== undefined)) {
     if (JSON.stringify(spec[name]) === JSON.stringify(setting.default)) delete shorter[name];
   }
   return shorter as SimulationSpec;
@@ -759,7 +766,7 @@ export function withoutDefaults(spec: SimulationSpec): SimulationSpec {
  * Returns whether a spec sets a protocol or node setting that differs from the plain push-pull exchange. The spec's
  * defaults must already have been removed with `withoutDefaults`.
  */
-export function isBeyondPlain(spec: Partial<SimulationSpec>): boolean {
-  const names = ['protocol' as const, ...namesWhere(({ isOfNodes }) => isOfNodes)];
+export function hasNonDefaultBehavior(spec: Partial<SimulationSpec>): boolean {
+  const names = ['protocol' as const, ...namesWhere(({ isNodeSetting }) => isNodeSetting)];
   return names.some((name) => spec[name] !== undefined);
 }

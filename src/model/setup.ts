@@ -14,15 +14,15 @@ import type { Protocol, TimedProtocol } from './protocols/index.ts';
 import { parameterProblem } from './protocols/timed-parameters.ts';
 import { isTimedProtocol } from './protocols/timed-protocol.ts';
 import { SCHEDULES } from './schedule/schedule.ts';
-import { mostTicks } from './schedule/ticks.ts';
+import { maxTicksPerRound } from './schedule/ticks.ts';
 import { settingsWhere } from './settings.ts';
 import type { Strategy } from './strategies/index.ts';
-import { createLearnerOf } from './strategies/learner.ts';
-import { LONGEST_TIME, MOST_ITEMS, STREAMS, UPLINKS } from './time/settings.ts';
+import { createLearnerFactory } from './strategies/learner.ts';
+import { MAX_ITEMS, MAX_TIME_MICROS, STREAMS, UPLINKS } from './time/settings.ts';
 
 /**
- * Loads the protocol and strategy code that nodes run. Each environment has its own implementation: `createCodeOfPlan`
- * for the thread that planned the simulation, `codeOfFiles` for the other threads of that process, and `openCode` for
+ * Loads the protocol and strategy code that nodes run. Each environment has its own implementation: `createCodeFromPlan`
+ * for the thread that planned the simulation, `codeFromFiles` for the other threads of that process, and `openCode` for
  * other processes.
  */
 export interface NodeCode {
@@ -41,12 +41,12 @@ async function loadBehavior(origin: BehaviorOrigin, code: NodeCode): Promise<Beh
   const createLearner =
     learning === undefined
       ? null
-      : createLearnerOf(await code.loadStrategy(learning.strategy), learning);
+      : createLearnerFactory(await code.loadStrategy(learning.strategy), learning);
   return { ...settings, origin, protocol, createLearner };
 }
 
 /** Creates a `NodeCode` that returns the code that a plan has already loaded. */
-export function createCodeOfPlan(plan: {
+export function createCodeFromPlan(plan: {
   readonly protocol: { readonly protocol: Protocol | TimedProtocol };
   readonly algorithm: { readonly strategy: Strategy };
 }): NodeCode {
@@ -88,44 +88,47 @@ export async function loadSetup<Given extends Setup>(
 /**
  * Validates a received setup. The graph itself is not validated here; the code that built it is responsible for that.
  *
- * @param nameOf returns the sender's name for a field, for error messages
+ * @param formatPath returns the sender's name for a field, for error messages
  * @throws GossipError `input`, naming the invalid field
  */
 export function parseSetup(
   given: unknown,
-  nameOf = (path: readonly PropertyKey[]): string => path.join('.'),
+  formatPath = (path: readonly PropertyKey[]): string => path.join('.'),
 ): Setup {
   // Skip zod's JIT: every host runs this check once at startup, and compiling the schema would take longer than the
   // check.
   const { data, error } = setup.safeParse(given, { jitless: true });
   const [path, problem] =
-    data === undefined ? [error.issues[0].path, error.issues[0].message] : (mismatchOf(data) ?? []);
+    data === undefined
+      ? [error.issues[0].path, error.issues[0].message]
+      : (findMismatch(data) ?? []);
   if (problem === undefined) return data!;
   // zod's built-in messages are capitalized sentences, so separate them from the field name with a colon.
-  throw inputError(`${nameOf(path!) || 'setup'}${/^[A-Z]/.test(problem) ? ':' : ''} ${problem}`);
+  throw inputError(
+    `${formatPath(path!) || 'setup'}${/^[A-Z]/.test(problem) ? ':' : ''} ${problem}`,
+  );
 }
 
 /**
  * The maximum number of outages, and the maximum number of partitions. Hosts evaluate each fault for every node in
  * every round.
  */
-const MOST_FAULTS = 16;
+const MAX_FAULTS = 16;
 /**
  * The minimum scale of an outage's alternating up and down durations, in rounds. Shorter durations would need many
  * random draws per round.
  */
-const SHORTEST = 0.001;
+const MIN_DURATION_ROUNDS = 0.001;
 
 const count = z.int().min(0);
 const share = z.number('must be 0..1').min(0, 'must be 0..1').max(1, 'must be 0..1');
-const atLeast = (least: number) =>
-  z.number('must be finite').min(least, `must be at least ${least}`);
+const atLeast = (min: number) => z.number('must be finite').min(min, `must be at least ${min}`);
 const numbers = z.instanceof(Float64Array);
 const amounts = numbers.refine(areAmounts, 'must be finite and not negative');
 const degrees = numbers.refine((all) => all.every(Number.isFinite), 'must be finite');
 /** Validates the list as a whole, because zod would otherwise create one error message per item of a long list. */
 const counts = z.custom<number[]>(
-  (all) => Array.isArray(all) && all.every((one) => Number.isSafeInteger(one) && one >= 0),
+  (all) => Array.isArray(all) && all.every((item) => Number.isSafeInteger(item) && item >= 0),
   'must be a list of non-negative integers',
 );
 const word = <const Word extends string>(words: readonly Word[]) =>
@@ -133,10 +136,10 @@ const word = <const Word extends string>(words: readonly Word[]) =>
 const kind = <Kind extends string, Shape extends z.ZodRawShape>(name: Kind, shape: Shape) =>
   z.strictObject({ kind: z.literal(name), ...shape });
 /** Checks the length first, because zod would otherwise create one error message per item of a long list. */
-const few = <Item extends z.ZodType>(item: Item) =>
+const faultList = <Item extends z.ZodType>(item: Item) =>
   z
     .array(z.unknown())
-    .max(MOST_FAULTS, `must have at most ${MOST_FAULTS} entries`)
+    .max(MAX_FAULTS, `must have at most ${MAX_FAULTS} entries`)
     .pipe(z.array(item) as z.ZodType<z.output<Item>[], unknown[]>);
 
 const duration = (shortest: number) =>
@@ -155,15 +158,15 @@ const duration = (shortest: number) =>
     ],
     'is missing or unknown',
   );
-const pause = duration(SHORTEST);
+const pause = duration(MIN_DURATION_ROUNDS);
 const nodes = z.discriminatedUnion('kind', [
   kind('nodes', { nodes: counts }),
   kind('random', { count }),
 ]);
-const delay = count.max(LONGEST_TIME);
+const delay = count.max(MAX_TIME_MICROS);
 const faults = z.strictObject({
   loss: share,
-  outages: few(
+  outages: faultList(
     z.strictObject({
       nodes,
       first: duration(0),
@@ -175,7 +178,7 @@ const faults = z.strictObject({
       until: delay.optional(),
     }),
   ),
-  partitions: few(
+  partitions: faultList(
     z.strictObject({
       nodes,
       from: count,
@@ -200,10 +203,12 @@ const code = z.strictObject({
 const behavior = z.strictObject({
   protocol: code,
   ...Object.fromEntries(
-    settingsWhere(({ isOfNodes }) => isOfNodes).map(([name, { schema, default: value }]) => [
-      name,
-      value === undefined ? schema.nullable().default(null) : schema.default(value),
-    ]),
+    settingsWhere(({ isNodeSetting }) => isNodeSetting).map(
+      ([name, { schema, default: value }]) => [
+        name,
+        value === undefined ? schema.nullable().default(null) : schema.default(value),
+      ],
+    ),
   ),
   learning: z
     .strictObject({
@@ -248,7 +253,7 @@ const time = z.strictObject({
       protocol: code,
       parameters: z.record(z.string(), z.union([z.number(), z.boolean()])),
       counters: z.array(z.string()).optional(),
-      items: count.max(MOST_ITEMS),
+      items: count.max(MAX_ITEMS),
       interval: delay,
     }),
     kind('exchanges', { period: delay.min(1), isComplete: z.boolean() }),
@@ -304,7 +309,7 @@ function areAmounts(values: Float64Array): boolean {
 }
 
 /** Returns the path of the first setup field that is inconsistent with the graph, and a description of the problem. */
-function mismatchOf(given: Setup): [path: string[], problem: string] | undefined {
+function findMismatch(given: Setup): [path: string[], problem: string] | undefined {
   const { graph, weights, rates, start, faults, behavior } = given;
   const { nodeCount, neighbors } = graph;
   const { measures = {}, attributes = {}, edgeAttributes = {}, numbers } = behavior?.learning ?? {};
@@ -350,13 +355,20 @@ function mismatchOf(given: Setup): [path: string[], problem: string] | undefined
   }
   if (start.kind === 'source') {
     const { node = 0, nodes = [node] }: { node?: number; nodes?: number[] } = Object(start.source);
-    if (nodes.length === 0 || nodes.some((one) => one >= nodeCount) || start.count! > nodeCount) {
+    if (
+      nodes.length === 0 ||
+      nodes.some((source) => source >= nodeCount) ||
+      start.count! > nodeCount
+    ) {
       return [['start'], `must have sources among the nodes of the graph, which has ${nodeCount}`];
     }
   }
   const ticks = rates?.reduce((sum, rate) => sum + rate, 0) ?? 0;
-  if (ticks > mostTicks(graph)) {
-    return [['rates'], `add up to ${ticks}, but the limit for this graph is ${mostTicks(graph)}`];
+  if (ticks > maxTicksPerRound(graph)) {
+    return [
+      ['rates'],
+      `add up to ${ticks}, but the limit for this graph is ${maxTicksPerRound(graph)}`,
+    ];
   }
   for (const field of ['outages', 'partitions', 'slow', 'join'] as const) {
     const selections = [faults?.[field] ?? []]

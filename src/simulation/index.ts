@@ -7,33 +7,34 @@
  * finished run into objects and a row, and writes them to storage/ (a folder or S3). pictures/ draws the rounds of a
  * run.
  */
+
+export { createRunRecord, toConfiguredAlgorithm } from './record/create-record.ts';
 export {
   type Column,
   describeRuns,
-  firstColumnsOf,
+  listLeadingColumns,
   mergeColumns,
 } from './record/describe-runs.ts';
-export { createRoundsRecorder, type PlayedRun, type RecordedRun } from './record/history.ts';
+export { type CompletedRun, createRoundsRecorder, type RecordedRun } from './record/history.ts';
 export { createDrawer, type Drawer } from './record/pictures.ts';
-export { playedAlgorithm, recordOf } from './record/record-of.ts';
 export { type RecordedExecution, recordedExecution } from './record/recorded-execution.ts';
 export { createRecorder, readRow } from './record/recorder.ts';
-export { runsCsvOf } from './record/rows.ts';
+export { formatExportCsv } from './record/rows.ts';
 export { graphText, readCode } from './record/sources.ts';
-export { setupOf } from './run/interruptible-setup.ts';
-export { announceBetweenness, createMeasurer, type Measurer } from './run/measures.ts';
-export { type OnRound, playRun } from './run/players/play-run.ts';
-export { createPlayer, type Player, type RunSetup } from './run/players/player.ts';
+export { executeRun, type OnRound } from './run/executors/execute-run.ts';
+export { createExecutor, type Executor, type RunSetup } from './run/executors/executor.ts';
 export {
-  type RecordingPlayer,
+  type RecordingExecutor,
   type RecordingSetup,
   recordRounds,
-} from './run/players/recording-player.ts';
+} from './run/executors/recording-executor.ts';
+export { createInterruptibleSetup } from './run/interruptible-setup.ts';
+export { announceBetweenness, createMeasurer, type Measurer } from './run/measures.ts';
 export {
+  type CompletedSimulation,
   countRuns,
   type FinishedSimulation,
-  type PlayedSimulation,
-  playRows,
   runSimulations,
+  simulateRows,
 } from './run/run.ts';
-export { drawerOf } from './run/tasks.ts';
+export { openDrawer } from './run/tasks.ts';

@@ -6,10 +6,10 @@ import {
   type ConfigMap,
   connectKubernetes,
   EVENT,
+  getObjectKey,
   type Kind,
   KubernetesError,
   type KubernetesObject,
-  keyOf,
   NAMESPACE,
   openCluster,
   SECRET,
@@ -198,7 +198,7 @@ async function watches(): Promise<string[]> {
     await sleep(100);
   }
   const { items } = await cluster.list(CONFIG_MAP, namespace, { labels: { watched: 'yes' } });
-  const there = JSON.stringify(items.map((item) => [keyOf(item), item.data?.x]).sort());
+  const there = JSON.stringify(items.map((item) => [getObjectKey(item), item.data?.x]).sort());
   const known = () =>
     JSON.stringify([...watched.objects].map(([key, { data }]) => [key, data?.x]).sort());
   for (let attempt = 0; attempt < 1200 && known() !== there; attempt++) await sleep(100);

@@ -7,7 +7,7 @@ import { promisify } from 'node:util';
 import {
   CONFIG_MAP,
   connectKubernetes,
-  keyOf,
+  getObjectKey,
   openCluster,
   watchAll,
 } from '../../../src/cluster/kubernetes/api/index.ts';
@@ -74,7 +74,7 @@ async function away(seconds: number): Promise<string[]> {
   if (unanswered() === before) wrong.push('no write met the outage');
   await until(leads);
   const { items } = await cluster.list(CONFIG_MAP, null, { labels });
-  const there = JSON.stringify(items.map((item) => [keyOf(item), item.data?.x]).sort());
+  const there = JSON.stringify(items.map((item) => [getObjectKey(item), item.data?.x]).sort());
   const known = () =>
     JSON.stringify([...watched.objects].map(([key, { data }]) => [key, data?.x]).sort());
   await until(() => known() === there);

@@ -19,7 +19,9 @@ createServer({ cert, key }, async (request, response) => {
 
 function admit({ metadata: { labels = {} }, spec: { securityContext: own, containers } }) {
   const fsGroup = own.fsGroup ?? FIRST;
-  const users = containers.map((one) => one.securityContext?.runAsUser ?? own.runAsUser ?? FIRST);
+  const users = containers.map(
+    (container) => container.securityContext?.runAsUser ?? own.runAsUser ?? FIRST,
+  );
   if (fsGroup !== FIRST || users.some((user) => user < FIRST || user >= FIRST + RANGE)) {
     const message = `runAsUser ${users} or fsGroup ${fsGroup} is not allowed`;
     return { allowed: false, status: { message } };

@@ -12,7 +12,7 @@ export interface Cost {
 
 const MEBIBYTE = 2 ** 20;
 /** Number of request kinds that are named. */
-const MOST_NAMED = 12;
+const MAX_NAMED = 12;
 
 /** Measures the cost of an action, including the cost of the measurement. */
 export async function costOf(action: () => Promise<unknown>): Promise<Cost> {
@@ -42,8 +42,8 @@ export function tell(what: string, { seconds, everybody, operator, cpu, stored }
 
 function named(counts: ReadonlyMap<string, number>): string {
   const all = [...counts].map(([key, count]) => `${count} ${key}`);
-  const more = all.length > MOST_NAMED ? ` and ${all.length - MOST_NAMED} more kinds` : '';
-  return all.slice(0, MOST_NAMED).join(', ') + more;
+  const more = all.length > MAX_NAMED ? ` and ${all.length - MAX_NAMED} more kinds` : '';
+  return all.slice(0, MAX_NAMED).join(', ') + more;
 }
 
 /** Returns bytes in a readable unit. */

@@ -42,7 +42,7 @@ const SHARED = 50;
 /** Memory to keep free, in bytes: for the runner, for shared processes, and for the rest of the machine. */
 const RESERVE = 5 * 2 ** 30;
 /** Maximum number of processes. With more, two cores cannot schedule all of them within the deadlines of calls. */
-const MOST_ALONE = 250;
+const MAX_ALONE = 250;
 const STARTED_AT_ONCE = 8;
 const GIBIBYTE = 2 ** 30;
 
@@ -52,7 +52,7 @@ const GIBIBYTE = 2 ** 30;
 export async function startHosts({ places, graph, token, log }: HostsToStart): Promise<number[]> {
   const room = freeMemory() - RESERVE;
   const each = hostBytes(graph, 1);
-  const alone = Math.max(1, Math.min(places.length, MOST_ALONE, Math.floor(room / each)));
+  const alone = Math.max(1, Math.min(places.length, MAX_ALONE, Math.floor(room / each)));
   const options = nodeOptions(hostResources(graph).limits.memory);
   const commands = [
     ...places.slice(0, alone).map((place) => ({ ...place, args: likeAPod(place), options })),

@@ -3,9 +3,9 @@ import type { Page } from 'playwright-core';
 import type { Stage } from '../stage.ts';
 
 /** Maximum number of transferred bytes, with compression. */
-const MOST = 300_000;
+const MAX = 300_000;
 /** Maximum cumulative layout shift: half of what https://web.dev/articles/cls calls good. */
-const MOST_SHIFT = 0.05;
+const MAX_SHIFT = 0.05;
 
 export async function firstView({ browser, url }: Stage): Promise<string[]> {
   const context = await browser.newContext();
@@ -36,8 +36,8 @@ export async function firstView({ browser, url }: Stage): Promise<string[]> {
     await page.locator('.film a').first().waitFor();
     const shift = await layoutShift(page);
     console.log(`      its layout shift is ${shift.toFixed(3)}`);
-    if (shift > MOST_SHIFT) wrong.push(`a layout shift of ${shift}: at most ${MOST_SHIFT}`);
-    if (bytes === 0 || bytes > MOST) wrong.push(`${bytes} bytes: at most ${MOST}`);
+    if (shift > MAX_SHIFT) wrong.push(`a layout shift of ${shift}: at most ${MAX_SHIFT}`);
+    if (bytes === 0 || bytes > MAX) wrong.push(`${bytes} bytes: at most ${MAX}`);
     if ((await Promise.all(scripts)).some((script) => script.includes('ZodError')))
       wrong.push('it loads zod, 26 kB: a view imports the table of settings, perhaps by an index');
     if (`${[...hosts]}` !== new URL(url).host) wrong.push(`it sends requests to ${[...hosts]}`);

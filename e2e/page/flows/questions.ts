@@ -7,7 +7,7 @@ import { serve } from '../served.ts';
 import { gossip, inTab, type Stage } from '../stage.ts';
 
 /** Maximum number of bytes of the worker, with compression. */
-const MOST_WORKER = 200_000;
+const MAX_WORKER = 200_000;
 
 /** By keyboard alone, and without the token that starting a simulation needs. */
 export async function crashQuestion(stage: Stage): Promise<string[]> {
@@ -64,7 +64,7 @@ export function broadcastQuestion(stage: Stage): Promise<string[]> {
     });
     const bytes = Number(sent.headers.get('content-length'));
     console.log(`      the worker has ${(bytes / 1000).toFixed(0)} kB`);
-    if (bytes === 0 || bytes > MOST_WORKER) wrong.push(`${bytes} bytes: at most ${MOST_WORKER}`);
+    if (bytes === 0 || bytes > MAX_WORKER) wrong.push(`${bytes} bytes: at most ${MAX_WORKER}`);
 
     await page.getByLabel('Protocol of the second picture').selectOption('Plumtree');
     await page.locator('.timed-stage').getByRole('heading', { name: 'Plumtree' }).waitFor();

@@ -7,7 +7,7 @@ import { gossip } from '../stage.ts';
 import { openTab } from '../tab.ts';
 import { timeTasks } from './script.ts';
 
-const [FRAMES, LEAST_FLYING] = [100, 5000];
+const [FRAMES, MIN_FLYING] = [100, 5000];
 
 /** Plays a protocol on 1,000 nodes, and describes its frames with just over 5,000 messages in flight, and with more. */
 export async function timeFrames(
@@ -26,11 +26,9 @@ export async function timeFrames(
   const all = spread(0, length);
   const counts = await show(page, all);
   const texts: string[] = [];
-  for (const most of [1.4 * LEAST_FLYING, Infinity]) {
-    const first = counts.findIndex((count) => count >= LEAST_FLYING);
-    const end = counts.findIndex(
-      (count, at) => at > first && (count > most || count < LEAST_FLYING),
-    );
+  for (const most of [1.4 * MIN_FLYING, Infinity]) {
+    const first = counts.findIndex((count) => count >= MIN_FLYING);
+    const end = counts.findIndex((count, at) => at > first && (count > most || count < MIN_FLYING));
     let flying: number[] = [];
     const { scripts, all: tasks } = await timeTasks(page, async () => {
       flying = await show(page, spread(all[first], all.at(end)!));

@@ -77,16 +77,16 @@ export interface Note {
 /** A sentence, or a falsy value if the sentence does not apply. */
 type Text = string | false | null | undefined;
 
-function notesAt(level: Note['level']) {
+function createNoteFactory(level: Note['level']) {
   return (id: string, ...texts: readonly Text[]): Note[] =>
     texts.flatMap((text) => (text ? [{ id, level, text }] : []));
 }
 
 /** Note factories, one per level. Each returns a note for every text that is not falsy. */
-export const warnings = notesAt('warning');
-export const context = notesAt('context');
-export const findings = notesAt('finding');
-export const explanations = notesAt('explanation');
+export const warnings = createNoteFactory('warning');
+export const context = createNoteFactory('context');
+export const findings = createNoteFactory('finding');
+export const explanations = createNoteFactory('explanation');
 
 const MAX_HEADLINE_SENTENCES = 2;
 
@@ -107,20 +107,23 @@ export function createAnswer(
   const rest = [...conclusions, ...notes];
   // If the same sentence is both a warning and an explanation, keep the warning, because explanations can be hidden.
   const distinct = [...Map.groupBy(rest, ({ text }) => text).values()].map(
-    (same) => same.find(({ level }) => level !== 'explanation') ?? same[0],
+    (duplicates) => duplicates.find(({ level }) => level !== 'explanation') ?? duplicates[0],
   );
   return { headline, tables, notes: distinct.filter(({ text }) => !headline.includes(text)) };
 }
 
 /** Returns the texts of the notes with the given levels, grouped in the order of `levels`. */
-export function notesOf({ notes }: Pick<Answer, 'notes'>, ...levels: Note['level'][]): string[] {
+export function listNoteTexts(
+  { notes }: Pick<Answer, 'notes'>,
+  ...levels: Note['level'][]
+): string[] {
   return levels.flatMap((wanted) =>
     notes.filter(({ level }) => level === wanted).map(({ text }) => text),
   );
 }
 
 /** Returns the caption sentences for the given tables of an answer: context notes, explanations and column definitions. */
-export function captionOf(answer: Answer, tables = answer.tables): string[] {
+export function buildCaption(answer: Answer, tables = answer.tables): string[] {
   const definitions = tables.flatMap(({ columns }) =>
     columns.flatMap(({ definition }) => definition ?? []),
   );
@@ -129,18 +132,18 @@ export function captionOf(answer: Answer, tables = answer.tables): string[] {
   const notes = answer.notes.filter(
     ({ id, level }) => level !== 'context' || !explained.includes(id),
   );
-  return [...new Set([...notesOf({ notes }, 'context', 'explanation'), ...definitions])];
+  return [...new Set([...listNoteTexts({ notes }, 'context', 'explanation'), ...definitions])];
 }
 
 /** A column together with the function that computes its cell for a row. */
-export interface ColumnOf<Row> extends Column {
+export interface ColumnSpec<Row> extends Column {
   cell(row: Row): Cell;
 }
 
 /** Creates a table. */
 export function createTable<Row>(
   title: string,
-  columns: readonly ColumnOf<Row>[],
+  columns: readonly ColumnSpec<Row>[],
   rows: readonly Row[],
 ): Table {
   return {

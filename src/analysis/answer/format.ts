@@ -31,7 +31,7 @@ export interface Notation {
 }
 
 /** Chooses the unit and precision for a value. Values with a unit get three digits. */
-export function notationOf(value: number, { dimension, decimals = 2 }: Quantity): Notation {
+export function chooseNotation(value: number, { dimension, decimals = 2 }: Quantity): Notation {
   if (dimension === 'share') return { digits: percentDigits, symbol: ' %' };
   if (dimension === 'event rate') return { digits: (rate) => rateDigits(rate), symbol: '' };
   const symbols = SYMBOLS[dimension];
@@ -107,7 +107,7 @@ export function numberCell(
   interval: Interval | null = null,
   remarks: readonly string[] = [],
 ): Cell {
-  const { digits, symbol } = notationOf(value, quantity);
+  const { digits, symbol } = chooseNotation(value, quantity);
   const number = `${digits(value)}${symbol}`;
   if (interval === null) return textCell(number, remarks, value);
   const { low, high } = interval;
@@ -121,7 +121,7 @@ export function numberCell(
     quantity.dimension === 'event rate'
       ? `${value === 0 ? 'at most' : `${digits(low)} to`} ${rateDigits(high, true)}`
       : `${digits(low)} to ${digits(high)}`;
-  const range = isAlike(interval) ? ALIKE : ends;
+  const range = isZeroWidth(interval) ? ALL_EQUAL_TEXT : ends;
   return { ...textCell(number, [range, ...remarks], value), interval: { low, high } };
 }
 
@@ -134,10 +134,10 @@ export function rangeCell({ low, high }: Interval, quantity: Quantity = PLAIN): 
 export const SAME_RUNS = 'identical runs';
 
 /** Shown instead of an interval if all values are equal. */
-export const ALIKE = 'all alike';
+export const ALL_EQUAL_TEXT = 'all alike';
 
 /** Checks whether an interval has zero width, up to rounding errors, which means that all underlying values are equal. */
-export function isAlike(interval?: Interval | null): boolean {
+export function isZeroWidth(interval?: Interval | null): boolean {
   return !!interval && interval.high - interval.low <= 1e-12 * Math.abs(interval.high);
 }
 
@@ -167,7 +167,7 @@ export function probabilityText(probability: number | null): string {
 }
 
 /** Formats an estimated number of runs, rounded up to two significant digits: "about 210". */
-export function aboutRuns(runs: number): string {
+export function formatApproximateCount(runs: number): string {
   const step = 10 ** Math.max(0, Math.floor(Math.log10(runs)) - 1);
   return `about ${(Math.ceil(runs / step) * step).toLocaleString('en-US')}`;
 }
@@ -181,11 +181,11 @@ export function rangeText(counts: readonly number[]): string {
 /** The unit of a setting's numbers. */
 export type Unit = 'ms' | 'bytes' | 'Mbit';
 
-const OF_SETTINGS = { ms: [1e3, 'duration'], bytes: [1, 'size'], Mbit: [1e6, 'rate'] } as const;
+const SETTING_UNITS = { ms: [1e3, 'duration'], bytes: [1, 'size'], Mbit: [1e6, 'rate'] } as const;
 
 /** Formats the value of a setting as users write it: "700ms", "128KiB". */
 export function settingAmount(value: number, unit: Unit): string {
-  const [factor, dimension] = OF_SETTINGS[unit];
+  const [factor, dimension] = SETTING_UNITS[unit];
   return amountText(Math.round(value * factor), dimension);
 }
 
@@ -198,7 +198,7 @@ export function listText(names: readonly string[]): string {
 }
 
 /** Returns "a, b or c". */
-export function anyOf(values: readonly (string | number)[]): string {
+export function joinWithOr(values: readonly (string | number)[]): string {
   return [values.slice(0, -1).join(', '), values.at(-1)].filter(Boolean).join(' or ');
 }
 

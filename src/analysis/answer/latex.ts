@@ -1,10 +1,10 @@
 /** Renders answers as LaTeX that a paper can include unchanged. */
 import {
   type Answer,
+  buildCaption,
   type Cell,
   type Column,
-  captionOf,
-  notesOf,
+  listNoteTexts,
   selectColumns,
   type Table,
 } from './answer.ts';
@@ -22,10 +22,13 @@ const MAX_LABEL_LENGTH = 14;
  * become LaTeX comments.
  */
 export function renderLatex(answer: Answer): string {
-  const conclusions = [...answer.headline, ...notesOf(answer, 'finding')];
+  const conclusions = [...answer.headline, ...listNoteTexts(answer, 'finding')];
   const floats = answer.tables.flatMap((whole) => {
     const table = selectColumns(whole, ({ priority }) => priority <= LOWEST_PRIORITY);
-    return floatsOf(table, [...captionOf(answer, [table]), ...notesOf(answer, 'warning')]);
+    return renderFloats(table, [
+      ...buildCaption(answer, [table]),
+      ...listNoteTexts(answer, 'warning'),
+    ]);
   });
   const blocks = [
     String.raw`% Needs \usepackage{booktabs,tabularx}.`,
@@ -44,13 +47,13 @@ export function latexCaption(title: string, sentences?: readonly string[]): stri
 }
 
 /** Renders a table as LaTeX floats, one per page. */
-function floatsOf({ title, columns, rows }: Table, caption: readonly string[]): string[] {
+function renderFloats({ title, columns, rows }: Table, caption: readonly string[]): string[] {
   const pages = Math.ceil((2 * rows.length) / MAX_LINES);
-  const each = Math.ceil(rows.length / pages);
+  const rowsPerPage = Math.ceil(rows.length / pages);
   return Array.from({ length: pages }, (_, page) =>
     floatText(
       columns,
-      rows.slice(page * each, (page + 1) * each),
+      rows.slice(page * rowsPerPage, (page + 1) * rowsPerPage),
       page === 0 ? latexCaption(title, caption) : latexCaption(`${title}, continued`),
     ),
   );
@@ -94,7 +97,7 @@ function cellText({ text, lines: [value, ...details] }: Cell, { type }: Column):
   return `\\begin{tabular}[t]{@{}${type === 'number' ? 'r' : 'l'}@{}}${escaped(value)}${below}\\\\[2pt]\\end{tabular}`;
 }
 
-const SIGNS: Readonly<Record<string, string>> = {
+const LATEX_ESCAPES: Readonly<Record<string, string>> = {
   '\\': String.raw`\textbackslash{}`,
   '~': String.raw`\textasciitilde{}`,
   '^': String.raw`\textasciicircum{}`,
@@ -112,5 +115,5 @@ function escaped(text: string): string {
   return text
     .replace(/\s+/g, ' ')
     .replace(/(?<=^|[ (])"/g, '``')
-    .replace(/[\\~^<>"±≥#$%&_{}]/g, (sign) => SIGNS[sign] ?? `\\${sign}`);
+    .replace(/[\\~^<>"±≥#$%&_{}]/g, (sign) => LATEX_ESCAPES[sign] ?? `\\${sign}`);
 }

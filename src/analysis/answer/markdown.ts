@@ -1,17 +1,24 @@
 /** Renders answers as GitHub-flavored Markdown. */
-import { type Answer, captionOf, headText, notesOf, numericColumns, type Table } from './answer.ts';
+import {
+  type Answer,
+  buildCaption,
+  headText,
+  listNoteTexts,
+  numericColumns,
+  type Table,
+} from './answer.ts';
 
 /** Returns a whole answer, with its findings and explanations. */
 export function renderMarkdown(answer: Answer): string {
   const paragraph = (sentences: readonly string[]) => sentences.map(markdownText).join(' ');
   const blocks = [
     paragraph(answer.headline),
-    paragraph(notesOf(answer, 'finding')),
+    paragraph(listNoteTexts(answer, 'finding')),
     ...answer.tables.map(markdownTable),
-    notesOf(answer, 'warning')
+    listNoteTexts(answer, 'warning')
       .map((text) => `- ${markdownText(text)}`)
       .join('\n'),
-    paragraph(captionOf(answer)),
+    paragraph(buildCaption(answer)),
   ];
   return `${blocks.filter(Boolean).join('\n\n')}\n`;
 }

@@ -1,33 +1,39 @@
 /** For tests: the parts of the answers of a comparison, as plain texts. */
-import { captionOf as captionOfAnswer, headText, notesOf } from '../answer/answer.ts';
+import { buildCaption as captionOfAnswer, headText, listNoteTexts } from '../answer/answer.ts';
 import { renderLatex } from '../answer/latex.ts';
 import { renderMarkdown } from '../answer/markdown.ts';
 import { timedAnswer } from './answers/summary.ts';
-import { answersOf } from './index.ts';
+import { createComparisonAnswers } from './index.ts';
 import { timedRows } from './timed-rows.ts';
 
 /** The headline, followed by the further findings. */
 export const conclusionsOf = (comparison) =>
-  answersOf(comparison).flatMap((answer) => [...answer.headline, ...notesOf(answer, 'finding')]);
+  createComparisonAnswers(comparison).flatMap((answer) => [
+    ...answer.headline,
+    ...listNoteTexts(answer, 'finding'),
+  ]);
 
-export const headlineOf = (comparison) => answersOf(comparison).flatMap(({ headline }) => headline);
+export const headlineOf = (comparison) =>
+  createComparisonAnswers(comparison).flatMap(({ headline }) => headline);
 
 export const warningsOf = (comparison) =>
-  answersOf(comparison).flatMap((answer) => notesOf(answer, 'warning'));
+  createComparisonAnswers(comparison).flatMap((answer) => listNoteTexts(answer, 'warning'));
 
 /** All that is said besides the explanations, as one text. */
 export const saidOf = (comparison) =>
   [...conclusionsOf(comparison), ...warningsOf(comparison)].join(' ');
 
 export const captionOf = (comparison) =>
-  answersOf(comparison).flatMap((answer) => captionOfAnswer(answer));
+  createComparisonAnswers(comparison).flatMap((answer) => captionOfAnswer(answer));
 
 export const tablesOf = (comparison) =>
-  answersOf(comparison).flatMap(({ tables }) => tables.map(textTable));
+  createComparisonAnswers(comparison).flatMap(({ tables }) => tables.map(textTable));
 
-export const latexOf = (comparison) => answersOf(comparison).map(renderLatex).join('\n');
+export const latexOf = (comparison) =>
+  createComparisonAnswers(comparison).map(renderLatex).join('\n');
 
-export const markdownOf = (comparison) => answersOf(comparison).map(renderMarkdown).join('\n');
+export const markdownOf = (comparison) =>
+  createComparisonAnswers(comparison).map(renderMarkdown).join('\n');
 
 /** The table of `gossip run` for timed samples, and all that it says. */
 export function summaryOf(samples) {

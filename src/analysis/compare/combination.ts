@@ -1,5 +1,5 @@
 /** The identity of a comparison row, apart from its graph, its conditions and its seed. */
-import { wordsOf } from '../../base/errors/index.ts';
+import { splitCamelCase } from '../../base/errors/index.ts';
 import type { SettingValues } from '../../model/setting-values.ts';
 import {
   appliesIn,
@@ -31,7 +31,7 @@ const COMPARED = settingsWhere(({ role }) => role === 'compared');
 const OTHERS = settingsWhere(({ role }) => role === 'other').map(([name]) => name);
 
 /** Returns a key that is equal for rows that differ at most in their graph, their conditions and their seed. */
-export function combinationOf(row: Combination): string {
+export function combinationKey(row: Combination): string {
   if (row.name !== undefined) return row.name;
   return JSON.stringify([row.algorithm, row.parameters, row.behavior, otherSettings(row)]);
 }
@@ -47,18 +47,18 @@ export function subjectOf(
 /** Returns the settings that are neither conditions nor behavior, such as `communities`, by readable name. */
 function otherSettings({ settings }: Combination): [name: string, value: string][] {
   return OTHERS.flatMap((name): [string, string][] => {
-    const value = settings[wordsOf(name, '_')];
-    return value === undefined ? [] : [[wordsOf(name, ' '), String(value)]];
+    const value = settings[splitCamelCase(name, '_')];
+    return value === undefined ? [] : [[splitCamelCase(name, ' '), String(value)]];
   });
 }
 
 /** Returns the compared settings of a spec, with defaults filled in. */
 export function behaviorTexts(spec: Partial<SimulationSpec>): BehaviorTexts {
   const shown = COMPARED.filter(
-    ([name, one]) => appliesIn(one, 'rounds') || spec[name] !== undefined,
+    ([name, setting]) => appliesIn(setting, 'rounds') || spec[name] !== undefined,
   );
   return Object.fromEntries(
-    shown.map(([name, setting]) => [wordsOf(name, '-'), settingText(setting, spec[name])]),
+    shown.map(([name, setting]) => [splitCamelCase(name, '-'), settingText(setting, spec[name])]),
   );
 }
 
@@ -70,5 +70,7 @@ export const PLAIN_TEXTS = behaviorTexts({});
  * from the number of rounds.
  */
 export function isPlain(behavior: BehaviorTexts): boolean {
-  return Object.entries(PLAIN_TEXTS).every(([name, usual]) => behavior[name] === usual);
+  return Object.entries(PLAIN_TEXTS).every(
+    ([name, defaultValue]) => behavior[name] === defaultValue,
+  );
 }

@@ -1,7 +1,18 @@
-import { FEWEST_FOR_INTERVAL, runsNeeded, standardDeviation } from '../../base/statistics/index.ts';
+import {
+  MIN_VALUES_FOR_INTERVAL,
+  runsNeeded,
+  standardDeviation,
+} from '../../base/statistics/index.ts';
 import type { OutcomeName } from '../../simulation/record/outcomes.ts';
 import type { Conditions } from './conditions.ts';
-import { type Contrast, leadersOf, levelOf, meansOf, type Ranks, ranksOf } from './contrast.ts';
+import {
+  bonferroniLevel,
+  type Contrast,
+  computeMeans,
+  computeRanks,
+  findLeaders,
+  type Ranks,
+} from './contrast.ts';
 import type { SampleGroup } from './groups.ts';
 import { kindOf } from './kinds/index.ts';
 import type { MainOutcomes } from './kinds/main-outcomes.ts';
@@ -68,25 +79,25 @@ export function compareOnGraph(group: SampleGroup): ComparedGraph {
   const { conditions, outcome, main, members, isComparable, comparisons } = group;
   const tested = members.filter(
     ({ mean, sample, objection }) =>
-      isComparable && !objection && mean !== null && sample.runs.length >= FEWEST_FOR_INTERVAL,
+      isComparable && !objection && mean !== null && sample.runs.length >= MIN_VALUES_FOR_INTERVAL,
   );
-  const level = levelOf(comparisons);
-  const meansAt = (one: number, other: number) =>
-    meansOf(tested[one].sample, tested[other].sample, outcome)!;
+  const level = bonferroniLevel(comparisons);
+  const meansAt = (first: number, other: number) =>
+    computeMeans(tested[first].sample, tested[other].sample, outcome)!;
   const { testDifference } = kindOf(members[0].sample);
-  const isBetter = tableOf(
+  const isBetter = precomputePairs(
     tested.length,
-    (one, other) => (testDifference(meansAt(one, other)) ?? 1) < level,
+    (first, other) => (testDifference(meansAt(first, other)) ?? 1) < level,
   );
-  const ranks = ranksOf(tested.length, isBetter);
+  const ranks = computeRanks(tested.length, isBetter);
   const rows = members.map((member): ComparedRow => {
-    const { runs, conditions: own, ...identity } = member.sample;
+    const { runs, conditions: sampleConditions, ...identity } = member.sample;
     const rounds = member.summary.lowerBound !== null ? runs.map(roundsOf) : [];
     const deviation = standardDeviation(rounds);
     const isBaseline = member.baseline === member.sample;
     return {
       ...identity,
-      graph: identity.graph ?? own.graph,
+      graph: identity.graph ?? sampleConditions.graph,
       ...member.summary,
       rounds: rounds.map((count) => (Number.isFinite(count) ? count : null)),
       deviation: Number.isFinite(deviation) ? deviation : null,
@@ -98,28 +109,28 @@ export function compareOnGraph(group: SampleGroup): ComparedGraph {
     };
   });
   const all = [...tested.keys()];
-  const best = leadersOf(all, isBetter);
+  const best = findLeaders(all, isBetter);
   const simple = all.filter((index) => tested[index].sample.knows === 'nothing');
   const needed = best
     .slice(1)
     .flatMap((index) => runsNeeded(meansAt(index, best[0]), NOTABLE_DIFFERENCE, level) ?? []);
-  const placeOf = (index: number) => members.indexOf(tested[index]);
+  const toRowIndex = (index: number) => members.indexOf(tested[index]);
   return {
     conditions,
     rankedBy: outcome.name,
     ...(main && { main }),
     rows: isComparable ? rows : rows.sort(byReach),
-    fastest: best.map(placeOf),
-    fastestKnowingNothing: leadersOf(simple, isBetter).map(placeOf),
+    fastest: best.map(toRowIndex),
+    fastestKnowingNothing: findLeaders(simple, isBetter).map(toRowIndex),
     comparisons,
     runsForDifference: needed.length === 0 ? null : Math.max(...needed),
   };
 }
 
 /** Precomputes `answer` for every pair of indices, because each call is expensive. Returns a lookup function. */
-function tableOf(count: number, answer: (one: number, other: number) => boolean) {
-  const rows = Array.from({ length: count }, (_, one) =>
-    Array.from({ length: count }, (_, other) => one < other && answer(one, other)),
+function precomputePairs(count: number, answer: (first: number, other: number) => boolean) {
+  const rows = Array.from({ length: count }, (_, first) =>
+    Array.from({ length: count }, (_, other) => first < other && answer(first, other)),
   );
-  return (one: number, other: number) => rows[one][other];
+  return (first: number, other: number) => rows[first][other];
 }

@@ -1,12 +1,12 @@
 import {
-  FEWEST_FOR_INTERVAL,
   type Interval,
+  MIN_VALUES_FOR_INTERVAL,
   mean,
   meanProbability,
   sameRatioProbability,
 } from '../../base/statistics/index.ts';
-import { type Combination, combinationOf } from './combination.ts';
-import { levelOf, type Ranks, ranksOf, ratioOverGraphs } from './contrast.ts';
+import { type Combination, combinationKey } from './combination.ts';
+import { bonferroniLevel, computeRanks, type Ranks, ratioOverGraphs } from './contrast.ts';
 import type { GroupMember, SampleGroup } from './groups.ts';
 import { kindOf } from './kinds/index.ts';
 import type { Sample } from './samples.ts';
@@ -57,26 +57,27 @@ export function compareOverGraphs(
   groups: readonly SampleGroup[],
   graphs: readonly number[],
 ): ComparedSeries | null {
-  const some = graphs.map((graph) => groups[graph]);
-  const sign = some[0].outcome.lessIsBetter ? 1 : -1;
-  const candidates = [...Map.groupBy(some.flatMap(distinct), keyOf).values()]
+  const subset = graphs.map((graph) => groups[graph]);
+  const sign = subset[0].outcome.lessIsBetter ? 1 : -1;
+  const candidates = [...Map.groupBy(subset.flatMap(onePerCombination), keyOf).values()]
     .filter(
       (members) => members.length === graphs.length && members.every(({ contrast }) => contrast),
     )
     .map((members) => ({ members, logs: members.map((member) => sign * Math.log(member.mean!)) }))
     .sort((a, b) => mean(a.logs) - mean(b.logs));
-  if (candidates.length < 2 || !candidates.some(({ members }) => members.every(isOwnBaseline)))
+  if (candidates.length < 2 || !candidates.some(({ members }) => members.every(isBaselineMember)))
     return null;
-  const comparisons = comparisonsOver(some);
-  const ranks = ranksOf(candidates.length, (one, other) => {
-    const logs = candidates[one].logs.map((log, graph) => log - candidates[other].logs[graph]);
-    return (meanProbability(logs) ?? 1) < levelOf(comparisons);
+  const comparisons = comparisonsOver(subset);
+  const ranks = computeRanks(candidates.length, (first, other) => {
+    const logs = candidates[first].logs.map((log, graph) => log - candidates[other].logs[graph]);
+    return (meanProbability(logs) ?? 1) < bonferroniLevel(comparisons);
   });
-  const shown = (some[0].main ? some[0].outcome : kindOf(some[0].members[0].sample).rankedBy).name;
+  const shown = (subset[0].main ? subset[0].outcome : kindOf(subset[0].members[0].sample).rankedBy)
+    .name;
   const rows = candidates.map(({ members }, index): SeriesRow => {
     const { algorithm, parameters, behavior, settings, knows, name } = members[0].sample;
-    const isBaseline = members.every(isOwnBaseline);
-    const contrasts = members.map((member) => (isOwnBaseline(member) ? null : member.contrast));
+    const isBaseline = members.every(isBaselineMember);
+    const contrasts = members.map((member) => (isBaselineMember(member) ? null : member.contrast));
     const ratios = contrasts.map((contrast) => contrast?.ratio ?? 1);
     const means = contrasts.flatMap((contrast) => contrast?.means ?? []);
     const probability = means.length < members.length ? null : sameRatioProbability(means);
@@ -90,7 +91,7 @@ export function compareOverGraphs(
         };
         return { value, interval };
       }),
-      ranks: graphs.length < FEWEST_FOR_INTERVAL ? null : ranks[index],
+      ranks: graphs.length < MIN_VALUES_FOR_INTERVAL ? null : ranks[index],
       ...ratioOverGraphs(ratios, comparisons),
       range: { low: Math.min(...ratios), high: Math.max(...ratios) },
       isHeterogeneous: probability === null ? null : probability < DIFFERENCE_LEVEL,
@@ -100,7 +101,7 @@ export function compareOverGraphs(
 }
 
 /** Partitions the group indices into series. The groups of a series have the same conditions, except for the graph. */
-export function seriesOf(groups: readonly SampleGroup[]): number[][] {
+export function groupIntoSeries(groups: readonly SampleGroup[]): number[][] {
   return [
     ...Map.groupBy(groups.keys(), (index) =>
       JSON.stringify(groups[index].conditions.fields),
@@ -113,7 +114,7 @@ export function comparisonsOver(groups: readonly SampleGroup[]): number {
   return new Set(groups.flatMap(({ members }) => members.map(keyOf))).size - 1;
 }
 
-function isOwnBaseline({ sample, baseline }: GroupMember): boolean {
+function isBaselineMember({ sample, baseline }: GroupMember): boolean {
   return sample === baseline;
 }
 
@@ -121,14 +122,14 @@ function isOwnBaseline({ sample, baseline }: GroupMember): boolean {
  * Returns one member per combination. Prefers a baseline, and then the lowest seed, because picking the best result
  * would bias the comparison.
  */
-function distinct({ members }: SampleGroup): GroupMember[] {
+function onePerCombination({ members }: SampleGroup): GroupMember[] {
   const order = (a: GroupMember, b: GroupMember) =>
-    Number(isOwnBaseline(b)) - Number(isOwnBaseline(a)) ||
+    Number(isBaselineMember(b)) - Number(isBaselineMember(a)) ||
     (a.sample.seed ?? 0) - (b.sample.seed ?? 0) ||
     b.sample.runs.length - a.sample.runs.length;
-  return [...Map.groupBy(members, keyOf).values()].map((some) => some.toSorted(order)[0]);
+  return [...Map.groupBy(members, keyOf).values()].map((subset) => subset.toSorted(order)[0]);
 }
 
 function keyOf({ sample }: GroupMember): string {
-  return combinationOf(sample);
+  return combinationKey(sample);
 }

@@ -1,22 +1,22 @@
 import { GossipError, inputError } from '../../base/errors/index.ts';
-import { type Choice, type ChoiceRequest, choiceOf } from './choice/choice.ts';
+import { type Choice, type ChoiceRequest, computeChoice } from './choice/choice.ts';
 import { PLAIN_TEXTS } from './combination.ts';
 import { type ComparedGraph, compareOnGraph } from './compared-graph.ts';
-import { type ComparedSeries, compareOverGraphs, seriesOf } from './compared-series.ts';
+import { type ComparedSeries, compareOverGraphs, groupIntoSeries } from './compared-series.ts';
 import { conditionsKey } from './conditions.ts';
 import { withNames } from './distinguish/names.ts';
-import { baselineOf, type ComparedBy, groupSamples } from './groups.ts';
+import { type ComparedBy, groupSamples, resolveBaseline } from './groups.ts';
 import { kindOf } from './kinds/index.ts';
 import { leavingOutLate, withoutLate } from './late-runs.ts';
 import type { Sample } from './samples.ts';
 import { findSlowdowns, type Slowdown } from './slowdowns.ts';
-import { meanOf } from './statistic.ts';
+import { defaultStatistic } from './statistic.ts';
 import { findObjection } from './support/support.ts';
 import type { Disputed } from './support/texts.ts';
-import { isAsked, type Question, type Trend, trendOf } from './trend/trend.ts';
+import { computeTrend, isExplicitQuestion, type Question, type Trend } from './trend/trend.ts';
 
 /** The maximum of samples² × runs for one graph. A comparison of this size takes a few seconds. */
-const MOST_WORK = 1e9;
+const MAX_COMPARISON_WORK = 1e9;
 
 /** A comparison of algorithms, with all the statistics that texts, figures and reports show. Plain JSON. */
 export interface Comparison {
@@ -77,10 +77,10 @@ export interface ComparisonRequest
  */
 export function compare(samples: readonly Sample[], by: ComparisonRequest = {}): Comparison {
   const { rounds, time } = Object.groupBy(samples, (sample) => kindOf(sample).name);
-  if (rounds === undefined || time === undefined) return compareAlike(samples, by);
-  const [inRounds, inTime] = [rounds, time].map((some) => {
+  if (rounds === undefined || time === undefined) return compareSameKind(samples, by);
+  const [inRounds, inTime] = [rounds, time].map((subset) => {
     try {
-      return compareAlike(some, by);
+      return compareSameKind(subset, by);
     } catch (error) {
       if (error instanceof GossipError) return error;
       throw error;
@@ -115,32 +115,33 @@ export function withoutFlags<T>(work: () => T): T {
 }
 
 /** Splits a comparison into its independent round-based and timed comparisons. Returns an empty list for null. */
-export function partsOf(comparison: Comparison | null): Comparison[] {
+export function splitByKind(comparison: Comparison | null): Comparison[] {
   if (comparison === null) return [];
   const { inTime, ...first } = comparison;
   return inTime === undefined ? [first] : [first, inTime];
 }
 
 /** Compares samples that are either all round-based or all timed. */
-function compareAlike(samples: readonly Sample[], by: ComparisonRequest): Comparison {
-  const comparison = leavingOutLate(samples, (onTime) => compareOnTime(onTime, by));
+function compareSameKind(samples: readonly Sample[], by: ComparisonRequest): Comparison {
+  const comparison = leavingOutLate(samples, (onTime) => compareWithoutLateRuns(onTime, by));
   const excluded = (comparison.late === undefined ? [] : withNames(samples))
     .filter((sample) => withoutLate(sample).length === 0)
     .map((sample) => ({
       name: sample.name!,
-      objection: findObjection([sample], meanOf(kindOf(sample).rankedBy)),
+      objection: findObjection([sample], defaultStatistic(kindOf(sample).rankedBy)),
     }));
   return excluded.length === 0 ? comparison : { ...comparison, excluded };
 }
 
-function compareOnTime(given: readonly Sample[], by: ComparisonRequest): Comparison {
+function compareWithoutLateRuns(given: readonly Sample[], by: ComparisonRequest): Comparison {
   const samples = withNames(given);
   const { ranking, control } = rank(samples, by);
-  const choice = choiceOf(samples, by);
-  const trend = choice && (by.by ?? by.panels) === undefined ? null : trendOf(samples, by, control);
+  const choice = computeChoice(samples, by);
+  const trend =
+    choice && (by.by ?? by.panels) === undefined ? null : computeTrend(samples, by, control);
   // If everything fits in one ranking and the user asked nothing else, that ranking is the answer. The findings of a
   // trend might seem to contradict it.
-  const isAnswered = ranking.graphs.length === 1 && !choice && !isAsked(by);
+  const isAnswered = ranking.graphs.length === 1 && !choice && !isExplicitQuestion(by);
   return {
     ...ranking,
     ...(choice && { choice }),
@@ -166,9 +167,9 @@ function rank(samples: readonly Sample[], by: ComparisonRequest) {
     algorithm: { name: sample.algorithm },
     spec: sample.behavior,
   }));
-  const baseline = baselineOf(algorithms, by.baseline);
+  const baseline = resolveBaseline(algorithms, by.baseline);
   const tables = [...Map.groupBy(samples, ({ conditions }) => conditionsKey(conditions)).values()];
-  tables.forEach(refuseMany);
+  tables.forEach(checkComparisonSize);
   const groups = groupSamples(samples, { outcome, baseline, preferred: by.preferred });
   const graphs = groups.map(compareOnGraph);
   const slowdowns = findSlowdowns(tables, outcome ?? kindOf(samples[0]).rankedBy);
@@ -176,8 +177,8 @@ function rank(samples: readonly Sample[], by: ComparisonRequest) {
   const ranking = {
     baseline: baselineName(graphs, baseline),
     graphs,
-    series: seriesOf(groups).flatMap(
-      (some) => (some.length > 1 && compareOverGraphs(groups, some)) || [],
+    series: groupIntoSeries(groups).flatMap(
+      (subset) => (subset.length > 1 && compareOverGraphs(groups, subset)) || [],
     ),
     ...(slowdowns.length > 0 && { slowdowns }),
   };
@@ -193,8 +194,8 @@ function baselineName(graphs: readonly ComparedGraph[], algorithm: string): stri
   const baselines = rows.filter(({ isBaseline }) => isBaseline);
   if (baselines[0]?.name !== undefined)
     return [...new Set(baselines.map(({ name }) => name))].join(' or ');
-  const differs = (some: ComparedGraph['rows'], name: string) =>
-    some.some(({ behavior }) => behavior[name] !== some[0].behavior[name]);
+  const differs = (subset: ComparedGraph['rows'], name: string) =>
+    subset.some(({ behavior }) => behavior[name] !== subset[0].behavior[name]);
   const texts = baselines.map(({ behavior }) =>
     Object.entries(PLAIN_TEXTS)
       .filter(([name, plain]) =>
@@ -208,9 +209,9 @@ function baselineName(graphs: readonly ComparedGraph[], algorithm: string): stri
   return new Set(texts).size !== 1 || texts[0] === '' ? algorithm : `${algorithm} (${texts[0]})`;
 }
 
-function refuseMany(group: readonly Sample[]): void {
+function checkComparisonSize(group: readonly Sample[]): void {
   const runs = Math.max(...group.map((sample) => sample.runs.length));
-  if (group.length ** 2 * runs <= MOST_WORK) return;
+  if (group.length ** 2 * runs <= MAX_COMPARISON_WORK) return;
   throw inputError(
     `${group[0].conditions.graph}: too many to compare: ${group.length} combinations of algorithm and parameters, with up to ${runs} runs each. Select some with --algorithm or --simulation`,
   );

@@ -44,7 +44,7 @@ export interface EndFields {
  * Returns whether runs end or continue once nodes are permanently cut off. Returns null if no crash can cut nodes off
  * permanently.
  */
-export function cutOffRuleOf({ faults = '', end = '' }: EndFields): 'end' | 'go on' | null {
+export function inferCutOffRule({ faults = '', end = '' }: EndFields): 'end' | 'go on' | null {
   if (end.includes(', or until')) return 'end';
   return /crash \((?![^)]*recover)/.test(faults) && !end.includes('fixed end') ? 'go on' : null;
 }

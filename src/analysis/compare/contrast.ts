@@ -1,6 +1,6 @@
 import {
-  FEWEST_FOR_INTERVAL,
   type Interval,
+  MIN_VALUES_FOR_INTERVAL,
   mean,
   meanInterval,
   meanProbability,
@@ -41,10 +41,14 @@ export interface Contrast {
 }
 
 /** Returns the means of two samples for a test; null if a run lacks the outcome or there are fewer than 5 runs. */
-export function meansOf(baseline: Sample, sample: Sample, outcome: RunOutcome): TwoMeans | null {
-  const pairs = pairsOf(baseline, sample);
-  const values = valuesOf(pairs ?? [baseline.runs, sample.runs], outcome);
-  if (values === null || values.some(({ length }) => length < FEWEST_FOR_INTERVAL)) return null;
+export function computeMeans(
+  baseline: Sample,
+  sample: Sample,
+  outcome: RunOutcome,
+): TwoMeans | null {
+  const pairs = pairRuns(baseline, sample);
+  const values = readRatioValues(pairs ?? [baseline.runs, sample.runs], outcome);
+  if (values === null || values.some(({ length }) => length < MIN_VALUES_FOR_INTERVAL)) return null;
   return pairs === null ? separateMeans(...values) : pairedMeans(...values);
 }
 
@@ -54,20 +58,20 @@ export function meansOf(baseline: Sample, sample: Sample, outcome: RunOutcome): 
  *
  * @param comparisons the number of comparisons in the table, for the Bonferroni adjustment
  */
-export function contrastOf(
+export function computeContrast(
   baseline: Sample,
   sample: Sample,
   outcome: RunOutcome,
   comparisons: number,
 ): Contrast | null {
-  const values = valuesOf([baseline.runs, sample.runs], outcome);
+  const values = readRatioValues([baseline.runs, sample.runs], outcome);
   if (values === null) return null;
   // Without latency, the mean delivery time can be 0, and the ratio is then undefined.
-  if (values.some((some) => mean(some) === 0)) return null;
-  const pairs = pairsOf(baseline, sample);
-  const means = meansOf(baseline, sample, outcome);
+  if (values.some((items) => mean(items) === 0)) return null;
+  const pairs = pairRuns(baseline, sample);
+  const means = computeMeans(baseline, sample, outcome);
   const { numerator, denominator } = means ?? separateMeans(...values);
-  const test = means && testOf(means, comparisons);
+  const test = means && testRatio(means, comparisons);
   return {
     ratio: numerator / denominator,
     interval: test?.interval ?? null,
@@ -85,7 +89,7 @@ type TwoRunLists = readonly [baseline: readonly ComparedRun[], sample: readonly 
  * Returns the numerator and denominator values, ordered so that the ratio exceeds 1 if the sample is better than the
  * baseline. Returns null if a run has no value.
  */
-function valuesOf(lists: TwoRunLists, outcome: RunOutcome): [number[], number[]] | null {
+function readRatioValues(lists: TwoRunLists, outcome: RunOutcome): [number[], number[]] | null {
   const [baseline, sample] = lists.map((runs) =>
     runs.map((run) => outcomeIn(run, outcome) ?? Number.NaN),
   );
@@ -97,24 +101,27 @@ function valuesOf(lists: TwoRunLists, outcome: RunOutcome): [number[], number[]]
  * Checks whether runs with the same run number use the same random draws. Always false for live runs, because the seed
  * does not determine their results.
  */
-export function haveSameDraws(one: Sample, other: Sample): boolean {
-  return !isLive(one) && !isLive(other) && one.seed !== null && one.seed === other.seed;
+export function haveSameDraws(sample: Sample, other: Sample): boolean {
+  return !isLive(sample) && !isLive(other) && sample.seed !== null && sample.seed === other.seed;
 }
 
 /**
  * Pairs runs by run number, since such runs use the same random draws. Returns null if the draws differ or fewer than 5
  * runs match.
  */
-function pairsOf(one: Sample, other: Sample): TwoRunLists | null {
-  if (!haveSameDraws(one, other)) return null;
+function pairRuns(sample: Sample, other: Sample): TwoRunLists | null {
+  if (!haveSameDraws(sample, other)) return null;
   // Fast path for the common case: avoids the map lookup, which is slow with many runs.
   const isAligned =
-    one.runs.length === other.runs.length &&
-    one.runs.every(({ run }, i) => run === other.runs[i].run);
-  if (isAligned) return one.runs.length < FEWEST_FOR_INTERVAL ? null : [one.runs, other.runs];
+    sample.runs.length === other.runs.length &&
+    sample.runs.every(({ run }, i) => run === other.runs[i].run);
+  if (isAligned)
+    return sample.runs.length < MIN_VALUES_FOR_INTERVAL ? null : [sample.runs, other.runs];
   const others = new Map(other.runs.map((run) => [run.run, run]));
-  const both = one.runs.filter(({ run }) => others.has(run));
-  return both.length < FEWEST_FOR_INTERVAL ? null : [both, both.map(({ run }) => others.get(run)!)];
+  const paired = sample.runs.filter(({ run }) => others.has(run));
+  return paired.length < MIN_VALUES_FOR_INTERVAL
+    ? null
+    : [paired, paired.map(({ run }) => others.get(run)!)];
 }
 
 /** Runs that agree in these fields almost certainly had the same exchanges. */
@@ -136,9 +143,9 @@ const FINGERPRINT = [
  * Checks whether two runs almost certainly had the same exchanges. If `outcome` is given, the runs must also have the
  * same value for it.
  */
-export function isSameRun(one: ComparedRun, other: ComparedRun, outcome?: RunOutcome): boolean {
+export function isSameRun(run: ComparedRun, other: ComparedRun, outcome?: RunOutcome): boolean {
   return ([...FINGERPRINT, outcome?.name ?? 'run'] as const).every(
-    (field) => one[field] === other[field],
+    (field) => run[field] === other[field],
   );
 }
 
@@ -148,12 +155,12 @@ export function isSameRun(one: ComparedRun, other: ComparedRun, outcome?: RunOut
  * An interval contains 1 if and only if its p-value is at least 0.05. Returns null if the runs do not vary, or vary too
  * much for an interval.
  */
-function testOf(
+function testRatio(
   means: TwoMeans,
   comparisons: number,
 ): { readonly interval: Interval; readonly probability: number } | null {
   const probability = ratioProbability(means);
-  const interval = ratioInterval(means, levelOf(comparisons));
+  const interval = ratioInterval(means, bonferroniLevel(comparisons));
   if (probability === null || interval === null) return null;
   return { interval, probability: Math.min(1, comparisons * probability) };
 }
@@ -168,7 +175,7 @@ export function differenceProbability(means: TwoMeans): number {
 }
 
 /** Returns the significance level of each comparison (Bonferroni). */
-export function levelOf(comparisons: number): number {
+export function bonferroniLevel(comparisons: number): number {
   return 0.05 / Math.max(1, comparisons);
 }
 
@@ -189,7 +196,7 @@ export function ratioOverGraphs(ratios: readonly number[], comparisons: number):
   const logs = ratios.map(Math.log);
   const ratio = Math.exp(mean(logs));
   const probability = meanProbability(logs);
-  const interval = meanInterval(logs, 1 - levelOf(comparisons));
+  const interval = meanInterval(logs, 1 - bonferroniLevel(comparisons));
   if (probability === null || interval === null)
     return { ratio, interval: null, probability: null };
   return {
@@ -213,12 +220,15 @@ export interface Ranks {
  * @param isBetter whether the first item is significantly better than the second; the first item always has the better
  * mean
  */
-export function ranksOf(count: number, isBetter: (one: number, other: number) => boolean): Ranks[] {
+export function computeRanks(
+  count: number,
+  isBetter: (item: number, other: number) => boolean,
+): Ranks[] {
   const ranks = Array.from({ length: count }, () => ({ first: 1, last: count }));
-  for (let one = 0; one < count; one++) {
-    for (let other = one + 1; other < count; other++) {
-      if (!isBetter(one, other)) continue;
-      ranks[one].last--;
+  for (let item = 0; item < count; item++) {
+    for (let other = item + 1; other < count; other++) {
+      if (!isBetter(item, other)) continue;
+      ranks[item].last--;
       ranks[other].first++;
     }
   }
@@ -226,9 +236,9 @@ export function ranksOf(count: number, isBetter: (one: number, other: number) =>
 }
 
 /** Returns the items that no other item beats significantly. Items are indices, ordered from the best mean to the worst. */
-export function leadersOf(
-  some: readonly number[],
-  isBetter: (one: number, other: number) => boolean,
+export function findLeaders(
+  items: readonly number[],
+  isBetter: (item: number, other: number) => boolean,
 ): number[] {
-  return some.filter((other) => !some.some((one) => one < other && isBetter(one, other)));
+  return items.filter((other) => !items.some((item) => item < other && isBetter(item, other)));
 }

@@ -1,17 +1,17 @@
 /** Formats a comparison as a single CSV table with unrounded numbers. */
 
-import { wordsOf } from '../../base/errors/index.ts';
-import { describeEnd } from '../../simulation/plan/model/until-of.ts';
+import { splitCamelCase } from '../../base/errors/index.ts';
+import { describeEnd } from '../../simulation/plan/model/until.ts';
 import { absentCell, originCells, valueCells } from '../../simulation/record/tidy-runs.ts';
 import { type Cell, guardedField } from '../../simulation/storage/index.ts';
 import type { Choice } from './choice/choice.ts';
 import { isPlain } from './combination.ts';
 import type { ComparedGraph, ComparedRow } from './compared-graph.ts';
-import { type Comparison, partsOf } from './comparison.ts';
+import { type Comparison, splitByKind } from './comparison.ts';
 import type { Levels, Variable } from './distinguish/variables.ts';
 import type { Estimate } from './estimate.ts';
 import type { Statistic } from './statistic.ts';
-import { type OutcomeMean, residueOf } from './summarize.ts';
+import { computeResidue, type OutcomeMean } from './summarize.ts';
 import type { Objection } from './support/claim.ts';
 import { pointsIn, type Trend } from './trend/trend.ts';
 
@@ -23,18 +23,21 @@ type Cells = Readonly<Record<string, Cell>>;
  *
  * @param further additional tables to append in the same way, each starting with its header row
  */
-export function csvOf(comparison: Comparison | null, further: readonly Cell[][][] = []): string {
-  const tables = [...partsOf(comparison).map(tableOf), ...further];
-  if (tables.length === 1) return linesOf(tables[0]);
+export function formatComparisonCsv(
+  comparison: Comparison | null,
+  further: readonly Cell[][][] = [],
+): string {
+  const tables = [...splitByKind(comparison).map(buildCsvTable), ...further];
+  if (tables.length === 1) return formatCsvLines(tables[0]);
   const columns = [...new Set(tables.flatMap(([head]) => head))];
   const lines = tables.flatMap(([head, ...rows]) =>
     rows.map((cells) => columns.map((name) => cells[head.indexOf(name)] ?? null)),
   );
-  return linesOf([columns, ...lines]);
+  return formatCsvLines([columns, ...lines]);
 }
 
 /** Returns the header row followed by the data rows. */
-function tableOf(comparison: Comparison): Cell[][] {
+function buildCsvTable(comparison: Comparison): Cell[][] {
   const { choice, trend, isRanked, graphs } = comparison;
   if (isRanked || !(choice || trend?.isAsked)) return rankingTable(comparison);
   const rows = choice ? choiceRows(choice) : trendRows(trend!, graphs[0].conditions.isTimed);
@@ -54,7 +57,7 @@ function withObjections(
   return table.map((line, index) => [...line, cells[index]]);
 }
 
-function linesOf(lines: readonly (readonly Cell[])[]): string {
+function formatCsvLines(lines: readonly (readonly Cell[])[]): string {
   return lines
     .map((cells) => `${cells.map((cell) => guardedField(`${cell ?? ''}`)).join(',')}\n`)
     .join('');
@@ -107,18 +110,22 @@ function choiceRows({
   cases,
 }: Choice): NamedCell[][] {
   return cases.flatMap(({ levels, candidates }) =>
-    candidates.map((one): NamedCell[] => [
-      ...levelCells({ ...levels, ...one.levels }, [...ofCases, ...ofCandidates]),
-      ['runs', one.cost.runs],
+    candidates.map((candidate): NamedCell[] => [
+      ...levelCells({ ...levels, ...candidate.levels }, [...ofCases, ...ofCandidates]),
+      ['runs', candidate.cost.runs],
       // The map removes duplicate columns: the same statistic may be both a requirement and the cost or outcome.
       ...new Map([
-        ...(one.delivered === undefined ? [] : [['delivered', one.delivered] as NamedCell]),
-        ...estimateCells(cost, one.cost),
-        ...estimateCells(outcome, one.outcome),
-        ...requirements.flatMap(({ statistic }, at) => estimateCells(statistic, one.checks[at])),
+        ...(candidate.delivered === undefined
+          ? []
+          : [['delivered', candidate.delivered] as NamedCell]),
+        ...estimateCells(cost, candidate.cost),
+        ...estimateCells(outcome, candidate.outcome),
+        ...requirements.flatMap(({ statistic }, at) =>
+          estimateCells(statistic, candidate.checks[at]),
+        ),
       ]),
-      ['verdict', one.verdict],
-      ['chosen', one.isChosen],
+      ['verdict', candidate.verdict],
+      ['chosen', candidate.isChosen],
     ]),
   );
 }
@@ -126,9 +133,9 @@ function choiceRows({
 /** Merges the tables of all graphs into one. As in exported runs, every setting has a value. Unknown outcomes are empty. */
 function rankingTable({ graphs, baseline }: Comparison): Cell[][] {
   const all = graphs.flatMap((graph) => graph.rows.map((row) => ({ graph, row })));
-  const own = all.map(({ graph, row }) => cellsOf(graph, row, baseline));
-  const taken = new Set(own.flatMap(Object.keys));
-  const further = all.map(({ graph, row }) => settingsOf(graph, row, taken));
+  const resultCells = all.map(({ graph, row }) => buildResultCells(graph, row, baseline));
+  const taken = new Set(resultCells.flatMap(Object.keys));
+  const further = all.map(({ graph, row }) => buildSettingCells(graph, row, taken));
   const types = new Map<string, 'text' | 'number'>();
   for (const [name, cell] of further.flatMap(Object.entries)) {
     types.set(name, typeof cell === 'number' ? (types.get(name) ?? 'number') : 'text');
@@ -136,21 +143,21 @@ function rankingTable({ graphs, baseline }: Comparison): Cell[][] {
   const { isTimed } = graphs[0].conditions;
   const columns = [
     ...new Set([...taken, 'messages', 'residue', 'reached', ...types.keys()]),
-  ].filter((name) => !(isTimed && OF_ROUNDS.test(name)));
+  ].filter((name) => !(isTimed && ROUNDS_ONLY_COLUMNS.test(name)));
   const lines = all.map(({ row }, index) => {
     // If nodes agree on a value other than the true mean, t99 is null, and the residue is unknown.
     const isUnknown =
       row.t99 === null && row.messages !== null && (row.rumor ?? row.reached) === undefined;
-    const residue = isUnknown ? null : residueOf(row);
+    const residue = isUnknown ? null : computeResidue(row);
     const implied: Cells = {
       messages: row.messages,
       residue,
       reached: residue === null ? null : 1 - residue,
     };
     return columns.map((name) => {
-      const cell = [own[index], further[index], implied]
+      const cell = [resultCells[index], further[index], implied]
         .map((cells) => cells[name] ?? '')
-        .find((one) => one !== '');
+        .find((value) => value !== '');
       const type = types.get(name);
       return cell ?? (type && absentCell({ name, type })) ?? null;
     });
@@ -162,14 +169,14 @@ function rankingTable({ graphs, baseline }: Comparison): Cell[][] {
 }
 
 /** Matches the columns that do not apply to timed runs. */
-const OF_ROUNDS =
+const ROUNDS_ONLY_COLUMNS =
   /^(mean_(rounds|low|high)|sd|median|must_know|busiest_node|t99|messages|residue|reached|traffic|t_last|interest)$/;
 
 /**
  * Returns all settings of a row, keyed by column name. Null represents an absent string. `taken` holds the names of the
  * other columns.
  */
-function settingsOf(
+function buildSettingCells(
   { conditions }: ComparedGraph,
   row: ComparedRow,
   taken: ReadonlySet<string>,
@@ -189,7 +196,7 @@ function settingsOf(
   };
   const isTaken = (name: string) => taken.has(name) || name in settings;
   const parameters = Object.entries(row.parameterValues).map(([key, value]) => {
-    const name = wordsOf(key, '_');
+    const name = splitCamelCase(key, '_');
     return [isTaken(name) ? `parameter_${name}` : name, value];
   });
   return {
@@ -208,7 +215,11 @@ function meanCells(name: string, { mean, interval, events, partial }: OutcomeMea
   return cells;
 }
 
-function cellsOf({ conditions, main }: ComparedGraph, row: ComparedRow, baseline: string): Cells {
+function buildResultCells(
+  { conditions, main }: ComparedGraph,
+  row: ComparedRow,
+  baseline: string,
+): Cells {
   const { interval, ranks, contrast } = row;
   const { connection } = conditions;
   return {
@@ -245,7 +256,9 @@ function cellsOf({ conditions, main }: ComparedGraph, row: ComparedRow, baseline
         Object.entries(row.behavior).map(([name, value]) => [name.replaceAll('-', '_'), value]),
       ),
     }),
-    ...Object.fromEntries(Object.entries(row.outcomes ?? {}).flatMap((one) => meanCells(...one))),
+    ...Object.fromEntries(
+      Object.entries(row.outcomes ?? {}).flatMap((entry) => meanCells(...entry)),
+    ),
     folder: row.folder,
     ...(connection && {
       left_out_nodes: connection.leftOutNodes,

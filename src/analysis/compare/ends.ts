@@ -1,9 +1,9 @@
 /** Sentences that say when runs ended, and why some runs did not converge. */
 import { cutOffText } from '../../simulation/record/outcomes.ts';
-import { cutOffRuleOf, type EndFields } from './conditions.ts';
+import { type EndFields, inferCutOffRule } from './conditions.ts';
 
 /** The default end rules, used if the conditions specify none. `RUMOR_END` applies if nodes can lose interest. */
-export const USUAL_END = 'until all nodes agree';
+export const DEFAULT_END = 'until all nodes agree';
 export const RUMOR_END = 'until no node spreads the rumor';
 
 /**
@@ -13,7 +13,7 @@ export const RUMOR_END = 'until no node spreads the rumor';
 function distinctEnds(ends: readonly string[]): string[] {
   const all = new Set(ends);
   if (ends.some((end) => /^until all nodes that are up agree(,|$)/.test(end)))
-    all.delete(USUAL_END);
+    all.delete(DEFAULT_END);
   return [...all].filter((end) => !ends.some((other) => other.startsWith(`${end}, or`)));
 }
 
@@ -23,7 +23,7 @@ function isAgreement(end: string): boolean {
 }
 
 /** Returns a sentence that says when runs end, unless all runs end on agreement. */
-export function unusualEnds(ends: readonly string[]): string[] {
+export function describeNonDefaultEnds(ends: readonly string[]): string[] {
   return ends.every(isAgreement) ? [] : [`Runs last ${endsText(ends)}.`];
 }
 
@@ -31,39 +31,39 @@ export function unusualEnds(ends: readonly string[]): string[] {
 export function endsText(ends: readonly string[]): string {
   const all = distinctEnds(ends);
   if (all.length === 1) return all[0];
-  return all.every((end) => end === USUAL_END || end === RUMOR_END)
-    ? `${USUAL_END}, or ${RUMOR_END} if nodes can lose interest`
+  return all.every((end) => end === DEFAULT_END || end === RUMOR_END)
+    ? `${DEFAULT_END}, or ${RUMOR_END} if nodes can lose interest`
     : `${all.join('; or ')}, depending on the row`;
 }
 
 /** The number of runs in a row, and how they ended. */
-interface Ended {
+interface RunCounts {
   readonly runs: number;
   readonly converged: number;
   readonly cutOff?: number;
 }
 
 /** Returns the number of runs that stopped at the round limit. */
-export function stoppedOf({ runs, converged, cutOff = 0 }: Ended): number {
+export function countStoppedAtLimit({ runs, converged, cutOff = 0 }: RunCounts): number {
   return runs - converged - cutOff;
 }
 
-function totalOf(rows: readonly Ended[]) {
-  const sum = (field: keyof Ended) => rows.reduce((all, row) => all + (row[field] ?? 0), 0);
+function sumRunCounts(rows: readonly RunCounts[]) {
+  const sum = (field: keyof RunCounts) => rows.reduce((all, row) => all + (row[field] ?? 0), 0);
   return { runs: sum('runs'), cutOff: sum('cutOff') };
 }
 
 /** Returns a clause to append to a statement about the rounds of these rows. Empty unless some runs were cut off. */
-export function includedClause(rows: readonly Ended[]): string {
-  const { runs, cutOff } = totalOf(rows);
+export function includedClause(rows: readonly RunCounts[]): string {
+  const { runs, cutOff } = sumRunCounts(rows);
   return cutOff === 0
     ? ''
     : `, including ${cutOff} of ${runs} runs that were cut off and did not converge`;
 }
 
 /** Returns sentences that explain the cut-off runs of these rows, if there are any. */
-export function cutOffSentences(rows: readonly Ended[]): string[] {
-  const { runs, cutOff } = totalOf(rows);
+export function cutOffSentences(rows: readonly RunCounts[]): string[] {
+  const { runs, cutOff } = sumRunCounts(rows);
   return cutOff === 0 ? [] : [`${cutOffText(cutOff, runs)}. The rounds include these runs.`];
 }
 
@@ -71,8 +71,9 @@ export function cutOffSentences(rows: readonly Ended[]): string[] {
  * Explains why runs with crashes may have hit the round limit, if they come from an earlier version that did not end
  * cut-off runs.
  */
-export function limitHints(rows: readonly (Ended & EndFields)[]): string[] {
-  if (!rows.some((row) => stoppedOf(row) > 0 && cutOffRuleOf(row) === 'go on')) return [];
+export function limitHints(rows: readonly (RunCounts & EndFields)[]): string[] {
+  if (!rows.some((row) => countStoppedAtLimit(row) > 0 && inferCutOffRule(row) === 'go on'))
+    return [];
   return [
     'Crashes may have cut nodes off from each other in the runs that did not converge: the earlier version of Gossip that started them let such runs continue to the maximum number of rounds. Simulations in a new results folder end such runs once no value can change.',
   ];

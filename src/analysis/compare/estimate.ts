@@ -3,8 +3,8 @@
  * information on missing data. This module also runs in browsers.
  */
 import {
-  FEWEST_FOR_INTERVAL,
   type Interval,
+  MIN_VALUES_FOR_INTERVAL,
   mean,
   meanInterval,
   quantile,
@@ -15,21 +15,21 @@ import {
 import { hasOutcome, type OutcomeName } from '../../simulation/record/outcomes.ts';
 import type { Cell } from '../answer/answer.ts';
 import {
-  ALIKE,
+  ALL_EQUAL_TEXT,
   formatValue,
   numberCell,
   percentText,
   shareRangeText,
   textCell,
 } from '../answer/format.ts';
-import { boundsOf, isDetection, measuredIn, type Statistic, valuesIn } from './statistic.ts';
+import { isDetection, measuredIn, outcomeBounds, type Statistic, valuesIn } from './statistic.ts';
 import type { Experiment } from './support/claim.ts';
 import { isLowerBound } from './support/cut-short.ts';
 
 /** A value with its 95 % confidence interval. */
 export interface Mean {
   readonly value: number;
-  /** Null if there are too few runs. Also null if `isAlike` is true, unless the statistic is a share or a rate. */
+  /** Null if there are too few runs. Also null if `allEqual` is true, unless the statistic is a share or a rate. */
   readonly interval: Interval | null;
   readonly runs: number;
   /** Whether there are several runs, and all have the same value. */
@@ -98,18 +98,23 @@ function summarizeValues(values: number[], statistic: Statistic, level: number):
   if (runs === 0 || values.some(Number.isNaN)) return null;
   const value = probability === null ? mean(values) : quantile(values, probability);
   if (!Number.isFinite(value)) return null;
-  const isAlike = runs > 1 && values.every((other) => other === values[0]);
+  const allEqual = runs > 1 && values.every((other) => other === values[0]);
   if (kind === 'share')
-    return { value, interval: shareInterval(Math.round(value * runs), runs, level), runs, isAlike };
+    return {
+      value,
+      interval: shareInterval(Math.round(value * runs), runs, level),
+      runs,
+      isAlike: allEqual,
+    };
   const interval =
     probability === null
       ? meanInterval(values, level)
       : quantileInterval(values, probability, level);
-  if (isAlike || interval === null || !Number.isFinite(interval.high - interval.low))
-    return { value, interval: null, runs, isAlike };
-  const { min, max } = boundsOf(statistic);
+  if (allEqual || interval === null || !Number.isFinite(interval.high - interval.low))
+    return { value, interval: null, runs, isAlike: allEqual };
+  const { min, max } = outcomeBounds(statistic);
   const [low, high] = [Math.max(min, interval.low), Math.min(max, interval.high)];
-  return { value, interval: { low, high }, runs, isAlike };
+  return { value, interval: { low, high }, runs, isAlike: allEqual };
 }
 
 function estimateRate(experiments: readonly Experiment[], statistic: Statistic, level: number) {
@@ -165,10 +170,10 @@ function meanShare(experiments: readonly Experiment[], name: OutcomeName, absent
 
 /** Returns the value that tables show for an estimate: the partial mean if there is one, and otherwise the final value. */
 export function measuredPart(estimate: Estimate | undefined): Pick<Estimate, keyof Mean> {
-  return estimate?.partial ?? (estimate?.value == null ? NOTHING : estimate);
+  return estimate?.partial ?? (estimate?.value == null ? EMPTY_MEAN : estimate);
 }
 
-const NOTHING = { value: null, interval: null, runs: 0, isAlike: false };
+const EMPTY_MEAN = { value: null, interval: null, runs: 0, isAlike: false };
 
 /**
  * Formats an estimate as a cell: "5.40 (5.20 to 5.61)", "7.43 s (4 of 10 runs)" or "412 ±7 ms (97 % delivered)". The
@@ -205,7 +210,8 @@ export function estimateCell(estimate: Estimate, statistic: Statistic, unknown =
   ].filter((remark) => remark !== false);
   if (isCensored || estimate.isLowerBound)
     return textCell(`≥${formatValue(value, statistic)}`, remarks, null);
-  if (isAlike && interval === null && runs >= FEWEST_FOR_INTERVAL) remarks.unshift(ALIKE);
+  if (isAlike && interval === null && runs >= MIN_VALUES_FOR_INTERVAL)
+    remarks.unshift(ALL_EQUAL_TEXT);
   const cell = numberCell(value, statistic, interval, remarks);
   return estimate.value === null ? { value: null, text: cell.text, lines: cell.lines } : cell;
 }

@@ -3,11 +3,11 @@ import { mean } from '../../base/statistics/index.ts';
 import { OUTCOME, type RunOutcome } from '../../simulation/record/outcomes.ts';
 import { isPlain, PLAIN_TEXTS, subjectOf } from './combination.ts';
 import { type Conditions, conditionsKey } from './conditions.ts';
-import { type Contrast, contrastOf } from './contrast.ts';
+import { type Contrast, computeContrast } from './contrast.ts';
 import { kindOf } from './kinds/index.ts';
 import type { MainOutcomes } from './kinds/main-outcomes.ts';
 import type { Sample } from './samples.ts';
-import { type Kinds, meanOf, outcomeIn } from './statistic.ts';
+import { defaultStatistic, type Kinds, outcomeIn } from './statistic.ts';
 import { hasRumors, type RunsSummary, summarizeSamples } from './summarize.ts';
 import type { Objection } from './support/claim.ts';
 import { findObjections } from './support/support.ts';
@@ -82,12 +82,17 @@ export function groupSamples(samples: readonly Sample[], by: ComparedBy): Sample
   const seriesKey = ({ conditions }: Sample) => JSON.stringify(conditions.fields);
   const kind = kindOf(samples[0]);
   const mains = new Map(
-    Array.from(Map.groupBy(samples, seriesKey), ([key, some]) => [key, kind.findMain(some)]),
+    Array.from(Map.groupBy(samples, seriesKey), ([key, seriesSamples]) => [
+      key,
+      kind.findMain(seriesSamples),
+    ]),
   );
-  return [...groups.values()].map((group) => groupOf(group, by, mains.get(seriesKey(group[0]))));
+  return [...groups.values()].map((group) =>
+    createGroup(group, by, mains.get(seriesKey(group[0]))),
+  );
 }
 
-function groupOf(samples: readonly Sample[], by: ComparedBy, main?: MainOutcomes): SampleGroup {
+function createGroup(samples: readonly Sample[], by: ComparedBy, main?: MainOutcomes): SampleGroup {
   const [{ conditions }] = samples;
   const outcome = by.outcome ?? (main ? OUTCOME[main.ranked] : kindOf(samples[0]).rankedBy);
   // A ratio of bytes or of false alarms is not a speed-up.
@@ -95,10 +100,10 @@ function groupOf(samples: readonly Sample[], by: ComparedBy, main?: MainOutcomes
   const summaries = samples.map((sample) => summarizeSamples([sample], samples));
   const isComparable = outcome.summary?.kind !== 'censored' || !hasRumors({ rows: summaries });
   const comparisons = Math.max(1, samples.length - 1);
-  const baselines = baselinesOf(samples, by);
+  const baselines = findBaselineSamples(samples, by);
   const objections = findObjections(
     samples.map((sample) => [sample]),
-    meanOf(outcome),
+    defaultStatistic(outcome),
   );
   const disputed = new Set(samples.filter((_, index) => objections[index]));
   const members = samples.map((sample, index) => {
@@ -113,7 +118,7 @@ function groupOf(samples: readonly Sample[], by: ComparedBy, main?: MainOutcomes
       objection: objections[index],
       contrast:
         isComparable && hasRatios && baseline && !disputed.has(sample) && !disputed.has(baseline)
-          ? contrastOf(baseline, sample, outcome, comparisons)
+          ? computeContrast(baseline, sample, outcome, comparisons)
           : null,
     };
   });
@@ -131,16 +136,21 @@ function groupOf(samples: readonly Sample[], by: ComparedBy, main?: MainOutcomes
  * Returns the samples that can serve as the baseline: those with the baseline algorithm and one common behavior. For
  * each seed, the first such sample is used.
  */
-function baselinesOf(samples: readonly Sample[], { baseline, preferred }: ComparedBy): Sample[] {
+function findBaselineSamples(
+  samples: readonly Sample[],
+  { baseline, preferred }: ComparedBy,
+): Sample[] {
   const { baselineVariables } = kindOf(samples[0]);
-  const own = samples.filter((sample) =>
+  const matching = samples.filter((sample) =>
     baselineVariables.some((variable) => subjectOf(sample, variable) === baseline),
   );
   const first =
-    own.find((sample) => sample === preferred) ??
-    own.find(({ behavior }) => isPlain(behavior)) ??
-    own.at(0);
-  return own.filter(({ behavior }) => JSON.stringify(behavior) === JSON.stringify(first?.behavior));
+    matching.find((sample) => sample === preferred) ??
+    matching.find(({ behavior }) => isPlain(behavior)) ??
+    matching.at(0);
+  return matching.filter(
+    ({ behavior }) => JSON.stringify(behavior) === JSON.stringify(first?.behavior),
+  );
 }
 
 /** Returns the index of the default baseline among several algorithms: `default`, or else the first. */
@@ -154,7 +164,7 @@ export function defaultBaseline(algorithms: readonly string[]): number {
  *
  * @throws GossipError `input` if no plan has the named algorithm
  */
-export function baselineOf(
+export function resolveBaseline(
   plans: readonly (Kinds[number] & {
     readonly algorithm: { readonly name: string };
     readonly spec?: { readonly protocol?: string };

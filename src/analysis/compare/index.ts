@@ -13,25 +13,25 @@
  * machine-readable output.
  */
 
-export { answerOf, answersOf } from './answers/comparison.ts';
-export { criteriaOf } from './choice/choice.ts';
+export { createComparisonAnswer, createComparisonAnswers } from './answers/comparison.ts';
+export { parseCriteria } from './choice/choice.ts';
 export type { ComparedGraph, ComparedRow } from './compared-graph.ts';
 export type { ComparedSeries } from './compared-series.ts';
-export { type Comparison, type ComparisonRequest, compare, partsOf } from './comparison.ts';
-export { baselineOf } from './groups.ts';
+export { type Comparison, type ComparisonRequest, compare, splitByKind } from './comparison.ts';
+export { resolveBaseline } from './groups.ts';
 export { withoutLate } from './late-runs.ts';
 export { comparisonMessage, trendMessage } from './message.ts';
 export {
+  buildCompletedSamples,
+  buildPlannedSamples,
+  buildSamples,
   type DescribedSample,
   describeSample,
   parametersText,
   type Sample,
   type SampledSimulation,
-  samplesOf,
-  samplesPlanned,
-  samplesPlayed,
 } from './samples.ts';
-export { hasFaultsFor, lackText, statisticOf } from './statistic.ts';
+export { explainMissingOutcome, hasFaultsFor, parseStatistic } from './statistic.ts';
 export {
   type RunsSummary,
   roundsOf,
@@ -39,4 +39,4 @@ export {
   summarize,
   summarizedRun,
 } from './summarize.ts';
-export { layoutOf } from './trend/trend.ts';
+export { computeTrendLayout } from './trend/trend.ts';

@@ -4,11 +4,11 @@
 const INTERNAL = new Set(['estimates', 'sample', 'summary']);
 
 /** Formats a comparison, or the rows of `gossip run`, as indented JSON with only the public fields. */
-export function jsonOf(result: object): string {
-  return JSON.stringify(result, releasedField, 2);
+export function formatResultJson(result: object): string {
+  return JSON.stringify(result, omitInternalFields, 2);
 }
 
-function releasedField(field: string, value: unknown): unknown {
+function omitInternalFields(field: string, value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
   // Omit the protocol's description, which every row would otherwise repeat.
   if (field === 'timedKind') return { ...value, description: undefined };

@@ -6,14 +6,14 @@ import type {
 } from '../../base/gen/gossip/v1/simulation_pb.ts';
 import {
   type Answer,
-  captionOf,
+  buildCaption,
   headText,
-  notesOf,
+  listNoteTexts,
   selectColumns,
   type Table,
 } from '../answer/answer.ts';
 import { shareText } from '../answer/format.ts';
-import { answerOf } from './answers/comparison.ts';
+import { createComparisonAnswer } from './answers/comparison.ts';
 import type { ComparedRow } from './compared-graph.ts';
 import { compare, compareByRounds, withoutFlags } from './comparison.ts';
 import { type Conditions, conditionsKey } from './conditions.ts';
@@ -21,7 +21,7 @@ import type { Contrast } from './contrast.ts';
 import { distinguish, withoutContained } from './distinguish/distinguish.ts';
 import { defaultBaseline } from './groups.ts';
 import type { DescribedSample, Sample } from './samples.ts';
-import { STATISTIC_OUTCOMES, statisticOf, valuesIn } from './statistic.ts';
+import { parseStatistic, STATISTIC_OUTCOMES, valuesIn } from './statistic.ts';
 import { hasRumors } from './summarize.ts';
 import { type Question, statisticFor } from './trend/trend.ts';
 
@@ -32,21 +32,23 @@ export type { DescribedSample, Sample };
  * by the server, and by exported pages, which have no server.
  *
  * @param samples at least one sample
- * @param asked the 1-based position of the baseline sample, or 0 to use the algorithm `default`, or else the first
+ * @param requestedBaseline the 1-based position of the baseline sample, or 0 to use the algorithm `default`, or else the first
  * sample
  * @returns the fields of the response that depend on the comparison, and the comparison itself
  */
-export function comparisonMessage(samples: readonly Sample[], asked: number) {
+export function comparisonMessage(samples: readonly Sample[], requestedBaseline: number) {
   const baseline =
-    asked === 0 ? defaultBaseline(samples.map(({ algorithm }) => algorithm)) : asked - 1;
+    requestedBaseline === 0
+      ? defaultBaseline(samples.map(({ algorithm }) => algorithm))
+      : requestedBaseline - 1;
   const chosen = samples[baseline];
   // If several samples have the baseline's algorithm, the first is the baseline, so move the chosen sample to the
   // front.
   const ordered =
-    asked === 0 ? samples : [chosen, ...samples.filter((sample) => sample !== chosen)];
+    requestedBaseline === 0 ? samples : [chosen, ...samples.filter((sample) => sample !== chosen)];
   const comparison = compareByRounds(ordered, {
     baseline: chosen.algorithm,
-    preferred: asked === 0 ? undefined : chosen,
+    preferred: requestedBaseline === 0 ? undefined : chosen,
   });
   const rows = comparison.graphs.flatMap((graph) =>
     graph.rows.map((row) => ({
@@ -55,7 +57,7 @@ export function comparisonMessage(samples: readonly Sample[], asked: number) {
       isReach: hasRumors(graph),
     })),
   );
-  const contestants = samples.map((sample) => {
+  const entries = samples.map((sample) => {
     const key = conditionsKey(sample.conditions);
     const index = rows.findIndex(
       ({ row, key: other }) =>
@@ -73,11 +75,11 @@ export function comparisonMessage(samples: readonly Sample[], asked: number) {
         row.isBaseline || row.contrast !== null
           ? ''
           : control
-            ? unendedText(row, control, isReach)
+            ? explainMissingSpeedUp(row, control, isReach)
             : wellFormed(differenceText(chosen, sample)),
     };
   });
-  const answer = answerOf(comparison);
+  const answer = createComparisonAnswer(comparison);
   // The web UI shows neither the tables over several graphs nor the detail columns.
   const tables = answer.tables
     .slice(comparison.series.length)
@@ -86,7 +88,7 @@ export function comparisonMessage(samples: readonly Sample[], asked: number) {
     comparison,
     baseline: baseline + 1,
     ...answerMessage(answer, tables),
-    contestants,
+    contestants: entries,
   };
 }
 
@@ -99,24 +101,24 @@ export function comparisonMessage(samples: readonly Sample[], asked: number) {
  */
 export function trendMessage(
   samples: readonly Sample[],
-  asked: Pick<QuestionMessage, 'outcome' | 'by' | 'panels'> | undefined,
+  request: Pick<QuestionMessage, 'outcome' | 'by' | 'panels'> | undefined,
   measured?: Question['measured'],
 ) {
   const comparison = withoutFlags(() =>
     compare(samples, {
       // Naming an outcome guarantees that the comparison has a trend.
-      outcome: asked?.outcome || statisticFor(samples).name,
-      by: asked?.by || undefined,
-      panels: asked?.panels.length ? asked.panels : undefined,
+      outcome: request?.outcome || statisticFor(samples).name,
+      by: request?.by || undefined,
+      panels: request?.panels.length ? request.panels : undefined,
       measured,
     }),
   );
   const trend = comparison.trend!;
-  const answer = answerOf(comparison);
+  const answer = createComparisonAnswer(comparison);
   const [table] = answer.tables;
   const families = Map.groupBy(samples, ({ conditions }) => conditions.origin?.family);
   const hasSeveralGraphs = [...families.values()].some(
-    (some) => new Set(some.map(({ conditions }) => conditions.sha256)).size > 1,
+    (familySamples) => new Set(familySamples.map(({ conditions }) => conditions.sha256)).size > 1,
   );
   const variables = [
     ...distinguish(withoutContained(samples)).variables,
@@ -136,7 +138,7 @@ export function trendMessage(
       isNumber: table.columns.map(({ type }) => type === 'number'),
       rows: table.rows.map((cells) => ({ cells: cells.map(({ text }) => wellFormed(text)) })),
     },
-    outcomes: STATISTIC_OUTCOMES.map((name) => statisticOf(name))
+    outcomes: STATISTIC_OUTCOMES.map((name) => parseStatistic(name))
       .filter((statistic) => !valuesIn(samples, statistic).every(Number.isNaN))
       .map(({ name, label, kind }) => ({
         ...{ name, label: label.replace(/^mean /, '') },
@@ -152,9 +154,9 @@ export function trendMessage(
 /** Returns the texts of an answer, with a caption for the tables that the web UI shows. */
 function answerMessage(answer: Answer, tables: readonly Table[]) {
   return {
-    answer: [...answer.headline, ...notesOf(answer, 'finding')].map(wellFormed),
-    problems: notesOf(answer, 'warning').map(wellFormed),
-    caption: captionOf(answer, tables).map(wellFormed),
+    answer: [...answer.headline, ...listNoteTexts(answer, 'finding')].map(wellFormed),
+    problems: listNoteTexts(answer, 'warning').map(wellFormed),
+    caption: buildCaption(answer, tables).map(wellFormed),
   };
 }
 
@@ -175,7 +177,7 @@ function speedUpMessage({
   };
 }
 
-function unendedText(
+function explainMissingSpeedUp(
   { runs, converged, meanRounds, objection }: ComparedRow,
   baseline: ComparedRow,
   isReach: boolean,
@@ -190,24 +192,24 @@ function unendedText(
 
 /** Describes how the conditions of a sample differ from those of the baseline. */
 function differenceText(baseline: Sample, sample: Sample): string {
-  const [one, other] = [baseline.conditions, sample.conditions];
+  const [base, other] = [baseline.conditions, sample.conditions];
   const unknown = [baseline, sample].find(({ conditions }) => conditions.sha256 === null);
-  if (one.sha256 !== other.sha256 && one.graph !== other.graph) {
-    return `its graph is ${other.graph}, but the baseline's is ${one.graph}`;
+  if (base.sha256 !== other.sha256 && base.graph !== other.graph) {
+    return `its graph is ${other.graph}, but the baseline's is ${base.graph}`;
   }
   if (unknown !== undefined) {
     return `${unknown.folder} has no manifest, so the conditions of its runs are unknown`;
   }
-  if (one.sha256 !== other.sha256) {
+  if (base.sha256 !== other.sha256) {
     return `its graph ${other.graph} differs from the baseline's graph of the same name`;
   }
-  const name = differingField(one, other);
+  const name = differingField(base, other);
   const called = name === 'rules' ? 'rules version' : name;
-  const said = ({ fields }: Conditions) => fields[name] ?? 'not set';
-  return `its ${called} is ${said(other)}, but the baseline's is ${said(one)}`;
+  const fieldValue = ({ fields }: Conditions) => fields[name] ?? 'not set';
+  return `its ${called} is ${fieldValue(other)}, but the baseline's is ${fieldValue(base)}`;
 }
 
-function differingField(one: Conditions, other: Conditions): string {
-  const names = Object.keys({ ...one.fields, ...other.fields });
-  return names.find((name) => one.fields[name] !== other.fields[name])!;
+function differingField(base: Conditions, other: Conditions): string {
+  const names = Object.keys({ ...base.fields, ...other.fields });
+  return names.find((name) => base.fields[name] !== other.fields[name])!;
 }

@@ -1,4 +1,4 @@
-import { wordsOf } from '../../base/errors/index.ts';
+import { splitCamelCase } from '../../base/errors/index.ts';
 import type { Start } from '../../model/index.ts';
 import {
   appliesIn,
@@ -10,12 +10,12 @@ import {
   settingText,
 } from '../../model/settings.ts';
 import { endsCutOff, type Manifest, rulesOf } from '../../simulation/plan/manifest.ts';
-import { describeEnd } from '../../simulation/plan/model/until-of.ts';
-import { beginningOf } from './beginning.ts';
+import { describeEnd } from '../../simulation/plan/model/until.ts';
 import type { Conditions } from './conditions.ts';
+import { describeStart } from './start-texts.ts';
 
 /** The data that conditions are read from. */
-interface Played extends Pick<Manifest, 'spec' | 'schedule' | 'seed'> {
+interface ConditionsInput extends Pick<Manifest, 'spec' | 'schedule' | 'seed'> {
   readonly rules: number;
   readonly isCutOffEnded: boolean;
   readonly graph: Omit<Conditions, 'graph' | 'fields' | 'furtherRuns'> & { readonly name: string };
@@ -23,22 +23,22 @@ interface Played extends Pick<Manifest, 'spec' | 'schedule' | 'seed'> {
 }
 
 /** Returns the conditions of a stored simulation's runs on one of its graphs. */
-export function conditionsOf(manifest: Manifest, index: number): Conditions {
+export function readConditions(manifest: Manifest, index: number): Conditions {
   const graph = manifest.graphs[index];
   const start = startOn(manifest, index);
   // Use the hash without edge weights. Weights affect only the algorithms that read them, so those algorithms stay
   // comparable with all others on the graph.
   const sha256 = ('unweightedSha256' in graph && graph.unweightedSha256) || graph.sha256;
-  if (isTimed(manifest.spec)) return inTime(manifest, { ...graph, sha256 });
+  if (isTimed(manifest.spec)) return readTimedConditions(manifest, { ...graph, sha256 });
   const rules = { rules: rulesOf(manifest), isCutOffEnded: endsCutOff(manifest) };
-  return read({ ...manifest, ...rules, graph: { ...graph, sha256 }, start });
+  return readRoundConditions({ ...manifest, ...rules, graph: { ...graph, sha256 }, start });
 }
 
 /**
  * The conditions that exchange and broadcast protocols have in common. Other conditions must not split the two kinds
  * into separate tables.
  */
-const OF_TIME = settingsWhere(
+const TIMED_CONDITIONS = settingsWhere(
   (setting) =>
     setting === SETTINGS.nodeTable ||
     (setting.role === 'condition' &&
@@ -46,7 +46,7 @@ const OF_TIME = settingsWhere(
       appliesIn(setting, 'exchanges')),
 );
 
-function inTime(manifest: Manifest, graph: Played['graph']): Conditions {
+function readTimedConditions(manifest: Manifest, graph: ConditionsInput['graph']): Conditions {
   const { spec } = manifest;
   const { nodes, faults, aggregate, tolerance } = spec;
   const { name, sha256, edges, connection, origin } = graph;
@@ -56,7 +56,7 @@ function inTime(manifest: Manifest, graph: Played['graph']): Conditions {
       : { graph: `${nodes} nodes`, sha256: `${nodes} nodes`, nodes, edges: null, isNetwork: true }),
     isTimed: true,
     fields: {
-      ...textsOf(spec, OF_TIME),
+      ...formatSettings(spec, TIMED_CONDITIONS),
       // A different measurement may have used different hosts.
       ...(spec.measurement !== undefined && { measurement: spec.measurement }),
       ...(faults !== undefined && { faults: describeFields(faults) }),
@@ -84,27 +84,35 @@ export function unknownConditions(graph: string): Conditions {
 }
 
 /** The conditions that `read` formats specially, because their meaning depends on other settings. */
-const WORDED: readonly SettingName[] = [
+const SPECIALLY_FORMATTED: readonly SettingName[] = [
   ...(['schedule', 'aggregate', 'clock', 'tolerance', 'faults', 'until'] as const),
   ...(['randomInitialization', 'start', 'source', 'sources', 'redraw'] as const),
 ];
 const OTHERS = settingsWhere(({ role }) => role === 'condition').filter(
-  ([name]) => !WORDED.includes(name),
+  ([name]) => !SPECIALLY_FORMATTED.includes(name),
 );
 
 /** Returns the conditions of a spec that need no special formatting, as strings keyed by readable name. */
 export function otherConditions(spec: Manifest['spec']): Record<string, string> {
-  return textsOf(spec, OTHERS);
+  return formatSettings(spec, OTHERS);
 }
 
-function textsOf(spec: Manifest['spec'], settings: typeof OTHERS): Record<string, string> {
+function formatSettings(spec: Manifest['spec'], settings: typeof OTHERS): Record<string, string> {
   const given = settings.filter(([name]) => spec[name] !== undefined);
   return Object.fromEntries(
-    given.map(([name, setting]) => [wordsOf(name, ' '), settingText(setting, spec[name])]),
+    given.map(([name, setting]) => [splitCamelCase(name, ' '), settingText(setting, spec[name])]),
   );
 }
 
-function read({ spec, schedule, seed, rules, isCutOffEnded, graph, start }: Played): Conditions {
+function readRoundConditions({
+  spec,
+  schedule,
+  seed,
+  rules,
+  isCutOffEnded,
+  graph,
+  start,
+}: ConditionsInput): Conditions {
   const { aggregate, tolerance, redraw } = spec;
   const { sources = 1, clock } = spec;
   const source = String(spec.source ?? 'random');
@@ -128,12 +136,12 @@ function read({ spec, schedule, seed, rules, isCutOffEnded, graph, start }: Play
       ...(isDrawn && redraw === 'graph' && { 'seed of the start': String(seed) }),
       rules: String(rules),
     },
-    furtherRuns: beginningOf(beginning(start, isDrawn, sources), redraw).furtherRuns,
+    furtherRuns: describeStart(createPlaceholderStart(start, isDrawn, sources), redraw).furtherRuns,
   };
 }
 
 /** Returns a placeholder `Start` of the given kind. It omits the data, which is not needed to describe the start. */
-function beginning(kind: Start['kind'], isDrawn: boolean, count: number): Start {
+function createPlaceholderStart(kind: Start['kind'], isDrawn: boolean, count: number): Start {
   if (kind === 'source') return { kind, source: isDrawn ? 'random' : 'max-degree', count };
   return kind === 'values' ? { kind, values: new Float64Array() } : { kind };
 }

@@ -1,9 +1,9 @@
 import { settingValues } from '../../model/setting-values.ts';
 import type { Knowledge, Parameters } from '../../model/strategies/index.ts';
 import { knowledge } from '../../model/strategies/index.ts';
-import type { PlayedSimulation } from '../../simulation/index.ts';
-import { describedKindOf, type Manifest, rulesOf } from '../../simulation/plan/manifest.ts';
-import { manifestOf } from '../../simulation/plan/manifest-of.ts';
+import type { CompletedSimulation } from '../../simulation/index.ts';
+import { createManifest } from '../../simulation/plan/create-manifest.ts';
+import { type Manifest, resolveDescribedKind, rulesOf } from '../../simulation/plan/manifest.ts';
 import type { SimulationPlan } from '../../simulation/plan/plan.ts';
 import { missingCorrections } from '../../simulation/plan/rules.ts';
 import { isTimedRow, type OutcomeName } from '../../simulation/record/outcomes.ts';
@@ -11,8 +11,8 @@ import type { TimedKind } from '../../simulation/record/timed-outcomes.ts';
 import type { PartialRunRow } from '../../simulation/storage/index.ts';
 import { behaviorTexts, type Combination, PLAIN_TEXTS } from './combination.ts';
 import type { Conditions } from './conditions.ts';
-import { withObserved } from './described.ts';
-import { conditionsOf, startOn, unknownConditions } from './read-conditions.ts';
+import { withObserved } from './protocol-descriptions.ts';
+import { readConditions, startOn, unknownConditions } from './read-conditions.ts';
 
 /** The fields of a run that are compared. */
 export type ComparedRun = Pick<PartialRunRow, 'run' | 'converged' | 'value' | OutcomeName>;
@@ -60,7 +60,7 @@ export interface SampledSimulation {
 }
 
 /** Returns the samples of a simulation: one for each graph and execution that has runs. */
-export function samplesOf<Run extends PartialRunRow>(
+export function buildSamples<Run extends PartialRunRow>(
   simulation: SampledSimulation,
   knows: Knowledge | null,
   rows: readonly Run[],
@@ -87,19 +87,23 @@ function requireDelivery<Run extends PartialRunRow>(run: Run): Run {
 }
 
 /** Returns the samples of a simulation that has just completed. */
-export function samplesPlayed<Run extends PartialRunRow>({
+export function buildCompletedSamples<Run extends PartialRunRow>({
   plan,
   manifest,
   rows,
-}: Omit<PlayedSimulation, 'rows'> & { readonly rows: readonly Run[] }) {
+}: Omit<CompletedSimulation, 'rows'> & { readonly rows: readonly Run[] }) {
   const { name, strategy } = plan.algorithm;
-  return samplesOf({ folder: plan.folder, algorithm: name, manifest }, knowledge(strategy), rows);
+  return buildSamples(
+    { folder: plan.folder, algorithm: name, manifest },
+    knowledge(strategy),
+    rows,
+  );
 }
 
 /** Returns the samples that a plan will produce, without runs. */
-export function samplesPlanned(plan: SimulationPlan): Sample[] {
+export function buildPlannedSamples(plan: SimulationPlan): Sample[] {
   const unmeasured = plan.graphs.map(() => ({ communities: null, betweennessSample: null }));
-  const manifest = manifestOf(plan, unmeasured, 'none', '');
+  const manifest = createManifest(plan, unmeasured, 'none', '');
   const simulation = { folder: plan.folder, algorithm: plan.algorithm.name, manifest };
   return manifest.graphs.flatMap(({ name: graph }) =>
     manifest.executions.map((_, index) => ({
@@ -122,13 +126,13 @@ export function describeSample(
   const { graph, execution } = run;
   const index = manifest?.graphs.findIndex(({ name }) => name === graph) ?? -1;
   const isKnown = manifest !== null && index >= 0;
-  const parameterValues = manifest?.executions[execution - 1] ?? parametersOf(run);
-  const conditions = isKnown ? conditionsOf(manifest, index) : unknownConditions(graph);
+  const parameterValues = manifest?.executions[execution - 1] ?? readRunParameters(run);
+  const conditions = isKnown ? readConditions(manifest, index) : unknownConditions(graph);
   const [correction] = manifest ? missingCorrections(manifest, rulesOf(manifest)) : [];
   return {
     conditions,
     ...(correction && { correctedIn: correction.revision }),
-    ...(conditions.isTimed && { timedKind: describedKindOf(manifest) }),
+    ...(conditions.isTimed && { timedKind: resolveDescribedKind(manifest) }),
     ...(conditions.isNetwork && { graph }),
     ...{ folder, algorithm, execution, knows },
     ...{ parameters: parametersText(parameterValues), parameterValues },
@@ -146,7 +150,7 @@ export function describeSample(
   };
 }
 
-function parametersOf(run: SampledRun): Record<string, number> {
+function readRunParameters(run: SampledRun): Record<string, number> {
   const named = {
     factor: run.factor,
     priorPartnerFactor: run.prior_partner_factor,

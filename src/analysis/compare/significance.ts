@@ -1,7 +1,7 @@
 /** Tests whether a statistic differs between samples, and computes the ratio. */
 import {
-  FEWEST_FOR_INTERVAL,
   type Interval,
+  MIN_VALUES_FOR_INTERVAL,
   pairedMeans,
   quantileInterval,
   ratioInterval,
@@ -9,7 +9,7 @@ import {
   separateMeans,
   type TwoMeans,
 } from '../../base/statistics/index.ts';
-import { differenceProbability, haveSameDraws, levelOf } from './contrast.ts';
+import { bonferroniLevel, differenceProbability, haveSameDraws } from './contrast.ts';
 import { estimate } from './estimate.ts';
 import type { Sample } from './samples.ts';
 import { type Statistic, valuesIn } from './statistic.ts';
@@ -30,18 +30,20 @@ export interface Ratio {
  * Returns the ratio for each pair of sample lists. An entry is null if either list has no value, or if the denominator
  * is not positive.
  */
-export function ratiosOf(
+export function computeRatios(
   pairs: readonly (readonly (readonly Sample[])[])[],
   statistic: Statistic,
 ): (Ratio | null)[] {
-  return pairs.map(([one, other]) => {
-    const [above, below] = [one, other].map((some) => estimate(some, statistic).value);
-    if (above === null || below === null || !(below > 0)) return null;
-    const ratio = above / below;
-    const found = meansIn(one, other, statistic);
+  return pairs.map(([first, other]) => {
+    const [numerator, denominator] = [first, other].map(
+      (samples) => estimate(samples, statistic).value,
+    );
+    if (numerator === null || denominator === null || !(denominator > 0)) return null;
+    const ratio = numerator / denominator;
+    const found = meansIn(first, other, statistic);
     // Runs with zero variance allow neither an interval nor a test.
     const means = found && ratioProbability(found, ratio) !== null ? found : null;
-    return { ratio, interval: means && ratioInterval(means, levelOf(pairs.length)), means };
+    return { ratio, interval: means && ratioInterval(means, bonferroniLevel(pairs.length)), means };
   });
 }
 
@@ -50,27 +52,30 @@ export function ratiosOf(
  * if the statistic is not a mean, or if there are too few runs.
  */
 function meansIn(
-  one: readonly Sample[],
+  first: readonly Sample[],
   other: readonly Sample[],
   statistic: Statistic,
 ): TwoMeans | null {
-  const [above, below] = [valuesIn(one, statistic), valuesIn(other, statistic)];
-  if (statistic.kind !== 'mean' || Math.min(above.length, below.length) < FEWEST_FOR_INTERVAL)
+  const [numerator, denominator] = [valuesIn(first, statistic), valuesIn(other, statistic)];
+  if (
+    statistic.kind !== 'mean' ||
+    Math.min(numerator.length, denominator.length) < MIN_VALUES_FOR_INTERVAL
+  )
     return null;
-  const runs = one.reduce((sum, sample) => sum + sample.runs.length, 0);
+  const runs = first.reduce((sum, sample) => sum + sample.runs.length, 0);
   const isPaired =
-    one.length === other.length &&
-    one.every((sample, at) => arePaired(sample, other[at])) &&
-    [above, below].every(({ length }) => length === runs);
-  return isPaired ? pairedMeans(above, below) : separateMeans(above, below);
+    first.length === other.length &&
+    first.every((sample, at) => arePaired(sample, other[at])) &&
+    [numerator, denominator].every(({ length }) => length === runs);
+  return isPaired ? pairedMeans(numerator, denominator) : separateMeans(numerator, denominator);
 }
 
-function arePaired(one: Sample, other: Sample): boolean {
+function arePaired(first: Sample, other: Sample): boolean {
   return (
-    haveSameDraws(one, other) &&
-    one.conditions.sha256 === other.conditions.sha256 &&
-    one.runs.length === other.runs.length &&
-    one.runs.every(({ run }, at) => run === other.runs[at].run)
+    haveSameDraws(first, other) &&
+    first.conditions.sha256 === other.conditions.sha256 &&
+    first.runs.length === other.runs.length &&
+    first.runs.every(({ run }, at) => run === other.runs[at].run)
   );
 }
 
@@ -85,7 +90,7 @@ export type TestName = 'paired' | 'welch' | 'sign' | 'overlap';
  * @param used receives the name of the test that was applied
  */
 export function differs(
-  one: readonly Sample[],
+  first: readonly Sample[],
   other: readonly Sample[],
   statistic: Statistic,
   level: number,
@@ -93,14 +98,14 @@ export function differs(
 ): boolean {
   if (statistic.kind !== 'mean') {
     used?.add('overlap');
-    const [a, b] = [one, other].map((samples) => {
+    const [a, b] = [first, other].map((samples) => {
       const { probability } = statistic;
       if (probability === null) return estimate(samples, statistic, 1 - level).interval;
       return quantileInterval(valuesIn(samples, statistic), probability, 1 - level);
     });
     return a !== null && b !== null && (a.high < b.low || b.high < a.low);
   }
-  const means = meansIn(one, other, statistic);
+  const means = meansIn(first, other, statistic);
   if (means === null || means.numerator === means.denominator) return false;
   const probability = ratioProbability(means);
   used?.add(probability === null ? 'sign' : means.isPaired ? 'paired' : 'welch');
@@ -108,8 +113,8 @@ export function differs(
 }
 
 /** Returns the minimum number of runs that `differs` needs to find a difference at the given significance level. */
-export function fewestToTest({ kind, probability }: Statistic, level: number): number {
-  if (kind === 'mean') return FEWEST_FOR_INTERVAL;
+export function minRunsForTest({ kind, probability }: Statistic, level: number): number {
+  if (kind === 'mean') return MIN_VALUES_FOR_INTERVAL;
   if (kind === 'rate') return 1;
   // There must be enough runs for both intervals to be bounded and narrow enough not to overlap.
   const likelier = Math.max(probability ?? 0.5, 1 - (probability ?? 0.5));

@@ -1,10 +1,10 @@
-import { describeEnd } from '../../simulation/plan/model/until-of.ts';
+import { describeEnd } from '../../simulation/plan/model/until.ts';
 import type { RunOutcome } from '../../simulation/record/outcomes.ts';
-import { type Combination, combinationOf } from './combination.ts';
+import { type Combination, combinationKey } from './combination.ts';
 import { conditionsKey } from './conditions.ts';
-import { type Contrast, contrastOf } from './contrast.ts';
+import { type Contrast, computeContrast } from './contrast.ts';
 import type { Sample } from './samples.ts';
-import { meanOf } from './statistic.ts';
+import { defaultStatistic } from './statistic.ts';
 import { findObjection } from './support/support.ts';
 
 /**
@@ -21,7 +21,7 @@ export interface Slowdown
 }
 
 /** The default end rules. They are equivalent if the value reaches all nodes. */
-const USUAL_ENDS = [
+const DEFAULT_ENDS = [
   undefined,
   describeEnd({}),
   describeEnd({ faults: {} }),
@@ -39,22 +39,22 @@ export function findSlowdowns(
   tables: readonly (readonly Sample[])[],
   outcome: RunOutcome,
 ): Slowdown[] {
-  const usual = tables
+  const withDefaultEnd = tables
     .flatMap((samples, graph) => samples.map((sample) => ({ sample, graph })))
-    .filter(({ sample }) => USUAL_ENDS.includes(sample.conditions.fields.end));
-  const pairs = [...Map.groupBy(usual, ({ sample }) => keyWithoutFaults(sample)).values()].flatMap(
-    (twins) => {
-      const control = twins.find(({ sample }) => sample.conditions.fields.faults === undefined);
-      if (control === undefined) return [];
-      return twins.flatMap(({ sample }) =>
-        isCompleteWithFaults(sample) && !findObjection([sample], meanOf(outcome))
-          ? [{ sample, control }]
-          : [],
-      );
-    },
-  );
+    .filter(({ sample }) => DEFAULT_ENDS.includes(sample.conditions.fields.end));
+  const pairs = [
+    ...Map.groupBy(withDefaultEnd, ({ sample }) => keyWithoutFaults(sample)).values(),
+  ].flatMap((twins) => {
+    const control = twins.find(({ sample }) => sample.conditions.fields.faults === undefined);
+    if (control === undefined) return [];
+    return twins.flatMap(({ sample }) =>
+      isCompleteWithFaults(sample) && !findObjection([sample], defaultStatistic(outcome))
+        ? [{ sample, control }]
+        : [],
+    );
+  });
   return pairs.flatMap(({ sample, control }) => {
-    const contrast = contrastOf(sample, control.sample, outcome, pairs.length);
+    const contrast = computeContrast(sample, control.sample, outcome, pairs.length);
     if (contrast === null) return [];
     const { algorithm, parameters, behavior, settings, seed, folder, conditions } = sample;
     const { ratio, interval } = contrast;
@@ -70,5 +70,5 @@ function isCompleteWithFaults({ conditions, runs }: Sample): boolean {
 
 function keyWithoutFaults(sample: Sample): string {
   const { faults: _, end: __, ...fields } = sample.conditions.fields;
-  return conditionsKey({ ...sample.conditions, fields }) + combinationOf(sample);
+  return conditionsKey({ ...sample.conditions, fields }) + combinationKey(sample);
 }

@@ -3,7 +3,7 @@
  * runs in browsers.
  */
 
-import { inputError, nearest, quoted, wordsOf } from '../../base/errors/index.ts';
+import { inputError, nearest, quoted, splitCamelCase } from '../../base/errors/index.ts';
 import type {
   MissingValues,
   OutcomeDeclaration,
@@ -16,14 +16,14 @@ import {
   namedOutcomes,
   OUTCOME,
   OUTCOMES,
-  OUTCOMES_IN_TIME,
   type OutcomeName,
   type RunOutcome,
+  TIMED_OUTCOME_LIST,
   UNRESERVED,
 } from '../../simulation/record/outcomes.ts';
 import { outcomesOfProtocol } from '../../simulation/record/timed-outcomes.ts';
 import { hasEndingFault, hasFault } from '../results/faults.ts';
-import { type DescribedRow, outcomeCaveats } from './described.ts';
+import { type DescribedRow, outcomeCaveats } from './protocol-descriptions.ts';
 import type { ComparedRun, Sample } from './samples.ts';
 import type { Experiment } from './support/claim.ts';
 
@@ -63,7 +63,7 @@ interface Source extends Omit<OutcomeDeclaration, 'type'> {
   read(run: ComparedRun, experiment: Experiment): number | null | undefined;
 }
 
-function sourceOf(outcome: RunOutcome): Source {
+function createSource(outcome: RunOutcome): Source {
   const { name, subject, implied } = outcome;
   return {
     ...outcome,
@@ -82,10 +82,10 @@ export function statisticName({ name }: Pick<RunOutcome, 'name'>): string {
 }
 
 const namedSources = (outcomes: readonly RunOutcome[]) =>
-  outcomes.map((outcome): [string, Source] => [statisticName(outcome), sourceOf(outcome)]);
+  outcomes.map((outcome): [string, Source] => [statisticName(outcome), createSource(outcome)]);
 
 /** From this node count on, the share of a single node rounds to 0 in stored rows. */
-export const UNSEEN_NODE = 2 * 10 ** OUTCOME.reached.storedDecimals!;
+export const SHARE_ROUNDING_NODE_COUNT = 2 * 10 ** OUTCOME.reached.storedDecimals!;
 
 /**
  * Checks whether all nodes hold the final value at the end of a run. Returns null if the stored row cannot determine
@@ -94,7 +94,7 @@ export const UNSEEN_NODE = 2 * 10 ** OUTCOME.reached.storedDecimals!;
 function reachesAll(run: ComparedRun, { conditions, settings }: Experiment): boolean | null {
   const { reached = OUTCOME.reached.implied!(run), converged, time100, useful } = run;
   const { nodes } = conditions;
-  if (reached !== 1 || (nodes ?? 0) < UNSEEN_NODE) return reached === 1;
+  if (reached !== 1 || (nodes ?? 0) < SHARE_ROUNDING_NODE_COUNT) return reached === 1;
   if (time100 === null || run.cut_off) return false;
   const has = (names: RegExp) => Object.keys(settings).some((name) => names.test(name));
   // Nodes that are down need not agree, and may have forgotten the value.
@@ -112,8 +112,8 @@ function reachesAll(run: ComparedRun, { conditions, settings }: Experiment): boo
  * Explains why it can be unknown whether runs reached all nodes. The text starts in lowercase, so it can follow a
  * colon.
  */
-export const unknownReach = (): string =>
-  `from ${UNSEEN_NODE.toLocaleString('en-US')} nodes on, the stored share of nodes is too coarse to show a single missed node, so it can be unknown whether a run reached all nodes`;
+export const explainUnknownReach = (): string =>
+  `from ${SHARE_ROUNDING_NODE_COUNT.toLocaleString('en-US')} nodes on, the stored share of nodes is too coarse to show a single missed node, so it can be unknown whether a run reached all nodes`;
 
 const SHARE_OF_RUNS = {
   dimension: 'share',
@@ -123,7 +123,7 @@ const SHARE_OF_RUNS = {
   lessIsBetter: false,
   isShare: true,
 } as const;
-const MESSAGES = sourceOf(OUTCOME.messages);
+const MESSAGES = createSource(OUTCOME.messages);
 const CONVERGED: Source = {
   ...SHARE_OF_RUNS,
   heading: 'share of runs that converge',
@@ -131,7 +131,7 @@ const CONVERGED: Source = {
   read: (run) => Number(run.converged),
 };
 
-const IN_ROUNDS: ReadonlyMap<string, Source> = new Map<string, Source>([
+const ROUND_SOURCES: ReadonlyMap<string, Source> = new Map<string, Source>([
   ...namedSources(OUTCOMES),
   [
     'messages_per_node',
@@ -173,12 +173,12 @@ const VIEWS_CONVERGED: Source = {
   definition:
     'whether, at the end, full views contain exactly the nodes that are up, partial views connect those nodes, and any items were delivered to all surviving nodes',
 };
-const IN_TIME: ReadonlyMap<string, Source> = new Map([
-  ...namedSources(OUTCOMES_IN_TIME),
+const TIMED_SOURCES: ReadonlyMap<string, Source> = new Map([
+  ...namedSources(TIMED_OUTCOME_LIST),
   ['converged', ALL_DELIVERED],
 ]);
 
-const SOURCES = new Map([...IN_TIME, ...IN_ROUNDS]);
+const SOURCES = new Map([...TIMED_SOURCES, ...ROUND_SOURCES]);
 
 /**
  * Returns the source of a statistic. A counter declared by a protocol is read directly from its column, because it may
@@ -190,13 +190,13 @@ function findSource({ outcome, subject }: Statistic): Pick<Source, 'read'> & Par
 }
 
 /** The names of the round-based outcomes that statistics can summarize. */
-export const STATISTIC_OUTCOMES: readonly string[] = [...IN_ROUNDS.keys()];
+export const STATISTIC_OUTCOMES: readonly string[] = [...ROUND_SOURCES.keys()];
 
 /** Samples or plans, reduced to the field that determines which outcomes exist. */
 export type Kinds = readonly Pick<Sample, 'timedKind'>[];
 
 /** Returns the custom outcomes declared by the timed protocols of samples or plans. */
-export function ownOutcomes(kinds: Kinds): RunOutcome[] {
+export function listProtocolOutcomes(kinds: Kinds): RunOutcome[] {
   const tables = kinds.map(({ timedKind: kind }) =>
     outcomesOfProtocol(kind?.kinds, kind?.counters, kind?.description?.outcomes),
   );
@@ -204,15 +204,15 @@ export function ownOutcomes(kinds: Kinds): RunOutcome[] {
 }
 
 /** Returns the outcomes that runs of these kinds can have. If `kinds` is empty, returns the round-based outcomes. */
-function sourcesOf(kinds: Kinds): Map<string, Source> {
+function listSources(kinds: Kinds): Map<string, Source> {
   return new Map([
-    ...(kinds.some(({ timedKind }) => timedKind) ? IN_TIME : []),
-    ...(kinds.length > 0 && kinds.every(({ timedKind }) => timedKind) ? [] : IN_ROUNDS),
+    ...(kinds.some(({ timedKind }) => timedKind) ? TIMED_SOURCES : []),
+    ...(kinds.length > 0 && kinds.every(({ timedKind }) => timedKind) ? [] : ROUND_SOURCES),
     ...(kinds.some(({ timedKind }) => timedKind?.views)
       ? [['converged', VIEWS_CONVERGED] as const]
       : []),
     ...namedSources(
-      ownOutcomes(kinds).filter(
+      listProtocolOutcomes(kinds).filter(
         ({ name }) => !UNRESERVED.includes(name) || !kinds.some((kind) => hasOutcome(kind, name)),
       ),
     ),
@@ -220,7 +220,7 @@ function sourcesOf(kinds: Kinds): Map<string, Source> {
 }
 
 /** Returns the default statistic of an outcome: its mean, or its rate. */
-export function meanOf(outcome: RunOutcome): Statistic {
+export function defaultStatistic(outcome: RunOutcome): Statistic {
   return createMean(statisticName(outcome), outcome);
 }
 
@@ -251,27 +251,27 @@ function createMean(name: string, source: Omit<Source, 'read'>): Statistic {
  * @param kinds the samples or plans that the statistic applies to, since timed protocols can declare custom outcomes
  * @throws GossipError `input` if the text does not have this form
  */
-export function statisticOf(text: string, field = '--outcome', kinds: Kinds = []): Statistic {
+export function parseStatistic(text: string, field = '--outcome', kinds: Kinds = []): Statistic {
   const [written, summary = 'mean', ...more] = text.trim().split(':');
-  const sources = sourcesOf(kinds);
+  const sources = listSources(kinds);
   const outcome = (sources.has(written) ? written : columnName(written))
     .replace(/^num_rounds$/, 'rounds')
     .replace(/^time$/, 'time100');
   const source = sources.get(outcome) ?? SOURCES.get(outcome);
-  const refuse = (why: string) => inputError(`${field} ${quoted(text)}: ${why}`);
+  const reject = (why: string) => inputError(`${field} ${quoted(text)}: ${why}`);
   if (source === undefined) {
     const names = [...sources.keys()];
     const near = names.find((name) => name === `${outcome}_ms`) ?? nearest(outcome, names);
-    throw refuse(`there is no such outcome; use ${near ?? `one of ${names.join(', ')}`}`);
+    throw reject(`there is no such outcome; use ${near ?? `one of ${names.join(', ')}`}`);
   }
   const samples = kinds.filter((kind): kind is DescribedRow => 'settings' in kind);
   const caveats = outcomeCaveats(samples, [outcome]);
   const mean = { ...createMean(outcome, source), ...(caveats.length > 0 && { caveats }) };
   if (summary === 'mean' && more.length === 0) return mean;
-  if (source.isShare) throw refuse(`a share of runs has no quantiles; use ${outcome}`);
+  if (source.isShare) throw reject(`a share of runs has no quantiles; use ${outcome}`);
   const percent = summary === 'median' ? 50 : Number(/^p(\d\d?(\.\d{1,3})?)$/.exec(summary)?.[1]);
   if (!(percent > 0) || more.length > 0)
-    throw refuse(`use ${outcome} for the mean, ${outcome}:median, or ${outcome}:p90`);
+    throw reject(`use ${outcome} for the mean, ${outcome}:median, or ${outcome}:p90`);
   const { heading, label = heading } = source;
   return {
     ...mean,
@@ -284,14 +284,14 @@ export function statisticOf(text: string, field = '--outcome', kinds: Kinds = []
 
 /** Converts a flag or field name to its column name: "fan_out" for "fan-out" and "fanOut". */
 export function columnName(name: string): string {
-  return wordsOf(name, '_').replace(/[-.]/g, '_');
+  return splitCamelCase(name, '_').replace(/[-.]/g, '_');
 }
 
 /**
  * Returns the phrases for being best in a statistic: one for a single winner ("is fastest"), and one to follow "may
  * each" ("be the fastest").
  */
-export function superlativeOf(statistic: Statistic): [is: string, may: string] {
+export function superlativePhrases(statistic: Statistic): [is: string, may: string] {
   const { dimension, lessIsBetter, label } = statistic;
   if (dimension === 'rounds' || statistic.name === 'mean_ms')
     return ['is fastest', 'be the fastest'];
@@ -347,7 +347,7 @@ export function outcomeIn(
 }
 
 /** Returns the lowest and the highest value that the outcome can have in a run. */
-export function boundsOf(statistic: Statistic): { min: number; max: number } {
+export function outcomeBounds(statistic: Statistic): { min: number; max: number } {
   // Traffic rates are never negative, including the rates that a protocol declares.
   const lowest = statistic.subject === 'traffic rate' ? 0 : -Infinity;
   const { min = lowest, max = Infinity } = findSource(statistic);
@@ -361,8 +361,10 @@ export function boundsOf(statistic: Statistic): { min: number; max: number } {
  */
 export function checkOutcome(samples: readonly Sample[], statistic: Statistic, flag: string): void {
   if (!valuesIn(samples, statistic).every(Number.isNaN)) return;
-  const isUnseen = statistic.outcome === 'reached_all' && sourcesOf(samples).has('reached_all');
-  const why = isUnseen ? `${unknownReach()}; use reached` : lackText(statistic, samples);
+  const isUnseen = statistic.outcome === 'reached_all' && listSources(samples).has('reached_all');
+  const why = isUnseen
+    ? `${explainUnknownReach()}; use reached`
+    : explainMissingOutcome(statistic, samples);
   throw inputError(`${flag} ${statistic.name}: ${why}`);
 }
 
@@ -374,15 +376,15 @@ export function hasFaultsFor({ subject }: Statistic, samples: () => readonly Sam
 }
 
 /** Explains why the runs lack a statistic's outcome, and how to obtain it. */
-export function lackText(statistic: Statistic, kinds: Kinds): string {
+export function explainMissingOutcome(statistic: Statistic, kinds: Kinds): string {
   const { outcome } = statistic;
   const hasItems = kinds.some(({ timedKind }) => !timedKind?.isWithoutItems);
-  if (!sourcesOf(kinds).has(outcome)) {
-    return IN_TIME.has(outcome)
+  if (!listSources(kinds).has(outcome)) {
+    return TIMED_SOURCES.has(outcome)
       ? 'these runs are in rounds, but this outcome needs a timed simulation: run them with --latency, or use an outcome such as rounds'
       : `these runs are timed, but this outcome exists only in rounds: use an outcome such as ${hasItems ? 'mean_ms, delivered or bytes_per_item' : 'false_deaths or bytes_per_s'}`;
   }
-  const { exists, isAdded } = OUTCOMES_IN_TIME.find(({ name }) => name === outcome) ?? {};
+  const { exists, isAdded } = TIMED_OUTCOME_LIST.find(({ name }) => name === outcome) ?? {};
   const applicable = kinds.filter(({ timedKind }) => timedKind && (exists?.(timedKind) ?? isAdded));
   if (applicable.length > 0) {
     if (!applicable.some((kind) => hasOutcome(kind, outcome)))

@@ -1,5 +1,5 @@
 /** Estimates all outcomes of a set of runs, and maps the estimates to the fields of the JSON output. */
-import { FEWEST_FOR_INTERVAL, type Interval, median } from '../../base/statistics/index.ts';
+import { type Interval, MIN_VALUES_FOR_INTERVAL, median } from '../../base/statistics/index.ts';
 import {
   hasOutcome,
   OUTCOME,
@@ -10,7 +10,7 @@ import type { PartialRunRow } from '../../simulation/storage/index.ts';
 import { type Estimate, estimate, measuredPart } from './estimate.ts';
 import { kindOf } from './kinds/index.ts';
 import type { ComparedRun, Sample } from './samples.ts';
-import { meanOf, outcomeIn, statisticName, statisticOf } from './statistic.ts';
+import { defaultStatistic, outcomeIn, parseStatistic, statisticName } from './statistic.ts';
 import type { Experiment } from './support/claim.ts';
 
 /** The fields of a run that a summary needs. */
@@ -124,7 +124,7 @@ export function summarizeSamples(samples: readonly Sample[], table = samples): R
     summary.lowerBound !== null && table.some(({ runs }) => runs[0][name] !== undefined);
   // If the table has rumors, rows whose nodes never lose interest also get a residue.
   const implied = has('residue') ? ['residue', 'reached_all'] : has('reached') ? ['reached'] : [];
-  const further = implied.map((name) => [name, estimate(samples, statisticOf(name))]);
+  const further = implied.map((name) => [name, estimate(samples, parseStatistic(name))]);
   const estimates: Estimates = { ...Object.fromEntries(further), ...summary.estimates };
   if (!has('residue')) return { ...summary, estimates };
   const { rumor, runs } = summary;
@@ -146,19 +146,22 @@ function summarizeOutcomes(
   candidates: readonly RunOutcome[],
 ): RunsSummary {
   const runs = experiments.flatMap((experiment) => experiment.runs);
-  const had = candidates.filter(
+  const available = candidates.filter(
     ({ name, summary }) => summary?.isImplied || runs.every((run) => run[name] !== undefined),
   );
   const estimates: Record<string, Estimate> = {};
-  const [ofRounds, outcomes]: Means[] = [{}, {}];
-  for (const outcome of had) {
-    const statistic = meanOf(outcome);
+  const [roundMeans, outcomes]: Means[] = [{}, {}];
+  for (const outcome of available) {
+    const statistic = defaultStatistic(outcome);
     estimates[statistic.name] = estimate(experiments, statistic);
-    const hasKey = outcome.subject !== 'counter' && WITH_KEYS.includes(outcome.name);
-    (hasKey ? ofRounds : outcomes)[outcome.name] = releasedMean(estimates[statistic.name], outcome);
+    const hasKey = outcome.subject !== 'counter' && DEDICATED_FIELD_OUTCOMES.includes(outcome.name);
+    (hasKey ? roundMeans : outcomes)[outcome.name] = toOutcomeMean(
+      estimates[statistic.name],
+      outcome,
+    );
   }
   const { num_rounds, t99, max_load, messages, residue, traffic, t_last, reached, time100 } =
-    ofRounds;
+    roundMeans;
   const cutOff = num_rounds ? runs.filter((run) => run.cut_off).length : 0;
   const middle = num_rounds ? median(runs.map(roundsOf)) : Number.NaN;
   return {
@@ -188,7 +191,7 @@ function summarizeOutcomes(
 }
 
 /** The outcomes that have dedicated fields in `RunsSummary`. */
-const WITH_KEYS: readonly OutcomeName[] = [
+const DEDICATED_FIELD_OUTCOMES: readonly OutcomeName[] = [
   'num_rounds',
   't99',
   'max_load',
@@ -201,14 +204,14 @@ const WITH_KEYS: readonly OutcomeName[] = [
 ];
 
 /** Converts an estimate to its JSON output form, in which runs that all have the same value get a zero-width interval. */
-function releasedMean(estimate: Estimate, { summary }: RunOutcome): OutcomeMean {
+function toOutcomeMean(estimate: Estimate, { summary }: RunOutcome): OutcomeMean {
   const { partial, events, nodeHours, isLowerBound } = estimate;
   const { value, interval, runs, isAlike } = measuredPart(estimate);
   const bound = isLowerBound && { isLowerBound };
   if (events !== undefined) return { mean: value, interval, events, nodeHours, ...bound };
   if (value === null || (summary?.kind === 'censored' && partial))
     return { mean: null, interval: null, ...bound };
-  const ends = isAlike && runs >= FEWEST_FOR_INTERVAL ? { low: value, high: value } : interval;
+  const ends = isAlike && runs >= MIN_VALUES_FOR_INTERVAL ? { low: value, high: value } : interval;
   const measured = {
     mean: value,
     interval:
@@ -240,7 +243,7 @@ export function knownMean(...[row, name]: Parameters<typeof estimateIn>) {
 }
 
 /** Returns the mean share of (item, node) pairs that timed runs delivered. Returns 1 for round-based runs. */
-export function deliveredOf({ estimates }: Pick<RunsSummary, 'estimates'>): number {
+export function deliveredShare({ estimates }: Pick<RunsSummary, 'estimates'>): number {
   return estimates.delivered?.value ?? 1;
 }
 
@@ -273,7 +276,7 @@ export function hasRumors({
  * Returns the mean share of nodes that never received the value: 0 if all runs ended with all nodes agreeing, and null
  * if unknown.
  */
-export function residueOf({
+export function computeResidue({
   rumor,
   runs,
   converged,
@@ -285,7 +288,7 @@ export function residueOf({
 }
 
 /** Orders rows by the share of nodes that they reach, highest first, and then by their number of messages. */
-export function byReach(one: RunsSummary, other: RunsSummary): number {
-  const missed = (row: RunsSummary) => residueOf(row) ?? 1;
-  return missed(one) - missed(other) || (one.messages ?? 0) - (other.messages ?? 0);
+export function byReach(first: RunsSummary, other: RunsSummary): number {
+  const missed = (row: RunsSummary) => computeResidue(row) ?? 1;
+  return missed(first) - missed(other) || (first.messages ?? 0) - (other.messages ?? 0);
 }

@@ -3,15 +3,15 @@ import * as assert from 'uvu/assert';
 import { ratioInterval, separateMeans } from '../../base/statistics/index.ts';
 import { ring } from '../../graph/generators/index.ts';
 import { simulationSpec } from '../../model/settings.ts';
-import { manifestOf } from '../../simulation/plan/manifest-of.ts';
+import { createManifest } from '../../simulation/plan/create-manifest.ts';
 import { planSimulation } from '../../simulation/plan/plan.ts';
 import { openStrategies } from '../../simulation/plugins/index.ts';
-import type { PlayedSimulation } from '../../simulation/run/run.ts';
+import type { CompletedSimulation } from '../../simulation/run/run.ts';
 import type { RunRow } from '../../simulation/storage/index.ts';
 import { compare } from './comparison.ts';
-import { baselineOf } from './groups.ts';
-import { samplesPlayed } from './samples.ts';
-import { sizeEstimateOf, summaryRows } from './summary-rows.ts';
+import { resolveBaseline } from './groups.ts';
+import { buildCompletedSamples } from './samples.ts';
+import { estimateNetworkSize, summaryRows } from './summary-rows.ts';
 
 const source = (name: string, nodes = 3) => ({
   name,
@@ -33,7 +33,7 @@ async function finished(
   algorithm: string,
   rounds: readonly (readonly number[])[],
   { seed = 1, sizes = [] as readonly number[], spec: given = {}, more = {} } = {},
-): Promise<PlayedSimulation> {
+): Promise<CompletedSimulation> {
   const graphs = rounds.map((_, graph) => source(`g${graph}`, sizes[graph]));
   const spec = simulationSpec.parse({
     graphSelector: { matchLabels: {} },
@@ -65,7 +65,7 @@ async function finished(
     ),
   );
   const measured = graphs.map(() => ({}));
-  return { plan, rows, manifest: manifestOf(plan, measured, 'none', '2026-01-01-00-00-00') };
+  return { plan, rows, manifest: createManifest(plan, measured, 'none', '2026-01-01-00-00-00') };
 }
 
 function near(actual: number, expected: number): void {
@@ -128,7 +128,7 @@ test('the baseline is the given algorithm, or else default, or else the first', 
     'baseline',
   ]);
   assert.throws(
-    () => baselineOf([memory.plan, default_.plan], 'weighted'),
+    () => resolveBaseline([memory.plan, default_.plan], 'weighted'),
     /--baseline weighted: .* choose one of default_memory, default$/,
   );
 });
@@ -239,9 +239,9 @@ test('speed-ups have a mean and an interval over 5 graphs, and only a range over
 });
 
 /** Returns the speed-ups of `gossip run` on each graph, after checking that `gossip compare` has the same. */
-function speedUps(...simulations: PlayedSimulation[]) {
+function speedUps(...simulations: CompletedSimulation[]) {
   const rows = summaryRows(simulations).filter(({ population }) => population === 'runs');
-  const samples = simulations.flatMap(samplesPlayed);
+  const samples = simulations.flatMap(buildCompletedSamples);
   const { graphs } = compare(samples);
   return rows.map(({ isBaseline, speedUp }, index) => {
     const { folder, conditions } = samples[index];
@@ -330,11 +330,11 @@ test('the interval over graphs counts an algorithm once, whatever its seeds', as
   const { interval } = summaryRows(all).at(-1)!.speedUp!;
   // One comparison. Logarithms 0, 1, 2, 3, 4 to base 2: variance 2.5.
   near(Math.log2(interval!.high), 2 + 2.776445105 * Math.sqrt(2.5 / 5));
-  assert.equal(interval, compare(all.flatMap(samplesPlayed)).series[0].rows[0].interval);
+  assert.equal(interval, compare(all.flatMap(buildCompletedSamples)).series[0].rows[0].interval);
 });
 
 test('the size is the sources divided by the mean, with the limits of single nodes', () => {
-  assert.equal(sizeEstimateOf([{ value: 0.2 }, { value: 0.2 }], 2, 0.05), {
+  assert.equal(estimateNetworkSize([{ value: 0.2 }, { value: 0.2 }], 2, 0.05), {
     size: 10,
     low: 8,
     high: 2 / (0.2 - 0.05),
@@ -342,12 +342,12 @@ test('the size is the sources divided by the mean, with the limits of single nod
 });
 
 test('the size has no upper limit if single nodes can end at 0', () => {
-  assert.is(sizeEstimateOf([{ value: 0.001 }], 1, 0.001)!.high, null);
+  assert.is(estimateNetworkSize([{ value: 0.001 }], 1, 0.001)!.high, null);
 });
 
 test('there is no size if a run did not converge or ended at 0', () => {
-  assert.is(sizeEstimateOf([{ value: 0.1 }, { value: null }], 1, 0.001), null);
-  assert.is(sizeEstimateOf([{ value: 0 }], 1, 0.001), null);
+  assert.is(estimateNetworkSize([{ value: 0.1 }, { value: null }], 1, 0.001), null);
+  assert.is(estimateNetworkSize([{ value: 0 }], 1, 0.001), null);
 });
 
 test.run();

@@ -1,22 +1,22 @@
 import {
-  FEWEST_FOR_INTERVAL,
   type Interval,
+  MIN_VALUES_FOR_INTERVAL,
   mean,
   meanInterval,
 } from '../../base/statistics/index.ts';
 import { findsMean } from '../../model/protocols/builtin-protocols.ts';
 import { describeFields } from '../../model/settings.ts';
-import type { PlayedSimulation } from '../../simulation/index.ts';
+import type { CompletedSimulation } from '../../simulation/index.ts';
 import type { Connection, SimulationPlan, SimulationSpec } from '../../simulation/plan/index.ts';
-import { describeEnd } from '../../simulation/plan/model/until-of.ts';
+import { describeEnd } from '../../simulation/plan/model/until.ts';
 import { OUTCOME } from '../../simulation/record/outcomes.ts';
-import { beginningOf, type StartTexts } from './beginning.ts';
 import type { BehaviorTexts } from './combination.ts';
-import { comparisonsOver, seriesOf } from './compared-series.ts';
+import { comparisonsOver, groupIntoSeries } from './compared-series.ts';
 import { ratioOverGraphs } from './contrast.ts';
-import { baselineOf, type GroupMember, groupSamples } from './groups.ts';
+import { type GroupMember, groupSamples, resolveBaseline } from './groups.ts';
 import { otherConditions } from './read-conditions.ts';
-import { type ComparedRun, type Sample, samplesPlayed } from './samples.ts';
+import { buildCompletedSamples, type ComparedRun, type Sample } from './samples.ts';
+import { describeStart, type StartTexts } from './start-texts.ts';
 import { type Estimates, type RunsSummary, summarizeSamples } from './summarize.ts';
 import type { Objection } from './support/claim.ts';
 
@@ -95,13 +95,15 @@ interface SpeedUp {
  * @param baseline the algorithm that the others are compared with
  */
 export function summaryRows(
-  simulations: readonly PlayedSimulation[],
-  baseline = baselineOf(simulations.map(({ plan }) => plan)),
+  simulations: readonly CompletedSimulation[],
+  baseline = resolveBaseline(simulations.map(({ plan }) => plan)),
 ): SummaryRow[] {
-  const samples = simulations.flatMap(samplesPlayed);
+  const samples = simulations.flatMap(buildCompletedSamples);
   const groups = groupSamples(samples, { baseline, outcome: OUTCOME.num_rounds });
   const members = new Map<string, GroupMember & { readonly comparisons: number }>();
-  for (const series of seriesOf(groups).map((indices) => indices.map((index) => groups[index]))) {
+  for (const series of groupIntoSeries(groups).map((indices) =>
+    indices.map((index) => groups[index]),
+  )) {
     const comparisons = comparisonsOver(series);
     for (const member of series.flatMap((group) => group.members)) {
       const { folder, execution, conditions } = member.sample;
@@ -110,18 +112,18 @@ export function summaryRows(
   }
   return simulations.flatMap(({ plan }) =>
     plan.executions.flatMap((_, index) => {
-      const own = plan.graphs.map(
+      const graphMembers = plan.graphs.map(
         ({ source }) => members.get(`${plan.folder} ${index + 1} ${source.name}`)!,
       );
-      const rows = own.map((member, graph) => rowOf(plan, graph, member));
+      const rows = graphMembers.map((member, graph) => createSummaryRow(plan, graph, member));
       if (rows.length < 2) return rows;
-      const played = own.map(({ sample }) => sample);
-      return [...rows, overGraphs(rows, played, own[0].comparisons)];
+      const graphSamples = graphMembers.map(({ sample }) => sample);
+      return [...rows, createAllGraphsRow(rows, graphSamples, graphMembers[0].comparisons)];
     }),
   );
 }
 
-function rowOf(
+function createSummaryRow(
   plan: SimulationPlan,
   graph: number,
   { sample, summary, baseline, contrast, objection }: GroupMember,
@@ -131,7 +133,7 @@ function rowOf(
   const conditions = otherConditions(plan.spec);
   return {
     ...summary,
-    ...beginningOf(start, plan.spec.redraw, plan.spec.source),
+    ...describeStart(start, plan.spec.redraw, plan.spec.source),
     graph: source.name,
     nodes: source.graph.nodeCount,
     ...(connection && { connection }),
@@ -145,14 +147,14 @@ function rowOf(
     aggregate: plan.aggregate,
     faults: plan.spec.faults === undefined ? 'none' : describeFields(plan.spec.faults),
     ...(Object.keys(conditions).length > 0 && { conditions }),
-    lateFaults: lateFaultsOf(plan.spec.faults, runs),
+    lateFaults: findLateFaults(plan.spec.faults, runs),
     seed: plan.seed,
     end: describeEnd(plan.spec, plan.endsCutOff),
     maxRounds: plan.maxRounds,
     ...(start.kind === 'source' &&
       plan.aggregate === 'mean' &&
       findsMean(plan.spec.protocol) && {
-        size: sizeEstimateOf(runs, start.count ?? 1, plan.spec.tolerance),
+        size: estimateNetworkSize(runs, start.count ?? 1, plan.spec.tolerance),
       }),
     speedUp: contrast && {
       ratio: contrast.ratio,
@@ -171,7 +173,7 @@ function rowOf(
  * so the row shows means over them. Graphs of different sizes were chosen deliberately, so a mean of their rounds is
  * meaningless. Speed-ups are ratios and can be averaged over any graphs.
  */
-function overGraphs(
+function createAllGraphsRow(
   rows: readonly SummaryRow[],
   samples: readonly Sample[],
   comparisons: number,
@@ -199,10 +201,10 @@ function overGraphs(
     isBaseline: rows.every(({ isBaseline }) => isBaseline),
     speedUp: commonSpeedUp(rows, comparisons),
     ranges: {
-      meanRounds: rangeOf(rows.map(({ meanRounds }) => meanRounds)),
-      t99: rangeOf(rows.map(({ t99 }) => t99)),
-      maxLoad: rangeOf(rows.map(({ maxLoad }) => maxLoad)),
-      speedUp: rangeOf(rows.map(({ speedUp }) => speedUp?.ratio ?? null)),
+      meanRounds: computeRange(rows.map(({ meanRounds }) => meanRounds)),
+      t99: computeRange(rows.map(({ t99 }) => t99)),
+      maxLoad: computeRange(rows.map(({ maxLoad }) => maxLoad)),
+      speedUp: computeRange(rows.map(({ speedUp }) => speedUp?.ratio ?? null)),
     },
   };
 }
@@ -240,12 +242,12 @@ const NO_MEANS = {
  */
 function commonSpeedUp(rows: readonly SummaryRow[], comparisons: number): SpeedUp | null {
   const ratios = rows.flatMap(({ speedUp }) => speedUp?.ratio ?? []);
-  if (ratios.length < Math.max(FEWEST_FOR_INTERVAL, rows.length)) return null;
+  if (ratios.length < Math.max(MIN_VALUES_FOR_INTERVAL, rows.length)) return null;
   const { ratio, interval } = ratioOverGraphs(ratios, comparisons);
   return { ratio, interval };
 }
 
-function rangeOf(values: readonly (number | null)[]): Interval | null {
+function computeRange(values: readonly (number | null)[]): Interval | null {
   const known = values.filter((value) => value !== null);
   if (known.length < values.length) return null;
   return { low: Math.min(...known), high: Math.max(...known) };
@@ -269,7 +271,7 @@ interface SizeEstimate {
  * @param sources the number of nodes that start with 1
  * @param tolerance the maximum difference between two values at the end
  */
-export function sizeEstimateOf(
+export function estimateNetworkSize(
   runs: readonly Pick<ComparedRun, 'value'>[],
   sources: number,
   tolerance: number,
@@ -295,7 +297,7 @@ interface LateFault {
 }
 
 /** Returns the faults that began too late for some of the runs. */
-function lateFaultsOf(
+function findLateFaults(
   { crash, partition, pause }: NonNullable<SimulationSpec['faults']> = {},
   runs: readonly Pick<ComparedRun, 'num_rounds'>[],
 ): LateFault[] {

@@ -5,10 +5,10 @@ import { OUTCOME } from '../../simulation/record/outcomes.ts';
 import { distinguishRows } from './distinguish/distinguish.ts';
 import { withNames } from './distinguish/names.ts';
 import type { Levels } from './distinguish/variables.ts';
-import { baselineOf, groupSamples } from './groups.ts';
+import { groupSamples, resolveBaseline } from './groups.ts';
 import { isLive, withoutLate } from './late-runs.ts';
 import type { Sample } from './samples.ts';
-import { meanOf } from './statistic.ts';
+import { defaultStatistic } from './statistic.ts';
 import type { RunsSummary } from './summarize.ts';
 import type { Objection } from './support/claim.ts';
 import { findObjection } from './support/support.ts';
@@ -39,7 +39,7 @@ export interface TimedRow
   readonly summary: RunsSummary;
 }
 
-function countsOf({ runs }: Sample): Pick<TimedRow, 'runs' | 'converged' | 'lateRuns'> {
+function countRuns({ runs }: Sample): Pick<TimedRow, 'runs' | 'converged' | 'lateRuns'> {
   const count = (name: 'converged' | 'is_late') => runs.filter((run) => run[name]).length;
   return { runs: runs.length, converged: count('converged'), lateRuns: count('is_late') };
 }
@@ -47,18 +47,19 @@ function countsOf({ runs }: Sample): Pick<TimedRow, 'runs' | 'converged' | 'late
 /**
  * Summarizes timed samples, in the order given.
  *
- * @param baseline the algorithm or protocol that the others are compared with (default: as in `baselineOf`)
+ * @param baseline the algorithm or protocol that the others are compared with (default: as in `resolveBaseline`)
  */
 export function timedRows(given: readonly Sample[], baseline?: string): TimedRow[] {
   const samples = withNames(given.map((sample) => withoutLate(sample).at(0) ?? sample));
-  const first = baselineOf(samples.map(({ algorithm: name }) => ({ algorithm: { name } })));
+  const first = resolveBaseline(samples.map(({ algorithm: name }) => ({ algorithm: { name } })));
   const groups = groupSamples(samples, { baseline: baseline ?? first });
   const members = new Map(
     groups.flatMap((group) => group.members.map((member) => [member.sample, member])),
   );
   return distinguishRows(samples).placed.map(({ sample, levels }): TimedRow => {
-    const { summary, contrast, baseline: control, objection: ofRank } = members.get(sample)!;
-    const objection = findObjection([sample], meanOf(OUTCOME.bytes_per_item)) ?? ofRank;
+    const { summary, contrast, baseline: control, objection: rankObjection } = members.get(sample)!;
+    const objection =
+      findObjection([sample], defaultStatistic(OUTCOME.bytes_per_item)) ?? rankObjection;
     const { folder, algorithm, parameterValues, settings, seed, conditions } = sample;
     return {
       name: sample.name!,
@@ -74,7 +75,7 @@ export function timedRows(given: readonly Sample[], baseline?: string): TimedRow
       runs: summary.runs,
       converged: summary.converged,
       outcomes: summary.outcomes,
-      ...(isLive(sample) && countsOf(given.find(({ runs }) => runs.includes(sample.runs[0]))!)),
+      ...(isLive(sample) && countRuns(given.find(({ runs }) => runs.includes(sample.runs[0]))!)),
       isBaseline: control === sample,
       speedUp: contrast && { ratio: contrast.ratio, interval: contrast.interval },
       ...(objection && { objection }),

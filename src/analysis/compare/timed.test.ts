@@ -9,8 +9,8 @@ import {
   tablesOf,
   warningsOf,
 } from './answer.fixture.ts';
-import { csvOf } from './csv.ts';
-import { compare, criteriaOf } from './index.ts';
+import { formatComparisonCsv } from './csv.ts';
+import { compare, parseCriteria } from './index.ts';
 import { timed } from './sample.fixture.ts';
 import { timedRows } from './timed-rows.ts';
 
@@ -43,7 +43,10 @@ test('a protocol that delivers less never wins by time', () => {
   assert.match(conclusionsOf(trend)[1], 'only thorough has a comparable value');
   assert.match(tablesOf(trend)[0].rows[1][1], /±\d+ ms \(60 % delivered\)$/);
   assert.match(latexOf(trend), String.raw`scriptsize 60 \% delivered`);
-  assert.match(csvOf(trend), /^protocol,runs,unfinished,delivered,p99_ms.*\nhasty,12,0,0\.[56]/);
+  assert.match(
+    formatComparisonCsv(trend),
+    /^protocol,runs,unfinished,delivered,p99_ms.*\nhasty,12,0,0\.[56]/,
+  );
 });
 
 test('a choice says what the cheapest leaves undelivered, and a limit on that excludes it', () => {
@@ -65,12 +68,12 @@ test('a choice says what the cheapest leaves undelivered, and a limit on that ex
 
 test('limits have units, and a limit on bytes makes time the cost', () => {
   const limits = ['p99_ms<=0.5s', 'bytes_per_item<2KiB', 'bytes_per_s<=2kB/s', 'delivered>=99.9%'];
-  const { requirements } = criteriaOf({ require: limits }, [HASTY]);
+  const { requirements } = parseCriteria({ require: limits }, [HASTY]);
   assert.equal(
     requirements.map(({ limit }) => limit),
     [500, 2048, 2000, 0.999],
   );
-  assert.is(criteriaOf({ require: ['bytes_per_s<=2kB'] }, [HASTY]).cost.name, 'mean_ms');
+  assert.is(parseCriteria({ require: ['bytes_per_s<=2kB'] }, [HASTY]).cost.name, 'mean_ms');
 });
 
 test('runs that deliver nothing or take no time have no speed-up', () => {

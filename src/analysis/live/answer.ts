@@ -1,11 +1,11 @@
 /** Presents live measurements next to their predictions, as an `Answer` and as CSV. */
-import { MOST_LATENESS } from '../../engine/events/measurements.ts';
+import { MAX_LATENESS } from '../../engine/events/measurements.ts';
 import { OUTCOME, type OutcomeName } from '../../simulation/record/outcomes.ts';
 import type { Cell as CsvCell } from '../../simulation/storage/index.ts';
 import {
   type Answer,
   type Cell,
-  type ColumnOf,
+  type ColumnSpec,
   context,
   createAnswer,
   createTable,
@@ -16,9 +16,9 @@ import {
   warnings,
 } from '../answer/answer.ts';
 import {
+  chooseNotation,
   EMPTY_CELL,
   formatValue,
-  notationOf,
   numberCell,
   rangeText,
   rateDigits,
@@ -27,14 +27,14 @@ import {
 import { wordingOf } from '../compare/answers/rows.ts';
 import { mainOutcomes } from '../compare/kinds/main-outcomes.ts';
 import { lateText } from '../compare/late-runs.ts';
-import { meanOf } from '../compare/statistic.ts';
+import { defaultStatistic } from '../compare/statistic.ts';
 import { summarizeSamples } from '../compare/summarize.ts';
 import {
-  FEWEST_LIVE_RUNS,
   type LiveOutcome,
   type LivePart,
   type LiveRow,
   type LiveSummary,
+  MIN_LIVE_RUNS,
 } from './summary.ts';
 
 /** A caption sentence for tables and figures that show differences for late runs. */
@@ -63,11 +63,11 @@ export function liveAnswer(summary: LiveSummary): Answer {
         ...parts
           .filter(({ row }) => !row.isLate)
           .slice(0, 1)
-          .map(conclusionOf),
+          .map(describeMainOutcome),
       ),
       ...warnings('late', late),
     ],
-    parts.map(tableOf),
+    parts.map(createLiveTable),
     [
       ...context('settings', summary.settingsLine),
       ...context('hosts', ...hostSentences(summary, false)),
@@ -77,7 +77,7 @@ export function liveAnswer(summary: LiveSummary): Answer {
       ...tableNotes(parts),
       ...wordingOf(rows[0]).notes(
         rows,
-        names.map((name) => meanOf(OUTCOME[name])),
+        names.map((name) => defaultStatistic(OUTCOME[name])),
       ),
       ...explanations(
         'statistic',
@@ -88,8 +88,8 @@ export function liveAnswer(summary: LiveSummary): Answer {
 }
 
 /** States a row's main outcome next to its prediction. Returns false unless all runs of the row have that outcome. */
-function conclusionOf({ row, sample }: LivePart): string | false {
-  const statistic = meanOf(OUTCOME[mainOutcomes([sample]).ranked]);
+function describeMainOutcome({ row, sample }: LivePart): string | false {
+  const statistic = defaultStatistic(OUTCOME[mainOutcomes([sample]).ranked]);
   const { measured, measuredRuns, predicted, difference } =
     row.outcomes[statistic.name as OutcomeName]!;
   const beside =
@@ -101,7 +101,7 @@ function conclusionOf({ row, sample }: LivePart): string | false {
   );
 }
 
-function tableOf(part: LivePart): Table {
+function createLiveTable(part: LivePart): Table {
   const { row, shown } = part;
   const column = (
     id: string,
@@ -125,7 +125,7 @@ function tableOf(part: LivePart): Table {
           null,
           runs < row.runs ? [`${runs} of ${row.runs} runs`] : [],
         );
-  const columns: ColumnOf<OutcomeName>[] = [
+  const columns: ColumnSpec<OutcomeName>[] = [
     {
       id: 'outcome',
       label: 'outcome',
@@ -136,20 +136,20 @@ function tableOf(part: LivePart): Table {
     {
       ...column(
         'measured',
-        (own, name) => meanCell(own.measured, own.measuredRuns, name),
+        (outcome, name) => meanCell(outcome.measured, outcome.measuredRuns, name),
         'the mean over the runs',
       ),
       ...(row.isLate && { hint: 'late' }),
     },
     column(
       'predicted',
-      (own, name) => meanCell(own.predicted, own.predictedRuns, name),
+      (outcome, name) => meanCell(outcome.predicted, outcome.predictedRuns, name),
       'the same runs in the event engine, with the latencies measured in each run',
     ),
     {
       ...column(
         'difference',
-        (own, name) => differenceCell(own, name, row.runs),
+        (outcome, name) => differenceCell(outcome, name, row.runs),
         "measured - predicted, with its 95 % confidence interval (Welch's) for further runs on the same hosts",
       ),
       hint: '95 % CI',
@@ -173,9 +173,9 @@ function differenceCell(
   const { digits, symbol } =
     OUTCOME[name].dimension === 'share'
       ? { digits: (share: number) => rateDigits(100 * share), symbol: ' points' }
-      : notationOf(Math.max(...[difference, ...ends].map(Math.abs)), OUTCOME[name]);
+      : chooseNotation(Math.max(...[difference, ...ends].map(Math.abs)), OUTCOME[name]);
   const range = ends.map((end) => signed(end, digits)).join(' to ');
-  const remarks = range ? [range] : runs < FEWEST_LIVE_RUNS ? [] : ['no variation'];
+  const remarks = range ? [range] : runs < MIN_LIVE_RUNS ? [] : ['no variation'];
   return {
     ...textCell(`${signed(difference, digits)}${symbol}`, remarks, difference),
     ...(interval && { interval }),
@@ -198,17 +198,17 @@ export function lateSentences({ parts }: LiveSummary): string[] {
   const all = parts.map(({ row }) => row);
   const late = all.filter(({ isLate }) => isLate);
   if (late.length === 0) return [];
-  const runsOf = (rows: readonly LiveRow[]) => rows.reduce((sum, { runs }) => sum + runs, 0);
+  const countRuns = (rows: readonly LiveRow[]) => rows.reduce((sum, { runs }) => sum + runs, 0);
   return [
-    `${lateText(runsOf(late), runsOf(all))}: hosts were too busy to keep time.`,
-    `Late runs reflect the load on the hosts as well as the protocol, so they are excluded from rankings, trends and choices. In these runs, ${latenessText(late)}; the limits are ${MOST_LATENESS.p99} ms and ${MOST_LATENESS.max} ms.`,
+    `${lateText(countRuns(late), countRuns(all))}: hosts were too busy to keep time.`,
+    `Late runs reflect the load on the hosts as well as the protocol, so they are excluded from rankings, trends and choices. In these runs, ${latenessText(late)}; the limits are ${MAX_LATENESS.p99} ms and ${MAX_LATENESS.max} ms.`,
     'To keep time, stop other programs, use more cores or machines, give each host a dedicated core, use fewer nodes per host, or send fewer or smaller items.',
   ];
 }
 
 const msText = (ms: number) => `${Number(ms.toPrecision(3))} ms`;
 
-function mostOf(
+function formatMaxMs(
   rows: readonly LiveRow[],
   name: `${string}Ms` & Exclude<keyof LiveRow, 'latenciesMs'>,
 ) {
@@ -216,7 +216,7 @@ function mostOf(
 }
 
 function latenessText(rows: readonly LiveRow[]): string {
-  return `99 % of a host's timers fired at most ${mostOf(rows, 'latenessP99Ms')} late, and all at most ${mostOf(rows, 'latenessMaxMs')}`;
+  return `99 % of a host's timers fired at most ${formatMaxMs(rows, 'latenessP99Ms')} late, and all at most ${formatMaxMs(rows, 'latenessMaxMs')}`;
 }
 
 /** A clock uncertainty above this many milliseconds distorts measured times more than the timer resolution does. */
@@ -225,9 +225,9 @@ const NOTABLE_CLOCKS_MS = 1;
 /**
  * Describes each measurement: where it ran, what was emulated, and how well its hosts kept time.
  *
- * @param explains whether to mention clock and timer accuracy even if it was good enough
+ * @param isVerbose whether to mention clock and timer accuracy even if it was good enough
  */
-export function hostSentences({ parts }: LiveSummary, explains = true): string[] {
+export function hostSentences({ parts }: LiveSummary, isVerbose = true): string[] {
   const all = parts.map(({ row }) => row);
   const measurements = Map.groupBy(all, ({ measurement }) => measurement);
   const described = [...measurements].map(([measurement, rows]) => {
@@ -255,10 +255,12 @@ export function hostSentences({ parts }: LiveSummary, explains = true): string[]
     return [
       `${measurements.size > 1 ? `Measurement ${measurement} ran` : 'Measured'} on ${processes} host${processes === '1' ? '' : 's'}, with median one-way latencies of ${latencies.join(' and ')}.`,
       emulated.length > 0 ? `Emulated on top: ${emulated.join('; ')}.` : 'Nothing was emulated.',
-      ...(explains || rows.some((row) => row.clockUncertaintyMs > NOTABLE_CLOCKS_MS)
-        ? [`Clocks differed by at most ${mostOf(rows, 'clockUncertaintyMs')} after correction.`]
+      ...(isVerbose || rows.some((row) => row.clockUncertaintyMs > NOTABLE_CLOCKS_MS)
+        ? [
+            `Clocks differed by at most ${formatMaxMs(rows, 'clockUncertaintyMs')} after correction.`,
+          ]
         : []),
-      ...(!explains || onTime.length === 0
+      ...(!isVerbose || onTime.length === 0
         ? []
         : [`In the runs that kept time, ${latenessText(onTime)}.`]),
     ].join(' ');
@@ -294,8 +296,8 @@ function tableNotes(parts: readonly LivePart[]): Note[] {
     ...warnings('late', rows.some(({ isLate }) => isLate) && LATE_DIFFERENCE),
     ...warnings(
       'few-runs',
-      rows.some(({ runs }) => runs < FEWEST_LIVE_RUNS) &&
-        `Intervals need at least ${FEWEST_LIVE_RUNS} runs in a table; without an interval, a difference may be due to chance.`,
+      rows.some(({ runs }) => runs < MIN_LIVE_RUNS) &&
+        `Intervals need at least ${MIN_LIVE_RUNS} runs in a table; without an interval, a difference may be due to chance.`,
     ),
     ...warnings(
       'partial',

@@ -7,7 +7,7 @@ import type { LiveRun, LiveSample } from './predict.ts';
  * Returns the matrix of one-way latencies between hosts, in milliseconds, as medians over the runs. All runs must have
  * the same number of hosts.
  */
-export function latenciesOf(runs: readonly Pick<LiveRun, 'hosts'>[]): number[][] {
+export function medianLatencies(runs: readonly Pick<LiveRun, 'hosts'>[]): number[][] {
   const all = [...runs[0].hosts.keys()];
   return all.map((from) =>
     all.map((to) => median(runs.map(({ hosts }) => hosts[from].latencies[to])) / 1000),
@@ -30,21 +30,21 @@ export function latencyTable(
     all,
     ({ sample, hosts }) => `${measurementOf(sample)} ${hosts.length}`,
   );
-  const [most] = [...groups.values()].sort(
+  const [selected] = [...groups.values()].sort(
     ([a], [b]) =>
       b.hosts.length - a.hosts.length ||
       measurementOf(b.sample).localeCompare(measurementOf(a.sample)),
   );
-  const onTime = most.filter((run) => !run.is_late);
+  const onTime = selected.filter((run) => !run.is_late);
   if (groups.size > 1) {
-    const folders = listText([...new Set(most.map(({ sample }) => sample.folder))]);
+    const folders = listText([...new Set(selected.map(({ sample }) => sample.folder))]);
     notice(
       `--save-latency: the runs may have had different hosts, so the table has only the latencies from ${folders}; for other folders, use gossip compare FOLDER --save-latency FILE`,
     );
   }
   if (onTime.length === 0)
     notice('--save-latency: no run kept time, so the latencies may be too high');
-  const lines = latenciesOf(onTime.length > 0 ? onTime : most).flatMap((row, from) =>
+  const lines = medianLatencies(onTime.length > 0 ? onTime : selected).flatMap((row, from) =>
     row.map((ms, to) => `host-${from + 1},host-${to + 1},${ms.toFixed(3)}\n`),
   );
   return `from,to,ms\n${lines.join('')}`;

@@ -1,10 +1,19 @@
-import { onHosts, type TracedHost } from '../../engine/live/trace.ts';
-import { createMeasurer, recordedExecution, recordOf, setupOf } from '../../simulation/index.ts';
-import { type Manifest, type SimulationPlan, sampleOf } from '../../simulation/plan/index.ts';
+import { type TracedHost, withMeasuredLatencies } from '../../engine/live/trace.ts';
+import {
+  createInterruptibleSetup,
+  createMeasurer,
+  createRunRecord,
+  recordedExecution,
+} from '../../simulation/index.ts';
+import {
+  findBetweennessSample,
+  type Manifest,
+  type SimulationPlan,
+} from '../../simulation/plan/index.ts';
 import { timedKindOf } from '../../simulation/plan/manifest.ts';
-import { outcomesOf } from '../../simulation/record/record-of.ts';
+import { listRunOutcomes } from '../../simulation/record/create-record.ts';
+import { executeTimedRun } from '../../simulation/run/executors/execute-run.ts';
 import { openTrace } from '../../simulation/run/live.ts';
-import { playInTime } from '../../simulation/run/players/play-run.ts';
 import type {
   PartialRunRow,
   RunCurve,
@@ -61,10 +70,14 @@ export async function withPredictions(
     executions: executions.length,
     repetitions: spec.repetitions,
   };
-  const measurer = createMeasurer({ ...options, exact: true, sample: sampleOf(manifest) });
+  const measurer = createMeasurer({
+    ...options,
+    exact: true,
+    sample: findBetweennessSample(manifest),
+  });
 
-  async function predictorOf(plan: SimulationPlan, graph: number, execution: number) {
-    const { host } = await setupOf(
+  async function createPredictor(plan: SimulationPlan, graph: number, execution: number) {
+    const { host } = await createInterruptibleSetup(
       plan,
       manifest,
       graph,
@@ -73,24 +86,27 @@ export async function withPredictions(
       false,
     );
     const recorded = recordedExecution(plan, manifest, graph, execution);
-    const outcomes = outcomesOf({
+    const outcomes = listRunOutcomes({
       spec,
       timedKind: { ...timedKindOf(manifest)!, isLive: undefined },
     });
     return async (run: number, hosts: readonly TracedHost[]) =>
-      recordOf(
+      createRunRecord(
         { ...recorded, outcomes },
         run,
-        await playInTime(onHosts(host, hosts), run, options),
+        await executeTimedRun(withMeasuredLatencies(host, hosts), run, options),
       );
   }
 
   const runs: LiveRun[] = [];
-  for (const some of Map.groupBy(rows, (row) => `${row.execution} ${row.graph}`).values()) {
-    const [{ graph, execution }] = some;
+  for (const executionRows of Map.groupBy(
+    rows,
+    (row) => `${row.execution} ${row.graph}`,
+  ).values()) {
+    const [{ graph, execution }] = executionRows;
     const index = graphs.findIndex(({ name }) => name === graph);
-    const predict = plan && (await predictorOf(plan, index, execution));
-    for (const row of some) {
+    const predict = plan && (await createPredictor(plan, index, execution));
+    for (const row of executionRows) {
       const place = { ...whole, graph, execution, run: row.run };
       const { hosts } = await openTrace(storage, place, graphs[index].nodes);
       runs.push({ ...row, hosts, predicted: predict && (await predict(row.run, hosts)) });

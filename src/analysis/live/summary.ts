@@ -1,20 +1,20 @@
 import { differenceInterval, type Interval, mean } from '../../base/statistics/index.ts';
-import { OUTCOMES_IN_TIME, type OutcomeName } from '../../simulation/record/outcomes.ts';
+import { type OutcomeName, TIMED_OUTCOME_LIST } from '../../simulation/record/outcomes.ts';
 import { distinguishRows, withoutContained } from '../compare/distinguish/distinguish.ts';
 import { settingSentences, settingsLine } from '../compare/distinguish/settings.ts';
 import { byLevels, nameText } from '../compare/distinguish/variables.ts';
 import { mainOutcomes } from '../compare/kinds/main-outcomes.ts';
 import { measurementOf } from '../compare/late-runs.ts';
 import type { Sample } from '../compare/samples.ts';
-import { ownOutcomes } from '../compare/statistic.ts';
-import { latenciesOf } from './latencies.ts';
+import { listProtocolOutcomes } from '../compare/statistic.ts';
+import { medianLatencies } from './latencies.ts';
 import type { LiveRun, LiveSample } from './predict.ts';
 
 /**
  * The minimum number of runs for a confidence interval of the difference. It is low because one or two of the default 5
  * runs are often late.
  */
-export const FEWEST_LIVE_RUNS = 3;
+export const MIN_LIVE_RUNS = 3;
 
 /** The measured and predicted values of one outcome over a set of live runs, in the outcome's unit. */
 export interface LiveOutcome {
@@ -90,9 +90,9 @@ export function liveSummary(samples: readonly LiveSample[], isSorted = false): L
   if (samples.length === 0) return { parts: [], setting: [], settingsLine: '' };
   const design = distinguishRows(withoutContained(samples));
   const [protocol] = [...design.variables, ...design.shared].filter(
-    (one) => one.name === 'protocol',
+    (variable) => variable.name === 'protocol',
   );
-  const naming = [protocol, ...design.variables.filter((one) => one !== protocol)];
+  const naming = [protocol, ...design.variables.filter((variable) => variable !== protocol)];
   const placed = isSorted ? design.placed.toSorted(byLevels(design.variables)) : design.placed;
   const parts = placed.flatMap(({ sample: given, levels }) => {
     const whole = given as LiveSample;
@@ -100,14 +100,18 @@ export function liveSummary(samples: readonly LiveSample[], isSorted = false): L
     return [false, true].flatMap((isLate) => {
       const sample = { ...whole, runs: whole.runs.filter((run) => !!run.is_late === isLate) };
       if (sample.runs.length === 0) return [];
-      return { row: rowOf(sample, name, isLate), sample, shown: shownOf(sample) };
+      return {
+        row: createLiveRow(sample, name, isLate),
+        sample,
+        shown: selectShownOutcomes(sample),
+      };
     });
   });
   const runs = samples.map((sample) => sample.runs.length);
   return { parts, setting: settingSentences(design), settingsLine: settingsLine(design, runs) };
 }
 
-function shownOf(sample: LiveSample): OutcomeName[] {
+function selectShownOutcomes(sample: LiveSample): OutcomeName[] {
   const runs = sample.runs.flatMap((run) => [run, ...(run.predicted ? [run.predicted] : [])]);
   const { isMean, views } = sample.timedKind!;
   const further: Partial<Record<OutcomeName, OutcomeName[]>> = {
@@ -121,37 +125,39 @@ function shownOf(sample: LiveSample): OutcomeName[] {
     .filter((name) => runs[0][name] !== undefined);
 }
 
-/** `EMULATED` matches the conditions that senders emulate. `NOTHING` matches the values that mean no emulation. */
+/** `EMULATED` matches the conditions that senders emulate. `NO_EMULATION` matches the values that mean no emulation. */
 const EMULATED = /^(latency|jitter|upload|faults)$/;
-const NOTHING = /^(0[a-z]*|unlimited|none|)$/;
+const NO_EMULATION = /^(0[a-z]*|unlimited|none|)$/;
 
-function rowOf(sample: LiveSample, name: string, isLate: boolean): LiveRow {
+function createLiveRow(sample: LiveSample, name: string, isLate: boolean): LiveRow {
   const { folder, execution, algorithm, settings, parameterValues, seed, conditions, runs } =
     sample;
-  const most = (of: (run: LiveRun) => number | null | undefined) =>
-    runs.reduce((highest, run) => Math.max(highest, of(run) ?? 0), 0);
-  const processes = most(({ hosts }) => hosts.length);
-  const compared = [...OUTCOMES_IN_TIME, ...ownOutcomes([sample])].filter(
+  const maxOverRuns = (readValue: (run: LiveRun) => number | null | undefined) =>
+    runs.reduce((highest, run) => Math.max(highest, readValue(run) ?? 0), 0);
+  const processes = maxOverRuns(({ hosts }) => hosts.length);
+  const compared = [...TIMED_OUTCOME_LIST, ...listProtocolOutcomes([sample])].filter(
     (outcome) => outcome.summary !== undefined && runs[0][outcome.name] !== undefined,
   );
   return {
     ...{ name, protocol: sample.behavior.protocol, algorithm, folder, execution },
     ...{ graph: runs[0].graph, settings, parameterValues, seed },
     ...{ measurement: measurementOf(sample), isLate, runs: runs.length, processes },
-    latenciesMs: latenciesOf(runs.filter(({ hosts }) => hosts.length === processes)),
+    latenciesMs: medianLatencies(runs.filter(({ hosts }) => hosts.length === processes)),
     emulated: Object.fromEntries(
       Object.entries(conditions.fields).filter(
-        ([field, value]) => EMULATED.test(field) && !NOTHING.test(value),
+        ([field, value]) => EMULATED.test(field) && !NO_EMULATION.test(value),
       ),
     ),
-    clockUncertaintyMs: most((run) => run.clock_uncertainty_ms),
-    latenessP99Ms: most((run) => run.lateness_p99_ms),
-    latenessMaxMs: most((run) => run.lateness_max_ms),
-    outcomes: Object.fromEntries(compared.map(({ name }) => [name, outcomeOf(runs, name)])),
+    clockUncertaintyMs: maxOverRuns((run) => run.clock_uncertainty_ms),
+    latenessP99Ms: maxOverRuns((run) => run.lateness_p99_ms),
+    latenessMaxMs: maxOverRuns((run) => run.lateness_max_ms),
+    outcomes: Object.fromEntries(
+      compared.map(({ name }) => [name, summarizeLiveOutcome(runs, name)]),
+    ),
   };
 }
 
-function outcomeOf(runs: readonly LiveRun[], name: OutcomeName): LiveOutcome {
+function summarizeLiveOutcome(runs: readonly LiveRun[], name: OutcomeName): LiveOutcome {
   const measured = runs.flatMap((run) => run[name] ?? []);
   const predicted = runs.flatMap((run) => run.predicted?.[name] ?? []);
   // Runs without a time are the slowest runs, so a difference computed from only the other runs would be misleading.
@@ -161,6 +167,6 @@ function outcomeOf(runs: readonly LiveRun[], name: OutcomeName): LiveOutcome {
     predicted: predicted.length === 0 ? null : mean(predicted),
     ...{ measuredRuns: measured.length, predictedRuns: predicted.length },
     difference: isCompared ? mean(measured) - mean(predicted) : null,
-    interval: isCompared ? differenceInterval(measured, predicted, FEWEST_LIVE_RUNS) : null,
+    interval: isCompared ? differenceInterval(measured, predicted, MIN_LIVE_RUNS) : null,
   };
 }

@@ -1,14 +1,14 @@
 import { parseHTML } from 'linkedom';
 import { svgText } from './charts/canvas.ts';
 import { PAPER } from './charts/palette.ts';
-import { figuresOf } from './figures.ts';
+import { createFigures } from './figures.ts';
 
 /** For tests: the data of a report without curves and measures. */
 export const NOTHING = { spreads: [], measures: [], command: 'gossip compare' };
 
 /** For tests: draws the figure whose name ends with `name`, and reads it by its ticks. */
 export function read(comparison, name, { isNarrow = false, ...data } = {}) {
-  const { answers, overviews, rankings } = figuresOf(comparison, { ...NOTHING, ...data });
+  const { answers, overviews, rankings } = createFigures(comparison, { ...NOTHING, ...data });
   const figure = [...answers, ...overviews, ...rankings.flat()].find((one) =>
     one.name.endsWith(name),
   );

@@ -127,7 +127,7 @@ test('a trend has a line with a band for each protocol, and a caption that stand
 
 test('a point without a value is a gap, and one without an interval has no band', () => {
   const rounds = [10, [9, 9, 0, 9, 9, 9], 20, [30, 30, 30, 30, 30, 30]];
-  const samples = rounds.map((one, at) => sample({ loss: at / 10 }, one));
+  const samples = rounds.map((round, at) => sample({ loss: at / 10 }, round));
   const { all, dots, valueAt } = read(compare(samples), 'by-loss');
   assert.equal(
     dots.map((dot) => valueAt(dot, '.y-ticks text', 1)),

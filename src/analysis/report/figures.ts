@@ -15,22 +15,27 @@ import {
   type ComparedGraph,
   type ComparedRow,
   type Comparison,
-  partsOf,
+  splitByKind,
 } from '../compare/index.ts';
 import { kindOf } from '../compare/kinds/index.ts';
 import { isDetection } from '../compare/statistic.ts';
-import { deliveredOf, hasRumors } from '../compare/summarize.ts';
+import { deliveredShare, hasRumors } from '../compare/summarize.ts';
 import type { LiveSummary } from '../live/index.ts';
 import { type Figure, fileName, svgText } from './charts/canvas.ts';
-import { choiceFigure, costsOf, drawCosts } from './charts/costs.ts';
-import { drawCurves, panelsOf } from './charts/curves.ts';
+import { choiceFigure, computeCostPoints, drawCosts } from './charts/costs.ts';
+import { drawCurves, listCurvePanels } from './charts/curves.ts';
 import { drawDistribution } from './charts/distribution.ts';
 import { drawLoad } from './charts/load.ts';
-import { differing, drawMeasures, FITTED, MOST_OTHERS } from './charts/measures.ts';
-import { detectedOf, membershipFigures } from './charts/membership.ts';
+import {
+  drawMeasures,
+  MAX_NON_BASELINE_ROWS,
+  MIN_GRAPHS_FOR_FIT,
+  selectVaryingMeasures,
+} from './charts/measures.ts';
+import { detectedShare, membershipFigures } from './charts/membership.ts';
 import { type FigurePalette, LIGHT_DARK, VARIABLES } from './charts/palette.ts';
 import { drawOverGraphs, drawSpeedUps } from './charts/speed-ups.ts';
-import { bytesFigure, deliveryFigure, MOST_CURVES } from './charts/timed.ts';
+import { bytesFigure, deliveryFigure, MAX_CURVES } from './charts/timed.ts';
 import { trendFigure } from './charts/trend.ts';
 import type { ComparedMeasure } from './measured.ts';
 import type { Spread } from './spread.ts';
@@ -39,7 +44,7 @@ import type { Spread } from './spread.ts';
 export interface FigureData {
   readonly spreads: readonly Spread[];
   readonly measures: readonly ComparedMeasure[];
-  /** The figure data for `Comparison.inTime`. */
+  /** The figure data for `Comparison.createTimedFigures`. */
   readonly inTime?: FigureData;
   /** Live runs with their predictions. Absent if there are no live runs. */
   readonly live?: LiveSummary;
@@ -61,20 +66,22 @@ export interface Figures {
 }
 
 /** The maximum number of main figures. With two formats each and two caption files, this makes 12 files. */
-const MOST_MAIN = 5;
+const MAX_MAIN = 5;
 /** Maximum number of tables that share a figure. */
-const MOST_PANELS = 9;
+const MAX_PANELS = 9;
 
 /** Returns the round-based and timed parts of a comparison, each with its figures. */
 export function partsWithFigures(comparison: Comparison | null, figureData: FigureData) {
-  return partsOf(comparison).map((part, index) => {
-    const { answers, overviews, rankings, main } = figuresOf(
+  return splitByKind(comparison).map((part, index) => {
+    const { answers, overviews, rankings, main } = createFigures(
       part,
       index === 0 ? figureData : (figureData.inTime ?? { ...figureData, measures: [] }),
     );
     // Prefix the names of the timed figures, because the round-based figures can have the same names.
-    const named = (some: readonly Figure[]) =>
-      some.map((one) => (index === 0 ? one : { ...one, name: `in-time-${one.name}` }));
+    const named = (subset: readonly Figure[]) =>
+      subset.map((figure) =>
+        index === 0 ? figure : { ...figure, name: `in-time-${figure.name}` },
+      );
     const figures: Figures = {
       ...{ answers: named(answers), overviews: named(overviews) },
       ...{ rankings: rankings.map(named), main: named(main) },
@@ -90,39 +97,43 @@ export function hasOverviews({ graphs }: Comparison): boolean {
 
 /** Returns the figures of a comparison's choice and trend. */
 export function answerFigures({ choice, trend }: Comparison): Figure[] {
-  return [choice && choiceFigure(choice), trend && trendFigure(trend)].flatMap((one) => one ?? []);
+  return [choice && choiceFigure(choice), trend && trendFigure(trend)].flatMap(
+    (figure) => figure ?? [],
+  );
 }
 
 /** Returns the figures of a comparison. Figures without data are omitted. */
-export function figuresOf(compared: Comparison, { spreads, measures }: FigureData): Figures {
+export function createFigures(compared: Comparison, { spreads, measures }: FigureData): Figures {
   // SVG files must not contain control characters.
   const comparison = { ...compared, baseline: visibleLine(compared.baseline) };
   const { isRanked } = comparison;
   const given = createNames(comparison);
   const names = { ...given, rowName: (row: Named) => visibleLine(given.rowName(row)) };
   const answers = answerFigures(comparison);
-  const series = comparison.series.map((_, index) => ofSeries(comparison, index, measures, names));
+  const series = comparison.series.map((_, index) =>
+    createSeriesFigures(comparison, index, measures, names),
+  );
   const isTimed = hasOverviews(comparison);
   const all = [...comparison.graphs.keys()];
   const combinations = new Set(comparison.graphs.flatMap(({ rows }) => rows.map(names.rowName)));
   const isShared =
-    all.length === 1 || (all.length <= MOST_PANELS && combinations.size <= MOST_CURVES);
-  const overviews = isTimed && isShared ? inTime(comparison, all, spreads, names) : [];
+    all.length === 1 || (all.length <= MAX_PANELS && combinations.size <= MAX_CURVES);
+  const overviews = isTimed && isShared ? createTimedFigures(comparison, all, spreads, names) : [];
   const graphs = all.map((index) => [
-    ...(isTimed && !isShared ? inTime(comparison, [index], spreads, names) : []),
-    ...ofGraph(comparison, index, spreads, names),
+    ...(isTimed && !isShared ? createTimedFigures(comparison, [index], spreads, names) : []),
+    ...createGraphFigures(comparison, index, spreads, names),
   ]);
   // Put the first figure of every table before the second figure of any table.
   const ranked = (series.length > 0 ? series : graphs)
     .flatMap((figures) => [...figures.entries()])
-    .sort(([one], [other]) => one - other)
+    .sort(([position], [other]) => position - other)
     .map(([, figure]) => figure);
-  const main = [...answers, ...overviews, ...(isRanked ? ranked : [])].slice(0, MOST_MAIN);
+  const main = [...answers, ...overviews, ...(isRanked ? ranked : [])].slice(0, MAX_MAIN);
   return { answers, overviews, rankings: [...series, ...graphs], main };
 }
 
 /** Returns sentences that describe the runs, graphs and settings of the given tables. */
-export function settingOf(graphs: readonly ComparedGraph[]): string[] {
+export function describeSetting(graphs: readonly ComparedGraph[]): string[] {
   return [
     ...settingSentences(distinguish(samplesInTables(graphs))),
     ...createNames({ graphs }).connections,
@@ -136,7 +147,7 @@ function captioned(
 ): Figure[] {
   const runs = rangeText(graphs.flatMap(({ rows }) => rows.map((row) => row.runs)));
   const each = `Each combination has ${runs} run${runs === '1' ? '' : 's'}${graphs.length > 1 ? ' in each table' : ''}.`;
-  const setting = [...rankingObjections({ graphs }), each, ...settingOf(graphs)].join(' ');
+  const setting = [...rankingObjections({ graphs }), each, ...describeSetting(graphs)].join(' ');
   return figures
     .filter((figure) => figure !== false)
     .map((figure) => ({ ...figure, caption: visibleLine(`${figure.caption} ${setting}`) }));
@@ -173,22 +184,23 @@ function ratioText([table]: readonly ComparedGraph[], baseline: string): string 
  */
 function withShare(tables: readonly ComparedGraph[], { rowName }: Names): Names['rowName'] {
   const isOfCrashes = isDetection(rankedStatistic(tables[0]));
-  const shareOf = (row: ComparedRow) => (isOfCrashes ? (detectedOf(row) ?? 1) : deliveredOf(row));
-  const rows = tables.flatMap((table) => table.rows).filter((row) => shareOf(row) < 1);
+  const completedShare = (row: ComparedRow) =>
+    isOfCrashes ? (detectedShare(row) ?? 1) : deliveredShare(row);
+  const rows = tables.flatMap((table) => table.rows).filter((row) => completedShare(row) < 1);
   return (row) => {
-    const least = Math.min(...rows.filter(({ name }) => name === row.name).map(shareOf));
-    if (least > 1) return rowName(row);
-    return `${rowName(row)}, ${tables.length > 1 ? 'at worst ' : ''}${percentText(least)} ${isOfCrashes ? 'detected' : 'delivered'}`;
+    const minShare = Math.min(...rows.filter(({ name }) => name === row.name).map(completedShare));
+    if (minShare > 1) return rowName(row);
+    return `${rowName(row)}, ${tables.length > 1 ? 'at worst ' : ''}${percentText(minShare)} ${isOfCrashes ? 'detected' : 'delivered'}`;
   };
 }
 
 /** Returns the file name for a figure of one table. */
-function fileOf(index: number, place: string, what: string): string {
+function formatFigureName(index: number, place: string, what: string): string {
   return [index + 1, fileName(visibleLine(place)), what].filter(Boolean).join('-');
 }
 
 /** Returns the delivery and membership figures for timed runs, with one panel for each of the given tables. */
-function inTime(
+function createTimedFigures(
   { graphs }: Comparison,
   indices: readonly number[],
   spreads: readonly Spread[],
@@ -202,21 +214,23 @@ function inTime(
       rows: table.rows.filter(({ estimates }) => estimates.delivered !== undefined),
     }))
     .filter(({ rows }) => rows.length > 0);
-  const ofItems = withItems.length > 0 && {
+  const itemDrawings = withItems.length > 0 && {
     'Delivery over time': deliveryFigure(withItems, spreads),
     'Time against bytes': bytesFigure(withItems),
   };
-  const ofViews = membershipFigures(tables);
+  const membershipDrawings = membershipFigures(tables);
   const drawings =
     rankedStatistic(tables[0]).outcome === 'mean_ms'
-      ? { ...ofItems, ...ofViews }
-      : { ...ofViews, ...ofItems };
+      ? { ...itemDrawings, ...membershipDrawings }
+      : { ...membershipDrawings, ...itemDrawings };
   return captioned(
     tables,
     Object.entries(drawings).map(([what, drawing]) => {
       const file = fileName(what.toLowerCase());
       const name =
-        indices.length === graphs.length ? file : fileOf(indices[0], tableFile(indices[0]), file);
+        indices.length === graphs.length
+          ? file
+          : formatFigureName(indices[0], tableFile(indices[0]), file);
       return (
         drawing !== null && {
           ...drawing,
@@ -228,19 +242,19 @@ function inTime(
   );
 }
 
-function ofSeries(
+function createSeriesFigures(
   comparison: Comparison,
   index: number,
   measures: readonly ComparedMeasure[],
   names: Names,
 ): Figure[] {
   const { series } = comparison;
-  const one = series[index];
-  const { rows, graphs } = one;
+  const graphSeries = series[index];
+  const { rows, graphs } = graphSeries;
   const baseline = baselineIn(rows, comparison, names);
-  const measured = differing(measures, one);
+  const measured = selectVaryingMeasures(measures, graphSeries);
   const name = series.length === 1 ? 'over-graphs' : `over-graphs-${index + 1}`;
-  const place = visibleLine(names.seriesName(one));
+  const place = visibleLine(names.seriesName(graphSeries));
   const tables = graphs.map((graph) => comparison.graphs[graph]);
   const ranked = rankedStatistic(tables[0]);
   const isTimed = ranked.dimension === 'time';
@@ -252,25 +266,27 @@ function ofSeries(
       name,
       title: `Speed-up over ${place}`,
       caption: `${ratioText(tables, baseline)} Large dots: one per graph. Small dot: geometric mean${rows.some(({ interval }) => interval) ? ' with its 95 % confidence interval for further graphs' : ''}.`,
-      draw: (canvas) => drawOverGraphs(canvas, { ...comparison, baseline }, one, named),
+      draw: (canvas) => drawOverGraphs(canvas, { ...comparison, baseline }, graphSeries, named),
     },
     measured.length > 0 && {
       name: `${name}-measures`,
       title: `${isTimed ? 'Time' : 'Rounds'} by graph measure${series.length === 1 ? '' : ` on ${place}`}`,
       caption: [
         `Mean ${outcome} on each graph with 95 % confidence intervals.`,
-        graphs.length >= FITTED && 'Lines: least-squares fits with 95 % confidence bands.',
-        rows.length > MOST_OTHERS + 1 &&
-          `Shown are ${baseline} and the ${MOST_OTHERS} fastest others of ${rows.length} ${isTimed ? 'combinations' : 'algorithms'}.`,
+        graphs.length >= MIN_GRAPHS_FOR_FIT &&
+          'Lines: least-squares fits with 95 % confidence bands.',
+        rows.length > MAX_NON_BASELINE_ROWS + 1 &&
+          `Shown are ${baseline} and the ${MAX_NON_BASELINE_ROWS} fastest others of ${rows.length} ${isTimed ? 'combinations' : 'algorithms'}.`,
       ]
         .filter(Boolean)
         .join(' '),
-      draw: (canvas) => drawMeasures(canvas, one, measured, named, isTimed ? ranked.label : null),
+      draw: (canvas) =>
+        drawMeasures(canvas, graphSeries, measured, named, isTimed ? ranked.label : null),
     },
   ]);
 }
 
-function ofGraph(
+function createGraphFigures(
   comparison: Comparison,
   index: number,
   spreads: readonly Spread[],
@@ -281,10 +297,10 @@ function ofGraph(
   const { rows, conditions } = graph;
   const baseline = baselineIn(rows, comparison, names);
   const place = visibleLine(graphName(index));
-  const file = (what: string) => fileOf(index, names.fileName(index), what);
-  const panels = panelsOf(graph, spreads);
+  const file = (what: string) => formatFigureName(index, names.fileName(index), what);
+  const panels = listCurvePanels(graph, spreads);
   const isReach = hasRumors(graph);
-  const costs = costsOf(graph, isReach, rowName);
+  const costs = computeCostPoints(graph, isReach, rowName);
   return captioned(
     [graph],
     [
@@ -337,7 +353,7 @@ export interface PageFigure {
 
 /** Draws the figures of the choice and the trend, the curves of all runs, time against bytes, and the results by graph measure. */
 export function pageFigures(comparison: Comparison, figureData: FigureData): PageFigure[] {
-  const { answers, overviews, rankings } = figuresOf(comparison, figureData);
+  const { answers, overviews, rankings } = createFigures(comparison, figureData);
   const others = rankings.flat().filter(({ name }) => /-(curves|measures)$/.test(name));
   return [...answers, ...overviews, ...others].map((figure) => ({
     title: figure.title,

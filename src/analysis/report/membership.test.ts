@@ -5,7 +5,7 @@ import { findBuiltIn } from '../../model/protocols/protocols.ts';
 import { compare } from '../compare/index.ts';
 import { timed } from '../compare/sample.fixture.ts';
 import { NOTHING, read } from './figures.fixture.ts';
-import { figuresOf } from './figures.ts';
+import { createFigures } from './figures.ts';
 import { reportText } from './index.ts';
 
 /** Returns 12 runs of one node-hour each, without items. `dead` is the time until a crash is known to all, by run. */
@@ -34,7 +34,7 @@ function swim(protocol, { deaths = 0, dead = null, ...settings } = {}) {
 /** The upper end of the interval of no events in 12 node-hours: 3.69 / 12. */
 const BOUND = 0.31;
 const namesOf = (comparison) => {
-  const { answers, overviews, rankings } = figuresOf(comparison, NOTHING);
+  const { answers, overviews, rankings } = createFigures(comparison, NOTHING);
   return [...answers, ...overviews, ...rankings.flat()].map(({ name }) => name);
 };
 

@@ -4,7 +4,7 @@ import { readRecords } from '../results/index.ts';
 import type { FigureData } from './figures.ts';
 import { measureCompared } from './measured.ts';
 import { createSpreadCollector, type Spread, type SpreadCollector } from './spread.ts';
-import { type Found, findFolders, measureStored } from './stored-measures.ts';
+import { type FoundSimulation, findFolders, measureStored } from './stored-measures.ts';
 
 /**
  * Reads the data that figures need in addition to the comparison: the curves of the runs and, if there are several
@@ -29,7 +29,7 @@ export async function readFigureData(
     rows,
     (row) => `${row.folder}\n${row.graph}`,
   ).values())
-    spreads.push(...(await spreadsOf(found.get(folder)!, graph)));
+    spreads.push(...(await readSpreads(found.get(folder)!, graph)));
   const measures = await measureCompared(comparison, ({ conditions, rows }, names) =>
     measureStored(found.get(rows[0].folder)!, conditions, names, notice),
   );
@@ -37,7 +37,10 @@ export async function readFigureData(
   return { spreads, measures, inTime };
 }
 
-async function spreadsOf({ storage, simulation }: Found, graph: string): Promise<Spread[]> {
+async function readSpreads(
+  { storage, simulation }: FoundSimulation,
+  graph: string,
+): Promise<Spread[]> {
   const { folder, manifest } = simulation;
   // Results without a manifest have no curves.
   if (manifest === null) return [];

@@ -22,13 +22,13 @@ type Band = {
 );
 
 /** Identifies a sample by folder, graph and parameters, as the rows of a comparison do. */
-type Whose = Readonly<Record<'folder' | 'graph' | 'parameters', string>>;
+type SampleKey = Readonly<Record<'folder' | 'graph' | 'parameters', string>>;
 
 /** How a value spreads by round, or how items spread over time, summarized over the runs of one sample. */
-export type Spread = Band & Whose;
+export type Spread = Band & SampleKey;
 
 /** Finds the `Spread` that belongs to a row of a comparison. */
-export function spreadOf(row: Whose, spreads: readonly Spread[]): Spread | undefined {
+export function findSpread(row: SampleKey, spreads: readonly Spread[]): Spread | undefined {
   return spreads.find(
     ({ folder, graph, parameters }) =>
       folder === row.folder && graph === row.graph && parameters === row.parameters,
@@ -46,9 +46,9 @@ export interface SpreadCollector {
   spread(): Band | null;
 }
 
-/** Every round up to `EACH` is sampled. After that, each sampled round number is `STEP` times the previous one. */
-const EACH = 50;
-const STEP = 1.04;
+/** Every round up to `LAST_DENSE_ROUND` is sampled. After that, each sampled round number is `ROUND_GROWTH_FACTOR` times the previous one. */
+const LAST_DENSE_ROUND = 50;
+const ROUND_GROWTH_FACTOR = 1.04;
 
 /** Creates an empty collector. */
 export function createSpreadCollector(): SpreadCollector {
@@ -69,10 +69,10 @@ export function createSpreadCollector(): SpreadCollector {
       const [kind] = kinds;
       if (kinds.size !== 1 || kind === null) return null;
       // Spreading the lengths into Math.max would fail if there are very many curves.
-      const count = curves.reduce((most, { length }) => Math.max(most, length), 0);
+      const count = curves.reduce((max, { length }) => Math.max(max, length), 0);
       const over = (summary: (values: number[]) => number) =>
-        Array.from({ length: count }, (_, place) =>
-          summary(curves.map((curve) => valueAt(curve, place))),
+        Array.from({ length: count }, (_, index) =>
+          summary(curves.map((curve) => valueAt(curve, index))),
         );
       const at = (share: number) => over((values) => quantile(values, share));
       const band = { low: at(0.1), high: at(0.9) };
@@ -84,14 +84,18 @@ export function createSpreadCollector(): SpreadCollector {
 }
 
 /** Returns the value at an index, or the last value if the index is past the end of the curve. */
-function valueAt(values: ArrayLike<number>, place: number): number {
-  return values[Math.min(place, values.length - 1)];
+function valueAt(values: ArrayLike<number>, index: number): number {
+  return values[Math.min(index, values.length - 1)];
 }
 
 /** Yields the sampled rounds, up to the first one at or after `last`. */
-function* roundsUntil(last: number, most = Number.POSITIVE_INFINITY): Generator<number> {
+function* roundsUntil(last: number, maxCount = Number.POSITIVE_INFINITY): Generator<number> {
   let count = 0;
-  for (let round = 0; count < most; round = round < EACH ? round + 1 : Math.round(round * STEP)) {
+  for (
+    let round = 0;
+    count < maxCount;
+    round = round < LAST_DENSE_ROUND ? round + 1 : Math.round(round * ROUND_GROWTH_FACTOR)
+  ) {
     yield round;
     count++;
     if (round >= last) return;

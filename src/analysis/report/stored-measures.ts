@@ -7,15 +7,15 @@ import {
   type MeasureName,
   measureGraph,
 } from '../../graph/measures/index.ts';
-import { withAllEdges } from '../../simulation/plan/graphs/of-nodes.ts';
+import { withAllEdges } from '../../simulation/plan/graphs/nodes-graph.ts';
 import type { Storage } from '../../simulation/storage/index.ts';
 import type { Sample } from '../compare/index.ts';
-import { conditionsOf } from '../compare/read-conditions.ts';
+import { readConditions } from '../compare/read-conditions.ts';
 import { columnName } from '../compare/statistic.ts';
-import { findSimulations, graphOf, type StoredSimulation } from '../results/index.ts';
+import { findSimulations, loadManifestGraph, type StoredSimulation } from '../results/index.ts';
 
 /** A stored simulation and the storage that contains it. */
-export interface Found {
+export interface FoundSimulation {
   readonly storage: Storage;
   readonly simulation: StoredSimulation;
 }
@@ -24,8 +24,8 @@ export interface Found {
 export async function findFolders(
   folders: Iterable<string>,
   storages: readonly Storage[],
-): Promise<Map<string, Found>> {
-  const found = new Map<string, Found>();
+): Promise<Map<string, FoundSimulation>> {
+  const found = new Map<string, FoundSimulation>();
   for (const folder of new Set(folders)) {
     for (const storage of storages) {
       const wanted = { folder, simulations: null, algorithms: null };
@@ -39,16 +39,16 @@ export async function findFolders(
 
 /** Computes measures of a graph of a simulation, which must have a manifest. Returns null if the graph no longer exists. */
 export async function measureStored(
-  { storage, simulation: { folder, manifest } }: Found,
+  { storage, simulation: { folder, manifest } }: FoundSimulation,
   conditions: Sample['conditions'],
   names: readonly MeasureName[],
   notice: (text: string) => void,
 ): Promise<GraphMeasures['findings'] | null> {
   const index = manifest!.graphs.findIndex(
-    (_, at) => conditionsOf(manifest!, at).sha256 === conditions.sha256,
+    (_, at) => readConditions(manifest!, at).sha256 === conditions.sha256,
   );
   try {
-    const graph = withAllEdges(await graphOf(storage, folder, manifest!, index));
+    const graph = withAllEdges(await loadManifestGraph(storage, folder, manifest!, index));
     const options = { seed: manifest!.seed, jobs: 1 };
     const { findings, remarks } = await measureGraph(graph, options, names);
     for (const remark of remarks) notice(`${conditions.graph}: ${remark}`);
@@ -61,7 +61,7 @@ export async function measureStored(
 }
 
 /** Returns the measure that a flag value refers to, in any accepted spelling, or undefined if there is no such measure. */
-export function measureNamed(name: string): MeasureName | undefined {
+export function findMeasureByName(name: string): MeasureName | undefined {
   // Run tables use different column names for these two measures.
   if (name === 'nodes' || name === 'edges') return name === 'nodes' ? 'nodeCount' : 'numEdges';
   return (Object.keys(MEASURES) as MeasureName[]).find(
@@ -70,13 +70,13 @@ export function measureNamed(name: string): MeasureName | undefined {
 }
 
 /** Computes a measure for the graphs of the samples, keyed by graph hash. Returns undefined if no measure has this name. */
-export async function storedMeasure(
+export async function computeStoredMeasure(
   samples: readonly Sample[],
   name: string,
   storages: readonly Storage[],
   notice: (text: string) => void,
 ): Promise<Map<string | null, number | null> | undefined> {
-  const measure = measureNamed(name);
+  const measure = findMeasureByName(name);
   if (measure === undefined) return undefined;
   const values = new Map<string | null, number | null>([[null, null]]);
   for (const { conditions, folder } of samples) {

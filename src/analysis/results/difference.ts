@@ -13,24 +13,26 @@ type Rounds = readonly {
   readonly nodes: Readonly<Record<string, unknown>>;
 }[];
 
-const LONGEST_SHOWN = 100;
+const MAX_SHOWN_LENGTH = 100;
 
 /** Returns the first difference between two versions of an object, or null if all bytes are equal. */
 export function firstDifference(
   key: string,
   stored: Uint8Array | null,
-  played: Uint8Array,
+  repeated: Uint8Array,
 ): Difference | null {
   if (stored === null) {
-    return { key, where: '', stored: 'nothing', played: `${played.length} bytes` };
+    return { key, where: '', stored: 'nothing', played: `${repeated.length} bytes` };
   }
-  if (Buffer.compare(stored, played) === 0) return null;
-  const texts = [stored, played].map((bytes) => new TextDecoder().decode(bytes));
+  if (Buffer.compare(stored, repeated) === 0) return null;
+  const texts = [stored, repeated].map((bytes) => new TextDecoder().decode(bytes));
   const [first, second] = texts;
   const found =
-    inRounds(roundsOf(key, first), roundsOf(key, second)) ??
-    inFields('field', objectOf(first), objectOf(second)) ??
-    (first === second ? inBytes(stored, played) : inLines(first.split('\n'), second.split('\n')));
+    diffRounds(parseRounds(key, first), parseRounds(key, second)) ??
+    diffFields('field', parseJsonObject(first), parseJsonObject(second)) ??
+    (first === second
+      ? diffBytes(stored, repeated)
+      : diffLines(first.split('\n'), second.split('\n')));
   return { key, ...found };
 }
 
@@ -45,7 +47,7 @@ export function lineDifference(
   line: number,
   header: readonly string[],
   stored: readonly string[] | null,
-  played: readonly string[],
+  repeated: readonly string[],
 ): Difference | null {
   const where = `line ${line}`;
   if (stored === null)
@@ -55,22 +57,22 @@ export function lineDifference(
       stored: 'nothing: this line and all later lines are missing',
       played: 'a run',
     };
-  const column = played.findIndex((field, index) => field !== stored[index]);
-  if (column < 0 && stored.length === played.length) return null;
-  if (stored.length !== played.length || header[column] === undefined) {
+  const column = repeated.findIndex((field, index) => field !== stored[index]);
+  if (column < 0 && stored.length === repeated.length) return null;
+  if (stored.length !== repeated.length || header[column] === undefined) {
     return {
       ...{ key, where, stored: `${stored.length} fields` },
-      played: `${played.length} fields`,
+      played: `${repeated.length} fields`,
     };
   }
   return {
-    ...{ key, where: `${where}, column ${shortly(header[column])}` },
-    ...{ stored: quoted(stored[column]), played: quoted(played[column]) },
+    ...{ key, where: `${where}, column ${truncate(header[column])}` },
+    ...{ stored: quoted(stored[column]), played: quoted(repeated[column]) },
   };
 }
 
 /** Parses the rounds of a history file or a changes file. Returns null for other objects. */
-export function roundsOf(key: string, text: string): Rounds | null {
+export function parseRounds(key: string, text: string): Rounds | null {
   try {
     if (key.endsWith('_node_value_history.json')) {
       const rounds = JSON.parse(text) as { round_num: number; nodes: Record<string, unknown> }[];
@@ -90,47 +92,58 @@ export function roundsOf(key: string, text: string): Rounds | null {
 
 type Found = Omit<Difference, 'key'>;
 
-function inRounds(stored: Rounds | null, played: Rounds | null): Found | null {
-  if (stored === null || played === null) return null;
-  for (let i = 0; i < Math.max(stored.length, played.length); i++) {
-    const [before, after] = [stored[i], played[i]];
+function diffRounds(stored: Rounds | null, repeated: Rounds | null): Found | null {
+  if (stored === null || repeated === null) return null;
+  for (let i = 0; i < Math.max(stored.length, repeated.length); i++) {
+    const [before, after] = [stored[i], repeated[i]];
     if (before === undefined || after === undefined || before.round !== after.round) {
       const shown = (round: Rounds[0] | undefined) =>
         round === undefined ? 'nothing' : `round ${round.round}`;
       return { where: `round ${i}`, stored: shown(before), played: shown(after) };
     }
-    const found = inFields('node', before.nodes, after.nodes);
+    const found = diffFields('node', before.nodes, after.nodes);
     if (found !== null) return { ...found, where: `round ${after.round}, ${found.where}` };
   }
   return null;
 }
 
-function inFields(what: string, stored: object | null, played: object | null): Found | null {
-  if (stored === null || played === null) return null;
-  const [before, after] = [new Map(Object.entries(stored)), new Map(Object.entries(played))];
+function diffFields(what: string, stored: object | null, repeated: object | null): Found | null {
+  if (stored === null || repeated === null) return null;
+  const [before, after] = [new Map(Object.entries(stored)), new Map(Object.entries(repeated))];
   for (const name of new Set([...after.keys(), ...before.keys()])) {
-    const [one, other] = [JSON.stringify(before.get(name)), JSON.stringify(after.get(name))];
-    if (one === other) continue;
+    const [storedValue, repeatedValue] = [
+      JSON.stringify(before.get(name)),
+      JSON.stringify(after.get(name)),
+    ];
+    if (storedValue === repeatedValue) continue;
     const shown = /^[\w.-]+$/.test(name) ? name : JSON.stringify(name);
-    return { where: `${what} ${shortly(shown)}`, stored: shortly(one), played: shortly(other) };
+    return {
+      where: `${what} ${truncate(shown)}`,
+      stored: truncate(storedValue),
+      played: truncate(repeatedValue),
+    };
   }
   return null;
 }
 
-function inLines(stored: readonly string[], played: readonly string[]): Found {
+function diffLines(stored: readonly string[], repeated: readonly string[]): Found {
   let line = 0;
-  while (stored[line] === played[line]) line++;
-  return { where: `line ${line + 1}`, stored: quoted(stored[line]), played: quoted(played[line]) };
+  while (stored[line] === repeated[line]) line++;
+  return {
+    where: `line ${line + 1}`,
+    stored: quoted(stored[line]),
+    played: quoted(repeated[line]),
+  };
 }
 
 /** Finds the first byte that differs. Bytes can differ even if they decode to equal strings. */
-function inBytes(stored: Uint8Array, played: Uint8Array): Found {
+function diffBytes(stored: Uint8Array, repeated: Uint8Array): Found {
   let index = 0;
-  while (stored[index] === played[index]) index++;
-  return { where: `byte ${index}`, stored: `${stored[index]}`, played: `${played[index]}` };
+  while (stored[index] === repeated[index]) index++;
+  return { where: `byte ${index}`, stored: `${stored[index]}`, played: `${repeated[index]}` };
 }
 
-function objectOf(text: string): object | null {
+function parseJsonObject(text: string): object | null {
   try {
     const json: unknown = JSON.parse(text);
     return typeof json === 'object' && !Array.isArray(json) ? json : null;
@@ -141,10 +154,10 @@ function objectOf(text: string): object | null {
 
 /** Quotes a string, escapes its control characters, and truncates it. */
 function quoted(text: string | undefined): string {
-  return shortly(text === undefined ? undefined : JSON.stringify(text));
+  return truncate(text === undefined ? undefined : JSON.stringify(text));
 }
 
-function shortly(text: string | undefined): string {
+function truncate(text: string | undefined): string {
   if (text === undefined) return 'nothing';
-  return text.length > LONGEST_SHOWN ? `${text.slice(0, LONGEST_SHOWN)}…` : text;
+  return text.length > MAX_SHOWN_LENGTH ? `${text.slice(0, MAX_SHOWN_LENGTH)}…` : text;
 }

@@ -1,7 +1,7 @@
 /** The settings of a timed simulation, keyed by column name. The functions in this file infer its faults from them. */
 import type { TimedKind } from '../../simulation/record/timed-outcomes.ts';
 
-interface Played {
+interface WithSettings {
   readonly settings: Readonly<Record<string, unknown>>;
 }
 
@@ -11,35 +11,35 @@ export const FAULTS = ['crash', 'churn', 'partition', 'pause', 'restart', 'slow'
 type Fault = (typeof FAULTS)[number];
 
 /** Checks whether a simulation has one of these faults. */
-export function hasFault({ settings }: Played, ...faults: Fault[]): boolean {
+export function hasFault({ settings }: WithSettings, ...faults: Fault[]): boolean {
   return Object.keys(settings).some((name) => faults.some((fault) => name.startsWith(`${fault}_`)));
 }
 
 /** Lists the unhealthy states that the faults can put nodes in, such as "slow" and "cut off". */
-export function troublesOf(played: Played): string[] {
+export function listUnhealthyStates(simulation: WithSettings): string[] {
   return [
-    hasFault(played, 'slow') && 'slow',
-    hasFault(played, 'pause') && 'paused',
-    hasFault(played, 'partition') && 'cut off',
-    hasFault(played, 'crash', 'churn', 'restart', 'join') && 'down',
+    hasFault(simulation, 'slow') && 'slow',
+    hasFault(simulation, 'pause') && 'paused',
+    hasFault(simulation, 'partition') && 'cut off',
+    hasFault(simulation, 'crash', 'churn', 'restart', 'join') && 'down',
   ].filter((word) => word !== false);
 }
 
 /** Checks whether crashed nodes recover. */
-export function hasReturns({ settings }: Played): boolean {
+export function hasRecoveries({ settings }: WithSettings): boolean {
   return ['crash_recover_ms', 'churn_pause_mean_ms', 'restart_until_ms'].some(
     (name) => name in settings,
   );
 }
 
 /** Checks whether a fault ends at a random time, so that it may still be active at the end of some runs. */
-export function endsAtRandom({ settings }: Played): boolean {
+export function endsAtRandom({ settings }: WithSettings): boolean {
   return ['crash_recover_ms', 'churn_pause_mean_ms', 'pause_length_ms'].some(
     (name) => name in settings,
   );
 }
 
-function isBeforeEnd({ settings }: Played, moment: string): boolean {
+function isBeforeEnd({ settings }: WithSettings, moment: string): boolean {
   return Number(settings[moment]) < Number(settings.max_duration_ms);
 }
 
@@ -49,26 +49,29 @@ function isBeforeEnd({ settings }: Played, moment: string): boolean {
  * some of the runs.
  */
 export function hasEndingFault(
-  played: Played & { readonly timedKind?: Partial<TimedKind> },
+  simulation: WithSettings & { readonly timedKind?: Partial<TimedKind> },
 ): boolean {
-  const isEnd = (name: string) => /_until_ms$|^join_at_ms$/.test(name) && isBeforeEnd(played, name);
-  const isEnding = endsAtRandom(played) || Object.keys(played.settings).some(isEnd);
-  return played.timedKind?.views === 'full' && isEnding;
+  const isEnd = (name: string) =>
+    /_until_ms$|^join_at_ms$/.test(name) && isBeforeEnd(simulation, name);
+  const isEnding = endsAtRandom(simulation) || Object.keys(simulation.settings).some(isEnd);
+  return simulation.timedKind?.views === 'full' && isEnding;
 }
 
 /** Checks whether loss or another fault keeps disturbing the views until the runs end. */
-export function hasLastingFault(played: Played): boolean {
+export function hasLastingFault(simulation: WithSettings): boolean {
   const isLasting = (fault: Fault) =>
-    hasFault(played, fault) && !isBeforeEnd(played, `${fault}_until_ms`);
+    hasFault(simulation, fault) && !isBeforeEnd(simulation, `${fault}_until_ms`);
   const faults = ['slow', 'pause', 'partition'] as const;
-  return Number(played.settings.loss) > 0 || hasFault(played, 'churn') || faults.some(isLasting);
+  return (
+    Number(simulation.settings.loss) > 0 || hasFault(simulation, 'churn') || faults.some(isLasting)
+  );
 }
 
 /**
  * Checks whether the faults that cause false alarms last for the whole run, so that longer runs would have the same
  * false alarm rates.
  */
-export function isSteady({ settings }: Played): boolean {
+export function isSteady({ settings }: WithSettings): boolean {
   const isMoment = (name: string) =>
     /^((partition|pause|restart|slow)_(from|until)|join_at)_ms$/.test(name) ||
     (name === 'crash_at_ms' && 'crash_recover_ms' in settings);

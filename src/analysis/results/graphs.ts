@@ -8,12 +8,12 @@ import {
   connectionOf,
   findFiles,
   type Manifest,
-  playedGraph,
+  prepareSimulatedGraph,
   readResources,
   unusedReading,
 } from '../../simulation/plan/index.ts';
 import type { Storage } from '../../simulation/storage/index.ts';
-import { rebuiltGraph } from './rebuilt-graph.ts';
+import { rebuildGraph } from './rebuilt-graph.ts';
 
 type WantedGraph = Manifest['graphs'][number];
 type Spec = Manifest['spec'];
@@ -41,7 +41,7 @@ interface Match {
  *
  * @throws GossipError `input` if a graph is missing, or if a given graph has the right name but different content
  */
-export async function graphsOf(
+export async function loadManifestGraphs(
   storage: Storage,
   folder: string,
   manifest: Manifest,
@@ -63,15 +63,15 @@ export async function graphsOf(
   const graphs: GraphSource[] = [];
   for (const [index, wanted] of manifest.graphs.entries()) {
     if (matches[index] === null) {
-      refuseOther(given, wanted, `${storage.describe()}/${folder}`);
-      const stored = await rebuiltGraph(storage, manifest, folder, index, Infinity);
+      rejectChangedGraph(given, wanted, `${storage.describe()}/${folder}`);
+      const stored = await rebuildGraph(storage, manifest, folder, index, Infinity);
       if (stored !== null) {
         graphs.push(stored);
         continue;
       }
       matches[index] = await matchOfFile(wanted, manifest.spec);
     }
-    graphs.push(matches[index]?.source ?? refuseMissing(wanted, folder));
+    graphs.push(matches[index]?.source ?? throwMissingGraph(wanted, folder));
   }
   onRead?.(matches.flatMap((match) => match?.whole ?? []));
   return graphs;
@@ -81,7 +81,7 @@ export async function graphsOf(
  * Creates an object that searches files for the graphs of a manifest. It reads each file only once per set of parsing
  * options.
  */
-function createSearch(files: readonly string[], spec: Spec, asked: Reading = {}) {
+function createSearch(files: readonly string[], spec: Spec, requested: Reading = {}) {
   const results = new Map<string, readonly GraphSource[]>();
   const errors = new Map<string, GossipError>();
   const readable = new Set<string>();
@@ -115,7 +115,7 @@ function createSearch(files: readonly string[], spec: Spec, asked: Reading = {})
           (found) => found.graphs,
           (error) => (error instanceof GossipError ? [] : Promise.reject(error)),
         );
-        const match = sameGraph(graphs, wanted, spec);
+        const match = findMatchingGraph(graphs, wanted, spec);
         if (match === null) continue;
         readable.add(file);
         return match;
@@ -127,11 +127,13 @@ function createSearch(files: readonly string[], spec: Spec, asked: Reading = {})
   return {
     async find(wanted: WantedGraph): Promise<Match | null> {
       const recorded = ('reading' in wanted && wanted.reading) || {};
-      const reading = readingFlags(asked) === '' ? recorded : asked;
-      const match = sameGraph(await read(reading), wanted, spec);
-      if (match !== null || readingFlags(asked) !== '') return match;
+      const reading = readingFlags(requested) === '' ? recorded : requested;
+      const match = findMatchingGraph(await read(reading), wanted, spec);
+      if (match !== null || readingFlags(requested) !== '') return match;
       // The given file may be in a different format than the one that the recorded parsing options apply to.
-      return 'reading' in wanted ? sameGraph(await read({}), wanted, spec) : findMisread(wanted);
+      return 'reading' in wanted
+        ? findMatchingGraph(await read({}), wanted, spec)
+        : findMisread(wanted);
     },
     /** Returns all graphs that were read. If a file could not be parsed with any options, throws that file's error. */
     finish(): GraphSource[] {
@@ -160,7 +162,7 @@ function earlierReadings(file: string): Reading[] {
  * Loads a graph of a manifest from the results, or else from its file. Throws GossipError `input` if the graph is in
  * neither place.
  */
-export async function graphOf(
+export async function loadManifestGraph(
   storage: Storage,
   folder: string,
   manifest: Manifest,
@@ -168,12 +170,12 @@ export async function graphOf(
 ): Promise<GraphSource> {
   const wanted = manifest.graphs[index];
   const found =
-    (await rebuiltGraph(storage, manifest, folder, index, Infinity)) ??
+    (await rebuildGraph(storage, manifest, folder, index, Infinity)) ??
     (await fromFile(wanted, manifest.spec));
-  return found ?? refuseMissing(wanted, folder);
+  return found ?? throwMissingGraph(wanted, folder);
 }
 
-function refuseMissing(wanted: WantedGraph, folder: string): never {
+function throwMissingGraph(wanted: WantedGraph, folder: string): never {
   throw inputError(
     `the graph ${wanted.name} of ${folder} is not stored in its results, and ${wanted.file} is missing or has changed; pass a file or folder that contains the graph`,
   );
@@ -183,7 +185,11 @@ function refuseMissing(wanted: WantedGraph, folder: string): never {
  * Finds the graph that matches an entry of a manifest, and gives it the name, communities and start values from the
  * manifest. Returns null if no graph matches.
  */
-function sameGraph(graphs: readonly GraphSource[], wanted: WantedGraph, spec: Spec): Match | null {
+function findMatchingGraph(
+  graphs: readonly GraphSource[],
+  wanted: WantedGraph,
+  spec: Spec,
+): Match | null {
   const { name, sha256, nodes, edges } = wanted;
   const used =
     'start' in wanted
@@ -193,16 +199,16 @@ function sameGraph(graphs: readonly GraphSource[], wanted: WantedGraph, spec: Sp
   const values = 'values' in wanted ? wanted.values?.replaceAll(' ', ',') : undefined;
   // Hashing many graphs is slow, so filter them by size first.
   const { leftOutNodes = 0, addedEdges = 0 } = connectionOf(wanted) ?? {};
-  const alike = graphs.filter(({ graph: { nodeCount, edgeCount } }) =>
+  const candidates = graphs.filter(({ graph: { nodeCount, edgeCount } }) =>
     nodeCount === nodes
       ? edgeCount === edges || edgeCount === edges - addedEdges
       : nodeCount === nodes + leftOutNodes,
   );
-  const byName = alike.toSorted((a, b) => Number(b.name === name) - Number(a.name === name));
+  const byName = candidates.toSorted((a, b) => Number(b.name === name) - Number(a.name === name));
   for (const source of byName) {
-    const played = playedOf({ ...source, name }, spec);
-    if (played === null) continue;
-    const renamed = useAttributes({ ...played, ...(values && { valueList: values }) }, used);
+    const simulated = tryPrepareGraph({ ...source, name }, spec);
+    if (simulated === null) continue;
+    const renamed = useAttributes({ ...simulated, ...(values && { valueList: values }) }, used);
     if (sourceHash(renamed) === sha256) return { source: renamed, whole: source };
     if (communities === null) continue;
     // The file may not have the communities, or may have them as an attribute.
@@ -216,17 +222,21 @@ function sameGraph(graphs: readonly GraphSource[], wanted: WantedGraph, spec: Sp
  * Returns the graph as a spec would simulate it. Returns null if the spec does not apply to the graph, for example
  * because the source node is missing.
  */
-function playedOf(source: GraphSource, spec: Spec): GraphSource | null {
+function tryPrepareGraph(source: GraphSource, spec: Spec): GraphSource | null {
   try {
     // A planned spec keeps `connect` only if that setting changed a graph.
-    return playedGraph(source, { ...spec, connect: spec.connect ?? 'none' }).source;
+    return prepareSimulatedGraph(source, { ...spec, connect: spec.connect ?? 'none' }).source;
   } catch (error) {
     if (error instanceof GossipError) return null;
     throw error;
   }
 }
 
-function refuseOther(given: readonly GraphSource[], { name }: WantedGraph, place: string): void {
+function rejectChangedGraph(
+  given: readonly GraphSource[],
+  { name }: WantedGraph,
+  place: string,
+): void {
   const other = given.find((source) => source.name === name);
   if (other === undefined) return;
   throw inputError(

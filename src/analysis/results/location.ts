@@ -15,7 +15,7 @@ export async function openResults(
   open: (where: string) => Promise<Storage>,
 ): Promise<ResultsLocation> {
   const storage = await open(where);
-  const split = splitWhere(where);
+  const split = splitLocation(where);
   if (split === null || !(await isSimulation(storage, split.folder))) {
     return { storage, folder: null };
   }
@@ -23,7 +23,7 @@ export async function openResults(
 }
 
 /** Splits a location into its parent and its last path segment. Returns null if there is only one segment. */
-function splitWhere(where: string): { parent: string; folder: string } | null {
+function splitLocation(where: string): { parent: string; folder: string } | null {
   const bucket = /^(s3:\/\/[^/]+(?:\/.+)?)\/([^/]+)\/*$/.exec(where);
   if (bucket !== null) return { parent: bucket[1], folder: bucket[2] };
   if (where.startsWith('s3://')) return null;

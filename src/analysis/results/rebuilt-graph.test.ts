@@ -4,7 +4,7 @@ import { sourceHash } from '../../graph/content-hash.ts';
 import { parseGraphResource } from '../../graph/formats/index.ts';
 import type { Manifest } from '../../simulation/plan/index.ts';
 import { graphKey } from '../../simulation/storage/index.ts';
-import { rebuiltGraph } from './rebuilt-graph.ts';
+import { rebuildGraph } from './rebuilt-graph.ts';
 import { memoryStorage } from './storage.fixture.ts';
 
 test('does not generate graphs for untrusted results', async () => {
@@ -13,7 +13,7 @@ test('does not generate graphs for untrusted results', async () => {
     const key = graphKey({ folder: 'own', graph: 'a' });
     const { storage } = memoryStorage({ [key]: JSON.stringify(value) });
     const sha256 = sourceHash(parseGraphResource(value, 'a', () => undefined));
-    return rebuiltGraph(
+    return rebuildGraph(
       storage,
       { spec: {}, graphs: [{ name: 'a', sha256 }] } as Manifest,
       'own',

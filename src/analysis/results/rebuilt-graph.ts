@@ -2,20 +2,20 @@ import { GossipError } from '../../base/errors/index.ts';
 import { sourceHash } from '../../graph/content-hash.ts';
 import { parseGraphResource } from '../../graph/formats/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
-import { graphOfNodes } from '../../simulation/plan/graphs/of-nodes.ts';
+import { generateNodesGraph } from '../../simulation/plan/graphs/nodes-graph.ts';
 import type { Manifest } from '../../simulation/plan/index.ts';
 import { csvRecords, graphKey, nodesKey, type Storage } from '../../simulation/storage/index.ts';
-import { roundsOf } from './difference.ts';
-import { objectOf, publishedFolder, runOfKey, type StoredRun } from './stored-run.ts';
+import { parseRounds } from './difference.ts';
+import { publishedFolder, readObject, runOfKey, type StoredRun } from './stored-run.ts';
 import { parseSummary, type StoredSummary } from './summary.ts';
 
 /** Maximum size of a stored graph in bytes, since JavaScript strings cannot be much longer. */
-const LARGEST_GRAPH = 2 ** 28;
+const MAX_GRAPH_BYTES = 2 ** 28;
 /**
  * Default memory limit for regenerating a graph, in bytes. It is lifted when the user explicitly requests work on the
  * graph.
  */
-const MOST_GENERATED = 2 ** 26;
+const MAX_GENERATED_BYTES = 2 ** 26;
 
 /**
  * Rebuilds a graph of a manifest from the stored results. Returns null if no graph there has the SHA-256 in the
@@ -23,22 +23,22 @@ const MOST_GENERATED = 2 ** 26;
  * in a summary, the node names in nodes.csv, and the start values in round 0. A graph that was generated from
  * `spec.nodes` is generated again unless it is stored.
  *
- * @param mostBytes the maximum memory that a generated graph may use, in bytes
+ * @param maxBytes the maximum memory that a generated graph may use, in bytes
  */
-export async function rebuiltGraph(
+export async function rebuildGraph(
   storage: Storage,
   manifest: Manifest,
   folder: string,
   index: number,
-  mostBytes = MOST_GENERATED,
+  maxBytes = MAX_GENERATED_BYTES,
 ): Promise<GraphSource | null> {
   const { name, sha256 } = manifest.graphs[index];
   const stored =
-    (await storedGraph(storage, folder, name)) ?? generatedGraph(manifest, index, mostBytes);
+    (await storedGraph(storage, folder, name)) ?? generatedGraph(manifest, index, maxBytes);
   if (stored !== null) return sourceHash(stored) === sha256 ? stored : null;
   const run = await firstRun(storage, folder, name);
   if (run === null) return null;
-  const summary = await summaryOf(storage, run);
+  const summary = await readSummary(storage, run);
   if (summary === null) return null;
   const guess = (valueList: string | null) => resource(name, summary, valueList, run.key);
 
@@ -66,7 +66,7 @@ export async function summarizedGraph(
   name: string,
 ): Promise<GraphSource | null> {
   const run = await firstRun(storage, folder, name);
-  const summary = run && (await summaryOf(storage, run));
+  const summary = run && (await readSummary(storage, run));
   return summary && resource(name, summary, null, run!.key);
 }
 
@@ -74,7 +74,7 @@ export async function summarizedGraph(
  * Regenerates the graph of a simulation that has `spec.nodes`. Returns null for other simulations, and if the graph is
  * too large or cannot be generated.
  */
-function generatedGraph({ spec, seed, graphs }: Manifest, index: number, mostBytes: number) {
+function generatedGraph({ spec, seed, graphs }: Manifest, index: number, maxBytes: number) {
   const { nodes, peers, nodeTable } = spec;
   const graph = graphs[index];
   if (nodes === undefined || !('start' in graph)) return null;
@@ -82,7 +82,7 @@ function generatedGraph({ spec, seed, graphs }: Manifest, index: number, mostByt
     const shape = { nodes, peers, nodeTable, isListed: graph.origin !== undefined };
     const communities = spec.communities === 'planted' && graph.communities?.replaceAll(' ', ',');
     return {
-      ...graphOfNodes(shape, seed, mostBytes),
+      ...generateNodesGraph(shape, seed, maxBytes),
       ...(graph.values && { valueList: graph.values.replaceAll(' ', ',') }),
       ...(communities && { communities }),
     };
@@ -100,7 +100,7 @@ async function storedGraph(
 ): Promise<GraphSource | null> {
   const key = graphKey({ folder, graph });
   const bytes = await storage.get(key);
-  if (bytes === null || bytes.length > LARGEST_GRAPH) return null;
+  if (bytes === null || bytes.length > MAX_GRAPH_BYTES) return null;
   try {
     const value: unknown = JSON.parse(new TextDecoder().decode(bytes));
     // Allow no memory for generating: stored graphs always list their edges, and generating a graph from untrusted
@@ -121,9 +121,9 @@ async function firstRun(storage: Storage, folder: string, graph: string) {
   return null;
 }
 
-async function summaryOf(storage: Storage, run: StoredRun): Promise<StoredSummary | null> {
+async function readSummary(storage: Storage, run: StoredRun): Promise<StoredSummary | null> {
   try {
-    return parseSummary(await objectOf(storage, run.key), run.key);
+    return parseSummary(await readObject(storage, run.key), run.key);
   } catch (error) {
     if (error instanceof GossipError) return null;
     throw error;
@@ -174,10 +174,13 @@ async function withNames(
 /** Returns the start values of a run in the format of `valueList`, or null if they were not stored. */
 async function startValues(storage: Storage, run: StoredRun): Promise<string | null> {
   const published = `${publishedFolder(run)}${run.simulation}_node_value_history.json`;
-  const own = `${run.folder}/_gossip/${published.slice(run.folder.length + 1)}`;
-  for (const key of [published, own.replace('_node_value_history.json', '_changes.jsonl')]) {
+  const internalKey = `${run.folder}/_gossip/${published.slice(run.folder.length + 1)}`;
+  for (const key of [
+    published,
+    internalKey.replace('_node_value_history.json', '_changes.jsonl'),
+  ]) {
     const bytes = await storage.get(key);
-    const first = bytes === null ? null : roundsOf(key, new TextDecoder().decode(bytes))?.[0];
+    const first = bytes === null ? null : parseRounds(key, new TextDecoder().decode(bytes))?.[0];
     if (first) return Object.values(first.nodes).join(',');
   }
   return null;

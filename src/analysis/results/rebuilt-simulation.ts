@@ -1,21 +1,21 @@
 import type { Strategies } from '../../model/strategies/index.ts';
-import { refuseTooLarge } from '../../simulation/estimate/views.ts';
+import { rejectTooLarge } from '../../simulation/estimate/views.ts';
 import {
+  createInterruptibleSetup,
   createMeasurer,
   type RecordedExecution,
   type RecordingSetup,
   recordedExecution,
-  setupOf,
 } from '../../simulation/index.ts';
 import {
+  findBetweennessSample,
   type Manifest,
-  planOfManifest,
-  refuseUnnamedCode,
+  planFromManifest,
+  rejectUnavailableCode,
   type SimulationPlan,
-  sampleOf,
 } from '../../simulation/plan/index.ts';
 import { manifestKey, type Storage } from '../../simulation/storage/index.ts';
-import { type GivenGraphs, graphsOf } from './graphs.ts';
+import { type GivenGraphs, loadManifestGraphs } from './graphs.ts';
 
 /** Options for rebuilding a simulation. */
 export interface RebuildOptions extends GivenGraphs {
@@ -52,13 +52,13 @@ export async function rebuildSimulation(
   options: RebuildOptions,
 ): Promise<RebuiltSimulation> {
   const { strategies, jobs, signal, notice } = options;
-  refuseUnnamedCode(manifest, strategies, `${storage.describe()}/${folder}`);
-  const graphs = await graphsOf(storage, folder, manifest, options);
+  rejectUnavailableCode(manifest, strategies, `${storage.describe()}/${folder}`);
+  const graphs = await loadManifestGraphs(storage, folder, manifest, options);
   const place = `${storage.describe()}/${manifestKey(folder)}`;
-  const plan = await planOfManifest(manifest, place, graphs, strategies);
-  refuseTooLarge([plan]);
+  const plan = await planFromManifest(manifest, place, graphs, strategies);
+  rejectTooLarge([plan]);
   const measurer = createMeasurer({
-    ...{ jobs, signal, notice, exact: true, anew: true, sample: sampleOf(manifest) },
+    ...{ jobs, signal, notice, exact: true, anew: true, sample: findBetweennessSample(manifest) },
   });
   let last: { readonly of: string; readonly setup: Promise<RecordingSetup> } | null = null;
   return {
@@ -66,7 +66,14 @@ export async function rebuildSimulation(
     async executionOf(graph, execution) {
       const of = `${graph} ${execution}`;
       if (last?.of !== of) {
-        const setup = setupOf(plan, manifest, graph, execution - 1, { measurer, notice }, false);
+        const setup = createInterruptibleSetup(
+          plan,
+          manifest,
+          graph,
+          execution - 1,
+          { measurer, notice },
+          false,
+        );
         last = { of, setup };
       }
       const recorded = recordedExecution(plan, manifest, graph, execution);

@@ -1,14 +1,14 @@
 import { pMapIterable } from 'p-map';
 import { inputError } from '../../base/errors/index.ts';
 import type { Manifest } from '../../simulation/plan/index.ts';
-import { rowFormOf } from '../../simulation/record/describe-runs.ts';
+import { resolveRowForm } from '../../simulation/record/describe-runs.ts';
 import {
-  blockOfKey,
   csvRecords,
   describeRun,
   firstLines,
   type PartialRunRow,
   parseBlock,
+  parseBlockKey,
   parseRunRecord,
   parseRunsCsv,
   type RunBlock,
@@ -19,13 +19,13 @@ import {
   type Storage,
 } from '../../simulation/storage/index.ts';
 import type { StoredSimulation } from './simulations.ts';
-import { isInLayout, objectOf, runOfKey, type StoredRun } from './stored-run.ts';
+import { isInLayout, readObject, runOfKey, type StoredRun } from './stored-run.ts';
 import { parseSummary, rowOfSummary } from './summary.ts';
 
 /** Number of objects to read concurrently, which helps with a remote storage. */
-const AT_ONCE = 16;
+const READ_CONCURRENCY = 16;
 /** Number of blocks to read concurrently. It is low, because each block contains many runs. */
-const BLOCKS_AT_ONCE = 2;
+const BLOCK_READ_CONCURRENCY = 2;
 
 /**
  * Yields the rows of a simulation's finished runs in the order of runs.csv: by graph, execution and run. Reads runs.csv
@@ -42,7 +42,7 @@ export async function* readRows(
 ): AsyncGenerator<PartialRunRow> {
   const isWanted = (graph: string) => graphs === null || graphs.includes(graph);
   if (simulation.hasRunsCsv) {
-    for await (const row of tableOf(storage, simulation)) if (isWanted(row.graph)) yield row;
+    for await (const row of readRunsCsv(storage, simulation)) if (isWanted(row.graph)) yield row;
     return;
   }
   for (const graph of simulation.graphs.filter(isWanted)) {
@@ -59,54 +59,56 @@ export async function* readRecords(
   simulation: StoredSimulation,
   graph: string,
 ): AsyncGenerator<PartialRunRow & RunCurve> {
-  const { runs, blocks } = await runsOn(storage, simulation, graph);
-  yield* pMapIterable(runs, (run) => recordOf(storage, run), { concurrency: AT_ONCE });
+  const { runs, blocks } = await listStoredRuns(storage, simulation, graph);
+  yield* pMapIterable(runs, (run) => readRunRecord(storage, run), {
+    concurrency: READ_CONCURRENCY,
+  });
   const repetitions = simulation.manifest?.spec.repetitions ?? 1;
   const read = async ({ key, block }: (typeof blocks)[number]) => {
-    const bytes = await objectOf(storage, key);
+    const bytes = await readObject(storage, key);
     return parseBlock(
       bytes,
       block,
       repetitions,
       `${storage.describe()}/${key}`,
-      rowFormOf(simulation.manifest),
+      resolveRowForm(simulation.manifest),
     );
   };
-  const all = pMapIterable(blocks, read, { concurrency: BLOCKS_AT_ONCE });
+  const all = pMapIterable(blocks, read, { concurrency: BLOCK_READ_CONCURRENCY });
   for await (const records of all) yield* records;
 }
 
-async function* tableOf(
+async function* readRunsCsv(
   storage: Storage,
   { folder, manifest }: StoredSimulation,
 ): AsyncGenerator<PartialRunRow> {
   const key = runsCsvKey(folder);
   const place = `${storage.describe()}/${key}`;
-  const bytes = await objectOf(storage, key);
+  const bytes = await readObject(storage, key);
   const expected = runsOfManifest(manifest!);
   let record = 1;
-  const edited = (why: string) => {
+  const editedFileError = (why: string) => {
     const line = firstLines(csvRecords(new TextDecoder().decode(bytes)))[record];
     return inputError(
       `${place}, line ${line}: ${why}; remove the file to read the runs from their individual records instead`,
     );
   };
-  for (const row of parseRunsCsv(bytes, place, rowFormOf(manifest))) {
+  for (const row of parseRunsCsv(bytes, place, resolveRowForm(manifest))) {
     const wanted = expected.next().value;
-    if (wanted === undefined) throw edited('there are more runs than in its manifest');
+    if (wanted === undefined) throw editedFileError('there are more runs than in its manifest');
     if (
       row.graph !== wanted.graph ||
       row.execution !== wanted.execution ||
       row.run !== wanted.run
     ) {
-      throw edited(`expected ${describeRun(wanted)}, found ${describeRun(row)}`);
+      throw editedFileError(`expected ${describeRun(wanted)}, found ${describeRun(row)}`);
     }
     record++;
     yield row;
   }
   const missing = expected.next().value;
   if (missing !== undefined) {
-    throw edited(`this line and all later lines are missing: ${describeRun(missing)}`);
+    throw editedFileError(`this line and all later lines are missing: ${describeRun(missing)}`);
   }
 }
 
@@ -123,19 +125,19 @@ function* runsOfManifest({ graphs, executions, spec }: Manifest): Generator<RunN
  * Lists the stored runs of a simulation on one graph, ordered by execution and run. Runs are stored either as separate
  * objects or in blocks.
  */
-async function runsOn(
+async function listStoredRuns(
   storage: Storage,
   { folder, kind, manifest }: StoredSimulation,
   graph: string,
 ): Promise<{ runs: StoredRun[]; blocks: { key: string; block: RunBlock }[] }> {
   const runs: StoredRun[] = [];
   const blocks: { key: string; block: RunBlock }[] = [];
-  const own = kind === 'finished' ? '_gossip/' : '';
-  for await (const key of storage.list(`${folder}/${own}${graph}/`)) {
+  const prefix = kind === 'finished' ? '_gossip/' : '';
+  for await (const key of storage.list(`${folder}/${prefix}${graph}/`)) {
     if (!isInLayout(manifest, key)) continue;
     const run = runOfKey(key);
     if (run !== null) runs.push(run);
-    const block = blockOfKey(key);
+    const block = parseBlockKey(key);
     if (block !== null) blocks.push({ key, block });
   }
   runs.sort((a, b) => a.execution - b.execution || a.run - b.run);
@@ -143,8 +145,8 @@ async function runsOn(
   return { runs, blocks };
 }
 
-async function recordOf(storage: Storage, run: StoredRun): Promise<PartialRunRow> {
-  const bytes = await objectOf(storage, run.key);
+async function readRunRecord(storage: Storage, run: StoredRun): Promise<PartialRunRow> {
+  const bytes = await readObject(storage, run.key);
   const place = `${storage.describe()}/${run.key}`;
   if (run.kind === 'finished') return parseRunRecord(bytes, place, run);
   return rowOfSummary(run, parseSummary(bytes, place));

@@ -1,11 +1,16 @@
 import { inputError } from '../../base/errors/index.ts';
 import { type Measures, measureBy } from '../../graph/measures/index.ts';
-import { type Column, describeRuns, firstColumnsOf, mergeColumns } from '../../simulation/index.ts';
-import { withAllEdges } from '../../simulation/plan/graphs/of-nodes.ts';
+import {
+  type Column,
+  describeRuns,
+  listLeadingColumns,
+  mergeColumns,
+} from '../../simulation/index.ts';
+import { withAllEdges } from '../../simulation/plan/graphs/nodes-graph.ts';
 import { timedKindOf } from '../../simulation/plan/manifest.ts';
+import { listRunOutcomes } from '../../simulation/record/create-record.ts';
 import { CONNECTION_COLUMNS, LIVE_COLUMNS } from '../../simulation/record/describe-runs.ts';
-import { hasOutcome, OUTCOME, OUTCOMES_IN_TIME } from '../../simulation/record/outcomes.ts';
-import { outcomesOf } from '../../simulation/record/record-of.ts';
+import { hasOutcome, OUTCOME, TIMED_OUTCOME_LIST } from '../../simulation/record/outcomes.ts';
 import type { TidyRuns } from '../../simulation/record/tidy-runs.ts';
 import {
   type DescribedRow,
@@ -15,10 +20,10 @@ import {
   runsCsvLine,
   type Storage,
 } from '../../simulation/storage/index.ts';
-import { graphOf } from './graphs.ts';
+import { collectFields, differingFields } from './differing-fields.ts';
+import { loadManifestGraph } from './graphs.ts';
 import { readRows } from './rows.ts';
 import type { StoredSimulation } from './simulations.ts';
-import { differingFields, fieldsOf } from './tell-apart.ts';
 
 /** The runs of several simulations as one table. */
 export interface RunsTable {
@@ -35,7 +40,7 @@ export interface RunsTable {
 }
 
 /** The timed outcomes that a human-readable table shows. */
-const SHOWN_IN_TIME = OUTCOMES_IN_TIME.filter(
+const SHOWN_TIMED_OUTCOMES = TIMED_OUTCOME_LIST.filter(
   ({ name, priority = 4 }) => priority <= 2 || name === 'is_late',
 ).map(({ name }) => name);
 
@@ -53,7 +58,7 @@ export function runsTable(
   tidy?: TidyRuns,
 ): RunsTable {
   const descriptions = simulations.map(({ manifest }) => manifest && describeRuns(manifest));
-  const columns = mergeColumns(descriptions.map((one) => one?.columns ?? []));
+  const columns = mergeColumns(descriptions.map((description) => description?.columns ?? []));
   async function* rows(): AsyncGenerator<DescribedRow> {
     for (const [index, simulation] of simulations.entries()) {
       for await (const row of readRows(storage, simulation, graphs)) {
@@ -68,33 +73,34 @@ export function runsTable(
     simulations
       .flatMap(({ manifest }) =>
         manifest
-          ? outcomesOf(manifest).filter(({ name }) =>
+          ? listRunOutcomes(manifest).filter(({ name }) =>
               hasOutcome({ timedKind: timedKindOf(manifest) }, name),
             )
           : [],
       )
       .map(({ name }) => name),
   );
-  const shown = SHOWN_IN_TIME.filter((name) => outcomes.has(name));
-  const telling = [
+  const shown = SHOWN_TIMED_OUTCOMES.filter((name) => outcomes.has(name));
+  const displayColumns = [
     ...shown.map((name) => ({ name, type: OUTCOME[name].type })),
-    ...tellingColumns(columns, simulations),
+    ...findDistinguishingColumns(columns, simulations),
   ];
-  const first = firstColumnsOf(simulations.map(({ manifest }) => manifest));
-  return { first, columns, telling, rows: rows() };
+  const first = listLeadingColumns(simulations.map(({ manifest }) => manifest));
+  return { first, columns, telling: displayColumns, rows: rows() };
 }
 
 /**
  * Returns the columns in which the runs of these simulations differ, omitting differences that the graph names already
  * show.
  */
-function tellingColumns(
+function findDistinguishingColumns(
   columns: readonly Column[],
   simulations: readonly StoredSimulation[],
 ): Column[] {
-  const fields = simulations.map(fieldsOf);
+  const fields = simulations.map(collectFields);
   const differing = differingFields(fields);
-  const isSwept = (name: string) => fields.some((one) => (one.get(name)?.length ?? 0) > 1);
+  const isSwept = (name: string) =>
+    fields.some((simulationFields) => (simulationFields.get(name)?.length ?? 0) > 1);
   const hasLive = simulations.some(({ manifest }) => manifest?.spec.live);
   const always = [...CONNECTION_COLUMNS, ...(hasLive ? LIVE_COLUMNS : [])];
   return columns.filter(({ name }) =>
@@ -121,9 +127,9 @@ export function withMeasures(
 ): RunsTable {
   const names = Object.keys(measures);
   const existing = [...RUN_COLUMNS, ...table.columns.map(({ name }) => name)];
-  const double = names.find((name) => existing.includes(name));
-  if (double !== undefined)
-    throw inputError(`these runs already have a column ${double}; rename the measure`);
+  const duplicate = names.find((name) => existing.includes(name));
+  if (duplicate !== undefined)
+    throw inputError(`these runs already have a column ${duplicate}; rename the measure`);
   const known = new Map<string, Promise<Readonly<Record<string, number | null>>>>();
   /** Measures a graph, which is identified by its name and the first digits of its hash, as in the rows. */
   async function measure(graphName: string, hash: string) {
@@ -133,7 +139,7 @@ export function withMeasures(
           ({ name, sha256 }) => name === graphName && sha256.startsWith(hash),
         ) ?? -1;
       if (manifest === null || index === -1) continue;
-      const graph = withAllEdges(await graphOf(storage, folder, manifest, index));
+      const graph = withAllEdges(await loadManifestGraph(storage, folder, manifest, index));
       const options = { seed: manifest.seed, jobs };
       const { findings, remarks } = await measureBy(graph, options, measures);
       for (const remark of remarks) notice(`${graphName}: ${remark}`);

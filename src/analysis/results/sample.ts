@@ -15,12 +15,12 @@ export async function drawSample<T>(
   count: number,
   draw: () => number,
 ): Promise<Reservoir<T>> {
-  const held: { index: number; item: T }[] = [];
+  const reservoir: { index: number; item: T }[] = [];
   let of = 0;
   for await (const item of items) {
     const slot = of < count ? of : Math.floor(draw() * (of + 1));
-    if (slot < count) held[slot] = { index: of, item };
+    if (slot < count) reservoir[slot] = { index: of, item };
     of++;
   }
-  return { items: held.sort((a, b) => a.index - b.index).map(({ item }) => item), of };
+  return { items: reservoir.sort((a, b) => a.index - b.index).map(({ item }) => item), of };
 }

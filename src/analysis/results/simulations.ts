@@ -2,14 +2,14 @@ import { pMapIterable } from 'p-map';
 import { GossipError, inputError } from '../../base/errors/index.ts';
 import { type Manifest, parseManifest } from '../../simulation/plan/index.ts';
 import {
-  blockOfKey,
   manifestKey,
+  parseBlockKey,
   parseRunObject,
   runAt,
   runsCsvKey,
   type Storage,
 } from '../../simulation/storage/index.ts';
-import { isInLayout, objectOf, publishedFolder, runOfKey, type StoredRun } from './stored-run.ts';
+import { isInLayout, publishedFolder, readObject, runOfKey, type StoredRun } from './stored-run.ts';
 import { parseSummary } from './summary.ts';
 
 /** A simulation in a storage. */
@@ -56,7 +56,7 @@ export interface SimulationFilter {
 }
 
 /** Number of folders to search concurrently, which helps with a remote storage. */
-const AT_ONCE = 8;
+const SEARCH_CONCURRENCY = 8;
 
 /**
  * Yields the simulations in a storage, in the order of their folders. For a finished simulation, only the manifest is
@@ -72,28 +72,28 @@ export async function* findSimulations(
   const find = async (folder: string) => {
     if (!mayBeWanted(folder, filter)) return null;
     try {
-      return await simulationIn(storage, folder);
+      return await readSimulation(storage, folder);
     } catch (error) {
       if (error instanceof GossipError && error.code === 'input') return error;
       throw error;
     }
   };
-  for await (const simulation of pMapIterable(folders, find, { concurrency: AT_ONCE })) {
+  for await (const simulation of pMapIterable(folders, find, { concurrency: SEARCH_CONCURRENCY })) {
     if (simulation instanceof GossipError) onProblem(simulation);
     else if (simulation !== null && isWanted(simulation, filter)) yield simulation;
   }
 }
 
 /** Returns the simulation in a folder, or null if there is none. */
-async function simulationIn(storage: Storage, folder: string): Promise<StoredSimulation | null> {
+async function readSimulation(storage: Storage, folder: string): Promise<StoredSimulation | null> {
   const key = manifestKey(folder);
   const bytes = await storage.get(key);
-  if (bytes === null) return withoutManifest(storage, folder);
+  if (bytes === null) return readWithoutManifest(storage, folder);
   const manifest = parseManifest(bytes, `${storage.describe()}/${key}`);
   const { simulation, id, spec, seed, timestamp, graphs, executions } = manifest;
   const runs = graphs.length * executions.length * spec.repetitions;
   const hasRunsCsv = await exists(storage, runsCsvKey(folder));
-  const found = hasRunsCsv ? null : await runsBelow(storage, `${folder}/_gossip/`, manifest);
+  const found = hasRunsCsv ? null : await countRuns(storage, `${folder}/_gossip/`, manifest);
   return {
     ...{ folder, name: simulation, id, algorithm: spec.algorithm, seed, timestamp },
     graphs: graphs.map(({ name }) => name),
@@ -102,8 +102,11 @@ async function simulationIn(storage: Storage, folder: string): Promise<StoredSim
   };
 }
 
-async function withoutManifest(storage: Storage, folder: string): Promise<StoredSimulation | null> {
-  const found = await runsBelow(storage, `${folder}/`, null);
+async function readWithoutManifest(
+  storage: Storage,
+  folder: string,
+): Promise<StoredSimulation | null> {
+  const found = await countRuns(storage, `${folder}/`, null);
   const kind = found.finished.count > 0 ? 'finished' : 'summary';
   const { first, count, graphs } = found[kind];
   if (first === null) {
@@ -113,13 +116,13 @@ async function withoutManifest(storage: Storage, folder: string): Promise<Stored
     );
   }
   const name = first.simulation;
-  const placeOf = (key: string) => `${storage.describe()}/${key}`;
+  const describeKey = (key: string) => `${storage.describe()}/${key}`;
   const key = `${publishedFolder(first)}${name}_summary.json`;
-  const { algorithm, timestamp } = parseSummary(await objectOf(storage, key), placeOf(key));
+  const { algorithm, timestamp } = parseSummary(await readObject(storage, key), describeKey(key));
   const row =
     kind === 'summary'
       ? null
-      : parseRunObject(await objectOf(storage, first.key), placeOf(first.key), first);
+      : parseRunObject(await readObject(storage, first.key), describeKey(first.key), first);
   return {
     ...{ folder, name, algorithm, seed: row?.seed ?? null, timestamp },
     id: folder.startsWith(`${name}-`) ? folder.slice(name.length + 1) : '',
@@ -134,7 +137,7 @@ interface FoundRuns {
   readonly graphs: Set<string>;
 }
 
-async function runsBelow(
+async function countRuns(
   storage: Storage,
   prefix: string,
   manifest: Manifest | null,
@@ -145,7 +148,7 @@ async function runsBelow(
   };
   for await (const key of storage.list(prefix)) {
     if (!isInLayout(manifest, key)) continue;
-    const block = blockOfKey(key);
+    const block = parseBlockKey(key);
     if (block !== null) {
       found.finished.count += block.last - block.first + 1;
       found.finished.graphs.add(block.graph);
@@ -195,7 +198,7 @@ export async function* finishedRuns(
     if (!isInLayout(manifest, key)) continue;
     const run = runOfKey(key);
     if (run !== null) yield run;
-    const block = blockOfKey(key);
+    const block = parseBlockKey(key);
     if (block === null) continue;
     for (let position = block.first; position <= block.last; position++) {
       yield {

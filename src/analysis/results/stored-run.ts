@@ -1,9 +1,9 @@
 import { GossipError } from '../../base/errors/index.ts';
 import { type Manifest, runsPerBlockOf } from '../../simulation/plan/index.ts';
 import {
+  blockAtPosition,
   blockKey,
-  blockOfKey,
-  blockOfPlace,
+  parseBlockKey,
   type Storage,
 } from '../../simulation/storage/index.ts';
 
@@ -36,8 +36,8 @@ const KEY =
 export function runOfKey(key: string): StoredRun | null {
   const match = KEY.exec(key);
   if (match === null) return null;
-  const [, folder, own, graph, execution, run, simulation, file] = match;
-  if ((own !== undefined) !== (file === 'run') || graph === '_gossip') return null;
+  const [, folder, internalPrefix, graph, execution, run, simulation, file] = match;
+  if ((internalPrefix !== undefined) !== (file === 'run') || graph === '_gossip') return null;
   return {
     folder,
     simulation,
@@ -65,17 +65,17 @@ export function publishedFolder({ folder, key, kind }: StoredRun): string {
 export function isInLayout(manifest: Manifest | null, key: string): boolean {
   if (manifest === null) return true;
   const size = runsPerBlockOf(manifest);
-  const block = blockOfKey(key);
+  const block = parseBlockKey(key);
   if (block === null) return size === null;
   const runs = manifest.executions.length * manifest.spec.repetitions;
-  return size !== null && blockKey(blockOfPlace(block, block.first, size, runs)) === key;
+  return size !== null && blockKey(blockAtPosition(block, block.first, size, runs)) === key;
 }
 
 /**
  * Reads an object that is expected to exist, because its key was listed. Throws GossipError `failed` if it has since
  * been removed.
  */
-export async function objectOf(storage: Storage, key: string): Promise<Uint8Array> {
+export async function readObject(storage: Storage, key: string): Promise<Uint8Array> {
   const bytes = await storage.get(key);
   if (bytes !== null) return bytes;
   throw new GossipError(

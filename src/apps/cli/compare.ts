@@ -1,46 +1,46 @@
 import { Command } from 'commander';
-import { samplesPlayed, withoutLate } from '../../analysis/compare/index.ts';
+import { buildCompletedSamples, withoutLate } from '../../analysis/compare/index.ts';
 import { liveSummary } from '../../analysis/live/index.ts';
 import { inputError, shellWord } from '../../base/errors/index.ts';
 import type { SimulationPlan } from '../../simulation/plan/index.ts';
 import { openStorage } from '../../simulation/storage/index.ts';
+import {
+  addOutputFileOptions,
+  checkOutputFiles,
+  OUTPUT_FILE_FLAGS,
+  type OutputFileFlags,
+  seedArguments,
+  writeOutputFiles,
+} from './compare/output-files.ts';
 import { COMPARISON_FORMATS, type ComparisonFormat, printComparison } from './compare/print.ts';
 import {
-  answer,
+  answerQuestion,
   checkAnswerable,
-  QUESTION,
+  QUESTION_FLAGS,
   type QuestionFlags,
   questionOptions,
 } from './compare/question.ts';
-import { readSamples, resultsIn } from './compare/stored.ts';
-import {
-  checkWritten,
-  drawnSeed,
-  WRITTEN,
-  type WrittenFlags,
-  writeAsked,
-  writtenOptions,
-} from './compare/written.ts';
+import { readSamples, tryOpenResults } from './compare/stored.ts';
 import { DEFAULT_RESULTS, formatExamples, listFlag } from './flags/flags.ts';
 import { type RunFlags, runOptions } from './flags/run-flags.ts';
 import { runStoppable } from './results/location.ts';
 import { checkSaveLatency } from './run/live.ts';
 import { writeLatency } from './run/live-answer.ts';
-import { play } from './run/play.ts';
+import { runFromFlags } from './run/run-planned.ts';
 import { notice } from './terminal/print.ts';
 
-interface CompareFlags extends Omit<RunFlags, 'format'>, QuestionFlags, WrittenFlags {
+interface CompareFlags extends Omit<RunFlags, 'format'>, QuestionFlags, OutputFileFlags {
   readonly format: ComparisonFormat;
   readonly simulation?: readonly string[];
   readonly graph?: readonly string[];
 }
 
 /** The flags that apply to stored results. All other flags require new runs. */
-const OF_RESULTS = [
+const STORED_RESULTS_FLAGS = [
   ...['algorithm', 'baseline', 'format', 'graph', 'simulation', 'strategies'],
   ...['protocols', 'saveLatency', 'explain'],
-  ...QUESTION,
-  ...WRITTEN,
+  ...QUESTION_FLAGS,
+  ...OUTPUT_FILE_FLAGS,
 ];
 
 /** Creates `gossip compare [RESULTS…|PATH…]`, which compares algorithms and settings, with confidence intervals. */
@@ -62,25 +62,25 @@ export function compareCommand(done: (code: number) => void): Command {
         'gossip compare graph.txt --algorithm default,default_memory --report report.html',
       ),
     );
-  return runOptions(writtenOptions(questionOptions(command)), COMPARISON_FORMATS).action(
+  return runOptions(addOutputFileOptions(questionOptions(command)), COMPARISON_FORMATS).action(
     (where: string[], flags: CompareFlags) =>
       runStoppable(done, async (signal) => {
-        checkWritten(flags);
+        checkOutputFiles(flags);
         const given = command.options
           .map((option) => option.attributeName())
           .filter((flag) => command.getOptionValueSource(flag) === 'cli');
         if ((flags.nodes ?? flags.nodeTable) !== undefined && command.args.length === 0)
-          return playAndCompare([], flags, given);
+          return runAndCompare([], flags, given);
         const places = [];
-        for (const one of where) places.push(await resultsIn(one, signal));
+        for (const location of where) places.push(await tryOpenResults(location, signal));
         const results = places.filter((place) => place !== null);
-        if (results.length === 0) return playAndCompare(where, flags, given);
+        if (results.length === 0) return runAndCompare(where, flags, given);
         if (results.length < places.length) {
           throw inputError(
             `${where[places.indexOf(null)]} has no results, but other arguments do: pass either results or graphs, not both`,
           );
         }
-        const wrong = given.find((flag) => !OF_RESULTS.includes(flag));
+        const wrong = given.find((flag) => !STORED_RESULTS_FLAGS.includes(flag));
         if (wrong !== undefined) {
           const { long } = command.options.find((option) => option.attributeName() === wrong)!;
           throw inputError(
@@ -92,16 +92,16 @@ export function compareCommand(done: (code: number) => void): Command {
         const live = liveSamples.length > 0 ? liveSummary(liveSamples, true) : undefined;
         const isAllLate = live !== undefined && samples.flatMap(withoutLate).length === 0;
         const storages = results.map(({ storage }) => storage);
-        const comparison = isAllLate ? null : await answer(samples, flags, storages);
+        const comparison = isAllLate ? null : await answerQuestion(samples, flags, storages);
         printComparison(comparison, flags, live);
-        await writeAsked(comparison, flags, storages, [], live);
+        await writeOutputFiles(comparison, flags, storages, [], live);
         await writeLatency(flags.saveLatency, liveSamples);
         return failed === 0 ? 0 : 1;
       }),
   );
 }
 
-function playAndCompare(
+function runAndCompare(
   paths: readonly string[],
   flags: CompareFlags,
   given: readonly string[],
@@ -118,16 +118,16 @@ function playAndCompare(
     throw inputError(
       '--with-measures is not supported by gossip compare: use gossip run or gossip results',
     );
-  return play(
+  return runFromFlags(
     paths,
     { ...flags, format: 'table' },
     (plans) => requireInMemory(plans, flags),
     async (simulations, { baseline }) => {
       const storage = await openStorage(flags.results ?? DEFAULT_RESULTS, process.env, { notice });
-      const samples = simulations.flatMap(samplesPlayed);
-      const comparison = await answer(samples, { ...flags, baseline }, [storage]);
+      const samples = simulations.flatMap(buildCompletedSamples);
+      const comparison = await answerQuestion(samples, { ...flags, baseline }, [storage]);
       printComparison(comparison, flags);
-      await writeAsked(comparison, flags, [storage], drawnSeed(simulations, flags));
+      await writeOutputFiles(comparison, flags, [storage], seedArguments(simulations, flags));
     },
     (plans) => checkAnswerable(plans, flags),
   );

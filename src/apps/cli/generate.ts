@@ -10,26 +10,31 @@ import {
   type Connect,
   FAMILIES,
   type Family,
-  familyNamed,
-  makeAgain,
+  getFamily,
+  regenerate,
 } from '../../graph/generators/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import { WRITERS } from '../../graph/writers.ts';
-import { drawSeed, isYaml, readLines, readResources } from '../../simulation/plan/index.ts';
+import {
+  drawSeed,
+  isYaml,
+  readResources,
+  summarizeReadGraphs,
+} from '../../simulation/plan/index.ts';
 import { createChoiceOption, formatExamples, integerFlag } from './flags/flags.ts';
 import { MEASURES_FLAG } from './flags/measure-names.ts';
 import {
-  askedGraphs,
-  type MadeGraph,
+  createGraphRequests,
+  type GeneratedGraphSource,
   makeGraphs,
   type NamingFlags,
-  refuseName,
+  validateGraphName,
 } from './generate/graphs.ts';
 import {
-  askMissing,
   type GivenParameters,
   parameterFlags,
-  personAtTerminal,
+  promptForMissing,
+  terminalStreams,
 } from './generate/parameters.ts';
 import { notice, printRead } from './terminal/print.ts';
 import { writeTexts } from './terminal/write-texts.ts';
@@ -60,8 +65,8 @@ export function generateCommand(done: (code: number) => void): Command {
       ),
     )
     .action(async (family: string | undefined, { check }: { check?: string }) => {
-      // Each known family is a subcommand, so a family that reaches this action is unknown, and `familyNamed` throws.
-      if (family !== undefined) familyNamed(family);
+      // Each known family is a subcommand, so a family that reaches this action is unknown, and `getFamily` throws.
+      if (family !== undefined) getFamily(family);
       else if (check === undefined) command.help();
       else done(await checkOrigins(check));
     });
@@ -116,9 +121,9 @@ function familyCommand(name: string, family: Family): Command {
     )
     .action(async (flags: GenerateFlags & GivenParameters) => {
       const { seed = drawSeed() % 2 ** 52, connect, near } = flags;
-      refuseName('--name', flags.name);
-      const given = await askMissing(parameters, flags, personAtTerminal());
-      const { requests, near: chosenBy } = await askedGraphs(name, parameters, given, {
+      validateGraphName('--name', flags.name);
+      const given = await promptForMissing(parameters, flags, terminalStreams());
+      const { requests, near: chosenBy } = await createGraphRequests(name, parameters, given, {
         ...{ count: flags.count, near, measures: flags.measures, seed, connect },
       });
       const tally = { addedEdges: 0, removedNodes: 0, graphs: 0 };
@@ -139,7 +144,7 @@ function familyCommand(name: string, family: Family): Command {
 }
 
 function* counted(
-  graphs: Iterable<MadeGraph>,
+  graphs: Iterable<GeneratedGraphSource>,
   tally: { addedEdges: number; removedNodes: number; graphs: number },
 ): Generator<GraphSource> {
   for (const graph of graphs) {
@@ -162,7 +167,7 @@ interface Destination {
 }
 
 /** The only format that stores everything about a graph and can hold several graphs in one file. */
-const WHOLE = 'yaml';
+const LOSSLESS_FORMAT = 'yaml';
 
 /**
  * Writes graphs one after the other, each as soon as it is generated.
@@ -183,14 +188,14 @@ async function writeGraphs(
       `--output ${output}: it must be a folder, or end in one of ${endings.join(', ')}`,
     );
   }
-  const chosen = format ?? named ?? WHOLE;
+  const chosen = format ?? named ?? LOSSLESS_FORMAT;
   if (named !== null && named !== chosen)
     throw inputError(`--format ${chosen} contradicts --output, which ends in .${named}`);
-  const lost = (['values', 'series'] as const).find((flag) => more[flag]);
-  if (lost !== undefined && chosen !== WHOLE)
-    throw inputError(`--${lost} is not supported by ${chosen} files: use --format yaml`);
+  const unsupportedFlag = (['values', 'series'] as const).find((flag) => more[flag]);
+  if (unsupportedFlag !== undefined && chosen !== LOSSLESS_FORMAT)
+    throw inputError(`--${unsupportedFlag} is not supported by ${chosen} files: use --format yaml`);
   const isFolder = output !== undefined && named === null;
-  if (several && !isFolder && chosen !== WHOLE)
+  if (several && !isFolder && chosen !== LOSSLESS_FORMAT)
     throw inputError(`a ${chosen} file holds only one graph: pass a folder to --output`);
   if (!isFolder) {
     const write = WRITERS[chosen];
@@ -213,7 +218,7 @@ async function writeGraphs(
  */
 async function checkOrigins(path: string): Promise<number> {
   const { graphs } = await readResources([path]);
-  printRead(readLines(graphs));
+  printRead(summarizeReadGraphs(graphs));
   if (graphs.length === 0) throw inputError('the file contains no graph', { place: path });
   let code = 0;
   for (const source of graphs) {
@@ -225,17 +230,17 @@ async function checkOrigins(path: string): Promise<number> {
 }
 
 /**
- * Regenerates a graph from its recorded origin and compares the two. `said` describes the result, and is printed after
+ * Regenerates a graph from its recorded origin and compares the two. `description` describes the result, and is printed after
  * the name of the graph.
  */
 function checkOrigin({ origin, graph }: GraphSource): { isSame: boolean; said: string } {
   if (origin === undefined)
     return { isSame: false, said: 'has no origin, so it cannot be generated again' };
   try {
-    const made = makeAgain(origin, graph);
+    const made = regenerate(origin, graph);
     const isSame = made !== null && Buffer.from(contentHash(made.graph)).equals(contentHash(graph));
-    const said = `${isSame ? 'equals' : 'differs from'} the ${origin.family} graph with seed ${origin.seed}`;
-    return { isSame, said };
+    const description = `${isSame ? 'equals' : 'differs from'} the ${origin.family} graph with seed ${origin.seed}`;
+    return { isSame, said: description };
   } catch (error) {
     if (!(error instanceof GossipError)) throw error;
     return { isSame: false, said: `cannot be generated again: ${error.words}` };

@@ -16,8 +16,8 @@ import {
 import { createInspector, type Inspector } from '../../cluster/host/client/inspector.ts';
 import { parseAddress } from '../../cluster/transport/address.ts';
 import { createChoiceOption, formatExamples } from './flags/flags.ts';
-import { credentialsOf, guardToken, type TlsFlags, tlsOptions } from './flags/tls-flags.ts';
-import { isNews, liveLine, liveText } from './terminal/live-status.ts';
+import { guardToken, loadCredentials, type TlsFlags, tlsOptions } from './flags/tls-flags.ts';
+import { liveLine, liveText, shouldPrint } from './terminal/live-status.ts';
 import { notice } from './terminal/print.ts';
 import { plainTable } from './terminal/table.ts';
 
@@ -29,7 +29,7 @@ interface InspectFlags extends TlsFlags {
 
 const INTERRUPTED = 130;
 /** Includes fields that are 0 or empty in the JSON. */
-const ALL = { alwaysEmitImplicit: true } as const;
+const JSON_OPTIONS = { alwaysEmitImplicit: true } as const;
 
 /** Creates `gossip inspect ADDRESS`, which shows the state of a running host. */
 export function inspectCommand(done: (code: number) => void): Command {
@@ -58,7 +58,7 @@ export function inspectCommand(done: (code: number) => void): Command {
     );
   return tlsOptions(command).action(async (address: string, flags: InspectFlags) => {
     const token = process.env.GOSSIP_TOKEN ?? '';
-    const credentials = await credentialsOf(flags);
+    const credentials = await loadCredentials(flags);
     guardToken({ token, addresses: [parseAddress(address)], credentials }, flags, notice);
     const inspector = createInspector(address, { token, credentials });
     try {
@@ -76,13 +76,13 @@ async function show(
   address: string,
   format: InspectFlags['format'],
 ): Promise<void> {
-  const [host, held]: [DescribeResponse, InspectResponse] = await Promise.all([
+  const [host, state]: [DescribeResponse, InspectResponse] = await Promise.all([
     inspector.describe(),
     inspector.inspect(),
   ]);
-  if (format === 'table') return console.log(hostText(address, host, held));
+  if (format === 'table') return console.log(hostText(address, host, state));
   const { version, peerPort, nodeCount } = host;
-  const json = toJson(InspectResponseSchema, held, ALL);
+  const json = toJson(InspectResponseSchema, state, JSON_OPTIONS);
   console.log(JSON.stringify({ version, peerPort, nodeCount, ...(json as object) }, null, 2));
 }
 
@@ -98,17 +98,17 @@ async function explain(
     );
   }
   const node = nodes.find((node) => node.name === name)?.node;
-  if (node === undefined) throw inputError(notHeld(name, nodes));
+  if (node === undefined) throw inputError(describeUnknownNode(name, nodes));
   const explained = await inspector.explain(node);
   if (format === 'table') return console.log(explanationText(explained));
-  console.log(JSON.stringify(toJson(ExplainResponseSchema, explained, ALL), null, 2));
+  console.log(JSON.stringify(toJson(ExplainResponseSchema, explained, JSON_OPTIONS), null, 2));
 }
 
-function notHeld(name: string, nodes: InspectResponse['nodes']): string {
+function describeUnknownNode(name: string, nodes: InspectResponse['nodes']): string {
   if (nodes.length === 0) return 'the host has not started a run yet: try again during a run';
-  const some = nodes.slice(0, 5).map(({ name }) => name);
-  const more = nodes.length > some.length ? `, … (${nodes.length} in total)` : '';
-  return `this host does not have node ${name}; it has ${some.join(', ')}${more}`;
+  const shown = nodes.slice(0, 5).map(({ name }) => name);
+  const more = nodes.length > shown.length ? `, … (${nodes.length} in total)` : '';
+  return `this host does not have node ${name}; it has ${shown.join(', ')}${more}`;
 }
 
 /** Prints rounds and live runs until the host closes the stream or Ctrl-C is pressed. Returns the exit code. */
@@ -121,10 +121,10 @@ async function watch(inspector: Inspector, format: InspectFlags['format']): Prom
   let before: WatchResponse | undefined;
   try {
     for await (const round of inspector.watch(interrupt.signal)) {
-      if (!isNews(round, before)) continue;
+      if (!shouldPrint(round, before)) continue;
       before = round;
       if (format === 'json') {
-        console.log(JSON.stringify(toJson(WatchResponseSchema, round, ALL)));
+        console.log(JSON.stringify(toJson(WatchResponseSchema, round, JSON_OPTIONS)));
         continue;
       }
       if (round.live !== undefined) {
@@ -145,8 +145,8 @@ async function watch(inspector: Inspector, format: InspectFlags['format']): Prom
 }
 
 /** Maximum number of neighbors, and of node values, to print per line. */
-const MOST_NEIGHBORS = 8;
-const MOST_VALUES = 16;
+const MAX_NEIGHBORS = 8;
+const MAX_VALUES = 16;
 
 /** Returns which message of an exchange was dropped by a simulated fault, or null if neither was. */
 function lostMessage({ fate }: LastExchange): string | null {
@@ -155,22 +155,22 @@ function lostMessage({ fate }: LastExchange): string | null {
 }
 
 /** Formats the state of a host for `gossip inspect`. */
-function hostText(address: string, host: DescribeResponse, held: InspectResponse): string {
+function hostText(address: string, host: DescribeResponse, state: InspectResponse): string {
   const { version, peerPort, nodeCount } = host;
   const lines = [`Host ${address}: gossip ${visibleLine(version)}, peer port ${peerPort}`];
   if (host.epoch === 0n) return [...lines, 'not configured yet'].join('\n');
-  if (held.live !== undefined) {
+  if (state.live !== undefined) {
     const count = host.nodes.reduce((sum, { first, end }) => sum + end - first, 0);
-    const place = `epoch ${held.epoch}; ${count} of ${nodeCount} nodes`;
-    return [...lines, place, '', liveText(held.live)].join('\n');
+    const place = `epoch ${state.epoch}; ${count} of ${nodeCount} nodes`;
+    return [...lines, place, '', liveText(state.live)].join('\n');
   }
-  if (held.nodes.length === 0) return [...lines, 'configured; no run started yet'].join('\n');
+  if (state.nodes.length === 0) return [...lines, 'configured; no run started yet'].join('\n');
   lines.push(
-    `epoch ${held.epoch}, repetition ${held.repetition}, round ${held.round}; ${held.nodes.length} of ${nodeCount} nodes`,
+    `epoch ${state.epoch}, repetition ${state.repetition}, round ${state.round}; ${state.nodes.length} of ${nodeCount} nodes`,
     '',
     plainTable(
       ['node', 'value', 'participations', 'weights of its neighbors', 'last exchange'],
-      held.nodes.map(({ name, value, participations, neighbors, lastExchange }) => [
+      state.nodes.map(({ name, value, participations, neighbors, lastExchange }) => [
         visibleLine(name),
         String(value),
         String(participations),
@@ -222,10 +222,10 @@ export function roundText(
   names: ReadonlyMap<number, string>,
 ): string {
   const values = nodes
-    .slice(0, MOST_VALUES)
+    .slice(0, MAX_VALUES)
     .map(({ node, value }) => `${visibleLine(names.get(node) ?? String(node))}: ${value}`);
   const all =
-    nodes.length > MOST_VALUES
+    nodes.length > MAX_VALUES
       ? [`${new Set(nodes.map(({ value }) => value)).size} values among ${nodes.length} nodes`]
       : [];
   return [
@@ -236,11 +236,11 @@ export function roundText(
 }
 
 function weightsText(neighbors: readonly Neighbor[]): string {
-  const some = neighbors
-    .slice(0, MOST_NEIGHBORS)
+  const shown = neighbors
+    .slice(0, MAX_NEIGHBORS)
     .map(({ name, weight }) => `${visibleLine(name)}: ${Number(weight.toPrecision(6))}`);
-  const more = neighbors.length - some.length;
-  return some.join(', ') + (more > 0 ? `, … ${more} more` : '');
+  const more = neighbors.length - shown.length;
+  return shown.join(', ') + (more > 0 ? `, … ${more} more` : '');
 }
 
 function exchangeText(exchange: LastExchange): string {

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { fingerprint } from '../../base/plugins/hashes.ts';
-import { codeOfFiles, openCode, openProtocols } from '../../simulation/plugins/index.ts';
+import { codeFromFiles, openCode, openProtocols } from '../../simulation/plugins/index.ts';
 import { codeObjects } from '../../simulation/storage/index.ts';
 import { filesBelow, gossip, inFolder } from './command.fixture.ts';
 
@@ -64,7 +64,7 @@ test('threads and hosts refuse another version of an import', () =>
     const protocols = [join(folder, 'code/protocols')];
     const loaded = await openProtocols(protocols).load('few');
     const origin = { name: 'few', file: loaded.file, sha256: fingerprint(loaded) };
-    const loaders = [codeOfFiles, openCode({ strategies: [], protocols })];
+    const loaders = [codeFromFiles, openCode({ strategies: [], protocols })];
     for (const loader of loaders) await loader.loadProtocol(origin);
     writeFileSync(join(folder, 'code/protocols/k.json'), '8');
     for (const loader of loaders) {

@@ -8,7 +8,7 @@ import {
   status,
   withApiServer,
 } from '../../cluster/kubernetes/api/api-server.fixture.ts';
-import { LABELS, namesOf } from '../../cluster/kubernetes/operator/names.ts';
+import { createObjectNames, LABELS } from '../../cluster/kubernetes/operator/names.ts';
 import { gossip, inFolder, type Said } from './command.fixture.ts';
 
 const SIMULATION = { name: 'villages', uid: 'uid-1' };
@@ -16,7 +16,7 @@ const SIMULATION = { name: 'villages', uid: 'uid-1' };
 /** Creates a pod of the Simulation, or with another uid, of an earlier one. `name` begins with the component. */
 function pod(name: string, { graph = 0, index = 0, phase = 'Succeeded', uid = 'uid-1' } = {}) {
   const [component] = name.split('-');
-  const names = namesOf({ ...SIMULATION, uid }, graph);
+  const names = createObjectNames({ ...SIMULATION, uid }, graph);
   return {
     metadata: {
       name,

@@ -11,12 +11,12 @@ import {
   SIMULATION,
 } from '../../cluster/kubernetes/api/index.ts';
 import {
-  graphOf,
+  createObjectNames,
+  graphIndexOf,
   JOB_INDEX,
   JOB_NAME,
   LABELS,
   MANAGER,
-  namesOf,
   type ParsedSimulation,
   parseRawSimulation,
 } from '../../cluster/kubernetes/operator/index.ts';
@@ -91,7 +91,7 @@ interface LoggedPod {
 }
 
 /** Number of pods per list request. Pod objects are large, so they are fetched in pages. */
-const PAGE = 200;
+const PAGE_SIZE = 200;
 
 /**
  * Finds the runner and worker pods of a Simulation, or its host pods if `hosts` is true. Includes pods that have been
@@ -109,29 +109,29 @@ async function findPods(
     `${LABELS.simulation}=${simulationLabel(name)}`,
     `${LABELS.component} in (${component})`,
   ].join(',');
-  const { items } = await cluster.list(POD, namespace, { labels, limit: PAGE });
+  const { items } = await cluster.list(POD, namespace, { labels, limit: PAGE_SIZE });
   return items
-    .filter((pod) => isOf(simulation, pod))
-    .map((pod) => ({ pod, order: orderOf(pod) }))
+    .filter((pod) => belongsTo(simulation, pod))
+    .map((pod) => ({ pod, order: computeSortKey(pod) }))
     .sort((a, b) => (a.order < b.order ? -1 : 1))
     .map(({ pod }) => ({
       name: pod.metadata?.name ?? '',
       namespace,
       container: pod.metadata?.labels?.[LABELS.component] ?? '',
-      graph: graphOf(pod),
+      graph: graphIndexOf(pod),
       phase: pod.status?.phase ?? 'Pending',
     }));
 }
 
 /** Returns whether a pod belongs to this Simulation, and not to an earlier one with the same name. */
-function isOf(simulation: ParsedSimulation, pod: Pod): boolean {
-  const { hosts, runner } = namesOf(simulation, graphOf(pod));
+function belongsTo(simulation: ParsedSimulation, pod: Pod): boolean {
+  const { hosts, runner } = createObjectNames(simulation, graphIndexOf(pod));
   return [hosts, runner].includes(pod.metadata?.labels?.[JOB_NAME] ?? '');
 }
 
-function orderOf(pod: Pod): string {
+function computeSortKey(pod: Pod): string {
   const { annotations, creationTimestamp = '', name = '' } = pod.metadata ?? {};
-  const numbers = [graphOf(pod), annotations?.[JOB_INDEX] ?? 0];
+  const numbers = [graphIndexOf(pod), annotations?.[JOB_INDEX] ?? 0];
   return [...numbers.map((n) => String(n).padStart(6, '0')), creationTimestamp, name].join(' ');
 }
 
@@ -155,9 +155,9 @@ interface LogReader {
  * Statuses that would be the same for every pod, so reading stops: no connection, invalid credentials, missing
  * permission.
  */
-const HOPELESS = [0, 401, 403];
+const FATAL_STATUSES = [0, 401, 403];
 /** Matches a log line with a timestamp. Messages from the kubelet itself have no timestamp. */
-const TIMED = /^(\d{4}-\d\d-\d\dT\S+) (.*)$/s;
+const TIMESTAMPED_LINE = /^(\d{4}-\d\d-\d\dT\S+) (.*)$/s;
 
 /** Creates a reader that writes to the given printer, and stops when the output is closed. */
 function createLogReader(cluster: Cluster, { print, gone }: Printer): LogReader {
@@ -166,7 +166,7 @@ function createLogReader(cluster: Cluster, { print, gone }: Printer): LogReader 
    * second, so they can return a line again.
    */
   const printed = new Map<string, string>();
-  const said = new Set<string>();
+  const reported = new Set<string>();
   const failed = new Set<string>();
 
   return {
@@ -179,7 +179,7 @@ function createLogReader(cluster: Cluster, { print, gone }: Printer): LogReader 
       try {
         const options = { follow, since, signal: gone };
         for await (const line of cluster.logs({ name, namespace }, container, options)) {
-          const [, time = '', text = line] = TIMED.exec(line) ?? [];
+          const [, time = '', text = line] = TIMESTAMPED_LINE.exec(line) ?? [];
           if (time !== '' && time <= (printed.get(name) ?? '')) continue;
           if (time !== '') printed.set(name, time);
           await print(`${begin}${text}\n`);
@@ -187,9 +187,10 @@ function createLogReader(cluster: Cluster, { print, gone }: Printer): LogReader 
         failed.delete(name);
       } catch (error) {
         if (gone.aborted) return;
-        if (!(error instanceof KubernetesError) || HOPELESS.includes(error.status)) throw error;
-        if (!said.has(error.message)) notice(error.message);
-        said.add(error.message);
+        if (!(error instanceof KubernetesError) || FATAL_STATUSES.includes(error.status))
+          throw error;
+        if (!reported.has(error.message)) notice(error.message);
+        reported.add(error.message);
         failed.add(name);
       }
     },
@@ -202,9 +203,9 @@ interface Snapshot {
   readonly pods: readonly LoggedPod[];
 }
 
-const POLL_PAUSE = 1000;
+const POLL_INTERVAL_MS = 1000;
 /** Maximum number of logs to follow, since each needs a connection. */
-const MOST_AT_ONCE = 100;
+const MAX_FOLLOWED_PODS = 100;
 
 /**
  * Prints the logs of all pods, including those that start later, until the Simulation finishes. Returns its last known
@@ -237,16 +238,16 @@ async function followLogs(
     const snapshot = await Promise.race([poll(), failed.promise]);
     const { simulation, pods } = snapshot;
     const open = pods.filter(({ name }) => !read.has(name));
-    if (open.length > MOST_AT_ONCE) {
+    if (open.length > MAX_FOLLOWED_PODS) {
       throw inputError(
-        `--follow supports at most ${MOST_AT_ONCE} pods, but there are ${open.length}: run the command without --follow`,
+        `--follow supports at most ${MAX_FOLLOWED_PODS} pods, but there are ${open.length}: run the command without --follow`,
       );
     }
     const isOver = open.length === 0 && isFinal(simulation.status);
     if (isOver || gone.aborted) return snapshot;
     for (const pod of open)
       if (pod.phase !== 'Pending' && !reading.has(pod.name)) void begin(pod, pods.length === 1);
-    const pause = sleep(POLL_PAUSE, undefined, { signal: gone }).catch(() => {});
+    const pause = sleep(POLL_INTERVAL_MS, undefined, { signal: gone }).catch(() => {});
     await Promise.race([pause, failed.promise]);
   }
 }

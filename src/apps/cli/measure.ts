@@ -21,11 +21,11 @@ import { announceBetweenness } from '../../simulation/index.ts';
 import {
   connectionText,
   plainSimulation,
-  playedGraph,
-  readLines,
+  prepareSimulatedGraph,
   readResources,
+  summarizeReadGraphs,
 } from '../../simulation/plan/index.ts';
-import { guardedField, pythonFloat, writeWhole } from '../../simulation/storage/index.ts';
+import { guardedField, pythonFloat, writeAtomically } from '../../simulation/storage/index.ts';
 import { createChoiceOption, formatExamples, integerFlag, listFlag } from './flags/flags.ts';
 import { createJobsOption } from './flags/jobs-flag.ts';
 import { MEASURES_FLAG, measureNames } from './flags/measure-names.ts';
@@ -108,7 +108,7 @@ export function measureCommand(): Command {
     )
     .action(async (paths: string[], flags: MeasureFlags) => {
       const { graphs: read, warnings } = await readResources(paths, pickReading(flags));
-      printRead(readLines(read));
+      printRead(summarizeReadGraphs(read));
       for (const warning of warnings) notice(warning);
       const graphs = read.map((source) => connected(source, flags));
       if (graphs.length === 0) throw inputError(`there is no graph in ${paths.join(', ')}`);
@@ -124,7 +124,7 @@ export function measureCommand(): Command {
 /** Returns the graph that `gossip run` would simulate with the same --connect. */
 function connected(whole: GraphSource, { connect = 'none' }: MeasureFlags): GraphSource {
   const { spec } = plainSimulation(whole.name, whole.file);
-  const { source, connection } = playedGraph(whole, { ...spec, connect });
+  const { source, connection } = prepareSimulatedGraph(whole, { ...spec, connect });
   if (connection !== null)
     notice(`${source.name}: measured ${connectionText(connection, source.graph.nodeCount)}`);
   return source;
@@ -152,8 +152,8 @@ function chosenMeasures<Name extends string>(
 /** Writes the measures of graphs. */
 async function writeMeasures(graphs: readonly GraphSource[], flags: MeasureFlags): Promise<void> {
   const { output } = flags;
-  const usual = process.stdout.isTTY && output === undefined ? 'table' : 'json';
-  const texts = FORMATS[flags.format ?? usual];
+  const defaultFormat = process.stdout.isTTY && output === undefined ? 'table' : 'json';
+  const texts = FORMATS[flags.format ?? defaultFormat];
   const known = knownMeasures(flags.measures);
   const measures = await loadMeasures(known, chosenMeasures(flags, known));
   async function* measured(): AsyncGenerator<MeasuredGraph> {
@@ -249,7 +249,7 @@ async function writePublished(graphs: readonly GraphSource[], flags: MeasureFlag
       const weights = source.listedEdges?.attributes.has('weight') ? ['weight'] : [];
       yield* WRITERS.yaml({
         ...useAttributes(source, source, { usedEdgeAttributes: weights }),
-        properties: { ...source.properties, ...propertiesOf(measures, wanted) },
+        properties: { ...source.properties, ...formatProperties(measures, wanted) },
       });
     }
   };
@@ -257,7 +257,7 @@ async function writePublished(graphs: readonly GraphSource[], flags: MeasureFlag
 }
 
 /** Formats measures in Python's float style ("40.0"), rounded to 4 decimals. Omits measures that have no value. */
-function propertiesOf(
+function formatProperties(
   { findings }: GraphMeasures<string>,
   measures: Measures,
 ): Record<string, string> {
@@ -288,13 +288,13 @@ async function writeNodes(graphs: readonly GraphSource[], flags: MeasureFlags): 
     { name: 'node', type: 'STRING' },
     ...only.map((name): TypedColumn => ({ name, type: NODE_MEASURES[name].type })),
   ];
-  const rows = rowsOf(graphs, flags, only);
+  const rows = computeNodeRows(graphs, flags, only);
   if (output?.endsWith('.parquet')) {
-    await writeWhole(output, (temporary) => writeParquetRows(temporary, columns, rows));
+    await writeAtomically(output, (temporary) => writeParquetRows(temporary, columns, rows));
   } else await writeTexts(output, nodesCsv(columns, rows));
 }
 
-async function* rowsOf(
+async function* computeNodeRows(
   graphs: readonly GraphSource[],
   flags: MeasureFlags,
   only: readonly NodeMeasureName[],

@@ -13,13 +13,13 @@ import {
   STRATEGIES_FLAG,
 } from './flags/code-folders.ts';
 import { formatExamples, integerFlag } from './flags/flags.ts';
-import { credentialsOf, guardToken, type TlsFlags, tlsOptions } from './flags/tls-flags.ts';
+import { guardToken, loadCredentials, type TlsFlags, tlsOptions } from './flags/tls-flags.ts';
 import { exitCodeOf, onSignals } from './terminal/interruption.ts';
 
 const HOST_PORT = 50051;
 const HOST_PEER_PORT = 50052;
 /** Maximum time for a graceful shutdown, in milliseconds. */
-const STOP_DEADLINE = 1500;
+const STOP_DEADLINE_MS = 1500;
 
 interface NodeFlags extends TlsFlags, CodeFlags {
   readonly withParent?: boolean;
@@ -53,7 +53,11 @@ export function nodeCommand(done: (code: number) => void): Command {
       port,
     )
     .option('--host <address>', 'address to listen on (default: 127.0.0.1)')
-    .option('--allow-origin <origin...>', 'allow browser requests from these origins', origins)
+    .option(
+      '--allow-origin <origin...>',
+      'allow browser requests from these origins',
+      parseOriginFlag,
+    )
     .option(...STRATEGIES_FLAG)
     .option(...PROTOCOLS_FLAG)
     .option('--no-token', 'allow anyone who can reach this host to control it')
@@ -75,7 +79,7 @@ async function serve(flags: NodeFlags): Promise<number> {
     code = await Promise.race([node.stopped.then(() => 0), interrupted.promise]);
     // From now on the parent cannot change the exit code by closing standard input.
     if (flags.withParent) process.stdin.removeAllListeners();
-    await node.stop(STOP_DEADLINE);
+    await node.stop(STOP_DEADLINE_MS);
   } finally {
     stop();
   }
@@ -111,7 +115,7 @@ async function publishedNode({ allowOrigin: allowOrigins, ...flags }: NodeFlags)
 async function host(flags: NodeFlags) {
   const { port, peerPort, host = '127.0.0.1', allowOrigin = [], withParent } = flags;
   const token = process.env.GOSSIP_TOKEN ?? '';
-  const credentials = await credentialsOf(flags);
+  const credentials = await loadCredentials(flags);
   if (token === '' && credentials === undefined && !isLoopback(host) && flags.token) {
     throw inputError(
       `everyone who can reach ${host} could control this host: set GOSSIP_TOKEN, use --tls-cert, --tls-key and --tls-ca, or allow it with --no-token`,
@@ -124,7 +128,7 @@ async function host(flags: NodeFlags) {
     host,
     token,
     credentials,
-    code: await codeOf(flags),
+    code: await openNodeCode(flags),
     version: VERSION.gossip,
     allowOrigins: allowOrigin,
     log: jsonLog,
@@ -132,7 +136,7 @@ async function host(flags: NodeFlags) {
   if (withParent) {
     // The parent can wait for this line to learn that the host is ready. This process exits when its parent does.
     console.log(JSON.stringify({ port: served.port, peerAddress: served.peerAddress }));
-    leaveWithParent();
+    exitWithParent();
   }
   return served;
 }
@@ -141,19 +145,19 @@ async function host(flags: NodeFlags) {
  * Opens the custom code that runners may refer to. Returns undefined if no folder is configured, which skips a slow
  * import so that hosts start fast.
  */
-async function codeOf(flags: CodeFlags): Promise<NodeCode | undefined> {
+async function openNodeCode(flags: CodeFlags): Promise<NodeCode | undefined> {
   const folders = codeFolders(flags);
   if (folders.strategies.length + folders.protocols.length === 0) return undefined;
   const { openCode } = await import('../../simulation/plugins/index.ts');
   return openCode(folders);
 }
 
-function leaveWithParent(): void {
+function exitWithParent(): void {
   const leave = () => process.exit(1);
   process.stdin.on('end', leave).on('error', leave).on('close', leave).resume();
 }
 
-function origins(text: string, before: string[] = []): string[] {
+function parseOriginFlag(text: string, before: string[] = []): string[] {
   const origin = URL.canParse(text) ? new URL(text).origin : null;
   if (origin !== text) {
     throw new InvalidArgumentError('It must be an origin, such as http://localhost:8080.');

@@ -26,7 +26,7 @@ const NAMESPACE = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
 /** Matches a Kubernetes label: a name with an optional prefix and an optional value. */
 const LABEL =
   /^([a-z0-9][a-z0-9.-]{0,251}[a-z0-9]\/)?[a-z0-9]([\w.-]{0,61}[a-z0-9])?(=([a-z0-9]([\w.-]{0,61}[a-z0-9])?)?)?$/i;
-const MOST_HOSTS = 100_000;
+const MAX_HOSTS = 100_000;
 
 /** Creates `gossip operator`, which runs the Simulations of a cluster. */
 export function operatorCommand(done: (code: number) => void): Command {
@@ -38,12 +38,12 @@ export function operatorCommand(done: (code: number) => void): Command {
     .option(
       '--namespaces <a,b,…>',
       "namespaces in which to run Simulations (default: the operator's namespace, env: POD_NAMESPACE)",
-      namespacesOf,
+      parseNamespacesFlag,
     )
     .option(
       '--namespace-selector <label=value>',
       'also run Simulations in namespaces with this label (requires deploy/cluster-reader)',
-      labelOf,
+      parseLabelFlag,
     )
     .option(
       '--deployment <name>',
@@ -60,14 +60,14 @@ export function operatorCommand(done: (code: number) => void): Command {
     .option(
       '--most-hosts <n>',
       'maximum number of hosts or workers of a Simulation; larger Simulations are rejected',
-      integerFlag(1, MOST_HOSTS),
+      integerFlag(1, MAX_HOSTS),
       5000,
     )
     .option(
       '--autoscaled',
       'accept Simulations that do not fit on the current machines, assuming that an autoscaler adds more',
     )
-    .option('--results <place>', 'where to store results', placeOf, 's3://simulations')
+    .option('--results <place>', 'where to store results', parseResultsFlag, 's3://simulations')
     .option(
       '--storage-secret <name>',
       'Secret in each namespace that holds the environment variables for the storage (MINIO_… or AWS_…)',
@@ -103,7 +103,7 @@ async function operate(flags: OperatorFlags): Promise<number> {
   }
 }
 
-function namespacesOf(text: string, before: readonly string[] = []): string[] {
+function parseNamespacesFlag(text: string, before: readonly string[] = []): string[] {
   const names = listFlag(text, before);
   const wrong = names.find((name) => !NAMESPACE.test(name));
   if (wrong === undefined) return [...new Set(names)];
@@ -112,14 +112,14 @@ function namespacesOf(text: string, before: readonly string[] = []): string[] {
   );
 }
 
-function labelOf(text: string): string {
+function parseLabelFlag(text: string): string {
   if (LABEL.test(text)) return text;
   throw inputError(
     `--namespace-selector: ${JSON.stringify(text.slice(0, 100))} is not a valid label: use one such as gossip.io/simulations=true`,
   );
 }
 
-function placeOf(text: string): string {
+function parseResultsFlag(text: string): string {
   parseS3Address(text);
   return text.replace(/\/$/, '');
 }

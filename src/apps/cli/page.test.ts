@@ -22,7 +22,7 @@ import { openStorage } from '../../simulation/storage/index.ts';
 import { exportedHandlers } from '../page/web/offline/handlers.ts';
 import { runsCsv } from '../page/web/views/simulations/runs-csv.ts';
 import { asStored, gossip, graphYaml, inFolder, KARATE } from './command.fixture.ts';
-import { gather, openSource } from './page/gather.ts';
+import { gatherExportData, openSource } from './page/gather.ts';
 
 const PROTOCOLS = fileURLToPath(new URL('../../../examples/protocols', import.meta.url));
 const TIMED = fileURLToPath(
@@ -38,7 +38,7 @@ async function exportOf(results: string) {
   const source = openSource({ storage, strategies, signal, notice: () => {} });
   const { simulations } = await source.client.listSimulations({});
   const folders = simulations.map(({ folder }) => folder);
-  const exported = await gather(source, SERVER, folders, signal);
+  const exported = await gatherExportData(source, SERVER, folders, signal);
   const handlers = exportedHandlers(JSON.parse(JSON.stringify(exported)));
   const transport = createRouterTransport(({ service }) => {
     service(SimulationService, handlers);
@@ -248,7 +248,7 @@ test('describes each of very many executions once, without comparing them', () =
       return client.compareSimulations(asked);
     };
     const counted = { client: { ...client, compareSimulations }, openRun };
-    const { contestants } = await gather(counted, SERVER, [only], signal);
+    const { contestants } = await gatherExportData(counted, SERVER, [only], signal);
     assert.equal(
       compared,
       factors.map(() => 1),

@@ -7,13 +7,13 @@ import { inputError } from '../../base/errors/index.ts';
 import { GetServerResponseSchema } from '../../base/gen/gossip/v1/simulation_pb.ts';
 import { VERSION } from '../../base/runtime/index.ts';
 import { timedKindOf } from '../../simulation/plan/index.ts';
-import { writeWhole } from '../../simulation/storage/index.ts';
+import { writeAtomically } from '../../simulation/storage/index.ts';
 import { offlineFolder, playgroundFolder } from '../page/server/index.ts';
 import { type CodeFlags, PROTOCOLS_FLAG, STRATEGIES_FLAG } from './flags/code-folders.ts';
 import { DEFAULT_RESULTS, formatExamples } from './flags/flags.ts';
-import { openNamedCode } from './flags/named-code.ts';
+import { openCustomCode } from './flags/named-code.ts';
 import { exportedDocument, type PageParts, playgroundDocument } from './page/document.ts';
-import { gather, openSource } from './page/gather.ts';
+import { gatherExportData, openSource } from './page/gather.ts';
 import {
   LOCATION_ARGUMENT,
   openLocation,
@@ -27,7 +27,7 @@ interface ExportFlags extends CodeFlags {
 }
 
 /** Maximum size of an exported page, in bytes, so that browsers open it quickly. */
-const LARGEST = 32 * 2 ** 20;
+const MAX_PAGE_BYTES = 32 * 2 ** 20;
 
 /** Creates `gossip page`, which writes standalone HTML pages that need no server. */
 export function pageCommand(done: (code: number) => void): Command {
@@ -61,7 +61,7 @@ export function pageCommand(done: (code: number) => void): Command {
       runStoppable(done, async () => {
         const parts = await readParts(await playgroundFolder(notice), 'playground');
         const document = playgroundDocument(parts);
-        await writeWhole(output, (temporary) => writeFile(temporary, document));
+        await writeAtomically(output, (temporary) => writeFile(temporary, document));
         console.log(`${output}: ${megabytes(Buffer.byteLength(document))}`);
         return 0;
       }),
@@ -83,26 +83,26 @@ async function exportPage(
   { output, ...flags }: ExportFlags,
   signal: AbortSignal,
 ): Promise<void> {
-  const folders = await foldersOf(location, names);
+  const folders = await findExportableFolders(location, names);
   const source = openSource({
     storage: location.storage,
-    strategies: openNamedCode(flags),
+    strategies: openCustomCode(flags),
     ...{ signal, notice },
   });
   const server = create(GetServerResponseSchema, {
     version: VERSION.gossip,
     storage: 'exported page',
   });
-  const exported = await gather(source, server, folders, signal);
+  const exported = await gatherExportData(source, server, folders, signal);
   const parts = await readParts(await offlineFolder(notice), 'offline');
   const document = exportedDocument(exported, parts);
   const bytes = Buffer.byteLength(document);
-  if (bytes > LARGEST) {
+  if (bytes > MAX_PAGE_BYTES) {
     throw inputError(
-      `the page would be ${megabytes(bytes)}, but the limit is ${megabytes(LARGEST)}: select fewer simulations`,
+      `the page would be ${megabytes(bytes)}, but the limit is ${megabytes(MAX_PAGE_BYTES)}: select fewer simulations`,
     );
   }
-  await writeWhole(output, (temporary) => writeFile(temporary, document));
+  await writeAtomically(output, (temporary) => writeFile(temporary, document));
   const runs = exported.simulations.reduce((sum, simulation) => sum + simulation.runs.length, 0);
   const count = folders.length === 1 ? '1 simulation' : `${folders.length} simulations`;
   console.log(`${output}: ${count}, ${runs} runs, ${megabytes(bytes)}`);
@@ -112,16 +112,19 @@ async function exportPage(
  * Returns the folders of the named simulations (default: all), without duplicates. Omits timed simulations, which an
  * exported page cannot show.
  */
-async function foldersOf(location: ResultsLocation, names: readonly string[]): Promise<string[]> {
+async function findExportableFolders(
+  location: ResultsLocation,
+  names: readonly string[],
+): Promise<string[]> {
   const folders = new Set<string>();
-  const inTime = new Set<string>();
+  const timedFolders = new Set<string>();
   for (const name of names.length === 0 ? [undefined] : names) {
     for (const { folder, manifest } of await simulationsNamed(location, name)) {
-      (timedKindOf(manifest) === undefined ? folders : inTime).add(folder);
+      (timedKindOf(manifest) === undefined ? folders : timedFolders).add(folder);
     }
   }
-  if (inTime.size === 0) return [...folders];
-  const which = inTime.size === 1 ? [...inTime][0] : `${inTime.size} simulations`;
+  if (timedFolders.size === 0) return [...folders];
+  const which = timedFolders.size === 1 ? [...timedFolders][0] : `${timedFolders.size} simulations`;
   const text = `an exported page cannot show timed simulations (${which}): use gossip serve, gossip results or gossip compare`;
   if (folders.size === 0) throw inputError(text);
   notice(text);

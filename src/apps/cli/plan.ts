@@ -1,29 +1,29 @@
 import { Command, InvalidArgumentError } from 'commander';
 import { inputError } from '../../base/errors/index.ts';
-import { quantityOf } from '../../base/schema/index.ts';
-import { liveTimeText, type Needs, type Way } from '../../simulation/estimate/index.ts';
+import { parseQuantity } from '../../base/schema/index.ts';
+import { type ExecutionTarget, liveTimeText, type Needs } from '../../simulation/estimate/index.ts';
 import { formatExamples, integerFlag, numberFlag } from './flags/flags.ts';
-import { refuseElsewhere } from './flags/on-kubernetes-flags.ts';
+import { checkKubernetesFlags } from './flags/on-kubernetes-flags.ts';
 import type { RunFlags } from './flags/run-flags.ts';
 import { runOptions } from './flags/run-flags.ts';
 import {
-  localWay,
-  needsOfEach,
+  type CapacityFlags,
+  estimateEach,
   type Planned,
-  type RoomFlags,
-  roomOf,
-  waysOf,
+  resolveCapacity,
+  resolveLocalPlacement,
+  resolvePlacements,
 } from './plan/needs.ts';
 import { needsText } from './plan/text.ts';
-import { askedFor } from './run/asked.ts';
-import { repetitionOf } from './run/from-manifest.ts';
+import { loadRepetition } from './run/from-manifest.ts';
+import { planFromFlags } from './run/plan-from-flags.ts';
 import { type WhereFlags, whereOptions } from './run.ts';
 
-type PlanFlags = RunFlags & WhereFlags & RoomFlags;
+type PlanFlags = RunFlags & WhereFlags & CapacityFlags;
 
 const BAD_INPUT = 2;
 /** Flags that describe a cluster. */
-const ROOM = ['mostPods', 'machines', 'cpu'] as const;
+const CLUSTER_FLAGS = ['mostPods', 'machines', 'cpu'] as const;
 
 /**
  * Creates `gossip plan [PATH…]`, which estimates the resources that `gossip run` would need with the same flags, and
@@ -68,12 +68,16 @@ async function plan(
   flags: PlanFlags,
   isGiven: (flag: string) => boolean,
 ): Promise<number> {
-  refuse(flags, isGiven);
-  const { limits, fits } = await roomOf(flags);
-  const all: { readonly name: string; readonly on: Way['on']; readonly needs: Needs }[] = [];
+  checkPlanFlags(flags, isGiven);
+  const { limits, fits } = await resolveCapacity(flags);
+  const all: {
+    readonly name: string;
+    readonly on: ExecutionTarget['on'];
+    readonly needs: Needs;
+  }[] = [];
   const texts: string[] = [];
-  const planned = await plannedOf(paths, flags);
-  for await (const { plan, way, sizes, needs } of needsOfEach(planned, flags, limits)) {
+  const planned = await resolvePlanned(paths, flags);
+  for await (const { plan, way, sizes, needs } of estimateEach(planned, flags, limits)) {
     all.push({ name: plan.name, on: way.on, needs });
     texts.push(needsText(sizes, way, needs, fits));
   }
@@ -89,26 +93,26 @@ async function plan(
 }
 
 /** Returns the requested simulations and where each will run. Throws GossipError `input` if any of them cannot run. */
-async function plannedOf(paths: readonly string[], flags: PlanFlags): Promise<Planned[]> {
+async function resolvePlanned(paths: readonly string[], flags: PlanFlags): Promise<Planned[]> {
   if (flags.from !== undefined) {
-    const { plan } = await repetitionOf(flags.from, paths, flags);
-    return [{ plan, way: localWay([plan], flags) }];
+    const { plan } = await loadRepetition(flags.from, paths, flags);
+    return [{ plan, way: resolveLocalPlacement([plan], flags) }];
   }
-  return waysOf(await askedFor(paths, flags), flags);
+  return resolvePlacements(await planFromFlags(paths, flags), flags);
 }
 
 /** Rejects flags that have no effect here or contradict each other. */
-function refuse(flags: PlanFlags, isGiven: (flag: string) => boolean): void {
+function checkPlanFlags(flags: PlanFlags, isGiven: (flag: string) => boolean): void {
   if (flags.resume)
     throw inputError('--resume is not supported by gossip plan, which estimates whole simulations');
   if (flags.format === 'csv')
     throw inputError('--format csv is not supported by gossip plan: use table or json');
-  refuseElsewhere(flags, isGiven, ROOM);
+  checkKubernetesFlags(flags, isGiven, CLUSTER_FLAGS);
 }
 
 /** Parses a flag whose value is a Kubernetes quantity above 0 ("16Gi"). */
 function quantityFlag(text: string): number {
-  const value = quantityOf(text);
+  const value = parseQuantity(text);
   if (value !== null && value > 0) return value;
   throw new InvalidArgumentError('It must be an amount above 0, such as 500M or 16Gi.');
 }

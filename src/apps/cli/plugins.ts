@@ -3,7 +3,7 @@
  * file.
  */
 import { Command } from 'commander';
-import { CHECK_LIMIT } from '../../base/plugins/index.ts';
+import { CHECK_TIMEOUT_SECONDS } from '../../base/plugins/index.ts';
 import { checkProtocolFile, checkStrategyFile } from '../../simulation/plugins/index.ts';
 import {
   type CodeFlags,
@@ -170,7 +170,9 @@ function createCommand<Row>(
   command
     .command('check')
     .argument('<file>', help.file)
-    .description(`${help.check} (stops code that is stuck for ${CHECK_LIMIT} s of CPU time)`)
+    .description(
+      `${help.check} (stops code that is stuck for ${CHECK_TIMEOUT_SECONDS} s of CPU time)`,
+    )
     .action(async (file: string) => {
       const findings = await check(file);
       for (const { line } of findings) console.log(`${file}: ${line}`);

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { deleteCommand } from '../../cluster/kubernetes/submit/index.ts';
-import { commandOf } from '../page/web/views/run/words.ts';
+import { formatRerunCommand } from '../page/web/views/run/words.ts';
 import { fileCommand } from '../page/web/views/start/command.ts';
 import { commandLine, gossip, inFolder } from './command.fixture.ts';
 
@@ -36,7 +36,7 @@ for (const name of NAMES) {
       const { stderr } = await gossip('results', '--simulation', 'other', '--', name);
       assert.match(shell(/; (gossip results .*) lists all/s.exec(stderr)![1]), 'ring');
       const [folder] = readdirSync(name);
-      shell(commandOf(name, folder));
+      shell(formatRerunCommand(name, folder));
       assert.equal(readdirSync('results'), [folder]);
     }));
 

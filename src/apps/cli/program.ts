@@ -1,7 +1,7 @@
 import { Command, CommanderError } from 'commander';
-import { GossipError, MOST_ERRORS, nearest } from '../../base/errors/index.ts';
+import { GossipError, MAX_ERRORS, nearest } from '../../base/errors/index.ts';
 import { VERSION } from '../../base/runtime/index.ts';
-import { watchFlags } from './flags/watch-flags.ts';
+import { addFlagValidation } from './flags/validate-flags.ts';
 import { notice } from './terminal/print.ts';
 import { makeOutputVisible } from './terminal/visible-output.ts';
 
@@ -39,8 +39,8 @@ export async function runProgram(
     if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : BAD_INPUT;
     if (error instanceof GossipError) {
       const errors = [error, ...error.others];
-      for (const { message } of errors.slice(0, MOST_ERRORS)) notice(message);
-      if (errors.length > MOST_ERRORS) notice(`only the first ${MOST_ERRORS} problems are shown`);
+      for (const { message } of errors.slice(0, MAX_ERRORS)) notice(message);
+      if (errors.length > MAX_ERRORS) notice(`only the first ${MAX_ERRORS} problems are shown`);
       return error.code === 'input' ? BAD_INPUT : FAILED;
     }
     console.error(error);
@@ -51,7 +51,7 @@ export async function runProgram(
 /** Creates the program with only the requested command, or with all commands if no command has that name. */
 export async function createProgram(
   commands: Commands,
-  asked: string,
+  commandName: string,
   groups: Readonly<Record<string, readonly string[]>>,
   done: (code: number) => void,
 ): Promise<Command> {
@@ -65,35 +65,40 @@ export async function createProgram(
     .enablePositionalOptions()
     .showSuggestionAfterError(false)
     .showHelpAfterError('(see gossip --help)');
-  for (const name of Object.hasOwn(commands, asked) ? [asked] : Object.keys(commands)) {
+  for (const name of Object.hasOwn(commands, commandName) ? [commandName] : Object.keys(commands)) {
     const create = await commands[name]();
     const group = Object.keys(groups).find((heading) => groups[heading].includes(name));
     program.addCommand(create(done).helpGroup(group ?? ''));
   }
-  for (const command of program.commands) complete(command, program);
-  suggest(program);
+  for (const command of program.commands) applySharedSettings(command, program);
+  addSuggestions(program);
   return program;
 }
 
 /** Adds the settings that all commands share to a command and its subcommands. */
-function complete(command: Command, from: Command): void {
-  command.copyInheritedSettings(from).showHelpAfterError(`(see ${pathOf(command)} --help)`);
-  watchFlags(command);
-  for (const one of [...command.options, ...command.registeredArguments]) {
+function applySharedSettings(command: Command, from: Command): void {
+  command
+    .copyInheritedSettings(from)
+    .showHelpAfterError(`(see ${formatCommandPath(command)} --help)`);
+  addFlagValidation(command);
+  for (const parameter of [...command.options, ...command.registeredArguments]) {
     // By default, commander prints string defaults in quotes.
-    if (one.defaultValue !== undefined) one.defaultValueDescription ??= `${one.defaultValue}`;
+    if (parameter.defaultValue !== undefined)
+      parameter.defaultValueDescription ??= `${parameter.defaultValue}`;
   }
-  suggest(command);
-  for (const child of command.commands) complete(child, command);
+  addSuggestions(command);
+  for (const child of command.commands) applySharedSettings(child, command);
 }
 
 /** Returns the full invocation of a command, such as "gossip results export". */
-function pathOf(command: Command): string {
-  return command.parent === null ? command.name() : `${pathOf(command.parent)} ${command.name()}`;
+function formatCommandPath(command: Command): string {
+  return command.parent === null
+    ? command.name()
+    : `${formatCommandPath(command.parent)} ${command.name()}`;
 }
 
 /** Makes errors about unknown flags and commands suggest a similar name, if there is one. */
-function suggest(command: Command): void {
+function addSuggestions(command: Command): void {
   command.configureOutput({
     outputError(text, write) {
       // The unknown word may have the form --factr, -factr or --factr=2.
@@ -101,7 +106,7 @@ function suggest(command: Command): void {
       const known = dashes === '' ? command.commands : command.options;
       const near = nearest(
         word,
-        known.map((one) => one.name()),
+        known.map((candidate) => candidate.name()),
       );
       write(near === null ? text : `${text.trimEnd()}; did you mean ${dashes && '--'}${near}?\n`);
     },

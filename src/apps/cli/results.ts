@@ -8,7 +8,7 @@ import {
   unpackSimulation,
 } from '../../analysis/results/archive/index.ts';
 import { inputError, shellWord } from '../../base/errors/index.ts';
-import { customCodeOf, type Manifest } from '../../simulation/plan/index.ts';
+import { listCustomCode, type Manifest } from '../../simulation/plan/index.ts';
 import { codeKey, manifestKey, openStorageToWrite } from '../../simulation/storage/index.ts';
 import {
   createChoiceOption,
@@ -20,8 +20,8 @@ import {
 import { MEASURES_FLAG } from './flags/measure-names.ts';
 import {
   choiceOptions,
+  findSingleSimulation,
   LOCATION_ARGUMENT,
-  oneSimulation,
   openLocation,
   runInterruptible,
   runStoppable,
@@ -42,7 +42,7 @@ function ignoreClosedPipe(error: NodeJS.ErrnoException): void {
 
 /** Prints how to run the custom code of an imported simulation. Such code never runs unless the user asks for it. */
 function printCodeAdvice(place: string, manifest: Manifest): void {
-  const codes = customCodeOf(manifest);
+  const codes = listCustomCode(manifest);
   const folders = codes.flatMap((code) => [code.flag, dirname(codeKey(place, code))]);
   const words = ['gossip', 'run', '--from', manifestKey(place), ...folders];
   for (const code of codes) {
@@ -83,9 +83,9 @@ export function resultsCommand(done: (code: number) => void): Command {
     )
     .action((where: string, flags: ResultsFlags) =>
       (flags.output === undefined ? runStoppable : runInterruptible)(done, async (signal) => {
-        const ofRuns = (['output', 'withMeasures'] as const).find((flag) => flags[flag]);
-        if (ofRuns !== undefined && flags.format === undefined) {
-          const flag = ofRuns === 'output' ? ofRuns : 'with-measures';
+        const flagNeedingFormat = (['output', 'withMeasures'] as const).find((flag) => flags[flag]);
+        if (flagNeedingFormat !== undefined && flags.format === undefined) {
+          const flag = flagNeedingFormat === 'output' ? flagNeedingFormat : 'with-measures';
           throw inputError(`--${flag} requires --format: use table, csv, json or parquet`);
         }
         if (flags.measures !== undefined && flags.withMeasures === undefined)
@@ -106,7 +106,7 @@ export function resultsCommand(done: (code: number) => void): Command {
     .action((where: string, name: string | undefined, flags: ExportFlags) =>
       (flags.output === '-' ? runStoppable : runInterruptible)(done, async (signal) => {
         const location = await openLocation(where, signal);
-        const simulation = await oneSimulation(location, name);
+        const simulation = await findSingleSimulation(location, name);
         const { folder } = simulation;
         const { withoutGraphs = false } = flags;
         const more = missingSources(location.storage, simulation, { withoutGraphs, notice });

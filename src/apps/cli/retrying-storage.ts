@@ -1,10 +1,10 @@
 import { GossipError } from '../../base/errors/index.ts';
 import { retry } from '../../base/runtime/index.ts';
-import type { StorageTrouble } from '../../cluster/index.ts';
-import { delayOf, openStorage, type Storage } from '../../simulation/storage/index.ts';
+import type { StorageProblem } from '../../cluster/index.ts';
+import { getRetryDelay, openStorage, type Storage } from '../../simulation/storage/index.ts';
 
 /** How long to retry an unreachable storage at startup, in milliseconds. */
-const PATIENCE = 300_000;
+const RETRY_TIMEOUT_MS = 300_000;
 
 /**
  * Opens a storage, and retries while its server is unreachable.
@@ -21,31 +21,32 @@ export async function openWithRetries(
     signal,
   }: {
     readonly notice: (text: string) => void;
-    readonly onTrouble?: (trouble: StorageTrouble | undefined) => void;
+    readonly onTrouble?: (problem: StorageProblem | undefined) => void;
     readonly signal: AbortSignal;
   },
 ): Promise<Storage> {
-  let isAway = false;
+  let isUnreachable = false;
   const onRetry = (error: unknown) => {
     const { message, reason } = error as GossipError;
     notice(message);
-    if (!isAway) onTrouble({ message, reason, since: new Date().toISOString() });
-    isAway = true;
+    if (!isUnreachable) onTrouble({ message, reason, since: new Date().toISOString() });
+    isUnreachable = true;
   };
-  const passing = (error: unknown) => (error instanceof GossipError ? delayOf(error.cause) : null);
+  const retryDelay = (error: unknown) =>
+    error instanceof GossipError ? getRetryDelay(error.cause) : null;
   try {
     const storage = await retry(() => openStorage(where, process.env, { notice, signal }), {
-      delayOf: passing,
-      patience: PATIENCE,
-      firstPause: 500,
-      longestPause: 5000,
+      delayOf: retryDelay,
+      patience: RETRY_TIMEOUT_MS,
+      initialBackoffMs: 500,
+      maxBackoffMs: 5000,
       onRetry,
       signal,
     });
     onTrouble(undefined);
     return storage;
   } catch (error) {
-    if (passing(error) === null) throw error;
+    if (retryDelay(error) === null) throw error;
     const { message, reason } = error as GossipError;
     throw new GossipError('failed', message, { reason: reason ?? undefined, cause: error });
   }

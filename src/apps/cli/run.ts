@@ -2,19 +2,19 @@ import { availableParallelism } from 'node:os';
 import { Command } from 'commander';
 import { inputError } from '../../base/errors/index.ts';
 import type { ProcessSettings } from '../../cluster/index.ts';
-import { MOST_LIVE_HOSTS } from '../../model/time/settings.ts';
+import { MAX_LIVE_HOSTS } from '../../model/time/settings.ts';
 import type { SimulationPlan } from '../../simulation/plan/index.ts';
 import { type CodeFlags, codeArguments } from './flags/code-folders.ts';
 import { createChoiceOption, formatExamples, integerFlag } from './flags/flags.ts';
 import {
+  checkKubernetesFlags,
   type KubernetesFlags,
   kubernetesOptions,
-  refuseElsewhere,
 } from './flags/on-kubernetes-flags.ts';
 import type { RunFlags } from './flags/run-flags.ts';
 import { runOptions } from './flags/run-flags.ts';
-import { askedFor } from './run/asked.ts';
-import { play } from './run/play.ts';
+import { planFromFlags } from './run/plan-from-flags.ts';
+import { runFromFlags } from './run/run-planned.ts';
 
 /** The flags of `gossip run` that select where nodes run, as commander parses them. */
 export interface WhereFlags extends KubernetesFlags, CodeFlags {
@@ -27,7 +27,7 @@ export interface WhereFlags extends KubernetesFlags, CodeFlags {
 /** How many times to retry a run that failed on host processes. */
 export const DEFAULT_RETRIES = 2;
 /** Maximum number of concurrent runs that a host accepts. */
-export const MOST_RUNS_AT_ONCE = 64;
+export const MAX_RUNS_AT_ONCE = 64;
 
 /** Flags shared by all commands that run simulations on host processes. */
 export const RUNS_AT_ONCE_FLAG = [
@@ -71,17 +71,21 @@ export function runCommand(done: (code: number) => void): Command {
       'with hyparview, write the overlay at the end of the first run to this graph file (.yaml, .adjlist, .txt)',
     );
   return whereOptions(command).action(async (paths: string[], flags: RunFlags & WhereFlags) => {
-    refuseElsewhere(flags, (flag) => command.getOptionValueSource(flag) === 'cli');
+    checkKubernetesFlags(flags, (flag) => command.getOptionValueSource(flag) === 'cli');
     if (flags.on === 'kubernetes') {
       const flag = (['trace', 'overlay'] as const).find((name) => flags[name] !== undefined);
       // With --live, the planning step reports a more helpful error, which says where the trace is stored.
       if (flag !== undefined && !flags.live) {
         throw inputError(`--${flag} requires --on memory, where the same seed gives the same runs`);
       }
-      const { playOnKubernetes } = await import('./run/on-kubernetes.ts');
-      return done(await playOnKubernetes(await askedFor(paths, flags), flags));
+      const { runOnKubernetes } = await import('./run/on-kubernetes.ts');
+      return done(await runOnKubernetes(await planFromFlags(paths, flags), flags));
     }
-    done(await play(paths, flags, (plans, notice) => processesOf(plans, flags, notice)));
+    done(
+      await runFromFlags(paths, flags, (plans, notice) =>
+        resolveProcessSettings(plans, flags, notice),
+      ),
+    );
   });
 }
 
@@ -107,7 +111,7 @@ export function whereOptions(command: Command): Command {
       'number of processes that share the hosts (default: one per host; with --live and without --nodes-per-host, one per core, and at least 2)',
       integerFlag(1, 1024),
     )
-    .option(...RUNS_AT_ONCE_FLAG, integerFlag(1, MOST_RUNS_AT_ONCE))
+    .option(...RUNS_AT_ONCE_FLAG, integerFlag(1, MAX_RUNS_AT_ONCE))
     .option(...RETRIES_FLAG, integerFlag(0, 100));
   return kubernetesOptions(command);
 }
@@ -117,7 +121,7 @@ export function whereOptions(command: Command): Command {
  *
  * @throws GossipError `input` for flags and plans that require --on processes
  */
-export function processesOf(
+export function resolveProcessSettings(
   plans: readonly SimulationPlan[],
   flags: WhereFlags & Pick<RunFlags, 'live'>,
   notice: (text: string) => void,
@@ -140,7 +144,7 @@ export function processesOf(
   }
   // Use one process per core, because timers fire late in a process that waits for a core. Use at least two, because
   // otherwise no message would travel between processes.
-  const perCore = Math.min(MOST_LIVE_HOSTS, Math.max(2, availableParallelism()));
+  const perCore = Math.min(MAX_LIVE_HOSTS, Math.max(2, availableParallelism()));
   return {
     nodesPerHost: nodesPerHost ?? 1,
     processes: processes ?? (live !== undefined && nodesPerHost === undefined ? perCore : null),

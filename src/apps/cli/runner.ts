@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Command } from 'commander';
-import { flagOf, inputError } from '../../base/errors/index.ts';
+import { inputError, toFlag } from '../../base/errors/index.ts';
 import type { Identity } from '../../cluster/host/client/index.ts';
 import { openHosts, stopHosts } from '../../cluster/index.ts';
 import { parseAddress } from '../../cluster/transport/address.ts';
@@ -8,10 +8,10 @@ import { READING_FIELDS } from '../../graph/formats/index.ts';
 import type { SimulationPlan } from '../../simulation/plan/index.ts';
 import { DEFAULT_RESULTS, formatExamples, integerFlag, listFlag } from './flags/flags.ts';
 import { type RunFlags, runOptions, simulationFlags } from './flags/run-flags.ts';
-import { credentialsOf, guardToken, type TlsFlags, tlsOptions } from './flags/tls-flags.ts';
-import { type ProcessesOf, play } from './run/play.ts';
-import { DEFAULT_RETRIES, MOST_RUNS_AT_ONCE, RETRIES_FLAG, RUNS_AT_ONCE_FLAG } from './run.ts';
-import { playPublished } from './runner/play-published.ts';
+import { guardToken, loadCredentials, type TlsFlags, tlsOptions } from './flags/tls-flags.ts';
+import { type ProcessSettingsResolver, runFromFlags } from './run/run-planned.ts';
+import { DEFAULT_RETRIES, MAX_RUNS_AT_ONCE, RETRIES_FLAG, RUNS_AT_ONCE_FLAG } from './run.ts';
+import { runFromEnvironment } from './runner/run-from-environment.ts';
 import { notice } from './terminal/print.ts';
 
 interface RunnerFlags extends RunFlags, TlsFlags {
@@ -28,7 +28,7 @@ interface RunnerFlags extends RunFlags, TlsFlags {
 const PUBLISHED_PORT = 50051;
 const PUBLISHED_RESULTS = 's3://simulations';
 /** How long to wait before each retry of a live run, so that a failed host can restart, in milliseconds. */
-const RESTART = 5000;
+const RESTART_DELAY_MS = 5000;
 /** Flags that require --hosts. */
 const HOSTS_ONLY = [
   'from',
@@ -82,7 +82,7 @@ export function runnerCommand(done: (code: number) => void): Command {
       'nodes per host; an address can serve several hosts (default: nodes are divided evenly)',
       integerFlag(1, 2 ** 32),
     )
-    .option(...RUNS_AT_ONCE_FLAG, integerFlag(1, MOST_RUNS_AT_ONCE))
+    .option(...RUNS_AT_ONCE_FLAG, integerFlag(1, MAX_RUNS_AT_ONCE))
     .option(...RETRIES_FLAG, integerFlag(0, 100))
     .option('--stop', 'stop the hosts after a successful simulation')
     .optionsGroup('Without --hosts:')
@@ -93,11 +93,11 @@ export function runnerCommand(done: (code: number) => void): Command {
       integerFlag(1, 65535),
     );
   return tlsOptions(command).action(async (paths: string[], flags: RunnerFlags) =>
-    done(await playOn(paths, flags, command)),
+    done(await dispatch(paths, flags, command)),
   );
 }
 
-function playOn(paths: string[], flags: RunnerFlags, command: Command): Promise<number> {
+function dispatch(paths: string[], flags: RunnerFlags, command: Command): Promise<number> {
   if (flags.assignment !== undefined) return onAssignment(flags.assignment, paths, flags, command);
   return flags.hosts === undefined ? onPublished(paths, flags) : onHosts(paths, flags);
 }
@@ -120,8 +120,8 @@ async function onAssignment(
     );
   }
   // Imported lazily, since only runners in a cluster need these modules.
-  const { playAssigned } = await import('./runner/play-assignment.ts');
-  return playAssigned(file, flags);
+  const { runAssignmentInPod } = await import('./runner/run-assignment-in-pod.ts');
+  return runAssignmentInPod(file, flags);
 }
 
 async function onHosts(paths: readonly string[], flags: RunnerFlags): Promise<number> {
@@ -132,36 +132,36 @@ async function onHosts(paths: readonly string[], flags: RunnerFlags): Promise<nu
   if (flags.port !== undefined)
     throw inputError('--port cannot be combined with --hosts, whose addresses have ports');
   const token = process.env.GOSSIP_TOKEN ?? '';
-  const identity: Identity = { token, credentials: await credentialsOf(flags) };
+  const identity: Identity = { token, credentials: await loadCredentials(flags) };
   guardToken({ ...identity, addresses: hosts.map(parseAddress) }, flags, notice);
   // Check that all hosts respond before anything is measured or written.
   await (await openHosts(hosts, identity)).kill();
-  const processesOf: ProcessesOf = (plans, notice) => {
+  const resolveProcesses: ProcessSettingsResolver = (plans, notice) => {
     const isLive = plans.some(({ spec }) => spec.live);
     let opened = 0;
     return {
       // Live runs default to `nodesPerHost` 1, so that even the smaller graphs of a measurement are spread over all
       // addresses in --hosts.
-      nodesPerHost: nodesPerHost ?? (isLive ? 1 : Math.ceil(largestOf(plans) / hosts.length)),
+      nodesPerHost: nodesPerHost ?? (isLive ? 1 : Math.ceil(maxNodeCount(plans) / hosts.length)),
       processes: hosts.length,
       runsAtOnce,
       retries,
       notice,
-      playsAhead: flags.stop === true,
+      runsAhead: flags.stop === true,
       async start(count, signal) {
-        if (isLive && count === opened) await sleep(RESTART, undefined, { signal });
+        if (isLive && count === opened) await sleep(RESTART_DELAY_MS, undefined, { signal });
         opened = count;
         return openHosts(hosts.slice(0, count), identity, signal);
       },
     };
   };
-  const code = await play(paths, flags, processesOf);
+  const code = await runFromFlags(paths, flags, resolveProcesses);
   if (code !== 0 || !flags.stop) return code;
   for (const problem of await stopHosts(hosts, identity)) notice(problem);
   return code;
 }
 
-function largestOf(plans: readonly SimulationPlan[]): number {
+function maxNodeCount(plans: readonly SimulationPlan[]): number {
   return Math.max(
     ...plans.flatMap(({ graphs }) => graphs.map(({ source }) => source.graph.nodeCount)),
   );
@@ -175,7 +175,7 @@ function onPublished(paths: readonly string[], flags: RunnerFlags): Promise<numb
   }
   const others = [...HOSTS_ONLY, ...READING_FIELDS]
     .filter((name) => flags[name] !== undefined)
-    .map(flagOf);
+    .map(toFlag);
   const [wrong] = [...paths, ...simulationFlags({ ...flags, maxRounds: undefined }), ...others];
   if (wrong !== undefined) {
     throw inputError(
@@ -190,5 +190,5 @@ function onPublished(paths: readonly string[], flags: RunnerFlags): Promise<numb
   // The runner of the original Python implementation always writes to this bucket.
   const results =
     flags.results ?? (process.env.MINIO_ENDPOINT ? PUBLISHED_RESULTS : DEFAULT_RESULTS);
-  return playPublished({ results, maxRounds, port, format });
+  return runFromEnvironment({ results, maxRounds, port, format });
 }

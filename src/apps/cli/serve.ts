@@ -15,7 +15,7 @@ import {
   STRATEGIES_FLAG,
 } from './flags/code-folders.ts';
 import { DEFAULT_RESULTS, formatExamples, integerFlag, listFlag } from './flags/flags.ts';
-import { credentialsOf, guardToken, type TlsFlags, tlsOptions } from './flags/tls-flags.ts';
+import { guardToken, loadCredentials, type TlsFlags, tlsOptions } from './flags/tls-flags.ts';
 import { runInterruptible } from './results/location.ts';
 import { openWithRetries } from './retrying-storage.ts';
 import { exitCodeOf } from './terminal/interruption.ts';
@@ -40,9 +40,9 @@ const NO_LIMITS = { nodes: 0, runs: 0, waiting: 0 } as const;
 /** The wildcard addresses, which listen on all interfaces. The printed URL uses the loopback address instead. */
 const ALL_ADDRESSES = ['0.0.0.0', '::'];
 /** Minimum length of a token, in characters. Shorter tokens could be guessed. */
-const SHORTEST_TOKEN = 16;
+const MIN_TOKEN_LENGTH = 16;
 /** Maximum time for a graceful shutdown, in milliseconds. */
-const STOP_DEADLINE = 1500;
+const STOP_DEADLINE_MS = 1500;
 
 /** Creates `gossip serve`, which serves the web UI for viewing and starting simulations. */
 export function serveCommand(done: (code: number) => void): Command {
@@ -104,7 +104,7 @@ export function serveCommand(done: (code: number) => void): Command {
 
 async function serve(flags: ServeFlags, signal: AbortSignal): Promise<number> {
   const { results, host, port, publicUrl = [], allowStart, hosts = [] } = flags;
-  const token = allowStart ? tokenOf(process.env.GOSSIP_TOKEN) : null;
+  const token = allowStart ? validateToken(process.env.GOSSIP_TOKEN) : null;
   const credentials = await pageCredentials(flags);
   guardToken({ token: token ?? '', addresses: [{ host }], credentials }, flags, notice);
   const identity = await hostsIdentity(flags);
@@ -120,7 +120,7 @@ async function serve(flags: ServeFlags, signal: AbortSignal): Promise<number> {
     results,
     environment: process.env,
     ...codeFolders(flags),
-    limits: limitsOf(flags),
+    limits: resolveLimits(flags),
     hosts,
     identity,
     notice,
@@ -138,7 +138,7 @@ async function serve(flags: ServeFlags, signal: AbortSignal): Promise<number> {
   if (!server.mayStart)
     notice('the web UI is read-only; --allow-start lets users with a token start simulations');
   if (!signal.aborted) await once(signal, 'abort');
-  await server.stop(STOP_DEADLINE);
+  await server.stop(STOP_DEADLINE_MS);
   return exitCodeOf(signal);
 }
 
@@ -164,27 +164,27 @@ async function hostsIdentity(flags: ServeFlags): Promise<Identity> {
     );
   }
   const token = process.env.GOSSIP_HOSTS_TOKEN ?? '';
-  const credentials = tlsCa === undefined ? undefined : await credentialsOf(flags);
+  const credentials = tlsCa === undefined ? undefined : await loadCredentials(flags);
   const addresses = hosts.map(parseAddress);
   guardToken({ token, variable: 'GOSSIP_HOSTS_TOKEN', addresses, credentials }, flags, notice);
   return { token, credentials };
 }
 
-function limitsOf({ host, publicUrl: publicUrls = [], ...flags }: ServeFlags): JobLimits {
-  const standard = isLocal({ host, publicUrls }) ? NO_LIMITS : LIMITS;
+function resolveLimits({ host, publicUrl: publicUrls = [], ...flags }: ServeFlags): JobLimits {
+  const defaults = isLocal({ host, publicUrls }) ? NO_LIMITS : LIMITS;
   return {
-    nodes: flags.mostNodes ?? standard.nodes,
-    runs: flags.mostRuns ?? standard.runs,
-    waiting: flags.mostWaiting ?? standard.waiting,
+    nodes: flags.mostNodes ?? defaults.nodes,
+    runs: flags.mostRuns ?? defaults.runs,
+    waiting: flags.mostWaiting ?? defaults.waiting,
     atOnce: flags.simulationsAtOnce,
   };
 }
 
-function tokenOf(token = ''): string {
+function validateToken(token = ''): string {
   // The token is sent in an HTTP header, so it must consist of visible ASCII characters.
-  if (token.length >= SHORTEST_TOKEN && /^[\x21-\x7e]+$/.test(token)) return token;
+  if (token.length >= MIN_TOKEN_LENGTH && /^[\x21-\x7e]+$/.test(token)) return token;
   throw inputError(
-    `--allow-start requires GOSSIP_TOKEN with at least ${SHORTEST_TOKEN} ASCII characters and no spaces; create one with openssl rand -hex 16`,
+    `--allow-start requires GOSSIP_TOKEN with at least ${MIN_TOKEN_LENGTH} ASCII characters and no spaces; create one with openssl rand -hex 16`,
   );
 }
 

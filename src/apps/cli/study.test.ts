@@ -225,7 +225,7 @@ repetitions: 2
     assert.is(code, 0, stderr);
     const { graphs } = JSON.parse(stdout);
     assert.is(graphs.length, 14);
-    const names = graphs.map((one: { conditions: { graph: string } }) => one.conditions.graph);
+    const names = graphs.map((graph: { conditions: { graph: string } }) => graph.conditions.graph);
     assert.equal([...new Set(names)].sort(), [
       ...['holme-n40-e1.0-t0.5', 'holme-n40-e2.0-t0.5', 'holme-n40-e3.0-t0.5'],
       ...['karate', 'path', 'ring-10', 'ring-12'],

@@ -1,18 +1,18 @@
 import { Command } from 'commander';
-import { inputError, wordsOf } from '../../base/errors/index.ts';
+import { inputError, splitCamelCase } from '../../base/errors/index.ts';
+import { addOutputFileOptions, OUTPUT_FILE_FLAGS } from './compare/output-files.ts';
 import { COMPARISON_FORMATS } from './compare/print.ts';
-import { QUESTION, questionOptions } from './compare/question.ts';
-import { WRITTEN, writtenOptions } from './compare/written.ts';
+import { QUESTION_FLAGS, questionOptions } from './compare/question.ts';
 import { createChoiceOption, formatExamples, RESULTS_FLAG } from './flags/flags.ts';
-import { openNamedCode } from './flags/named-code.ts';
-import { refuseElsewhere } from './flags/on-kubernetes-flags.ts';
+import { openCustomCode } from './flags/named-code.ts';
+import { checkKubernetesFlags } from './flags/on-kubernetes-flags.ts';
 import { EXPLAIN_FLAG, preparingOptions } from './flags/run-flags.ts';
-import { personAtTerminal } from './generate/parameters.ts';
+import { terminalStreams } from './generate/parameters.ts';
 import { whereOptions } from './run.ts';
 import { estimateStudy } from './study/estimate.ts';
 import { initStudy, studyCommandLine } from './study/init.ts';
 import { isStudyManifest } from './study/manifest.ts';
-import { playStudy, repeatStudy, type StudyFlags } from './study/play.ts';
+import { repeatStudy, runStudy, type StudyFlags } from './study/run-study.ts';
 import { planStudy } from './study/simulations.ts';
 import { notice } from './terminal/print.ts';
 
@@ -32,7 +32,7 @@ export function studyCommand(done: (code: number) => void): Command {
       'study file (YAML); to repeat a study, pass the .study.json file from its results',
     )
     .option(...RESULTS_FLAG);
-  writtenOptions(questionOptions(preparingOptions(command)))
+  addOutputFileOptions(questionOptions(preparingOptions(command)))
     .option('--dry-run', 'estimate runs, time and storage without running anything')
     .addOption(
       createChoiceOption('--format <format>', 'output format', COMPARISON_FORMATS).default('table'),
@@ -51,12 +51,12 @@ export function studyCommand(done: (code: number) => void): Command {
       .description('create a study file, interactively or with default values')
       .argument('[file]', 'file to create', 'study.yaml')
       .action(async (file: string) => {
-        await initStudy(file, personAtTerminal());
+        await initStudy(file, terminalStreams());
         notice(
           `created ${file}; run it with ${studyCommandLine(file)}, or estimate its time with --dry-run`,
         );
         // Plan the study to report invalid answers now, instead of on the first run.
-        await planStudy(file, openNamedCode({}));
+        await planStudy(file, openCustomCode({}));
       }),
   );
   return whereOptions(command).action(
@@ -64,8 +64,8 @@ export function studyCommand(done: (code: number) => void): Command {
       if (file === undefined) {
         throw inputError('no study file: pass a file such as examples/studies/karate.yaml');
       }
-      refuseElsewhere(flags, (flag) => command.getOptionValueSource(flag) === 'cli');
-      if (flags.dryRun) refuseWithDryRun(flags);
+      checkKubernetesFlags(flags, (flag) => command.getOptionValueSource(flag) === 'cli');
+      if (flags.dryRun) checkDryRunFlags(flags);
       if (isStudyManifest(file)) {
         if (flags.dryRun) throw inputError('--dry-run requires the YAML file of a study');
         if (flags.sample !== undefined)
@@ -76,19 +76,21 @@ export function studyCommand(done: (code: number) => void): Command {
           throw inputError('--on kubernetes requires the YAML file of a study, not its manifest');
         return done(await repeatStudy(file, flags));
       }
-      const planned = await planStudy(file, openNamedCode(flags));
-      done(await (flags.dryRun ? estimateStudy : playStudy)(planned, flags));
+      const planned = await planStudy(file, openCustomCode(flags));
+      done(await (flags.dryRun ? estimateStudy : runStudy)(planned, flags));
     },
   );
 }
 
 /** Rejects flags that need finished runs. */
-function refuseWithDryRun(flags: StudyFlags): void {
+function checkDryRunFlags(flags: StudyFlags): void {
   const { format } = flags;
-  const written = [...QUESTION, ...WRITTEN].find((flag) => flags[flag] !== undefined);
+  const written = [...QUESTION_FLAGS, ...OUTPUT_FILE_FLAGS].find(
+    (flag) => flags[flag] !== undefined,
+  );
   if (written !== undefined)
     throw inputError(
-      `--${wordsOf(written, '-')} cannot be combined with --dry-run, which runs nothing`,
+      `--${splitCamelCase(written, '-')} cannot be combined with --dry-run, which runs nothing`,
     );
   if (!['table', 'json'].includes(format))
     throw inputError(`--format ${format} cannot be combined with --dry-run: use table or json`);

@@ -4,29 +4,29 @@ import {
   drawSample,
   findSimulations,
   finishedRuns,
-  playAgain,
   type ResultsLocation,
+  repeatRuns,
   type StoredRun,
 } from '../../analysis/results/index.ts';
 import { inputError, visibleLine } from '../../base/errors/index.ts';
 import { deriveKey, seedWords, sequence } from '../../base/random/index.ts';
 import { pickReading, type Reading } from '../../graph/formats/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
-import { readLines } from '../../simulation/plan/index.ts';
+import { summarizeReadGraphs } from '../../simulation/plan/index.ts';
 import { type CodeFlags, PROTOCOLS_FLAG, STRATEGIES_FLAG } from './flags/code-folders.ts';
 import { formatExamples, integerFlag } from './flags/flags.ts';
 import { createJobsOption } from './flags/jobs-flag.ts';
-import { openNamedCode } from './flags/named-code.ts';
+import { openCustomCode } from './flags/named-code.ts';
 import { readingOptions } from './flags/reading-flags.ts';
 import {
   type ChoiceFlags,
   choiceOptions,
   createNotFoundError,
   createProblemCounter,
-  filterOf,
   LOCATION_ARGUMENT,
   openLocation,
   runStoppable,
+  toSimulationFilter,
 } from './results/location.ts';
 import { notice, printRead } from './terminal/print.ts';
 
@@ -72,7 +72,7 @@ async function verify(
   const seed = flags.seed ?? crypto.getRandomValues(new Uint32Array(1))[0];
   const failed = createProblemCounter();
   const live = new Set<string>();
-  const runs = repeatable(place, flags, failed, live, signal);
+  const runs = findRepeatableRuns(place, flags, failed, live, signal);
   const sample = await drawSample(runs, flags.sample, sequence(deriveKey(seedWords(seed))));
   const { length } = sample.items;
   if (length === 0) {
@@ -93,21 +93,24 @@ async function verify(
   }
   let [equal, index] = [0, 0];
   // Print each message only once, since many simulations may share a graph.
-  const said = new Set<string>();
-  const isNew = (line: string) => said.size < said.add(line).size;
+  const printed = new Set<string>();
+  const isNew = (line: string) => printed.size < printed.add(line).size;
   const options = {
     reading: pickReading(flags),
-    onRead: (graphs: readonly GraphSource[]) => printRead(readLines(graphs).filter(isNew)),
+    onRead: (graphs: readonly GraphSource[]) =>
+      printRead(summarizeReadGraphs(graphs).filter(isNew)),
     ...{ paths, signal, jobs: flags.jobs },
     notice: (text: string) => void (isNew(text) && notice(text)),
-    strategies: openNamedCode(flags),
+    strategies: openCustomCode(flags),
   };
-  for await (const difference of playAgain(place.storage, sample.items, options)) {
+  for await (const difference of repeatRuns(place.storage, sample.items, options)) {
     const verb = isLive[index++] ? 'recomputed' : 'repeated';
     if (difference === null) equal++;
     else
       console.log(
-        difference instanceof Error ? visibleLine(difference.message) : shown(difference, verb),
+        difference instanceof Error
+          ? visibleLine(difference.message)
+          : formatDifference(difference, verb),
       );
   }
   console.log(`${equal} of ${length} equal`);
@@ -115,7 +118,7 @@ async function verify(
 }
 
 /** Yields the finished runs of simulations that have a manifest, and adds the folders of live simulations to `live`. */
-async function* repeatable(
+async function* findRepeatableRuns(
   place: ResultsLocation,
   flags: ChoiceFlags,
   failed: ReturnType<typeof createProblemCounter>,
@@ -123,12 +126,16 @@ async function* repeatable(
   signal: AbortSignal,
 ): AsyncGenerator<StoredRun> {
   const { storage } = place;
-  let there = false;
-  let without = 0;
-  for await (const simulation of findSimulations(storage, filterOf(place, flags), failed.add)) {
-    there = true;
+  let hasSimulation = false;
+  let withoutManifest = 0;
+  for await (const simulation of findSimulations(
+    storage,
+    toSimulationFilter(place, flags),
+    failed.add,
+  )) {
+    hasSimulation = true;
     if (simulation.manifest === null) {
-      without++;
+      withoutManifest++;
       continue;
     }
     if (simulation.manifest.spec.live) live.add(simulation.folder);
@@ -150,14 +157,14 @@ async function* repeatable(
       );
     }
   }
-  if (!there && failed.count === 0) throw createNotFoundError(place, flags);
-  if (without > 0) {
+  if (!hasSimulation && failed.count === 0) throw createNotFoundError(place, flags);
+  if (withoutManifest > 0) {
     notice(
-      `${without} ${without === 1 ? 'simulation' : 'simulations'} cannot be repeated: without a manifest, the seed is unknown`,
+      `${withoutManifest} ${withoutManifest === 1 ? 'simulation' : 'simulations'} cannot be repeated: without a manifest, the seed is unknown`,
     );
   }
 }
 
-function shown({ key, where, stored, played }: Difference, verb: string): string {
+function formatDifference({ key, where, stored, played }: Difference, verb: string): string {
   return `${[key, where].filter((part) => part !== '').join(', ')}: stored ${stored}, ${verb} ${played}`;
 }

@@ -15,7 +15,7 @@ const MIB = 2 ** 20;
 /** The unpacked size of a zip bomb, in MiB. */
 const SIZE = 600;
 /** Maximum memory in MiB. A process that imports nothing needs 150 to 250 MiB. */
-const MOST_MEMORY = 400;
+const MAX_MEMORY = 400;
 const { folder: top, objects } = ownObjects('own', ['a'], 2);
 
 /** Creates a small archive with valid objects and one that unpacks to SIZE MiB of zeros. */
@@ -56,7 +56,7 @@ for (const [what, [key, says]] of Object.entries(BOMBS)) {
       const { code, stderr, memory } = await importedAlone(file, join(folder, 'results'));
       assert.is(code, 2, stderr);
       assert.match(stderr, says);
-      assert.ok(memory < MOST_MEMORY, `${memory} MiB`);
+      assert.ok(memory < MAX_MEMORY, `${memory} MiB`);
       assert.equal(filesBelow(join(folder, 'results')), {});
     }));
 }

@@ -3,8 +3,8 @@
 import {
   graphFromObject as joinObject,
   type Locate,
+  type MemoryBudget,
   parseGraphResource as parseResource,
-  type Room,
   type UnlistedGraph,
   unlistedGraph,
 } from '../../graph/formats/index.ts';
@@ -15,28 +15,28 @@ export {
   fieldError,
   /** @deprecated Use `gossip generate` to write graphs. */
   type GraphResource,
-  /** @deprecated Use `gossip generate` to write graphs. */
-  generatedResourceOf,
   /** @deprecated Use `readGraph` from `gossip`. */
   graphResource,
-  /** @deprecated Use `gossip generate` to write graphs. */
-  graphResourceOf,
   /** @deprecated Use `readGraph` from `gossip`. */
   isGraphFile,
   /** @deprecated Use `readGraph` from `gossip`. */
   type Locate,
+  /** @deprecated Internal to gossip; there is no replacement. */
+  locateField as placeOf,
+  /** @deprecated Use `readGraph` from `gossip`. */
+  type MemoryBudget as Room,
   /** @deprecated Use `readGraph` from `gossip`. */
   nameFromFile,
   /** @deprecated Use `readGraph` from `gossip`. */
   nameProblem,
   /** @deprecated Internal to gossip; there is no replacement. */
   originSpec,
-  /** @deprecated Internal to gossip; there is no replacement. */
-  placeOf,
-  /** @deprecated Use `readGraph` from `gossip`. */
-  type Room,
   /** @deprecated Use `readGraph` from `gossip`. */
   readText,
+  /** @deprecated Use `gossip generate` to write graphs. */
+  toGeneratedResource as generatedResourceOf,
+  /** @deprecated Use `gossip generate` to write graphs. */
+  toGraphResource as graphResourceOf,
   /** @deprecated Use `readGraph` from `gossip`. */
   type UnlistedGraph,
   /** @deprecated Use `readGraph` from `gossip`. */
@@ -48,9 +48,9 @@ export {
 } from '../../graph/formats/node-link.ts';
 export {
   /** @deprecated Use `readGraph` from `gossip`. */
-  chunksOf,
-  /** @deprecated Use `readGraph` from `gossip`. */
   readChunks,
+  /** @deprecated Use `readGraph` from `gossip`. */
+  readChunksFromBytes as chunksOf,
 } from '../../graph/formats/read-chunks.ts';
 export { readGraphFile } from './read-graph-file.ts';
 
@@ -86,7 +86,7 @@ export function parseGraphResource(
   value: unknown,
   file: string,
   locate: Locate,
-  room?: Room,
+  room?: MemoryBudget,
 ): GraphSource {
   return withDetailsAsWarnings(parseResource(value, file, locate, room));
 }

@@ -15,10 +15,10 @@ export {
   type GraphBuilder,
   /** @deprecated Use `readGraph` from `gossip`. */
   graphFromEdges,
-  /** @deprecated Internal to gossip; there is no replacement. */
-  integerOf,
   /** @deprecated Use `readGraph` from `gossip`. */
   type Label,
+  /** @deprecated Internal to gossip; there is no replacement. */
+  parseIntegerLabel as integerOf,
 } from '../../graph/builder.ts';
 export {
   /** @deprecated Use `gossip measure`. */

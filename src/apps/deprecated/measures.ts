@@ -6,6 +6,11 @@ export {
   /** @deprecated List `communityProbability` in the `measures` of a strategy. */
   communityProbabilities,
 } from '../../graph/measures/community-probability.ts';
+export * from '../../graph/measures/custom/custom-measure.ts';
+export type {
+  /** @deprecated Use `gossip measure`. */
+  KnownMeasures,
+} from '../../graph/measures/custom/known-measures.ts';
 export {
   /** @deprecated Use `gossip measure`. */
   betweenness,
@@ -48,11 +53,6 @@ export {
   /** @deprecated Use `gossip measure`. */
   type Scores,
 } from '../../graph/measures/index.ts';
-export type {
-  /** @deprecated Use `gossip measure`. */
-  KnownMeasures,
-} from '../../graph/measures/own/known-measures.ts';
-export * from '../../graph/measures/own/own-measure.ts';
 export type {
   /** @deprecated Use `OwnMeasure`. */
   Measure,

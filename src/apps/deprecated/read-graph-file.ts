@@ -1,9 +1,9 @@
 import { buffer } from 'node:stream/consumers';
 import { readGraphChunks } from '../../graph/formats/graph-chunks.ts';
-import { chunksOf, readChunks } from '../../graph/formats/read-chunks.ts';
+import { readChunks, readChunksFromBytes } from '../../graph/formats/read-chunks.ts';
 import type { GraphSource } from '../../graph/index.ts';
 
-/** The file name to pass to `chunksOf`. It has no .gz extension, because the bytes are already uncompressed. */
+/** The file name to pass to `readChunksFromBytes`. It has no .gz extension, because the bytes are already uncompressed. */
 const UNPACKED = '';
 
 /**
@@ -22,14 +22,20 @@ export async function readGraphFile(
   // Buffer the chunks for a possible second attempt, since they can be read only once.
   const given = chunks && (await buffer(chunks));
   try {
-    return await readGraphChunks(path, given ? chunksOf(UNPACKED, given) : readChunks(path));
+    return await readGraphChunks(
+      path,
+      given ? readChunksFromBytes(UNPACKED, given) : readChunks(path),
+    );
   } catch (error) {
     try {
       const text = new TextDecoder('utf-8', { fatal: true }).decode(
         given ?? (await buffer(readChunks(path))),
       );
-      const lines = text.split('\n').map((line) => endsOf(line, ending).join('\t'));
-      return await readGraphChunks(path, chunksOf(UNPACKED, Buffer.from(lines.join('\n'))));
+      const lines = text.split('\n').map((line) => parseEndpoints(line, ending).join('\t'));
+      return await readGraphChunks(
+        path,
+        readChunksFromBytes(UNPACKED, Buffer.from(lines.join('\n'))),
+      );
     } catch {
       // Throw the first error, because it refers to the original file instead of the normalized copy.
       throw error;
@@ -38,7 +44,7 @@ export async function readGraphFile(
 }
 
 /** Returns the first two cells of a line, ignoring any comment. Cells may contain spaces only in .csv and .tsv files. */
-function endsOf(line: string, ending: string): string[] {
+function parseEndpoints(line: string, ending: string): string[] {
   const only = { csv: ',', tsv: '\t' }[ending];
   const separator = only === undefined ? /[\t-\r ,]/ : line.includes(only) ? only : /[\t-\r ]/;
   const cells = line

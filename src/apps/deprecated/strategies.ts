@@ -6,7 +6,7 @@ import * as files from '../../simulation/plugins/index.ts';
 
 export {
   /** @deprecated Use `gossip strategies check`. */
-  CHECK_LIMIT,
+  CHECK_TIMEOUT_SECONDS as CHECK_LIMIT,
 } from '../../base/plugins/check.ts';
 export type {
   /** @deprecated Pass the name to `simulate` from `gossip`. */
@@ -20,7 +20,7 @@ export {
 } from '../../model/strategies/conformance.ts';
 export {
   /** @deprecated Internal to gossip; there is no replacement. */
-  createKnowledge,
+  createKnowledgeLookup as createKnowledge,
   /** @deprecated Use `gossip strategies`. */
   type DescribedStrategy,
   /** @deprecated Use `gossip strategies`. */
@@ -30,7 +30,7 @@ export {
   /** @deprecated Pass the name to `simulate` from `gossip`. */
   type AlgorithmName,
   /** @deprecated Use `gossip strategies`. */
-  namesOf,
+  listAlgorithmNames as namesOf,
   /** @deprecated Pass the name to `simulate` from `gossip`. */
   parseAlgorithmName,
 } from '../../model/strategies/name.ts';
@@ -38,17 +38,17 @@ export {
   /** @deprecated Pass the parameters to `simulate` from `gossip`. */
   checkParameters,
   /** @deprecated Pass the parameters to `simulate` from `gossip`. */
+  createParameterSchema as zodOfParameter,
+  /** @deprecated Pass the parameters to `simulate` from `gossip`. */
   executions,
   /** @deprecated Pass the parameters to `simulate` from `gossip`. */
   type Parameterized,
   /** @deprecated Pass the parameters to `simulate` from `gossip`. */
+  parseParameterValue as valueOfText,
+  /** @deprecated Pass the parameters to `simulate` from `gossip`. */
   typedParameters,
   /** @deprecated Pass the parameters to `simulate` from `gossip`. */
   unknownParameter,
-  /** @deprecated Pass the parameters to `simulate` from `gossip`. */
-  valueOfText,
-  /** @deprecated Pass the parameters to `simulate` from `gossip`. */
-  zodOfParameter,
 } from '../../model/strategies/parameters.ts';
 export * from '../../model/strategies/strategy.ts';
 export {
@@ -60,7 +60,7 @@ export {
  * The built-in strategies that were added after the first ten. They are hidden here because they may learn during a
  * run, and would fail on the views that older programs construct.
  */
-const LATER: readonly string[] = Object.keys(STRATEGY.builtin).slice(10);
+const NEWER_STRATEGIES: readonly string[] = Object.keys(STRATEGY.builtin).slice(10);
 
 /** The SHA-256 that a file must have. A number is ignored, because it is the array index that `files.map(load)` passes. */
 type Wanted = string | number | null;
@@ -87,9 +87,10 @@ export function openStrategies(
 ): Strategies & Pick<current.Strategies, 'fileOf'> {
   const { names, fileOf, load } = files.openStrategies(directories);
   return {
-    names: () => names().filter((name) => !LATER.includes(current.parseAlgorithmName(name).base)),
+    names: () =>
+      names().filter((name) => !NEWER_STRATEGIES.includes(current.parseAlgorithmName(name).base)),
     fileOf,
-    load: (name, sha256) => load(name, hashOf(sha256)),
+    load: (name, sha256) => load(name, toExpectedHash(sha256)),
   };
 }
 
@@ -109,7 +110,7 @@ export interface StrategyFile {
  * @deprecated Import the file, and pass its strategy to `simulate` from `gossip`.
  */
 export async function loadStrategyFile(file: string, sha256?: Wanted): Promise<StrategyFile> {
-  const loaded = await loadPluginFile(STRATEGY, file, hashOf(sha256));
+  const loaded = await loadPluginFile(STRATEGY, file, toExpectedHash(sha256));
   return { strategy: loaded.code, sha256: loaded.sha256 };
 }
 
@@ -133,6 +134,6 @@ export function knowledge(measures: readonly current.Measure[]): current.Knowled
   return current.knowledge({ measures });
 }
 
-function hashOf(wanted?: Wanted): string | null | undefined {
+function toExpectedHash(wanted?: Wanted): string | null | undefined {
   return typeof wanted === 'number' ? undefined : wanted;
 }

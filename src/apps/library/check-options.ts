@@ -12,20 +12,20 @@ export const FIELDS = namesWhere(({ isInLibrary }) => isInLibrary !== false).fil
 );
 
 const isSignal = (value: unknown) => typeof Object(value).throwIfAborted === 'function';
-const isByName = (value: unknown) => value === Object(value) && !Array.isArray(value);
-const byName = z.custom(isByName, 'it must be an object').optional();
+const isRecord = (value: unknown) => value === Object(value) && !Array.isArray(value);
+const optionalRecord = z.custom(isRecord, 'it must be an object').optional();
 const others = z.object(
   {
     algorithm: z
       .union([z.string(), z.array(z.string())], 'it must be a name or a list of names')
       .refine((names) => names.length > 0, 'it must name an algorithm')
       .optional(),
-    strategies: byName,
-    protocols: byName,
-    parameters: byName,
+    strategies: optionalRecord,
+    protocols: optionalRecord,
+    parameters: optionalRecord,
     values: z
       .union(
-        [z.string(), byName],
+        [z.string(), optionalRecord],
         'it must be the name of a node attribute, or an object with a number for each node',
       )
       .optional(),
@@ -54,8 +54,8 @@ export function checkOptions(options: object, further: z.ZodRawShape = {}): void
   }
   if (unknown !== undefined) {
     const near = nearest(unknown, known);
-    const right = near === null ? `the options are ${known.join(', ')}` : `did you mean ${near}?`;
-    throw inputError(`${unknown}: there is no such option: ${right}`);
+    const hint = near === null ? `the options are ${known.join(', ')}` : `did you mean ${near}?`;
+    throw inputError(`${unknown}: there is no such option: ${hint}`);
   }
   const { error } = schema.safeParse(options);
   if (error === undefined) return;
@@ -64,7 +64,7 @@ export function checkOptions(options: object, further: z.ZodRawShape = {}): void
 }
 
 /** Throws GossipError `input` if the name is not valid for a simulation or a graph. */
-export function refuseName(name: string): void {
+export function validateName(name: string): void {
   const problem = nameProblem(name);
   if (problem !== null) throw inputError(`name: ${JSON.stringify(name)} ${problem}`);
 }

@@ -1,27 +1,35 @@
 import { z } from 'zod';
 import type { Answer } from '../../analysis/answer/answer.ts';
-import { answerOf } from '../../analysis/compare/answers/comparison.ts';
-import { criteriaOf } from '../../analysis/compare/choice/choice.ts';
+import { createComparisonAnswer } from '../../analysis/compare/answers/comparison.ts';
+import { parseCriteria } from '../../analysis/compare/choice/choice.ts';
 import { compare as compareSamples, withoutFlags } from '../../analysis/compare/comparison.ts';
-import { baselineOf } from '../../analysis/compare/groups.ts';
-import { samplesPlayed } from '../../analysis/compare/samples.ts';
-import { statisticOf } from '../../analysis/compare/statistic.ts';
+import { resolveBaseline } from '../../analysis/compare/groups.ts';
+import { buildCompletedSamples } from '../../analysis/compare/samples.ts';
+import { parseStatistic } from '../../analysis/compare/statistic.ts';
 import { inputError } from '../../base/errors/index.ts';
-import { LISTED, planCombinations } from '../../simulation/plan/combinations.ts';
+import { LISTABLE_SETTINGS, planCombinations } from '../../simulation/plan/combinations.ts';
 import { checkOptions } from './check-options.ts';
 import type { Sweep, TimedOptions } from './options.ts';
 import type { GraphInput } from './read-graph.ts';
 import type { ListedSetting } from './settings.gen.ts';
-import { graphsOf, planRequestOf, playPlanning, splitArguments } from './simulate-with.ts';
+import {
+  createPlanRequest,
+  loadInputGraphs,
+  runPlanning,
+  splitArguments,
+} from './simulate-with.ts';
 import type { Row, Simulation, TimedRow } from './simulation.ts';
 
 /**
  * Options that are not swept. As in `simulate`, an array is a single value here, such as several sources or the rows of
  * a table.
  */
-const SINGLE = ['source', 'nodeTable', 'communities'] as const;
+const UNSWEPT_OPTIONS = ['source', 'nodeTable', 'communities'] as const;
 
-type Listed = Exclude<ListedSetting & keyof TimedOptions, (typeof SINGLE)[number] | 'faults'>;
+type Listed = Exclude<
+  ListedSetting & keyof TimedOptions,
+  (typeof UNSWEPT_OPTIONS)[number] | 'faults'
+>;
 type Lists<Fields> = { readonly [Name in keyof Fields]?: Sweep<NonNullable<Fields[Name]>> };
 
 /**
@@ -93,14 +101,15 @@ export async function compare(
   checkOptions(options, QUESTION);
   // Use only the first value of `nodes` here, where it just names the simulation. Planning validates the full lists.
   const single = { ...options, nodes: [options.nodes].flat()[0] } as TimedOptions;
-  const graphs = await graphsOf(graph, single);
-  const { overrides, ...request } = planRequestOf(graphs, single);
+  const graphs = await loadInputGraphs(graph, single);
+  const { overrides, ...request } = createPlanRequest(graphs, single);
   const { faults = {}, ...given } = { ...overrides.fields, nodes: options.nodes } as Record<
     string,
     unknown
   >;
   const isListed = ([field]: [string, unknown]) =>
-    LISTED.some((listed) => listed === field) && !SINGLE.some((one) => one === field);
+    LISTABLE_SETTINGS.some((listed) => listed === field) &&
+    !UNSWEPT_OPTIONS.some((option) => option === field);
   const fields = Object.entries(given);
   const values = [
     ...fields.filter(isListed),
@@ -129,11 +138,13 @@ export async function compare(
   if (planning.problems.length > 0) throw planning.problems[0].error;
   // Validate the question first, so that a typo is not reported only after all runs.
   withoutFlags(() => {
-    criteriaOf(question, plans);
-    baselineOf(plans, baseline);
-    if (outcome !== undefined) statisticOf(outcome, '--outcome', plans);
+    parseCriteria(question, plans);
+    resolveBaseline(plans, baseline);
+    if (outcome !== undefined) parseStatistic(outcome, '--outcome', plans);
   });
-  const { played, rows, warnings } = await playPlanning(planning, graphs, options);
-  const comparison = withoutFlags(() => compareSamples(played.flatMap(samplesPlayed), question));
-  return { ...answerOf(comparison), rows, warnings };
+  const { played, rows, warnings } = await runPlanning(planning, graphs, options);
+  const comparison = withoutFlags(() =>
+    compareSamples(played.flatMap(buildCompletedSamples), question),
+  );
+  return { ...createComparisonAnswer(comparison), rows, warnings };
 }

@@ -3,7 +3,7 @@ import type { GraphSource } from '../../graph/index.ts';
 import {
   type CompletedGraph,
   listAttributes,
-  withAttributes,
+  withCommunityAttribute,
 } from '../../graph/node-data/attributes.ts';
 import { formatNodeTable } from '../../graph/node-data/node-table.ts';
 import { withValueAttribute, withValueTable } from '../../graph/node-data/values.ts';
@@ -40,7 +40,7 @@ export function withNodeData(
   }
 
   if (typeof communities === 'string' && communities !== 'louvain' && communities !== 'planted') {
-    add('communities', withAttributes(source, communities));
+    add('communities', withCommunityAttribute(source, communities));
     implied.communities = 'planted';
   }
   if (values !== undefined) {
@@ -50,7 +50,7 @@ export function withNodeData(
       'values',
       typeof values === 'string'
         ? withValueAttribute(source, values)
-        : withValueTable(source, tableOf(values)),
+        : withValueTable(source, toValueTable(values)),
     );
     implied.start = start;
   }
@@ -77,7 +77,7 @@ export function nodeTableText(table: SimulateOptions['nodeTable']): string | und
 }
 
 /** Converts a map from node to number into a table. The line numbers of the table are the positions of the entries. */
-function tableOf(values: object) {
+function toValueTable(values: object) {
   const entries: [unknown, unknown][] =
     values instanceof Map ? [...values] : Object.entries(values);
   const columns = ['', 'value'].map((name, at) => [

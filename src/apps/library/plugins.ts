@@ -18,16 +18,16 @@ export function strategiesWith(
     // The cast is safe: loading adds `publish` to a membership protocol.
     Object.entries(options.protocols ?? {}) as [string, LoadedProtocol['protocol']][],
   );
-  const own = Object.entries(options.strategies ?? {}).map(
-    ([name, given]) => [name, strategyOf(name, given)] as const,
+  const custom = Object.entries(options.strategies ?? {}).map(
+    ([name, given]) => [name, toStrategy(name, given)] as const,
   );
   return createStrategies(
-    registryOfValues(STRATEGY, 'strategies', own),
+    registryOfValues(STRATEGY, 'strategies', custom),
     createProtocols(protocols),
   );
 }
 
-function strategyOf(name: string, given: Strategy | Strategy['weigh']): Strategy {
+function toStrategy(name: string, given: Strategy | Strategy['weigh']): Strategy {
   if (typeof given !== 'function') return given;
   return { summary: name, parameters: {}, measures: ['degree'], weigh: given };
 }

@@ -1,7 +1,11 @@
 import { inputError } from '../../base/errors/index.ts';
 import type { Reading } from '../../graph/formats/reading.ts';
 import type { GraphSource } from '../../graph/index.ts';
-import { type Found, readFound, unusedReading } from '../../simulation/plan/read-file.ts';
+import {
+  type FileContents,
+  readInputFile,
+  unusedReading,
+} from '../../simulation/plan/read-file.ts';
 
 /**
  * Parses the content of a file, which must contain exactly one graph. Throws GossipError `input` that names the file
@@ -12,8 +16,8 @@ export async function readContent(
   file: string,
   reading: Reading,
 ): Promise<GraphSource> {
-  const found: Found = { graphs: [], simulations: [], warnings: [] };
-  await readFound(file, chunksOf(file, content), found, reading);
+  const found: FileContents = { graphs: [], simulations: [], warnings: [] };
+  await readInputFile(file, toChunks(file, content), found, reading);
   const [graph, ...others] = found.graphs;
   if (graph === undefined || others.length > 0) {
     throw inputError(`it has ${found.graphs.length} graphs, but must contain exactly one`, {
@@ -29,7 +33,7 @@ export async function readContent(
   };
 }
 
-async function* chunksOf(file: string, content: string | Uint8Array): AsyncGenerator<Uint8Array> {
+async function* toChunks(file: string, content: string | Uint8Array): AsyncGenerator<Uint8Array> {
   if (/\.gz$/i.test(file)) {
     throw inputError('it is compressed: decompress it first, and remove .gz from the name', {
       place: file,

@@ -6,9 +6,9 @@ import {
   type ListedNode,
 } from '../../graph/formats/listed-graph.ts';
 import type { Reading } from '../../graph/formats/reading.ts';
-import { namingFields, parseReading } from '../../graph/formats/reading-spec.ts';
+import { parseReading, withFieldNameHints } from '../../graph/formats/reading-spec.ts';
 import type { GraphSource } from '../../graph/index.ts';
-import { refuseName } from './check-options.ts';
+import { validateName } from './check-options.ts';
 
 /** A graph in any form that `simulate` accepts: the result of `readGraph`, a graphology Graph, or the content of a file. */
 export type GraphInput = GraphSource | GraphologyGraph | string | Uint8Array;
@@ -33,24 +33,24 @@ export async function readGraph(
   if (typeof input === 'string' || input instanceof Uint8Array) {
     // Imported lazily, so that callers who pass a graph object do not load the parsers of all formats.
     const { readContent } = await import('./read-content.ts');
-    return namingFields(() => readContent(input, name ?? 'graph.txt', checked));
+    return withFieldNameHints(() => readContent(input, name ?? 'graph.txt', checked));
   }
-  if (name !== undefined) refuseName(name);
-  const source = await sourceOf(input, checked, name);
+  if (name !== undefined) validateName(name);
+  const source = await toGraphSource(input, checked, name);
   return name === undefined ? source : { ...source, name };
 }
 
-async function sourceOf(
+async function toGraphSource(
   input: GraphSource | GraphologyGraph,
   reading: Reading,
   name = 'graph',
 ): Promise<GraphSource> {
   const isGraphology = isObject(input) && 'forEachEdge' in input;
   const usable = isGraphology ? ['direction', 'weight'] : [];
-  const field = Object.keys(reading).find((one) => !usable.includes(one));
+  const field = Object.keys(reading).find((option) => !usable.includes(option));
   if (field !== undefined)
     throw inputError(`reading: ${field}: it applies only to the content of a file`);
-  if (isGraphology) return namingFields(async () => readGraphology(input, name, reading));
+  if (isGraphology) return withFieldNameHints(async () => readGraphology(input, name, reading));
   // Check `offsets` too, because networkx node-link objects also have a field `graph`.
   if (isObject(input) && 'graph' in input && 'offsets' in Object(input.graph)) return input;
   throw inputError(

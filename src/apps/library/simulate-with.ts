@@ -1,4 +1,4 @@
-import { meanOf } from '../../analysis/compare/statistic.ts';
+import { defaultStatistic } from '../../analysis/compare/statistic.ts';
 import { findObjection } from '../../analysis/compare/support/support.ts';
 import { inputError } from '../../base/errors/index.ts';
 import { sequence } from '../../base/random/index.ts';
@@ -11,22 +11,26 @@ import { communities } from '../../graph/measures/louvain.ts';
 import type { HostConfiguration } from '../../model/index.ts';
 import { settingValues } from '../../model/setting-values.ts';
 import { SWEEPS } from '../../model/settings.ts';
-import { refuseTooLarge } from '../../simulation/estimate/views.ts';
+import { rejectTooLarge } from '../../simulation/estimate/views.ts';
 import type { Measurer } from '../../simulation/index.ts';
-import { nodesName } from '../../simulation/plan/graphs/of-nodes.ts';
-import { readLines } from '../../simulation/plan/graphs/read-lines.ts';
+import { createManifest } from '../../simulation/plan/create-manifest.ts';
+import { nodesName } from '../../simulation/plan/graphs/nodes-graph.ts';
+import { summarizeReadGraphs } from '../../simulation/plan/graphs/read-summary.ts';
 import type { Manifest, Overrides, Planning, SimulationPlan } from '../../simulation/plan/index.ts';
-import { manifestOf } from '../../simulation/plan/manifest-of.ts';
 import { planResources } from '../../simulation/plan/plan-resources.ts';
 import { plainSimulation } from '../../simulation/plan/simulation.ts';
+import {
+  createRunRecord,
+  listRunOutcomes,
+  toConfiguredAlgorithm,
+} from '../../simulation/record/create-record.ts';
 import { describeRuns } from '../../simulation/record/describe-runs.ts';
 import { type CommonOutcomeCells, cutOffText, OUTCOME } from '../../simulation/record/outcomes.ts';
-import { outcomesOf, playedAlgorithm, recordOf } from '../../simulation/record/record-of.ts';
+import { executeRun, executeTimedRun } from '../../simulation/run/executors/execute-run.ts';
 import { definedScores, estimateNotice, measureNodes } from '../../simulation/run/node-measures.ts';
-import { playInTime, playRun } from '../../simulation/run/players/play-run.ts';
 import { createRunSetup } from '../../simulation/run/run-setup.ts';
 import { rowOfRecord } from '../../simulation/storage/run-record.ts';
-import { checkOptions, FIELDS, refuseName } from './check-options.ts';
+import { checkOptions, FIELDS, validateName } from './check-options.ts';
 import { nodeTableText, withNodeData } from './node-data.ts';
 import type { SimulateOptions, TimedOptions } from './options.ts';
 import { strategiesWith } from './plugins.ts';
@@ -63,10 +67,10 @@ export function splitArguments<Options extends object>(
 export async function simulateWith(
   graph: GraphInput | typeof NO_GRAPH,
   options: TimedOptions & Pick<SimulateOptions, 'rounds'>,
-  onSetup: PlaySettings['onSetup'],
+  onSetup: RunPlanSettings['onSetup'],
 ): Promise<Simulation | SimulationWithRounds> {
   checkOptions(options);
-  return simulateOn(await graphsOf(graph, options), options, onSetup);
+  return simulateOn(await loadInputGraphs(graph, options), options, onSetup);
 }
 
 /**
@@ -77,7 +81,7 @@ export async function simulateWith(
  */
 export async function simulateNodes(
   options: TimedOptions & { readonly nodes: number },
-  onSetup: PlaySettings['onSetup'],
+  onSetup: RunPlanSettings['onSetup'],
   onRows?: (rows: readonly Row[]) => void,
 ): Promise<Simulation> {
   checkOptions(options);
@@ -87,44 +91,38 @@ export async function simulateNodes(
 async function simulateOn(
   given: Graphs,
   options: TimedOptions & Pick<SimulateOptions, 'rounds'>,
-  onSetup: PlaySettings['onSetup'],
+  onSetup: RunPlanSettings['onSetup'],
   onRows?: (rows: readonly Row[]) => void,
 ): Promise<Simulation | SimulationWithRounds> {
-  const planning = await planResources(planRequestOf(given, options));
-  const { played: _, ...simulation } = await playPlanning(
-    planning,
-    given,
-    options,
-    onSetup,
-    onRows,
-  );
+  const planning = await planResources(createPlanRequest(given, options));
+  const { played: _, ...simulation } = await runPlanning(planning, given, options, onSetup, onRows);
   return simulation;
 }
 
 /** The graph that was given, if any, with notices about it and the options that its data implies. */
-export type Graphs = Awaited<ReturnType<typeof graphsOf>>;
+export type Graphs = Awaited<ReturnType<typeof loadInputGraphs>>;
 
 /** Converts the options to a planning request. */
-export function planRequestOf({ graphs, implied }: Graphs, options: TimedOptions) {
+export function createPlanRequest({ graphs, implied }: Graphs, options: TimedOptions) {
   const {
     name = graphs[0]?.name ??
       (options.nodes === undefined ? 'node-table' : nodesName(options.nodes)),
     algorithm = 'default',
   } = options;
-  if (graphs.length > 0 || options.name !== undefined) refuseName(name);
+  if (graphs.length > 0 || options.name !== undefined) validateName(name);
   return {
     resources: { graphs, simulations: [plainSimulation(name, 'simulate')] },
     strategies: strategiesWith(options),
-    overrides: overridesOf({ ...options, ...implied }, [algorithm].flat()),
+    overrides: toOverrides({ ...options, ...implied }, [algorithm].flat()),
   };
 }
 
 /** Runs the planned simulations. In the result, `played` contains the rows of each plan. */
-export async function playPlanning(
+export async function runPlanning(
   planning: Planning,
   { graphs, notices }: Graphs,
   options: Pick<SimulateOptions, 'rounds' | 'sample' | 'signal'>,
-  onSetup: PlaySettings['onSetup'] = () => {},
+  onSetup: RunPlanSettings['onSetup'] = () => {},
   onRows?: (rows: readonly Row[]) => void,
 ) {
   if (planning.problems.length > 0) throw planning.problems[0].error;
@@ -133,9 +131,9 @@ export async function playPlanning(
   if (keepRounds && plans[0].timedKind !== undefined) {
     throw inputError('rounds: a timed simulation has no rounds: remove this option');
   }
-  refuseTooLarge(plans);
-  const ofPlans = plans.flatMap((plan) => plan.warnings);
-  const warnings = new Set([...notices, ...planning.warnings, ...ofPlans]);
+  rejectTooLarge(plans);
+  const planWarnings = plans.flatMap((plan) => plan.warnings);
+  const warnings = new Set([...notices, ...planning.warnings, ...planWarnings]);
   const rows: Row[] = [];
   const rounds: (readonly Float64Array[])[] = [];
   const notice = (text: string) => void warnings.add(text);
@@ -145,10 +143,10 @@ export async function playPlanning(
     rounds.push(values);
     onRows?.(rows);
   }
-  const played = [];
+  const completed = [];
   for (const plan of plans) {
     const first = rows.length;
-    const manifest = await play(plan, {
+    const manifest = await runPlan(plan, {
       sample,
       signal,
       keepRounds,
@@ -157,16 +155,16 @@ export async function playPlanning(
       onSetup,
       onRun,
     });
-    played.push({ plan, manifest, rows: rows.slice(first) });
-    if (plan.timedKind !== undefined) warnOfObjections(plan, rows.slice(first), notice);
+    completed.push({ plan, manifest, rows: rows.slice(first) });
+    if (plan.timedKind !== undefined) warnAboutProblems(plan, rows.slice(first), notice);
   }
   const cutOff = rows.filter((row) => row.cut_off).length;
   if (cutOff > 0) notice(`${cutOffText(cutOff, rows.length)}; their rows have cut_off above 0`);
   const simulation = {
     rows,
-    read: readLines(graphs, plans).join(''),
+    read: summarizeReadGraphs(graphs, plans).join(''),
     warnings: [...warnings],
-    played,
+    played: completed,
   };
   if (!keepRounds) return simulation;
   const { graph } = plans[0].graphs[0].source;
@@ -175,7 +173,7 @@ export async function playPlanning(
 }
 
 /** Reads the given graph, if there is one, and adds the node data that the options specify. */
-export async function graphsOf(graph: GraphInput | typeof NO_GRAPH, options: TimedOptions) {
+export async function loadInputGraphs(graph: GraphInput | typeof NO_GRAPH, options: TimedOptions) {
   if (graph !== NO_GRAPH) {
     const { source, notices, implied } = withNodeData(await readGraph(graph), options);
     return { graphs: [source], notices: [...source.warnings, ...notices], implied };
@@ -191,7 +189,7 @@ export async function graphsOf(graph: GraphInput | typeof NO_GRAPH, options: Tim
   return { graphs: [], notices: [], implied: {} };
 }
 
-function overridesOf(options: TimedOptions, algorithms: readonly string[]): Overrides {
+function toOverrides(options: TimedOptions, algorithms: readonly string[]): Overrides {
   const given: Readonly<Record<string, unknown>> = {
     ...options,
     nodeTable: nodeTableText(options.nodeTable),
@@ -209,7 +207,7 @@ function overridesOf(options: TimedOptions, algorithms: readonly string[]): Over
 }
 
 /** The settings for running a plan. */
-interface PlaySettings extends Pick<SimulateOptions, 'sample' | 'signal'> {
+interface RunPlanSettings extends Pick<SimulateOptions, 'sample' | 'signal'> {
   readonly measurer: Measurer;
   /** Called with each warning. */
   readonly notice: (text: string) => void;
@@ -224,7 +222,7 @@ interface PlaySettings extends Pick<SimulateOptions, 'sample' | 'signal'> {
 }
 
 /** Warns about executions whose runs missed a fault or were cut short, as `gossip run` does. */
-function warnOfObjections(
+function warnAboutProblems(
   plan: SimulationPlan,
   rows: readonly Row[],
   notice: (text: string) => void,
@@ -233,23 +231,23 @@ function warnOfObjections(
   const conditions = { nodes: plan.graphs[0].source.graph.nodeCount };
   for (const runs of Map.groupBy(rows, ({ execution }) => execution).values()) {
     const experiment = { settings, conditions, timedKind: plan.timedKind, runs };
-    const objection = findObjection([experiment], meanOf(OUTCOME.bytes_per_item));
-    if (objection !== null) notice(`${plan.name}: ${objection.problem}`);
+    const finding = findObjection([experiment], defaultStatistic(OUTCOME.bytes_per_item));
+    if (finding !== null) notice(`${plan.name}: ${finding.problem}`);
   }
 }
 
 /** Executes all runs of a single-graph plan on the current thread. Returns the plan's manifest. */
-async function play(plan: SimulationPlan, settings: PlaySettings): Promise<Manifest> {
+async function runPlan(plan: SimulationPlan, settings: RunPlanSettings): Promise<Manifest> {
   const { sample = null, signal, onRun, keepRounds } = settings;
   const { algorithm, protocol, aggregate, seed } = plan;
   const isMeasured = algorithm.strategy.measures.includes('betweenness');
   const measured = { communities: null, betweennessSample: isMeasured ? sample : null };
-  const manifest = manifestOf(plan, [measured], 'none', '');
+  const manifest = createManifest(plan, [measured], 'none', '');
   const { cellsOf } = describeRuns(manifest);
   const origin = {
     aggregate,
     seed,
-    outcomes: outcomesOf(plan),
+    outcomes: listRunOutcomes(plan),
     isBroadcast: plan.timedKind?.isBroadcast,
     rules: plan.rules,
   };
@@ -261,7 +259,7 @@ async function play(plan: SimulationPlan, settings: PlaySettings): Promise<Manif
     settings.onSetup(setup.host, setup.run.maxRounds);
     const execution = index + 1;
     const place = { simulation: plan.name, graph, execution };
-    const played = playedAlgorithm(algorithm.name, parameters);
+    const configuredAlgorithm = toConfiguredAlgorithm(algorithm.name, parameters);
     // The id of a simulation includes the hashes of its custom code files. Code that is passed as a value has no file,
     // so the id is null.
     const described = {
@@ -274,9 +272,13 @@ async function play(plan: SimulationPlan, settings: PlaySettings): Promise<Manif
       const rounds: Float64Array[] = [];
       const keep = (_round: number, values: Float64Array) => void rounds.push(values.slice());
       const outcome = await (setup.host.time === undefined
-        ? playRun(host, setup.run, run, signal, keepRounds ? keep : undefined)
-        : playInTime(setup.host, run, { signal }));
-      const record = recordOf({ ...origin, place, played }, run, outcome);
+        ? executeRun(host, setup.run, run, signal, keepRounds ? keep : undefined)
+        : executeTimedRun(setup.host, run, { signal }));
+      const record = createRunRecord(
+        { ...origin, place, played: configuredAlgorithm },
+        run,
+        outcome,
+      );
       onRun({ ...rowOfRecord(record), ...described } as Row satisfies CommonOutcomeCells, rounds);
     }
   }

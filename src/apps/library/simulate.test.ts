@@ -7,10 +7,10 @@ import { parse } from 'yaml';
 import { loadPluginFile } from '../../base/plugins/index.ts';
 import { parseGraphResource } from '../../graph/formats/index.ts';
 import { PROTOCOL } from '../../model/protocols/protocols.ts';
-import { createMeasurer, playRows } from '../../simulation/index.ts';
+import { createMeasurer, simulateRows } from '../../simulation/index.ts';
 import { plainSimulation, planResources } from '../../simulation/plan/index.ts';
 import { openStrategies } from '../../simulation/plugins/index.ts';
-import { storedCsvOf } from '../../simulation/record/rows.ts';
+import { formatStoredCsv } from '../../simulation/record/rows.ts';
 import { runsCsv } from '../../simulation/storage/index.ts';
 import { filesBelow, gossip, inFolder } from '../cli/command.fixture.ts';
 import { GossipError, type Row, readGraph, type SimulateOptions, simulate } from './index.ts';
@@ -46,10 +46,10 @@ test('rows are those that gossip run writes, for every built-in algorithm', asyn
   });
   const measurer = createMeasurer({ jobs: 1, exact: true, sample: null, notice });
   const plans = planned.map(({ plan }) => plan);
-  const expected = await playRows(plans, { first: 1, end: 3 }, { measurer, jobs: 1, notice });
+  const expected = await simulateRows(plans, { first: 1, end: 3 }, { measurer, jobs: 1, notice });
   const graph = await readGraph(Buffer.from(text), 'karate.yaml');
   const { rows } = await simulate(graph, { ...fields, algorithm });
-  const tables = expected.map(({ manifest, rows }) => storedCsvOf(manifest, rows));
+  const tables = expected.map(({ manifest, rows }) => formatStoredCsv(manifest, rows));
   const left = [...rows] as Parameters<typeof runsCsv>[0][];
   for (const [index, csv] of tables.entries()) {
     const columns = csv.split('\n', 1)[0].split(',');

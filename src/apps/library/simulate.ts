@@ -12,7 +12,7 @@ type Arguments<Options> =
  * Options that make a simulation timed. A built-in protocol name counts only without `protocols`, because a custom
  * exchange protocol may reuse the name.
  */
-type InTime =
+type TimedTrigger =
   | { readonly latency: string }
   | { readonly period: string }
   | { readonly regions: object }
@@ -33,7 +33,9 @@ type InTime =
 export function simulate(
   ...given: Arguments<SimulateOptions & { readonly rounds: true }>
 ): Promise<SimulationWithRounds>;
-export function simulate(...given: Arguments<TimedOptions & InTime>): Promise<TimedSimulation>;
+export function simulate(
+  ...given: Arguments<TimedOptions & TimedTrigger>
+): Promise<TimedSimulation>;
 export function simulate(...given: Arguments<SimulateOptions>): Promise<Simulation>;
 /** The overload for options with a custom timed protocol, which match none of the overloads above. */
 export function simulate(...given: Arguments<TimedOptions>): Promise<TimedSimulation>;

@@ -59,7 +59,7 @@ export function inputError(words: string, options?: GossipErrorOptions): GossipE
 }
 
 /** Maximum number of errors to report for one input. */
-export const MOST_ERRORS = 20;
+export const MAX_ERRORS = 20;
 
 /** Returns a copy of an error with `others` replaced. */
 function withOthers(error: GossipError, others: readonly GossipError[]): GossipError {
@@ -92,7 +92,7 @@ export async function collectErrors<T>(
  * deduplicated.
  */
 export function joinErrors(errors: readonly GossipError[]): GossipError {
-  const [first, ...others] = new Map(errors.map((one) => [one.message, one])).values();
+  const [first, ...others] = new Map(errors.map((error) => [error.message, error])).values();
   return withOthers(first, others);
 }
 

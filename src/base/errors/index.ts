@@ -4,18 +4,18 @@ export {
   GossipError,
   inputError,
   joinErrors,
-  MOST_ERRORS,
+  MAX_ERRORS,
   type Place,
   placeText,
 } from './errors.ts';
 export { nearest } from './nearest.ts';
 export {
   excerpt,
-  flagOf,
   quoted,
   shellPath,
   shellWord,
+  splitCamelCase,
+  toFlag,
   visible,
   visibleLine,
-  wordsOf,
 } from './quote.ts';

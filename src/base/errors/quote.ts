@@ -60,11 +60,11 @@ export function shellPath(path: string): string {
 }
 
 /** Splits a camelCase name into lowercase words, joined by `separator`: "fan-out" for fanOut. */
-export function wordsOf(name: string, separator: string): string {
+export function splitCamelCase(name: string, separator: string): string {
   return name.replace(/[A-Z]/g, (letter) => separator + letter.toLowerCase());
 }
 
 /** Returns the command-line flag for a field: "--fan-out" for fanOut. */
-export function flagOf(field: string): string {
-  return `--${wordsOf(field, '-')}`;
+export function toFlag(field: string): string {
+  return `--${splitCamelCase(field, '-')}`;
 }

@@ -1,20 +1,20 @@
 import { clearInterval, setInterval } from 'node:timers';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
 import { GossipError, inputError } from '../errors/index.ts';
-import { ownModule } from '../runtime/own-files.ts';
+import { resolveProgramModule } from '../runtime/program-files.ts';
 import { loadPluginFile } from './files.ts';
 import type { PluginKind } from './registry.ts';
 
 /** How long custom code may compute or wait without progress in a check, in seconds. */
-export const CHECK_LIMIT = 10;
+export const CHECK_TIMEOUT_SECONDS = 10;
 /** Maximum time for the thread to exit after the check, in seconds. */
-const END_LIMIT = 3;
+const EXIT_TIMEOUT_SECONDS = 3;
 /** Interval of the watchdog and of the thread's heartbeat, in milliseconds. */
 const TICK_MS = 100;
 /** A tick counts at least this many milliseconds, so that code that blocks without using the CPU is stopped too. */
 const MIN_TICK_MS = 5;
 /** Memory limit for the objects of custom code, in megabytes. */
-const MOST_MEGABYTES = 256;
+const MAX_MEGABYTES = 256;
 
 /** Describes the check for one kind of plugin. */
 export interface PluginCheck {
@@ -22,9 +22,9 @@ export interface PluginCheck {
   readonly noun: string;
   /** The names of the functions that the check calls, for use in messages, such as "weigh". */
   readonly functions: string;
-  /** The module that runs in the worker thread and calls `answerCheck`, as a path for `ownModule`. */
+  /** The module that runs in the worker thread and calls `answerCheck`, as a path for `resolveProgramModule`. */
   readonly module: string;
-  /** The time limit in seconds. Defaults to `CHECK_LIMIT`. */
+  /** The time limit in seconds. Defaults to `CHECK_TIMEOUT_SECONDS`. */
   readonly limit?: number;
 }
 
@@ -37,35 +37,35 @@ export interface PluginCheck {
  */
 export async function checkPluginFile<Finding>(
   file: string,
-  { noun, functions, module, limit = CHECK_LIMIT }: PluginCheck,
+  { noun, functions, module, limit = CHECK_TIMEOUT_SECONDS }: PluginCheck,
 ): Promise<readonly Finding[]> {
-  const thread = new Worker(ownModule(module), {
+  const thread = new Worker(resolveProgramModule(module), {
     workerData: { noun, file },
-    resourceLimits: { maxOldGenerationSizeMb: MOST_MEGABYTES },
+    resourceLimits: { maxOldGenerationSizeMb: MAX_MEGABYTES },
   });
   let step: Step = 'load';
   let findings: readonly Finding[] | null = null;
   const ended = Promise.withResolvers<void>();
-  const refuse = (problem: string) => ended.reject(inputError(problem));
+  const fail = (problem: string) => ended.reject(inputError(problem));
   let watchdog: Watchdog | undefined;
   const watch = (seconds: number, problem: string) => {
     watchdog?.stop();
-    watchdog = startWatchdog(seconds, () => refuse(`${file} ${problem}`));
+    watchdog = startWatchdog(seconds, () => fail(`${file} ${problem}`));
   };
   thread.on('message', (message: CheckMessage<Finding>) => {
     if (message === 'heartbeat') watchdog?.heartbeat();
-    else if ('refused' in message) refuse(message.refused);
+    else if ('refused' in message) fail(message.refused);
     else if ('step' in message) {
       step = message.step;
-      watch(limit, tooLong(step, functions, limit));
+      watch(limit, describeTimeout(step, functions, limit));
     } else {
       findings = message.findings;
-      watch(END_LIMIT, GOES_ON);
+      watch(EXIT_TIMEOUT_SECONDS, KEEPS_RUNNING_MESSAGE);
     }
   });
-  thread.on('error', (error) => refuse(`${file} ${failure(error, noun, functions)}`));
+  thread.on('error', (error) => fail(`${file} ${describeFailure(error, noun, functions)}`));
   thread.on('exit', () =>
-    findings === null ? refuse(`${file} ${endOf(step, functions)}`) : ended.resolve(),
+    findings === null ? fail(`${file} ${describeEarlyExit(step, functions)}`) : ended.resolve(),
   );
   try {
     await ended.promise;
@@ -112,28 +112,28 @@ function startWatchdog(seconds: number, onTimeout: () => void): Watchdog {
   };
 }
 
-const GOES_ON =
+const KEEPS_RUNNING_MESSAGE =
   'keeps the process alive after the check: remove timers, servers and other background work';
 
 /** Explains why a thread exited before its check finished. */
-function endOf(step: Step, functions: string): string {
+function describeEarlyExit(step: Step, functions: string): string {
   if (step === 'load') return 'exits the process while it loads: remove process.exit';
   return step === 'idle'
     ? 'never finishes loading: remove the top-level await that does not settle'
     : // Deno reports process.exit and running out of memory in the same way.
-      `exits the process in ${functions}: remove process.exit, or use less than ${MOST_MEGABYTES} MB of memory`;
+      `exits the process in ${functions}: remove process.exit, or use less than ${MAX_MEGABYTES} MB of memory`;
 }
 
 /** Explains why a check takes too long. */
-function tooLong(step: Step, functions: string, seconds: number): string {
+function describeTimeout(step: Step, functions: string, seconds: number): string {
   return step === 'check'
     ? `is still running ${functions} after ${seconds} s: look for an endless loop`
     : `has not finished loading after ${seconds} s: look for an endless loop or an await that does not settle`;
 }
 
-function failure(error: unknown, noun: string, functions: string): string {
+function describeFailure(error: unknown, noun: string, functions: string): string {
   return (error as NodeJS.ErrnoException).code === 'ERR_WORKER_OUT_OF_MEMORY'
-    ? `needs more than ${MOST_MEGABYTES} MB of memory: reduce what the ${noun} stores`
+    ? `needs more than ${MAX_MEGABYTES} MB of memory: reduce what the ${noun} stores`
     : `throws outside of ${functions}: ${(error as Error)?.message ?? error}`;
 }
 
@@ -162,19 +162,19 @@ export async function answerCheck<Code, Finding>(
   ) => readonly Finding[] | Promise<readonly Finding[]>,
 ): Promise<void> {
   if (workerData.noun !== kind.noun) return;
-  const say = (message: CheckMessage<Finding>) => parentPort!.postMessage(message);
-  const idle = () => say({ step: 'idle' });
+  const post = (message: CheckMessage<Finding>) => parentPort!.postMessage(message);
+  const idle = () => post({ step: 'idle' });
   process.once('beforeExit', idle);
-  say({ step: 'load' });
-  setInterval(() => say('heartbeat'), TICK_MS).unref();
+  post({ step: 'load' });
+  setInterval(() => post('heartbeat'), TICK_MS).unref();
   try {
     const { code } = await loadPluginFile(kind, workerData.file);
     process.off('beforeExit', idle);
-    const onProgress = () => say({ step: 'check' });
+    const onProgress = () => post({ step: 'check' });
     onProgress();
-    say({ findings: await check(code, workerData.file, onProgress) });
+    post({ findings: await check(code, workerData.file, onProgress) });
   } catch (error) {
     if (!(error instanceof GossipError)) throw error;
-    say({ refused: error.message });
+    post({ refused: error.message });
   }
 }

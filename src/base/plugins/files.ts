@@ -26,7 +26,7 @@ export function openRegistry<Code>(
 ): Registry<Plugin<Code>> {
   const custom = new Map<string, PluginSource<Code>>();
   for (const [name, file] of findPluginFiles(kind, directories)) {
-    custom.set(name, { file, load: (wanted) => loadPluginFile(kind, file, wanted) });
+    custom.set(name, { file, load: (expected) => loadPluginFile(kind, file, expected) });
   }
   return createRegistry(kind, custom, fileOfBuiltin);
 }
@@ -44,7 +44,7 @@ export function findPluginFiles(
 ): Map<string, string> {
   const files = new Map<string, string>();
   for (const directory of new Set(directories.map((path) => resolve(path)))) {
-    for (const entry of entriesOf(directory, noun)) {
+    for (const entry of listDirectory(directory, noun)) {
       const { name: base, ext } = parse(entry);
       const file = join(directory, entry);
       if (!['.ts', '.js', '.mjs'].includes(ext) || !isFile(file)) continue;
@@ -64,7 +64,7 @@ export function findPluginFiles(
   return new Map([...files].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-function entriesOf(directory: string, noun: string): string[] {
+function listDirectory(directory: string, noun: string): string[] {
   try {
     return readdirSync(directory).sort();
   } catch (cause) {
@@ -87,7 +87,7 @@ function isFile(file: string): boolean {
 /**
  * Loads and executes a plugin file (.ts, .js or .mjs). Its default export is returned unchanged.
  *
- * @param wanted the required version of the code; any other version is not executed. By default, any version is
+ * @param expected the required version of the code; any other version is not executed. By default, any version is
  * accepted
  * @throws GossipError `input` if the code has a different version, cannot be read or executed, or has an invalid
  * default export, in which case the message names the first invalid field
@@ -95,7 +95,7 @@ function isFile(file: string): boolean {
 export async function loadPluginFile<Code>(
   { noun, shape }: PluginKind<Code, unknown>,
   file: string,
-  wanted?: ExpectedCode,
+  expected?: ExpectedCode,
 ): Promise<Plugin<Code> & { readonly sha256: string }> {
   const sources = await readSources(file);
   const imports = [...sources.imports].map(([path, { sha256 }]) => [path, sha256] as const);
@@ -103,7 +103,7 @@ export async function loadPluginFile<Code>(
     sha256: sources.entry.sha256,
     ...(imports.length > 0 && { imports: Object.fromEntries(imports) }),
   };
-  const mismatch = wanted === undefined ? null : findMismatch(hashes, wanted, noun);
+  const mismatch = expected === undefined ? null : findMismatch(hashes, expected, noun);
   if (mismatch !== null) throw inputError(`${file} was not run: ${mismatch}`);
   const run = () => importCode(sources, fingerprint(hashes)!);
   const module = await withDefaultSignals(run).catch((cause) => {
@@ -121,7 +121,7 @@ export async function loadPluginFile<Code>(
   const fields = Object.keys(Object(module.default));
   const similar = issue.path.length === 1 && !fields.includes(place) && nearest(place, fields);
   const hint = similar ? `; should ${similar} be called ${place}?` : '';
-  throw inputError(`${file}: ${place} is invalid: ${messageOf(issue)}${hint}`);
+  throw inputError(`${file}: ${place} is invalid: ${getIssueMessage(issue)}${hint}`);
 }
 
 /**
@@ -140,7 +140,7 @@ export function describeThrown(thrown: unknown): string {
  * Returns this project's message for a zod issue. For an invalid key, zod nests that message in a sub-issue. For
  * unknown fields, zod's default message is replaced.
  */
-function messageOf(issue: z.core.$ZodIssue): string {
+function getIssueMessage(issue: z.core.$ZodIssue): string {
   if (issue.code === 'invalid_key') return issue.issues[0].message;
   if (issue.code === 'unrecognized_keys') return `it must not have ${issue.keys.join(', ')}`;
   return issue.message;

@@ -54,8 +54,8 @@ export interface CodeOrigin {
 /** Custom code that may not have been loaded yet. */
 export interface PluginSource<Code> {
   readonly file: string;
-  /** Loads the code. See `Registry.load` for `wanted`. */
-  load(wanted?: ExpectedCode): Promise<Plugin<Code>>;
+  /** Loads the code. See `Registry.load` for `expected`. */
+  load(expected?: ExpectedCode): Promise<Plugin<Code>>;
 }
 
 /** The plugins of one kind, looked up by name. */
@@ -74,11 +74,11 @@ export interface Registry<Loaded> {
    * Loads the named plugin. Only files that existed when the registry was opened can be loaded, so a name is never
    * interpreted as a path.
    *
-   * @param wanted the expected version; any other version is not executed. If omitted, any version is accepted
+   * @param expected the expected version; any other version is not executed. If omitted, any version is accepted
    * @throws GossipError `input` if the name does not exist, or its file has a different hash or an invalid default
    * export
    */
-  load(name: string, wanted?: ExpectedCode): Promise<Loaded>;
+  load(name: string, expected?: ExpectedCode): Promise<Loaded>;
 }
 
 /**
@@ -104,11 +104,11 @@ export function createRegistry<Code>(
     names: () => [...names],
     isCustom: (name) => custom.has(name),
     fileOf,
-    async load(name, wanted) {
+    async load(name, expected) {
       const file = fileOf(name);
       const source = custom.get(name);
-      if (source !== undefined) return source.load(wanted);
-      const sha256 = typeof wanted === 'string' ? wanted : wanted?.sha256;
+      if (source !== undefined) return source.load(expected);
+      const sha256 = typeof expected === 'string' ? expected : expected?.sha256;
       if (typeof sha256 === 'string') {
         throw inputError(
           `${name} is a built-in ${noun}, but a file with SHA-256 ${sha256} is expected`,

@@ -12,7 +12,7 @@ const HIGH = new Uint8Array(Uint32Array.of(1).buffer)[0];
 /** ln 2 in two parts. The first ends in 20 zero bits, so its products with exponents are exact. */
 const LN2_HIGH = 0.6931471803691238;
 const LN2_LOW = 1.9082149292705877e-10;
-const MOST_TERMS = 14;
+const MAX_TERMS = 14;
 
 /** Computes the natural logarithm, with a relative error of about 1e-15; -Infinity for 0, NaN for negative numbers. */
 export function log(x: number): number {
@@ -41,7 +41,7 @@ export function exp(x: number): number {
   const exponent = Math.round(x / Math.LN2);
   const rest = x - exponent * LN2_HIGH - exponent * LN2_LOW;
   let sum = 1;
-  for (let term = MOST_TERMS; term >= 1; term--) sum = 1 + (rest / term) * sum;
+  for (let term = MAX_TERMS; term >= 1; term--) sum = 1 + (rest / term) * sum;
   // Multiply in two steps, because 2^exponent itself may be out of range.
   const half = exponent >> 1;
   return sum * powerOfTwo(half) * powerOfTwo(exponent - half);

@@ -1,9 +1,9 @@
 export { exp, gamma, log, pow } from './elementary.ts';
 export {
   deriveKey,
+  deriveStreamKey,
   integer,
   type Key,
-  keyOf,
   mix,
   Purpose,
   pairWord,

@@ -70,7 +70,7 @@ export function seedWords(seed: number): [low: number, high: number] {
  *
  * @param words additional 32-bit words that identify the stream, such as the repetition
  */
-export function keyOf(
+export function deriveStreamKey(
   { seed, graphWords }: { readonly seed: number; readonly graphWords: readonly number[] },
   purpose: number,
   ...words: number[]
@@ -90,9 +90,9 @@ export function word(k0: number, k1: number, counter: number, attempt: number): 
  * the result is signed and the code is branchless. About half of all unsigned results would be allocated on the heap,
  * and a branch would be mispredicted about half the time.
  */
-export function pairWord(k0: number, k1: number, one: number, other: number): number {
-  const swap = (one ^ other) & ((other - one) >> 31);
-  const first = mix(one ^ swap ^ k0);
+export function pairWord(k0: number, k1: number, value: number, other: number): number {
+  const swap = (value ^ other) & ((other - value) >> 31);
+  const first = mix(value ^ swap ^ k0);
   return (mix(first + k1 + Math.imul(other ^ swap, 0x9e3779b9)) + first) | 0;
 }
 

@@ -21,24 +21,24 @@ export function createCache<T extends NonNullable<unknown>>(options: CacheOption
   const { most, weigh, age } = options;
   const made = new LRUCache<string, T>({
     maxSize: most,
-    sizeCalculation: (thing) => Math.max(1, weigh(thing)),
+    sizeCalculation: (value) => Math.max(1, weigh(value)),
     ttl: age,
   });
   // Track pending values separately, because LRUCache.fetch could evict a value that is still being created, and then
   // create it twice.
-  const making = new Map<string, Promise<T>>();
+  const pending = new Map<string, Promise<T>>();
   return {
     async get(key, make) {
-      const known = made.get(key) ?? making.get(key);
-      if (known !== undefined) return known;
+      const cached = made.get(key) ?? pending.get(key);
+      if (cached !== undefined) return cached;
       const promise = make();
-      making.set(key, promise);
+      pending.set(key, promise);
       try {
-        const thing = await promise;
-        made.set(key, thing);
-        return thing;
+        const value = await promise;
+        made.set(key, value);
+        return value;
       } finally {
-        making.delete(key);
+        pending.delete(key);
       }
     },
   };

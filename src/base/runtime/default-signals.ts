@@ -1,6 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 
-const NAMES = ['SIGINT', 'SIGTERM'] as const;
+const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
 
 /**
  * Runs work that may block this thread for a long time or forever, such as custom code. Signal listeners cannot run
@@ -10,7 +10,7 @@ const NAMES = ['SIGINT', 'SIGTERM'] as const;
 export async function withDefaultSignals<T>(work: () => T | Promise<T>): Promise<T> {
   // Let the listeners handle any signals that arrived before this call.
   await setImmediate();
-  const listeners = NAMES.flatMap((name) =>
+  const listeners = SIGNALS.flatMap((name) =>
     process.listeners(name).map((listener) => ({ name, listener })),
   );
   for (const { name, listener } of listeners) process.off(name, listener);

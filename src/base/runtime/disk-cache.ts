@@ -28,7 +28,7 @@ export interface DiskCache {
 }
 
 /** The file extension of cache entries. Other files in the folder are ignored. */
-const ENDING = '.kept';
+const EXTENSION = '.kept';
 
 /** The length of the SHA-256 checksum that precedes each value. */
 const HASH_BYTES = 32;
@@ -36,19 +36,20 @@ const HASH_BYTES = 32;
 /**
  * Creates a cache in `folder`.
  *
- * @param most the maximum total size of the files, in bytes. The least recently used files are evicted
+ * @param maxBytes the maximum total size of the files, in bytes. The least recently used files are evicted
  */
-export function createDiskCache(folder: string, most: number): DiskCache {
-  const fileOf = (key: string) => join(folder, sha256(Buffer.from(key)).toString('hex') + ENDING);
+export function createDiskCache(folder: string, maxBytes: number): DiskCache {
+  const getEntryPath = (key: string) =>
+    join(folder, sha256(Buffer.from(key)).toString('hex') + EXTENSION);
 
   function makeRoom(size: number): void {
     const files = readdirSync(folder)
-      .filter((name) => name.endsWith(ENDING))
+      .filter((name) => name.endsWith(EXTENSION))
       .map((name) => join(folder, name))
       // Another process may have removed the file in the meantime.
       .map((path) => ({ path, found: statSync(path, { throwIfNoEntry: false }) }))
       .sort((a, b) => (b.found?.mtimeMs ?? 0) - (a.found?.mtimeMs ?? 0));
-    let room = most - size;
+    let room = maxBytes - size;
     for (const { path, found } of files) {
       room -= found?.size ?? 0;
       if (room < 0) rmSync(path, { force: true });
@@ -57,7 +58,7 @@ export function createDiskCache(folder: string, most: number): DiskCache {
 
   return {
     read(key) {
-      const file = fileOf(key);
+      const file = getEntryPath(key);
       const value = attempt(() => unpack(readFileSync(file)));
       const now = new Date();
       if (value !== undefined) attempt(() => utimesSync(file, now, now));
@@ -65,13 +66,13 @@ export function createDiskCache(folder: string, most: number): DiskCache {
     },
     write(key, value) {
       const bytes = pack(value);
-      if (bytes.length > most) return;
-      const temporary = join(folder, randomUUID() + ENDING);
+      if (bytes.length > maxBytes) return;
+      const temporary = join(folder, randomUUID() + EXTENSION);
       attempt(() => {
         mkdirSync(folder, { recursive: true });
         makeRoom(bytes.length);
         writeFileSync(temporary, bytes);
-        renameSync(temporary, fileOf(key));
+        renameSync(temporary, getEntryPath(key));
       });
       attempt(() => rmSync(temporary, { force: true }));
     },

@@ -18,13 +18,13 @@ export interface Kernel<Functions> {
   place<Arrays extends Record<string, ArrayBufferView>>(arrays: Arrays): Arrays | null;
 }
 
-const PAGE = 2 ** 16;
+const PAGE_BYTES = 2 ** 16;
 /** The maximum size of the memory in pages, chosen so that the end address of every area fits in 32 bits. */
-const MOST_PAGES = 2 ** 16 - 1;
+const MAX_PAGES = 2 ** 16 - 1;
 /** Areas are aligned to cache lines, so that a small record never straddles two lines. */
-const LINE = 64;
+const CACHE_LINE_BYTES = 64;
 /** The modules are compiled on the assumption that no area begins below this address. */
-const UNUSED = 1024;
+const RESERVED_BYTES = 1024;
 
 /**
  * Matches the bytecode of a call to the import `constant`: an `i32.const` that holds an index and a tag, followed by
@@ -73,7 +73,7 @@ function constant(): never {
 }
 
 function createKernel<Functions>(module: WebAssembly.Module): Kernel<Functions> {
-  const memory = new WebAssembly.Memory({ initial: 1, maximum: MOST_PAGES });
+  const memory = new WebAssembly.Memory({ initial: 1, maximum: MAX_PAGES });
   const { exports } = new WebAssembly.Instance(module, { env: { memory, constant } });
 
   function set(variables: Readonly<Record<string, number>>): void {
@@ -84,12 +84,12 @@ function createKernel<Functions>(module: WebAssembly.Module): Kernel<Functions> 
 
   const divide: Kernel<Functions>['divide'] = (sizes) => {
     const at: Record<string, number> = {};
-    let end = UNUSED;
+    let end = RESERVED_BYTES;
     for (const [area, size] of Object.entries<number>(sizes)) {
       at[area] = size === 0 ? 0 : end;
-      end += Math.ceil(size / LINE) * LINE;
+      end += Math.ceil(size / CACHE_LINE_BYTES) * CACHE_LINE_BYTES;
     }
-    const missing = Math.ceil((end - memory.buffer.byteLength) / PAGE);
+    const missing = Math.ceil((end - memory.buffer.byteLength) / PAGE_BYTES);
     try {
       if (missing > 0) memory.grow(missing);
     } catch {
@@ -103,7 +103,10 @@ function createKernel<Functions>(module: WebAssembly.Module): Kernel<Functions> 
     const all = Object.entries(
       arrays as Record<string, ArrayBufferView> as Record<string, Uint8Array>,
     );
-    const sizes = all.map(([name, { byteLength }]) => [name, byteLength && byteLength + LINE]);
+    const sizes = all.map(([name, { byteLength }]) => [
+      name,
+      byteLength && byteLength + CACHE_LINE_BYTES,
+    ]);
     const areas = divide<string>(Object.fromEntries(sizes));
     if (areas === null) return null;
     const copies = all.map(([name, array]) => {

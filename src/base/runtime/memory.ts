@@ -1,7 +1,7 @@
 /** Queries memory limits and triggers garbage collection. This file also runs in browsers. */
 
 /** The memory limits of a process, in bytes. */
-export interface MemoryRoom {
+export interface MemoryLimits {
   /** The total memory of the machine or container. */
   readonly memory: number;
   /** The limit of one thread's JavaScript heap. */
@@ -44,7 +44,7 @@ const UNKNOWN_MEMORY = 2 ** 32;
  * Returns the memory limits of this process. On Deno this prompts for a permission, so call it only if a lot of memory
  * is needed.
  */
-export function memoryRoom(): MemoryRoom {
+export function getMemoryLimits(): MemoryLimits {
   const { process } = globalThis;
   let memory = UNKNOWN_MEMORY;
   try {

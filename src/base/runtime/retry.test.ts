@@ -7,8 +7,8 @@ const HOUR = 3_600_000;
 const OPTIONS: RetryOptions = {
   delayOf: () => 0,
   patience: HOUR / 2,
-  firstPause: 1,
-  longestPause: 2,
+  initialBackoffMs: 1,
+  maxBackoffMs: 2,
   onRetry() {},
 };
 
@@ -50,7 +50,7 @@ test('throws the last error when the time limit is reached', async () => {
 test('waits for the requested delay, but not longer than the longest pause', async () => {
   // A longer wait would exceed the time limit of the test.
   assert.is(await retry(failing(2), { ...OPTIONS, delayOf: () => HOUR }), 3);
-  const asked = { ...OPTIONS, delayOf: () => HOUR, longestPause: HOUR };
+  const asked = { ...OPTIONS, delayOf: () => HOUR, maxBackoffMs: HOUR };
   assert.is(await messageOf(retry(failing(1), asked)), 'failure 1');
 });
 
@@ -58,8 +58,8 @@ timedTest('a signal stops the wait, and its reason is thrown', async () => {
   const controller = new AbortController();
   const options = {
     ...OPTIONS,
-    firstPause: HOUR,
-    longestPause: HOUR,
+    initialBackoffMs: HOUR,
+    maxBackoffMs: HOUR,
     patience: 9 * HOUR,
     signal: controller.signal,
   };

@@ -11,9 +11,9 @@ export interface RetryOptions {
   readonly delayOf: (error: unknown) => number | null;
   /** How long to keep retrying after the first error, in milliseconds. */
   readonly patience: number;
-  /** The backoff starts at `firstPause` and doubles after each error, up to `longestPause`. Both are in milliseconds. */
-  readonly firstPause: number;
-  readonly longestPause: number;
+  /** The backoff starts at `initialBackoffMs` and doubles after each error, up to `maxBackoffMs`. Both are in milliseconds. */
+  readonly initialBackoffMs: number;
+  readonly maxBackoffMs: number;
   /** Called with each error before a retry. */
   readonly onRetry: (error: unknown) => void;
   /** Aborts the wait between attempts. The signal's reason is thrown. */
@@ -25,19 +25,22 @@ export interface RetryOptions {
  * last error once the time limit is reached.
  */
 export async function retry<T>(call: () => Promise<T>, options: RetryOptions): Promise<T> {
-  const { delayOf, patience, firstPause, longestPause, onRetry, signal } = options;
-  let end: number | null = null;
-  for (let pause = firstPause; ; pause = Math.min(2 * pause, longestPause)) {
+  const { delayOf, patience, initialBackoffMs, maxBackoffMs, onRetry, signal } = options;
+  let deadline: number | null = null;
+  for (let backoff = initialBackoffMs; ; backoff = Math.min(2 * backoff, maxBackoffMs)) {
     try {
       return await call();
     } catch (error) {
-      const asked = delayOf(error);
-      if (asked === null) throw error;
+      const requestedDelay = delayOf(error);
+      if (requestedDelay === null) throw error;
       signal?.throwIfAborted();
-      end ??= performance.now() + patience;
+      deadline ??= performance.now() + patience;
       // Add jitter, so that clients do not all retry at the same moment.
-      const wait = Math.min(Math.max(asked, pause * (0.5 + Math.random() / 2)), longestPause);
-      if (performance.now() + wait > end) throw error;
+      const wait = Math.min(
+        Math.max(requestedDelay, backoff * (0.5 + Math.random() / 2)),
+        maxBackoffMs,
+      );
+      if (performance.now() + wait > deadline) throw error;
       onRetry(error);
       await sleep(wait, undefined, { signal }).catch((reason) => {
         throw signal?.aborted ? signal.reason : reason;

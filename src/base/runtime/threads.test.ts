@@ -14,7 +14,7 @@ for (const [what, end, said] of [
   test(`a thread that ${what} is an error in words`, async () => {
     const failed = Promise.withResolvers<unknown>();
     const thread = startThread(
-      'src/simulation/run/players/thread-player.worker',
+      'src/simulation/run/executors/thread-executor.worker',
       null,
       failed.resolve,
     );

@@ -1,8 +1,8 @@
 import { parentPort, Worker } from 'node:worker_threads';
 import { GossipError } from '../errors/index.ts';
-import { ownModule } from './own-files.ts';
+import { resolveProgramModule } from './program-files.ts';
 
-const SHORT_OF: Readonly<Record<string, string>> = {
+const RESOURCE_ERROR_MESSAGES: Readonly<Record<string, string>> = {
   ERR_WORKER_INIT_FAILED:
     'a thread could not be started: raise the limit of processes and threads (ulimit -u), or use fewer threads (--jobs)',
   ERR_WORKER_OUT_OF_MEMORY:
@@ -12,7 +12,7 @@ const SHORT_OF: Readonly<Record<string, string>> = {
 /**
  * Starts one of the program's modules in a worker thread.
  *
- * @param module the module's path, as for `ownModule`
+ * @param module the module's path, as for `resolveProgramModule`
  * @param fail called when the thread throws or exits. Running out of memory or threads is reported as a GossipError
  * @throws GossipError `failed` if the thread cannot be started
  */
@@ -22,20 +22,20 @@ export function startThread(
   fail: (error: unknown) => void,
 ): Worker {
   try {
-    const thread = new Worker(ownModule(module), { workerData });
-    thread.on('error', (error) => fail(inWords(error)));
+    const thread = new Worker(resolveProgramModule(module), { workerData });
+    thread.on('error', (error) => fail(translateThreadError(error)));
     thread.on('exit', (code) =>
       fail(new GossipError('failed', `a thread exited with code ${code} before its work was done`)),
     );
     return thread;
   } catch (error) {
-    throw inWords(error);
+    throw translateThreadError(error);
   }
 }
 
-function inWords(error: unknown): unknown {
-  const short = SHORT_OF[(error as NodeJS.ErrnoException | null)?.code ?? ''];
-  return short === undefined ? error : new GossipError('failed', short, { cause: error });
+function translateThreadError(error: unknown): unknown {
+  const message = RESOURCE_ERROR_MESSAGES[(error as NodeJS.ErrnoException | null)?.code ?? ''];
+  return message === undefined ? error : new GossipError('failed', message, { cause: error });
 }
 
 /** The reply of a thread. Errors are sent as strings, because they lose their class when they cross threads. */
@@ -44,7 +44,7 @@ type Reply<Done> = { readonly done: Done } | { readonly refused: string };
 /**
  * Runs one task in a new worker thread, and then terminates the thread.
  *
- * @param module the path of a module that calls `answerWork`, as for `ownModule`
+ * @param module the path of a module that calls `answerWork`, as for `resolveProgramModule`
  * @param signal terminates the thread early
  * @throws GossipError `input` from the task; `failed` if the thread cannot start or exits too early
  */

@@ -1,6 +1,6 @@
 /** Schemas for numbers with a unit. The parser is separate, in units.ts, so that it can be loaded without zod. */
 import { z } from 'zod';
-import { amountOf, amountText, type Dimension, unitsOf } from './units.ts';
+import { amountText, type Dimension, parseAmount, unitsOf } from './units.ts';
 
 const EXAMPLES = { duration: '50ms or 30s', size: '200B or 128KiB', rate: '20Mbit' } as const;
 
@@ -18,12 +18,12 @@ export function amountProblem(
   dimension: Dimension,
   range: AmountRange,
 ): string | null {
-  const amount = amountOf(text, dimension);
-  const [least, most] = [range.least, range.most].map((bound) => boundText(bound, dimension));
+  const amount = parseAmount(text, dimension);
+  const [min, max] = [range.least, range.most].map((bound) => boundText(bound, dimension));
   if (amount !== null && amount >= range.least && amount <= range.most) return null;
   const unit = /^-?[\d.]+ ?(\D+)$/.exec(text.trim())?.[1];
-  const isKnown = unit !== undefined && amountOf(`1${unit}`, dimension) !== null;
-  if (amount !== null || isKnown) return `it must be from ${least} to ${most}`;
+  const isKnown = unit !== undefined && parseAmount(`1${unit}`, dimension) !== null;
+  if (amount !== null || isKnown) return `it must be from ${min} to ${max}`;
   const units = unitsOf(dimension).join(', ');
   return /^[\d.]+$/.test(text.trim())
     ? `add a unit (${units}), as in ${EXAMPLES[dimension]}`
@@ -41,7 +41,7 @@ function boundText(bound: number, dimension: Dimension): string {
  *
  * @param read returns the canonical form of the value, or reports a problem through its callback
  */
-export function withUnit(read: (text: string, refuse: (problem: string) => never) => string) {
+export function withUnit(read: (text: string, reject: (problem: string) => never) => string) {
   return z.union([z.int(), z.string().max(1000)], NO_UNIT).transform((input, context) =>
     read(String(input), (message) => {
       context.issues.push({ code: 'custom', input, message });
@@ -52,12 +52,14 @@ export function withUnit(read: (text: string, refuse: (problem: string) => never
 
 /**
  * Returns the schema of an amount. Its output is the canonical form from `amountText`, or one of the keywords in
- * `words`, which are accepted in place of an amount.
+ * `keywords`, which are accepted in place of an amount.
  */
-export function amountIn(dimension: Dimension, range: AmountRange, ...words: string[]) {
-  return withUnit((text, refuse) => {
-    if (words.includes(text)) return text;
+export function amountIn(dimension: Dimension, range: AmountRange, ...keywords: string[]) {
+  return withUnit((text, reject) => {
+    if (keywords.includes(text)) return text;
     const problem = amountProblem(text, dimension, range);
-    return problem === null ? amountText(amountOf(text, dimension)!, dimension) : refuse(problem);
+    return problem === null
+      ? amountText(parseAmount(text, dimension)!, dimension)
+      : reject(problem);
   });
 }

@@ -4,7 +4,7 @@ import { excerpt } from '../errors/index.ts';
 /* Schemas for environment variables. Their error messages are written to follow the name of the variable. */
 
 /** Quotes and shortens untrusted text for a message. */
-export function shown(text: string): string {
+export function quoteInput(text: string): string {
   return JSON.stringify(excerpt(text));
 }
 
@@ -20,22 +20,22 @@ export function integerText(minimum: number, maximum: number) {
   return (text: string, context: z.RefinementCtx): number => {
     const value = Number(text);
     if (/^[+-]?\d+$/.test(text.trim()) && value >= minimum && value <= maximum) return value;
-    return refuse(context, text, `an integer from ${minimum} to ${maximum}`);
+    return rejectText(context, text, `an integer from ${minimum} to ${maximum}`);
   };
 }
 
 /** Parses a comma-separated list of node names. Duplicates are rejected, and whitespace around names is ignored. */
 export function nameList(text: string, context: z.RefinementCtx): string[] {
   const names = text.split(',').map((name) => name.trim());
-  const wrong = names.find((name) => !isName(name));
-  if (wrong !== undefined) {
-    context.addIssue(`contains ${shown(wrong)}: it must be node names, separated by commas`);
+  const invalid = names.find((name) => !isName(name));
+  if (invalid !== undefined) {
+    context.addIssue(`contains ${quoteInput(invalid)}: it must be node names, separated by commas`);
     return z.NEVER;
   }
   const seen = new Set<string>();
-  const double = names.find((name) => seen.size === seen.add(name).size);
-  if (double !== undefined) {
-    context.addIssue(`names ${shown(double)} twice: it must name each neighbor once`);
+  const duplicate = names.find((name) => seen.size === seen.add(name).size);
+  if (duplicate !== undefined) {
+    context.addIssue(`names ${quoteInput(duplicate)} twice: it must name each neighbor once`);
     return z.NEVER;
   }
   return names;
@@ -50,34 +50,34 @@ export function isName(text: string): boolean {
  * Returns a schema for an optional comma-separated list of numbers. An empty string is parsed as undefined.
  *
  * @param what describes valid numbers in messages
- * @param fits checks whether a number is valid
+ * @param isValid checks whether a number is valid
  */
-export function numberList(what: string, fits: (value: number) => boolean) {
+export function numberList(what: string, isValid: (value: number) => boolean) {
   return z
     .string()
     .optional()
     .transform((text, context): Float64Array | undefined => {
       if (text === undefined || text === '') return undefined;
       const items = text.split(',');
-      const values = Float64Array.from(items, numberOfText);
-      const wrong = values.findIndex((value) => !Number.isFinite(value) || !fits(value));
-      if (wrong === -1) return values;
+      const values = Float64Array.from(items, parseDecimal);
+      const invalid = values.findIndex((value) => !Number.isFinite(value) || !isValid(value));
+      if (invalid === -1) return values;
       context.addIssue(
-        `has ${shown(items[wrong])} at position ${wrong + 1}: it must be ${what}, separated by commas`,
+        `has ${quoteInput(items[invalid])} at position ${invalid + 1}: it must be ${what}, separated by commas`,
       );
       return z.NEVER;
     });
 }
 
 /** Parses a decimal number in Python's notation; returns NaN if it is invalid. */
-function numberOfText(text: string): number {
+function parseDecimal(text: string): number {
   return /^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i.test(text.trim()) ? Number(text) : Number.NaN;
 }
 
 /** Adds a zod issue that quotes the invalid input and describes the valid values (`what`). */
-export function refuse(context: z.RefinementCtx, text: string, what: string): never {
+export function rejectText(context: z.RefinementCtx, text: string, what: string): never {
   context.addIssue(
-    text === '' ? `is empty: it must be ${what}` : `is ${shown(text)}: it must be ${what}`,
+    text === '' ? `is empty: it must be ${what}` : `is ${quoteInput(text)}: it must be ${what}`,
   );
   return z.NEVER;
 }

@@ -3,16 +3,16 @@ export {
   isName,
   nameList,
   numberList,
-  refuse,
+  quoteInput,
+  rejectText,
   required,
-  shown,
 } from './environment-text.ts';
-export { quantityOf } from './quantity.ts';
+export { parseQuantity } from './quantity.ts';
 export {
   byName,
+  createListSchema,
+  createMapSchema,
   isList,
-  listOf,
-  mapOf,
   orOne,
   type Rule,
   UNCOMPILED,

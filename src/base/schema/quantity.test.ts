@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { quantityOf } from './quantity.ts';
+import { parseQuantity } from './quantity.ts';
 
 test('parses Kubernetes quantities', () => {
   const cases: [string, number][] = [
@@ -18,12 +18,12 @@ test('parses Kubernetes quantities', () => {
     ['3E', 3e18],
     ['1Ei', 2 ** 60],
   ];
-  for (const [text, number] of cases) assert.is(quantityOf(text), number, text);
+  for (const [text, number] of cases) assert.is(parseQuantity(text), number, text);
 });
 
 test('returns null for other texts', () => {
   for (const text of ['', 'x', '1 Mi', '1mi', '1KI', '--1', '1e', 'Mi', '1..2', '0x10', '1_000']) {
-    assert.is(quantityOf(text), null, text);
+    assert.is(parseQuantity(text), null, text);
   }
 });
 

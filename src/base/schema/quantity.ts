@@ -5,7 +5,7 @@ const FACTORS: Readonly<Record<string, number>> = {
 };
 
 /** Parses a Kubernetes quantity, such as "500m", "64Mi" or "1e3"; returns null if it is invalid. */
-export function quantityOf(text: string): number | null {
+export function parseQuantity(text: string): number | null {
   const [, number, suffix = '', exponent] =
     /^([+-]?(?:\d+\.?\d*|\.\d+))(?:([numkMGTPE]|[KMGTPE]i)|[eE]([+-]?\d+))?$/.exec(text) ?? [];
   if (number === undefined) return null;

@@ -20,18 +20,22 @@ export interface Rule<T> {
 /** The JSON Schema key that holds the CEL rules for API servers. */
 export const VALIDATIONS = 'x-kubernetes-validations';
 
-/** Returns a schema for a map with at most `most` entries, and keys with at most `longestKey` characters. */
-export function mapOf<V extends z.ZodType>(longestKey: number, value: V, most: number) {
-  const isSmall = (map: object) => Object.keys(map).length <= most;
-  const keysFit = (map: object) => Object.keys(map).every((key) => key.length <= longestKey);
-  const message = `a key has at most ${longestKey} characters`;
+/** Returns a schema for a map with at most `maxEntries` entries, and keys with at most `maxKeyLength` characters. */
+export function createMapSchema<V extends z.ZodType>(
+  maxKeyLength: number,
+  value: V,
+  maxEntries: number,
+) {
+  const isSmall = (map: object) => Object.keys(map).length <= maxEntries;
+  const keysFit = (map: object) => Object.keys(map).every((key) => key.length <= maxKeyLength);
+  const message = `a key has at most ${maxKeyLength} characters`;
   return z
     .record(z.string(), value)
-    .refine(isSmall, `more than ${most} entries`)
+    .refine(isSmall, `more than ${maxEntries} entries`)
     .refine(keysFit, message)
     .meta({
-      maxProperties: most,
-      [VALIDATIONS]: [{ rule: `self.all(key, size(key) <= ${longestKey})`, message }],
+      maxProperties: maxEntries,
+      [VALIDATIONS]: [{ rule: `self.all(key, size(key) <= ${maxKeyLength})`, message }],
     });
 }
 
@@ -39,7 +43,7 @@ export function mapOf<V extends z.ZodType>(longestKey: number, value: V, most: n
  * Returns a schema for a list whose validation stops at the first invalid item. An untrusted list may have millions of
  * invalid items, and zod would create a message for each.
  */
-export function listOf<T extends z.ZodType>(item: T) {
+export function createListSchema<T extends z.ZodType>(item: T) {
   return z.array(z.unknown()).transform((items, context): z.output<T>[] => {
     const read: z.output<T>[] = [];
     for (const [index, input] of items.entries()) {

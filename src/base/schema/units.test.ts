@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { amountOf, amountText } from './units.ts';
+import { amountText, parseAmount } from './units.ts';
 
 test('amounts are microseconds, bytes and bits per second', () => {
   const cases = [
@@ -19,7 +19,7 @@ test('amounts are microseconds, bytes and bits per second', () => {
     ['1.5Mbps', 'rate', 1.5e6, '1500kbit'],
   ];
   for (const [text, dimension, amount, canonical] of cases) {
-    assert.is(amountOf(text, dimension), amount, text);
+    assert.is(parseAmount(text, dimension), amount, text);
     assert.is(amountText(amount, dimension), canonical);
   }
 });
@@ -39,16 +39,16 @@ test('a text without a unit of its dimension is no amount', () => {
     '1m30',
     '1m0',
   ]) {
-    assert.is(amountOf(text, 'duration'), null, text);
+    assert.is(parseAmount(text, 'duration'), null, text);
   }
-  for (const text of ['20MB', '20Mb', '20']) assert.is(amountOf(text, 'rate'), null, text);
+  for (const text of ['20MB', '20Mb', '20']) assert.is(parseAmount(text, 'rate'), null, text);
 });
 
 test('the text of an amount is that amount', () => {
   const dimension = fc.constantFrom('duration', 'size', 'rate');
   fc.assert(
     fc.property(fc.integer({ min: 0, max: 2 ** 40 }), dimension, (amount, of) => {
-      assert.is(amountOf(amountText(amount, of), of), amount);
+      assert.is(parseAmount(amountText(amount, of), of), amount);
     }),
     { seed: 1, numRuns: 2000 },
   );

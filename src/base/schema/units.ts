@@ -41,7 +41,7 @@ export function unitsOf(dimension: Dimension): string[] {
  * @returns an integer number of microseconds, bytes or bits per second; null if the string is invalid, or if a nonzero
  * amount rounds to 0
  */
-export function amountOf(text: string, dimension: Dimension): number | null {
+export function parseAmount(text: string, dimension: Dimension): number | null {
   const factors = READABLE[dimension];
   const terms = dimension === 'duration' ? text.trim().split(/(?<=[a-z])(?=\.?\d)/) : [text.trim()];
   let [sum, previous] = [0, Infinity];
@@ -60,7 +60,7 @@ export function amountOf(text: string, dimension: Dimension): number | null {
 
 /** Converts a duration that is known to be valid, such as one from a validated spec, to microseconds. */
 export function microseconds(duration: number | string): number {
-  return amountOf(String(duration), 'duration')!;
+  return parseAmount(String(duration), 'duration')!;
 }
 
 /** Formats a time in microseconds as a duration, rounded to whole microseconds. */
@@ -69,7 +69,7 @@ export function durationText(time: number): string {
 }
 
 /**
- * Formats an amount from `amountOf` in its canonical form. Equal amounts must produce equal strings, because these
+ * Formats an amount from `parseAmount` in its canonical form. Equal amounts must produce equal strings, because these
  * strings are part of ids.
  */
 export function amountText(amount: number, dimension: Dimension): string {
@@ -78,6 +78,6 @@ export function amountText(amount: number, dimension: Dimension): string {
   }
   const whole = Object.entries(UNITS[dimension])
     .filter(([, factor]) => factor === 1 || (amount > 0 && amount % factor === 0))
-    .sort(([, one], [, other]) => other - one);
+    .sort(([, factor], [, other]) => other - factor);
   return `${amount / whole[0][1]}${whole[0][0]}`;
 }

@@ -15,19 +15,19 @@ export function createHistogram(): Histogram {
 }
 
 /** Records a value. Values below 1 are recorded as 1. */
-export function countIn(histogram: Histogram, value: number): void {
+export function recordInHistogram(histogram: Histogram, value: number): void {
   const bucket = value <= 1 ? 0 : Math.ceil(Math.log2(value) * PER_DOUBLING);
   histogram[Math.min(bucket, BUCKETS - 1)]++;
 }
 
 /** Adds the counts of another histogram, which may come from an untrusted source. Surplus buckets are ignored. */
-export function addTo(histogram: Histogram, other: ArrayLike<number>): void {
+export function mergeHistogram(histogram: Histogram, other: ArrayLike<number>): void {
   const length = Math.min(BUCKETS, other.length);
   for (let bucket = 0; bucket < length; bucket++) histogram[bucket] += other[bucket];
 }
 
 /** Returns an upper bound of the `share` quantile (0 to 1), or null if the histogram is empty. */
-export function quantileOf(histogram: Histogram, share: number): number | null {
+export function histogramQuantile(histogram: Histogram, share: number): number | null {
   const total = histogram.reduce((sum, count) => sum + count, 0);
   if (total === 0) return null;
   const wanted = Math.max(1, Math.ceil(share * total));

@@ -1,6 +1,12 @@
 export { binomialTail, quantileInterval, shareInterval } from './binomial.ts';
 export { boundedMeanTest } from './bounded-mean.ts';
-export { addTo, countIn, createHistogram, type Histogram, quantileOf } from './histogram.ts';
+export {
+  createHistogram,
+  type Histogram,
+  histogramQuantile,
+  mergeHistogram,
+  recordInHistogram,
+} from './histogram.ts';
 export { normalQuantile } from './normal.ts';
 export { rateInterval } from './rate.ts';
 export {
@@ -15,8 +21,8 @@ export {
 export { studentProbability, studentQuantile } from './student.ts';
 export {
   differenceInterval,
-  FEWEST_FOR_INTERVAL,
   type Interval,
+  MIN_VALUES_FOR_INTERVAL,
   mean,
   meanInterval,
   meanProbability,

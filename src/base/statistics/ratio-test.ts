@@ -3,7 +3,7 @@ import { incompleteBeta, studentProbability, studentQuantile } from './student.t
 import { type Interval, mean } from './summary.ts';
 
 /** With more degrees of freedom, Student's distribution equals the normal distribution to all relevant digits. */
-const MOST_FREEDOM = 1e5;
+const MAX_DEGREES_OF_FREEDOM = 1e5;
 /**
  * A variance that is smaller than this share of the terms it is computed from is treated as 0, since it is only
  * rounding error.
@@ -31,7 +31,7 @@ export function pairedMeans(
 ): TwoMeans {
   const freedom = numerators.length - 1;
   return {
-    ...meansOf(numerators, denominators, covarianceOfMeans(numerators, denominators)),
+    ...computeMeans(numerators, denominators, covarianceOfMeans(numerators, denominators)),
     freedoms: [freedom, freedom],
     isPaired: true,
   };
@@ -43,7 +43,7 @@ export function separateMeans(
   denominators: ArrayLike<number>,
 ): TwoMeans {
   return {
-    ...meansOf(numerators, denominators, 0),
+    ...computeMeans(numerators, denominators, 0),
     freedoms: [numerators.length - 1, denominators.length - 1],
     isPaired: false,
   };
@@ -59,12 +59,12 @@ export function ratioProbability(means: TwoMeans, ratio = 1): number | null {
   const scaled = ratio ** 2 * below;
   const variance = above + scaled - 2 * ratio * both;
   if (variance <= ROUNDING * (above + scaled)) return null;
-  const [one, other] = means.freedoms;
+  const [first, other] = means.freedoms;
   const freedom = means.isPaired
-    ? one
-    : (above + scaled) ** 2 / (above ** 2 / one + scaled ** 2 / other);
+    ? first
+    : (above + scaled) ** 2 / (above ** 2 / first + scaled ** 2 / other);
   const t = (means.numerator - ratio * means.denominator) / Math.sqrt(variance);
-  return 2 * studentProbability(-Math.abs(t), Math.min(freedom, MOST_FREEDOM));
+  return 2 * studentProbability(-Math.abs(t), Math.min(freedom, MAX_DEGREES_OF_FREEDOM));
 }
 
 /**
@@ -80,13 +80,13 @@ export function ratioInterval(means: TwoMeans, level: number): Interval | null {
   const [lowest, highest] = [ratio * 1e-9, ratio * 1e9];
   if (!Number.isFinite(ratio) || !isOutside(lowest) || !isOutside(highest)) return null;
   return {
-    low: borderOf(isOutside, lowest, ratio),
-    high: borderOf(isOutside, highest, ratio),
+    low: findBound(isOutside, lowest, ratio),
+    high: findBound(isOutside, highest, ratio),
   };
 }
 
 /** Finds one bound of the interval by bisection. */
-function borderOf(isOutside: (ratio: number) => boolean, outside: number, inside: number): number {
+function findBound(isOutside: (ratio: number) => boolean, outside: number, inside: number): number {
   while (Math.abs(outside - inside) > 1e-12 * inside) {
     // Bisect at the geometric mean while the bounds are far apart, as they are initially.
     const middle =
@@ -99,7 +99,11 @@ function borderOf(isOutside: (ratio: number) => boolean, outside: number, inside
   return outside;
 }
 
-function meansOf(numerators: ArrayLike<number>, denominators: ArrayLike<number>, both: number) {
+function computeMeans(
+  numerators: ArrayLike<number>,
+  denominators: ArrayLike<number>,
+  both: number,
+) {
   return {
     numerator: mean(numerators),
     denominator: mean(denominators),
@@ -111,15 +115,15 @@ function meansOf(numerators: ArrayLike<number>, denominators: ArrayLike<number>,
   } as const;
 }
 
-function covarianceOfMeans(one: ArrayLike<number>, other: ArrayLike<number>): number {
-  const [center, otherCenter] = [mean(one), mean(other)];
+function covarianceOfMeans(values: ArrayLike<number>, other: ArrayLike<number>): number {
+  const [center, otherCenter] = [mean(values), mean(other)];
   let sum = 0;
-  for (let i = 0; i < one.length; i++) sum += (one[i] - center) * (other[i] - otherCenter);
-  return sum / (one.length - 1) / one.length;
+  for (let i = 0; i < values.length; i++) sum += (values[i] - center) * (other[i] - otherCenter);
+  return sum / (values.length - 1) / values.length;
 }
 
 /** Minimum variance of a logarithm. Groups of identical pairs have a variance of 0 and would get infinite weight. */
-const LEAST_VARIANCE = 1e-12;
+const MIN_VARIANCE = 1e-12;
 
 /**
  * Computes the p-value for the hypothesis that all groups (such as graphs) have the same ratio. The standard errors of
@@ -132,7 +136,7 @@ const LEAST_VARIANCE = 1e-12;
 export function sameRatioProbability(groups: readonly TwoMeans[]): number | null {
   const logs = groups.map(({ numerator, denominator }) => Math.log(numerator / denominator));
   if (groups.length < 2 || !logs.every(Number.isFinite)) return null;
-  const variances = groups.map((means) => Math.max(LEAST_VARIANCE, varianceOfLog(means)));
+  const variances = groups.map((means) => Math.max(MIN_VARIANCE, varianceOfLog(means)));
   return welch(
     logs,
     variances,
@@ -173,7 +177,7 @@ function welch(
 }
 
 /** Maximum number of runs to report. Larger estimates are not reliable. */
-const MOST = 1e7;
+const MAX_RUNS = 1e7;
 
 /**
  * Estimates how many runs each of two samples needs to detect a difference between their means with the given power (90
@@ -193,10 +197,10 @@ export function runsNeeded(
   power = 0.9,
 ): number | null {
   const [above, below, both] = variances;
-  const [one, other] = freedoms.map((freedom) => freedom + 1);
-  const perRun = above * one + below * other - 2 * both * one;
-  const least = leastShare(isPaired ? one - 1 : one + other - 2);
-  const effect = perRun / least / (difference * denominator) ** 2;
+  const [first, other] = freedoms.map((freedom) => freedom + 1);
+  const perRun = above * first + below * other - 2 * both * first;
+  const varianceShare = lowVarianceShare(isPaired ? first - 1 : first + other - 2);
+  const effect = perRun / varianceShare / (difference * denominator) ** 2;
   if (!(effect > 1e-12)) return null;
   let runs = 2;
   // The right side of the inequality decreases as n grows, so the loop stops at the smallest n.
@@ -204,7 +208,7 @@ export function runsNeeded(
     const freedom = isPaired ? runs - 1 : 2 * (runs - 1);
     const t = studentQuantile(1 - level / 2, freedom) + studentQuantile(power, freedom);
     const next = Math.ceil(t ** 2 * effect);
-    if (next > MOST && runs > 1000) return null;
+    if (next > MAX_RUNS && runs > 1000) return null;
     if (next <= runs) return runs;
     runs = Math.min(next, runs * 2);
   }
@@ -212,7 +216,7 @@ export function runsNeeded(
 }
 
 /** Returns the 20 % quantile of a sample variance with these degrees of freedom, as a share of the true variance. */
-function leastShare(freedom: number): number {
+function lowVarianceShare(freedom: number): number {
   // The Wilson-Hilferty approximation (1931) of the chi-squared quantile.
   const part = 2 / (9 * freedom);
   return (1 - part + normalQuantile(0.2) * Math.sqrt(part)) ** 3;

@@ -1,7 +1,7 @@
 import { studentProbability, studentQuantile } from './student.ts';
 
 /** Minimum number of values for a confidence interval. With fewer, an interval would be misleading. */
-export const FEWEST_FOR_INTERVAL = 5;
+export const MIN_VALUES_FOR_INTERVAL = 5;
 
 /** A confidence interval, in the unit of the values. */
 export interface Interval {
@@ -51,7 +51,7 @@ export function median(values: ArrayLike<number>): number {
 
 /**
  * Computes the mean with its confidence interval from Student's t distribution. Returns null if there are fewer than
- * `FEWEST_FOR_INTERVAL` values, or if any value is not finite: a run that did not converge cannot be part of a mean.
+ * `MIN_VALUES_FOR_INTERVAL` values, or if any value is not finite: a run that did not converge cannot be part of a mean.
  *
  * @param level 0.95 gives a 95 % interval
  */
@@ -60,28 +60,28 @@ export function meanInterval(
   level = 0.95,
 ): ({ readonly mean: number } & Interval) | null {
   const center = mean(values);
-  if (values.length < FEWEST_FOR_INTERVAL || !Number.isFinite(center)) return null;
+  if (values.length < MIN_VALUES_FOR_INTERVAL || !Number.isFinite(center)) return null;
   const t = studentQuantile((1 + level) / 2, values.length - 1);
   const half = (t * standardDeviation(values)) / Math.sqrt(values.length);
   return { mean: center, low: center - half, high: center + half };
 }
 
 /**
- * Computes Welch's 95 % confidence interval of the difference between the means of two independent samples, `one` minus
- * `other`. Returns null if either sample has fewer than `fewest` values (which must be at least 2), or if neither
+ * Computes Welch's 95 % confidence interval of the difference between the means of two independent samples, `sample` minus
+ * `other`. Returns null if either sample has fewer than `minValues` values (which must be at least 2), or if neither
  * sample varies by more than rounding error.
  */
 export function differenceInterval(
-  one: ArrayLike<number>,
+  sample: ArrayLike<number>,
   other: ArrayLike<number>,
-  fewest = FEWEST_FOR_INTERVAL,
+  minValues = MIN_VALUES_FOR_INTERVAL,
 ): Interval | null {
-  if (Math.min(one.length, other.length) < fewest) return null;
-  const [a, b] = [one, other].map((values) => standardDeviation(values) ** 2 / values.length);
+  if (Math.min(sample.length, other.length) < minValues) return null;
+  const [a, b] = [sample, other].map((values) => standardDeviation(values) ** 2 / values.length);
   const error = Math.sqrt(a + b);
-  if (!(error > 1e-12 * (Math.abs(mean(one)) + Math.abs(mean(other))))) return null;
-  const freedom = (a + b) ** 2 / (a ** 2 / (one.length - 1) + b ** 2 / (other.length - 1));
-  const [center, half] = [mean(one) - mean(other), studentQuantile(0.975, freedom) * error];
+  if (!(error > 1e-12 * (Math.abs(mean(sample)) + Math.abs(mean(other))))) return null;
+  const freedom = (a + b) ** 2 / (a ** 2 / (sample.length - 1) + b ** 2 / (other.length - 1));
+  const [center, half] = [mean(sample) - mean(other), studentQuantile(0.975, freedom) * error];
   return { low: center - half, high: center + half };
 }
 
@@ -92,7 +92,7 @@ export function differenceInterval(
 export function meanProbability(values: ArrayLike<number>): number | null {
   const deviation = standardDeviation(values);
   if (
-    values.length < FEWEST_FOR_INTERVAL ||
+    values.length < MIN_VALUES_FOR_INTERVAL ||
     !(deviation > 0 && deviation < Number.POSITIVE_INFINITY)
   )
     return null;

@@ -14,7 +14,7 @@ const NOT_SERVING = Buffer.from('00000000020802', 'hex');
  * other request arrives. This speeds up starting hundreds of hosts, because the first request to each host is the
  * kubelet's health check.
  */
-export function firstHealth(
+export function withEarlyHealthCheck(
   load: () => Promise<AdmittedHandler>,
   isServing: () => boolean,
 ): AdmittedHandler {

@@ -9,16 +9,16 @@ export type HttpHandler = ReturnType<typeof connectNodeAdapter>;
 export type HttpRequest = Parameters<HttpHandler>[0];
 
 /** The maximum number of distinct errors to log, because callers could otherwise cause an unlimited number of them. */
-const MOST_KINDS = 100;
+const MAX_LOGGED_ERRORS = 100;
 const logged = new Set<string>();
 
 /**
  * Logs an error and returns the 500 response for the failed request. Each distinct error is logged only once, because
  * metrics scrapes repeat often.
  */
-export function failure(url: string | undefined, error: unknown): Page {
+export function handleRequestError(url: string | undefined, error: unknown): Page {
   const kind = String(error);
-  if (!logged.has(kind) && logged.size < MOST_KINDS) {
+  if (!logged.has(kind) && logged.size < MAX_LOGGED_ERRORS) {
     logged.add(kind);
     const path = url?.split('?', 1)[0].slice(0, 200);
     jsonLog('a request failed', { path, problem: `${(error as Error)?.stack ?? error}` });
@@ -34,7 +34,7 @@ export function catchingErrors(
     try {
       await handler(request, response);
     } catch (error) {
-      const { status, type, body } = failure(request.url, error);
+      const { status, type, body } = handleRequestError(request.url, error);
       if (response.headersSent) return void response.destroy();
       response.writeHead(status, { 'Content-Type': type });
       response.end(body);

@@ -1,9 +1,9 @@
-export { firstHealth } from './early-health-check.ts';
-export { type AdmittedHandler, createGate, type GateRules, showsToken } from './gate/gate.ts';
+export { withEarlyHealthCheck } from './early-health-check.ts';
+export { type AdmittedHandler, createGate, type GateRules, hasToken } from './gate/gate.ts';
 export { createNameCheck, isLocal, type NameSettings } from './gate/names.ts';
 export type { HttpHandler } from './handler.ts';
 export { type Listening, listenOn, resolveHost } from './listen.ts';
-export { atMostOneASecond, createLogTail, jsonLog, type Log } from './log.ts';
+export { createLogTail, jsonLog, type Log, throttleLog } from './log.ts';
 export { type OnePort, serveOnePort } from './one-port.ts';
 export type { Site } from './pages.ts';
 export { metricsPage, textPage } from './pages.ts';

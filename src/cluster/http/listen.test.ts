@@ -5,7 +5,7 @@ import * as assert from 'uvu/assert';
 import { HELD, withHeldTimers } from '../../base/runtime/clocks.fixture.ts';
 import { testInTime } from '../published/node/served-node.fixture.ts';
 import { listenOn, resolveHost } from './listen.ts';
-import { atMostOneASecond } from './log.ts';
+import { throttleLog } from './log.ts';
 import { silentConnections } from './silent-connections.ts';
 
 async function refusal(host: string | undefined, port: number, server = createServer()) {
@@ -98,7 +98,7 @@ testInTime(
 
 test('limits a log to one line per second', () => {
   const lines: unknown[] = [];
-  const log = atMostOneASecond((message, fields) => lines.push([message, fields]));
+  const log = throttleLog((message, fields) => lines.push([message, fields]));
   for (let line = 0; line < 100; line++) log('noise', { line });
   assert.equal(lines, [['noise', { line: 0 }]]);
 });

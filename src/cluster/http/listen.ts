@@ -22,12 +22,12 @@ export function listenOn(
   setting: string,
 ): Promise<number> {
   return new Promise((resolve, reject) => {
-    const refused = (error: NodeJS.ErrnoException) => {
+    const onError = (error: NodeJS.ErrnoException) => {
       reject(inputError(listenProblem(error, host, port, setting), { cause: error }));
     };
-    server.once('error', refused);
+    server.once('error', onError);
     server.listen({ port, host, backlog: 4096 }, () => {
-      server.off('error', refused);
+      server.off('error', onError);
       const address = server.address();
       resolve(address !== null && typeof address === 'object' ? address.port : port);
     });

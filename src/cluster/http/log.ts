@@ -14,7 +14,7 @@ function jsonLine(...[message, fields = {}]: Parameters<Log>): string {
  * Returns a log that writes at most one line per second, for events that callers can trigger at will. The next line
  * that is written reports the number of dropped lines in the field `omitted`.
  */
-export function atMostOneASecond(log: Log): Log {
+export function throttleLog(log: Log): Log {
   let last = Number.NEGATIVE_INFINITY;
   let omitted = 0;
   return (message, fields) => {
@@ -35,8 +35,8 @@ export interface LogTail {
   text(): string;
 }
 
-/** Creates a log of JSON lines that keeps its most recent lines, up to `mostBytes` bytes of UTF-8. */
-export function createLogTail(mostBytes: number): LogTail {
+/** Creates a log of JSON lines that keeps its most recent lines, up to `maxBytes` bytes of UTF-8. */
+export function createLogTail(maxBytes: number): LogTail {
   const lines: Buffer[] = [];
   let bytes = 0;
   return {
@@ -46,7 +46,7 @@ export function createLogTail(mostBytes: number): LogTail {
       const encoded = Buffer.from(`${line}\n`);
       lines.push(encoded);
       bytes += encoded.length;
-      while (bytes > mostBytes) bytes -= lines.shift()!.length;
+      while (bytes > maxBytes) bytes -= lines.shift()!.length;
     },
     text: () => Buffer.concat(lines).toString(),
   };

@@ -15,26 +15,26 @@ export interface OnePort {
 }
 
 /** How long a new connection may stay open without sending anything, in milliseconds. */
-const SILENCE = 10_000;
+const SILENCE_TIMEOUT_MS = 10_000;
 /**
  * The pause between the last response and closing an HTTP/2 session, in milliseconds. Without it, Deno clients can lose
  * the response.
  */
-const GOODBYE = 100;
+const CLOSE_DELAY_MS = 100;
 /** The idle time after which TCP sends keepalive probes, in milliseconds. */
-const KEEP_ALIVE = 60_000;
+const KEEP_ALIVE_MS = 60_000;
 /** The ALPN protocols offered over TLS, in order of preference. */
-const SPOKEN = ['h2', 'http/1.1'];
+const ALPN_PROTOCOLS = ['h2', 'http/1.1'];
 /**
  * The maximum number of concurrent calls per connection. With a higher limit, a burst of calls in a single read would
  * block other connections.
  */
-const MOST_STREAMS = 32;
+const MAX_STREAMS = 32;
 /**
  * The rate limit for canceled calls (stream resets) per connection: a burst size and a rate per second. A connection
  * that exceeds it is closed.
  */
-const RESETS = { streamResetBurst: 256, streamResetRate: 128 };
+const RESET_LIMITS = { streamResetBurst: 256, streamResetRate: 128 };
 
 /**
  * Serves HTTP/1.1 and HTTP/2 on one port, on Node and on Deno. An HTTP/1.1 server listens, and checks the first bytes
@@ -55,8 +55,8 @@ export async function serveOnePort(
   const sessions = new Set<ServerHttp2Session>();
   const answers = new Set<Promise<void>>();
 
-  const first = http.createServer();
-  const serveFirst = first.listeners('connection') as ((socket: Socket) => void)[];
+  const http1Server = http.createServer();
+  const http1Listeners = http1Server.listeners('connection') as ((socket: Socket) => void)[];
 
   /** Loads the handler, and returns a function that serves a connection whose first bytes have been read. */
   async function open(): Promise<(socket: Socket, head: Buffer) => void> {
@@ -79,18 +79,18 @@ export async function serveOnePort(
       if (request.httpVersionMajor === 1) response.on('finish', () => request.resume());
       handler(request, response);
     };
-    first.on('request', counted);
-    let second: Http2Server | null = null;
+    http1Server.on('request', counted);
+    let http2Server: Http2Server | null = null;
     return (socket, head) => {
       if (socket.destroyed) return;
       socket.unshift(head);
       if (head.toString('latin1', 0, 3) === 'PRI') {
-        second ??= createHttp2(counted);
+        http2Server ??= createHttp2(counted);
         // An HTTP/1.1 client may half-close the connection and still read the response. In HTTP/2, a half-close means
         // that the client is gone.
         socket.allowHalfOpen = false;
-        second.emit('connection', socket);
-      } else for (const serve of serveFirst) serve.call(first, socket);
+        http2Server.emit('connection', socket);
+      } else for (const serve of http1Listeners) serve.call(http1Server, socket);
     };
   }
 
@@ -98,8 +98,8 @@ export async function serveOnePort(
     // Load node:http2 lazily, because loading it is slow and the kubelet's HTTPS probes do not need it.
     const { createServer } = process.getBuiltinModule('node:http2');
     const server = createServer({
-      settings: { maxConcurrentStreams: MOST_STREAMS },
-      ...RESETS,
+      settings: { maxConcurrentStreams: MAX_STREAMS },
+      ...RESET_LIMITS,
     });
     server.on('request', (request, response) => {
       // Defer the handler, so that calls that are canceled immediately are skipped.
@@ -115,7 +115,7 @@ export async function serveOnePort(
 
   let opened: ReturnType<typeof open> | null = null;
   const enqueue = createFairQueue();
-  const silent = silentConnections(SILENCE, async (socket, head) => {
+  const silent = silentConnections(SILENCE_TIMEOUT_MS, async (socket, head) => {
     opened ??= open();
     const serve = await opened;
     enqueue(socket.remoteAddress ?? '', () => serve(socket, head));
@@ -123,30 +123,34 @@ export async function serveOnePort(
   const incoming =
     credentials === undefined
       ? silent
-      : (await import('../tls/handshakes.ts')).createHandshakes(credentials, SPOKEN, silent.add);
-  first.removeAllListeners('connection');
-  first.on('connection', (socket: Socket) => {
+      : (await import('../tls/handshakes.ts')).createHandshakes(
+          credentials,
+          ALPN_PROTOCOLS,
+          silent.add,
+        );
+  http1Server.removeAllListeners('connection');
+  http1Server.on('connection', (socket: Socket) => {
     sockets.add(socket);
-    socket.setKeepAlive(true, KEEP_ALIVE);
+    socket.setKeepAlive(true, KEEP_ALIVE_MS);
     socket.on('close', () => sockets.delete(socket));
     incoming.add(socket);
   });
-  const port = await listenOn(first, address, setting);
+  const port = await listenOn(http1Server, address, setting);
 
   return {
     port,
     async close(deadline) {
-      const late = new Promise((resolve) => {
+      const timedOut = new Promise((resolve) => {
         setTimeout(resolve, deadline).unref();
       });
-      const closed = new Promise((resolve) => first.close(resolve));
+      const closed = new Promise((resolve) => http1Server.close(resolve));
       incoming.close();
       silent.close();
-      await Promise.race([Promise.all(answers), late]);
-      if (sessions.size > 0) await Promise.race([sleep(GOODBYE), late]);
+      await Promise.race([Promise.all(answers), timedOut]);
+      if (sessions.size > 0) await Promise.race([sleep(CLOSE_DELAY_MS), timedOut]);
       for (const session of sessions) session.close();
-      first.closeIdleConnections();
-      await Promise.race([closed, late]);
+      http1Server.closeIdleConnections();
+      await Promise.race([closed, timedOut]);
       for (const socket of sockets) socket.destroy();
       await closed;
     },
@@ -165,20 +169,20 @@ export function createFairQueue(): FairQueue {
   const waiting = new Map<string, (() => void)[]>();
 
   function next(): void {
-    let [address, least] = waiting.entries().next().value!;
-    for (const [other, works] of waiting) {
-      if (works.length < least.length) [address, least] = [other, works];
+    let [address, shortest] = waiting.entries().next().value!;
+    for (const [other, tasks] of waiting) {
+      if (tasks.length < shortest.length) [address, shortest] = [other, tasks];
     }
-    const work = least.pop()!;
-    if (least.length === 0) waiting.delete(address);
+    const work = shortest.pop()!;
+    if (shortest.length === 0) waiting.delete(address);
     if (waiting.size > 0) setImmediate(next);
     work();
   }
 
   return (address, work) => {
-    const works = waiting.get(address) ?? [];
-    works.push(work);
-    waiting.set(address, works);
-    if (waiting.size === 1 && works.length === 1) setImmediate(next);
+    const tasks = waiting.get(address) ?? [];
+    tasks.push(work);
+    waiting.set(address, tasks);
+    if (waiting.size === 1 && tasks.length === 1) setImmediate(next);
   };
 }

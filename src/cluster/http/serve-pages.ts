@@ -18,15 +18,15 @@ export async function servePages(
   pages: Readonly<Record<string, () => Page | Promise<Page>>>,
   address: Listening,
 ): Promise<ServedPages> {
-  const there = `not found; available paths: ${Object.keys(pages).join(', ')}\n`;
-  const pageOf = (method = '', path: string) => {
+  const notFoundText = `not found; available paths: ${Object.keys(pages).join(', ')}\n`;
+  const renderPage = (method = '', path: string) => {
     if (method !== 'GET' && method !== 'HEAD') return textPage('only GET is allowed\n', 405);
-    return Object.hasOwn(pages, path) ? pages[path]() : textPage(there, 404);
+    return Object.hasOwn(pages, path) ? pages[path]() : textPage(notFoundText, 404);
   };
   const server = createServer(
     catchingErrors(async (request, response) => {
       const [path] = (request.url ?? '').split('?', 1);
-      const { status, type, body } = await pageOf(request.method, path);
+      const { status, type, body } = await renderPage(request.method, path);
       response.writeHead(status, { 'Content-Type': type });
       response.end(body);
     }),

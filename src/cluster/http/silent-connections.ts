@@ -15,19 +15,19 @@ export interface SilentConnections {
  * The default maximum number of silent connections. Legitimate callers send immediately, so only idle connections
  * accumulate.
  */
-const MOST = 256;
+const DEFAULT_MAX_CONNECTIONS = 256;
 
 /**
- * Waits for the first bytes of each connection. A connection that sends data before the timeout is passed to `spoke`
+ * Waits for the first bytes of each connection. A connection that sends data before the timeout is passed to `onFirstBytes`
  * with those bytes. Other connections are closed, so that silent connections cannot block active ones.
  *
- * @param deadline how long a connection may be silent, in milliseconds
- * @param most the maximum number of silent connections
+ * @param timeoutMs how long a connection may be silent, in milliseconds
+ * @param maxConnections the maximum number of silent connections
  */
 export function silentConnections(
-  deadline: number,
-  spoke: (socket: Socket, head: Buffer) => void,
-  most = MOST,
+  timeoutMs: number,
+  onFirstBytes: (socket: Socket, head: Buffer) => void,
+  maxConnections = DEFAULT_MAX_CONNECTIONS,
 ): SilentConnections {
   const waiting = new Map<Socket, NodeJS.Timeout>();
 
@@ -47,17 +47,17 @@ export function silentConnections(
         const head: Buffer | null = socket.read();
         if (head === null) return;
         socket.off('readable', onReadable);
-        if (remove(socket)) spoke(socket, head);
+        if (remove(socket)) onFirstBytes(socket, head);
       };
       waiting.set(
         socket,
-        setTimeout(() => drop(socket), deadline),
+        setTimeout(() => drop(socket), timeoutMs),
       );
       socket.on('readable', onReadable);
       socket.on('error', () => drop(socket));
       socket.on('end', () => drop(socket));
       socket.on('close', () => remove(socket));
-      if (waiting.size > most) drop(waiting.keys().next().value!);
+      if (waiting.size > maxConnections) drop(waiting.keys().next().value!);
     },
     close() {
       for (const socket of waiting.keys()) drop(socket);

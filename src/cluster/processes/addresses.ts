@@ -37,7 +37,10 @@ export async function openHosts(
     const remotes = await Promise.all(
       clients.map(async (client) => {
         const described = client.describe({}, SHORT_DEADLINE);
-        return remoteOf(client, await described.catch(explaining(client, identity, closed.signal)));
+        return toRemoteProcess(
+          client,
+          await described.catch(explainTlsMismatch(client, identity, closed.signal)),
+        );
       }),
     );
     return { remotes, pids: [], kill: async () => close() };
@@ -62,7 +65,7 @@ export async function stopHosts(
       await client
         .stop({})
         .finally(() => client.close())
-        .catch(explaining(client, identity));
+        .catch(explainTlsMismatch(client, identity));
     }),
   );
   return answers.flatMap((answer) =>
@@ -79,7 +82,11 @@ function loadClient() {
  * Returns an error handler for the first call to a host. The handler throws a TLS mismatch error if a mismatch caused
  * the failure, and otherwise rethrows the original error.
  */
-function explaining({ address }: HostClient, { credentials }: Identity, signal?: AbortSignal) {
+function explainTlsMismatch(
+  { address }: HostClient,
+  { credentials }: Identity,
+  signal?: AbortSignal,
+) {
   return async (cause: unknown): Promise<never> => {
     signal?.throwIfAborted();
     const { findTlsMismatch } = await import('../tls/mismatch.ts');
@@ -93,7 +100,7 @@ function explaining({ address }: HostClient, { credentials }: Identity, signal?:
  *
  * @throws GossipError `failed` if the host's version differs from this runner's
  */
-export function remoteOf(
+export function toRemoteProcess(
   client: HostClient,
   { version, peerPort, epoch }: DescribeResponse,
 ): RemoteProcess {

@@ -12,7 +12,7 @@ import type { NodeRange } from '../../engine/index.ts';
 import { createJudge, type LiveMeasurements } from '../../engine/live/judge.ts';
 import type { Lateness, TraceSoFar } from '../../engine/live/trace.ts';
 import type { HostConfiguration } from '../../model/index.ts';
-import { decoded } from '../host/client/caller.ts';
+import { decodeErrorMessage } from '../host/client/caller.ts';
 import type { HostClient } from '../host/client/index.ts';
 import type { ProcessWatcher } from './liveness.ts';
 
@@ -43,9 +43,9 @@ type Answer = proto.PlayLiveResponse['answer'];
 type Links = readonly (readonly proto.LiveLink[])[];
 
 /** The run starts this many microseconds after the last host is prepared, plus twice the time that the preparation took. */
-const LEAD = 50_000;
+const START_LEAD_US = 50_000;
 /** How long the hosts warm up with rehearsal runs, in milliseconds. */
-const REHEARSALS = 1000;
+const REHEARSAL_MS = 1000;
 
 /** Creates a `LiveRun` for hosts that have been configured in the given epoch. */
 export function createLiveRun(
@@ -57,23 +57,23 @@ export function createLiveRun(
   const { warmUp, duration } = configuration.time!;
   let isRehearsed = false;
 
-  async function play(
+  async function execute(
     { ask, onFacts }: Streams,
     repetition: number,
     onProgress?: OnProgress,
   ): Promise<LiveMeasurements> {
     const judge = createJudge(configuration, repetition, hosts.length);
     const before = await probeAll(ask, hosts);
-    const offsets = before.map((_, host) => offsetOf(before, host));
+    const offsets = before.map((_, host) => estimateClockOffset(before, host));
     const latencies = before.map((links, a) =>
       links.map(({ roundTrip }, b) => Math.round((roundTrip + before[b][a].roundTrip) / 4)),
     );
-    const asked = performance.now();
+    const requestedAt = performance.now();
     const value = { id: randomInt(2 ** 32), repetition, latencies: latencies.flat() };
     const clocks = await ask('clock', () => ({ case: 'prepare', value }));
-    // The hosts read their clocks during the call, so the start is still at least `LEAD` plus the duration of one call
+    // The hosts read their clocks during the call, so the start is still at least `START_LEAD_US` plus the duration of one call
     // away.
-    const start = clocks[0] + LEAD + 2000 * (performance.now() - asked);
+    const start = clocks[0] + START_LEAD_US + 2000 * (performance.now() - requestedAt);
 
     const { promise: ended, resolve: end, reject } = Promise.withResolvers<void>();
     const lateness: Lateness[] = [];
@@ -108,7 +108,10 @@ export function createLiveRun(
           lateness: lateness[host],
         },
       })),
-      clockUncertainty: Math.max(uncertaintyOf(before, offsets), uncertaintyOf(after, offsets)),
+      clockUncertainty: Math.max(
+        computeClockUncertainty(before, offsets),
+        computeClockUncertainty(after, offsets),
+      ),
     });
   }
 
@@ -121,11 +124,11 @@ export function createLiveRun(
       try {
         // Pass input errors through as values. The watcher treats every rejection as a host failure, which would cause
         // the run to be retried.
-        const played = play(streams, repetition, onProgress).catch((error) => {
+        const execution = execute(streams, repetition, onProgress).catch((error) => {
           if (error instanceof GossipError && error.code === 'input') return error;
           throw error;
         });
-        const result = await watch('in the live run', played);
+        const result = await watch('in the live run', execution);
         if (result instanceof GossipError) throw result;
         return result;
       } finally {
@@ -141,11 +144,11 @@ export function createLiveRun(
  */
 async function rehearse(hosts: readonly Host[], epoch: bigint): Promise<void> {
   const latencies = Array<number>(hosts.length ** 2).fill(0);
-  for (const end = performance.now() + REHEARSALS; performance.now() < end; ) {
+  for (const end = performance.now() + REHEARSAL_MS; performance.now() < end; ) {
     const { ask, onFacts, close } = openStreams(hosts, epoch);
     const { promise: ended, resolve } = Promise.withResolvers<void>();
-    let playing = hosts.length;
-    onFacts((_, { lateness }) => lateness && --playing === 0 && resolve());
+    let unfinishedHosts = hosts.length;
+    onFacts((_, { lateness }) => lateness && --unfinishedHosts === 0 && resolve());
     try {
       const value = { id: randomInt(2 ** 32), repetition: 0, latencies };
       const clocks = await ask('clock', () => ({ case: 'prepare', value }));
@@ -170,7 +173,7 @@ async function probeAll(ask: Streams['ask'], hosts: readonly Host[]): Promise<Li
  * Estimates how far a host's clock is ahead of the first host's clock, from the shortest round trip between the two
  * hosts.
  */
-function offsetOf(links: Links, host: number): number {
+function estimateClockOffset(links: Links, host: number): number {
   if (host === 0) return 0;
   const [there, back] = [links[0][host], links[host][0]];
   return Math.round(there.shortest <= back.shortest ? there.offset : -back.offset);
@@ -180,14 +183,14 @@ function offsetOf(links: Links, host: number): number {
  * Returns the maximum difference between any two clocks after correction by `offsets`. A round trip bounds the true
  * offset of two clocks, regardless of how its time is split between the two directions.
  */
-function uncertaintyOf(links: Links, offsets: readonly number[]): number {
+function computeClockUncertainty(links: Links, offsets: readonly number[]): number {
   const bound = (a: number, b: number) =>
     Math.abs(links[a][b].offset - (offsets[b] - offsets[a])) + links[a][b].shortest / 2;
-  let most = 0;
+  let max = 0;
   for (let a = 0; a < links.length; a++) {
-    for (let b = 0; b < a; b++) most = Math.max(most, Math.min(bound(a, b), bound(b, a)));
+    for (let b = 0; b < a; b++) max = Math.max(max, Math.min(bound(a, b), bound(b, a)));
   }
-  return Math.ceil(most);
+  return Math.ceil(max);
 }
 
 /** The streams of one run to all hosts. */
@@ -198,7 +201,7 @@ interface Streams {
    */
   ask<Case extends Answer['case'] | null>(
     wanted: Case,
-    stepOf: (host: number) => Step,
+    createStep: (host: number) => Step,
   ): Promise<Extract<Answer, { case: Case }>['value'][]>;
   onFacts(listener: (host: number, facts: proto.LiveFacts) => void): void;
   close(): void;
@@ -214,19 +217,23 @@ function openStreams(hosts: readonly Host[], epoch: bigint): Streams {
         answer.case === 'facts' ? onFacts?.(host, answer.value) : waiting[host]?.(answer),
       onEnd(error) {
         const { code, details } = (error.cause ?? {}) as Partial<ServiceError>;
-        if (code === status.INVALID_ARGUMENT) fail(inputError(decoded(details!), { cause: error }));
+        if (code === status.INVALID_ARGUMENT)
+          fail(inputError(decodeErrorMessage(details!), { cause: error }));
         else if (code !== status.ABORTED) fail(error);
-        else fail(new GossipError('failed', `${name}: ${decoded(details!)}`, { cause: error }));
+        else
+          fail(
+            new GossipError('failed', `${name}: ${decodeErrorMessage(details!)}`, { cause: error }),
+          );
       },
     }),
   );
   failed.catch(() => {});
   return {
-    ask(wanted, stepOf) {
+    ask(wanted, createStep) {
       const answers = streams.map((stream, host) => {
         const { promise, resolve } = Promise.withResolvers<never>();
         waiting[host] = (answer) => answer.case === wanted && resolve(answer.value as never);
-        stream.write({ epoch, step: stepOf(host) });
+        stream.write({ epoch, step: createStep(host) });
         return promise;
       });
       return Promise.race([Promise.all(answers), failed]);

@@ -19,68 +19,70 @@ export interface ProcessWatcher {
 }
 
 /** Maximum number of processes to name in an error message. */
-const MOST_NAMED = 3;
+const MAX_NAMED = 3;
 /** The interval between liveness checks, as a fraction of the response timeout. */
-const PAUSE = 1 / 5;
+const CHECK_INTERVAL_FRACTION = 1 / 5;
 /**
  * Duration of the second check of an unresponsive process, in milliseconds. The check calls the process again and
  * watches its CPU time.
  */
-const RECHECK = 1500;
+const RECHECK_MS = 1500;
 
 /**
  * Creates a watcher for the given processes.
  *
  * @param processes the processes, with their names for error messages
- * @param patience how long a process may take to respond, in milliseconds, unless it is known to be using the CPU
+ * @param timeoutMs how long a process may take to respond, in milliseconds, unless it is known to be using the CPU
  */
 export function watchProcesses(
   processes: readonly (RemoteProcess & { readonly name: string })[],
-  patience: number,
+  timeoutMs: number,
 ): ProcessWatcher {
-  const waiting = new Set<(said: string) => void>();
+  const waiting = new Set<(problem: string) => void>();
   let isWatching = false;
 
   /** Returns how a process ended (null if it has not), and whether it appears to be hung. */
-  async function problemOf({ client, fate, isComputing }: RemoteProcess) {
-    const silence = await client.describe({}, patience).then(() => null, silenceOf);
+  async function checkProcess({ client, fate, isComputing }: RemoteProcess) {
+    const noResponseStatus = await client
+      .describe({}, timeoutMs)
+      .then(() => null, toNoResponseStatus);
     // A process's sockets close shortly before its exit is reported, so wait for that report.
-    const last = performance.now() + patience;
-    const isEnding = () => silence === status.UNAVAILABLE && fate?.() === null;
+    const last = performance.now() + timeoutMs;
+    const isEnding = () => noResponseStatus === status.UNAVAILABLE && fate?.() === null;
     while (isEnding() && performance.now() < last) await sleep(10);
     const ended = fate?.() ?? null;
-    if (ended !== null || silence === null) return { ended, isSilent: false };
+    if (ended !== null || noResponseStatus === null) return { ended, isSilent: false };
     // Check again: on a busy machine, the response may have arrived while this process was unable to read it.
     const [answersNow, computes] = await Promise.all([
-      client.describe({}, RECHECK).then(
+      client.describe({}, RECHECK_MS).then(
         () => true,
-        (error) => silenceOf(error) === null,
+        (error) => toNoResponseStatus(error) === null,
       ),
-      isComputing?.(RECHECK),
+      isComputing?.(RECHECK_MS),
     ]);
     return { ended, isSilent: !answersNow && !computes };
   }
 
   /** Describes the processes that are dead or hung. Returns '' if there are none. */
-  async function missing(): Promise<string> {
+  async function describeFailedProcesses(): Promise<string> {
     const hosts = await Promise.all(
-      processes.map(async (process) => ({ name: process.name, ...(await problemOf(process)) })),
+      processes.map(async (process) => ({ name: process.name, ...(await checkProcess(process)) })),
     );
     const gone = hosts.filter(({ ended }) => ended !== null);
     // If any hosts are dead, report only those, because other hosts may be unresponsive merely from waiting for them.
     const found = gone.length > 0 ? gone : hosts.filter(({ isSilent }) => isSilent);
-    const said = found.map(({ name, ended }) => `${name} ${ended ?? 'does not answer'}`);
-    const more = said.splice(MOST_NAMED).length;
-    return said.join('; ') + (more > 0 ? `; and ${more} more` : '');
+    const problems = found.map(({ name, ended }) => `${name} ${ended ?? 'does not answer'}`);
+    const more = problems.splice(MAX_NAMED).length;
+    return problems.join('; ') + (more > 0 ? `; and ${more} more` : '');
   }
 
   async function keepChecking(): Promise<void> {
     if (isWatching) return;
     isWatching = true;
     while (waiting.size > 0) {
-      await sleep(patience * PAUSE, undefined, { ref: false });
-      const said = waiting.size > 0 ? await missing() : '';
-      if (said !== '') for (const fail of waiting) fail(said);
+      await sleep(timeoutMs * CHECK_INTERVAL_FRACTION, undefined, { ref: false });
+      const problem = waiting.size > 0 ? await describeFailedProcesses() : '';
+      if (problem !== '') for (const fail of waiting) fail(problem);
     }
     isWatching = false;
   }
@@ -88,9 +90,9 @@ export function watchProcesses(
   return {
     watch(what, calls) {
       return new Promise((resolve, reject) => {
-        const fail = (said: string, cause?: unknown) => {
+        const fail = (problem: string, cause?: unknown) => {
           waiting.delete(fail);
-          reject(new GossipError('failed', `${what}: ${said}`, { cause }));
+          reject(new GossipError('failed', `${what}: ${problem}`, { cause }));
         };
         waiting.add(fail);
         calls.then(
@@ -98,7 +100,7 @@ export function watchProcesses(
             waiting.delete(fail);
             resolve(result);
           },
-          async (error) => fail((await missing()) || error.message, error),
+          async (error) => fail((await describeFailedProcesses()) || error.message, error),
         );
         void keepChecking();
       });
@@ -110,7 +112,7 @@ export function watchProcesses(
  * Returns the gRPC status of a call that failed because the host did not respond. Returns null for any other failure,
  * because an error response still shows that the host is alive.
  */
-function silenceOf({ cause }: Error): number | null {
+function toNoResponseStatus({ cause }: Error): number | null {
   const { code } = (cause ?? {}) as { code?: number };
   return code === status.UNAVAILABLE || code === status.DEADLINE_EXCEEDED ? code : null;
 }

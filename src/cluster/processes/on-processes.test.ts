@@ -1,12 +1,12 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GossipError } from '../../base/errors/errors.ts';
-import { refuseWithoutFiles } from './on-processes.ts';
+import { checkOpenFileLimit } from './on-processes.ts';
 
 test('refuses more processes than the limit of open files allows, and names the fix', () => {
-  refuseWithoutFiles(1);
+  checkOpenFileLimit(1);
   try {
-    refuseWithoutFiles(1e9);
+    checkOpenFileLimit(1e9);
     assert.unreachable();
   } catch (error) {
     assert.instance(error, GossipError);

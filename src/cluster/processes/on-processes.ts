@@ -1,22 +1,22 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { inputError } from '../../base/errors/index.ts';
-import { MOST_LIVE_HOSTS } from '../../model/time/settings.ts';
+import { MAX_LIVE_HOSTS } from '../../model/time/settings.ts';
 import {
   processesFor,
-  refuseTimeOnHosts,
+  rejectTimedOnHosts,
   type SimulationPlan,
 } from '../../simulation/plan/index.ts';
-import type { RemotePlayers } from '../../simulation/run/run-options.ts';
-import type { ProcessSettings } from './process-player.ts';
+import type { RemoteExecutors } from '../../simulation/run/run-options.ts';
+import type { ProcessSettings } from './process-executor.ts';
 
 /** Returns the backend through which the runner executes runs on hosts in separate processes. */
-export function onProcesses(settings: ProcessSettings): RemotePlayers {
+export function onProcesses(settings: ProcessSettings): RemoteExecutors {
   return {
-    refuse: (plans) => refuseOnProcesses(plans, settings),
-    async createPlayer() {
+    refuse: (plans) => validatePlansForProcesses(plans, settings),
+    async createExecutor() {
       // Imported lazily, because loading the host client takes longer than many in-memory simulations take to run.
-      const { createProcessPlayer } = await import('./process-player.ts');
-      return createProcessPlayer(settings);
+      const { createProcessExecutor } = await import('./process-executor.ts');
+      return createProcessExecutor(settings);
     },
   };
 }
@@ -26,16 +26,16 @@ export function onProcesses(settings: ProcessSettings): RemotePlayers {
  *
  * @throws GossipError `input`
  */
-export function refuseOnProcesses(
+export function validatePlansForProcesses(
   plans: readonly SimulationPlan[],
   settings: ProcessSettings,
 ): void {
   for (const plan of plans) {
-    refuseTimeOnHosts(
+    rejectTimedOnHosts(
       plan,
       'add --live to measure it with real clocks, or use gossip run without --on processes, --nodes-per-host and --hosts',
     );
-    if (plan.spec.live) refuseLiveSharing(plan, settings);
+    if (plan.spec.live) validateLiveSharing(plan, settings);
   }
   for (const { name, algorithm, aggregate, schedule, graphs } of plans) {
     const isFixed = algorithm.memory === 'none' && algorithm.strategy.learning === undefined;
@@ -46,12 +46,12 @@ export function refuseOnProcesses(
     }
     for (const { source } of graphs) {
       const count = processesFor(source.graph.nodeCount, settings);
-      if (settings.start === undefined) refuseWithoutFiles(count);
+      if (settings.start === undefined) checkOpenFileLimit(count);
     }
   }
 }
 
-function refuseLiveSharing({ name, graphs }: SimulationPlan, settings: ProcessSettings): void {
+function validateLiveSharing({ name, graphs }: SimulationPlan, settings: ProcessSettings): void {
   const { nodesPerHost, processes, runsAtOnce, start } = settings;
   if ((runsAtOnce ?? 1) > 1) {
     throw inputError(
@@ -60,18 +60,18 @@ function refuseLiveSharing({ name, graphs }: SimulationPlan, settings: ProcessSe
   }
   for (const { source } of graphs) {
     const count = Math.min(processes ?? Infinity, Math.ceil(source.graph.nodeCount / nodesPerHost));
-    if (count <= MOST_LIVE_HOSTS) continue;
-    const fix = start ? 'list fewer --hosts' : `use --processes ${MOST_LIVE_HOSTS} or fewer`;
+    if (count <= MAX_LIVE_HOSTS) continue;
+    const fix = start ? 'list fewer --hosts' : `use --processes ${MAX_LIVE_HOSTS} or fewer`;
     throw inputError(
-      `${name} would have ${count} processes, but a live run has at most ${MOST_LIVE_HOSTS}: ${fix}`,
+      `${name} would have ${count} processes, but a live run has at most ${MAX_LIVE_HOSTS}: ${fix}`,
     );
   }
 }
 
 /** Number of file descriptors that the parent needs for each child process: three standard streams and one connection. */
-const FILES_EACH = 4;
+const FILES_PER_CHILD = 4;
 /** File descriptors reserved for files that are open briefly, such as results that are being written. */
-const FILES_AT_TIMES = 20;
+const RESERVED_FILES = 20;
 
 /**
  * Checks that this process's open file limit is high enough for the given number of child processes. Does nothing
@@ -79,13 +79,13 @@ const FILES_AT_TIMES = 20;
  *
  * @throws GossipError `input`
  */
-export function refuseWithoutFiles(processes: number): void {
+export function checkOpenFileLimit(processes: number): void {
   if (process.platform !== 'linux') return;
   const limits = readFileSync('/proc/self/limits', 'utf8');
-  const most = Number(/^Max open files +(\d+)/m.exec(limits)?.[1] ?? Number.POSITIVE_INFINITY);
-  const needed = readdirSync('/proc/self/fd').length + FILES_AT_TIMES + FILES_EACH * processes;
-  if (needed <= most) return;
+  const limit = Number(/^Max open files +(\d+)/m.exec(limits)?.[1] ?? Number.POSITIVE_INFINITY);
+  const needed = readdirSync('/proc/self/fd').length + RESERVED_FILES + FILES_PER_CHILD * processes;
+  if (needed <= limit) return;
   throw inputError(
-    `${processes} processes need about ${needed} open files here, but the limit is ${most}: raise it (ulimit -n ${needed}), or use fewer processes with --processes P`,
+    `${processes} processes need about ${needed} open files here, but the limit is ${limit}: raise it (ulimit -n ${needed}), or use fewer processes with --processes P`,
   );
 }

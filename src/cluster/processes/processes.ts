@@ -3,9 +3,9 @@ import { randomBytes } from 'node:crypto';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { GossipError } from '../../base/errors/index.ts';
-import { ownFile } from '../../base/runtime/index.ts';
+import { resolveProgramFile } from '../../base/runtime/index.ts';
 import { createHostClient } from '../host/client/index.ts';
-import { computingOf, type RemoteProcess } from './remote-process.ts';
+import { createCpuActivityCheck, type RemoteProcess } from './remote-process.ts';
 
 /** Local processes that hold nodes. */
 export interface Processes {
@@ -46,13 +46,13 @@ interface Ports {
 }
 
 /** Number of processes to start concurrently. More would only compete for the CPU. */
-const AT_A_TIME = 8;
+const START_CONCURRENCY = 8;
 const START_DEADLINE = 60_000;
 const CALL_DEADLINE = 120_000;
 /** A starting process that uses no CPU time for this many milliseconds is considered hung. */
-const IDLE = 4000;
+const IDLE_TIMEOUT_MS = 4000;
 /** Number of trailing characters of a process's stderr to keep. */
-const LAST_WORDS = 10_000;
+const STDERR_TAIL_LENGTH = 10_000;
 
 /**
  * Starts host processes, which then wait to be configured. They exit when this process exits, for whatever reason.
@@ -63,7 +63,7 @@ const LAST_WORDS = 10_000;
 export async function startProcesses(
   count: number,
   {
-    commandOf = ownCommand,
+    commandOf = defaultCommand,
     hostArguments = [],
     startDeadline = START_DEADLINE,
     callDeadline = CALL_DEADLINE,
@@ -77,7 +77,7 @@ export async function startProcesses(
   let failed = false;
   const kill = async () => {
     for (const remote of remotes) remote?.client.close();
-    await Promise.all(children.map(end));
+    await Promise.all(children.map(killChild));
   };
   const onAbort = () => void kill();
   signal?.addEventListener('abort', onAbort);
@@ -87,15 +87,20 @@ export async function startProcesses(
       const index = next++;
       const child = spawnHost(commandOf(index), hostArguments, token);
       children.push(child);
-      const { fate, ports } = follow(child, startDeadline);
+      const { fate, ports } = monitorChild(child, startDeadline);
       const { port, peerAddress } = await ports;
       const client = createHostClient(`127.0.0.1:${port}`, { token }, callDeadline);
-      remotes[index] = { client, peerAddress, fate, isComputing: computingOf(child.pid) };
+      remotes[index] = {
+        client,
+        peerAddress,
+        fate,
+        isComputing: createCpuActivityCheck(child.pid),
+      };
       pids[index] = child.pid!;
     }
   };
   try {
-    await Promise.all(Array.from({ length: Math.min(AT_A_TIME, count) }, startSome));
+    await Promise.all(Array.from({ length: Math.min(START_CONCURRENCY, count) }, startSome));
     signal?.throwIfAborted();
   } catch (error) {
     failed = true;
@@ -108,8 +113,8 @@ export async function startProcesses(
   return { remotes, pids, token, kill };
 }
 
-function ownCommand(): string[] {
-  const program = fileURLToPath(ownFile('bin/gossip.js'));
+function defaultCommand(): string[] {
+  const program = fileURLToPath(resolveProgramFile('bin/gossip.js'));
   return 'Deno' in globalThis
     ? [process.execPath, 'run', '-A', program]
     : [process.execPath, program];
@@ -120,35 +125,44 @@ function spawnHost(
   hostArguments: readonly string[],
   token: string,
 ): ChildProcess {
-  const own = ['node', '--with-parent', '--port', '0', '--peer-port', '0', '--host', '127.0.0.1'];
+  const hostFlags = [
+    'node',
+    '--with-parent',
+    '--port',
+    '0',
+    '--peer-port',
+    '0',
+    '--host',
+    '127.0.0.1',
+  ];
   const { ALGORITHM: _, NEIGHBORS: __, ...environment } = process.env;
-  return spawn(program, [...args, ...own, ...hostArguments], {
+  return spawn(program, [...args, ...hostFlags, ...hostArguments], {
     stdio: ['pipe', 'pipe', 'pipe'],
     env: { ...environment, GOSSIP_TOKEN: token },
   });
 }
 
 /**
- * Monitors a child process. `ports` resolves once the process prints its ports, and `fate` reports how the process
+ * Monitors a child process. `ports` resolves once the process prints its ports, and `describeExit` reports how the process
  * ended.
  */
-function follow(child: ChildProcess, deadline: number) {
+function monitorChild(child: ChildProcess, deadline: number) {
   const { promise: ports, resolve, reject } = Promise.withResolvers<Ports>();
   const fail = (what: string) => reject(new GossipError('failed', `a host process ${what}`));
-  let said = '';
-  let fate: () => string | null = () => null;
+  let stderr = '';
+  let describeExit: () => string | null = () => null;
   child.once('error', (error) => {
-    fate = () => whyNotStarted(error);
-    fail(whyNotStarted(error));
+    describeExit = () => describeSpawnError(error);
+    fail(describeSpawnError(error));
   });
   child.once('exit', (code, signal) => {
-    fate = () => howEnded(code, signal, said);
+    describeExit = () => describeTermination(code, signal, stderr);
   });
   // Fail on 'close' rather than 'exit', because only then has all of the process's output been read.
-  child.once('close', (code, signal) => fail(howEnded(code, signal, said)));
+  child.once('close', (code, signal) => fail(describeTermination(code, signal, stderr)));
   // A process that did not start may have no streams.
   child.stderr?.on('data', (text) => {
-    said = (said + text).slice(-LAST_WORDS);
+    stderr = (stderr + text).slice(-STDERR_TAIL_LENGTH);
   });
   if (child.stdout) {
     createInterface({ input: child.stdout }).once('line', (line) => {
@@ -167,18 +181,18 @@ function follow(child: ChildProcess, deadline: number) {
     started.abort();
   };
   ports.then(over, over);
-  return { fate: () => fate(), ports };
+  return { fate: () => describeExit(), ports };
 }
 
-/** Calls `fail` if a starting process uses no CPU time for `IDLE` milliseconds. */
+/** Calls `fail` if a starting process uses no CPU time for `IDLE_TIMEOUT_MS` milliseconds. */
 async function failIdle(child: ChildProcess, started: AbortSignal, fail: () => void) {
-  const isComputing = computingOf(child.pid);
+  const isComputing = createCpuActivityCheck(child.pid);
   while (isComputing !== undefined && !started.aborted) {
-    if (!(await isComputing(IDLE, started)) && !started.aborted) fail();
+    if (!(await isComputing(IDLE_TIMEOUT_MS, started)) && !started.aborted) fail();
   }
 }
 
-function end(child: ChildProcess): Promise<void> {
+function killChild(child: ChildProcess): Promise<void> {
   // A process that never started has no pid and will not exit.
   if (child.pid === undefined || child.exitCode !== null || child.signalCode !== null) {
     return Promise.resolve();
@@ -189,48 +203,48 @@ function end(child: ChildProcess): Promise<void> {
   });
 }
 
-const FEWER = 'use fewer processes (--processes)';
+const FEWER_PROCESSES_HINT = 'use fewer processes (--processes)';
 /**
  * The hint for an unexplained abort or hang. Some runtimes abort or hang without a message if they cannot start
  * threads.
  */
-const SOMETHING_SHORT = `threads (ulimit -u) or memory may be exhausted: raise the limit, or ${FEWER}`;
-const NO_THREADS = `this user cannot start more processes or threads: raise the limit (ulimit -u, or the container's), or ${FEWER}`;
-const NO_MEMORY = `out of memory: raise the limit (ulimit -v, NODE_OPTIONS=--max-old-space-size=…), or ${FEWER}`;
+const EXHAUSTION_HINT = `threads (ulimit -u) or memory may be exhausted: raise the limit, or ${FEWER_PROCESSES_HINT}`;
+const NO_THREADS = `this user cannot start more processes or threads: raise the limit (ulimit -u, or the container's), or ${FEWER_PROCESSES_HINT}`;
+const NO_MEMORY = `out of memory: raise the limit (ulimit -v, NODE_OPTIONS=--max-old-space-size=…), or ${FEWER_PROCESSES_HINT}`;
 
 /** Explanations for the system error codes that indicate an exhausted resource. */
-const SHORT_OF: Readonly<Record<string, string>> = {
-  EMFILE: `too many open files: raise the limit (ulimit -n), or ${FEWER}`,
-  ENFILE: `this machine has too many open files: stop programs that keep many files open, or ${FEWER}`,
+const ERRNO_HINTS: Readonly<Record<string, string>> = {
+  EMFILE: `too many open files: raise the limit (ulimit -n), or ${FEWER_PROCESSES_HINT}`,
+  ENFILE: `this machine has too many open files: stop programs that keep many files open, or ${FEWER_PROCESSES_HINT}`,
   EAGAIN: NO_THREADS,
   ENOMEM: NO_MEMORY,
 };
 /** Explanations for messages that runtimes print before they exit. */
-const LAST_SIGNS: readonly [RegExp, string][] = [
+const STDERR_HINTS: readonly [RegExp, string][] = [
   [/out of memory|cannot allocate memory/i, NO_MEMORY],
   [/pthread_create|resource temporarily unavailable/i, NO_THREADS],
-  [/EMFILE|too many open files/i, SHORT_OF.EMFILE],
+  [/EMFILE|too many open files/i, ERRNO_HINTS.EMFILE],
 ];
 
 /** Explains why a process did not start. */
-function whyNotStarted({ code = '', message }: NodeJS.ErrnoException): string {
-  return `did not start: ${SHORT_OF[code] ?? message}`;
+function describeSpawnError({ code = '', message }: NodeJS.ErrnoException): string {
+  return `did not start: ${ERRNO_HINTS[code] ?? message}`;
 }
 
-/** Explains how a process ended. `said` is the tail of its stderr. */
-function howEnded(code: number | null, signal: string | null, said: string): string {
+/** Explains how a process ended. `stderr` is the tail of its stderr. */
+function describeTermination(code: number | null, signal: string | null, stderr: string): string {
   const ended = signal === null ? `exited with code ${code}` : `was killed by ${signal}`;
-  const short = LAST_SIGNS.find(([sign]) => sign.test(said))?.[1];
-  const words = short ?? (signal === 'SIGABRT' ? SOMETHING_SHORT : lastWords(said));
+  const short = STDERR_HINTS.find(([sign]) => sign.test(stderr))?.[1];
+  const words = short ?? (signal === 'SIGABRT' ? EXHAUSTION_HINT : cleanStderr(stderr));
   return words === '' ? ended : `${ended}: ${words}`;
 }
 
 /** Explanation for a process that hangs while it starts. */
-const HUNG = `hung during startup: ${SOMETHING_SHORT}`;
+const HUNG = `hung during startup: ${EXHAUSTION_HINT}`;
 
 /** Returns a process's stderr without log entries and stack traces. */
-function lastWords(said: string): string {
-  return said
+function cleanStderr(stderr: string): string {
+  return stderr
     .split('\n')
     .filter((line) => !/^\s*($|\{|at )/.test(line))
     .join('\n')

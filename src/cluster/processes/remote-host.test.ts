@@ -13,7 +13,7 @@ import { createHost } from '../../engine/host.ts';
 import { contentHash } from '../../graph/content-hash.ts';
 import { randomRegular } from '../../graph/generators/index.ts';
 import type { HostConfiguration } from '../../model/configuration.ts';
-import { playRun, type RunSettings } from '../../simulation/run/players/play-run.ts';
+import { executeRun, type RunSettings } from '../../simulation/run/executors/execute-run.ts';
 import { hostService } from '../host/server/host-service.ts';
 import { createLiveHost } from '../host/server/live-host.ts';
 import { createSimulationHost } from '../host/server/simulation-host.ts';
@@ -61,7 +61,7 @@ async function hostWith(faults: TransportFaults, attempts: number) {
     },
     send: (peer, request, done, _, cost) => faulty.send(peer, request, done, DEADLINE, cost),
   };
-  const transport = createReliable(impatient, { attempts, pause: 1, longestPause: 20 });
+  const transport = createReliable(impatient, { attempts, pause: 1, maxBackoffMs: 20 });
   const host = createSimulationHost(transport);
   const peerAddress = await transport.listen((request) => host.answer(request));
   const stopping = new AbortController().signal;
@@ -114,10 +114,10 @@ async function inMemory(what: HostConfiguration, repetition: number) {
 }
 
 /** Returns the outcome of a run and all values after each of its rounds. */
-async function play(host: Parameters<typeof playRun>[0], repetition: number) {
+async function play(host: Parameters<typeof executeRun>[0], repetition: number) {
   const rounds: number[][] = [];
   const onRound = (_: number, values: Float64Array) => void rounds.push([...values]);
-  return { ...(await playRun(host, RUN, repetition, undefined, onRound)), rounds };
+  return { ...(await executeRun(host, RUN, repetition, undefined, onRound)), rounds };
 }
 
 test('the trace is the same if a fifth of the frames is delayed, lost, duplicated or cut', () =>
@@ -177,7 +177,7 @@ test('an exchange that fails after all retries fails the run and is named', () =
     async (processes) => {
       const remote = createRemoteHosts(processes, 20);
       const [run] = await remote.configure(configuration());
-      const error = await playRun(run, RUN, 1).catch((reason: Error) => reason);
+      const error = await executeRun(run, RUN, 1).catch((reason: Error) => reason);
       assert.instance(error, Error);
       assert.match(
         (error as Error).message,
@@ -209,7 +209,7 @@ test('rejects an answer without all rounds and nodes, and names the host', () =>
         };
         const remote = createRemoteHosts([first, { ...second, client }, third], 20);
         const [run] = await remote.configure(configuration());
-        const error = await playRun(run, RUN, 1).catch((reason: Error) => reason);
+        const error = await executeRun(run, RUN, 1).catch((reason: Error) => reason);
         assert.is(
           (error as Error).message,
           `rounds 1 to 4: the host at ${second.peerAddress} did not return all rounds and nodes`,

@@ -10,10 +10,10 @@ import { type ProcessWatcher, watchProcesses } from './liveness.ts';
 import type { RemoteProcess } from './remote-process.ts';
 import {
   createRemoteRun,
-  nameRounds,
+  distributeNodes,
+  formatRounds,
   type RemoteRun,
   type RunsSettings,
-  share,
 } from './remote-run.ts';
 
 /** All nodes of a graph, on hosts in other processes. */
@@ -33,28 +33,28 @@ export interface HostsInProcesses {
  * How long a host may take to respond to a liveness check, in milliseconds. With this value, a hung host is detected
  * within 10 seconds.
  */
-const SIGN_OF_LIFE = 7000;
+const LIVENESS_TIMEOUT_MS = 7000;
 /**
  * Extra liveness timeout per entry in the graph's neighbor lists, in milliseconds. It applies only if the CPU use of a
  * process cannot be observed.
  */
-const SIGN_OF_LIFE_A_NEIGHBOR = 0.01;
+const LIVENESS_MS_PER_NEIGHBOR = 0.01;
 /** Limits on concurrent Configure calls: their number, and the total size of their requests in bytes. */
-const CALLS_AT_ONCE = 32;
-const BYTES_AT_ONCE = 2 ** 26;
+const MAX_CONCURRENT_CALLS = 32;
+const MAX_IN_FLIGHT_BYTES = 2 ** 26;
 
 /**
  * Creates hosts in the given processes. If a process fails or hangs, calls throw a GossipError `failed` that names the
  * process and the rounds in progress.
  *
  * @param nodesPerHost number of nodes per host; the hosts are distributed evenly over the processes
- * @param playsAhead see `RunsSettings`
+ * @param runsAhead see `RunsSettings`
  */
 export function createRemoteHosts(
   processes: readonly RemoteProcess[],
   nodesPerHost: number,
-  signOfLife = SIGN_OF_LIFE,
-  playsAhead = true,
+  signOfLife = LIVENESS_TIMEOUT_MS,
+  runsAhead = true,
 ): HostsInProcesses {
   let shares: readonly (readonly NodeRange[])[] = [];
   // Start from the highest existing epoch, so that new epochs are later even if a previous runner's clock was ahead of
@@ -69,29 +69,29 @@ export function createRemoteHosts(
     const encoded = (part: MessageInitShape<typeof ConfigureRequestSchema>) =>
       toBinary(ConfigureRequestSchema, create(ConfigureRequestSchema, part));
     const common = encoded(request);
-    const calls = createBackground(CALLS_AT_ONCE, BYTES_AT_ONCE);
+    const calls = createBackground(MAX_CONCURRENT_CALLS, MAX_IN_FLIGHT_BYTES);
     for (const [index, { client }] of processes.entries()) {
       await calls.start(common.length, async () => {
-        const own = encoded({ nodes: [...shares[index]] });
-        await client.configure(Buffer.concat([common, own]));
+        const perProcess = encoded({ nodes: [...shares[index]] });
+        await client.configure(Buffer.concat([common, perProcess]));
       });
     }
     await calls.end();
   }
 
-  function play(of: bigint, { watch }: ProcessWatcher): RunsSettings['play'] {
+  function createPlayCall(of: bigint, { watch }: ProcessWatcher): RunsSettings['play'] {
     return (request, start) => {
       const calls = processes.map(({ client }) =>
         client.play({ ...request, epoch: of, start: start as number[] }),
       );
-      return watch(nameRounds(request.firstRound, request.rounds), Promise.all(calls));
+      return watch(formatRounds(request.firstRound, request.rounds), Promise.all(calls));
     };
   }
 
   async function assign(configuration: HostConfiguration, runsAtOnce: number) {
     epoch++;
     const { graph } = configuration;
-    shares = share(graph.nodeCount, nodesPerHost, processes.length);
+    shares = distributeNodes(graph.nodeCount, nodesPerHost, processes.length);
     // In a live run, all nodes in a process share its clock and its connections, so they form a single host.
     if (configuration.time) shares = shares.map((all) => [{ ...all[0], end: all.at(-1)!.end }]);
     const peers = shares.flatMap((ranges, index) =>
@@ -101,11 +101,11 @@ export function createRemoteHosts(
     const request = { ...configureRequest(configuration, epoch, secret), peers, runsAtOnce };
     const named = processes.map((process, index) => ({
       ...process,
-      name: nameOf(shares[index], process.client.address),
+      name: describeHost(shares[index], process.client.address),
     }));
     const unknown = processes.some(({ isComputing }) => isComputing === undefined);
-    const computes = unknown ? graph.neighbors.length * SIGN_OF_LIFE_A_NEIGHBOR : 0;
-    const watcher = watchProcesses(named, signOfLife + computes);
+    const extraTimeoutMs = unknown ? graph.neighbors.length * LIVENESS_MS_PER_NEIGHBOR : 0;
+    const watcher = watchProcesses(named, signOfLife + extraTimeoutMs);
     await watcher.watch(
       `before the first ${configuration.time ? 'run' : 'round'}`,
       configureAll(request),
@@ -128,9 +128,9 @@ export function createRemoteHosts(
       const settings: RunsSettings = {
         configuration,
         shares,
-        playsAhead,
+        runsAhead,
         rounds: { runs: 0, rounds: 0 },
-        play: play(BigInt(epoch), watcher),
+        play: createPlayCall(BigInt(epoch), watcher),
         nameOf: (index) => `the host at ${processes[index].client.address}`,
       };
       return Array.from({ length: runsAtOnce }, (_, lane) => createRemoteRun(lane, settings));
@@ -138,7 +138,7 @@ export function createRemoteHosts(
   };
 }
 
-function nameOf(ranges: readonly NodeRange[], address: string): string {
+function describeHost(ranges: readonly NodeRange[], address: string): string {
   const first = ranges[0].first;
   const last = ranges[ranges.length - 1].end - 1;
   return `the host of ${first === last ? `node ${first}` : `nodes ${first} to ${last}`} at ${address}`;

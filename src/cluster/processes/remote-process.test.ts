@@ -4,7 +4,7 @@ import * as assert from 'uvu/assert';
 
 test('a program that only waits for a check does not end before its answer', () => {
   const script = `import('${import.meta.resolve('./remote-process.ts')}')
-    .then(({ computingOf }) => computingOf(1)?.(200))
+    .then(({ createCpuActivityCheck }) => createCpuActivityCheck(1)?.(200))
     .then(() => console.log('answered'))`;
   const args = ['Deno' in globalThis ? 'eval' : '--eval', script];
   assert.is(execFileSync(process.execPath, args, { encoding: 'utf8' }), 'answered\n');

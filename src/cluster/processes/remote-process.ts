@@ -28,7 +28,7 @@ export type IsComputing = (milliseconds: number, signal?: AbortSignal) => Promis
  * Creates a check for whether a local process is using the CPU. A process that neither uses the CPU nor responds is
  * hung. Returns undefined if the system does not provide this information (only Linux does).
  */
-export function computingOf(pid: number | undefined): IsComputing | undefined {
+export function createCpuActivityCheck(pid: number | undefined): IsComputing | undefined {
   if (process.platform !== 'linux' || pid === undefined) return undefined;
   return async (milliseconds, signal) => {
     const before = processorTime(pid);

@@ -1,21 +1,21 @@
 import { GossipError } from '../../base/errors/index.ts';
 import type * as proto from '../../base/gen/gossip/v1/host_pb.ts';
-import { addTo, createHistogram, type Histogram } from '../../base/statistics/index.ts';
+import { createHistogram, type Histogram, mergeHistogram } from '../../base/statistics/index.ts';
 import type { Host, NodeRange } from '../../engine/index.ts';
 import {
-  addParts,
-  type Beginning,
-  beginningOf,
-  createEnding,
+  computeProgress,
+  computeRunStart,
   createFaults,
   createOrder,
+  createStoppingRules,
   type Damage,
   type HostConfiguration,
   hasBalance,
-  type PlayedPart,
-  progressOf,
+  mergeRoundActivity,
+  type PartialRoundActivity,
+  type RunStart,
 } from '../../model/index.ts';
-import { countsOf, NO_COUNTS } from '../../model/node/counters.ts';
+import { pickCounts, ZERO_COUNTS } from '../../model/node/counters.ts';
 
 /** The cost of the exchanges between hosts in a run. */
 interface HostTraffic {
@@ -44,9 +44,9 @@ export interface RunsSettings {
   readonly configuration: HostConfiguration;
   /** The nodes of each process. */
   readonly shares: readonly (readonly NodeRange[])[];
-  readonly rounds: RoundsPlayed;
+  readonly rounds: RoundTotals;
   /** Whether hosts may execute rounds before it is known that the run needs them. */
-  readonly playsAhead: boolean;
+  readonly runsAhead: boolean;
   /**
    * Has all processes execute the requested rounds, and returns each process's response. Throws GossipError `failed` if
    * any process fails.
@@ -60,7 +60,7 @@ export interface RunsSettings {
 }
 
 /** The number of finished runs, and their total number of rounds. */
-interface RoundsPlayed {
+interface RoundTotals {
   runs: number;
   rounds: number;
 }
@@ -69,13 +69,13 @@ interface RoundsPlayed {
  * Number of rounds in a run's first request, as long as no run has finished yet. Each subsequent request asks for twice
  * as many.
  */
-const FIRST_ROUNDS = 4;
-const MOST_ROUNDS = 64;
+const INITIAL_BATCH_ROUNDS = 4;
+const MAX_BATCH_ROUNDS = 64;
 /**
  * Once some runs have finished, a run first requests their mean number of rounds. Each further request asks for this
  * fraction of the mean.
  */
-const MORE_ROUNDS = 1 / 8;
+const EXTRA_BATCH_FRACTION = 1 / 8;
 
 /**
  * Creates the run slot with the index `lane`. If hosts may run ahead, they execute several rounds per call, even a few
@@ -83,23 +83,23 @@ const MORE_ROUNDS = 1 / 8;
  * any result.
  */
 export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun {
-  const { configuration, shares, rounds: past, playsAhead } = settings;
-  const most = playsAhead ? MOST_ROUNDS : 1;
+  const { configuration, shares, rounds: past, runsAhead } = settings;
+  const maxBatchRounds = runsAhead ? MAX_BATCH_ROUNDS : 1;
   const { aggregate, graph, behavior } = configuration;
   const hasInterest = (behavior?.interest ?? null) !== null;
   const order = createOrder(configuration);
   const faults = createFaults(configuration);
   const keepsBalance = hasBalance(configuration);
-  const ending = createEnding(configuration);
+  const ending = createStoppingRules(configuration);
   let repetition = 0;
-  let beginning: Beginning = { values: new Float64Array(0), final: 0, allowed: 0 };
+  let beginning: RunStart = { values: new Float64Array(0), final: 0, allowed: 0 };
   let values = beginning.values;
   let start: number[] = [];
   let participations: Uint32Array = new Uint32Array(0);
   let damage: Damage = { isDown: () => false, sums: null };
   let rounds = new Map<number, JoinedRound & { readonly bytes: number }>();
-  let next = FIRST_ROUNDS;
-  let played = 0;
+  let next = INITIAL_BATCH_ROUNDS;
+  let lastRound = 0;
   let traffic: HostTraffic = { bytes: 0, retries: 0, latencies: createHistogram() };
 
   async function fetch(firstRound: number): Promise<void> {
@@ -109,12 +109,12 @@ export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun
       firstRound === 1 ? start : [],
     );
     for (const [index, response] of responses.entries()) {
-      if (isComplete(response, firstRound, next, sizeOf(shares[index]), keepsBalance)) {
+      if (isComplete(response, firstRound, next, countNodes(shares[index]), keepsBalance)) {
         continue;
       }
       throw new GossipError(
         'failed',
-        `${nameRounds(firstRound, next)}: ${settings.nameOf(index)} did not return all rounds and nodes`,
+        `${formatRounds(firstRound, next)}: ${settings.nameOf(index)} did not return all rounds and nodes`,
       );
     }
     rounds = new Map();
@@ -127,8 +127,9 @@ export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun
       );
       rounds.set(firstRound + index, { ...join(parts, shares, graph.nodeCount), bytes });
     }
-    const more = past.runs === 0 ? 2 * next : Math.ceil((past.rounds / past.runs) * MORE_ROUNDS);
-    next = Math.min(most, more);
+    const more =
+      past.runs === 0 ? 2 * next : Math.ceil((past.rounds / past.runs) * EXTRA_BATCH_FRACTION);
+    next = Math.min(maxBatchRounds, more);
   }
 
   return {
@@ -136,32 +137,32 @@ export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun
       return repetition;
     },
     async reset(of) {
-      if (played > 0) {
+      if (lastRound > 0) {
         past.runs++;
-        past.rounds += played;
+        past.rounds += lastRound;
       }
       repetition = of;
       faults?.begin(repetition);
       ending?.begin();
-      played = 0;
+      lastRound = 0;
       rounds = new Map();
       traffic = { bytes: 0, retries: 0, latencies: createHistogram() };
-      const expected = past.runs === 0 ? FIRST_ROUNDS : Math.floor(past.rounds / past.runs);
-      next = Math.min(most, expected);
-      beginning = beginningOf(configuration, repetition);
+      const expected = past.runs === 0 ? INITIAL_BATCH_ROUNDS : Math.floor(past.rounds / past.runs);
+      next = Math.min(maxBatchRounds, expected);
+      beginning = computeRunStart(configuration, repetition);
       values = beginning.values;
       participations = new Uint32Array(values.length);
       start = Array.from(values);
-      return progressOf(aggregate, values, beginning);
+      return computeProgress(aggregate, values, beginning);
     },
     async play(round) {
       if (!rounds.has(round)) await fetch(round);
       const { spreading, isStuck, ...left } = rounds.get(round)!;
       values = left.values;
       participations = left.participations;
-      played = round;
+      lastRound = round;
       const ofRound = faults?.ofRound(round) ?? null;
-      const byDefault = progressOf(
+      const byDefault = computeProgress(
         ...([aggregate, values, beginning, hasInterest ? spreading : null] as const),
         ofRound,
       );
@@ -171,7 +172,7 @@ export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun
         isDown: (node) => ofRound?.isDown(node) ?? false,
         sums: keepsBalance ? { held: left.held, missing: left.missing } : null,
       };
-      return { ...countsOf(left), arrivals: left.arrivals, ...progress };
+      return { ...pickCounts(left), arrivals: left.arrivals, ...progress };
     },
     async timeOf(round, place) {
       order.reset(repetition);
@@ -187,7 +188,7 @@ export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun
       return damage;
     },
     traffic() {
-      const ahead = [...rounds].filter(([round]) => round > played);
+      const ahead = [...rounds].filter(([round]) => round > lastRound);
       return {
         ...traffic,
         bytes: ahead.reduce((left, [, { bytes }]) => left - bytes, traffic.bytes),
@@ -197,24 +198,24 @@ export function createRemoteRun(lane: number, settings: RunsSettings): RemoteRun
 }
 
 /** Formats a range of rounds for error messages. */
-export function nameRounds(first: number, count: number): string {
+export function formatRounds(first: number, count: number): string {
   return count === 1 ? `round ${first}` : `rounds ${first} to ${first + count - 1}`;
 }
 
 function sum(before: HostTraffic, responses: readonly proto.PlayResponse[]): HostTraffic {
   const latencies = createHistogram();
-  addTo(latencies, before.latencies);
+  mergeHistogram(latencies, before.latencies);
   let { bytes, retries } = before;
   for (const { traffic } of responses) {
     bytes += Number(traffic?.sentBytes ?? 0);
     retries += Number(traffic?.retries ?? 0);
-    addTo(latencies, traffic?.latencies ?? []);
+    mergeHistogram(latencies, traffic?.latencies ?? []);
   }
   return { bytes, retries, latencies };
 }
 
 /** A round of all nodes, as reported by their hosts. */
-export interface JoinedRound extends PlayedPart {
+export interface JoinedRound extends PartialRoundActivity {
   readonly values: Float64Array;
   readonly participations: Uint32Array;
   /** See `ShardRound`. */
@@ -226,7 +227,11 @@ export interface JoinedRound extends PlayedPart {
  * Splits the nodes into hosts of `nodesPerHost` nodes each, and distributes the hosts evenly and in order over the
  * processes. Returns the node ranges of each process.
  */
-export function share(nodeCount: number, nodesPerHost: number, processes: number): NodeRange[][] {
+export function distributeNodes(
+  nodeCount: number,
+  nodesPerHost: number,
+  processes: number,
+): NodeRange[][] {
   const hosts: NodeRange[] = [];
   for (let first = 0; first < nodeCount; first += nodesPerHost) {
     hosts.push({ first, end: Math.min(first + nodesPerHost, nodeCount) });
@@ -240,7 +245,7 @@ export function share(nodeCount: number, nodesPerHost: number, processes: number
 }
 
 /** Returns the number of nodes in these ranges. */
-function sizeOf(ranges: readonly NodeRange[]): number {
+function countNodes(ranges: readonly NodeRange[]): number {
   return ranges.reduce((sum, { first, end }) => sum + end - first, 0);
 }
 
@@ -280,6 +285,8 @@ function join(
   const joined = (name: 'held' | 'missing') =>
     Float64Array.from(parts.flatMap((part) => part[name]));
   const [held, missing] = [joined('held'), joined('missing')];
-  const sum = addParts(parts.map((part) => ({ ...NO_COUNTS, ...part.counts, ...part })));
+  const sum = mergeRoundActivity(
+    parts.map((part) => ({ ...ZERO_COUNTS, ...part.counts, ...part })),
+  );
   return { ...sum, values, participations, held, missing };
 }

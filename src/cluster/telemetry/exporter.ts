@@ -11,10 +11,10 @@ import type { SpanExporter } from '@opentelemetry/sdk-trace';
 import { inputError } from '../../base/errors/index.ts';
 import {
   integerFrom,
+  listSetVariables,
   oneOf,
   otlpNames,
   readVariable,
-  setVariables,
   type Variable,
 } from './variables.ts';
 
@@ -33,9 +33,9 @@ const DEFAULT_PROTOCOL = 'http/json';
  * The default timeout for a collector, in milliseconds. It is short because finished pods wait for the export before
  * they exit.
  */
-const PATIENCE = 3000;
+const DEFAULT_TIMEOUT_MS = 3000;
 /** How much of an error response's body is read, in bytes. */
-const LONGEST_REFUSAL = 65_536;
+const MAX_ERROR_BODY_BYTES = 65_536;
 
 /**
  * Creates the exporter.
@@ -52,27 +52,28 @@ export async function createExporter(
   const protocol = readVariable(otlpNames('PROTOCOL'), PROTOCOLS, notice) ?? DEFAULT_PROTOCOL;
   const isGrpc = protocol === 'grpc';
   checkEndpoint(endpoint, isGrpc);
-  for (const headers of setVariables(otlpNames('HEADERS'))) checkHeaders(headers, isGrpc, notice);
+  for (const headers of listSetVariables(otlpNames('HEADERS')))
+    checkHeaders(headers, isGrpc, notice);
   if (isGrpc) readVariable(otlpNames('INSECURE'), oneOf('true', 'false'), notice);
   const [ca, cert, key] = ['CERTIFICATE', 'CLIENT_CERTIFICATE', 'CLIENT_KEY'].map((option) =>
-    fileOf(option, notice),
+    readPemOption(option, notice),
   );
-  let refusal: string | null = null;
+  let httpError: string | null = null;
   const { OTLPTraceExporter } = await EXPORTERS[protocol]();
   const exporter = new OTLPTraceExporter({
-    timeoutMillis: readVariable(otlpNames('TIMEOUT'), integerFrom(1), notice) ?? PATIENCE,
+    timeoutMillis: readVariable(otlpNames('TIMEOUT'), integerFrom(1), notice) ?? DEFAULT_TIMEOUT_MS,
     // The cast is safe, because the library's type is an enum of these same strings.
     compression: readVariable(otlpNames('COMPRESSION'), oneOf('gzip', 'none'), notice) as never,
     httpAgentOptions: (scheme) =>
-      watchingAgent(scheme, { ca, cert, key }, (text) => {
-        refusal = text;
+      createReportingAgent(scheme, { ca, cert, key }, (text) => {
+        httpError = text;
       }),
   });
   return {
     export(spans, done) {
       exporter.export(spans, (result) => {
-        if (result.error) failed(refusal ?? reasonOf(result));
-        refusal = null;
+        if (result.error) failed(httpError ?? describeExportFailure(result));
+        httpError = null;
         done(result);
       });
     },
@@ -84,9 +85,9 @@ export async function createExporter(
  * Redacts the credentials of the configured headers from `text`, because a collector may echo them in an error
  * response.
  */
-export function withoutSecrets(text: string): string {
+export function redactSecrets(text: string): string {
   return (
-    setVariables(otlpNames('HEADERS'))
+    listSetVariables(otlpNames('HEADERS'))
       .flatMap(({ value }) => Object.values(parseKeyPairsIntoRecord(value)))
       // The secret is the last word, as in "Bearer TOKEN". Short values, such as the tenant id 1, are not redacted,
       // because that would garble the status code.
@@ -127,8 +128,8 @@ function checkHeaders(
   }
 }
 
-function fileOf(option: string, notice: (text: string) => void): Buffer | undefined {
-  const [file] = setVariables(otlpNames(option));
+function readPemOption(option: string, notice: (text: string) => void): Buffer | undefined {
+  const [file] = listSetVariables(otlpNames(option));
   try {
     return file && readFileSync(file.value);
   } catch (error) {
@@ -144,7 +145,11 @@ function fileOf(option: string, notice: (text: string) => void): Buffer | undefi
  * Returns an HTTP agent that reports error responses. It is needed because the exporter discards the status and body of
  * responses that it retries, such as 429.
  */
-function watchingAgent(scheme: string, tls: AgentOptions, refused: (text: string) => void): Agent {
+function createReportingAgent(
+  scheme: string,
+  tls: AgentOptions,
+  onErrorResponse: (text: string) => void,
+): Agent {
   const agent = (
     scheme === 'http:' ? new Agent({ keepAlive: true }) : new TlsAgent({ keepAlive: true, ...tls })
   ) as Agent & { addRequest(request: ClientRequest, ...rest: unknown[]): void };
@@ -155,11 +160,11 @@ function watchingAgent(scheme: string, tls: AgentOptions, refused: (text: string
       if (statusCode < 300) return;
       let body = Buffer.alloc(0);
       response.on('data', (chunk) => {
-        if (body.length < LONGEST_REFUSAL) body = Buffer.concat([body, chunk]);
+        if (body.length < MAX_ERROR_BODY_BYTES) body = Buffer.concat([body, chunk]);
       });
       response.on('end', () => {
-        const message = messageOf(body, headers['content-type'] ?? '').trim();
-        refused(`${statusCode} ${statusMessage}${message && `: ${message}`}`);
+        const message = extractErrorMessage(body, headers['content-type'] ?? '').trim();
+        onErrorResponse(`${statusCode} ${statusMessage}${message && `: ${message}`}`);
       });
     });
     addRequest(request, ...rest);
@@ -168,7 +173,7 @@ function watchingAgent(scheme: string, tls: AgentOptions, refused: (text: string
 }
 
 /** Extracts the message from a google.rpc.Status, which is how collectors report errors. Falls back to the whole body. */
-function messageOf(body: Buffer, type: string): string {
+function extractErrorMessage(body: Buffer, type: string): string {
   try {
     if (!type.includes('protobuf')) return `${JSON.parse(`${body}`).message ?? body}`;
     const reader = new BinaryReader(body);
@@ -187,6 +192,6 @@ function messageOf(body: Buffer, type: string): string {
  * Returns the reason for a failed export. gRPC messages already begin with the status code. If every address of a host
  * name refuses the connection, the error has a code but no message.
  */
-function reasonOf({ error }: ExportResult): string {
+function describeExportFailure({ error }: ExportResult): string {
   return error?.message || `${(error as NodeJS.ErrnoException).code}`;
 }

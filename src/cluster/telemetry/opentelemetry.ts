@@ -22,7 +22,7 @@ import {
 } from '@opentelemetry/sdk-trace';
 import { visibleLine } from '../../base/errors/index.ts';
 import { VERSION } from '../../base/runtime/index.ts';
-import { createExporter, withoutSecrets } from './exporter.ts';
+import { createExporter, redactSecrets } from './exporter.ts';
 import { integerFrom, oneOf, readVariable, type Syntax, type Variable } from './variables.ts';
 
 /** A span in the trace of a Simulation. */
@@ -53,12 +53,12 @@ export interface Tracing {
 
 const ROOT_SAMPLERS = ['always_on', 'always_off', 'traceidratio'];
 const SAMPLERS = oneOf(...ROOT_SAMPLERS, ...ROOT_SAMPLERS.map((name) => `parentbased_${name}`));
-const SHARE: Syntax<number> = {
+const FRACTION: Syntax<number> = {
   expected: 'a number from 0 to 1',
   parse: (text) => (+text >= 0 && +text <= 1 ? +text : undefined),
 };
 /** How much of a collector's message is shown, in characters. */
-const LONGEST_PROBLEM = 500;
+const MAX_PROBLEM_LENGTH = 500;
 
 /**
  * The implementation behind `openTracing`.
@@ -70,31 +70,31 @@ export async function createTracing(
   endpoint: Variable,
   notice: (text: string) => void,
 ): Promise<Tracing> {
-  let isTold = false;
-  const tell = (problem: string) => {
-    const shown = visibleLine(withoutSecrets(problem).slice(0, LONGEST_PROBLEM));
-    if (!isTold) notice(`cannot send traces: ${shown}`);
-    isTold = true;
+  let hasReported = false;
+  const reportOnce = (problem: string) => {
+    const shown = visibleLine(redactSecrets(problem).slice(0, MAX_PROBLEM_LENGTH));
+    if (!hasReported) notice(`cannot send traces: ${shown}`);
+    hasReported = true;
   };
   // The SDK reports lost spans only as warnings, so forward those. Its other warnings are about environment variables,
   // which this module validates itself.
   const warn = (...words: unknown[]) => {
     const text = words.join(' ');
-    if (/Partial Success.*"rejectedSpans":"?[1-9]|^Dropped \d+ spans/.test(text)) tell(text);
+    if (/Partial Success.*"rejectedSpans":"?[1-9]|^Dropped \d+ spans/.test(text)) reportOnce(text);
   };
   const silent = () => {};
-  const logger = { error: tell, warn, info: silent, debug: silent, verbose: silent };
+  const logger = { error: reportOnce, warn, info: silent, debug: silent, verbose: silent };
   diag.setLogger(logger, { logLevel: DiagLogLevel.WARN, suppressOverrideMessage: true });
 
-  const exporter = await createExporter(endpoint, notice, tell);
-  const batch = (option: string, least: number) =>
-    readVariable([`OTEL_BSP_${option}`], integerFrom(least), notice);
+  const exporter = await createExporter(endpoint, notice, reportOnce);
+  const batch = (option: string, min: number) =>
+    readVariable([`OTEL_BSP_${option}`], integerFrom(min), notice);
   /** The trace ID while a root span is being started, so that the ID generator can use it. Null for all other spans. */
-  let whole: string | null = null;
+  let rootTraceId: string | null = null;
   const random = new RandomIdGenerator();
   const provider = new TracerProvider({
-    resource: resourceOf(service, notice),
-    sampler: new TraceIdRatioBasedSampler(sampledShare(notice)),
+    resource: createResource(service, notice),
+    sampler: new TraceIdRatioBasedSampler(readSamplingRatio(notice)),
     spanProcessors: [
       new BatchSpanProcessor({
         exporter,
@@ -105,8 +105,9 @@ export async function createTracing(
       }),
     ],
     idGenerator: {
-      generateTraceId: () => whole ?? random.generateTraceId(),
-      generateSpanId: () => (whole === null ? random.generateSpanId() : spanOfWhole(whole)),
+      generateTraceId: () => rootTraceId ?? random.generateTraceId(),
+      generateSpanId: () =>
+        rootTraceId === null ? random.generateSpanId() : rootSpanId(rootTraceId),
     },
   });
   const tracer = provider.getTracer('gossip', VERSION.gossip);
@@ -114,15 +115,15 @@ export async function createTracing(
   return {
     record({ uid, name, begin, end, attributes, isWhole = false, error }) {
       const traceId = uid.replaceAll('-', '');
-      const parent = { traceId, spanId: spanOfWhole(traceId), traceFlags: TraceFlags.SAMPLED };
+      const parent = { traceId, spanId: rootSpanId(traceId), traceFlags: TraceFlags.SAMPLED };
       const context = isWhole ? ROOT_CONTEXT : trace.setSpanContext(ROOT_CONTEXT, parent);
-      whole = isWhole ? traceId : null;
+      rootTraceId = isWhole ? traceId : null;
       const span = tracer.startSpan(name, { startTime: new Date(begin), attributes }, context);
-      whole = null;
+      rootTraceId = null;
       if (error !== undefined) span.setStatus({ code: SpanStatusCode.ERROR, message: error });
       span.end(new Date(end));
     },
-    close: () => provider.shutdown().catch((error) => tell(String(error))),
+    close: () => provider.shutdown().catch((error) => reportOnce(String(error))),
   };
 }
 
@@ -130,7 +131,7 @@ export async function createTracing(
  * Creates the resource that describes this process. Later attributes take precedence. Only the environment is read; no
  * detector uses the network.
  */
-function resourceOf(service: string, notice: (text: string) => void): Resource {
+function createResource(service: string, notice: (text: string) => void): Resource {
   const given = readVariable(
     ['OTEL_RESOURCE_ATTRIBUTES'],
     {
@@ -154,16 +155,16 @@ function resourceOf(service: string, notice: (text: string) => void): Resource {
  * sampling decision. However, every supported sampler decides from the trace ID alone, so each process reaches the same
  * decision as the root, which is what the parent-based samplers require.
  */
-function sampledShare(notice: (text: string) => void): number {
+function readSamplingRatio(notice: (text: string) => void): number {
   const sampler = readVariable(['OTEL_TRACES_SAMPLER'], SAMPLERS, notice) ?? 'always_on';
   if (!sampler.endsWith('traceidratio')) return sampler.endsWith('always_on') ? 1 : 0;
-  return readVariable(['OTEL_TRACES_SAMPLER_ARG'], SHARE, notice) ?? 1;
+  return readVariable(['OTEL_TRACES_SAMPLER_ARG'], FRACTION, notice) ?? 1;
 }
 
 /**
  * Derives the ID of a trace's root span from the trace ID, so that every process can refer to the root span before it
  * is recorded.
  */
-function spanOfWhole(traceId: string): string {
+function rootSpanId(traceId: string): string {
   return traceId.slice(-16);
 }

@@ -1,5 +1,5 @@
 import type { Tracing } from './opentelemetry.ts';
-import { oneOf, otlpNames, readVariable, setVariables } from './variables.ts';
+import { listSetVariables, oneOf, otlpNames, readVariable } from './variables.ts';
 
 export type { Tracing } from './opentelemetry.ts';
 
@@ -7,7 +7,7 @@ export type { Tracing } from './opentelemetry.ts';
  * The variables that pods inherit from the operator. Three kinds are left out: headers, which are credentials;
  * certificates, which are files in the operator's container; and the service name, which identifies the operator.
  */
-const SHARED = [
+const INHERITED_VARIABLES = [
   ...['ENDPOINT', 'PROTOCOL', 'INSECURE', 'TIMEOUT', 'COMPRESSION'].flatMap(otlpNames),
   'OTEL_SDK_DISABLED',
   'OTEL_TRACES_EXPORTER',
@@ -23,15 +23,17 @@ const SHARED = [
  * Matches resource attributes that describe a specific process or where it runs, and would therefore be wrong for
  * another pod.
  */
-const OWN_ATTRIBUTE =
+const PROCESS_ATTRIBUTE =
   /^\s*(service\.(name|instance\.id)\s*=|(k8s(?!\.cluster\.)|host|container|process)\.)/;
 
 /** Returns the environment variables that give other pods the same tracing configuration as this process. */
 export function tracingEnvironment(): Record<string, string> {
-  const shared = Object.fromEntries(setVariables(SHARED).map(({ name, value }) => [name, value]));
+  const shared = Object.fromEntries(
+    listSetVariables(INHERITED_VARIABLES).map(({ name, value }) => [name, value]),
+  );
   const attributes = (process.env.OTEL_RESOURCE_ATTRIBUTES ?? '')
     .split(',')
-    .filter((pair) => pair.trim() !== '' && !OWN_ATTRIBUTE.test(pair));
+    .filter((pair) => pair.trim() !== '' && !PROCESS_ATTRIBUTE.test(pair));
   if (attributes.length > 0) shared.OTEL_RESOURCE_ATTRIBUTES = attributes.join(',');
   return shared;
 }
@@ -50,7 +52,7 @@ export async function openTracing(
   if (readVariable(['OTEL_SDK_DISABLED'], oneOf('true', 'false'), notice) === 'true') return null;
   const exporter = readVariable(['OTEL_TRACES_EXPORTER'], oneOf('otlp', 'none'), notice);
   if (exporter === 'none') return null;
-  const [endpoint] = setVariables(otlpNames('ENDPOINT'));
+  const [endpoint] = listSetVariables(otlpNames('ENDPOINT'));
   if (endpoint === undefined) {
     if (exporter === 'otlp') {
       notice('no traces are sent: OTEL_TRACES_EXPORTER=otlp needs OTEL_EXPORTER_OTLP_ENDPOINT');

@@ -3,7 +3,7 @@
  * values are case-insensitive, and an invalid value is reported and ignored. This file loads no library.
  */
 import { quoted } from '../../base/errors/index.ts';
-import { LONGEST_DELAY } from '../../base/runtime/longest-delay.ts';
+import { MAX_TIMER_DELAY_MS } from '../../base/runtime/max-timer-delay.ts';
 
 /** A variable that is set. */
 export interface Variable {
@@ -25,7 +25,7 @@ export function otlpNames(option: string): string[] {
 }
 
 /** Returns the names and values of the given variables, omitting any that are unset. */
-export function setVariables(names: readonly string[]): Variable[] {
+export function listSetVariables(names: readonly string[]): Variable[] {
   return names
     .map((name) => ({ name, value: process.env[name]?.trim() ?? '' }))
     .filter(({ value }) => value !== '');
@@ -40,7 +40,7 @@ export function readVariable<T>(
   { expected, parse }: Syntax<T>,
   notice: (text: string) => void,
 ): T | undefined {
-  for (const { name, value } of setVariables(names)) {
+  for (const { name, value } of listSetVariables(names)) {
     const parsed = parse(value);
     if (parsed !== undefined) return parsed;
     notice(`${name} is ignored: it must be ${expected}, not ${quoted(value)}`);
@@ -56,11 +56,11 @@ export function oneOf<const T extends string>(...words: T[]): Syntax<T> {
   };
 }
 
-/** A syntax for a count or a duration in milliseconds: an integer from `least` up to the maximum delay of a timer. */
-export function integerFrom(least: number): Syntax<number> {
+/** A syntax for a count or a duration in milliseconds: an integer from `min` up to the maximum delay of a timer. */
+export function integerFrom(min: number): Syntax<number> {
   return {
-    expected: `an integer from ${least} to ${LONGEST_DELAY}`,
+    expected: `an integer from ${min} to ${MAX_TIMER_DELAY_MS}`,
     parse: (text) =>
-      /^\d+$/.test(text) && +text >= least && +text <= LONGEST_DELAY ? +text : undefined,
+      /^\d+$/.test(text) && +text >= min && +text <= MAX_TIMER_DELAY_MS ? +text : undefined,
   };
 }

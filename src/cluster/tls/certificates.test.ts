@@ -3,7 +3,7 @@ import type { AddressInfo } from 'node:net';
 import { connect, createServer, type TLSSocket } from 'node:tls';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { type Credentials, ROLE_NAMES, showedRole } from './credentials.ts';
+import { type Credentials, hasPeerRole, ROLE_NAMES } from './credentials.ts';
 import { makeCertificates } from './make-certificates.ts';
 
 const tomorrow = new Date(Date.now() + 86_400_000);
@@ -29,8 +29,8 @@ async function meet(server: Credentials, caller: Partial<Credentials>): Promise<
 test("a runner and a host of one simulation recognize each other's roles", async () => {
   const { runner, host } = await makeCertificates(tomorrow);
   const caller = await meet(host, runner);
-  assert.ok(showedRole(caller, 'runner'));
-  assert.not(showedRole(caller, 'host'));
+  assert.ok(hasPeerRole(caller, 'runner'));
+  assert.not(hasPeerRole(caller, 'host'));
 });
 
 test('a host recognizes no role without a certificate of its authority', async () => {
@@ -38,8 +38,8 @@ test('a host recognizes no role without a certificate of its authority', async (
     makeCertificates(tomorrow),
     makeCertificates(tomorrow),
   ]);
-  assert.not(showedRole(await meet(host, { ...stranger, ca: host.ca }), 'runner'));
-  assert.not(showedRole(await meet(host, { ca: host.ca }), 'runner'));
+  assert.not(hasPeerRole(await meet(host, { ...stranger, ca: host.ca }), 'runner'));
+  assert.not(hasPeerRole(await meet(host, { ca: host.ca }), 'runner'));
 });
 
 test('a caller refuses hosts of another authority, runners, and expired certificates', async () => {

@@ -26,7 +26,7 @@ export const ROLE_NAMES: Readonly<Record<Role, string>> = {
 };
 
 /** Whether the peer of a connection presented a certificate for this role from a trusted certificate authority. */
-export function showedRole(socket: TLSSocket, role: Role): boolean {
+export function hasPeerRole(socket: TLSSocket, role: Role): boolean {
   if (!socket.authorized) return false;
   const { subjectaltname = '' }: Partial<PeerCertificate> = socket.getPeerCertificate();
   return subjectaltname.split(', ').includes(`DNS:${ROLE_NAMES[role]}`);

@@ -8,7 +8,7 @@ const DEADLINE = 10_000;
  * Maximum number of concurrent handshakes. A handshake takes milliseconds, so only stalled handshakes can reach this
  * limit.
  */
-const MOST = 1024;
+const MAX_HANDSHAKES = 1024;
 
 /** Incoming connections whose TLS handshake is not finished. */
 export interface Handshakes {
@@ -19,7 +19,7 @@ export interface Handshakes {
 
 /**
  * Performs the TLS handshake for incoming connections and passes them to `onSecure`. Clients without a trusted
- * certificate are passed on too; check them with `showedRole`. To keep stalled connections from blocking others, a
+ * certificate are passed on too; check them with `hasPeerRole`. To keep stalled connections from blocking others, a
  * connection is closed if its handshake takes too long, and the oldest connection is closed if there are too many.
  *
  * @param protocols the supported ALPN protocols in order of preference; empty for none
@@ -39,15 +39,15 @@ export function createHandshakes(
   });
   server.on('tlsClientError', (_, socket) => socket.destroy());
   server.on('secureConnection', (socket) => {
-    waiting.delete(nameOf(socket));
+    waiting.delete(toConnectionKey(socket));
     onSecure(socket);
   });
   return {
     add(socket) {
-      const name = nameOf(socket);
+      const name = toConnectionKey(socket);
       waiting.set(name, socket);
       socket.on('close', () => waiting.delete(name));
-      if (waiting.size > MOST) waiting.values().next().value!.destroy();
+      if (waiting.size > MAX_HANDSHAKES) waiting.values().next().value!.destroy();
       server.emit('connection', socket);
     },
     close() {
@@ -57,6 +57,6 @@ export function createHandshakes(
 }
 
 /** Returns a key for a connection that is the same for the plain socket and the TLS socket that wraps it. */
-function nameOf({ remoteAddress, remotePort }: Socket): string {
+function toConnectionKey({ remoteAddress, remotePort }: Socket): string {
   return `${remoteAddress} ${remotePort}`;
 }

@@ -31,48 +31,48 @@ export async function findTlsMismatch(
     rejectUnauthorized: false,
     checkServerIdentity: () => undefined,
   }).on('error', () => {});
-  const said = (problem: string) => `the host at ${address} ${problem}`;
+  const describe = (problem: string) => `the host at ${address} ${problem}`;
   try {
     await once(socket, 'secureConnect', { signal });
   } catch {
     socket.destroy();
     if (credentials === undefined || !(await speaksPlainHttp(host, port, signal))) return null;
-    return said(`does not use TLS: remove ${FLAGS}, or start the host with these flags too`);
+    return describe(`does not use TLS: remove ${FLAGS}, or start the host with these flags too`);
   }
   const { authorized, authorizationError } = socket;
   const certificate = socket.getPeerCertificate();
   socket.destroy();
 
   if (credentials === undefined) {
-    return said(
+    return describe(
       `uses TLS: add ${FLAGS}, with runner.pem, runner-key.pem and ca.pem from the folder of its certificates`,
     );
   }
   const [from, to] = [new Date(certificate.valid_from), new Date(certificate.valid_to)];
   if (Date.now() > to.getTime()) {
-    return said(
+    return describe(
       `has a certificate that expired at ${to.toISOString()}: create new ones with gossip certificates, and use them both for the host and for this command`,
     );
   }
   if (Date.now() < from.getTime()) {
-    return said(
+    return describe(
       `has a certificate that is not valid before ${from.toISOString()}: check the clock of this machine`,
     );
   }
   if (!authorized) {
-    return said(
+    return describe(
       `has a certificate that --tls-ca does not verify (${authorizationError}): use ca.pem, runner.pem and runner-key.pem from the folder of its certificates`,
     );
   }
   if (checkServerIdentity(ROLE_NAMES.host, certificate) !== undefined) {
-    return said(
+    return describe(
       `has a certificate without the name ${ROLE_NAMES.host}: start it with host.pem and host-key.pem as --tls-cert and --tls-key`,
     );
   }
   // Finally, check our own certificate. If it is invalid, the host may have closed the connection before it could send
   // an error for the call.
   if (isVerified(credentials)) return null;
-  return said(
+  return describe(
     'does not answer; --tls-cert must be valid now and be signed by the authority in the --tls-ca of the server: use runner.pem and runner-key.pem from the folder of its certificates',
   );
 }
@@ -87,7 +87,8 @@ function isVerified({ cert, ca }: Required<Credentials>): boolean {
   return (
     chain.every(
       ({ validFrom, validTo }) => Date.parse(validFrom) <= now && now <= Date.parse(validTo),
-    ) && parsed(ca).some(({ publicKey }) => chain.some((one) => one.verify(publicKey)))
+    ) &&
+    parsed(ca).some(({ publicKey }) => chain.some((certificate) => certificate.verify(publicKey)))
   );
 }
 

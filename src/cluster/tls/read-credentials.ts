@@ -20,22 +20,22 @@ export function readCredentials(files: CredentialFiles): Promise<Credentials>;
  */
 export async function readCredentials(files: CredentialFiles): Promise<Credentials> {
   const [cert, key, ca] = await Promise.all([
-    textOf('--tls-cert', files.tlsCert),
-    textOf('--tls-key', files.tlsKey),
-    files.tlsCa === undefined ? undefined : textOf('--tls-ca', files.tlsCa),
+    readCredentialFile('--tls-cert', files.tlsCert),
+    readCredentialFile('--tls-key', files.tlsKey),
+    files.tlsCa === undefined ? undefined : readCredentialFile('--tls-ca', files.tlsCa),
   ]);
-  const certificate = certificateOf('--tls-cert', files.tlsCert, cert);
-  if (!certificate.checkPrivateKey(keyOf(files.tlsKey, key))) {
+  const certificate = parseCertificate('--tls-cert', files.tlsCert, cert);
+  if (!certificate.checkPrivateKey(parsePrivateKey(files.tlsKey, key))) {
     throw inputError(
       `--tls-key ${files.tlsKey} is not the key of ${files.tlsCert}: pass a certificate and its matching key`,
     );
   }
   if (ca === undefined) return { cert, key };
-  certificateOf('--tls-ca', files.tlsCa!, ca);
+  parseCertificate('--tls-ca', files.tlsCa!, ca);
   return { cert, key, ca };
 }
 
-async function textOf(flag: string, file: string): Promise<string> {
+async function readCredentialFile(flag: string, file: string): Promise<string> {
   try {
     return await readFile(file, 'utf8');
   } catch (cause) {
@@ -44,12 +44,12 @@ async function textOf(flag: string, file: string): Promise<string> {
 }
 
 /** Parses the first certificate of a file. */
-function certificateOf(flag: string, file: string, text: string): X509Certificate {
+function parseCertificate(flag: string, file: string, text: string): X509Certificate {
   let certificate: X509Certificate;
   try {
     certificate = new X509Certificate(text);
   } catch (cause) {
-    throw notPem(flag, file, 'certificate', cause);
+    throw notPemError(flag, file, 'certificate', cause);
   }
   const { validFrom, validTo } = certificate;
   const now = Date.now();
@@ -64,15 +64,15 @@ function certificateOf(flag: string, file: string, text: string): X509Certificat
   return certificate;
 }
 
-function keyOf(file: string, text: string): KeyObject {
+function parsePrivateKey(file: string, text: string): KeyObject {
   try {
     return createPrivateKey(text);
   } catch (cause) {
-    throw notPem('--tls-key', file, 'private key', cause);
+    throw notPemError('--tls-key', file, 'private key', cause);
   }
 }
 
-function notPem(flag: string, file: string, what: string, cause: unknown): GossipError {
+function notPemError(flag: string, file: string, what: string, cause: unknown): GossipError {
   const begin = `-----BEGIN ${what.toUpperCase()}-----`;
   return inputError(
     `${flag} ${file} has no ${what}: it must be a PEM file without a password, with a line ${begin}`,

@@ -4,9 +4,9 @@ import { createFrameDecoder } from './frames.ts';
 import { type Traffic, TransportError } from './transport.ts';
 
 /** How long to wait for the peer to close a connection after this side has ended it, in milliseconds. */
-const FAREWELL = 1000;
+const CLOSE_TIMEOUT_MS = 1000;
 /** Once the buffer holds this many bytes of messages, it is written immediately, so that it stays small. */
-const BATCH = 2 ** 16;
+const BATCH_BYTES = 2 ** 16;
 
 /** One end of a stream of frames over a socket, which may be attached later. */
 export interface FrameConnection {
@@ -85,13 +85,13 @@ export function createConnection(traffic: Traffic, events: ConnectionEvents): Fr
     if (socket === null || ending || error !== null) return;
     // While the peer is slow, accumulate messages into full batches, because each queued write costs more memory than a
     // small message.
-    if (isFull && buffered > 0 && buffered < BATCH) return;
+    if (isFull && buffered > 0 && buffered < BATCH_BYTES) return;
     const bytes = frames.finish();
     if (bytes.length === 0) return;
     traffic.sentBytes += bytes.length;
     buffered = 0;
     // A `BinaryWriter` never shrinks, so replace it after a large write.
-    if (bytes.length > 4 * BATCH) frames = new BinaryWriter();
+    if (bytes.length > 4 * BATCH_BYTES) frames = new BinaryWriter();
     if (socket.write(bytes)) return;
     isFull = true;
     events.onFull?.(true);
@@ -110,7 +110,7 @@ export function createConnection(traffic: Traffic, events: ConnectionEvents): Fr
     },
     flush(added = 0) {
       buffered += added;
-      if (buffered >= BATCH) return write();
+      if (buffered >= BATCH_BYTES) return write();
       if (flushing || ending) return;
       flushing = true;
       setImmediate(write);
@@ -158,7 +158,7 @@ export function createConnection(traffic: Traffic, events: ConnectionEvents): Fr
       ending = true;
       socket?.end();
       socket?.resume(); // a paused socket does not notice that the other side closed
-      const timer = setTimeout(() => socket?.destroy(), FAREWELL);
+      const timer = setTimeout(() => socket?.destroy(), CLOSE_TIMEOUT_MS);
       timer.unref();
       socket?.once('close', () => clearTimeout(timer));
     },

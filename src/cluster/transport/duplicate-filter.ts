@@ -42,7 +42,7 @@ export function createDuplicateFilter(): DuplicateFilter {
   let epoch = -1;
   let nodes = 0;
 
-  function refusal(request: ExchangeRequest): TransportError | null {
+  function findRefusal(request: ExchangeRequest): TransportError | null {
     if (request.epoch < epoch) {
       return refused('old-epoch', `epoch ${request.epoch} is over: the current epoch is ${epoch}`);
     }
@@ -85,8 +85,8 @@ export function createDuplicateFilter(): DuplicateFilter {
       entries.clear();
     },
     answer(request, apply) {
-      const no = refusal(request);
-      if (no !== null) return no;
+      const refusalError = findRefusal(request);
+      if (refusalError !== null) return refusalError;
       let entry = entries.get(request.initiator);
       if (entry === undefined) {
         entry = { repetition: 0, round: 0, turn: 0, reply: null };
@@ -101,7 +101,7 @@ export function createDuplicateFilter(): DuplicateFilter {
       }
       if (order === 0 && entry.reply !== null) return entry.reply;
       const { repetition, round, turn, reply } = entry;
-      rename(entry, request);
+      resetEntry(entry, request);
       const result = applyOnce(entry, request, apply);
       // Restore the previous entry, because a refused exchange is treated as if it had never been sent.
       if (result instanceof TransportError)
@@ -111,7 +111,7 @@ export function createDuplicateFilter(): DuplicateFilter {
   };
 }
 
-function rename(entry: Entry, { repetition, round, turn }: ExchangeRequest): void {
+function resetEntry(entry: Entry, { repetition, round, turn }: ExchangeRequest): void {
   entry.repetition = repetition;
   entry.round = round;
   entry.turn = turn;

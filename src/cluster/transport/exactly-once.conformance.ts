@@ -28,7 +28,7 @@ export function exactlyOnceConformance(name: string, open: () => CreateTransport
         ...allFaults(percent, percent / 500),
         longestDelay: 5,
       });
-      const initiator = createReliable(inner, { attempts: 100, pause: 1, longestPause: 5 });
+      const initiator = createReliable(inner, { attempts: 100, pause: 1, maxBackoffMs: 5 });
       const filter = createDuplicateFilter();
       filter.begin(1, NODES);
       const applied = new Map<string, number>();

@@ -4,10 +4,10 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import {
   createFrameDecoder,
-  LONGEST_FRAME,
+  MAX_FRAME_BYTES,
   readFrame,
-  refusalOf,
-  requestOf,
+  toExchangeRequest,
+  toRefusalError,
   writeHello,
   writeRefusal,
   writeRequest,
@@ -55,7 +55,7 @@ test('requests are the same after writing and reading', () => {
       const { id: readId, body } = readFrame(written((frames) => writeRequest(frames, id, sent)));
       if (body.case !== 'request') throw new Error('not a request');
       assert.is(readId, id);
-      assert.equal(requestOf(body.value), sent);
+      assert.equal(toExchangeRequest(body.value), sent);
     }),
     { seed: 1 },
   );
@@ -74,7 +74,7 @@ test('random bytes are either a valid frame or refused as garbage', () => {
     fc.property(fc.oneof(fc.uint8Array({ maxLength: 60 }), damaged), (bytes) => {
       try {
         const { body } = readFrame(bytes);
-        if (body.case === 'request') requestOf(body.value);
+        if (body.case === 'request') toExchangeRequest(body.value);
       } catch (error) {
         assert.instance(error, TransportError);
         assert.is((error as TransportError).reason, 'garbage');
@@ -87,18 +87,21 @@ test('random bytes are either a valid frame or refused as garbage', () => {
 test('refuses an epoch greater than 2^53-1', () => {
   const bytes = written((frames) => writeRequest(frames, 1, request({ epoch: 2 ** 53 })));
   const { body } = readFrame(bytes);
-  assert.throws(() => body.case === 'request' && requestOf(body.value), /greater than 2\^53-1/);
+  assert.throws(
+    () => body.case === 'request' && toExchangeRequest(body.value),
+    /greater than 2\^53-1/,
+  );
 });
 
 test('the longest hello and refusal are within the limit', () => {
   const token = '\u{ffff}'.repeat(1365);
-  assert.ok(written((frames) => writeHello(frames, token)).length < LONGEST_FRAME / 2);
+  assert.ok(written((frames) => writeHello(frames, token)).length < MAX_FRAME_BYTES / 2);
   const error = refused('stale', '\u{1f600}'.repeat(100_000));
   const bytes = written((frames) => writeRefusal(frames, 1, error));
-  assert.ok(bytes.length < LONGEST_FRAME / 2);
+  assert.ok(bytes.length < MAX_FRAME_BYTES / 2);
   const { body } = readFrame(bytes);
   if (body.case !== 'refusal') throw new Error('not a refusal');
-  const { refusal, message } = refusalOf(body.value.reason, body.value.text);
+  const { refusal, message } = toRefusalError(body.value.reason, body.value.text);
   assert.is(refusal, 'stale');
   assert.is(message, '\u{1f600}'.repeat(512));
 });
@@ -110,7 +113,7 @@ test('reads a refusal whose text was cut within a character', () => {
 });
 
 test('reads an unknown reason as unspecified', () => {
-  const { refusal, retryable } = refusalOf(99 as Parameters<typeof refusalOf>[0], 'new');
+  const { refusal, retryable } = toRefusalError(99 as Parameters<typeof toRefusalError>[0], 'new');
   assert.is(refusal, 'unspecified');
   assert.is(retryable, false);
 });
@@ -177,9 +180,9 @@ test('splits random bytes into frames within the limit or refuses them', () => {
 });
 
 test('accepts a frame up to the limit and refuses one more byte without waiting for it', () => {
-  const longest = new Uint8Array(LONGEST_FRAME).fill(7);
-  assert.is(framesOf([delimited([longest])])[0].length, LONGEST_FRAME);
-  const announced = new BinaryWriter().uint32(LONGEST_FRAME + 1).finish();
+  const longest = new Uint8Array(MAX_FRAME_BYTES).fill(7);
+  assert.is(framesOf([delimited([longest])])[0].length, MAX_FRAME_BYTES);
+  const announced = new BinaryWriter().uint32(MAX_FRAME_BYTES + 1).finish();
   assert.throws(() => framesOf([announced]), /longer than 16384 bytes/);
 });
 

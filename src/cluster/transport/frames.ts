@@ -20,7 +20,7 @@ import {
 export const VERSION = 1;
 
 /** Maximum length of a refusal's text, in UTF-16 code units. It keeps refusals within the maximum frame size. */
-const LONGEST_TEXT = 1024;
+const MAX_REFUSAL_TEXT_LENGTH = 1024;
 
 const REASONS: Record<RefusalReason, PeerRefusalReason> = {
   unspecified: PeerRefusalReason.UNSPECIFIED,
@@ -43,7 +43,7 @@ export function writeHello(frames: BinaryWriter, token: string): void {
   write(frames, { body: { case: 'hello', value: { token, version: VERSION } } });
 }
 
-/** Appends a request, and returns its size as `sizeOf` does. */
+/** Appends a request, and returns its size as `framedSize` does. */
 export function writeRequest(frames: BinaryWriter, id: number, request: ExchangeRequest): number {
   const further = [...(request.further ?? [])];
   const value = { ...request, further, epoch: BigInt(request.epoch) };
@@ -61,18 +61,18 @@ export function writeReply(frames: BinaryWriter, id: number, reply: ExchangeRepl
 /** Appends a refusal of a request, or of the connection if id is 0. */
 export function writeRefusal(frames: BinaryWriter, id: number, error: TransportError): void {
   const reason = REASONS[error.refusal ?? 'unspecified'];
-  const text = error.message.slice(0, LONGEST_TEXT).toWellFormed();
+  const text = error.message.slice(0, MAX_REFUSAL_TEXT_LENGTH).toWellFormed();
   write(frames, { id, body: { case: 'refusal', value: { reason, text } } });
 }
 
 /** The protobuf tag bytes of the `message` and `part` fields. */
-const [MESSAGE, PART] = [(6 << 3) | 2, (7 << 3) | 2];
+const [MESSAGE_TAG, PART_TAG] = [(6 << 3) | 2, (7 << 3) | 2];
 /**
  * Maximum length of one part of a message, in bytes. With its field tag and length prefix, such a part fills a
  * maximum-size frame.
  */
-const LONGEST_PART = 16_381;
-const ZEROS = new Uint8Array(LONGEST_PART);
+const MAX_PART_BYTES = 16_381;
+const ZEROS = new Uint8Array(MAX_PART_BYTES);
 
 /**
  * Appends a one-way message, zero-padded to `size` bytes and split into as many frames as needed. The frames are
@@ -82,13 +82,14 @@ const ZEROS = new Uint8Array(LONGEST_PART);
 export function writeMessage(frames: BinaryWriter, content: Uint8Array, size: number): void {
   let at = 0;
   do {
-    const length = Math.min(LONGEST_PART, size - at);
-    const own = content.length <= length && at === 0 ? content : content.subarray(at, at + length);
+    const length = Math.min(MAX_PART_BYTES, size - at);
+    const slice =
+      content.length <= length && at === 0 ? content : content.subarray(at, at + length);
     at += length;
     frames.uint32(length + (length < 2 ** 7 ? 2 : 3));
-    frames.uint32(at < size ? PART : MESSAGE);
-    frames.uint32(length).raw(own);
-    if (own.length < length) frames.raw(ZEROS.subarray(own.length - length));
+    frames.uint32(at < size ? PART_TAG : MESSAGE_TAG);
+    frames.uint32(length).raw(slice);
+    if (slice.length < length) frames.raw(ZEROS.subarray(slice.length - length));
   } while (at < size);
 }
 
@@ -96,8 +97,8 @@ export function writeMessage(frames: BinaryWriter, content: Uint8Array, size: nu
  * A fast path that extracts the `message` field from a frame as `writeMessage` writes it. Returns null for any other
  * frame, which must be decoded with `readFrame`.
  */
-export function messageOf(frame: Uint8Array): Uint8Array | null {
-  if (frame[0] !== MESSAGE) return null;
+export function tryReadMessage(frame: Uint8Array): Uint8Array | null {
+  if (frame[0] !== MESSAGE_TAG) return null;
   if (frame[1] < 0x80) return frame[1] === frame.length - 2 ? frame.subarray(2) : null;
   return frame[1] - 0x80 + frame[2] * 0x80 === frame.length - 3 ? frame.subarray(3) : null;
 }
@@ -105,11 +106,11 @@ export function messageOf(frame: Uint8Array): Uint8Array | null {
 function write(frames: BinaryWriter, frame: MessageInitShape<typeof PeerFrameSchema>): number {
   const bytes = toBinary(PeerFrameSchema, create(PeerFrameSchema, frame));
   frames.bytes(bytes);
-  return sizeOf(bytes);
+  return framedSize(bytes);
 }
 
 /** Returns the number of bytes that a frame occupies in a stream, including its length prefix. */
-export function sizeOf({ length }: Uint8Array): number {
+export function framedSize({ length }: Uint8Array): number {
   return length + (length < 2 ** 7 ? 1 : length < 2 ** 14 ? 2 : 3);
 }
 
@@ -131,31 +132,31 @@ export function readFrame(bytes: Uint8Array): PeerFrame {
  *
  * @throws TransportError `garbage`
  */
-export function requestOf(message: PeerRequest): ExchangeRequest {
+export function toExchangeRequest(message: PeerRequest): ExchangeRequest {
   const { lane, repetition, round, turn, initiator, partner, pickOnly } = message;
   const epoch = Number(message.epoch);
   if (!Number.isSafeInteger(epoch)) throw garbage(`epoch ${message.epoch} is greater than 2^53-1`);
   const named = { epoch, lane, repetition, round, turn, initiator, partner, pickOnly };
-  return { ...named, ...numbersOf(message) };
+  return { ...named, ...extractPayload(message) };
 }
 
 /** Converts a protobuf reply to the `ExchangeReply` that initiators receive. */
-export function replyOf(message: PeerReply): ExchangeReply {
-  return numbersOf(message);
+export function toExchangeReply(message: PeerReply): ExchangeReply {
+  return extractPayload(message);
 }
 
 /** Extracts the numbers and flags that a request or reply carries. Plain exchanges carry only `value`. */
-function numbersOf({ value, further, flags }: PeerRequest | PeerReply): ExchangeReply {
+function extractPayload({ value, further, flags }: PeerRequest | PeerReply): ExchangeReply {
   return { value, ...(further.length > 0 && { further }), ...(flags !== 0 && { flags }) };
 }
 
 /** Converts a refusal to an error for the initiator. Unknown reasons from newer versions become `unspecified`. */
-export function refusalOf(reason: PeerRefusalReason, text: string): TransportError {
+export function toRefusalError(reason: PeerRefusalReason, text: string): TransportError {
   return refused(REASON_OF.get(reason) ?? 'unspecified', text);
 }
 
 /** Maximum length of a frame in bytes, excluding its length prefix. Longer messages are split into parts. */
-export const LONGEST_FRAME = 16_384;
+export const MAX_FRAME_BYTES = 16_384;
 
 /** Splits a stream of bytes into frames. */
 export interface FrameDecoder {
@@ -175,7 +176,7 @@ export interface FrameDecoder {
  */
 export function createFrameDecoder(
   onFrame: (frame: Uint8Array) => void,
-  longest = LONGEST_FRAME,
+  maxFrameBytes = MAX_FRAME_BYTES,
 ): FrameDecoder {
   let length = 0; // length of the current frame, from the varint bytes read so far
   let shift = 0; // number of bits of that varint read so far
@@ -188,7 +189,7 @@ export function createFrameDecoder(
       const byte = chunk[position++];
       length += (byte & 0x7f) * 2 ** shift;
       shift += 7;
-      if (length > longest) throw garbage(`a frame is longer than ${longest} bytes`);
+      if (length > maxFrameBytes) throw garbage(`a frame is longer than ${maxFrameBytes} bytes`);
       if (byte < 0x80) return position;
       if (shift === 35) throw garbage('a frame has no valid length');
     }

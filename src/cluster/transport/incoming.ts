@@ -1,9 +1,16 @@
 import type { Socket } from 'node:net';
 import type { PeerFrame } from '../../base/gen/gossip/v1/peer_pb.ts';
 import { createConnection, type FrameConnection } from './connection.ts';
-import { messageOf, readFrame, requestOf, VERSION, writeRefusal, writeReply } from './frames.ts';
-import { createJoiners } from './joining.ts';
-import { isToken } from './token.ts';
+import {
+  readFrame,
+  toExchangeRequest,
+  tryReadMessage,
+  VERSION,
+  writeRefusal,
+  writeReply,
+} from './frames.ts';
+import { createReassemblerFactory } from './reassembly.ts';
+import { tokensMatch } from './token.ts';
 import {
   asRefusal,
   type ExchangeHandler,
@@ -69,15 +76,18 @@ export function createIncoming(
   onMessage: MessageHandler | undefined,
 ): Incoming {
   const silent = new Set<FrameConnection>(); // connections that have not sent a hello yet, oldest first
-  const greeted = new Map<FrameConnection, Answering>();
-  const quiet = new TransportError('closed', 'no hello was received in time', false);
-  const createJoiner = createJoiners((message) => onMessage!(message), limits.unfinished);
+  const greeted = new Map<FrameConnection, Responder>();
+  const helloTimeoutError = new TransportError('closed', 'no hello was received in time', false);
+  const createReassembler = createReassemblerFactory(
+    (message) => onMessage!(message),
+    limits.unfinished,
+  );
 
-  function greet(connection: FrameConnection, { body }: PeerFrame): Answering | null {
+  function greet(connection: FrameConnection, { body }: PeerFrame): Responder | null {
     if (body.case !== 'hello') throw garbage('expected a hello');
     const { version } = body.value;
     const refusal =
-      token() !== '' && !isToken(token(), body.value.token)
+      token() !== '' && !tokensMatch(token(), body.value.token)
         ? refused('wrong-token', 'this host requires its token')
         : version !== VERSION
           ? refused('wrong-version', `this host speaks version ${VERSION}, not ${version}`)
@@ -87,51 +97,51 @@ export function createIncoming(
                 `this host has reached its limit of ${limits.connections} connections`,
               )
             : null;
-    if (refusal === null) return createAnswering(connection, handler, limits.pending);
-    dismiss(connection, refusal);
+    if (refusal === null) return createResponder(connection, handler, limits.pending);
+    refuseConnection(connection, refusal);
     return null;
   }
 
   function accept(socket: Socket): void {
-    let answering: Answering | null = null;
-    const joiner = createJoiner((refusal) => dismiss(connection, refusal));
+    let responder: Responder | null = null;
+    const reassembler = createReassembler((refusal) => refuseConnection(connection, refusal));
 
     function join(part: Uint8Array, isLast: boolean): void {
-      if (answering === null) throw garbage('expected a hello');
+      if (responder === null) throw garbage('expected a hello');
       if (onMessage === undefined || token() === '') throw garbage('expected a request');
-      joiner.add(part, isLast);
+      reassembler.add(part, isLast);
     }
 
     const connection = createConnection(traffic, {
       onFrame(bytes) {
-        const message = messageOf(bytes);
+        const message = tryReadMessage(bytes);
         if (message !== null) return join(message, true);
         const frame = readFrame(bytes);
         const { body } = frame;
-        if (answering !== null) {
-          if (body.case !== 'message' && body.case !== 'part') answering.answer(frame);
+        if (responder !== null) {
+          if (body.case !== 'message' && body.case !== 'part') responder.answer(frame);
           else join(body.value, body.case === 'message');
           return;
         }
         clearTimeout(timer);
         silent.delete(connection);
-        answering = greet(connection, frame);
-        if (answering !== null) greeted.set(connection, answering);
+        responder = greet(connection, frame);
+        if (responder !== null) greeted.set(connection, responder);
       },
-      onFull: (full) => answering?.full(full),
+      onFull: (full) => responder?.full(full),
       onClosed() {
         clearTimeout(timer);
         silent.delete(connection);
         greeted.delete(connection);
-        joiner.clear();
+        reassembler.clear();
       },
     });
-    const timer = setTimeout(() => connection.fail(quiet), limits.handshake);
+    const timer = setTimeout(() => connection.fail(helloTimeoutError), limits.handshake);
     silent.add(connection);
     if (silent.size > limits.silent) {
       const [oldest] = silent;
       silent.delete(oldest);
-      oldest.fail(quiet);
+      oldest.fail(helloTimeoutError);
     }
     connection.attach(socket);
   }
@@ -139,8 +149,8 @@ export function createIncoming(
   return {
     accept,
     stop() {
-      for (const connection of [...silent]) connection.fail(quiet);
-      for (const answering of [...greeted.values()]) answering.stop();
+      for (const connection of [...silent]) connection.fail(helloTimeoutError);
+      for (const responder of [...greeted.values()]) responder.stop();
     },
     drop(error) {
       for (const connection of [...silent, ...greeted.keys()]) connection.fail(error);
@@ -149,13 +159,13 @@ export function createIncoming(
 }
 
 /** Refuses a whole connection, and closes it. */
-function dismiss(connection: FrameConnection, refusal: TransportError): void {
+function refuseConnection(connection: FrameConnection, refusal: TransportError): void {
   writeRefusal(connection.frames, 0, refusal);
   connection.end();
 }
 
 /** Responds to the requests on one connection. */
-export interface Answering {
+export interface Responder {
   /**
    * Handles a request frame.
    *
@@ -171,14 +181,14 @@ export interface Answering {
 /**
  * Creates the responder for a connection.
  *
- * @param most maximum number of pending requests. Above this limit, reading from the connection pauses until the number
+ * @param maxPending maximum number of pending requests. Above this limit, reading from the connection pauses until the number
  * has dropped to half the limit.
  */
-function createAnswering(
+function createResponder(
   connection: FrameConnection,
   handler: ExchangeHandler,
-  most: number,
-): Answering {
+  maxPending: number,
+): Responder {
   const stopped = refused('stopping', 'this host is stopping');
   let pending = 0;
   let full = false;
@@ -204,27 +214,27 @@ function createAnswering(
     pending--;
     write(id, result);
     throttle();
-    if (stopping && pending === 0) leave();
+    if (stopping && pending === 0) closeAfterStop();
   }
 
   /** Pauses reading if the peer sends requests faster than they are answered, or does not read the responses. */
   function throttle(): void {
-    const over = full || pending > (paused ? most / 2 : most);
+    const over = full || pending > (paused ? maxPending / 2 : maxPending);
     if (over === paused) return;
     paused = over;
     connection.pause(paused);
   }
 
-  function leave(): void {
+  function closeAfterStop(): void {
     // Every request received so far has been answered, so the peer can conclude from this refusal that its outstanding
     // requests were not applied.
-    dismiss(connection, stopped);
+    refuseConnection(connection, stopped);
   }
 
   return {
     answer({ id, body }) {
       if (body.case !== 'request' || id === 0) throw garbage('expected a request');
-      const result = apply(requestOf(body.value));
+      const result = apply(toExchangeRequest(body.value));
       if (!('then' in result)) {
         write(id, result);
         return;
@@ -242,7 +252,7 @@ function createAnswering(
     },
     stop() {
       stopping = true;
-      if (pending === 0) leave();
+      if (pending === 0) closeAfterStop();
     },
   };
 }

@@ -22,19 +22,19 @@ export function listenForPeers({ host, port }: Address): Promise<Server> {
 }
 
 /** Returns the address at which peers on this machine can reach a listening server. */
-export function addressOf(server: Server): string {
+export function reachableAddress(server: Server): string {
   const { address, port } = server.address() as { address: string; port: number };
   return formatAddress({ host: reachable(address), port });
 }
 
-const NOT_HERE =
+const ADDRESS_NOT_LOCAL =
   'this machine does not have this address: use 0.0.0.0 or :: to listen on all of its addresses';
 
 const HINTS: Record<string, string> = {
   EADDRINUSE: 'the port is in use: stop the program that uses it, or choose another port',
   EACCES: 'ports below 1024 require root or CAP_NET_BIND_SERVICE: choose a higher port',
-  EADDRNOTAVAIL: NOT_HERE,
-  EINVAL: NOT_HERE, // Deno's code for EADDRNOTAVAIL
+  EADDRNOTAVAIL: ADDRESS_NOT_LOCAL,
+  EINVAL: ADDRESS_NOT_LOCAL, // Deno's code for EADDRNOTAVAIL
   ENOTFOUND: 'the name does not resolve: use an address of this machine',
 };
 

@@ -4,14 +4,20 @@ import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { PeerFrameSchema } from '../../base/gen/gossip/v1/peer_pb.ts';
-import { LARGEST_LIVE_MESSAGE } from '../../model/time/settings.ts';
+import { MAX_LIVE_MESSAGE_BYTES } from '../../model/time/settings.ts';
 import { makeCertificates } from '../tls/make-certificates.ts';
-import { createFrameDecoder, messageOf, readFrame, writeHello, writeMessage } from './frames.ts';
-import { createJoiners } from './joining.ts';
+import {
+  createFrameDecoder,
+  readFrame,
+  tryReadMessage,
+  writeHello,
+  writeMessage,
+} from './frames.ts';
+import { createReassemblerFactory } from './reassembly.ts';
 import { ending } from './request.fixture.ts';
 import { answersIn, bytesOf, callAsStranger, listenAsStranger } from './stranger.fixture.ts';
 import { type CreateTcp, tcpTest } from './tcp.fixture.ts';
-import { MOST_QUEUED, type TcpSettings, type TcpTransport } from './tcp.ts';
+import { MAX_QUEUED, type TcpSettings, type TcpTransport } from './tcp.ts';
 import type { TransportError } from './transport.ts';
 
 const token = 'secret';
@@ -69,8 +75,8 @@ test('the frames of a message are those that protobuf-es writes and reads', () =
     const written = bytesOf((frames) => writeMessage(frames, content, padded.length));
     assert.ok(Buffer.concat([...expected, frameOf('message', rest)]).equals(written));
     createFrameDecoder((frame) => {
-      assert.is(messageOf(frame) !== null, readFrame(frame).body.case === 'message');
-      assert.ok(rest.equals(messageOf(frame) ?? rest));
+      assert.is(tryReadMessage(frame) !== null, readFrame(frame).body.case === 'message');
+      assert.ok(rest.equals(tryReadMessage(frame) ?? rest));
     }).push(written);
   });
   fc.assert(property, { seed: 1 });
@@ -80,7 +86,7 @@ test('the fast reader takes no frame that protobuf-es reads otherwise', () => {
   const bytes = fc.array(fc.constantFrom(0, 1, 2, 3, 8, 0x32, 0x80, 0x81), { maxLength: 4 });
   const property = fc.property(bytes, (rest) => {
     const frame = Uint8Array.of(0x32, ...rest);
-    const message = messageOf(frame);
+    const message = tryReadMessage(frame);
     if (message !== null) assert.equal(readFrame(frame).body, { case: 'message', value: message });
   });
   fc.assert(property, { seed: 1, numRuns: 2000 });
@@ -91,7 +97,7 @@ test('messages are whole, padded and in order, wherever the stream is cut', () =
   const property = fc.property(fc.array(messages, { maxLength: 5 }), cuts, (sent, pieces) => {
     const got: Buffer[] = [];
     const keep = (bytes: Uint8Array) => void got.push(Buffer.from(bytes));
-    const joiner = createJoiners(keep, 2 ** 17)(() => assert.unreachable());
+    const joiner = createReassemblerFactory(keep, 2 ** 17)(() => assert.unreachable());
     const decoder = createFrameDecoder((frame) => {
       const { body } = readFrame(frame);
       joiner.add(body.value as Uint8Array, body.case === 'message');
@@ -117,7 +123,7 @@ for (const credentials of [undefined, ours.host]) {
     const { got, address } = await receiver(create, { token, credentials });
     const sender = create({ token, credentials });
     const sent = fc.sample(messages, { seed: 1, numRuns: 100 });
-    const [size, content] = [LARGEST_LIVE_MESSAGE, Buffer.of(7)];
+    const [size, content] = [MAX_LIVE_MESSAGE_BYTES, Buffer.of(7)];
     sent.splice(50, 0, { content, size, padded: Buffer.concat([content], size) });
     for (const [index, { content, size }] of sent.entries()) {
       sender.post(address, content, size, () => {});
@@ -171,7 +177,7 @@ tcpTest('a malformed or endless message closes its own connection only', async (
     [frameOf('part', new Uint8Array(1023))],
     [Uint8Array.of(3, 0x32, 9, 0)],
     parts(1025),
-    [...parts(1024), frameOf('message', new Uint8Array(LARGEST_LIVE_MESSAGE - 1024 * PART + 1))],
+    [...parts(1024), frameOf('message', new Uint8Array(MAX_LIVE_MESSAGE_BYTES - 1024 * PART + 1))],
   ]) {
     const { socket, closed } = await callAsStranger(address);
     socket.write(Buffer.concat([HELLO, ...frames, frameOf('message', Uint8Array.of(1))]));
@@ -216,10 +222,10 @@ tcpTest(
     const losses: TransportError[] = [];
     while (losses.length === 0) {
       sender.post(deaf.address, Uint8Array.of(1), 2 ** 22, (error) => losses.push(error));
-      assert.ok(sender.queued() < 1.001 * MOST_QUEUED);
+      assert.ok(sender.queued() < 1.001 * MAX_QUEUED);
       await sleep(0);
     }
-    assert.ok(sender.queued() > MOST_QUEUED - 2 ** 22);
+    assert.ok(sender.queued() > MAX_QUEUED - 2 ** 22);
     assert.is(losses[0].refusal, 'overloaded');
     assert.is(
       losses[0].message,

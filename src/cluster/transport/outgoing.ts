@@ -3,10 +3,10 @@ import type { PeerFrame } from '../../base/gen/gossip/v1/peer_pb.ts';
 import type { Address } from './address.ts';
 import { createConnection } from './connection.ts';
 import {
+  framedSize,
   readFrame,
-  refusalOf,
-  replyOf,
-  sizeOf,
+  toExchangeReply,
+  toRefusalError,
   writeHello,
   writeMessage,
   writeRequest,
@@ -24,15 +24,15 @@ import {
  * The delay before reconnecting after a link closes without any reply, in milliseconds. It doubles each time, up to the
  * maximum.
  */
-const FIRST_PAUSE = 10;
-const LONGEST_PAUSE = 1000;
+const INITIAL_BACKOFF_MS = 10;
+const MAX_BACKOFF_MS = 1000;
 
 /** A peer with at most one current link (connection), which is opened on demand. */
 export interface Peer extends Pick<PeerLink, 'post' | 'queued' | 'dropMessages'> {
   /** @param expires the tick at which the exchange fails with `timeout` */
   send(request: ExchangeRequest, done: Done, expires: number, cost?: ExchangeCost): void;
   /** Calls `PeerLink.expire` on all open links. Returns whether any exchanges are still pending. */
-  expire(tick: number, patience: number): boolean;
+  expire(tick: number, idleTicks: number): boolean;
   /** Closes the current link, if any. */
   disconnect(error: TransportError): void;
   /** Resolves when all sockets are closed. */
@@ -52,7 +52,9 @@ export function createPeer(name: string, address: Address, settings: LinkSetting
       if (link !== renewed) return; // `disconnect` has already detached this link
       link = null;
       // Back off before opening the next link if this link received no reply.
-      pause = renewed.answered ? 0 : Math.min(LONGEST_PAUSE, Math.max(FIRST_PAUSE, 2 * pause));
+      pause = renewed.answered
+        ? 0
+        : Math.min(MAX_BACKOFF_MS, Math.max(INITIAL_BACKOFF_MS, 2 * pause));
       notBefore = performance.now() + pause;
     });
     open.add(renewed);
@@ -69,9 +71,9 @@ export function createPeer(name: string, address: Address, settings: LinkSetting
     post: (content, size, onLost) => (link ?? renew()).post(content, size, onLost),
     queued: () => link?.queued() ?? 0,
     dropMessages: () => link?.dropMessages(),
-    expire(tick, patience) {
+    expire(tick, idleTicks) {
       let busy = false;
-      for (const each of open) busy = each.expire(tick, patience) || busy;
+      for (const each of open) busy = each.expire(tick, idleTicks) || busy;
       return busy;
     },
     disconnect(error) {
@@ -99,9 +101,9 @@ export interface PeerLink {
   dropMessages(): void;
   /**
    * Fails the exchanges that have expired by this tick. If any have expired and the peer has sent nothing for
-   * `patience` ticks, also closes the link. Returns whether any exchanges are still pending.
+   * `idleTicks` ticks, also closes the link. Returns whether any exchanges are still pending.
    */
-  expire(tick: number, patience: number): boolean;
+  expire(tick: number, idleTicks: number): boolean;
   /** Closes the link. Soon after, pending exchanges fail with this error. */
   fail(error: TransportError): void;
   /** Resolves when the socket is closed. */
@@ -142,16 +144,16 @@ function openLink(
   let answered = false;
   let lastId = 0;
   let nextExpiry = Number.POSITIVE_INFINITY; // no exchange expires before this tick
-  let heard = now();
+  let lastHeardTick = now();
   /** The `onLost` callback of the most recently posted message. */
   let onMessagesLost: ((error: TransportError) => void) | undefined;
 
   const connection = createConnection(traffic, {
-    onFrame: (bytes) => receive(readFrame(bytes), sizeOf(bytes)),
+    onFrame: (bytes) => receive(readFrame(bytes), framedSize(bytes)),
     onClosed(cause) {
       lose();
       clearTimeout(timer);
-      const error = named(cause);
+      const error = withPeerName(cause);
       for (const { done } of pending.values()) done(error);
       pending.clear();
       onMessagesLost?.(error);
@@ -159,7 +161,7 @@ function openLink(
     },
   });
 
-  function named({ reason, message, retryable, refusal }: TransportError): TransportError {
+  function withPeerName({ reason, message, retryable, refusal }: TransportError): TransportError {
     return new TransportError(reason, `${name}: ${message}`, retryable, refusal);
   }
 
@@ -175,18 +177,18 @@ function openLink(
   }
 
   function receive({ id, body }: PeerFrame, size: number): void {
-    heard = now();
+    lastHeardTick = now();
     const { done, cost } = pending.get(id) ?? {};
     if (cost) cost.bytes += size;
     if (body.case === 'reply') {
       answered = true;
       pending.delete(id);
-      done?.(replyOf(body.value));
+      done?.(toExchangeReply(body.value));
     } else if (body.case === 'refusal') {
-      const error = refusalOf(body.value.reason, body.value.text);
+      const error = toRefusalError(body.value.reason, body.value.text);
       pending.delete(id);
       if (id === 0) fail(error);
-      else done?.(named(error));
+      else done?.(withPeerName(error));
     } else throw garbage('expected a reply or a refusal');
   }
 
@@ -222,7 +224,7 @@ function openLink(
       onMessagesLost = undefined;
       if (isBehind) fail(new TransportError('closed', 'waiting messages were dropped', true));
     },
-    expire(tick, patience) {
+    expire(tick, idleTicks) {
       if (tick < nextExpiry) return pending.size > 0;
       nextExpiry = Number.POSITIVE_INFINITY;
       const expired: Done[] = [];
@@ -234,7 +236,7 @@ function openLink(
       }
       if (expired.length > 0) {
         const error = new TransportError('timeout', `${name}: no answer within the deadline`, true);
-        if (tick - heard >= patience) {
+        if (tick - lastHeardTick >= idleTicks) {
           fail(new TransportError('closed', 'the peer was silent for too long', true));
         }
         for (const done of expired) done(error);

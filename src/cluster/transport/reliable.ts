@@ -7,7 +7,7 @@ export interface Reliability {
   /** The backoff before the second attempt, in milliseconds (default: 10). It doubles for each further attempt. */
   readonly pause?: number;
   /** The maximum backoff, in milliseconds (default: 1000). */
-  readonly longestPause?: number;
+  readonly maxBackoffMs?: number;
 }
 
 /**
@@ -16,7 +16,7 @@ export interface Reliability {
  * applies to each attempt separately.
  */
 export function createReliable(inner: Transport, reliability: Reliability = {}): Transport {
-  const { attempts = 8, pause = 10, longestPause = 1000 } = reliability;
+  const { attempts = 8, pause = 10, maxBackoffMs = 1000 } = reliability;
   const waiting = new Map<ReturnType<typeof setTimeout>, (error: TransportError) => void>();
   let retries = 0;
   let closed = false;
@@ -28,32 +28,32 @@ export function createReliable(inner: Transport, reliability: Reliability = {}):
     },
     send(peer, request, done, deadline, cost) {
       let attempt = 1;
-      const attemptIt = () =>
+      const sendAttempt = () =>
         inner.send(
           peer,
           request,
           (result) => {
             if (!(result instanceof TransportError) || !result.retryable || closed) done(result);
             else if (attempt >= attempts) done(lastError(result, attempts));
-            else again();
+            else scheduleRetry();
           },
           deadline,
           cost,
         );
-      const again = () => {
+      const scheduleRetry = () => {
         const timer = setTimeout(
           () => {
             waiting.delete(timer);
             attempt++;
             retries++;
             if (cost) cost.retries++;
-            attemptIt();
+            sendAttempt();
           },
-          Math.min(longestPause, pause * 2 ** (attempt - 1)),
+          Math.min(maxBackoffMs, pause * 2 ** (attempt - 1)),
         );
         waiting.set(timer, done);
       };
-      attemptIt();
+      sendAttempt();
     },
     async close(grace) {
       closed = true;

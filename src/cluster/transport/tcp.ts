@@ -1,10 +1,10 @@
 import { connect, Server, type Socket } from 'node:net';
 import { connect as connectEncrypted, createSecureContext } from 'node:tls';
-import { type Credentials, ROLE_NAMES, showedRole } from '../tls/credentials.ts';
+import { type Credentials, hasPeerRole, ROLE_NAMES } from '../tls/credentials.ts';
 import { createHandshakes } from '../tls/handshakes.ts';
 import { type Address, parseAddress } from './address.ts';
 import { createIncoming, type Incoming, type IncomingLimits, LIMITS } from './incoming.ts';
-import { addressOf, listenForPeers } from './listening.ts';
+import { listenForPeers, reachableAddress } from './listening.ts';
 import { createPeer, type Peer } from './outgoing.ts';
 import {
   DEADLINE,
@@ -48,10 +48,10 @@ export interface TcpTransport extends Transport {
    * Sends a one-way message. Messages to the same peer arrive in order. A message is never retransmitted.
    *
    * @param content the message, which is copied immediately
-   * @param size the length to which shorter content is padded with zeros; at most `LARGEST_LIVE_MESSAGE`
+   * @param size the length to which shorter content is padded with zeros; at most `MAX_LIVE_MESSAGE_BYTES`
    * @param onLost called if the connection closes while this is the latest message on it, because messages may then
    * have been lost. Also called, with the refusal `overloaded`, if the message is dropped because more than
-   * `MOST_QUEUED` bytes would be queued for all peers together.
+   * `MAX_QUEUED` bytes would be queued for all peers together.
    */
   post(
     peer: string,
@@ -69,7 +69,7 @@ export interface TcpTransport extends Transport {
 }
 
 /** Maximum total number of bytes that may be queued for all peers. */
-export const MOST_QUEUED = 2 ** 28;
+export const MAX_QUEUED = 2 ** 28;
 
 /** Creates a transport over pooled TCP connections, with the frames of proto/gossip/v1/peer.proto. */
 export function createTcp(settings: TcpSettings = {}): TcpTransport {
@@ -88,7 +88,7 @@ export function createTcp(settings: TcpSettings = {}): TcpTransport {
   let ticking: ReturnType<typeof setInterval> | undefined;
 
   /** An upper bound on the number of queued bytes. The exact number is computed only when this bound exceeds the limit. */
-  let mostQueued = 0;
+  let queuedUpperBound = 0;
 
   function queued(): number {
     let bytes = 0;
@@ -98,7 +98,7 @@ export function createTcp(settings: TcpSettings = {}): TcpTransport {
 
   function overloaded(): TransportError {
     const [[slowest]] = [...peers].sort(([, a], [, b]) => b.queued() - a.queued());
-    const text = `more than ${MOST_QUEUED / 2 ** 20} MiB are waiting to be sent, most of them to ${slowest}`;
+    const text = `more than ${MAX_QUEUED / 2 ** 20} MiB are waiting to be sent, most of them to ${slowest}`;
     return refused('overloaded', text);
   }
 
@@ -111,14 +111,14 @@ export function createTcp(settings: TcpSettings = {}): TcpTransport {
     ticking = undefined;
   }
 
-  function peerOf(name: string): Peer {
+  function addPeer(name: string): Peer {
     const settings = { token: () => token, open, traffic, now: () => tick };
     const peer = createPeer(name, parseAddress(name), settings);
     peers.set(name, peer);
     return peer;
   }
 
-  async function shut(grace: number): Promise<void> {
+  async function shutDown(grace: number): Promise<void> {
     const closed = new TransportError('closed', 'the transport is closed', false);
     for (const peer of peers.values()) peer.disconnect(closed);
     const stopped = new Promise<void>((resolve) => {
@@ -137,30 +137,30 @@ export function createTcp(settings: TcpSettings = {}): TcpTransport {
     async listen(handler) {
       const limits = { ...LIMITS, ...settings.limits };
       const accepting = createIncoming(handler, () => token, limits, traffic, settings.onMessage);
-      const begun = credentials === undefined ? accepting : encrypted(accepting, credentials);
+      const listener = credentials === undefined ? accepting : encrypted(accepting, credentials);
       server = address instanceof Server ? address : await listenForPeers(address);
-      server.on('connection', begun.accept);
-      incoming = begun;
-      return addressOf(server);
+      server.on('connection', listener.accept);
+      incoming = listener;
+      return reachableAddress(server);
     },
-    send(name, request, done, own = deadline, cost) {
+    send(name, request, done, exchangeDeadline = deadline, cost) {
       try {
         if (closing !== null) throw new TransportError('closed', 'the transport is closed', false);
         ticking ??= setInterval(onTick, TICK);
-        const peer = peers.get(name) ?? peerOf(name);
-        peer.send(request, done, tick + 1 + Math.ceil(own / TICK), cost);
+        const peer = peers.get(name) ?? addPeer(name);
+        peer.send(request, done, tick + 1 + Math.ceil(exchangeDeadline / TICK), cost);
       } catch (thrown) {
         process.nextTick(done, asError(thrown));
       }
     },
     post(name, content, size, onLost) {
       const length = Math.max(content.length, Math.ceil(size));
-      if (mostQueued + length > MOST_QUEUED) mostQueued = queued();
+      if (queuedUpperBound + length > MAX_QUEUED) queuedUpperBound = queued();
       if (closing !== null) onLost(new TransportError('closed', 'the transport is closed', false));
-      else if (mostQueued + length > MOST_QUEUED) onLost(overloaded());
+      else if (queuedUpperBound + length > MAX_QUEUED) onLost(overloaded());
       else {
-        mostQueued += length;
-        (peers.get(name) ?? peerOf(name)).post(content, length, onLost);
+        queuedUpperBound += length;
+        (peers.get(name) ?? addPeer(name)).post(content, length, onLost);
       }
     },
     queued,
@@ -178,7 +178,7 @@ export function createTcp(settings: TcpSettings = {}): TcpTransport {
       incoming?.drop(error);
     },
     close(grace = GRACE) {
-      closing ??= shut(grace);
+      closing ??= shutDown(grace);
       return closing;
     },
   };
@@ -206,7 +206,7 @@ function openerFor(credentials?: Credentials): (address: Address) => Socket {
  */
 function encrypted(incoming: Incoming, credentials: Credentials): Incoming {
   const handshakes = createHandshakes(credentials, [], (socket) => {
-    if (showedRole(socket, 'host')) incoming.accept(socket);
+    if (hasPeerRole(socket, 'host')) incoming.accept(socket);
     else socket.destroy();
   });
   return {

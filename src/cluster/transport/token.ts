@@ -4,7 +4,7 @@ import { createHash, timingSafeEqual } from 'node:crypto';
 export const TOKEN_HEADER = 'gossip-token';
 
 /** Compares a caller's token with ours in constant time, even if their lengths differ. */
-export function isToken(ours: string, theirs: string): boolean {
+export function tokensMatch(ours: string, theirs: string): boolean {
   return timingSafeEqual(digest(ours), digest(theirs));
 }
 

@@ -7,7 +7,7 @@
  * has held it. A mean counts as delivered to all surviving nodes at the moment they agree.
  */
 import { spread } from '../../model/node/aggregate.ts';
-import type { Beginning } from '../../model/node/progress.ts';
+import type { RunStart } from '../../model/node/progress.ts';
 import { createDeliveries } from './deliveries.ts';
 import type { Spread, TimedMeasurements } from './measurements.ts';
 import type { RunContext } from './post.ts';
@@ -51,10 +51,10 @@ export function createAgreement(
   { configuration, time, faults }: RunContext,
   driver: Clock,
   values: Float64Array,
-  { values: start, final, allowed }: Beginning,
+  { values: start, final, allowed }: RunStart,
 ): Agreement {
   const isMean = configuration.aggregate === 'mean';
-  const most = isMean ? allowed : 0;
+  const tolerance = isMean ? allowed : 0;
   /**
    * Indexed by node: `paths` is 1 + the number of hops over which the final value arrived, or 0 if the node lacks that
    * value; `since` is when the node's value last changed; `duplicates` counts additional copies of the final value.
@@ -73,7 +73,7 @@ export function createAgreement(
 
   const isUp = (node: number, when: number) =>
     !faults.hasOutages || !(faults.isCrashed(node, when) || faults.isPaused(node, when));
-  const areClose = () => values[high] - values[low] <= most;
+  const areClose = () => values[high] - values[low] <= tolerance;
 
   function check(): void {
     const now = driver.now();
@@ -118,9 +118,9 @@ export function createAgreement(
   }
   driver.at(time.warmUp, onInstant, 0);
 
-  function spreadBy(end: number): Spread {
-    const live = Array.from(values.keys()).filter((node) => faults.goneAt[node] > end);
-    const pairs = live.filter((node) => isMean || start[node] !== final);
+  function computeSpread(end: number): Spread {
+    const survivors = Array.from(values.keys()).filter((node) => faults.goneAt[node] > end);
+    const pairs = survivors.filter((node) => isMean || start[node] !== final);
     const reached = pairs.filter((node) => (isMean ? agreedAt !== null : paths[node] > 0));
     const times = Float64Array.from(reached, (node) => (isMean ? end : since[node])).sort();
     // Reuse `Deliveries` to compute the quantiles and the curve. Only the times matter, so a dummy node 0 delivers to
@@ -133,8 +133,8 @@ export function createAgreement(
     deliveries.publish([0], time.warmUp);
     for (const [index, when] of times.entries()) deliveries.deliver(index + 1, 0, 0, when);
     const mean = reached.reduce((sum, node) => sum + paths[node] - 1, 0) / reached.length;
-    const max = reached.reduce((longest, node) => Math.max(longest, paths[node] - 1), 0);
-    const copies = live.reduce((sum, node) => sum + duplicates[node], 0);
+    const max = reached.reduce((maxHops, node) => Math.max(maxHops, paths[node] - 1), 0);
+    const copies = survivors.reduce((sum, node) => sum + duplicates[node], 0);
     return {
       ...deliveries.end(),
       hops: max > 0 ? { mean, max } : null,
@@ -165,7 +165,7 @@ export function createAgreement(
       const range = spread(start);
       const error = Math.abs(mean - final) / (range || 1);
       return {
-        spread: spreadBy(end),
+        spread: computeSpread(end),
         value: agreedAt === null ? null : isMean ? mean : values[low],
         meanError: isMean && Number.isFinite(error) ? error : null,
       };

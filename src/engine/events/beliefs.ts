@@ -1,6 +1,6 @@
 /** Storage for the beliefs of a run: one byte per pair of nodes with full views, or one map per node with partial views. */
 import type { Belief } from '../../model/protocols/timed-protocol.ts';
-import { MOST_FULL_VIEWS } from '../../model/time/settings.ts';
+import { MAX_FULL_VIEW_NODES } from '../../model/time/settings.ts';
 import type { OverlaySummary } from './measurements.ts';
 
 /**
@@ -29,8 +29,8 @@ export interface Beliefs {
  */
 export function createFullBeliefs(founders: Uint8Array): Beliefs {
   const count = founders.length;
-  if (count > MOST_FULL_VIEWS) {
-    throw new Error(`full views allow at most ${MOST_FULL_VIEWS} nodes, not ${count}`);
+  if (count > MAX_FULL_VIEW_NODES) {
+    throw new Error(`full views allow at most ${MAX_FULL_VIEW_NODES} nodes, not ${count}`);
   }
   const pairs = new Uint8Array(count * count);
   const clear = (node: number) => void pairs.fill(UNKNOWN, node * count, (node + 1) * count);
@@ -86,7 +86,7 @@ export function summarizeOverlay(beliefs: Beliefs, up: Uint8Array): OverlaySumma
   const summary = { nodes: 0, links: 0, oneSided: 0, largestPart: 0 };
   /** A union-find structure, indexed by node: the node's parent or, for a root, the negated size of its set. */
   const parents = new Int32Array(up.length).fill(-1);
-  const rootOf = (node: number): number => (parents[node] < 0 ? node : rootOf(parents[node]));
+  const findRoot = (node: number): number => (parents[node] < 0 ? node : findRoot(parents[node]));
   for (let node = 0; node < up.length; node++) {
     if (up[node] === 0) continue;
     summary.nodes++;
@@ -94,14 +94,14 @@ export function summarizeOverlay(beliefs: Beliefs, up: Uint8Array): OverlaySumma
       if (up[peer] === 0) continue;
       summary.links++;
       if (beliefs.get(peer, node) > SUSPECT) summary.oneSided++;
-      const [larger, smaller] = [rootOf(node), rootOf(peer)].sort(
+      const [larger, smaller] = [findRoot(node), findRoot(peer)].sort(
         (a, b) => parents[a] - parents[b],
       );
       if (larger === smaller) continue;
       parents[larger] += parents[smaller];
       parents[smaller] = larger;
     }
-    summary.largestPart = Math.max(summary.largestPart, -parents[rootOf(node)]);
+    summary.largestPart = Math.max(summary.largestPart, -parents[findRoot(node)]);
   }
   return summary;
 }

@@ -1,5 +1,5 @@
 /** The workload of a timed protocol: items that nodes publish at regular intervals. */
-import { deriveKey, integer, keyOf, Purpose } from '../../base/random/index.ts';
+import { deriveKey, deriveStreamKey, integer, Purpose } from '../../base/random/index.ts';
 import { reverseEdges } from '../../graph/index.ts';
 import { sourceNode } from '../../model/node/start.ts';
 import { createChoice } from '../../model/partners/choice.ts';
@@ -31,16 +31,16 @@ export function createBroadcast(
     : undefined;
   const driver = createDriver(run, {
     ...{ protocol, parameters, views, file: origin.file ?? origin.name },
-    ...{ has: deliveries.has, deliver: deliveries.deliver, pick: refusePick },
+    ...{ has: deliveries.has, deliver: deliveries.deliver, pick: throwPickUnsupported },
     ...(protocol.picks && createPicks(run, deliveries.deliver)),
   });
 
-  const timeOf = (item: number) => time.warmUp + item * interval;
+  const publishTime = (item: number) => time.warmUp + item * interval;
 
   function publish(item: number): void {
     // Use the scheduled time rather than the current time, so that all hosts of a live run choose the same source even
     // if they are late.
-    const source = sourceOf(run, item, timeOf(item));
+    const source = chooseSource(run, item, publishTime(item));
     deliveries.publish(source === null ? [] : [source], driver.now());
     if (source !== null) driver.publish(source, item);
   }
@@ -48,7 +48,7 @@ export function createBroadcast(
   faults.goneAt.forEach((when, node) => {
     if (when < Infinity) driver.at(when, deliveries.leave, node);
   });
-  for (let item = 0; item < items; item++) driver.at(timeOf(item), publish, item);
+  for (let item = 0; item < items; item++) driver.at(publishTime(item), publish, item);
   const recovery = faults.lastRecovery;
   if (views && recovery !== null) driver.at(recovery, () => views.recover(recovery), 0);
   const end: Workload['end'] = () => ({
@@ -64,10 +64,14 @@ export function createBroadcast(
  * Returns the node that publishes an item. Explicitly listed sources take turns. Returns null if the source is drawn at
  * random and no surviving candidate is running.
  */
-function sourceOf({ configuration, repetition, faults }: RunContext, item: number, now: number) {
+function chooseSource(
+  { configuration, repetition, faults }: RunContext,
+  item: number,
+  now: number,
+) {
   const { graph, start } = configuration;
   const source = start.kind === 'source' ? start.source : 'random';
-  const key = keyOf(configuration, Purpose.source, repetition, item);
+  const key = deriveStreamKey(configuration, Purpose.source, repetition, item);
   const drawAmong = (nodes: readonly number[]) => {
     const up = nodes.filter(
       (node) => faults.goneAt[node] === Infinity && !faults.isCrashed(node, now),
@@ -80,7 +84,7 @@ function sourceOf({ configuration, repetition, faults }: RunContext, item: numbe
   return drawAmong(Array.from(faults.goneAt.keys()));
 }
 
-function refusePick(): never {
+function throwPickUnsupported(): never {
   throw new Error('pick() requires picks: true in the protocol');
 }
 
@@ -98,7 +102,7 @@ function createPicks(
   const choice = createChoice(graph, configuration, () => reverseEdges(graph));
   const { memory } = choice;
   const partners = createPartners(choice, weights, 1, null);
-  const key = keyOf(configuration, Purpose.choice, repetition);
+  const key = deriveStreamKey(configuration, Purpose.choice, repetition);
   const picks = new Uint32Array(graph.nodeCount);
   return {
     pick(node) {

@@ -121,7 +121,7 @@ export function createConnections(context: ConnectionContext): Connections {
   let dialed = 0;
 
   function connect(from: number, to: number, isDialed: boolean): Connection {
-    const ofSender = open.get(from) ?? new Map<number, Connection>();
+    const senderConnections = open.get(from) ?? new Map<number, Connection>();
     const key = isDialed ? -++dialed : to;
     const connection: Connection = {
       from,
@@ -141,10 +141,10 @@ export function createConnections(context: ConnectionContext): Connections {
         hold(scheduler, -connection.writes.length);
         connection.writes.length = 0;
         connection.oldest = null;
-        ofSender.delete(key);
+        senderConnections.delete(key);
       },
     };
-    open.set(from, ofSender.set(key, connection));
+    open.set(from, senderConnections.set(key, connection));
     return connection;
   }
 
@@ -172,11 +172,13 @@ export function createConnections(context: ConnectionContext): Connections {
     },
     backlog(from, to) {
       const connection = open.size > 0 ? open.get(from)?.get(to) : undefined;
-      return connection === undefined ? 0 : connection.writes.length - countLeft(connection);
+      return connection === undefined ? 0 : connection.writes.length - countTransmitted(connection);
     },
     backlogBytes() {
       let bytes = 0;
-      for (const connection of open.values().flatMap((ofSender) => ofSender.values())) {
+      for (const connection of open
+        .values()
+        .flatMap((senderConnections) => senderConnections.values())) {
         const { from, to, isDialed, writes } = connection;
         const isCongested =
           isInUplink(connection) || !(isDialed || network.isBlocked(from, to, scheduler.end - 1));
@@ -192,13 +194,13 @@ export function createConnections(context: ConnectionContext): Connections {
 
 const hasUnsent = (write: Write): boolean => write.unsent > 0;
 const isInUplink = ({ newest }: Connection): boolean => newest?.due === Infinity;
-const roomOf = ({ window, inFlight }: Connection): number => Math.floor(window.size) - inFlight;
+const freeWindow = ({ window, inFlight }: Connection): number => Math.floor(window.size) - inFlight;
 
 /**
  * Returns how many of the incomplete messages have been transmitted in full at least once. These messages form a prefix
  * of `writes`.
  */
-function countLeft({ writes }: Connection): number {
+function countTransmitted({ writes }: Connection): number {
   const first = writes.findIndex(({ hasLeft }) => !hasLeft);
   return first === -1 ? writes.length : first;
 }
@@ -239,10 +241,10 @@ function enqueue(
 function startFlights(context: ConnectionContext, connection: Connection): void {
   const { event } = context.scheduler.queue;
   const { from, to, writes } = connection;
-  while (roomOf(connection) > 0 && !isInUplink(connection)) {
+  while (freeWindow(connection) > 0 && !isInUplink(connection)) {
     const write = writes.find(hasUnsent);
     if (write === undefined) return;
-    const segments = Math.min(roomOf(connection), write.unsent);
+    const segments = Math.min(freeWindow(connection), write.unsent);
     write.unsent -= segments;
     write.hasStarted = true;
     connection.inFlight += segments;
@@ -263,21 +265,22 @@ function startFlights(context: ConnectionContext, connection: Connection): void 
     connection.newest = flight;
     if (flight.hasLastSegment && connection.tail === write) connection.tail = null;
     if (context.uplinks === null) {
-      leave(context, connection, flight);
+      onFlightSent(context, connection, flight);
       continue;
     }
     const bytes =
       segments * (SEGMENT_BYTES + HEADER_BYTES) - (flight.hasLastSegment ? write.spare : 0);
     context.uplinks.addFlight(from, to, bytes, () => {
-      leave(context, connection, flight);
+      onFlightSent(context, connection, flight);
       // The uplink is still in the middle of releasing due entries, so the next flight must start in a separate event.
-      if (roomOf(connection) > 0 && writes.some(hasUnsent)) wakeAt(context, connection, event.time);
+      if (freeWindow(connection) > 0 && writes.some(hasUnsent))
+        wakeAt(context, connection, event.time);
     });
   }
 }
 
 /** Decides which segments are lost from a flight that has left the uplink, and when the sender learns the outcome. */
-function leave(context: ConnectionContext, connection: Connection, flight: Flight): void {
+function onFlightSent(context: ConnectionContext, connection: Connection, flight: Flight): void {
   const now = context.scheduler.queue.event.time;
   const { from, to, isDialed, roundTrip, writes } = connection;
   const timeout = retransmissionTimeout(roundTrip);
@@ -334,7 +337,7 @@ function drawLosses(
 }
 
 function abort(context: ConnectionContext, connection: Connection, now: number): void {
-  const left = countLeft(connection);
+  const left = countTransmitted(connection);
   for (const [index, { outgoing }] of connection.writes.entries()) {
     if (index < left) context.onSent(outgoing, LOST);
     context.onTimeout(connection.from, connection.to, now);

@@ -39,7 +39,7 @@ interface Unfinished {
    */
   readonly times: number[];
   totalHops: number;
-  mostHops: number;
+  maxHops: number;
   /** Number of nodes that lack the item and have not crashed permanently. */
   missing: number;
 }
@@ -51,7 +51,7 @@ interface Origin {
 }
 
 /** Limit on the number of unfinished items multiplied by the number of nodes. Each such pair takes up to 12 bytes. */
-const MOST_UNFINISHED = 2 ** 27;
+const MAX_UNFINISHED = 2 ** 27;
 
 const QUANTILES = { p50: 50, p90: 90, p99: 99, max: 100 } as const;
 
@@ -70,21 +70,21 @@ export function createDeliveries(nodeCount: number, faults: TimedFaults): Delive
   let hasPaths = true;
   const counts = { pairs: 0, delivered: 0, duplicates: 0, firstDuplicates: 0 };
   /** Sums of the per-item statistics over all items with deliveries. `items` is the number of those items. */
-  const sums = { mean: 0, p50: 0, p90: 0, p99: 0, max: 0, hops: 0, mostHops: 0, items: 0 };
+  const sums = { mean: 0, p50: 0, p90: 0, p99: 0, max: 0, hops: 0, maxHops: 0, items: 0 };
   /** For each entry of the delivery curve, the number of deliveries added since the previous entry. */
   const steps: number[] = [];
 
   const isCounted = (node: number, published: number) =>
     !hasOutages || (goneAt[node] === Infinity && !faults.isCrashed(node, published));
 
-  function stateOf(item: number): Unfinished | null {
+  function requireItem(item: number): Unfinished | null {
     const state = items[item];
     if (state !== undefined && typeof item === 'number') return state;
     throw new Error(`${String(item)} is not the index of a published item`);
   }
 
   function finish(item: number): void {
-    const { times, totalHops, mostHops } = items[item]!;
+    const { times, totalHops, maxHops } = items[item]!;
     items[item] = null;
     unfinished.delete(item);
     if (times.length === 0) return;
@@ -106,7 +106,7 @@ export function createDeliveries(nodeCount: number, faults: TimedFaults): Delive
       sums[name as keyof typeof QUANTILES] += times[Math.ceil((percent * times.length) / 100) - 1];
     }
     sums.hops += totalHops / times.length;
-    sums.mostHops += mostHops;
+    sums.maxHops += maxHops;
   }
 
   function deliverFirst(state: Unfinished, node: number, item: number, from: number, time: number) {
@@ -123,14 +123,14 @@ export function createDeliveries(nodeCount: number, faults: TimedFaults): Delive
     if (isCounted(node, state.published)) {
       state.times.push(time - state.since);
       state.totalHops += path;
-      if (path > state.mostHops) state.mostHops = path;
+      if (path > state.maxHops) state.maxHops = path;
     }
     if (--state.missing === 0) finish(item);
   }
 
   return {
     publish(sources, published) {
-      if (unfinished.size * nodeCount > MOST_UNFINISHED) {
+      if (unfinished.size * nodeCount > MAX_UNFINISHED) {
         throw new Error(
           `${unfinished.size} items have not reached all nodes, which is the limit with ${nodeCount} nodes: use fewer items`,
         );
@@ -146,18 +146,18 @@ export function createDeliveries(nodeCount: number, faults: TimedFaults): Delive
       const missing = present - sources.filter((source) => goneAt[source] > published).length;
       unfinished.add(items.length);
       const since = published;
-      items.push({ published, since, hops, times: [], totalHops: 0, mostHops: 0, missing });
+      items.push({ published, since, hops, times: [], totalHops: 0, maxHops: 0, missing });
     },
     postpone(item, time) {
-      const state = stateOf(item);
+      const state = requireItem(item);
       if (state !== null) state.since = time;
     },
     has(node, item) {
-      const state = stateOf(item);
+      const state = requireItem(item);
       return state === null || state.hops[node] !== 0;
     },
     deliver(node, item, from, time) {
-      const state = stateOf(item);
+      const state = requireItem(item);
       if (state !== null && state.hops[node] === 0) {
         deliverFirst(state, node, item, from, time);
         return true;
@@ -180,7 +180,7 @@ export function createDeliveries(nodeCount: number, faults: TimedFaults): Delive
       const ms = (sum: number) => sum / sums.items / 1000;
       const { mean, p50, p90, p99, max } = sums;
       const times = { mean: ms(mean), p50: ms(p50), p90: ms(p90), p99: ms(p99), max: ms(max) };
-      const hops = { mean: sums.hops / sums.items, max: sums.mostHops / sums.items };
+      const hops = { mean: sums.hops / sums.items, max: sums.maxHops / sums.items };
       const curve = [...steps];
       for (let entry = 1; entry < curve.length; entry++) curve[entry] += curve[entry - 1];
       const any = sums.items > 0;
@@ -207,12 +207,12 @@ function countUpdates(
   isCounted: (node: number, published: number) => boolean,
 ): Updates {
   const updates = { superseded: 0, newestPairs: 0, newestDelivered: 0 };
-  for (const own of Map.groupBy(origins.keys(), (item) => origins[item].source).values()) {
-    const newest = own.at(-1)!;
+  for (const sourceItems of Map.groupBy(origins.keys(), (item) => origins[item].source).values()) {
+    const newest = sourceItems.at(-1)!;
     const hasNewer = new Uint8Array(nodeCount);
     updates.newestPairs += origins[newest].pairs;
     updates.newestDelivered += origins[newest].pairs;
-    for (const item of own.reverse()) {
+    for (const item of sourceItems.reverse()) {
       const state = items[item];
       for (let node = 0; node < nodeCount; node++) {
         if (state === null || state.hops[node] !== 0) hasNewer[node] = 1;

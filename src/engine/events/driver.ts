@@ -53,7 +53,7 @@ export interface Driver {
    * For live runs: sets the current time to `now` and processes the next event that is due by `due`, where `due` <=
    * `now`. Returns false if no event is due. Throws like `advance`.
    */
-  playDue(due: number, now: number): boolean;
+  processDue(due: number, now: number): boolean;
   /** For live runs: schedules a node's `receive` handler at `time`, which must not be in the past. */
   receive(time: number, node: number, from: number, message: unknown): void;
   isStopped(): boolean;
@@ -94,22 +94,22 @@ export function createDriver(
   const { call, publish, onChange, start, end, latest } = createNodes(run, program, scheduler);
   let isStopped = false;
 
-  function playEvent(): void {
+  function processEvent(): void {
     const { first, second, payload } = event;
     latest.type = ACTION;
     if (first === ACTION) (payload as (argument: number) => void)(second);
     else call(first & 7, first >> 3, second, payload);
   }
 
-  function play(most: number): boolean {
-    for (let played = 0; played < most; played++) {
+  function processEvents(maxEvents: number): boolean {
+    for (let processed = 0; processed < maxEvents; processed++) {
       if (isStopped || !pop(scheduler.queue)) return false;
-      playEvent();
+      processEvent();
     }
     return true;
   }
 
-  function playDue(due: number, now: number): boolean {
+  function processDue(due: number, now: number): boolean {
     // Nodes always start at time 0, even on a late host, because protocols use that time to distinguish a first start
     // from a restart.
     if (starts > 0) due = now = 0;
@@ -121,16 +121,16 @@ export function createDriver(
       event.time = now;
       if (!isDue) return false;
     }
-    playEvent();
+    processEvent();
     return true;
   }
 
-  function located<Result>(work: () => Result): Result {
+  function withErrorLocation<Result>(work: () => Result): Result {
     try {
       return work();
     } catch (error) {
       const when = latest.type === END ? scheduler.end : event.time;
-      throw locate(error, run, program.file, { ...latest, when });
+      throw locateError(error, run, program.file, { ...latest, when });
     }
   }
 
@@ -145,16 +145,16 @@ export function createDriver(
     stop() {
       isStopped = true;
     },
-    advance: (most) => located(() => play(most)),
+    advance: (maxEvents) => withErrorLocation(() => processEvents(maxEvents)),
     next: () => Math.min(earliest(scheduler.queue), earliest(outages.queue)),
-    playDue: (due, now) => !isStopped && located(() => playDue(due, now)),
+    processDue: (due, now) => !isStopped && withErrorLocation(() => processDue(due, now)),
     receive: (when, id, from, message) => schedule(scheduler, when, RECEIVE, id, from, message),
     isStopped: () => isStopped,
     end: () =>
-      located(() => {
+      withErrorLocation(() => {
         // Process any remaining starts first. A stalled host may have missed its whole run, and `end` cannot be called
         // on nodes that have no state.
-        while (hosting && starts > 0 && playDue(0, 0));
+        while (hosting && starts > 0 && processDue(0, 0));
         return end(isStopped ? Math.max(0, event.time - time.warmUp) : time.duration);
       }),
   };
@@ -173,15 +173,15 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
    * The incarnation of each node: how many times it has lost its state. Timers and sends from an earlier incarnation
    * trigger no handler.
    */
-  const lives = new Uint32Array(nodeCount);
+  const incarnations = new Uint32Array(nodeCount);
   /** The deferred calls of each paused or crashed node. */
   const waiting = new Map<number, Call[]>();
   /** The type and node of the latest event, and the number of handler calls so far. */
   const latest = { type: ACTION, id: 0, events: 0 };
 
-  const post = createPost(run, protocol.kinds ?? [], scheduler, lives);
+  const post = createPost(run, protocol.kinds ?? [], scheduler, incarnations);
   const { node, enter, counters } = createNodeView(run, program, post, (when, id, timer) =>
-    schedule(scheduler, when, TIMEOUT, id, lives[id], timer),
+    schedule(scheduler, when, TIMEOUT, id, incarnations[id], timer),
   );
 
   function call(type: number, id: number, argument: number, payload: unknown): void {
@@ -206,7 +206,7 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
     else {
       protocol.unreachable?.(node, argument);
       const joined = protocol.reachable ? faults.joinedAt(id, argument, event.time) : Infinity;
-      if (joined < Infinity) schedule(scheduler, joined, REACHABLE, id, argument, lives[id]);
+      if (joined < Infinity) schedule(scheduler, joined, REACHABLE, id, argument, incarnations[id]);
     }
   }
 
@@ -216,8 +216,8 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
    */
   function isDue(wanted: Call): boolean {
     const [type, id, argument, payload] = wanted;
-    if (type === TIMEOUT && argument !== lives[id]) return false;
-    if ((type === UNREACHABLE || type === REACHABLE) && payload !== lives[id]) return false;
+    if (type === TIMEOUT && argument !== incarnations[id]) return false;
+    if ((type === UNREACHABLE || type === REACHABLE) && payload !== incarnations[id]) return false;
     if (statuses[id] === UP) return true;
     if (statuses[id] === CRASHED && (type === RECEIVE || type === PUBLISH)) return false;
     if (!waiting.has(id)) waiting.set(id, []);
@@ -240,9 +240,9 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
     const calls = waiting.get(id) ?? [];
     waiting.delete(id);
     hold(scheduler, -calls.length);
-    if (forgets) lives[id]++;
+    if (forgets) incarnations[id]++;
     if (forgets && protocol.start && holds(id)) call(START, id, 0, 0);
-    if (!forgets) for (const one of calls) call(...one);
+    if (!forgets) for (const deferred of calls) call(...deferred);
   }
 
   function end(duration: number): ReturnType<Driver['end']> {
@@ -279,7 +279,7 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
 }
 
 /** Wraps an error with the file, the node and the simulation time at which it was thrown. */
-function locate(
+function locateError(
   error: unknown,
   { time, repetition }: RunContext,
   file: string,
@@ -293,7 +293,9 @@ function locate(
   const { message = String(error), stack = '' } = error instanceof Error ? error : {};
   // The first stack frame in the protocol's file either threw the error or called the code that did.
   const name = file.replace(/^.*[/\\]/s, '');
-  const frame = stack.split('\n').find((one) => /^\s+at /.test(one) && one.includes(`/${name}`));
+  const frame = stack
+    .split('\n')
+    .find((stackLine) => /^\s+at /.test(stackLine) && stackLine.includes(`/${name}`));
   const line = name.includes('.') ? /:(\d+):\d+\)?$/.exec(frame ?? '')?.[1] : undefined;
   return inputError(`${what} at ${instant} in run ${repetition}: ${message}`, {
     place: { file, ...(line !== undefined && { line: Number(line) }) },

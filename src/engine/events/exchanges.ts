@@ -3,11 +3,11 @@
  * simulation in rounds, and sends each partner a request. Requests and replies are datagrams. A node does not wait for
  * replies, so its exchanges can overlap.
  */
-import { deriveKey, integer, keyOf, log, Purpose } from '../../base/random/index.ts';
+import { deriveKey, deriveStreamKey, integer, log, Purpose } from '../../base/random/index.ts';
 import { degreeOf, reverseEdges, slotOf } from '../../graph/index.ts';
 import { createBehavior } from '../../model/node/behavior.ts';
 import { EMPTY, type Message } from '../../model/node/message.ts';
-import { beginningOf } from '../../model/node/progress.ts';
+import { computeRunStart } from '../../model/node/progress.ts';
 import { createChoice } from '../../model/partners/choice.ts';
 import { forget, remember } from '../../model/partners/memory.ts';
 import { createPartners, type Partners } from '../../model/partners/partners.ts';
@@ -60,18 +60,20 @@ export function createExchanges(
   // simulations.
   const behavior = createBehavior({ ...configuration, faults: undefined }, choice);
   const { values } = behavior;
-  const beginning = beginningOf(configuration, repetition);
-  moveToLiveSources(run, beginning.values);
+  const beginning = computeRunStart(configuration, repetition);
+  moveToSurvivingSources(run, beginning.values);
   behavior.begin(repetition, beginning.values, beginning.final);
-  const partners = isComplete ? amongAll(run, behavior.partners.fanOut) : behavior.partners;
-  const picks = keyOf(configuration, Purpose.choice, repetition);
+  const partners = isComplete
+    ? createCompleteGraphPartners(run, behavior.partners.fanOut)
+    : behavior.partners;
+  const picks = deriveStreamKey(configuration, Purpose.choice, repetition);
   const turns = new Uint32Array(nodeCount);
   // All requests have the same flags, and so do all replies, so datagrams carry only the numbers.
   const request = behavior.createMessage();
   const reply = behavior.createMessage();
 
   const round = () => 1 + Math.floor((driver.now() - time.warmUp) / period);
-  const hopsOf = (id: number, { flags }: Message) => (flags & EMPTY ? 0 : agreement.hopsFrom(id));
+  const hopCount = (id: number, { flags }: Message) => (flags & EMPTY ? 0 : agreement.hopsFrom(id));
 
   /**
    * Returns the microseconds until a node's next turn: exponentially distributed with the asynchronous schedule, and
@@ -92,7 +94,7 @@ export function createExchanges(
       behavior.ask(id, slot, round(), request);
       if (memory !== null) remember(memory, slot);
       const partner = isComplete ? slot + +(slot >= id) : neighbors[slot];
-      const [numbers, hops] = [listOf(request), hopsOf(id, request)];
+      const [numbers, hops] = [copyNumbers(request), hopCount(id, request)];
       node.sendDatagram(partner, { kind: 'request', numbers, hops, started }, time.itemBytes);
     }
     // Notify the agreement, because a protocol may change a node's value when it sends a request.
@@ -110,12 +112,12 @@ export function createExchanges(
     if (isReply) fill(reply, datagram.numbers);
     else behavior.answer(id, slot, round(), request, reply);
     if (!isReply && behavior.hasReplies) {
-      const [numbers, hops] = [listOf(reply), hopsOf(id, reply)];
+      const [numbers, hops] = [copyNumbers(reply), hopCount(id, reply)];
       const answer: Datagram = { kind: 'reply', numbers, hops, started, request: datagram.numbers };
       node.sendDatagram(from, answer, time.itemBytes);
     }
-    const [heard, said] = isReply ? [reply, request] : [request, reply];
-    const hasChanged = behavior.hear(id, slot, round(), isReply, heard, said, 0);
+    const [heard, sent] = isReply ? [reply, request] : [request, reply];
+    const hasChanged = behavior.hear(id, slot, round(), isReply, heard, sent, 0);
     agreement.hear(id, datagram.hops, hasChanged);
     if (memory === null) return;
     if (hasChanged) forget(memory, offsets[id], offsets[id + 1]);
@@ -159,7 +161,7 @@ export function createExchanges(
  * If a rumor's sources are drawn for each run, replaces any source that is down at the start or does not survive with a
  * running, surviving node, as long as such nodes remain. Sources of items are chosen by the same rule.
  */
-export function moveToLiveSources(run: RunContext, values: Float64Array): void {
+export function moveToSurvivingSources(run: RunContext, values: Float64Array): void {
   const { configuration, time, repetition, faults } = run;
   const { start, redraw, aggregate } = configuration;
   const isDrawn = start.kind === 'source' && start.source === 'random' && redraw === 'run';
@@ -170,7 +172,7 @@ export function moveToLiveSources(run: RunContext, values: Float64Array): void {
     !faults.isCrashed(node, time.warmUp) &&
     !faults.isPaused(node, time.warmUp);
   const free = Array.from(values.keys()).filter((node) => values[node] !== rumor && canStart(node));
-  const { k0, k1 } = keyOf(configuration, Purpose.source, repetition, 0);
+  const { k0, k1 } = deriveStreamKey(configuration, Purpose.source, repetition, 0);
   for (let node = 0; node < values.length && free.length > 0; node++) {
     if (values[node] !== rumor || canStart(node)) continue;
     const place = integer(k0, k1, node, free.length);
@@ -184,7 +186,7 @@ export function moveToLiveSources(run: RunContext, values: Float64Array): void {
  * Creates the partner selection for a complete graph, using a single node 0 that has n - 1 neighbors. A slot is then a
  * position among all nodes other than the picking node.
  */
-function amongAll({ configuration }: RunContext, fanOut: number): Partners {
+function createCompleteGraphPartners({ configuration }: RunContext, fanOut: number): Partners {
   const { graph, behavior, weights, memory } = configuration;
   if (
     weights ||
@@ -201,7 +203,7 @@ function amongAll({ configuration }: RunContext, fanOut: number): Partners {
 
 // For so few numbers, plain loops are several times as fast as typed array methods.
 
-function listOf({ numbers }: Message): number[] {
+function copyNumbers({ numbers }: Message): number[] {
   const list = new Array<number>(numbers.length);
   for (let index = 0; index < list.length; index++) list[index] = numbers[index];
   return list;

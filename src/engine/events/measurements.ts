@@ -39,14 +39,14 @@ export interface Timekeeping {
   /** The p99 and the maximum of how late timers fired, each taken from the host where it was worst. */
   readonly latenessP99: number;
   readonly latenessMax: number;
-  /** Whether either lateness exceeds its limit in `MOST_LATENESS`, in which case the outcomes reflect overloaded hosts. */
+  /** Whether either lateness exceeds its limit in `MAX_LATENESS`, in which case the outcomes reflect overloaded hosts. */
   readonly isLate: boolean;
   /** The maximum possible difference between the clocks of any two hosts, after correction. */
   readonly clockUncertainty: number;
 }
 
 /** The lateness of timers, in milliseconds, above which a live run is marked as late. */
-export const MOST_LATENESS = { p99: 5, max: 100 } as const;
+export const MAX_LATENESS = { p99: 5, max: 100 } as const;
 
 /** How items have spread. For an exchange protocol, the final value is the only item; see agreement.ts. */
 export interface Spread {

@@ -2,7 +2,7 @@
  * The node object that handlers receive. A single object is reused for all nodes, so that an event need not load a
  * separate object from memory for each node.
  */
-import { keyOf, Purpose, pairWord } from '../../base/random/index.ts';
+import { deriveStreamKey, Purpose, pairWord } from '../../base/random/index.ts';
 import type {
   MembershipNode,
   TimedProtocol,
@@ -44,8 +44,11 @@ export function createNodeView(
   addTimer: (time: number, node: number, timer: unknown) => void,
 ): NodeView {
   const { nodeCount, offsets, neighbors } = configuration.graph;
-  const random = createDraws(keyOf(configuration, Purpose.protocol, repetition), nodeCount);
-  const dialers = keyOf(configuration, Purpose.dialer, repetition);
+  const random = createDraws(
+    deriveStreamKey(configuration, Purpose.protocol, repetition),
+    nodeCount,
+  );
+  const dialers = deriveStreamKey(configuration, Purpose.dialer, repetition);
   const counters = new Map(Object.keys(protocol.counters ?? {}).map((name) => [name, 0]));
   // Keep a private copy of the id and time, because a protocol could overwrite the fields of `node`.
   const current = { id: 0, time: 0 };

@@ -65,18 +65,18 @@ export interface Post {
 }
 
 /** Maximum size of a message, in bytes. This limit keeps sums of sizes exact. */
-const LARGEST = 2 ** 40;
+const MAX_MESSAGE_BYTES = 2 ** 40;
 
 /**
  * Creates the `Post` that sends a run's messages, which have the given kinds.
  *
- * @param lives the current incarnation of each node, which becomes the payload of the node's `unreachable` events
+ * @param incarnations the current incarnation of each node, which becomes the payload of the node's `unreachable` events
  */
 export function createPost(
   run: RunContext,
   kinds: readonly string[],
   scheduler: Scheduler,
-  lives: Uint32Array,
+  incarnations: Uint32Array,
 ): Post {
   const { configuration, time, repetition, faults, onMessage, hosting } = run;
   const { event } = scheduler.queue;
@@ -109,7 +109,7 @@ export function createPost(
   }
 
   function onTimeout(from: number, to: number, when: number): void {
-    schedule(scheduler, when, UNREACHABLE, from, to, lives[from]);
+    schedule(scheduler, when, UNREACHABLE, from, to, incarnations[from]);
   }
 
   /**
@@ -142,14 +142,14 @@ export function createPost(
     onMessage!({ ...times, from, to, transport, kind: kinds[kind] ?? 'item', bytes, message });
   }
 
-  function kindOf(message: unknown): number {
+  function findKindIndex(message: unknown): number {
     const kind = (message as { readonly kind?: string } | null)?.kind;
     const index = kind === undefined || kinds.length === 0 ? 0 : kinds.indexOf(kind);
     if (index !== -1) return index;
     throw new Error(`a message has the kind ${kind}, which is not among the protocol's kinds`);
   }
 
-  function refuse(from: number, to: number, bytes: number): never {
+  function throwInvalidSend(from: number, to: number, bytes: number): never {
     throw new Error(
       isSize(bytes)
         ? `the receiver of a message is ${to === from ? 'its sender' : to}, but must be another node, from 0 to ${nodeCount - 1}`
@@ -160,9 +160,9 @@ export function createPost(
   return {
     send(from, to, transport, original, bytes, isUrgent) {
       if (to >>> 0 !== to || to >= nodeCount || to === from || !isSize(bytes))
-        refuse(from, to, bytes);
+        throwInvalidSend(from, to, bytes);
       const message = typeof original === 'number' ? original : copyMessage(original);
-      const kind = typeof original === 'number' ? 0 : kindOf(original);
+      const kind = typeof original === 'number' ? 0 : findKindIndex(original);
       if (isOver) return;
       const sent = event.time;
       const needsWindow =
@@ -199,5 +199,5 @@ export function createPost(
 }
 
 function isSize(bytes: number): boolean {
-  return typeof bytes === 'number' && bytes >= 0 && bytes <= LARGEST;
+  return typeof bytes === 'number' && bytes >= 0 && bytes <= MAX_MESSAGE_BYTES;
 }

@@ -26,7 +26,7 @@ export interface Queue {
   /** The event that `pop` removed most recently. The object is reused. */
   readonly event: QueuedEvent;
   /**
-   * The number of events, where an event with a boxed payload counts as `OBJECT` events. The caller may add to this
+   * The number of events, where an event with a boxed payload counts as `OBJECT_WEIGHT` events. The caller may add to this
    * number.
    */
   weight: number;
@@ -75,7 +75,7 @@ interface Pool {
  * The weight of an event with an object payload. A plain event takes 16 bytes, and an event with an object takes about
  * this many times as much.
  */
-export const OBJECT = 8;
+export const OBJECT_WEIGHT = 8;
 
 const BUCKETS = 1024;
 /** The range of a time's three lower digits, which fit into one word. The highest digit is implied by the bucket. */
@@ -228,7 +228,7 @@ function appendNear(
   word: number,
 ): void {
   const { near, tails } = queue;
-  const at = take(near, 4);
+  const at = allocate(near, 4);
   const { words } = near;
   write(words, at, 0, first, second, word);
   words[tails[bucket]] = at;
@@ -251,7 +251,7 @@ function appendFar(
 }
 
 function addChunk(queue: Queue, bucket: number, tail: number): number {
-  const chunk = take(queue.far, CHUNK);
+  const chunk = allocate(queue.far, CHUNK);
   if (tail === 0) queue.heads[bucket] = chunk;
   else queue.far.words[tail] = chunk;
   markFilled(queue, bucket);
@@ -276,7 +276,7 @@ function markEmpty({ filled, filledWords }: Queue, bucket: number): void {
 }
 
 /** Allocates a block and returns its position. This may replace `pool.words` with a larger array. */
-function take(pool: Pool, size: number): number {
+function allocate(pool: Pool, size: number): number {
   const { free, unused } = pool;
   if (free !== 0) {
     pool.free = pool.words[free];
@@ -300,7 +300,7 @@ function release(pool: Pool, block: number): void {
 
 function box(queue: Queue, payload: unknown): number {
   const { boxes, freeBoxes } = queue;
-  queue.weight += OBJECT - 1;
+  queue.weight += OBJECT_WEIGHT - 1;
   const index = freeBoxes.pop() ?? boxes.length;
   boxes[index] = payload;
   return ~index;
@@ -308,7 +308,7 @@ function box(queue: Queue, payload: unknown): number {
 
 function unbox(queue: Queue, index: number): unknown {
   const { boxes, freeBoxes } = queue;
-  queue.weight -= OBJECT - 1;
+  queue.weight -= OBJECT_WEIGHT - 1;
   const payload = boxes[index];
   boxes[index] = null;
   freeBoxes.push(index);

@@ -1,6 +1,6 @@
 /** A run's clock and event queue, with limits that stop a runaway protocol. */
-import { MOST_WAITING } from '../../model/time/settings.ts';
-import { createQueue, OBJECT, push, type Queue } from './queue.ts';
+import { MAX_PENDING_WEIGHT } from '../../model/time/settings.ts';
+import { createQueue, OBJECT_WEIGHT, push, type Queue } from './queue.ts';
 
 /**
  * The event types, indexed by their numeric code. Every type except `action` calls the protocol handler of the same
@@ -28,7 +28,7 @@ export interface Scheduler {
   readonly queue: Queue;
   /** The end of the run. */
   readonly end: number;
-  /** The number of events added at time `instant` that count toward `MOST_AT_ONCE`. */
+  /** The number of events added at time `instant` that count toward `MAX_EVENTS_PER_INSTANT`. */
   atOnce: number;
   instant: number;
 }
@@ -37,7 +37,7 @@ export interface Scheduler {
  * Maximum number of events that may be added during one instant and scheduled either for that same instant or for after
  * the end of the run.
  */
-const MOST_AT_ONCE = 2 ** 25;
+const MAX_EVENTS_PER_INSTANT = 2 ** 25;
 
 /** Creates the scheduler of a run that ends at this time. */
 export function createScheduler(end: number): Scheduler {
@@ -57,7 +57,7 @@ export function schedule(
   if (time === queue.event.time || time >= end) countAtOnce(scheduler);
   if (time >= end) return;
   push(queue, time, (node << 3) | type, argument, payload);
-  if (queue.weight > MOST_WAITING) refuseWaiting();
+  if (queue.weight > MAX_PENDING_WEIGHT) throwTooManyWaiting();
 }
 
 /** Schedules `action(argument)` at `time`, which must not be in the past. `argument` must be a 32-bit integer. */
@@ -75,13 +75,13 @@ export function scheduleAction(
  * them. Throws like `schedule`.
  */
 export function hold({ queue }: Scheduler, objects: number): void {
-  queue.weight += objects * OBJECT;
-  if (queue.weight > MOST_WAITING) refuseWaiting();
+  queue.weight += objects * OBJECT_WEIGHT;
+  if (queue.weight > MAX_PENDING_WEIGHT) throwTooManyWaiting();
 }
 
-function refuseWaiting(): never {
+function throwTooManyWaiting(): never {
   throw new Error(
-    `more than ${MOST_WAITING} messages and timers are waiting (each one that carries an object counts as ${OBJECT}): make sure that nodes stop sending, or use fewer nodes or items at a time`,
+    `more than ${MAX_PENDING_WEIGHT} messages and timers are waiting (each one that carries an object counts as ${OBJECT_WEIGHT}): make sure that nodes stop sending, or use fewer nodes or items at a time`,
   );
 }
 
@@ -93,8 +93,8 @@ function countAtOnce(scheduler: Scheduler): void {
   const now = scheduler.queue.event.time;
   if (scheduler.instant !== now) scheduler.atOnce = 0;
   scheduler.instant = now;
-  if (++scheduler.atOnce <= MOST_AT_ONCE) return;
+  if (++scheduler.atOnce <= MAX_EVENTS_PER_INSTANT) return;
   throw new Error(
-    `more than ${MOST_AT_ONCE} events were added at one instant, so time stands still: give timers and messages a delay above 0, and make sure that nodes stop sending`,
+    `more than ${MAX_EVENTS_PER_INSTANT} events were added at one instant, so time stands still: give timers and messages a delay above 0, and make sure that nodes stop sending`,
   );
 }

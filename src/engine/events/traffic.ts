@@ -29,13 +29,13 @@ export function createTrafficMeter(
   // A run of an exchange protocol can end before a node's permanent crash, in which case the node's traffic still
   // counts. Each node that will crash permanently therefore gets its own row, and all other nodes share the first row.
   let count = 1;
-  const rowOf = hasOutages
+  const rowOffsets = hasOutages
     ? Uint32Array.from(goneAt, (when) => (when === Infinity ? 0 : width * count++))
     : null;
   const rows = new Float64Array(width * count);
   return {
     add(from, to, transport, kind, bytes) {
-      const row = rowOf === null ? 0 : rowOf[from];
+      const row = rowOffsets === null ? 0 : rowOffsets[from];
       byNode[from] += bytes;
       rows[row + BY_KIND + kind] += bytes;
       rows[row + MESSAGES]++;
@@ -48,7 +48,7 @@ export function createTrafficMeter(
       for (let node = 0; node < byNode.length; node++) {
         if (goneAt[node] <= time) continue;
         busiestBytes = Math.max(busiestBytes, byNode[node]);
-        const row = rowOf?.[node] ?? 0;
+        const row = rowOffsets?.[node] ?? 0;
         for (let column = 0; row > 0 && column < width; column++)
           totals[column] += rows[row + column];
       }

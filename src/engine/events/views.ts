@@ -1,5 +1,5 @@
 /** The views of a membership protocol: what nodes believe about each other, compared with what is true. */
-import { keyOf, Purpose } from '../../base/random/index.ts';
+import { deriveStreamKey, Purpose } from '../../base/random/index.ts';
 import type { Belief } from '../../model/protocols/timed-protocol.ts';
 import { createDraws } from '../../model/time/network.ts';
 import {
@@ -52,13 +52,13 @@ export function createViews(run: RunContext, isFull: boolean): Views {
   let recovered = Infinity;
   let agreed: number | null = null;
 
-  function checked(node: number, peer: number): number {
+  function checkPeer(node: number, peer: number): number {
     if (peer >>> 0 === peer && peer < nodeCount && peer !== node) return peer;
     throw new Error(`the peer is ${peer}, but must be another node, from 0 to ${nodeCount - 1}`);
   }
 
   /** Records which stage the detection of a crashed node has reached. Does nothing if the node is up. */
-  function watch(node: number, time: number): void {
+  function updateDetection(node: number, time: number): void {
     if (up[node] === 1) return;
     if (tally.listing(node) === 0) detections.reach(node, ALL_DEAD, time);
     else if (tally.count(node, DEAD) > 0) detections.reach(node, FIRST_DEAD, time);
@@ -82,29 +82,29 @@ export function createViews(run: RunContext, isFull: boolean): Views {
   function countView(node: number, sign: 1 | -1, time: number): void {
     beliefs.forEach(node, (peer, belief) => {
       tally.add(peer, belief, sign);
-      watch(peer, time);
+      updateDetection(peer, time);
     });
   }
 
   return {
     neighbors: beliefs.view,
-    beliefOf: (node, peer) => BELIEFS[beliefs.get(node, checked(node, peer))],
+    beliefOf: (node, peer) => BELIEFS[beliefs.get(node, checkPeer(node, peer))],
     isUp: (node) => up[node] === 1,
     believe(node, peer, name, time) {
       const belief = BELIEFS.indexOf(name);
       if (belief === -1)
         throw new Error(`a belief is ${name}, but must be one of ${BELIEFS.join(', ')}`);
-      const before = beliefs.get(node, checked(node, peer));
+      const before = beliefs.get(node, checkPeer(node, peer));
       if (belief === before) return;
       if (belief === DEAD) onDeath(peer, time);
       tally.advance(time);
       tally.add(peer, before, -1);
       tally.add(peer, beliefs.set(node, peer, belief), 1);
-      watch(peer, time);
+      updateDetection(peer, time);
       watchAgreement(time);
     },
     accuse(node, peer, time) {
-      if (up[checked(node, peer)] === 0) detections.reach(peer, FIRST_SUSPECT, time);
+      if (up[checkPeer(node, peer)] === 0) detections.reach(peer, FIRST_SUSPECT, time);
       else if (time >= warmUp) alarms.falseSuspicions++;
     },
     contact: createContacts(run, up, started),
@@ -119,7 +119,7 @@ export function createViews(run: RunContext, isFull: boolean): Views {
       if (wasUp !== isUp) tally.toggle(node);
       if (isUp) detections.drop(node);
       else if (wasUp) detections.add(node, time);
-      watch(node, time);
+      updateDetection(node, time);
       watchAgreement(time);
     },
     recover(time) {
@@ -148,7 +148,7 @@ function createContacts(
   up: Uint8Array,
   started: Float64Array,
 ): Views['contact'] {
-  const draw = createDraws(keyOf(configuration, Purpose.contact, repetition), up.length);
+  const draw = createDraws(deriveStreamKey(configuration, Purpose.contact, repetition), up.length);
   return (node, time) => {
     const isFirst = time === 0 && faults.isFounder(node);
     if (!isFirst && faults.contact !== null && faults.contact !== node) return faults.contact;
@@ -159,7 +159,7 @@ function createContacts(
       if (isOpen(peer) && started[peer] === 0) return peer;
     }
     const open = [...up.keys()].filter(isOpen);
-    const earliest = open.reduce((least, peer) => Math.min(least, started[peer]), Infinity);
+    const earliest = open.reduce((min, peer) => Math.min(min, started[peer]), Infinity);
     const eldest = open.filter((peer) => started[peer] === earliest);
     return eldest[earliest === 0 ? Math.floor(draw(node) * eldest.length) : 0];
   };
@@ -179,7 +179,7 @@ function createTally(up: Uint8Array, isFull: boolean, warmUp: number) {
   const listing = (node: number) => count(node, ALIVE) + count(node, SUSPECT);
   /** The number of entries in all views that name a node that is down (index 0) or up (index 1). */
   const entries = [0, 0];
-  let upCount = up.reduce((sum, one) => sum + one, 0);
+  let upCount = up.reduce((sum, flag) => sum + flag, 0);
   let [suspects, since, upTime, wrongTime] = [0, warmUp, 0, 0];
   const wrong = () => upCount * (upCount - 1) - entries[1] + entries[0];
 

@@ -7,7 +7,7 @@
 import type { HostConfiguration } from '../../model/index.ts';
 import { createTimedFaults } from '../../model/time/faults.ts';
 import { createDelay } from '../../model/time/latency.ts';
-import { LARGEST_LIVE_MESSAGE } from '../../model/time/settings.ts';
+import { MAX_LIVE_MESSAGE_BYTES } from '../../model/time/settings.ts';
 import { createAgreement } from '../events/agreement.ts';
 import { BELIEFS } from '../events/beliefs.ts';
 import { createBroadcast } from '../events/broadcast.ts';
@@ -103,9 +103,9 @@ export function createHostedRun(
     holds: (node) => node >= first && node < end,
     onTimer: (due, now) => void (now >= warmUp && timers.add(now - due)),
     carry(arrival, from, to, transport, message, bytes, kind) {
-      if (bytes > LARGEST_LIVE_MESSAGE) {
+      if (bytes > MAX_LIVE_MESSAGE_BYTES) {
         throw new Error(
-          `a message has ${bytes} bytes, but a live run allows at most ${LARGEST_LIVE_MESSAGE}`,
+          `a message has ${bytes} bytes, but a live run allows at most ${MAX_LIVE_MESSAGE_BYTES}`,
         );
       }
       const left = driver.now();
@@ -150,14 +150,17 @@ export function createHostedRun(
       if (due < 0) return 0;
       for (; tick <= Math.min(due, last); tick += TICK) ticks.add(due - tick);
       let now = due;
-      while (now <= last && driver.playDue(due, now)) now = clock();
+      while (now <= last && driver.processDue(due, now)) now = clock();
       return due > last ? null : Math.min(driver.next(), tick, last + 1);
     },
     take: () => ({ facts: facts.take(), until: driver.now() }),
     lateness() {
-      const [one, other] = [timers.read(), ticks.read()];
-      const [p99, max] = [Math.max(one.p99, other.p99), Math.max(one.max, other.max)];
-      return { timers: one.timers + other.timers, p99, max };
+      const [timerLateness, tickLateness] = [timers.read(), ticks.read()];
+      const [p99, max] = [
+        Math.max(timerLateness.p99, tickLateness.p99),
+        Math.max(timerLateness.max, tickLateness.max),
+      ];
+      return { timers: timerLateness.timers + tickLateness.timers, p99, max };
     },
     end() {
       const { counters } = driver.end();
@@ -182,7 +185,7 @@ function recordDeliveries(
     const had = new Set<number>();
     let published = 0;
 
-    function keyOf(node: number, item: number): number {
+    function toDeliveryKey(node: number, item: number): number {
       if (item >>> 0 === item && item < items) return item * nodeCount + node;
       throw new Error(`${String(item)} is not the index of a published item`);
     }
@@ -190,14 +193,14 @@ function recordDeliveries(
     return {
       publish(sources) {
         for (const source of sources.filter(holds)) {
-          had.add(keyOf(source, published));
+          had.add(toDeliveryKey(source, published));
           record(FACT.publish, source, 0, published, 0);
         }
         published++;
       },
-      has: (node, item) => had.has(keyOf(node, item)),
+      has: (node, item) => had.has(toDeliveryKey(node, item)),
       deliver(node, item, from) {
-        const isFirst = had.size < had.add(keyOf(node, item)).size;
+        const isFirst = had.size < had.add(toDeliveryKey(node, item)).size;
         const isNode = from >>> 0 === from && from < nodeCount;
         if (isFirst && !isNode) throw new Error(`deliver(${item}, ${from}) must name the sender`);
         if (isFirst) counts.delivered++;
@@ -205,13 +208,13 @@ function recordDeliveries(
         return isFirst;
       },
       leave() {},
-      postpone: onlyJudged,
-      end: onlyJudged,
+      postpone: throwJudgeOnly,
+      end: throwJudgeOnly,
     };
   };
 }
 
-function onlyJudged(): never {
+function throwJudgeOnly(): never {
   throw new Error('a host sees only the deliveries to its own nodes');
 }
 
@@ -267,21 +270,25 @@ function recordAgreement({ record, counts }: Recorder): typeof createAgreement {
  * The lateness histogram's bucket width in microseconds, and its number of buckets. If p99 exceeds one second, the
  * maximum is reported in its place.
  */
-const [STEP, STEPS] = [100, 10_000];
+const [BUCKET_WIDTH_US, BUCKET_COUNT] = [100, 10_000];
 
 function createLatenessMeter(): { add(lateness: number): void; read(): Lateness } {
-  const buckets = new Uint32Array(STEPS + 1);
+  const buckets = new Uint32Array(BUCKET_COUNT + 1);
   let [timers, max] = [0, 0];
   return {
     add(lateness) {
       timers++;
       max = Math.max(max, lateness);
-      buckets[Math.min(STEPS, Math.ceil(lateness / STEP))]++;
+      buckets[Math.min(BUCKET_COUNT, Math.ceil(lateness / BUCKET_WIDTH_US))]++;
     },
     read() {
       let bucket = 0;
       for (let within = buckets[0]; within < 0.99 * timers; ) within += buckets[++bucket];
-      return { timers, p99: bucket === STEPS ? max : Math.min(max, bucket * STEP), max };
+      return {
+        timers,
+        p99: bucket === BUCKET_COUNT ? max : Math.min(max, bucket * BUCKET_WIDTH_US),
+        max,
+      };
     },
   };
 }

@@ -1,7 +1,7 @@
 /** For tests: a live run on hosts whose clocks and network are virtual. Times are in microseconds. */
 import { createHostedRun } from './hosted-run.ts';
 import { createJudge } from './judge.ts';
-import { onHosts } from './trace.ts';
+import { withMeasuredLatencies } from './trace.ts';
 
 /** Returns three hosts of unequal shares, with a latency for each pair. */
 export function hostsOf({ graph: { nodeCount } }, latency = (a, b) => 100 + 3000 * (a + b)) {
@@ -26,7 +26,7 @@ export function playOnHosts(configuration, options = {}) {
   const nexts = skews.map((skew) => -skew);
   let now = Math.min(...nexts);
   const runs = hosts.map((nodes, host) =>
-    createHostedRun(onHosts(configuration, hosts), repetition, {
+    createHostedRun(withMeasuredLatencies(configuration, hosts), repetition, {
       nodes,
       clock: () => now + skews[host],
       transmit(envelope) {

@@ -15,7 +15,7 @@ import { broadcastOf, exchangesOf } from '../events/run.fixture.ts';
 import { createTimedRun } from '../events/run.ts';
 import { hostsOf, playOnHosts } from './hosts.fixture.ts';
 import { judgeTrace } from './judge.ts';
-import { FACT, onHosts, WIDTH } from './trace.ts';
+import { FACT, WIDTH, withMeasuredLatencies } from './trace.ts';
 
 const outcomesOf = ({
   trace,
@@ -25,7 +25,7 @@ const outcomesOf = ({
   ...outcomes
 }) => ({ ...outcomes, traffic });
 const predict = (configuration, hosts = hostsOf(configuration)) =>
-  createTimedRun(onHosts(configuration, hosts), 1).advance(Infinity);
+  createTimedRun(withMeasuredLatencies(configuration, hosts), 1).advance(Infinity);
 const factsOf = ({ trace }) =>
   trace.facts.flatMap((piece) =>
     Array.from({ length: piece.length / WIDTH }, (_, at) => [

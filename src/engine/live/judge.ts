@@ -7,7 +7,7 @@ import { inputError } from '../../base/errors/index.ts';
 import type { HostConfiguration } from '../../model/index.ts';
 import { createTimedFaults } from '../../model/time/faults.ts';
 import type { Transport } from '../../model/time/network.ts';
-import { LARGEST_LIVE_MESSAGE } from '../../model/time/settings.ts';
+import { MAX_LIVE_MESSAGE_BYTES } from '../../model/time/settings.ts';
 import { BELIEFS } from '../events/beliefs.ts';
 import { createBroadcast } from '../events/broadcast.ts';
 import { createExchanges, EXCHANGE_KINDS } from '../events/exchanges.ts';
@@ -88,10 +88,10 @@ export function createJudge(
     for (let index = 0; index < hosts.length; index++) {
       const { pieces, at } = hosts[index];
       // Clamp an infinite time, so that the fact is rejected instead of staying in the queue forever.
-      const own = pieces.length === 0 ? Infinity : Math.min(pieces[0][at], Number.MAX_VALUE);
-      if (own >= time) continue;
+      const hostTime = pieces.length === 0 ? Infinity : Math.min(pieces[0][at], Number.MAX_VALUE);
+      if (hostTime >= time) continue;
       next = index;
-      time = own;
+      time = hostTime;
     }
     if (next === -1) return false;
     const host = hosts[next];
@@ -132,7 +132,7 @@ export function createJudge(
     },
     end: (head) => ({
       ...meters.end(),
-      timekeeping: timekeepingOf(head),
+      timekeeping: computeTimekeeping(head),
       trace: { ...head, facts: [...judged, ...kept.take()] },
     }),
   };
@@ -167,9 +167,9 @@ function createMeters(configuration: HostConfiguration, repetition: number, obse
   /** Processes the events up to `due`, each at its scheduled time, and then sets the current time to `now`. */
   function advanceTo(now: number, due = now): boolean {
     while (!driver.isStopped() && driver.next() <= due) {
-      driver.playDue(driver.next(), Math.max(driver.now(), driver.next()));
+      driver.processDue(driver.next(), Math.max(driver.now(), driver.next()));
     }
-    while (now >= driver.now() && driver.playDue(due, now));
+    while (now >= driver.now() && driver.processDue(due, now));
     return !driver.isStopped();
   }
 
@@ -182,7 +182,7 @@ function createMeters(configuration: HostConfiguration, repetition: number, obse
     // Leave the events of this instant for later, except for a publication. As in the event engine, the actions of a
     // recovering node come before the checks at the same instant.
     if (!advanceTo(now, type === FACT.publish ? now : now - 1)) return false;
-    const isSize = amount >= 0 && amount <= LARGEST_LIVE_MESSAGE;
+    const isSize = amount >= 0 && amount <= MAX_LIVE_MESSAGE_BYTES;
     if (isBelow(type, FACT.publish) && isBelow(detail, kinds.length || 1) && isSize) {
       traffic.add(node, peer, FACTS[type] as Transport, detail, amount);
     } else if (deliveries && type === FACT.deliver) deliveries.deliver(node, detail, peer, now);
@@ -210,7 +210,7 @@ function createMeters(configuration: HostConfiguration, repetition: number, obse
   };
 }
 
-function timekeepingOf({ hosts, clockUncertainty }: TraceHead): Timekeeping {
+function computeTimekeeping({ hosts, clockUncertainty }: TraceHead): Timekeeping {
   const [latenessP99, latenessMax] = (['p99', 'max'] as const).map(
     (name) => Math.max(...hosts.map(({ lateness }) => lateness[name])) / 1000,
   );

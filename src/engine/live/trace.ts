@@ -4,7 +4,7 @@
  * the start of the nodes.
  */
 import type { HostConfiguration } from '../../model/index.ts';
-import { MOST_LATENESS } from '../events/measurements.ts';
+import { MAX_LATENESS } from '../events/measurements.ts';
 import type { NodeRange } from '../rounds/shards/shards.ts';
 
 /**
@@ -42,7 +42,7 @@ export const FIELDS = ['time_us', 'fact', 'node', 'peer', 'detail', 'amount'] as
 export const WIDTH = FIELDS.length;
 
 /** Maximum number of facts in a run. Each takes 48 bytes of memory. */
-export const MOST_FACTS = 2 ** 23;
+export const MAX_FACTS = 2 ** 23;
 
 /** How late a host's timers fired after the warm-up. */
 export interface Lateness {
@@ -57,7 +57,7 @@ export interface Lateness {
 
 /** Whether a host was too busy to keep to its schedule. */
 export function isLate({ p99, max }: Lateness): boolean {
-  return p99 / 1000 > MOST_LATENESS.p99 || max / 1000 > MOST_LATENESS.max;
+  return p99 / 1000 > MAX_LATENESS.p99 || max / 1000 > MAX_LATENESS.max;
 }
 
 /** A process of a live run, with its nodes. */
@@ -95,7 +95,7 @@ export interface TraceSoFar extends Pick<Trace, 'facts'> {
 
 /** Collects facts in fixed-size chunks, so that growing the list never copies facts. */
 export interface FactList {
-  /** Appends a fact. Throws if the total number of facts exceeds `MOST_FACTS`. */
+  /** Appends a fact. Throws if the total number of facts exceeds `MAX_FACTS`. */
   add(time: number, type: number, node: number, peer: number, detail: number, amount: number): void;
   /** Returns the facts added since the last call. */
   take(): Float64Array[];
@@ -110,9 +110,9 @@ export function createFactList(): FactList {
   let [taken, at, count] = [0, 0, 0];
   return {
     add(time, type, node, peer, detail, amount) {
-      if (++count > MOST_FACTS) {
+      if (++count > MAX_FACTS) {
         throw new Error(
-          `the trace of a live run can hold at most ${MOST_FACTS} messages, deliveries and beliefs: use fewer nodes or items, or a shorter duration`,
+          `the trace of a live run can hold at most ${MAX_FACTS} messages, deliveries and beliefs: use fewer nodes or items, or a shorter duration`,
         );
       }
       if (at === PIECE) {
@@ -152,7 +152,7 @@ export function tracedCounters({ time, timedProtocol }: HostConfiguration): read
  * Returns a configuration whose network includes the measured latencies between these hosts, underneath the latencies
  * that it models.
  */
-export function onHosts(
+export function withMeasuredLatencies(
   configuration: HostConfiguration,
   hosts: TraceSoFar['hosts'],
 ): HostConfiguration {

@@ -11,12 +11,12 @@ import type { Protocol } from '../../model/protocols/protocol.ts';
  * The layout of an `Exchange` in kernel/fast/list.ts: its size in words, the offsets of its fields, and the flags that
  * say which of its messages arrive.
  */
-export const WORDS_AN_EXCHANGE = 6;
+export const WORDS_PER_EXCHANGE = 6;
 const [NODE, PARTNER, SLOT, COUNTER, FLAGS] = [0, 1, 2, 3, 5];
 const [REQUEST, REPLY] = [1, 2];
 
-/** Running totals for the current round: useful exchanges and arrivals of the final value. See `Played` and `PlayRound`. */
-export interface Heard {
+/** Running totals for the current round: useful exchanges and arrivals of the final value. See `Played` and `ExecuteRound`. */
+export interface RoundTally {
   useful: number;
   arrived: number;
   readonly arrivals: number[];
@@ -31,26 +31,32 @@ export function createCustom(
   { aggregate, schedule }: HostConfiguration,
   protocol: Protocol,
   arrays: NodeArrays & { readonly exchanges: Uint32Array; readonly reverse: Uint32Array },
-): (listed: number, final: number, heard: Heard) => void {
+): (listed: number, final: number, tally: RoundTally) => void {
   const { exchanges, reverse, values, kept, keptForNeighbors } = arrays;
-  const { node: own, neighbor: each } = protocol.numbers;
-  const asks = protocol.speakers !== 'partner';
-  const answers = protocol.speakers !== 'initiator';
+  const { node: perNode, neighbor: perNeighbor } = protocol.numbers;
+  const initiatorSends = protocol.speakers !== 'partner';
+  const partnerSends = protocol.speakers !== 'initiator';
   const hasArrivals = schedule === 'asynchronous' && aggregate !== 'mean';
   const initiator = createParticipant(aggregate, protocol, true);
   const partner = createParticipant(aggregate, protocol, false);
   const { said: request, kept: first, keptForNeighbor: forth } = initiator;
   const { said: reply, kept: second, keptForNeighbor: back } = partner;
 
-  function arrive(at: number, before: number, after: number, final: number, heard: Heard): void {
-    if (before === final) heard.arrived--;
+  function arrive(
+    at: number,
+    before: number,
+    after: number,
+    final: number,
+    tally: RoundTally,
+  ): void {
+    if (before === final) tally.arrived--;
     if (after !== final) return;
-    heard.arrived++;
-    if (hasArrivals) heard.arrivals.push(exchanges[at + COUNTER]);
+    tally.arrived++;
+    if (hasArrivals) tally.arrivals.push(exchanges[at + COUNTER]);
   }
 
-  return (listed, final, heard) => {
-    for (let at = 0; at < listed * WORDS_AN_EXCHANGE; at += WORDS_AN_EXCHANGE) {
+  return (listed, final, tally) => {
+    for (let at = 0; at < listed * WORDS_PER_EXCHANGE; at += WORDS_PER_EXCHANGE) {
       const node = exchanges[at + NODE];
       const other = exchanges[at + PARTNER];
       const flags = exchanges[at + FLAGS];
@@ -58,37 +64,37 @@ export function createCustom(
       const otherBefore = values[other];
       initiator.value = nodeBefore;
       partner.value = otherBefore;
-      for (let index = 0; index < own; index++) {
-        first[index] = kept[node * own + index];
-        second[index] = kept[other * own + index];
+      for (let index = 0; index < perNode; index++) {
+        first[index] = kept[node * perNode + index];
+        second[index] = kept[other * perNode + index];
       }
-      for (let index = 0; index < each; index++) {
-        forth[index] = keptForNeighbors[exchanges[at + SLOT] * each + index];
-        back[index] = keptForNeighbors[reverse[exchanges[at + SLOT]] * each + index];
+      for (let index = 0; index < perNeighbor; index++) {
+        forth[index] = keptForNeighbors[exchanges[at + SLOT] * perNeighbor + index];
+        back[index] = keptForNeighbors[reverse[exchanges[at + SLOT]] * perNeighbor + index];
       }
 
-      const tells = asks && (flags & REQUEST) !== 0;
-      const learns = answers && (flags & REPLY) !== 0;
-      if (asks) protocol.say(initiator, request);
-      if (answers && (flags & REQUEST) !== 0) protocol.say(partner, reply);
-      if (tells && protocol.isNews(partner, request)) heard.useful++;
-      else if (learns && protocol.isNews(initiator, reply)) heard.useful++;
-      if (tells) protocol.hear(partner, request);
-      if (learns) protocol.hear(initiator, reply);
+      const partnerReceives = initiatorSends && (flags & REQUEST) !== 0;
+      const initiatorReceives = partnerSends && (flags & REPLY) !== 0;
+      if (initiatorSends) protocol.say(initiator, request);
+      if (partnerSends && (flags & REQUEST) !== 0) protocol.say(partner, reply);
+      if (partnerReceives && protocol.isNews(partner, request)) tally.useful++;
+      else if (initiatorReceives && protocol.isNews(initiator, reply)) tally.useful++;
+      if (partnerReceives) protocol.hear(partner, request);
+      if (initiatorReceives) protocol.hear(initiator, reply);
 
       values[node] = initiator.value;
       values[other] = partner.value;
-      for (let index = 0; index < own; index++) {
-        kept[node * own + index] = first[index];
-        kept[other * own + index] = second[index];
+      for (let index = 0; index < perNode; index++) {
+        kept[node * perNode + index] = first[index];
+        kept[other * perNode + index] = second[index];
       }
-      for (let index = 0; index < each; index++) {
-        keptForNeighbors[exchanges[at + SLOT] * each + index] = forth[index];
-        keptForNeighbors[reverse[exchanges[at + SLOT]] * each + index] = back[index];
+      for (let index = 0; index < perNeighbor; index++) {
+        keptForNeighbors[exchanges[at + SLOT] * perNeighbor + index] = forth[index];
+        keptForNeighbors[reverse[exchanges[at + SLOT]] * perNeighbor + index] = back[index];
       }
       if (aggregate === 'mean') continue;
-      if (values[node] !== nodeBefore) arrive(at, nodeBefore, values[node], final, heard);
-      if (values[other] !== otherBefore) arrive(at, otherBefore, values[other], final, heard);
+      if (values[node] !== nodeBefore) arrive(at, nodeBefore, values[node], final, tally);
+      if (values[other] !== otherBefore) arrive(at, otherBefore, values[other], final, tally);
     }
   };
 }

@@ -1,18 +1,18 @@
 import { reverseEdges } from '../../graph/index.ts';
 import type { HostConfiguration } from '../../model/configuration.ts';
 import { createFaults, type RoundFaults } from '../../model/faults/faults.ts';
-import { type Damage, damageOf } from '../../model/faults/sum-balance.ts';
+import { computeDamage, type Damage } from '../../model/faults/sum-balance.ts';
 import { createArrays, type NodeArrays } from '../../model/node/arrays.ts';
 import { type Behavior, createBehavior } from '../../model/node/behavior.ts';
-import { createEnding } from '../../model/node/ending.ts';
 import {
-  type Beginning,
-  beginningOf,
+  computeProgress,
+  computeRunStart,
   countHolding,
-  type Played,
   type Progress,
-  progressOf,
+  type RoundActivity,
+  type RunStart,
 } from '../../model/node/progress.ts';
+import { createStoppingRules } from '../../model/node/stopping-rules.ts';
 import { type Choice, createChoice, resetChoice } from '../../model/partners/choice.ts';
 import { createOrder, type Order, type Turns } from '../../model/schedule/turns.ts';
 
@@ -50,7 +50,10 @@ export interface Round {
  * Performs the exchanges of a round. `arrived` is the net number of nodes that acquired the final value in the round;
  * it is absent if the loop does not count them.
  */
-export type PlayRound = (round: Round) => { readonly played: Played; readonly arrived?: number };
+export type ExecuteRound = (round: Round) => {
+  readonly played: RoundActivity;
+  readonly arrived?: number;
+};
 
 /**
  * Simulates all nodes of a graph in this process. The engine handles the start and end of each run and round, and
@@ -62,7 +65,7 @@ export interface Engine {
   /** Begins a run (repetition counts from 1). */
   reset(repetition: number): Progress;
   /** Executes one round (counted from 1). */
-  play(round: number): Played & Progress;
+  play(round: number): RoundActivity & Progress;
   /** Returns the effects of faults on the nodes. */
   damage(): Damage;
 }
@@ -71,18 +74,18 @@ export interface Engine {
 export function createEngine(
   configuration: HostConfiguration,
   nodes: Nodes,
-  createLoop: (behavior: Behavior) => PlayRound,
+  createLoop: (behavior: Behavior) => ExecuteRound,
 ): Engine {
   const { aggregate, graph } = configuration;
   const { nodeCount } = graph;
   const { values, order } = nodes;
   const hasInterest = Boolean(configuration.behavior?.interest);
   const behavior = createBehavior(configuration, nodes.choice, undefined, nodes);
-  const playRound = createLoop(behavior);
+  const executeRound = createLoop(behavior);
   const allFaults = createFaults(configuration);
-  const ending = createEnding(configuration);
+  const ending = createStoppingRules(configuration);
   let faults: RoundFaults | null = null;
-  let beginning: Beginning = { values, final: 0, allowed: 0 };
+  let beginning: RunStart = { values, final: 0, allowed: 0 };
   /** Number of nodes that hold the final value. Maintained only for the minimum and maximum aggregates. */
   let holding = 0;
   /**
@@ -91,7 +94,7 @@ export function createEngine(
    */
   let spreader = 0;
 
-  function isSpread(): boolean {
+  function isAnyNodeSpreading(): boolean {
     for (let step = 0; step < nodeCount; step++, spreader = (spreader + 1) % nodeCount) {
       if (behavior.isSpreading(spreader) && !faults?.isDown(spreader)) return true;
     }
@@ -110,20 +113,20 @@ export function createEngine(
    */
   function progress(known?: number): Progress {
     if (aggregate !== 'mean') holding = known ?? countHolding(values, beginning.final);
-    const spreading = hasInterest ? +isSpread() : null;
-    return progressOf(aggregate, values, beginning, spreading, faults, holding);
+    const spreading = hasInterest ? +isAnyNodeSpreading() : null;
+    return computeProgress(aggregate, values, beginning, spreading, faults, holding);
   }
 
   return {
     nodes,
     behavior,
-    damage: () => damageOf(faults, behavior.balance, nodeCount),
+    damage: () => computeDamage(faults, behavior.balance, nodeCount),
     reset(repetition) {
       order.reset(repetition);
       allFaults?.begin(repetition);
       ending?.begin();
       faults = null;
-      beginning = beginningOf(configuration, repetition);
+      beginning = computeRunStart(configuration, repetition);
       behavior.begin(repetition, beginning.values, beginning.final);
       nodes.participations.fill(0);
       resetChoice(nodes.choice);
@@ -136,7 +139,12 @@ export function createEngine(
         holding += +(beginning.values[node] === final) - +(values[node] === final);
         behavior.restart(node);
       }
-      const { played, arrived } = playRound({ turns: order.turnsOf(round), round, faults, final });
+      const { played, arrived } = executeRound({
+        turns: order.turnsOf(round),
+        round,
+        faults,
+        final,
+      });
       behavior.endRound(0, nodeCount, round);
       const byDefault = progress(arrived === undefined ? undefined : holding + arrived);
       const state = { values, beginning, faults, isStuck: ending !== null && isStuck() };

@@ -102,7 +102,7 @@ export function explainPick(
     return slot;
   }
 
-  function reject(): number {
+  function rejectionSample(): number {
     for (let attempt = 0; attempt < REJECTIONS; attempt++) {
       const slot = alias(2 * attempt);
       const drawn = draw(2 * attempt + 1);
@@ -118,7 +118,7 @@ export function explainPick(
   }
 
   /** Explains the pick of one of several partners by replaying the draws for all earlier partners. */
-  function several(): number {
+  function pickAmongSeveral(): number {
     if (degree <= fanOut) {
       steps.push(`all ${degree} neighbors are partners, since a turn has up to ${fanOut} partners`);
       return begin + ordinal;
@@ -143,8 +143,8 @@ export function explainPick(
   }
 
   let slot: number;
-  if (!isPlain) slot = several();
+  if (!isPlain) slot = pickAmongSeveral();
   else if (memory === null) slot = tables === null ? uniform() : alias(0);
-  else slot = tables !== null && degree >= LARGE_DEGREE ? reject() : scan(0);
+  else slot = tables !== null && degree >= LARGE_DEGREE ? rejectionSample() : scan(0);
   return { draws, partner: neighbors[slot], derivation: steps.join('; ') };
 }

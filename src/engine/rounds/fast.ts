@@ -6,15 +6,15 @@ import { FAST } from '../../base/gen/kernel.ts';
 import { loadKernel } from '../../base/runtime/kernel.ts';
 import { reverseEdges } from '../../graph/index.ts';
 import type { HostConfiguration } from '../../model/configuration.ts';
-import { lossLimitOf } from '../../model/faults/faults.ts';
+import { toLossThreshold } from '../../model/faults/faults.ts';
 import { hasBalance } from '../../model/node/arrays.ts';
 import type { Behavior } from '../../model/node/behavior.ts';
-import { NO_COUNTS } from '../../model/node/counters.ts';
+import { ZERO_COUNTS } from '../../model/node/counters.ts';
 import { hasReplies, PLAIN } from '../../model/node/settings.ts';
 import { largestDegree } from '../../model/partners/sampling.ts';
 import { SCHEDULES } from '../../model/schedule/schedule.ts';
 import type { Order } from '../../model/schedule/turns.ts';
-import { createCustom, type Heard, WORDS_AN_EXCHANGE } from './custom.ts';
+import { createCustom, type RoundTally, WORDS_PER_EXCHANGE } from './custom.ts';
 import { createEngine, createNodes, type Engine, type Nodes, type Round } from './engine.ts';
 import { isBuiltIn } from './loops.ts';
 
@@ -53,7 +53,7 @@ export function createFast(configuration: HostConfiguration): Engine | null {
     nodeCount: graph.nodeCount,
     factor: configuration.priorPartnerFactor,
     patience: behavior.interest?.k ?? 0,
-    greatestLost: Math.ceil(lossLimitOf(faults?.loss ?? 0)) - 1,
+    greatestLost: Math.ceil(toLossThreshold(faults?.loss ?? 0)) - 1,
     // Unless the round is synchronous, a request is processed before its sender's state changes again, so `keptBefore`
     // can share the memory of `kept`.
     ...(schedule !== 'synchronous' && { keptBefore: arrays.kept.byteOffset }),
@@ -66,10 +66,10 @@ export function createFast(configuration: HostConfiguration): Engine | null {
   const custom = isBuiltIn(behavior) ? null : createCustom(configuration, protocol, arrays);
   const replies = +hasReplies(behavior);
 
-  function playRound({ turns, round, faults, final }: Round, { interests }: Behavior) {
+  function runRound({ turns, round, faults, final }: Round, { interests }: Behavior) {
     const { count, nodeKey, key } = turns;
     const used = [nodeKey, key, faults?.lossKey ?? NO_KEY, interests?.coinsOf(round) ?? NO_KEY];
-    const heard: Heard = { useful: 0, arrived: 0, arrivals: [] };
+    const heard: RoundTally = { useful: 0, arrived: 0, arrivals: [] };
     if (faults !== null && states.length > 0) states.set(faults.states);
     for (let at = 0; at < used.length; at++) {
       keys[2 * at] = used[at].k0;
@@ -87,7 +87,7 @@ export function createFast(configuration: HostConfiguration): Engine | null {
     const messages = exchanges + replies * (exchanges - lostRequests);
     return {
       played: {
-        ...NO_COUNTS,
+        ...ZERO_COUNTS,
         exchanges,
         useful: useful + heard.useful,
         messages,
@@ -99,7 +99,7 @@ export function createFast(configuration: HostConfiguration): Engine | null {
     };
   }
 
-  return createEngine(configuration, nodes, (behavior) => (round) => playRound(round, behavior));
+  return createEngine(configuration, nodes, (behavior) => (round) => runRound(round, behavior));
 }
 
 /** Returns the values of the constants in kernel/fast/settings.ts, in order. */
@@ -144,8 +144,9 @@ function listArrays(
   const { fanOut } = behavior;
   const { numbers } = behavior.protocol;
   const largest = largestDegree(offsets);
-  const atOnce = schedule === 'synchronous' ? nodeCount : 0;
-  const listed = atOnce > 0 ? Math.min(atOnce * fanOut, neighbors.length) : block * fanOut;
+  const synchronousNodes = schedule === 'synchronous' ? nodeCount : 0;
+  const listed =
+    synchronousNodes > 0 ? Math.min(synchronousNodes * fanOut, neighbors.length) : block * fanOut;
   const hasStates = faults !== undefined && faults.outages.length + faults.partitions.length > 0;
   const none = new Uint32Array(0);
   const noNumbers = new Float64Array(0);
@@ -177,7 +178,7 @@ function listArrays(
     requestWords: new Uint32Array(block * fanOut),
     replyWords: new Uint32Array(block * fanOut),
     /** The exchanges of one block of turns or, in a synchronous round, of all blocks. */
-    exchanges: new Uint32Array(WORDS_AN_EXCHANGE * listed),
+    exchanges: new Uint32Array(WORDS_PER_EXCHANGE * listed),
     /**
      * Scratch space for one turn: the neighbors picked so far, the weights of the remaining neighbors, and the running
      * sums of a scan.
@@ -189,9 +190,9 @@ function listArrays(
      * For a synchronous round: each node's value and protocol state when it wrote its messages, and its number of
      * exchanges.
      */
-    before: new Float64Array(atOnce),
-    keptBefore: new Float64Array(atOnce * numbers.node),
-    contacts: new Uint32Array(atOnce),
+    before: new Float64Array(synchronousNodes),
+    keptBefore: new Float64Array(synchronousNodes * numbers.node),
+    contacts: new Uint32Array(synchronousNodes),
     /** The positions within the round of the turns in which a node reached the final value. */
     arrivals: new Uint32Array(hasClocks ? nodeCount + 1 : 0),
     /** The round's four random keys, two words each: for nodes, picks, message loss and coin tosses. */

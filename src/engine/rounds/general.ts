@@ -4,17 +4,17 @@
  */
 import { reverseEdges } from '../../graph/index.ts';
 import type { HostConfiguration } from '../../model/configuration.ts';
-import type { Fate } from '../../model/faults/faults.ts';
+import type { DeliveryResult } from '../../model/faults/faults.ts';
 import type { Behavior } from '../../model/node/behavior.ts';
-import { NO_COUNTS } from '../../model/node/counters.ts';
+import { ZERO_COUNTS } from '../../model/node/counters.ts';
 import { isIdle, type Message } from '../../model/node/message.ts';
 import { forget, remember } from '../../model/partners/memory.ts';
 import {
   createEngine,
   createNodes,
   type Engine,
+  type ExecuteRound,
   type Nodes,
-  type PlayRound,
   type Round,
 } from './engine.ts';
 
@@ -30,7 +30,7 @@ export interface Exchange {
   /** The values of the two nodes before the exchange. */
   initiatorBefore: number;
   partnerBefore: number;
-  fate: Fate;
+  fate: DeliveryResult;
   readonly request: Message;
   readonly reply: Message;
 }
@@ -67,7 +67,7 @@ function createLoop(
   { choice, order, values, participations }: Nodes,
   behavior: Behavior,
   watcher: Watcher | undefined,
-): PlayRound {
+): ExecuteRound {
   const { draw, drawsByPlace, hasClocks } = order;
   const { offsets, neighbors, memory } = choice;
   const { partners, hasReplies, balance, counters } = behavior;
@@ -76,7 +76,7 @@ function createLoop(
   const contacts = schedule === 'synchronous' ? new Uint32Array(values.length) : null;
   const hasArrivals = hasClocks && aggregate !== 'mean';
   const exchanges: Exchange[] = [];
-  let counts = { ...NO_COUNTS };
+  let counts = { ...ZERO_COUNTS };
   let arrivals: number[] = [];
   /**
    * The position of the next exchange in the round, and the number of exchanges deferred to the end of a synchronous
@@ -123,10 +123,10 @@ function createLoop(
   function conclude(exchange: Exchange, round: number): void {
     const { initiator, fate, request, reply } = exchange;
     const heard = fate === 'delivered' ? reply : null;
-    behavior.concludeAsked(initiator, round, exchange.place, request, heard);
+    behavior.completeAsInitiator(initiator, round, exchange.place, request, heard);
     if (memory !== null) remember(memory, exchange.slot);
     if (fate !== 'request lost') {
-      behavior.concludeAnswered(exchange.partner, request, reply);
+      behavior.completeAsPartner(exchange.partner, request, reply);
       if (memory !== null) remember(memory, exchange.back);
     }
     watcher?.onExchange(exchange);
@@ -150,7 +150,7 @@ function createLoop(
       exchange.place = place;
       exchange.initiatorBefore = values[node];
       exchange.partnerBefore = values[partner];
-      exchange.fate = faults === null ? 'delivered' : faults.fateOf(place, node, partner);
+      exchange.fate = faults === null ? 'delivered' : faults.drawFate(place, node, partner);
       if (contacts !== null) {
         waiting++;
         continue;

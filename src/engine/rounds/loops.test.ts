@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { BASE } from '../../model/configuration.fixture.ts';
 import { PLAIN } from '../../model/node/settings.ts';
 import { PUSH_PULL } from '../../model/protocols/index.ts';
-import { createPlayer } from '../../simulation/index.ts';
+import { createExecutor } from '../../simulation/index.ts';
 import { chooseLoop } from './loops.ts';
 
 const LOSS = { loss: 0.1, outages: [], partitions: [] };
@@ -54,7 +54,7 @@ test('a setting that no fast loop declares plays in the general loop', async () 
     const rounds = [];
     const run = { maxRounds: 100, aggregate: host.aggregate };
     const repetitions = Array.from({ length: 500 }, (_, index) => index + 1);
-    await createPlayer().playAll({ host, run }, repetitions, async (repetition, result) => {
+    await createExecutor().executeAll({ host, run }, repetitions, async (repetition, result) => {
       rounds[repetition] = result.rounds;
     });
     return rounds;

@@ -26,7 +26,7 @@ type Supported = { readonly [Field in keyof Setup]?: Support };
 const ANY = 'any';
 const EXTREMES = ['minimum', 'maximum'];
 const MEMORIES = ['none', 'plain', 'complex'];
-const IN_TURN = ['ascending', 'shuffled', 'random', 'asynchronous'];
+const SEQUENTIAL_SCHEDULES = ['ascending', 'shuffled', 'random', 'asynchronous'];
 const PROTOCOLS = ['push-pull', 'push', 'pull', 'push-sum', 'flow-updating'];
 /**
  * The settings that every loop supports, because the loops share the code that reads them. Only the `asynchronous`
@@ -53,7 +53,7 @@ const LANES: readonly Supported[] = [
 const BUILT_IN: Supported = {
   ...SHARED,
   aggregate: [...EXTREMES, 'mean'],
-  schedule: [...IN_TURN, 'synchronous'],
+  schedule: [...SEQUENTIAL_SCHEDULES, 'synchronous'],
   memory: MEMORIES,
   until: ANY,
   behavior: {
@@ -69,7 +69,7 @@ const BUILT_IN: Supported = {
  */
 const CUSTOM: Supported = {
   ...BUILT_IN,
-  schedule: IN_TURN,
+  schedule: SEQUENTIAL_SCHEDULES,
   memory: ['none'],
   behavior: { protocol: ANY, fanOut: ANY, interest: (rule: Interest | null) => rule === null },
 };
@@ -79,7 +79,7 @@ const CUSTOMS: readonly Supported[] = [
 ];
 
 /** If all runs together have fewer nodes than this, preparing lanes takes more time than it saves. */
-const FEWEST_NODES = 500;
+const MIN_LANE_NODES = 500;
 
 /**
  * Returns the fastest loop that supports all settings of a simulation. If WebAssembly does not load or cannot hold the
@@ -92,10 +92,11 @@ export function chooseLoop(given: Setup | HostConfiguration, runs: number): Loop
   const isLoaded = behavior !== undefined && 'origin' in behavior;
   if (isLoaded && behavior.createLearner !== null) return 'general';
   const setup = isLoaded ? { ...given, behavior: behavior.origin } : given;
-  const plays = (loop: readonly Supported[]) => loop.some((one) => supports(one, setup));
-  if (runs * setup.graph.nodeCount >= FEWEST_NODES && plays(LANES)) return 'lanes';
+  const isSupportedBy = (loop: readonly Supported[]) =>
+    loop.some((settings) => supports(settings, setup));
+  if (runs * setup.graph.nodeCount >= MIN_LANE_NODES && isSupportedBy(LANES)) return 'lanes';
   const fast = isLoaded && !isBuiltIn(behavior) ? CUSTOMS : [BUILT_IN, ...CUSTOMS];
-  return plays(fast) ? 'fast' : 'general';
+  return isSupportedBy(fast) ? 'fast' : 'general';
 }
 
 /**
@@ -112,5 +113,7 @@ function supports(support: Support | undefined, value: unknown): boolean {
   if (support === undefined) return false;
   if (typeof support === 'function') return support(value as never);
   if (Array.isArray(support)) return support.includes(value);
-  return Object.entries(value!).every(([field, one]) => supports(Object(support)[field], one));
+  return Object.entries(value!).every(([field, fieldValue]) =>
+    supports(Object(support)[field], fieldValue),
+  );
 }

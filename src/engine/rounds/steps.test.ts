@@ -11,7 +11,7 @@ import {
 } from '../../model/configuration.fixture.ts';
 import type { HostConfiguration } from '../../model/configuration.ts';
 import { createFaults } from '../../model/faults/faults.ts';
-import { beginningOf } from '../../model/node/progress.ts';
+import { computeRunStart } from '../../model/node/progress.ts';
 import { SCHEDULES } from '../../model/schedule/schedule.ts';
 import { createHost } from '../host.ts';
 import { createShards } from './shards/shards.ts';
@@ -74,7 +74,7 @@ async function compareExplanations(configuration: HostConfiguration, rounds: num
     announce: (_: unknown, __: unknown, onTold: () => void) => queueMicrotask(onTold),
   };
   const shards = createShards({ ...configuration, ranges }, link);
-  shards.reset(1, beginningOf(configuration, 1).values);
+  shards.reset(1, computeRunStart(configuration, 1).values);
   const steps = Array.from({ length: graph.nodeCount }, (_, node) => {
     const own = createSteps(configuration);
     own.reset(1, node);

@@ -1,7 +1,7 @@
 import type { Key } from '../../base/random/index.ts';
 import type { HostConfiguration } from '../../model/configuration.ts';
-import type { Fate } from '../../model/faults/faults.ts';
-import type { Played, Progress } from '../../model/node/progress.ts';
+import type { DeliveryResult } from '../../model/faults/faults.ts';
+import type { Progress, RoundActivity } from '../../model/node/progress.ts';
 import { type ExplainedPick, explainPick } from './explain.ts';
 import { createGeneral, type Watcher } from './general.ts';
 import type { LastExchange } from './shards/last-exchanges.ts';
@@ -18,7 +18,7 @@ export interface RoundExchanges {
   readonly initiatorsAfter: readonly number[];
   readonly partnersAfter: readonly number[];
   /** What happened to the messages of each exchange; empty if no faults are simulated. */
-  readonly fates: readonly Fate[];
+  readonly fates: readonly DeliveryResult[];
 }
 
 /** A host that simulates turn by turn and records every exchange. Its runs have the same results as with `createHost`. */
@@ -35,7 +35,7 @@ export interface Steps {
    */
   reset(repetition: number, noted: number | null): Progress;
   /** Simulates one round (1-based). */
-  play(round: number): Played & Progress;
+  play(round: number): RoundActivity & Progress;
   /** Returns the exchanges of the last round. The result is valid until the next round is simulated. */
   exchanges(): RoundExchanges;
   /** Returns the weights for the next pick of a node, one per neighbor. */
@@ -134,6 +134,6 @@ function createList() {
     partnersBefore: [] as number[],
     initiatorsAfter: [] as number[],
     partnersAfter: [] as number[],
-    fates: [] as Fate[],
+    fates: [] as DeliveryResult[],
   } satisfies RoundExchanges;
 }

@@ -7,7 +7,7 @@ import { normalQuantile } from '../../base/statistics/index.ts';
 export const LIMIT = normalQuantile(1 - 0.5e-8);
 
 /** Cells with a smaller expected count are merged with their neighbors, since chi-square is inaccurate there. */
-const LEAST_EXPECTED = 5;
+const MIN_EXPECTED = 5;
 
 /**
  * For the tests of this folder: returns Pearson's chi-square statistic of counts as a standard normal number (Wilson,
@@ -21,17 +21,17 @@ export function chiSquareZ(
 ): number {
   const scale = total(counts) / total(weights);
   const groups: { count: number; expected: number }[] = [];
-  let last = { count: 0, expected: LEAST_EXPECTED };
+  let last = { count: 0, expected: MIN_EXPECTED };
   for (let cell = 0; cell < counts.length; cell++) {
     if (weights[cell] === 0 && counts[cell] > 0) return Number.POSITIVE_INFINITY;
-    if (last.expected >= LEAST_EXPECTED) {
+    if (last.expected >= MIN_EXPECTED) {
       last = { count: 0, expected: 0 };
       groups.push(last);
     }
     last.count += counts[cell];
     last.expected += weights[cell] * scale;
   }
-  if (last.expected < LEAST_EXPECTED && groups.length > 1) {
+  if (last.expected < MIN_EXPECTED && groups.length > 1) {
     groups.pop();
     groups[groups.length - 1].count += last.count;
     groups[groups.length - 1].expected += last.expected;

@@ -1,6 +1,6 @@
 import type { HostConfiguration } from '../../model/configuration.ts';
 import type { Message } from '../../model/node/message.ts';
-import { beginningOf } from '../../model/node/progress.ts';
+import { computeRunStart } from '../../model/node/progress.ts';
 import type { Link, ShardRound } from '../rounds/shards/shard.ts';
 import { createShards, type Shards } from '../rounds/shards/shards.ts';
 
@@ -43,7 +43,7 @@ export function createHosts(configuration: HostConfiguration, count: number, dra
         .find((shard) => shard !== undefined)!
         .look(node).initiated,
     reset(repetition: number): void {
-      const { values } = beginningOf(configuration, repetition);
+      const { values } = computeRunStart(configuration, repetition);
       for (const host of hosts) host.reset(repetition, values);
     },
     /** The results of each host by round. */

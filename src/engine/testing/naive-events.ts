@@ -2,7 +2,7 @@
  * For tests: the event engine as a sorted list of events, which keeps everything and computes outcomes at the end. It
  * shares with the fast one only the random draws and the delays. Times are microseconds since the nodes started.
  */
-import { deriveKey, integer, keyOf, Purpose, word } from '../../base/random/index.ts';
+import { deriveKey, deriveStreamKey, integer, Purpose, word } from '../../base/random/index.ts';
 import { reverseEdges } from '../../graph/index.ts';
 import type { HostConfiguration } from '../../model/index.ts';
 import { sourceNode } from '../../model/node/start.ts';
@@ -23,8 +23,11 @@ export function naiveNodes(configuration: HostConfiguration, repetition: number,
   const { warmUp, network } = time!;
   const faults = naiveFaults(configuration, repetition);
   const links = naiveNetwork(configuration, repetition);
-  const random = createDraws(keyOf(configuration, Purpose.protocol, repetition), graph.nodeCount);
-  const coin = keyOf(configuration, Purpose.dialer, repetition);
+  const random = createDraws(
+    deriveStreamKey(configuration, Purpose.protocol, repetition),
+    graph.nodeCount,
+  );
+  const coin = deriveStreamKey(configuration, Purpose.dialer, repetition);
   const [events, trace, counts] = [[], [], []];
   const clock = { now: 0, end: warmUp + time!.duration, isOver: false, calls: 0 };
   const nodes = Array.from({ length: graph.nodeCount }, (_, id) => {
@@ -133,7 +136,8 @@ export function naiveNodes(configuration: HostConfiguration, repetition: number,
     const isLive = (id: number) => live.includes(nodes[id]);
     const counted = trace.filter(({ from, left }) => left >= warmUp && isLive(from));
     const bytesOf = (test) => sum(counted.filter(test).map(({ bytes }) => bytes));
-    const byName = (names: string[], of) => Object.fromEntries(names.map((one) => [one, of(one)]));
+    const byName = (names: string[], of) =>
+      Object.fromEntries(names.map((name) => [name, of(name)]));
     const regionOf = network.latency.regionOf ?? [];
     const ms = (when: number | null) => (when === null ? null : (when - warmUp) / 1000);
     const backlogBytes = sum(
@@ -151,7 +155,11 @@ export function naiveNodes(configuration: HostConfiguration, repetition: number,
         crossRegionBytes: bytesOf(({ from, to }) => regionOf[from] !== regionOf[to]),
       },
       counters: byName(Object.keys(protocol.counters ?? {}), (name) =>
-        sum(counts.filter((one) => one.name === name && isLive(one.id)).map((one) => one.amount)),
+        sum(
+          counts
+            .filter((count) => count.name === name && isLive(count.id))
+            .map((one) => one.amount),
+        ),
       ),
       trace: trace.map((one) => ({
         ...one,
@@ -222,7 +230,7 @@ export function naiveBroadcast(configuration: HostConfiguration, repetition: num
         if (graph.offsets[id] === graph.offsets[id + 1]) return undefined;
         const before = picks.filter((node) => node === id).length;
         picks.push(id);
-        const key = deriveKey([before], keyOf(configuration, Purpose.choice, repetition));
+        const key = deriveKey([before], deriveStreamKey(configuration, Purpose.choice, repetition));
         partners.choose(id, 0, 0, id, key);
         if (choice.memory) remember(choice.memory, partners.slots[0]);
         return graph.neighbors[partners.slots[0]];
@@ -233,7 +241,7 @@ export function naiveBroadcast(configuration: HostConfiguration, repetition: num
 
   function publish(item: number): void {
     const up = live.filter((id) => !faults.isCrashed(id, clock.now));
-    const key = keyOf(configuration, Purpose.source, repetition, item);
+    const key = deriveStreamKey(configuration, Purpose.source, repetition, item);
     const { source: rule } = start;
     const among = rule.isDrawn ? rule.nodes.filter((id) => up.includes(id)) : up;
     const source =

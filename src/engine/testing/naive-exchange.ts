@@ -1,6 +1,6 @@
 import { type Key, unit } from '../../base/random/index.ts';
 import type { HostConfiguration } from '../../model/configuration.ts';
-import type { Fate, RoundFaults } from '../../model/faults/faults.ts';
+import type { DeliveryResult, RoundFaults } from '../../model/faults/faults.ts';
 import type { Learner } from '../../model/partners/learner.ts';
 import { BUILTIN_PROTOCOLS } from '../../model/protocols/index.ts';
 
@@ -38,7 +38,7 @@ export interface NaiveExchange {
   readonly isUseful: boolean;
   readonly messages: number;
   readonly rumors: number;
-  readonly fate: Fate;
+  readonly fate: DeliveryResult;
 }
 
 /** What a node says: nothing is null. */
@@ -150,7 +150,7 @@ export function createExchanges(
     };
     const [asked, answered] = [told(side), told(back)];
     const knew = [knows(initiator), knows(partner)];
-    const fate = faults?.fateOf(place, initiator.index, partner.index) ?? 'delivered';
+    const fate = faults?.drawFate(place, initiator.index, partner.index) ?? 'delivered';
     const isAsked = fate !== 'request lost';
     const isAnswered = fate === 'delivered';
     const isUseful =

@@ -1,5 +1,5 @@
 /** For tests: faults, uplinks and the network in time, in the obvious and slow way. Times are in microseconds. */
-import { deriveKey, keyOf, log, Purpose, unit } from '../../base/random/index.ts';
+import { deriveKey, deriveStreamKey, log, Purpose, unit } from '../../base/random/index.ts';
 import { drawDuration, select } from '../../model/faults/outages.ts';
 import type { HostConfiguration } from '../../model/index.ts';
 import { createDelay } from '../../model/time/latency.ts';
@@ -11,7 +11,7 @@ export function naiveFaults(configuration: HostConfiguration, repetition: number
   const { nodeCount } = configuration.graph;
   const { outages = [], partitions = [], slow, join } = configuration.faults ?? {};
   const stops = outages.flatMap((outage, index) => {
-    const key = keyOf(configuration, Purpose.outage, repetition, index);
+    const key = deriveStreamKey(configuration, Purpose.outage, repetition, index);
     const { k0, k1 } = deriveKey([0], key);
     const nodes = [...select(outage.nodes, nodeCount, deriveKey([1], key))].sort((a, b) => a - b);
     return nodes.flatMap((node) => {
@@ -31,10 +31,10 @@ export function naiveFaults(configuration: HostConfiguration, repetition: number
   const joins = join ? naiveJoins(configuration, repetition) : [];
   stops.push(...joins);
   const slowNodes = slow
-    ? [...select(slow.nodes, nodeCount, keyOf(configuration, Purpose.slow, repetition))]
+    ? [...select(slow.nodes, nodeCount, deriveStreamKey(configuration, Purpose.slow, repetition))]
     : [];
   const cuts = partitions.map(({ nodes, peers, from, until, ...kind }, index) => {
-    const key = keyOf(configuration, Purpose.partition, repetition, index);
+    const key = deriveStreamKey(configuration, Purpose.partition, repetition, index);
     const side = new Set(select(nodes, nodeCount, key));
     const others = [...Array(nodeCount).keys()].filter((node) => !side.has(node));
     const links = [...side].flatMap((node) =>
@@ -87,7 +87,9 @@ function naiveJoins(configuration: HostConfiguration, repetition: number) {
   const { nodes, at, over, contact } = configuration.faults!.join!;
   const all = [...Array(configuration.graph.nodeCount).keys()];
   const among = all.filter((node) => nodes.kind === 'nodes' || node !== contact);
-  const places = [...select(nodes, among.length, keyOf(configuration, Purpose.join, repetition))];
+  const places = [
+    ...select(nodes, among.length, deriveStreamKey(configuration, Purpose.join, repetition)),
+  ];
   const joins = places.map((place, index) => {
     const later = index && Math.round((index * over) / (places.length - 1));
     const start = warmUp + at + later || 1;
@@ -103,7 +105,7 @@ export function naiveNetwork(configuration: HostConfiguration, repetition: numbe
   const { isCrashed, isCut } = naiveFaults(configuration, repetition);
   const delay = createDelay(configuration, network.latency, repetition);
   const [drawLoss, drawJitter] = [Purpose.loss, Purpose.jitter].map((purpose) =>
-    createDraws(keyOf(configuration, purpose, repetition), configuration.graph.nodeCount),
+    createDraws(deriveStreamKey(configuration, purpose, repetition), configuration.graph.nodeCount),
   );
   const writes: { from: number; to: number; settled: number }[] = [];
 

@@ -1,14 +1,14 @@
 /** For tests: exchanges in time on the naive engine. Messages are kept as they are, and each check reads all nodes. */
-import { deriveKey, keyOf, log, Purpose } from '../../base/random/index.ts';
+import { deriveKey, deriveStreamKey, log, Purpose } from '../../base/random/index.ts';
 import { degreeOf, reverseEdges } from '../../graph/index.ts';
 import type { HostConfiguration } from '../../model/index.ts';
 import { createBehavior } from '../../model/node/behavior.ts';
 import { EMPTY } from '../../model/node/message.ts';
-import { beginningOf } from '../../model/node/progress.ts';
+import { computeRunStart } from '../../model/node/progress.ts';
 import { createChoice } from '../../model/partners/choice.ts';
 import { forget, remember } from '../../model/partners/memory.ts';
 import { createTimedFaults } from '../../model/time/faults.ts';
-import { moveToLiveSources } from '../events/exchanges.ts';
+import { moveToSurvivingSources } from '../events/exchanges.ts';
 import { naiveNodes, naiveSpread, sum } from './naive-events.ts';
 
 /** Plays an exchange protocol, and returns what `playTraced` does, but with other contents in the trace. */
@@ -19,10 +19,10 @@ export function naiveExchanges(configuration: HostConfiguration, repetition: num
   const choice = createChoice(graph, configuration, () => reverse);
   const behavior = createBehavior(configuration, choice);
   const { values, partners } = behavior;
-  const { values: start, final, allowed } = beginningOf(configuration, repetition);
+  const { values: start, final, allowed } = computeRunStart(configuration, repetition);
   const time = configuration.time!;
   const drawn = createTimedFaults(configuration, time, repetition);
-  moveToLiveSources({ configuration, time, repetition, faults: drawn }, start);
+  moveToSurvivingSources({ configuration, time, repetition, faults: drawn }, start);
   behavior.begin(repetition, start, final);
   const isMean = aggregate === 'mean';
   const ids = [...values.keys()];
@@ -61,7 +61,10 @@ export function naiveExchanges(configuration: HostConfiguration, repetition: num
     },
     timeout(node) {
       const { id, state: open } = node;
-      const key = deriveKey([kept[id].turns++], keyOf(configuration, Purpose.choice, repetition));
+      const key = deriveKey(
+        [kept[id].turns++],
+        deriveStreamKey(configuration, Purpose.choice, repetition),
+      );
       const count = partners.choose(id, values[id], round(), id, key);
       for (const slot of partners.slots.slice(0, count)) {
         const exchange = {

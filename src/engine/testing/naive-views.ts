@@ -74,7 +74,7 @@ export function naiveMembership(
       ];
       while (times.length <= stages.lastIndexOf(true)) times.push(time - at);
     }
-    const isRight = wrong() === 0 && nodes.every((one) => holders(one, 'suspect') === 0);
+    const isRight = wrong() === 0 && nodes.every((node) => holders(node, 'suspect') === 0);
     if (isFull && hasRecovered && isRight) agreed ??= (time - faults.lastRecovery!) / 1000;
   }
 

@@ -3,8 +3,8 @@ import { degreeOf } from '../../graph/index.ts';
 import type { HostConfiguration } from '../../model/configuration.ts';
 import { createFaults, type RoundFaults } from '../../model/faults/faults.ts';
 import { finalValue } from '../../model/node/aggregate.ts';
-import { NO_COUNTS } from '../../model/node/counters.ts';
-import type { Played, Progress } from '../../model/node/progress.ts';
+import { ZERO_COUNTS } from '../../model/node/counters.ts';
+import type { Progress, RoundActivity } from '../../model/node/progress.ts';
 import { startValues } from '../../model/node/start.ts';
 import { aliasTables, LARGE_DEGREE, pickByAlias } from '../../model/partners/sampling.ts';
 import { drawTurns } from '../../model/schedule/schedule.ts';
@@ -217,7 +217,7 @@ export function createNaive(configuration: HostConfiguration) {
     for (const side of node.sides) side.flow = 0;
   }
 
-  function play(round: number): Played & Progress {
+  function play(round: number): RoundActivity & Progress {
     const choiceKey = deriveKey([round], key(Purpose.choice, repetition));
     const interestKey = deriveKey([round], key(Purpose.interest, repetition));
     ofRound = faults?.ofRound(round) ?? null;
@@ -252,7 +252,7 @@ export function createNaive(configuration: HostConfiguration) {
     const count = (of: (exchange: NaiveExchange) => number) =>
       exchanges.reduce((sum, exchange) => sum + of(exchange), 0);
     return {
-      ...NO_COUNTS,
+      ...ZERO_COUNTS,
       exchanges: exchanges.length,
       useful: count(({ isUseful }) => +isUseful),
       messages: count(({ messages }) => messages),

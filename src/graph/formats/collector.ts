@@ -1,13 +1,13 @@
 import { excerpt, inputError, quoted } from '../../base/errors/index.ts';
 import { createGraphBuilder, type Label } from '../builder.ts';
-import { grown } from '../edge-list.ts';
+import { growArray } from '../edge-list.ts';
 import type { Graph } from '../graph.ts';
 import type { CellUnit, GraphSource } from '../source.ts';
-import { undirected } from './direction.ts';
-import { alikeWarning } from './label.ts';
+import { buildUndirected } from './direction.ts';
+import { checkSimilarLabels } from './label.ts';
 import { LATENCY_UNITS, parseLatency, unitInName } from './latency-names.ts';
 import { nameFromGraphFile } from './name.ts';
-import { numericAttributesOf } from './numeric-attributes.ts';
+import { findNumericAttributes } from './numeric-attributes.ts';
 import type { Reading } from './reading.ts';
 
 /**
@@ -40,11 +40,11 @@ export interface Collector {
    *
    * @throws GossipError `input` if the graph is empty, or lacks the attribute that `reading.weight` names
    */
-  finish(about: About): GraphSource;
+  finish(about: FileMetadata): GraphSource;
 }
 
 /** The metadata that a reader returns about a file. */
-export interface About {
+export interface FileMetadata {
   /** The format and how it was read, such as "edge list, columns 2 and 3". */
   readonly format: string;
   /** The titles and comments above a list, which may describe what its values mean. */
@@ -58,10 +58,10 @@ export interface About {
 }
 
 /** Reads the uncompressed bytes of a file. Throws GossipError `input` with file and line. */
-export type Reader = (chunks: AsyncGenerator<Uint8Array>, into: Collector) => Promise<About>;
+export type Reader = (chunks: AsyncGenerator<Uint8Array>, into: Collector) => Promise<FileMetadata>;
 
 /** Each edge attribute takes 8 bytes per edge. */
-const MOST_EDGE_ATTRIBUTES = 32;
+const MAX_EDGE_ATTRIBUTES = 32;
 
 /** The values of one numeric attribute for the first `length` edges. */
 interface Column {
@@ -85,7 +85,7 @@ export function createCollector(file: string, reading: Reading = {}): Collector 
   function edgeAttribute(name: string, value: number): void {
     let column = columns.get(name);
     if (column === undefined) {
-      if (columns.size === MOST_EDGE_ATTRIBUTES) return;
+      if (columns.size === MAX_EDGE_ATTRIBUTES) return;
       column = { values: new Float64Array(0), length: 0 };
       columns.set(name, column);
     }
@@ -105,7 +105,7 @@ export function createCollector(file: string, reading: Reading = {}): Collector 
     edge(source, target, isArc = false) {
       builder.addEdge(source, target);
       if (isArc) {
-        if (count >= arcs.length) arcs = grown(arcs, 2 * count + 16);
+        if (count >= arcs.length) arcs = growArray(arcs, 2 * count + 16);
         arcs[count] = 1;
       }
       count++;
@@ -130,12 +130,13 @@ export function createCollector(file: string, reading: Reading = {}): Collector 
       const listed = { sources, targets, attributes: numbers };
       const isArc = arcs.length > 0 ? arcs : null;
       const direction = { isArc, mayBeArcs: about.mayBeArcs, direction: reading.direction, warn };
-      const { edges, details, ...built } = undirected(nodes.nodeCount, listed, direction);
-      if (weight !== undefined) details.push(...weightText(weight, numbers, columns.has(weight)));
+      const { edges, details, ...built } = buildUndirected(nodes.nodeCount, listed, direction);
+      if (weight !== undefined)
+        details.push(...describeWeights(weight, numbers, columns.has(weight)));
       const graph = { ...built.graph, ...nodes };
       about.review?.(graph);
       zeroWarning(graph, numbers).forEach(warn);
-      const numericAttributes = numericAttributesOf(graph, attributes);
+      const numericAttributes = findNumericAttributes(graph, attributes);
       return {
         name: nameFromGraphFile(file),
         labels: {},
@@ -152,7 +153,7 @@ export function createCollector(file: string, reading: Reading = {}): Collector 
         read: { format: about.format, details },
         ...(about.title && numbers.size > 0 && { title: about.title }),
         ...(durations.size > 0 && { cellUnits: findCellUnits(durations, numbers, weight) }),
-        warnings: [...warnings, ...alikeWarning(file, graph.labels)],
+        warnings: [...warnings, ...checkSimilarLabels(file, graph.labels)],
       };
     },
   };
@@ -182,14 +183,14 @@ function chooseWeight(
   file: string,
   numbers: Map<string, Float64Array>,
   edges: number,
-  asked: string | number | undefined,
+  requested: string | number | undefined,
 ): string | undefined {
   const names = [...numbers.keys()];
   // Newman's GML files and d3 call the weight "value", and R's tables call it "Freq".
   const name =
-    asked?.toString() ??
-    names.find((one) => /^weight$/i.test(one)) ??
-    names.find((one) => one === 'value' || one === 'Freq');
+    requested?.toString() ??
+    names.find((candidate) => /^weight$/i.test(candidate)) ??
+    names.find((candidate) => candidate === 'value' || candidate === 'Freq');
   if (name === undefined) return undefined;
   const values = numbers.get(name) ?? (name === 'count' ? new Float64Array(edges).fill(1) : null);
   if (values === null) {
@@ -202,14 +203,14 @@ function chooseWeight(
   return name;
 }
 
-/** Pads a column with NaN up to `length` edges. If its array is too short, first grows it to `room` entries. */
-function extend(column: Column, length: number, room: number): void {
-  if (length > column.values.length) column.values = grown(column.values, room);
+/** Pads a column with NaN up to `length` edges. If its array is too short, first grows it to `capacity` entries. */
+function extend(column: Column, length: number, capacity: number): void {
+  if (length > column.values.length) column.values = growArray(column.values, capacity);
   while (column.length < length) column.values[column.length++] = Number.NaN;
 }
 
 /** Describes where the weights come from. Returns an empty list if all weights in the file are 1. */
-function weightText(
+function describeWeights(
   name: string,
   numbers: ReadonlyMap<string, Float64Array>,
   isInFile: boolean,
@@ -230,8 +231,10 @@ function zeroWarning(
   const isComplete = nodeCount > 3 && 2 * edgeCount === nodeCount * (nodeCount - 1);
   const [name] =
     [...numbers].find(
-      ([one, values]) =>
-        (isComplete || one === 'weight') && values.includes(0) && values.some((value) => value > 0),
+      ([attribute, values]) =>
+        (isComplete || attribute === 'weight') &&
+        values.includes(0) &&
+        values.some((value) => value > 0),
     ) ?? [];
   if (name === undefined) return [];
   return [

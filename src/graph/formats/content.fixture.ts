@@ -2,12 +2,12 @@ import { labelOf } from '../graph.ts';
 import { valuesByEntry } from '../listed-edges.ts';
 import type { GraphSource } from '../source.ts';
 import { readGraphChunks } from './graph-chunks.ts';
-import { chunksOf } from './read-chunks.ts';
+import { readChunksFromBytes } from './read-chunks.ts';
 import type { Reading } from './reading.ts';
 
 /** Reads the content of a file. */
 export function read(content: string | Uint8Array, name = 'g.txt', reading?: Reading) {
-  return readGraphChunks(name, chunksOf(name, Buffer.from(content)), reading);
+  return readGraphChunks(name, readChunksFromBytes(name, Buffer.from(content)), reading);
 }
 
 /** Returns the edges as "a–b c–d", in the order of the nodes. With an attribute, each is "a–b:3". */

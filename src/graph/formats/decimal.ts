@@ -2,7 +2,7 @@ const MINUS = 45;
 const POINT = 46;
 const ZERO = 48;
 /** An integer below this limit stays exact when another digit is appended. */
-const ROOM = 9e14;
+const APPEND_LIMIT = 9e14;
 
 /**
  * Parses a decimal such as -0.25 from ASCII codes, with the same result as `Number`. Calling `Number` instead doubles
@@ -21,7 +21,7 @@ export function parseDecimal(codes: Uint8Array, start: number, end: number): num
     const digit = codes[at] - ZERO;
     if (codes[at] === POINT && divisor === 0) divisor = 1;
     else if (digit < 0 || digit > 9) return Number.NaN;
-    else if (digits < ROOM) {
+    else if (digits < APPEND_LIMIT) {
       digits = 10 * digits + digit;
       divisor *= 10;
     } else {

@@ -1,6 +1,6 @@
 import { buildFromEdges } from '../csr.ts';
 import type { Graph } from '../graph.ts';
-import { entryOf, filterEdges, type ListedEdges } from '../listed-edges.ts';
+import { filterEdges, findEdgeEntry, type ListedEdges } from '../listed-edges.ts';
 import type { Reading } from './reading.ts';
 
 /** The information about edge direction from the file and from the user's options. */
@@ -16,14 +16,14 @@ interface Direction extends Pick<Reading, 'direction'> {
  * If the file does not specify a direction, its edges are treated as arcs and checked for reverse arcs when at least
  * this fraction of them are duplicates.
  */
-const REPEATS_OF_ARCS = 0.01;
+const MIN_DUPLICATE_FRACTION = 0.01;
 
 /**
  * Builds an undirected graph from the listed edges, without self-loops and duplicates.
  *
  * @returns the graph, the listed edges that remain, and phrases that describe what was dropped or merged
  */
-export function undirected(
+export function buildUndirected(
   nodeCount: number,
   listed: ListedEdges,
   { isArc, mayBeArcs, direction, warn }: Direction,
@@ -31,25 +31,25 @@ export function undirected(
   const { sources, targets } = listed;
   const { graph, loops, doubles } = buildFromEdges(nodeCount, sources, targets);
   const areArcs =
-    mayBeArcs && (direction === 'mutual' || doubles >= REPEATS_OF_ARCS * sources.length);
+    mayBeArcs && (direction === 'mutual' || doubles >= MIN_DUPLICATE_FRACTION * sources.length);
   const arcs = areArcs ? new Uint8Array(sources.length).fill(1) : isArc;
   const {
     isListed,
     oneWay = 0,
     repeats = doubles,
   } = arcs === null ? {} : markArcs(graph, listed, arcs);
-  const details = droppedDetails({ loops, doubles: repeats });
+  const details = describeDroppedEdges({ loops, doubles: repeats });
   if (isListed !== undefined && oneWay > 0 && direction === 'mutual') {
     const edges = filterEdges(
       listed,
       (edge) =>
         sources[edge] !== targets[edge] &&
-        isListed[entryOf(graph, targets[edge], sources[edge])] === 1,
+        isListed[findEdgeEntry(graph, targets[edge], sources[edge])] === 1,
     );
-    details.push(`dropped ${counted(oneWay, 'arc')} without a reverse`);
+    details.push(`dropped ${formatCount(oneWay, 'arc')} without a reverse`);
     return { graph: buildFromEdges(nodeCount, edges.sources, edges.targets).graph, edges, details };
   }
-  const share = `${oneWay} of ${counted(2 * graph.edgeCount - oneWay, 'arc')}`;
+  const share = `${oneWay} of ${formatCount(2 * graph.edgeCount - oneWay, 'arc')}`;
   if (isArc !== null && oneWay > 0 && direction === undefined) {
     warn(
       `the graph is directed. Its arcs were read as edges, although ${share} had no reverse; --direction mutual drops these.`,
@@ -59,7 +59,9 @@ export function undirected(
       `arcs read as edges, ${oneWay === 0 ? 'each with' : `${oneWay} without`} a reverse`,
     );
   } else if (oneWay > 0 && oneWay < graph.edgeCount) {
-    details.push(`${counted(oneWay, 'edge')} listed one way only (--direction mutual drops these)`);
+    details.push(
+      `${formatCount(oneWay, 'edge')} listed one way only (--direction mutual drops these)`,
+    );
   }
   return { graph, edges: listed, details };
 }
@@ -70,10 +72,10 @@ function markArcs(graph: Graph, { sources, targets }: ListedEdges, isArc: Uint8A
   let repeats = 0;
   for (let edge = 0; edge < sources.length; edge++) {
     if (sources[edge] === targets[edge]) continue;
-    const entry = entryOf(graph, sources[edge], targets[edge]);
+    const entry = findEdgeEntry(graph, sources[edge], targets[edge]);
     repeats += isListed[entry];
     isListed[entry] = 1;
-    if (isArc[edge] !== 1) isListed[entryOf(graph, targets[edge], sources[edge])] = 1;
+    if (isArc[edge] !== 1) isListed[findEdgeEntry(graph, targets[edge], sources[edge])] = 1;
   }
   let oneWay = isListed.length;
   for (let entry = 0; entry < isListed.length; entry++) oneWay -= isListed[entry];
@@ -81,13 +83,19 @@ function markArcs(graph: Graph, { sources, targets }: ListedEdges, isArc: Uint8A
 }
 
 /** Returns phrases that describe the edges removed while building a graph. */
-export function droppedDetails({ loops, doubles }: { loops: number; doubles: number }): string[] {
+export function describeDroppedEdges({
+  loops,
+  doubles,
+}: {
+  loops: number;
+  doubles: number;
+}): string[] {
   return [
-    ...(loops > 0 ? [`dropped ${counted(loops, 'self-loop')}`] : []),
-    ...(doubles > 0 ? [`merged ${counted(doubles, 'repeated edge')}`] : []),
+    ...(loops > 0 ? [`dropped ${formatCount(loops, 'self-loop')}`] : []),
+    ...(doubles > 0 ? [`merged ${formatCount(doubles, 'repeated edge')}`] : []),
   ];
 }
 
-function counted(number: number, what: string): string {
+function formatCount(number: number, what: string): string {
   return `${number} ${what}${number === 1 ? '' : 's'}`;
 }

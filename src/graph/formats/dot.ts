@@ -1,16 +1,16 @@
 import type { ClusterStatementASTNode, DotASTNode, LiteralASTNode } from '@ts-graphviz/ast';
 import { inputError, type Place } from '../../base/errors/index.ts';
-import type { About, Collector } from './collector.ts';
+import type { Collector, FileMetadata } from './collector.ts';
 import { collectListed, type ListedEdge, type ListedNode } from './listed-graph.ts';
 import { wholeText } from './text.ts';
 
 /** The file size is limited because the parser needs more than 100 bytes of memory per byte of input. */
-const MOST_BYTES = 4 << 20;
+const MAX_BYTES = 4 << 20;
 /**
  * Limits the total number of nodes, edges and attributes, because `{a b …} -- {c d …}` and default attributes let a
  * small file use a lot of memory.
  */
-const MOST_ITEMS = 1 << 21;
+const MAX_ITEMS = 1 << 21;
 const KEYWORD = /^(node|edge|graph|digraph|subgraph|strict)$/i;
 
 /**
@@ -28,37 +28,40 @@ type Attributes = ReadonlyMap<string, string>;
  *
  * @throws GossipError with file and line
  */
-export async function readDot(chunks: AsyncGenerator<Uint8Array>, into: Collector): Promise<About> {
+export async function readDot(
+  chunks: AsyncGenerator<Uint8Array>,
+  into: Collector,
+): Promise<FileMetadata> {
   const { file } = into;
-  const { children } = await parseDot(file, await wholeText(chunks, into, MOST_BYTES));
+  const { children } = await parseDot(file, await wholeText(chunks, into, MAX_BYTES));
   const graph = children.find((child) => child.type === 'Graph');
   if (graph === undefined)
     throw inputError('invalid DOT: it has no "graph { … }"', { place: file });
   const { directed, strict } = graph;
   const nodes = new Map<string, ListedNode & { values: Map<string, string> }>();
   const edges = new Map<string | number, ListedEdge>();
-  let room = MOST_ITEMS;
+  let remainingItems = MAX_ITEMS;
 
-  function join(
+  function mergeAttributes(
     place: Place,
     ...lists: Iterable<readonly [string, string]>[]
   ): Map<string, string> {
     const values = new Map(lists.flatMap((list) => [...list]));
-    room -= 1 + values.size;
-    if (room >= 0) return values;
+    remainingItems -= 1 + values.size;
+    if (remainingItems >= 0) return values;
     throw inputError(
-      `a DOT file can have at most ${MOST_ITEMS} nodes, edges and attributes; convert a larger graph to an edge list`,
+      `a DOT file can have at most ${MAX_ITEMS} nodes, edges and attributes; convert a larger graph to an edge list`,
       { place },
     );
   }
 
-  function nodeOf({ value: id, quoted }: LiteralASTNode, defaults: Attributes, place: Place) {
+  function getOrAddNode({ value: id, quoted }: LiteralASTNode, defaults: Attributes, place: Place) {
     if (!quoted && KEYWORD.test(id))
       throw inputError(
         `"${id}" is a keyword of DOT: put it in quotes if it is a node, or write a subgraph at the end of an edge as {a b}`,
         { place },
       );
-    if (!nodes.has(id)) nodes.set(id, { id, values: join(place, defaults), place });
+    if (!nodes.has(id)) nodes.set(id, { id, values: mergeAttributes(place, defaults), place });
     return nodes.get(id)!;
   }
 
@@ -68,28 +71,30 @@ export async function readDot(chunks: AsyncGenerator<Uint8Array>, into: Collecto
    */
   function walk(
     statements: readonly ClusterStatementASTNode[],
-    ofNodes: Attributes,
-    ofEdges: Attributes,
+    nodeDefaults: Attributes,
+    edgeDefaults: Attributes,
   ): void {
     for (const statement of statements) {
       const place = { file, line: statement.location?.start.line ?? 1 };
       if (statement.type === 'Subgraph') {
-        walk(statement.children, ofNodes, ofEdges);
+        walk(statement.children, nodeDefaults, edgeDefaults);
         continue;
       }
-      const own = statement.children.flatMap((child) =>
+      const explicitAttributes = statement.children.flatMap((child) =>
         child.type === 'Attribute' ? [[child.key.value, child.value.value] as const] : [],
       );
       if (statement.type === 'AttributeList') {
-        if (statement.kind === 'Node') ofNodes = join(place, ofNodes, own);
-        if (statement.kind === 'Edge') ofEdges = join(place, ofEdges, own);
+        if (statement.kind === 'Node')
+          nodeDefaults = mergeAttributes(place, nodeDefaults, explicitAttributes);
+        if (statement.kind === 'Edge')
+          edgeDefaults = mergeAttributes(place, edgeDefaults, explicitAttributes);
       } else if (statement.type === 'Node') {
-        const { values } = nodeOf(statement.id, ofNodes, place);
-        for (const [name, value] of own) values.set(name, value);
+        const { values } = getOrAddNode(statement.id, nodeDefaults, place);
+        for (const [name, value] of explicitAttributes) values.set(name, value);
       } else if (statement.type === 'Edge') {
         const ends = statement.targets.map((end) => {
           const group = end.type === 'NodeRef' ? [end] : end.children;
-          return new Set(group.map(({ id }) => nodeOf(id, ofNodes, place).id));
+          return new Set(group.map(({ id }) => getOrAddNode(id, nodeDefaults, place).id));
         });
         for (let step = 1; step < ends.length; step++) {
           for (const source of ends[step - 1]) {
@@ -97,7 +102,11 @@ export async function readDot(chunks: AsyncGenerator<Uint8Array>, into: Collecto
               // A strict graph has each edge once; a repeat only changes its attributes.
               const pair = directed || source < target ? [source, target] : [target, source];
               const key = strict ? JSON.stringify(pair) : edges.size;
-              const values = join(place, (edges.get(key)?.values as Attributes) ?? ofEdges, own);
+              const values = mergeAttributes(
+                place,
+                (edges.get(key)?.values as Attributes) ?? edgeDefaults,
+                explicitAttributes,
+              );
               const isArc = directed && !/^(both|none)$/.test(values.get('dir') ?? '');
               edges.set(key, { source, target, isArc, values, place });
             }
@@ -124,7 +133,7 @@ async function parseDot(file: string, text: string): Promise<DotASTNode> {
         TO_SIMPLIFY,
         (all, kept, operator = '') => kept ?? `${operator} ${all.replace(/[^\n]+/g, '')}`,
       );
-    return parse(simple, { maxInputSize: 0, maxASTNodes: MOST_ITEMS, maxEdgeChainDepth: 2000 });
+    return parse(simple, { maxInputSize: 0, maxASTNodes: MAX_ITEMS, maxEdgeChainDepth: 2000 });
   } catch (cause) {
     const { message, cause: inner } = cause as Error;
     const { location, found } = Object(inner);

@@ -2,7 +2,7 @@ import type { z } from 'zod';
 import {
   type GossipError,
   inputError,
-  MOST_ERRORS,
+  MAX_ERRORS,
   nearest,
   type Place,
 } from '../../base/errors/index.ts';
@@ -13,16 +13,16 @@ export type Locate = (path: (string | number)[]) => number | undefined;
 type Path = readonly PropertyKey[];
 
 /** Returns the file, line and name of a field. If the field is missing, uses the line of its parent. */
-export function placeOf(file: string, path: Path, locate: Locate): Place {
+export function locateField(file: string, path: Path, locate: Locate): Place {
   let line: number | undefined;
   for (let length = path.length; length >= 0 && line === undefined; length--) {
     line = locate(path.slice(0, length) as (string | number)[]);
   }
-  return { file, line, field: path.length === 0 ? undefined : fieldOf(path) };
+  return { file, line, field: path.length === 0 ? undefined : formatFieldPath(path) };
 }
 
 /** Formats a path such as "spec.adjacencyList[3]". */
-function fieldOf(path: Path): string {
+function formatFieldPath(path: Path): string {
   let field = '';
   for (const key of path) {
     if (typeof key === 'number') field += `[${key}]`;
@@ -46,9 +46,9 @@ export function fieldError(
   const isUnknown = ({ code }: Issue) => code === 'unrecognized_keys';
   const ordered = [...error.issues.filter(isUnknown), ...error.issues.filter((i) => !isUnknown(i))];
   const [first, ...others] = ordered
-    .flatMap((issue) => findings(schema, issue, value))
-    .slice(0, MOST_ERRORS)
-    .map(({ path, text }) => ({ text, place: placeOf(file, path, locate) }));
+    .flatMap((issue) => describeIssue(schema, issue, value))
+    .slice(0, MAX_ERRORS)
+    .map(({ path, text }) => ({ text, place: locateField(file, path, locate) }));
   return inputError(first.text, {
     place: first.place,
     others: others.map(({ text, place }) => inputError(text, { place })),
@@ -58,7 +58,7 @@ export function fieldError(
 type Issue = z.ZodError['issues'][number];
 
 /** Returns the fields that an issue is about, and the problem with each. */
-function findings(
+function describeIssue(
   schema: z.ZodType,
   issue: Issue,
   value: unknown,
@@ -73,14 +73,14 @@ function findings(
   }
   if (issue.code === 'unrecognized_keys') {
     const known = fieldsAt(schema, path);
-    const meant = (key: string) => {
+    const formatSuggestion = (key: string) => {
       const near = nearest(key, known);
       const all = known.length === 0 ? '' : ` Known fields: ${known.join(', ')}`;
       return near === null ? `.${all}` : `: did you mean ${near}?${all}`;
     };
-    return issue.keys.slice(0, MOST_ERRORS).map((key) => ({
+    return issue.keys.slice(0, MAX_ERRORS).map((key) => ({
       path: [...path, key],
-      text: `unknown field${meant(key)}`,
+      text: `unknown field${formatSuggestion(key)}`,
     }));
   }
   if (found === undefined) return [{ path, text: 'this field is missing' }];

@@ -1,9 +1,9 @@
 import { inputError, quoted } from '../../base/errors/index.ts';
-import type { About, Collector } from './collector.ts';
+import type { Collector, FileMetadata } from './collector.ts';
 import { addValue, collectListed } from './listed-graph.ts';
 import { wholeText } from './text.ts';
 
-const mostBytes = 64 << 20;
+const MAX_BYTES = 64 << 20;
 
 /**
  * Reads a GML file (networkx, igraph, Newman's networks). Nodes are named by their labels if these are unique,
@@ -11,10 +11,13 @@ const mostBytes = 64 << 20;
  *
  * @throws GossipError with file and line
  */
-export async function readGml(chunks: AsyncGenerator<Uint8Array>, into: Collector): Promise<About> {
+export async function readGml(
+  chunks: AsyncGenerator<Uint8Array>,
+  into: Collector,
+): Promise<FileMetadata> {
   const { file } = into;
-  const top = parseGml(file, await wholeText(chunks, into, mostBytes));
-  const graphs = listsOf(top, 'graph');
+  const top = parseGml(file, await wholeText(chunks, into, MAX_BYTES));
+  const graphs = findLists(top, 'graph');
   if (graphs.length !== 1) {
     throw inputError(`a GML file must have one "graph [ … ]", but this one has ${graphs.length}`, {
       place: file,
@@ -33,13 +36,13 @@ export async function readGml(chunks: AsyncGenerator<Uint8Array>, into: Collecto
   }
 
   const items = (name: string) =>
-    listsOf(pairs, name).map(({ pairs, line }) => {
+    findLists(pairs, name).map(({ pairs, line }) => {
       const values = new Map<string, unknown>();
       for (const { key, value } of pairs) addValue(values, key, value);
       return { values, place: { file, line } };
     });
   const take = ({ values, place }: ReturnType<typeof items>[0], what: string, key: string) => {
-    const text = textOf(values, key);
+    const text = getString(values, key);
     if (text === undefined)
       throw inputError(`this ${what} has no ${key}, or more than one`, { place });
     values.delete(key);
@@ -47,12 +50,12 @@ export async function readGml(chunks: AsyncGenerator<Uint8Array>, into: Collecto
   };
   const listed = items('node');
   // igraph writes names instead of labels.
-  const label = listed.some(({ values }) => textOf(values, 'label') !== undefined)
+  const label = listed.some(({ values }) => getString(values, 'label') !== undefined)
     ? 'label'
     : 'name';
   const nodes = listed.map((node) => ({
     id: take(node, 'node', 'id'),
-    label: textOf(node.values, label),
+    label: getString(node.values, label),
     ...node,
   }));
   const edges = items('edge')
@@ -66,13 +69,13 @@ export async function readGml(chunks: AsyncGenerator<Uint8Array>, into: Collecto
   return { format: collectListed(into, 'GML', nodes, edges) };
 }
 
-function listsOf(pairs: readonly GmlPair[], name: string) {
+function findLists(pairs: readonly GmlPair[], name: string) {
   return pairs.flatMap(({ key, value, line }) =>
     key === name && typeof value !== 'string' ? [{ pairs: value, line }] : [],
   );
 }
 
-function textOf(values: ReadonlyMap<string, unknown>, name: string): string | undefined {
+function getString(values: ReadonlyMap<string, unknown>, name: string): string | undefined {
   const value = values.get(name);
   return typeof value === 'string' ? value : undefined;
 }

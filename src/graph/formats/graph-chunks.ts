@@ -1,17 +1,17 @@
 import { GossipError, inputError } from '../../base/errors/index.ts';
 import type { GraphSource } from '../source.ts';
-import { type About, type Collector, createCollector, type Reader } from './collector.ts';
+import { type Collector, createCollector, type FileMetadata, type Reader } from './collector.ts';
 import { readDot } from './dot.ts';
 import { readGml } from './gml.ts';
 import { readList } from './lists/list.ts';
-import { formatNamedBy } from './name.ts';
+import { formatFromExtension } from './name.ts';
 import { readJson } from './node-link.ts';
 import { readMatrixMarket } from './numbered/matrix-market.ts';
 import { readPajek } from './pajek.ts';
 import { joinBytes } from './read-text.ts';
 import { type InputFormat, type Reading, readingFlags } from './reading.ts';
 import { sheetAsCsv } from './tables/xlsx.ts';
-import { isZip, markedEncoding, peek } from './text.ts';
+import { encodingFromBom, isZip, peek } from './text.ts';
 import { readGexf } from './xml/gexf.ts';
 import { readGraphml } from './xml/graphml.ts';
 
@@ -61,7 +61,7 @@ const OTHER_FILES: readonly (readonly [RegExp, string])[] = [
  */
 const PROLOG = /^(?:\s|(?:[#%]|\/\/)[^\r\n]*|\/\*.*?\*\/|<!-{2}.*?-->|<[?!][^>]*>)*/s;
 const START_BYTES = 1 << 16;
-const LIST_CONTROLS = ['columns', 'header', 'separator', 'missing'] as const;
+const LIST_OPTIONS = ['columns', 'header', 'separator', 'missing'] as const;
 
 /**
  * Reads a graph in any format except YAML. The format is detected from the content; the extension matters only if the
@@ -84,17 +84,17 @@ export async function readGraphChunks(
   }
 }
 
-async function read(chunks: AsyncGenerator<Uint8Array>, into: Collector): Promise<About> {
+async function read(chunks: AsyncGenerator<Uint8Array>, into: Collector): Promise<FileMetadata> {
   const { file, reading } = into;
   const { first, stream } = await peek(chunks, START_BYTES);
   const bytes = joinBytes(first.map((chunk) => chunk.subarray(0, START_BYTES)));
-  const start = new TextDecoder(markedEncoding(bytes)).decode(bytes.subarray(0, START_BYTES));
+  const start = new TextDecoder(encodingFromBom(bytes)).decode(bytes.subarray(0, START_BYTES));
   if (isZip(bytes)) return readSheet(await sheetAsCsv(file, stream), into);
-  const named = formatNamedBy(file);
-  const format = reading.inputFormat ?? formatOf(start, named);
+  const named = formatFromExtension(file);
+  const format = reading.inputFormat ?? detectFormat(start, named);
   const reader = format && FORMATS[format]?.[0];
   if (reader !== undefined) {
-    const [control] = LIST_CONTROLS.filter((field) => reading[field] !== undefined);
+    const [control] = LIST_OPTIONS.filter((field) => reading[field] !== undefined);
     if (control !== undefined)
       into.warn(
         `${readingFlags({ [control]: reading[control] })} has no effect: this file is not a table.`,
@@ -108,7 +108,7 @@ async function read(chunks: AsyncGenerator<Uint8Array>, into: Collector): Promis
 }
 
 /** Reads the first sheet of a workbook. Errors mention the first sheet, because the graph may be on a different sheet. */
-async function readSheet(csv: Uint8Array, into: Collector): Promise<About> {
+async function readSheet(csv: Uint8Array, into: Collector): Promise<FileMetadata> {
   async function* chunks(): AsyncGenerator<Uint8Array> {
     yield csv;
   }
@@ -126,7 +126,7 @@ async function readSheet(csv: Uint8Array, into: Collector): Promise<About> {
 }
 
 /** Detects a non-tabular format from the start of a file. Returns undefined if the file should be read as a list. */
-function formatOf(start: string, named: InputFormat | undefined): InputFormat | undefined {
+function detectFormat(start: string, named: InputFormat | undefined): InputFormat | undefined {
   const texts = [start.trimStart(), start.replace(PROLOG, '')];
   const formats = Object.keys(FORMATS) as InputFormat[];
   const found = formats.find((format) => texts.some((text) => FORMATS[format]![1].test(text)));

@@ -5,14 +5,14 @@ import * as assert from 'uvu/assert';
 import { GossipError } from '../../base/errors/errors.ts';
 import { readGraphFile } from './graph-file.ts';
 import { hostileFile } from './hostile-files.fixture.ts';
-import { alikeWarning } from './label.ts';
-import { chunksOf } from './read-chunks.ts';
+import { checkSimilarLabels } from './label.ts';
+import { readChunksFromBytes } from './read-chunks.ts';
 
 /** Reads a text and returns the message if it is refused. */
 async function refusal(ending: string, text: string): Promise<string> {
   const file = `a${ending}`;
   try {
-    await readGraphFile(file, chunksOf(file, Buffer.from(text)));
+    await readGraphFile(file, readChunksFromBytes(file, Buffer.from(text)));
     return '';
   } catch (error) {
     assert.instance(error, GossipError, (error as Error).stack);
@@ -49,7 +49,7 @@ test('compares long labels that look like numbers in linear time', async () => {
   const lines = Array.from({ length: 20_000 }, (_, i) => `a${i} ${'0'.repeat(990)}x${i}\n`);
   assert.is(await refusal('.txt', lines.join('')), '');
   // With a label of this length, quadratic work takes hours. Only `vm` can end code that never yields.
-  const compare = () => alikeWarning('a.txt', [`${'0'.repeat(4_000_000)}x`]);
+  const compare = () => checkSimilarLabels('a.txt', [`${'0'.repeat(4_000_000)}x`]);
   assert.equal(runInNewContext('compare()', { compare }, { timeout: 120_000 }), []);
 });
 

@@ -10,19 +10,18 @@
  * The readers are not exported here, so that they load only when a command needs to read such a file.
  */
 
-export { fieldError, type Locate, placeOf } from './field-error.ts';
+export { fieldError, type Locate, locateField } from './field-error.ts';
 export { isGraphFile, nameFromFile, nameFromGraphFile, nameProblem } from './name.ts';
 export { readText } from './read-text.ts';
 export { INPUT_FORMATS, type Reading, readingFlags } from './reading.ts';
 export {
   isSwitch,
-  namingFields,
   parseReadingTexts,
   pickReading,
   READING_FIELDS,
   readingSpec,
+  withFieldNameHints,
 } from './reading-spec.ts';
-export type { Room } from './resource/asked-graph.ts';
 export {
   graphFromObject,
   graphResource,
@@ -30,9 +29,10 @@ export {
   type UnlistedGraph,
   unlistedGraph,
 } from './resource/graph-resource.ts';
+export { originSpec } from './resource/origin.ts';
+export type { MemoryBudget } from './resource/requested-graph.ts';
 export {
   type GraphResource,
-  generatedResourceOf,
-  graphResourceOf,
-} from './resource/graph-resource-of.ts';
-export { originSpec } from './resource/origin.ts';
+  toGeneratedResource,
+  toGraphResource,
+} from './resource/to-graph-resource.ts';

@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { alikeWarning } from './label.ts';
+import { checkSimilarLabels } from './label.ts';
 import { parseGraphResource } from './resource/graph-resource.ts';
 
 function read(adjacencyList: string[], nodeLabels: string[]) {
@@ -50,7 +50,7 @@ test('warns about different labels that look the same', () => {
   ];
   for (const pair of pairs) {
     for (const labels of [pair, pair.toReversed()]) {
-      const [warning, ...others] = alikeWarning('g.csv', ['x', ...labels, 'y']);
+      const [warning, ...others] = checkSimilarLabels('g.csv', ['x', ...labels, 'y']);
       assert.match(warning, /^g\.csv: ".*" and ".*" are read as two nodes\. If they are the same/);
       assert.equal(others, []);
     }
@@ -59,16 +59,16 @@ test('warns about different labels that look the same', () => {
 
 test('warns about a label that is a list of other labels', () => {
   for (const list of ['ann,bob', 'ann; bob', 'bob|ann|x']) {
-    const [warning] = alikeWarning('g.csv', ['x', 'ann', list, 'bob']);
+    const [warning] = checkSimilarLabels('g.csv', ['x', 'ann', list, 'bob']);
     assert.match(warning, /^g\.csv: ".*" is read as one node\. If it is a list of nodes, write/);
   }
-  assert.equal(alikeWarning('g.csv', ['ann', 'Doe, Ann', 'Doe']), []);
+  assert.equal(checkSimilarLabels('g.csv', ['ann', 'Doe, Ann', 'Doe']), []);
 });
 
 test('accepts other labels without a warning', () => {
   const labels = ['007', '008', '1.0', '2.0', '1.5', '15', '0', '00x', 'é', 'e', 'a b', 'ab', '-1'];
-  assert.equal(alikeWarning('g.csv', labels), []);
-  assert.equal(alikeWarning('g.csv', null), []);
+  assert.equal(checkSimilarLabels('g.csv', labels), []);
+  assert.equal(checkSimilarLabels('g.csv', null), []);
 });
 
 test.run();

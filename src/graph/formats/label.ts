@@ -1,7 +1,7 @@
 import { inputError, type Place } from '../../base/errors/index.ts';
 import type { Graph } from '../graph.ts';
 
-const longestLabel = 1000;
+const MAX_LABEL_LENGTH = 1000;
 
 /**
  * Checks that a label can be written to output tables, and returns it.
@@ -9,8 +9,8 @@ const longestLabel = 1000;
  * @throws GossipError if the label is too long or has control characters
  */
 export function checkLabel(label: string, place: Place): string {
-  if (label.length > longestLabel) {
-    throw inputError(`a label has ${label.length} characters; the maximum is ${longestLabel}`, {
+  if (label.length > MAX_LABEL_LENGTH) {
+    throw inputError(`a label has ${label.length} characters; the maximum is ${MAX_LABEL_LENGTH}`, {
       place,
     });
   }
@@ -70,7 +70,7 @@ const special = /^0\d|^\d+\.0*$|^[\d.]+e\+\d+$|[^\x20-\x7e]|[,;|A-Z]|\.$/;
  * and "ann", or about the first label that is a list of other labels, such as "ann, bob". Returns an empty list if
  * there is nothing to warn about.
  */
-export function alikeWarning(file: string, labels: readonly string[] | null): string[] {
+export function checkSimilarLabels(file: string, labels: readonly string[] | null): string[] {
   const candidates = labels?.filter((label) => special.test(label)) ?? [];
   if (candidates.length === 0) return [];
   const all = new Set(labels);
@@ -89,7 +89,7 @@ export function alikeWarning(file: string, labels: readonly string[] | null): st
     const simple = simplify(label);
     const other = simple !== label && all.has(simple) ? simple : seen.get(simple);
     if (other !== undefined) {
-      const [a, b] = [other, label].map((one) => JSON.stringify(one.slice(0, 60)));
+      const [a, b] = [other, label].map((text) => JSON.stringify(text.slice(0, 60)));
       const why = other.toLowerCase() === label.toLowerCase() ? 'differ only in case, and ' : '';
       return [
         `${file}: ${a} and ${b} ${why}are read as two nodes. If they are the same node, spell it the same everywhere.`,

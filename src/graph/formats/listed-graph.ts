@@ -1,5 +1,5 @@
 import { inputError, type Place, quoted } from '../../base/errors/index.ts';
-import { integerOf, type Label } from '../builder.ts';
+import { type Label, parseIntegerLabel } from '../builder.ts';
 import type { Collector } from './collector.ts';
 import { checkLabel } from './label.ts';
 import { isNumeric } from './numeric-attributes.ts';
@@ -49,7 +49,7 @@ export function collectListed(
     if (names.has(id)) throw inputError(`duplicate node id ${quoted(id)}`, { place });
     const name = checkLabel(isByLabel ? label! : id, place);
     // The collector handles numbers faster than numeric strings.
-    const integer = integerOf(name);
+    const integer = parseIntegerLabel(name);
     names.set(id, integer < 0 ? name : integer);
     into.node(name);
     if (isByLabel) into.nodeAttribute(name, 'id', id);
@@ -57,7 +57,7 @@ export function collectListed(
       into.nodeAttribute(name, key, typeof (value ?? null) === 'object' ? '' : String(value));
   }
 
-  const nameOf = (edge: ListedEdge, end: 'source' | 'target'): Label => {
+  const resolveEndpoint = (edge: ListedEdge, end: 'source' | 'target'): Label => {
     const name = names.get(edge[end]);
     if (name !== undefined) return name;
     throw inputError(`the ${end} of this edge is ${quoted(edge[end])}, but no node has this id`, {
@@ -65,7 +65,7 @@ export function collectListed(
     });
   };
   for (const edge of edges) {
-    into.edge(nameOf(edge, 'source'), nameOf(edge, 'target'), edge.isArc);
+    into.edge(resolveEndpoint(edge, 'source'), resolveEndpoint(edge, 'target'), edge.isArc);
     for (const [name, value] of edge.values) {
       if (IDS.test(name)) continue;
       if (isNumeric(value)) into.edgeAttribute(name, Number(value));

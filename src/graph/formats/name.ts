@@ -3,15 +3,15 @@ import type { InputFormat } from './reading.ts';
 
 const part = '[a-z0-9](?:[-a-z0-9]*[a-z0-9])?';
 const subdomain = new RegExp(`^${part}(?:\\.${part})*$`);
-const longest = 253;
+const MAX_NAME_LENGTH = 253;
 
 /**
  * Checks the name of a resource. The name is used as a folder name and a Kubernetes name, so it must be a DNS-1123
  * subdomain. Returns the problem as a phrase to append to the name, or null if the name is valid.
  */
 export function nameProblem(name: string): string | null {
-  if (name.length > longest)
-    return `has ${name.length} characters, but a name can have at most ${longest}`;
+  if (name.length > MAX_NAME_LENGTH)
+    return `has ${name.length} characters, but a name can have at most ${MAX_NAME_LENGTH}`;
   if (subdomain.test(name)) return null;
   const reason = name.includes('..')
     ? 'contains ".."'
@@ -52,7 +52,7 @@ const EXTENSIONS: Readonly<Record<string, InputFormat>> = {
 };
 
 /** Returns the format that a file's extension indicates, ignoring a trailing .gz. */
-export function formatNamedBy(file: string): InputFormat | undefined {
+export function formatFromExtension(file: string): InputFormat | undefined {
   const extension = /\.([^./\\]+?)(?:\.gz)?$/.exec(file.toLowerCase())?.[1] ?? '';
   return Object.hasOwn(EXTENSIONS, extension) ? EXTENSIONS[extension] : undefined;
 }
@@ -78,7 +78,8 @@ export function nameFromFile(file: string): string {
 /** Like `nameFromFile`, but for graph files. KONECT names its files out.NAME, which yields NAME. */
 export function nameFromGraphFile(file: string): string {
   const isKonect =
-    /(^|\/)out\.(?!(ya?ml|dat|xlsx|gz)\b)[^/]+$/i.test(file) && formatNamedBy(file) === undefined;
+    /(^|\/)out\.(?!(ya?ml|dat|xlsx|gz)\b)[^/]+$/i.test(file) &&
+    formatFromExtension(file) === undefined;
   return isKonect ? nameWithout(/^out\./, file) : nameFromFile(file);
 }
 
@@ -87,7 +88,7 @@ function nameWithout(affix: RegExp, file: string): string {
   const name = stem
     .toLowerCase()
     .replace(/[^a-z0-9.-]/g, '-')
-    .slice(0, longest)
+    .slice(0, MAX_NAME_LENGTH)
     .replace(/-*\.[.-]*/g, '.')
     .replace(/^[.-]+/, '')
     .replace(/[.-]+$/, '');

@@ -1,12 +1,12 @@
 import { inputError, type Place, quoted } from '../../base/errors/index.ts';
 import type { GraphSource } from '../source.ts';
-import { type About, type Collector, createCollector } from './collector.ts';
+import { type Collector, createCollector, type FileMetadata } from './collector.ts';
 import { collectListed, type ListedEdge, type ListedNode } from './listed-graph.ts';
 import { isNumeric } from './numeric-attributes.ts';
 import type { Reading } from './reading.ts';
 import { wholeText } from './text.ts';
 
-const mostBytes = 256 << 20;
+const MAX_BYTES = 256 << 20;
 
 /** Matches JSON that may contain numeric ids that `JSON.parse` would round. */
 const longId = /"(id|name|source|target|from|to)"\s*:\s*-?(\d{16}|\d+[.eE])|^\s*\[\s*\[/;
@@ -40,8 +40,8 @@ interface Lists {
 export async function readJson(
   chunks: AsyncGenerator<Uint8Array>,
   into: Collector,
-): Promise<About> {
-  const about = collectJson(await wholeText(chunks, into, mostBytes), into);
+): Promise<FileMetadata> {
+  const about = collectJson(await wholeText(chunks, into, MAX_BYTES), into);
   if (about !== null) return about;
   throw inputError(`this file is a Kubernetes resource; use the graph's own file`, {
     place: into.file,
@@ -61,7 +61,7 @@ export function parseNodeLink(file: string, text: string, reading?: Reading): Gr
   return about && into.finish(about);
 }
 
-function collectJson(text: string, into: Collector): About | null {
+function collectJson(text: string, into: Collector): FileMetadata | null {
   const { file, reading } = into;
   const json = parseJson(file, text);
   if (json === null || json.apiVersion !== undefined) return null;
@@ -124,7 +124,7 @@ function findLists(json: Item, file: string): Lists {
   const isArc = directed === undefined ? undefined : () => directed;
   const field = json.links === undefined ? 'edges' : 'links';
   const edges = json[field];
-  const endsOf = (list: unknown) =>
+  const inferEndpointFields = (list: unknown) =>
     has(list, 'from') && !has(list, 'source') ? { ends: ['from', 'to'] as const } : {};
 
   if (
@@ -150,7 +150,14 @@ function findLists(json: Item, file: string): Lists {
     }
     const isByKey = has(nodes, 'key') && !has(nodes, 'id') && !has(nodes, 'name');
     if (!isByKey || typeof Object(edges[0]).source === 'number')
-      return { format: 'node-link JSON', nodes, edges, field, isArc, ...endsOf(edges) };
+      return {
+        format: 'node-link JSON',
+        nodes,
+        edges,
+        field,
+        isArc,
+        ...inferEndpointFields(edges),
+      };
     const flat = (item: unknown) => {
       const { attributes, ...rest } = Object(item);
       return { ...attributes, ...rest };
@@ -185,7 +192,7 @@ function findLists(json: Item, file: string): Lists {
     const ends = ['source', 'destination'] as const;
     return {
       format: 'channels of Core Lightning',
-      edges: eachOnce(channels as unknown[]),
+      edges: deduplicateChannels(channels as unknown[]),
       field: 'channels',
       ends,
       ...CHANNELS,
@@ -194,7 +201,7 @@ function findLists(json: Item, file: string): Lists {
   const list = Array.isArray(json) ? json : nodes === undefined && edges;
   const plain = { format: 'JSON list of edges', field: list === edges ? field : '', isArc };
   if (has(list, 'source') || has(list, 'from'))
-    return { ...plain, edges: list as unknown[], ...endsOf(list) };
+    return { ...plain, edges: list as unknown[], ...inferEndpointFields(list) };
   if (Array.isArray(list) && arePairs(list)) {
     const objects = list.map(([source, target, more]) => ({
       ...(typeof more === 'object' ? more : { weight: more }),
@@ -220,7 +227,7 @@ const CHANNELS = { isArc: () => false, weight: 'capacity' };
  * Keeps one entry per channel. Core Lightning lists a channel once for each direction, with the fees for that
  * direction.
  */
-function eachOnce(channels: readonly unknown[]): Item[] {
+function deduplicateChannels(channels: readonly unknown[]): Item[] {
   const found = new Map<unknown, Item>();
   for (const channel of channels) {
     const { source, destination, short_channel_id: id, satoshis, amount_msat } = Object(channel);
@@ -253,7 +260,7 @@ function readNodes(
 ): ListedNode[] {
   if (nodes === undefined) {
     const ids = edges.flatMap((edge, index) =>
-      ends.map((end) => idOf(edge, end, { file, field: `${field}[${index}]` })),
+      ends.map((end) => readId(edge, end, { file, field: `${field}[${index}]` })),
     );
     return Array.from(new Set(ids), (id) => ({ id, values: [], place: { file } }));
   }
@@ -265,7 +272,7 @@ function readNodes(
       throw inputError('a node must be an object, such as {"id": "ann"}', { place });
     const name = label && (item as Item)[label];
     return {
-      id: key === undefined ? String(index) : idOf(item, key, place),
+      id: key === undefined ? String(index) : readId(item, key, place),
       // Ignore a display name that is not a valid label: it may be empty or span several lines.
       label: typeof name === 'string' && /^\P{Cc}{1,1000}$/u.test(name) ? name : undefined,
       values: Object.entries(item).filter(([name]) => name !== key),
@@ -290,7 +297,7 @@ function* readEdges(
     lists.id === undefined && lists.nodes?.every((node) => typeof Object(node).id !== 'number');
   const ids = new Set(hasPositions ? nodes.map(({ id }) => id) : []);
   const find = (edge: Item, end: string, place: Place): string => {
-    const id = idOf(edge, end, place);
+    const id = readId(edge, end, place);
     const atPosition =
       hasPositions && typeof edge[end] === 'number' ? nodes[Number(id)]?.id : undefined;
     if (atPosition === undefined || atPosition === id || !ids.has(id)) return atPosition ?? id;
@@ -311,7 +318,7 @@ function* readEdges(
 }
 
 /** Returns an id as a string. networkx writes a tuple such as (0, 1), which names a node of a grid, as [0, 1]. */
-function idOf(item: unknown, key: string, place: Place): string {
+function readId(item: unknown, key: string, place: Place): string {
   const id = Object(item)[key];
   if (typeof id === 'string' || Number.isSafeInteger(id)) return String(id);
   if (Array.isArray(id) && id.length > 1 && id.every(Number.isSafeInteger))

@@ -17,7 +17,7 @@ export function isNumeric(value: unknown): boolean {
  * Returns the node attributes that are numeric for at least one node. Each maps to its values by node or, if a node has
  * no numeric value, to the label of the first such node.
  */
-export function numericAttributesOf(graph: Graph, attributes: NodeAttributes): NumericAttributes {
+export function findNumericAttributes(graph: Graph, attributes: NodeAttributes): NumericAttributes {
   const found = new Map<string, Float64Array | string>();
   for (const [name, texts] of attributes) {
     if (!texts.values().some(isNumeric)) continue;
@@ -54,8 +54,8 @@ export function withAttributeTexts(
   return useAttributes(
     {
       ...source,
-      ...(nodeAttributes && nodeNumbers(source, nodeAttributes)),
-      ...(edgeAttributes && { listedEdges: edgeNumbers(source, edgeAttributes) }),
+      ...(nodeAttributes && parseNodeAttributes(source, nodeAttributes)),
+      ...(edgeAttributes && { listedEdges: parseEdgeAttributes(source, edgeAttributes) }),
     },
     {
       usedAttributes: Object.keys(nodeAttributes ?? {}),
@@ -64,7 +64,10 @@ export function withAttributeTexts(
   );
 }
 
-function edgeNumbers({ graph, file }: GraphSource, texts: Readonly<Record<string, string>>) {
+function parseEdgeAttributes(
+  { graph, file }: GraphSource,
+  texts: Readonly<Record<string, string>>,
+) {
   const found = Object.entries(texts).map(([name, text]) => {
     const place = { file, field: `spec.edgeAttributes.${excerpt(name)}` };
     const cells = text === '' && graph.edgeCount === 0 ? [] : text.split(',');
@@ -85,7 +88,7 @@ function edgeNumbers({ graph, file }: GraphSource, texts: Readonly<Record<string
   return { sources, targets, attributes: new Map(found) };
 }
 
-function nodeNumbers(source: GraphSource, texts: Readonly<Record<string, string>>) {
+function parseNodeAttributes(source: GraphSource, texts: Readonly<Record<string, string>>) {
   const { graph } = source;
   const attributes = new Map(source.attributes);
   const found = Object.entries(texts).map(([name, text]) => {

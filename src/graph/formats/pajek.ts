@@ -1,14 +1,22 @@
 import { inputError, type Place, quoted } from '../../base/errors/index.ts';
-import type { About, Collector } from './collector.ts';
+import type { Collector, FileMetadata } from './collector.ts';
 import { collectListed, type ListedEdge } from './listed-graph.ts';
 import { isNumeric } from './numeric-attributes.ts';
 import { wholeText } from './text.ts';
 
-const mostBytes = 64 << 20;
-const OF_NETWORK = ['network', 'vertices', 'edges', 'arcs', 'edgeslist', 'arcslist', 'matrix'];
+const MAX_BYTES = 64 << 20;
+const NETWORK_SECTIONS = [
+  'network',
+  'vertices',
+  'edges',
+  'arcs',
+  'edgeslist',
+  'arcslist',
+  'matrix',
+];
 /** The sections of a project file (.paj) that have one value per vertex. Its other sections are skipped. */
-const OF_VERTICES = ['partition', 'vector'];
-const SKIPPED = ['permutation', 'cluster', 'hierarchy'];
+const VERTEX_VALUE_SECTIONS = ['partition', 'vector'];
+const SKIPPED_SECTIONS = ['permutation', 'cluster', 'hierarchy'];
 
 /**
  * Reads a Pajek network (.net) or a project with one network (.paj), whose partitions and vectors become attributes.
@@ -19,9 +27,9 @@ const SKIPPED = ['permutation', 'cluster', 'hierarchy'];
 export async function readPajek(
   chunks: AsyncGenerator<Uint8Array>,
   into: Collector,
-): Promise<About> {
+): Promise<FileMetadata> {
   const { file } = into;
-  const text = await wholeText(chunks, into, mostBytes);
+  const text = await wholeText(chunks, into, MAX_BYTES);
   // Four numbers per edge: its two vertices, 1 if it is an arc (otherwise 0), and its weight.
   const listed: number[] = [];
   let isWeighted = false;
@@ -48,14 +56,14 @@ export async function readPajek(
     const place = { file, line: index + 1 };
     const words = line.match(/[^ \t]+/g) ?? ['%'];
     if (words[0].startsWith('%')) continue;
-    const isOfNetwork = section === '' || OF_NETWORK.includes(section);
+    const isNetworkSection = section === '' || NETWORK_SECTIONS.includes(section);
     if (words[0].startsWith('*')) {
       const next = readSection(words[0], place);
-      if (next === 'vertices' && !isOfNetwork) continue;
+      if (next === 'vertices' && !isNetworkSection) continue;
       endSection(place);
       section = next;
       column = [];
-      if (OF_VERTICES.includes(section))
+      if (VERTEX_VALUE_SECTIONS.includes(section))
         columns.set(
           words
             .slice(1)
@@ -72,7 +80,7 @@ export async function readPajek(
       if (/^\d+$/.test(words[2]) && Number(words[2]) < labels.length) firstMode = Number(words[2]);
     } else if (section === '') {
       throw inputError('this is not a Pajek network: it must begin with *Vertices', { place });
-    } else if (!isOfNetwork) {
+    } else if (!isNetworkSection) {
       column.push(words[0]);
     } else if (section === 'vertices') {
       const vertex = readVertex(words[0], labels.length, place);
@@ -120,7 +128,8 @@ export async function readPajek(
 function readSection(word: string, place: Place): string {
   const [, name] = /^\*([a-z]*)/i.exec(word) ?? [];
   const section = name.toLowerCase();
-  if ([...OF_NETWORK, ...OF_VERTICES, ...SKIPPED].includes(section)) return section;
+  if ([...NETWORK_SECTIONS, ...VERTEX_VALUE_SECTIONS, ...SKIPPED_SECTIONS].includes(section))
+    return section;
   throw inputError(
     `*${name.slice(0, 60)} is not supported; a network has *Vertices, and *Edges, *Arcs or *Matrix`,
     { place },

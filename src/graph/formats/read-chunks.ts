@@ -18,16 +18,19 @@ export async function* readChunks(file: string): AsyncGenerator<Uint8Array> {
     const stats = await stat(file);
     if (stats.isDirectory()) throw inputError(`${file} is a folder, not a file`);
     if (!stats.isFile()) throw inputError(`${file} is not a regular file`);
-    yield* unpacked(createReadStream(file, { highWaterMark: chunkBytes }));
+    yield* gunzipIfNeeded(createReadStream(file, { highWaterMark: chunkBytes }));
   } catch (error) {
     throw error instanceof GossipError ? error : readError(file, error as NodeJS.ErrnoException);
   }
 }
 
 /** Like `readChunks`, but for bytes that are already in memory. */
-export async function* chunksOf(file: string, bytes: Uint8Array): AsyncGenerator<Uint8Array> {
+export async function* readChunksFromBytes(
+  file: string,
+  bytes: Uint8Array,
+): AsyncGenerator<Uint8Array> {
   try {
-    yield* unpacked([bytes]);
+    yield* gunzipIfNeeded([bytes]);
   } catch (error) {
     throw readError(file, error as NodeJS.ErrnoException);
   }
@@ -37,7 +40,7 @@ export async function* chunksOf(file: string, bytes: Uint8Array): AsyncGenerator
  * Decompresses gzip data, and passes other data through. Detects gzip by content, because browsers decompress some
  * downloads without changing their names.
  */
-async function* unpacked(
+async function* gunzipIfNeeded(
   bytes: AsyncIterable<Uint8Array> | Uint8Array[],
 ): AsyncGenerator<Uint8Array> {
   const chunks = (async function* () {

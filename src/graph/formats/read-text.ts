@@ -3,19 +3,19 @@ import { type GossipError, inputError } from '../../base/errors/index.ts';
 /**
  * Reads the text of a UTF-8 file without its byte order mark.
  *
- * @param most maximum size in bytes
+ * @param maxBytes maximum size in bytes
  * @throws GossipError with the file's name
  */
 export async function readText(
   file: string,
   chunks: AsyncIterable<Uint8Array>,
-  most: number,
+  maxBytes: number,
 ): Promise<string> {
   const read: Uint8Array[] = [];
   let bytes = 0;
   for await (const chunk of chunks) {
     bytes += chunk.length;
-    if (bytes > most) throw tooLarge(file, most);
+    if (bytes > maxBytes) throw tooLarge(file, maxBytes);
     read.push(chunk);
   }
   try {
@@ -25,10 +25,10 @@ export async function readText(
   }
 }
 
-/** Creates the error for a file of more than `most` bytes. */
-export function tooLarge(file: string, most: number): GossipError {
+/** Creates the error for a file of more than `maxBytes` bytes. */
+export function tooLarge(file: string, maxBytes: number): GossipError {
   return inputError(
-    `files of this format can have at most ${most >> 20} MiB; convert a larger graph to an edge list`,
+    `files of this format can have at most ${maxBytes >> 20} MiB; convert a larger graph to an edge list`,
     { place: file },
   );
 }

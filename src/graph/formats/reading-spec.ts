@@ -1,31 +1,32 @@
 import { z } from 'zod';
-import { GossipError, inputError, wordsOf } from '../../base/errors/index.ts';
+import { GossipError, inputError, splitCamelCase } from '../../base/errors/index.ts';
 import { fieldError } from './field-error.ts';
 import { INPUT_FORMATS, type Reading, SEPARATORS } from './reading.ts';
 
-const MOST_COLUMNS = 10_000;
-const MOST_ITEMS = 100;
-const MOST_SKIPPED = 1_000_000;
-const LONGEST = 1000;
+const MAX_COLUMNS = 10_000;
+const MAX_ITEMS = 100;
+const MAX_SKIPPED = 1_000_000;
+const MAX_STRING_LENGTH = 1000;
 
-const cell = z.union([z.int(), z.string().max(LONGEST)], 'it must be a name or a number');
+const cell = z.union([z.int(), z.string().max(MAX_STRING_LENGTH)], 'it must be a name or a number');
 
 /** A list, which may also be written as a comma-separated string, as in a flag: 2,3. */
 const items = z
   .union(
-    [z.int(), z.string().max(LONGEST), z.array(cell).max(MOST_ITEMS)],
-    `it must be a list of at most ${MOST_ITEMS} items, such as a,b or [a, b]`,
+    [z.int(), z.string().max(MAX_STRING_LENGTH), z.array(cell).max(MAX_ITEMS)],
+    `it must be a list of at most ${MAX_ITEMS} items, such as a,b or [a, b]`,
   )
   .transform((value) =>
     Array.isArray(value) ? value : `${value}`.split(',').map((item) => item.trim()),
   );
 
-const COLUMN = `a column is a name, or a number from 1 to ${MOST_COLUMNS}`;
-const columnOf = (value: string | number) => (/^-?\d+$/.test(`${value}`) ? Number(value) : value);
+const COLUMN = `a column is a name, or a number from 1 to ${MAX_COLUMNS}`;
+const parseColumn = (value: string | number) =>
+  /^-?\d+$/.test(`${value}`) ? Number(value) : value;
 const isColumn = (value: string | number) =>
-  typeof value === 'string' ? value !== '' : value >= 1 && value <= MOST_COLUMNS;
+  typeof value === 'string' ? value !== '' : value >= 1 && value <= MAX_COLUMNS;
 const NAMED = Object.keys(SEPARATORS).join(', ');
-const SKIPPED = `it must be an integer from 0 to ${MOST_SKIPPED}`;
+const SKIPPED = `it must be an integer from 0 to ${MAX_SKIPPED}`;
 const yesOrNo = z.boolean('it must be true or false');
 
 /**
@@ -39,11 +40,11 @@ export const readingSpec = z.strictObject(
       .optional()
       .describe('format of the file'),
     columns: items
-      .transform((all) => all.map(columnOf))
+      .transform((all) => all.map(parseColumn))
       .refine((all) => all.every(isColumn), COLUMN)
       .refine(
-        (all) => all.length >= 2 && all.length <= MOST_ITEMS && new Set(all).size === all.length,
-        `it must name 2 to ${MOST_ITEMS} different columns, such as 2,3 or from,to`,
+        (all) => all.length >= 2 && all.length <= MAX_ITEMS && new Set(all).size === all.length,
+        `it must name 2 to ${MAX_ITEMS} different columns, such as 2,3 or from,to`,
       )
       .optional()
       .describe(
@@ -53,12 +54,12 @@ export const readingSpec = z.strictObject(
     skipLines: z
       .int(SKIPPED)
       .min(0, SKIPPED)
-      .max(MOST_SKIPPED, SKIPPED)
+      .max(MAX_SKIPPED, SKIPPED)
       .optional()
       .describe('number of lines to skip at the beginning, such as a title'),
     separator: z
       .string()
-      .max(LONGEST)
+      .max(MAX_STRING_LENGTH)
       .refine(
         (text) => Object.hasOwn(SEPARATORS, text) || /^[\t !#-/:-~]$/.test(text),
         `it must be ${NAMED}, or one ASCII character other than " and digits`,
@@ -69,7 +70,7 @@ export const readingSpec = z.strictObject(
     missing: items
       .transform((all) => all.map(String))
       .refine((all) => all.length > 0, 'it must list at least one value, or be none')
-      .refine((all) => all.length <= MOST_ITEMS, `it must list at most ${MOST_ITEMS} values`)
+      .refine((all) => all.length <= MAX_ITEMS, `it must list at most ${MAX_ITEMS} values`)
       .optional()
       .describe(
         'cell values that stand for a missing node, such as NA,-1; none treats every value as a node',
@@ -81,7 +82,7 @@ export const readingSpec = z.strictObject(
         'which arcs become edges: any, or mutual for only those whose reverse is also listed',
       ),
     weight: cell
-      .transform(columnOf)
+      .transform(parseColumn)
       .refine(isColumn, COLUMN)
       .optional()
       .describe(
@@ -131,7 +132,7 @@ export function isSwitch(field: string): boolean {
 function withFieldNames(message: string): string {
   const words = new Set(message.match(/(?<![\w-])--[a-z-]+/g));
   const fields = READING_FIELDS.flatMap((field) => {
-    const flag = wordsOf(field, '-');
+    const flag = splitCamelCase(field, '-');
     return [
       [`--${flag}`, isSwitch(field) ? `${field}: true` : field],
       [`--no-${flag}`, `${field}: false`],
@@ -142,7 +143,7 @@ function withFieldNames(message: string): string {
 }
 
 /** Calls `read`, and applies `withFieldNames` to its error or its warnings. */
-export async function namingFields<Read extends { readonly warnings: readonly string[] }>(
+export async function withFieldNameHints<Read extends { readonly warnings: readonly string[] }>(
   read: () => Promise<Read>,
 ): Promise<Read> {
   try {

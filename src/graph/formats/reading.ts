@@ -1,4 +1,4 @@
-import { shellWord, wordsOf } from '../../base/errors/index.ts';
+import { shellWord, splitCamelCase } from '../../base/errors/index.ts';
 
 /** The formats of graph files. docs/guides/graph-files.md describes them. */
 export const INPUT_FORMATS = [
@@ -43,7 +43,7 @@ export function readingFlags(reading: Reading): string {
   return Object.entries(reading)
     .filter(([, value]) => value !== undefined)
     .map(([field, value]) => {
-      const flag = wordsOf(field, '-');
+      const flag = splitCamelCase(field, '-');
       if (typeof value !== 'boolean') return `--${flag} ${shellWord(String(value))}`;
       return value ? `--${flag}` : `--no-${flag}`;
     })

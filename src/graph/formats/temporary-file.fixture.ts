@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { labelOf } from '../graph.ts';
 import type { GraphSource } from '../source.ts';
 import { createCollector, type Reader } from './collector.ts';
-import { chunksOf, readChunks } from './read-chunks.ts';
+import { readChunks, readChunksFromBytes } from './read-chunks.ts';
 import type { Reading } from './reading.ts';
 
 /** Writes a temporary file for a test, passes its path and its bytes to `use`, and removes it afterwards. */
@@ -32,7 +32,7 @@ export async function readWith(
 ) {
   const into = createCollector(name, reading);
   const bytes = typeof content === 'string' ? new TextEncoder().encode(content) : content;
-  return into.finish(await reader(chunksOf(name, bytes), into));
+  return into.finish(await reader(readChunksFromBytes(name, bytes), into));
 }
 
 /** Returns the edges as listed, such as "ann bob weight=2". */

@@ -4,7 +4,7 @@ import { joinBytes, tooLarge } from './read-text.ts';
 
 const LINE_FEED = 10;
 const CARRIAGE_RETURN = 13;
-const LONGEST_LINE = 1 << 28;
+const MAX_LINE_BYTES = 1 << 28;
 /** Matches a multibyte UTF-8 sequence in a string that has one character per byte. */
 const IN_UTF8 = /[\xc2-\xdf][\x80-\xbf]|[\xe0-\xef][\x80-\xbf]{2}|[\xf0-\xf4][\x80-\xbf]{3}/;
 
@@ -40,7 +40,7 @@ export function isZip(start: Uint8Array): boolean {
 }
 
 /** Returns the encoding indicated by a byte order mark, or UTF-8 by default. Excel's "Unicode text" format is UTF-16. */
-export function markedEncoding([first, second]: Uint8Array): string {
+export function encodingFromBom([first, second]: Uint8Array): string {
   if (first === 0xff && second === 0xfe) return 'utf-16le';
   return first === 0xfe && second === 0xff ? 'utf-16be' : 'utf-8';
 }
@@ -56,7 +56,7 @@ export async function* textBlocks(
   { file, warn }: Origin,
 ): AsyncGenerator<string> {
   const { first, stream } = await peek(chunks, 1);
-  const encoding = markedEncoding(joinBytes(first));
+  const encoding = encodingFromBom(joinBytes(first));
   const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
   let found: 'UTF-8' | 'Windows-1252' | undefined;
   let isFirst = true;
@@ -104,16 +104,16 @@ function mixedError(file: string): Error {
 /**
  * Decodes a whole file as `textBlocks` does.
  *
- * @param most maximum number of characters
+ * @param maxLength maximum number of characters
  */
 export async function wholeText(
   chunks: AsyncGenerator<Uint8Array>,
   origin: Origin,
-  most: number,
+  maxLength: number,
 ): Promise<string> {
   let text = '';
   for await (const block of textBlocks(chunks, origin)) {
-    if (text.length + block.length > most) throw tooLarge(origin.file, most);
+    if (text.length + block.length > maxLength) throw tooLarge(origin.file, maxLength);
     text += block;
   }
   return text;
@@ -138,8 +138,8 @@ async function* lineBlocks(
     }
     begun.push(chunk.subarray(end));
     length += chunk.length - end;
-    if (length > LONGEST_LINE)
-      throw inputError(`a line is longer than ${LONGEST_LINE >> 20} MiB`, { place: file });
+    if (length > MAX_LINE_BYTES)
+      throw inputError(`a line is longer than ${MAX_LINE_BYTES >> 20} MiB`, { place: file });
   }
   if (length > 0) yield joinBytes(begun);
 }

@@ -4,7 +4,7 @@ import type { Graph } from '../graph.ts';
  * Returns the complement of a graph: it has the same nodes, and two nodes are neighbors exactly if they are not
  * neighbors in the given graph.
  */
-export function complementOf({ nodeCount, edgeCount, offsets, neighbors }: Graph): Graph {
+export function complementGraph({ nodeCount, edgeCount, offsets, neighbors }: Graph): Graph {
   const others = new Uint32Array(nodeCount * (nodeCount - 1) - 2 * edgeCount);
   const starts = new Uint32Array(nodeCount + 1);
   let slot = 0;

@@ -7,7 +7,7 @@ import { checkSimple } from './check-simple.fixture.ts';
 import { EXAMPLES } from './examples.fixture.ts';
 import { FAMILIES } from './families/index.ts';
 import { checkParameters, generate } from './generate.ts';
-import { traitsOf } from './parameters.ts';
+import { getParameterTraits } from './parameters.ts';
 
 test('gives every family an example, a summary and descriptions', () => {
   for (const [name, { summary, parameters }] of Object.entries(FAMILIES)) {
@@ -17,7 +17,7 @@ test('gives every family an example, a summary and descriptions', () => {
     );
     assert.ok(summary.length > 10 && !summary.endsWith('.'), name);
     for (const [parameter, schema] of Object.entries(parameters.shape))
-      assert.ok(traitsOf(schema).description !== '', `${name}: ${parameter}`);
+      assert.ok(getParameterTraits(schema).description !== '', `${name}: ${parameter}`);
   }
 });
 

@@ -1,7 +1,7 @@
 import { type Key, unit } from '../../base/random/index.ts';
 import { type Components, components } from '../components.ts';
-import { edgeListOf, subgraph } from '../edge-list.ts';
-import type { Made } from './family.ts';
+import { subgraph, toEdgeList } from '../edge-list.ts';
+import type { GeneratorResult } from './family.ts';
 
 /** The ways to handle a disconnected graph. */
 export const CONNECT = ['edges', 'largest', 'none'] as const;
@@ -9,7 +9,7 @@ export const CONNECT = ['edges', 'largest', 'none'] as const;
 export type Connect = (typeof CONNECT)[number];
 
 /** A graph, and how it was changed to connect it. */
-export interface Connected extends Made {
+export interface Connected extends GeneratorResult {
   readonly addedEdges: number;
   readonly removedNodes: number;
 }
@@ -18,10 +18,10 @@ export interface Connected extends Made {
  * Makes a graph connected. `edges` joins its connected components with new edges. `largest` keeps only the largest
  * component and renumbers its nodes, preserving their order. `none` returns the graph unchanged.
  */
-export function connect(made: Made, how: Connect, key: Key): Connected {
+export function connect(made: GeneratorResult, how: Connect, key: Key): Connected {
   const parts = how === 'none' ? null : components(made.graph);
   if (parts === null || parts.count <= 1) return { ...made, addedEdges: 0, removedNodes: 0 };
-  return how === 'edges' ? joinParts(made, parts, key) : keepLargest(made, parts);
+  return how === 'edges' ? joinComponents(made, parts, key) : keepLargest(made, parts);
 }
 
 /**
@@ -30,7 +30,11 @@ export function connect(made: Made, how: Connect, key: Key): Connected {
  * the larger one. Every component is thus a contiguous range of the final node list, and the start of each range can be
  * computed after all joins, so no component needs its own list.
  */
-function joinParts({ graph, communities }: Made, { count, sizes, partOf }: Components, key: Key) {
+function joinComponents(
+  { graph, communities }: GeneratorResult,
+  { count, sizes, partOf }: Components,
+  key: Key,
+) {
   const parts = Uint32Array.from({ length: count }, (_, part) => part);
   const lengths = Uint32Array.from(sizes);
   const joins = count - 1;
@@ -44,18 +48,18 @@ function joinParts({ graph, communities }: Made, { count, sizes, partOf }: Compo
   for (let join = 0, left = count; join < joins; join++, left--) {
     const draw = (place: number, range: number) =>
       Math.floor(unit(key.k0, key.k1, left, place) * range);
-    const one = draw(0, left);
-    const other = (one + 1 + draw(1, left - 1)) % left;
-    const isLess = lengths[parts[one]] < lengths[parts[other]];
-    const large = parts[isLess ? other : one];
-    const small = parts[isLess ? one : other];
+    const first = draw(0, left);
+    const other = (first + 1 + draw(1, left - 1)) % left;
+    const isLess = lengths[parts[first]] < lengths[parts[other]];
+    const large = parts[isLess ? other : first];
+    const small = parts[isLess ? first : other];
     larges[join] = large;
     smalls[join] = small;
     inLarge[join] = draw(2, lengths[large]);
     inSmall[join] = draw(3, lengths[small]);
     before[small] = lengths[large];
     lengths[large] += lengths[small];
-    parts[isLess ? one : other] = parts[left - 1];
+    parts[isLess ? first : other] = parts[left - 1];
   }
 
   const starts = new Uint32Array(count);
@@ -65,7 +69,7 @@ function joinParts({ graph, communities }: Made, { count, sizes, partOf }: Compo
   const next = starts.slice();
   for (let node = 0; node < graph.nodeCount; node++) list[next[partOf[node]]++] = node;
 
-  const edges = edgeListOf(graph);
+  const edges = toEdgeList(graph);
   for (let join = 0; join < joins; join++)
     edges.add(
       list[starts[larges[join]] + inLarge[join]],
@@ -79,7 +83,10 @@ function joinParts({ graph, communities }: Made, { count, sizes, partOf }: Compo
   };
 }
 
-function keepLargest({ graph, communities }: Made, { sizes, partOf }: Components): Connected {
+function keepLargest(
+  { graph, communities }: GeneratorResult,
+  { sizes, partOf }: Components,
+): Connected {
   const nodes = partOf.map((_, node) => node).filter((node) => partOf[node] === 0);
   return {
     graph: subgraph(graph, nodes),

@@ -4,7 +4,7 @@ import * as assert from 'uvu/assert';
 import { deriveKey, sequence } from '../../base/random/index.ts';
 import { checkSimple, rows } from './check-simple.fixture.ts';
 import { type FamilyParameters, generate } from './generate.ts';
-import { graphOfDegrees, realizeDegrees } from './graph-of-degrees.ts';
+import { graphFromDegrees, realizeDegrees } from './graph-from-degrees.ts';
 import { powerLawDegrees } from './power-law.ts';
 
 const make = (family: string, parameters: FamilyParameters, seed = 1) =>
@@ -60,7 +60,7 @@ test('quickly finds the only graph with some degrees', () => {
     draws++;
     return random();
   };
-  const graph = graphOfDegrees(degrees, draw);
+  const graph = graphFromDegrees(degrees, draw);
   checkSimple(graph);
   assert.equal(
     rows(graph).map((row) => row.length),

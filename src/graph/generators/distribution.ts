@@ -39,35 +39,35 @@ export function drawEvenly(distribution: Distribution, count: number, { k0, k1 }
 }
 
 /**
- * Returns the distribution of the integers from `least` to `most` in which k has a probability proportional to
+ * Returns the distribution of the integers from `min` to `max` in which k has a probability proportional to
  * k^-exponent.
  */
-export function powerLawBetween(least: number, most: number, exponent: number): Distribution {
-  return createDistribution(least, powerLawWeights(least, most, exponent));
+export function powerLawBetween(min: number, max: number, exponent: number): Distribution {
+  return createDistribution(min, powerLawWeights(min, max, exponent));
 }
 
-function powerLawWeights(least: number, most: number, exponent: number): Float64Array {
-  return Float64Array.from({ length: most - least + 1 }, (_, i) => pow(least + i, -exponent));
+function powerLawWeights(min: number, max: number, exponent: number): Float64Array {
+  return Float64Array.from({ length: max - min + 1 }, (_, i) => pow(min + i, -exponent));
 }
 
 /**
- * Returns a power-law distribution of integers up to `most` with the given mean; k has a probability proportional to
+ * Returns a power-law distribution of integers up to `max` with the given mean; k has a probability proportional to
  * k^-exponent. The mean determines the smallest integer, whose probability is reduced so that any mean can be matched
- * exactly. Returns null if the mean is above `most`, or is too low even with 1 as the smallest integer.
+ * exactly. Returns null if the mean is above `max`, or is too low even with 1 as the smallest integer.
  */
-export function powerLawOfMean(mean: number, most: number, exponent: number): Distribution | null {
-  if (mean > most) return null;
+export function powerLawOfMean(mean: number, max: number, exponent: number): Distribution | null {
+  if (mean > max) return null;
   let weightsAbove = 0;
   let sumAbove = 0;
-  for (let least = most; least >= 1; least--) {
-    const weight = pow(least, -exponent);
-    if (sumAbove + least * weight <= mean * (weightsAbove + weight)) {
-      const weights = powerLawWeights(least, most, exponent);
-      if (least < mean) weights[0] = (sumAbove - mean * weightsAbove) / (mean - least);
-      return createDistribution(least, weights);
+  for (let min = max; min >= 1; min--) {
+    const weight = pow(min, -exponent);
+    if (sumAbove + min * weight <= mean * (weightsAbove + weight)) {
+      const weights = powerLawWeights(min, max, exponent);
+      if (min < mean) weights[0] = (sumAbove - mean * weightsAbove) / (mean - min);
+      return createDistribution(min, weights);
     }
     weightsAbove += weight;
-    sumAbove += least * weight;
+    sumAbove += min * weight;
   }
   return null;
 }
@@ -80,36 +80,36 @@ type DistributionName = (typeof DISTRIBUTIONS)[number];
 const SCALE_FREE_EXPONENT = 2.5;
 
 /**
- * Returns the named distribution of integers from 1 to `most` with this mean. If the mean is not an integer, `regular`
+ * Returns the named distribution of integers from 1 to `max` with this mean. If the mean is not an integer, `regular`
  * mixes the two nearest integers. Returns null if the distribution cannot have this mean.
  */
 export function distributionOfMean(
   name: DistributionName,
   mean: number,
-  most: number,
+  max: number,
 ): Distribution | null {
-  if (mean < 1 || mean > most) return null;
+  if (mean < 1 || mean > max) return null;
   switch (name) {
     case 'regular': {
       const above = mean - Math.floor(mean);
       return createDistribution(Math.floor(mean), Float64Array.of(1 - above, above));
     }
     case 'poisson':
-      return tilted(mean, most, (k) => -log(k));
+      return tilted(mean, max, (k) => -log(k));
     case 'geometric':
-      return tilted(mean, most, () => 0);
+      return tilted(mean, max, () => 0);
     case 'scale-free':
-      return powerLawOfMean(mean, most, SCALE_FREE_EXPONENT);
+      return powerLawOfMean(mean, max, SCALE_FREE_EXPONENT);
   }
 }
 
 /**
- * Returns the distribution of the integers from 1 to `most` in which P(k) / P(k - 1) is e^(tilt + step(k)). The tilt is
+ * Returns the distribution of the integers from 1 to `max` in which P(k) / P(k - 1) is e^(tilt + step(k)). The tilt is
  * found by bisection, so that the distribution has the given mean.
  */
-function tilted(mean: number, most: number, step: (k: number) => number): Distribution {
+function tilted(mean: number, max: number, step: (k: number) => number): Distribution {
   // Beyond this, probabilities are negligible.
-  const last = Math.min(most, Math.ceil(40 * mean + 100));
+  const last = Math.min(max, Math.ceil(40 * mean + 100));
   const logs = new Float64Array(last);
   for (let i = 1; i < last; i++) logs[i] = logs[i - 1] + step(i + 1);
   const weights = new Float64Array(last);

@@ -26,7 +26,7 @@ export function createEdgeSet(expected = 16): EdgeSet {
   let table = new Uint32Array(2 ** Math.ceil(Math.log2(2 * expected + 32)));
 
   /** Returns the slot of an edge, or the empty slot where it would be inserted. */
-  function slotOf(low: number, high: number): number {
+  function findSlot(low: number, high: number): number {
     const mask = table.length - 1;
     const { sources, targets } = edges;
     let slot = hash(low, high) & mask;
@@ -40,17 +40,17 @@ export function createEdgeSet(expected = 16): EdgeSet {
   function grow(): void {
     table = new Uint32Array(2 * table.length);
     for (let edge = 0; edge < edges.length; edge++)
-      table[slotOf(edges.sources[edge], edges.targets[edge])] = edge + 1;
+      table[findSlot(edges.sources[edge], edges.targets[edge])] = edge + 1;
   }
 
   return {
     edges,
-    has: (a, b) => a !== b && table[a < b ? slotOf(a, b) : slotOf(b, a)] !== 0,
+    has: (a, b) => a !== b && table[a < b ? findSlot(a, b) : findSlot(b, a)] !== 0,
     add(a, b) {
       if (a === b) return false;
       const low = Math.min(a, b);
       const high = Math.max(a, b);
-      const slot = slotOf(low, high);
+      const slot = findSlot(low, high);
       if (table[slot] !== 0) return false;
       edges.add(low, high);
       table[slot] = edges.length;

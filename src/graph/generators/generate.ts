@@ -7,7 +7,7 @@ import type { GraphSource, Origin } from '../source.ts';
 import { type Connect, type Connected, connect } from './connect.ts';
 import { FAMILIES } from './families/index.ts';
 import type { Family, Size } from './family.ts';
-import { MOST_NODES } from './parameters.ts';
+import { MAX_NODES } from './parameters.ts';
 
 /** Values of parameters, by name. */
 export type FamilyParameters = Readonly<Record<string, number | string | boolean>>;
@@ -33,7 +33,7 @@ const CONNECT = 2;
  * @throws GossipError `input`, with the parameter as its field, if there is no such graph
  */
 export function generate({ family, parameters, seed, connect: how }: GraphRequest): Connected {
-  const maker = familyNamed(family);
+  const maker = getFamily(family);
   const checked = checkParameters(maker, parameters, family);
   checkedSize(maker, checked);
   const key = deriveKey([Purpose.graph, ...seedWords(seed)]);
@@ -46,16 +46,16 @@ export function generate({ family, parameters, seed, connect: how }: GraphReques
  *
  * @throws GossipError as `generate` does, if parameters are invalid
  */
-export function sizeOf({ family, parameters }: GraphRequest): Size {
-  const maker = familyNamed(family);
+export function estimateGraphSize({ family, parameters }: GraphRequest): Size {
+  const maker = getFamily(family);
   return checkedSize(maker, checkParameters(maker, parameters, family));
 }
 
 /** Returns the size of a graph, after checking that its node indices fit in 32 bits. */
 function checkedSize(maker: Family, parameters: FamilyParameters): Size {
   const size = maker.sizeOf(parameters);
-  if (size.nodes <= MOST_NODES) return size;
-  throw inputError(`${size.nodes} nodes are too many: a graph has at most ${MOST_NODES}`);
+  if (size.nodes <= MAX_NODES) return size;
+  throw inputError(`${size.nodes} nodes are too many: a graph has at most ${MAX_NODES}`);
 }
 
 /**
@@ -63,7 +63,7 @@ function checkedSize(maker: Family, parameters: FamilyParameters): Size {
  *
  * @throws GossipError `input` if it does not exist
  */
-export function familyNamed(name: string): Family {
+export function getFamily(name: string): Family {
   if (Object.hasOwn(FAMILIES, name)) return FAMILIES[name];
   const names = Object.keys(FAMILIES);
   const near = nearest(name, names);
@@ -91,8 +91,8 @@ export function checkParameters(
  * Returns the default name of a graph: the name used by the original Python implementation if there is one, and
  * otherwise the family's name and all parameter values.
  */
-export function nameOf(family: string, given: Readonly<Record<string, unknown>>): string {
-  const maker = familyNamed(family);
+export function defaultGraphName(family: string, given: Readonly<Record<string, unknown>>): string {
+  const maker = getFamily(family);
   const parameters = checkParameters(maker, given, family);
   if (maker.nameOf !== undefined) return maker.nameOf(parameters);
   const words = Object.entries(parameters).map(([name, value]) => {
@@ -107,7 +107,7 @@ export function nameOf(family: string, given: Readonly<Record<string, unknown>>)
 }
 
 /** The version of the generators. Increase it whenever the same request starts to produce a different graph. */
-const GENERATOR = 1;
+const GENERATOR_VERSION = 1;
 
 /** The name, labels and start values of a graph. Communities given here replace those from the generator. */
 export type GraphNaming = Pick<
@@ -119,12 +119,12 @@ export type GraphNaming = Pick<
  * Wraps a generated graph in a `GraphSource`. Its properties are the family's parameters, with the actual node and edge
  * counts.
  */
-export function describe(
+export function toGraphSource(
   { family, parameters: given, seed, connect, near }: GraphRequest & Pick<Origin, 'near'>,
   { graph, communities }: Connected,
   naming: GraphNaming,
 ): GraphSource {
-  const parameters = byName(checkParameters(familyNamed(family), given, family));
+  const parameters = byName(checkParameters(getFamily(family), given, family));
   // In the graphs of the original Python implementation, these fields hold the actual counts, which may have changed
   // when the graph was made connected.
   const counted = { nodeCount: graph.nodeCount, numEdges: graph.edgeCount };
@@ -138,7 +138,7 @@ export function describe(
     graphType: family,
     properties,
     origin: {
-      ...{ family, parameters, seed, connect, generator: GENERATOR },
+      ...{ family, parameters, seed, connect, generator: GENERATOR_VERSION },
       ...(near !== undefined && { near }),
     },
     adjacencyText: null,
@@ -153,15 +153,16 @@ export function describe(
  *
  * @throws GossipError `input` if a different generator version produced the graph, or if its parameters are invalid
  */
-export function makeAgain(
+export function regenerate(
   { generator, ...request }: Origin,
   { nodeCount }: Graph,
 ): Connected | null {
-  if (generator !== GENERATOR) {
+  if (generator !== GENERATOR_VERSION) {
     throw inputError(
-      `version ${generator} of the generators made this graph, but this is version ${GENERATOR}`,
+      `version ${generator} of the generators made this graph, but this is version ${GENERATOR_VERSION}`,
     );
   }
-  const isPossible = request.connect === 'largest' || sizeOf(request).nodes === nodeCount;
+  const isPossible =
+    request.connect === 'largest' || estimateGraphSize(request).nodes === nodeCount;
   return isPossible ? generate(request) : null;
 }

@@ -33,7 +33,7 @@ interface GrowingNeighbors {
   mark(node: number, mark: number): void;
   isMarked(node: number, mark: number): boolean;
   /** Adds a new edge. It must not exist yet. */
-  join(one: number, other: number): void;
+  join(node: number, other: number): void;
   /** Draws uniformly among the neighbors that do not have the given mark. Returns -1 if all neighbors have it. */
   draw(node: number, mark: number, draw: () => number): number;
 }
@@ -59,18 +59,18 @@ export function createGrowingNeighbors(nodeCount: number, expected: number): Gro
   let all = new Uint32Array(used + Math.ceil(expected));
   for (let node = 0; node < nodeCount; node++) all[node * SIZE + START] = node * SIZE + ROW;
 
-  /** Moves a row with `length` neighbors to the end of the array, and reserves `room` entries for it. */
-  const move = (node: number, length: number, room: number) => {
-    if (used + room > all.length) {
-      if (used + room >= 2 ** 32) throw inputError('too many nodes and edges for this family');
-      const larger = new Uint32Array(Math.min(2 ** 32, Math.ceil(1.5 * (used + room))));
+  /** Moves a row with `length` neighbors to the end of the array, and reserves `capacity` entries for it. */
+  const move = (node: number, length: number, capacity: number) => {
+    if (used + capacity > all.length) {
+      if (used + capacity >= 2 ** 32) throw inputError('too many nodes and edges for this family');
+      const larger = new Uint32Array(Math.min(2 ** 32, Math.ceil(1.5 * (used + capacity))));
       larger.set(all);
       all = larger;
     }
     const start = all[node * SIZE + START];
     all.copyWithin(used, start, start + length);
     all[node * SIZE + START] = used;
-    used += room;
+    used += capacity;
   };
   const add = (node: number, neighbor: number) => {
     const degree = all[node * SIZE + DEGREE]++;
@@ -84,9 +84,9 @@ export function createGrowingNeighbors(nodeCount: number, expected: number): Gro
       all[node * SIZE] = mark;
     },
     isMarked: (node, mark) => all[node * SIZE] === mark,
-    join(one, other) {
-      add(one, other);
-      add(other, one);
+    join(node, other) {
+      add(node, other);
+      add(other, node);
     },
     draw(node, mark, draw) {
       const start = all[node * SIZE + START];

@@ -7,15 +7,15 @@ export { star } from './families/star.ts';
 export type { Family, Size } from './family.ts';
 export {
   checkParameters,
-  describe,
+  defaultGraphName,
+  estimateGraphSize,
   type FamilyParameters,
-  familyNamed,
   type GraphNaming,
   type GraphRequest,
   generate,
-  makeAgain,
-  nameOf,
-  sizeOf,
+  getFamily,
+  regenerate,
+  toGraphSource,
 } from './generate.ts';
-export { MOST_EDGES, type ParameterType, traitsOf } from './parameters.ts';
+export { getParameterTraits, MAX_EDGES, type ParameterType } from './parameters.ts';
 export { generateSpec, requestFrom } from './spec.ts';

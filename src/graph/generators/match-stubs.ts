@@ -110,11 +110,11 @@ export function matchStubs(
   let tries = triesForAll(slots);
   let isFull = slots % 2 === 0;
   for (let i = 0; i < surplus.length && (isFull || !allOrNothing); i++) {
-    const most = Math.min(tries, triesForOne(slots));
+    const maxTries = Math.min(tries, triesForOne(slots));
     const { sources, targets } = surplus;
-    const taken = place(rows, first, end, apart, draw, sources[i], targets[i], most);
-    if (taken > most) isFull = false;
-    tries -= Math.min(taken, most);
+    const taken = repairEdge(rows, first, end, apart, draw, sources[i], targets[i], maxTries);
+    if (taken > maxTries) isFull = false;
+    tries -= Math.min(taken, maxTries);
   }
   return isFull;
 }
@@ -165,9 +165,9 @@ function surplusEdges(
 /**
  * Repairs the invalid edge (u, v) by switching it and a random edge (x, y) into (u, x) and (v, y), until both new edges
  * are valid. If only one is valid, it is kept, and the search continues with the other as (u, v). Returns the number of
- * attempts, or `most` + 1 if the edge was left out.
+ * attempts, or `maxTries` + 1 if the edge was left out.
  */
-function place(
+function repairEdge(
   rows: NeighborRows,
   first: number,
   end: number,
@@ -175,7 +175,7 @@ function place(
   draw: (range: number) => number,
   u: number,
   v: number,
-  most: number,
+  maxTries: number,
 ): number {
   const { offsets, neighbors } = rows;
   const fits = (a: number, b: number) =>
@@ -183,7 +183,7 @@ function place(
   // An earlier switch may have removed the edge.
   if (!hasEdge(rows, u, v)) return 0;
   removeEdge(rows, u, v);
-  for (let tries = 1; tries <= most; tries++) {
+  for (let tries = 1; tries <= maxTries; tries++) {
     if (fits(u, v)) {
       addEdge(rows, u, v);
       return tries;
@@ -192,16 +192,16 @@ function place(
     const x = firstAbove(offsets, slot, first + 1, end) - 1;
     const y = neighbors[slot];
     if (slot >= offsets[x] + rows.lengths[x]) continue;
-    const one = fits(u, x);
+    const isFirstValid = fits(u, x);
     // Switching with a self-loop at x connects both u and v to x, which is valid only if u and v are different nodes.
-    const other = fits(v, y) && !(one && u === v && x === y);
-    if (!one && !other) continue;
+    const other = fits(v, y) && !(isFirstValid && u === v && x === y);
+    if (!isFirstValid && !other) continue;
     removeEdge(rows, x, y);
-    if (one) addEdge(rows, u, x);
+    if (isFirstValid) addEdge(rows, u, x);
     if (other) addEdge(rows, v, y);
-    if (one && other) return tries;
-    if (one) u = y;
+    if (isFirstValid && other) return tries;
+    if (isFirstValid) u = y;
     else v = x;
   }
-  return most + 1;
+  return maxTries + 1;
 }

@@ -2,12 +2,12 @@ import { z } from 'zod';
 import { roundTo } from '../measures/round.ts';
 
 /** Maximum number of edges in a graph, because edge endpoints have 32-bit indices. */
-export const MOST_EDGES = 2 ** 31 - 1;
+export const MAX_EDGES = 2 ** 31 - 1;
 /** Maximum number of nodes in a graph, because nodes have 32-bit indices. */
-export const MOST_NODES = 2 ** 32 - 2;
+export const MAX_NODES = 2 ** 32 - 2;
 
 /** Creates an integer parameter with bounds. */
-export function integer(minimum: number, description: string, maximum = MOST_NODES) {
+export function integer(minimum: number, description: string, maximum = MAX_NODES) {
   return z
     .int(`it must be an integer from ${minimum} to ${maximum}`)
     .gte(minimum, `it must be at least ${minimum}`)
@@ -25,7 +25,7 @@ export function real(minimum: number, maximum: number, description: string) {
 }
 
 /** Maximum length of a text parameter, as in resources and manifests. */
-export const LONGEST_TEXT = 10_000;
+export const MAX_TEXT_LENGTH = 10_000;
 
 /**
  * Creates a text parameter.
@@ -35,12 +35,12 @@ export const LONGEST_TEXT = 10_000;
 export function text(example: string, description: string) {
   return z
     .string(`it must be a string such as ${example}`)
-    .max(LONGEST_TEXT, `it must have at most ${LONGEST_TEXT} characters`)
+    .max(MAX_TEXT_LENGTH, `it must have at most ${MAX_TEXT_LENGTH} characters`)
     .describe(description);
 }
 
 /** Creates the parameter for the number of nodes. */
-export function nodeCount(minimum = 1, maximum = MOST_NODES) {
+export function nodeCount(minimum = 1, maximum = MAX_NODES) {
   return integer(minimum, 'number of nodes', maximum);
 }
 
@@ -62,10 +62,10 @@ interface Traits {
 }
 
 /** Reads the traits of a parameter from its schema. */
-export function traitsOf(schema: z.ZodType): Traits {
+export function getParameterTraits(schema: z.ZodType): Traits {
   const { def, description = '' } = schema as unknown as Described;
   if (def.innerType !== undefined) {
-    const inner = traitsOf(def.innerType);
+    const inner = getParameterTraits(def.innerType);
     return {
       ...inner,
       description: description || inner.description,
@@ -91,7 +91,7 @@ interface Described {
  * Formats a real parameter for a graph name as the original Python implementation does: with 1 to 4 decimals, such as
  * 1.0.
  */
-export function realText(value: number): string {
+export function formatReal(value: number): string {
   const rounded = roundTo(value, 4);
   return Number.isInteger(rounded) ? `${rounded}.0` : `${rounded}`;
 }

@@ -34,10 +34,10 @@ export function powerLawDegrees(
       `maximumDegree is ${maximumDegree}, but must be below nodeCount (${nodeCount})`,
     );
   // The edges of the highest-degree node alone already give this average degree.
-  const least = (2 * maximumDegree) / nodeCount;
-  if (averageDegree < least || averageDegree > maximumDegree) {
+  const minAverage = (2 * maximumDegree) / nodeCount;
+  if (averageDegree < minAverage || averageDegree > maximumDegree) {
     throw inputError(
-      `averageDegree is ${averageDegree}, but must be from ${least} to ${maximumDegree} for ${nodeCount} nodes with a maximumDegree of ${maximumDegree}`,
+      `averageDegree is ${averageDegree}, but must be from ${minAverage} to ${maximumDegree} for ${nodeCount} nodes with a maximumDegree of ${maximumDegree}`,
     );
   }
   const power = 1 / (exponent - 1);

@@ -3,13 +3,13 @@ import { type Key, sequence } from '../../base/random/index.ts';
 import { graphFromEdges } from '../csr.ts';
 import type { Graph } from '../graph.ts';
 import type { Size } from './family.ts';
-import { integer, MOST_EDGES } from './parameters.ts';
+import { integer, MAX_EDGES } from './parameters.ts';
 
 /**
  * Maximum number of draws for the other endpoint of a shortcut. A node that is connected to almost all other nodes may
  * exhaust them, and then keeps its original edge.
  */
-const MOST_DRAWS = 1000;
+const MAX_DRAWS = 1000;
 
 /** Creates the parameter for each node's number of neighbors in the initial ring. */
 export function ringNeighbors() {
@@ -22,11 +22,11 @@ export function ringNeighbors() {
 /** Estimates the size of a smallWorld graph. */
 export function smallWorldSize(
   { nodeCount, neighbors }: { nodeCount: number; neighbors: number },
-  instead: boolean,
+  isRewired: boolean,
 ): Size {
   return {
     nodes: nodeCount,
-    edges: instead ? (nodeCount * neighbors) / 2 : nodeCount * neighbors,
+    edges: isRewired ? (nodeCount * neighbors) / 2 : nodeCount * neighbors,
     // Neighbor lists are searched linearly, and most draws fail if most nodes are already neighbors.
     steps: neighbors ** 3,
   };
@@ -36,26 +36,26 @@ export function smallWorldSize(
  * Creates a ring in which each node is connected to its nearest nodes. Then, for each edge, adds a shortcut with the
  * given probability, from the edge's first node to a random node that is not yet its neighbor.
  *
- * @param instead whether the shortcut replaces the edge; otherwise both are kept
+ * @param isRewired whether the shortcut replaces the edge; otherwise both are kept
  * @throws GossipError `input` if each node would have more than about half of the nodes as neighbors
  */
 export function smallWorld(
   parameters: { nodeCount: number; neighbors: number; probability: number },
-  instead: boolean,
+  isRewired: boolean,
   key: Key,
 ): Graph {
   const { nodeCount, neighbors, probability } = parameters;
-  const most = 2 * Math.floor((nodeCount + 1) / 4);
-  if (neighbors > most) {
+  const maxNeighbors = 2 * Math.floor((nodeCount + 1) / 4);
+  if (neighbors > maxNeighbors) {
     throw inputError(
-      `each node in a ring of ${nodeCount} nodes can have at most ${most} neighbors, not ${neighbors}`,
+      `each node in a ring of ${nodeCount} nodes can have at most ${maxNeighbors} neighbors, not ${neighbors}`,
     );
   }
   const side = neighbors / 2;
   // Each node has a fixed number of slots for edge targets, and each edge is stored at only one of its endpoints. Slots
   // reserved for shortcuts start as self-loops, which are dropped if they stay unused.
-  const slots = instead ? side : neighbors;
-  if (nodeCount * slots > MOST_EDGES) throw inputError(`${nodeCount * slots} edges are too many`);
+  const slots = isRewired ? side : neighbors;
+  if (nodeCount * slots > MAX_EDGES) throw inputError(`${nodeCount * slots} edges are too many`);
   const sources = new Uint32Array(nodeCount * slots);
   const targets = new Uint32Array(nodeCount * slots);
   for (let node = 0; node < nodeCount; node++) {
@@ -74,7 +74,7 @@ export function smallWorld(
   for (let step = slots - side; step < slots; step++) {
     for (let node = 0; node < nodeCount; node++) {
       if (draw() >= probability) continue;
-      for (let draws = 0; draws < MOST_DRAWS; draws++) {
+      for (let draws = 0; draws < MAX_DRAWS; draws++) {
         const other = Math.floor(draw() * nodeCount);
         if (other === node || leadsTo(node, other) || leadsTo(other, node)) continue;
         targets[node * slots + step] = other;

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { FAMILIES } from './families/index.ts';
 import type { FamilyParameters, GraphRequest } from './generate.ts';
-import { LONGEST_TEXT, type ParameterType, traitsOf } from './parameters.ts';
+import { getParameterTraits, MAX_TEXT_LENGTH, type ParameterType } from './parameters.ts';
 
 const names = Object.keys(FAMILIES) as [string, ...string[]];
 
@@ -10,7 +10,7 @@ const ANY: Readonly<Record<ParameterType, z.ZodType>> = {
   integer: z.int().min(0).max(Number.MAX_SAFE_INTEGER),
   real: z.number(),
   boolean: z.boolean(),
-  text: z.string().max(LONGEST_TEXT),
+  text: z.string().max(MAX_TEXT_LENGTH),
 };
 
 /** The parameters of all families. If a name has different meanings, its description lists all of them. */
@@ -18,7 +18,7 @@ const parameters: Record<string, z.ZodType> = {};
 const types: Record<string, ParameterType> = {};
 for (const family of names) {
   for (const [name, schema] of Object.entries(FAMILIES[family].parameters.shape)) {
-    const { type, description } = traitsOf(schema);
+    const { type, description } = getParameterTraits(schema);
     // A parameter may be an integer in one family and a real number in another.
     if (types[name] !== 'real') types[name] = type;
     const before = parameters[name]?.description?.split('; or ') ?? [];

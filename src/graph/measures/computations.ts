@@ -1,4 +1,4 @@
-import { keyOf, Purpose } from '../../base/random/index.ts';
+import { deriveStreamKey, Purpose } from '../../base/random/index.ts';
 import { components } from '../components.ts';
 import { contentHash, wordsOfHash } from '../content-hash.ts';
 import { degreeOf, type Graph } from '../graph.ts';
@@ -10,7 +10,7 @@ import type { Scores } from './finding.ts';
 import { hubScore } from './hub-score.ts';
 import { pageRank } from './page-rank.ts';
 import { powerLaw } from './power-law.ts';
-import { clustering, trianglesOf } from './triangles.ts';
+import { clustering, countTriangles } from './triangles.ts';
 
 /** How to measure a graph. */
 export interface GraphMeasureOptions extends SumOptions {
@@ -35,8 +35,8 @@ export interface GraphMeasureOptions extends SumOptions {
  * sample of nodes sized to take about as long, within the two bounds below.
  */
 const EXACT_WORK = 5e8;
-const FEWEST_PIVOTS = 100;
-const MOST_PIVOTS = 1000;
+const MIN_PIVOTS = 100;
+const MAX_PIVOTS = 1000;
 
 /** The intermediate results that measures read. Each is computed on first use, then reused. */
 export type Computations = ReturnType<typeof createComputations>;
@@ -46,38 +46,40 @@ export function createComputations(graph: Graph, options: GraphMeasureOptions) {
   const { nodeCount, neighbors } = graph;
   const affordable = Math.floor(EXACT_WORK / (nodeCount + neighbors.length));
   const isSmall = nodeCount <= affordable;
-  const isAsked = options.exact === true;
-  const isExact = isAsked || isSmall;
-  const usual = isExact ? nodeCount : Math.min(MOST_PIVOTS, Math.max(FEWEST_PIVOTS, affordable));
-  const pivots = Math.min(nodeCount, options.sample ?? usual);
+  const isExactRequested = options.exact === true;
+  const isExact = isExactRequested || isSmall;
+  const defaultPivots = isExact
+    ? nodeCount
+    : Math.min(MAX_PIVOTS, Math.max(MIN_PIVOTS, affordable));
+  const pivots = Math.min(nodeCount, options.sample ?? defaultPivots);
   const graphWords = once(() => options.words ?? wordsOfHash(contentHash(graph)));
   const keyFor = (purpose: number) =>
-    keyOf({ seed: options.seed, graphWords: graphWords() }, purpose);
+    deriveStreamKey({ seed: options.seed, graphWords: graphWords() }, purpose);
   const cached = cachedMeasures(graph);
   const sample = once(() => ({ count: pivots, key: keyFor(Purpose.pivot) }));
 
-  const partCount = once(() => components(graph).count);
+  const componentCount = once(() => components(graph).count);
   /** Returns the scores if the graph is connected, and otherwise the reason why they are undefined. */
   const ifConnected = (scores: () => Float64Array): Scores =>
-    partCount() === 1
+    componentCount() === 1
       ? { scores: scores(), reason: null }
       : {
           scores: null,
-          reason: `distances are infinite, because the graph has ${partCount()} connected components`,
+          reason: `distances are infinite, because the graph has ${componentCount()} connected components`,
         };
   const distances = once(() => cached.distances(sample()));
   const leading = once(() => cached.eigenvector());
-  const triangles = once(() => trianglesOf(graph));
+  const triangles = once(() => countTriangles(graph));
 
   return {
     graph,
     /** Whether exact results were explicitly requested, even for slow measures. */
-    isAsked,
+    isAsked: isExactRequested,
     /** Whether everything is computed exactly, because the graph is small or exact results were requested. */
     isExact,
     /** Number of source nodes (pivots) from which distances and betweenness are computed. */
     pivots,
-    partCount,
+    partCount: componentCount,
     degrees: once(() => Float64Array.from({ length: nodeCount }, (_, i) => degreeOf(graph, i))),
     neighborDegrees: once(() => neighborDegrees(graph)),
     richClub: once(() => richClub(graph)),

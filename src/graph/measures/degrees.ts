@@ -51,11 +51,11 @@ export function coreNumbers(graph: Graph): Uint32Array {
   }
   for (let degree = 0; degree < nodeCount; degree++) starts[degree + 1] += starts[degree];
   const order = new Uint32Array(nodeCount);
-  const placeOf = new Uint32Array(nodeCount);
+  const positions = new Uint32Array(nodeCount);
   const next = starts.slice();
   for (let node = 0; node < nodeCount; node++) {
-    placeOf[node] = next[degrees[node]]++;
-    order[placeOf[node]] = node;
+    positions[node] = next[degrees[node]]++;
+    order[positions[node]] = node;
   }
   for (let i = 0; i < nodeCount; i++) {
     const node = order[i];
@@ -66,10 +66,10 @@ export function coreNumbers(graph: Graph): Uint32Array {
       // The neighbor swaps places with the first node of its degree, and so becomes the last node of the degree below.
       const place = starts[degree]++;
       const first = order[place];
-      order[placeOf[neighbor]] = first;
-      placeOf[first] = placeOf[neighbor];
+      order[positions[neighbor]] = first;
+      positions[first] = positions[neighbor];
       order[place] = neighbor;
-      placeOf[neighbor] = place;
+      positions[neighbor] = place;
       degrees[neighbor]--;
     }
   }

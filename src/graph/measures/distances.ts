@@ -77,15 +77,15 @@ export interface DiameterBounds {
  * inequality, and the next search starts at the node with the highest upper bound or the lowest lower bound. Most
  * graphs need few searches (F. W. Takes, W. A. Kosters: Determining the diameter of small world networks, 2011).
  *
- * @param most maximum number of searches; each takes O(n + m)
+ * @param maxSearches maximum number of searches; each takes O(n + m)
  */
-export function diameter(graph: Graph, most: number): DiameterBounds {
+export function diameter(graph: Graph, maxSearches: number): DiameterBounds {
   const { nodeCount } = graph;
   const search = createSearch(graph);
   const low = new Uint32Array(nodeCount);
   const high = new Uint32Array(nodeCount).fill(nodeCount - 1);
   let bounds: DiameterBounds = { low: 0, high: nodeCount - 1 };
-  for (let searches = 0; searches < most && bounds.low < bounds.high; searches++) {
+  for (let searches = 0; searches < maxSearches && bounds.low < bounds.high; searches++) {
     // Alternates between the node that may be the most distant and the node that may be the most central.
     const { order, levels } = search(searches % 2 === 0 ? farthest(low, high) : central(low, high));
     const eccentricity = levels.length - 1;

@@ -28,7 +28,7 @@ export function eigenvector(graph: Graph): Scores {
     isEnough: (value, residual) => residual <= 1e-12 * value,
     maximumSteps,
   });
-  if (!leading.isEnough) return unsettled(leading.value);
+  if (!leading.isEnough) return notConverged(leading.value);
   const scores = leading.vector();
   makePositive(scores);
   polish(graph, scores);
@@ -41,7 +41,7 @@ export function eigenvector(graph: Graph): Scores {
   if (nodeCount === 2) return { scores, reason: null };
   const confidence = Math.log(1.648 * Math.sqrt(nodeCount) * 1e6);
   const second = lanczos(graph, {
-    start: scattered(nodeCount),
+    start: pseudorandomVector(nodeCount),
     orthogonalTo: scores,
     // Stop if the two eigenvalues coincide, or after enough steps that the search would have found any eigenvalue
     // halfway between `found` and the leading eigenvalue.
@@ -50,7 +50,7 @@ export function eigenvector(graph: Graph): Scores {
       Math.sqrt((value - found) / (4 * value)) * (2 * steps - 1) >= confidence,
     maximumSteps,
   });
-  if (!second.isEnough) return unsettled(value);
+  if (!second.isEnough) return notConverged(value);
   const gap = (value - second.value) / 2;
   if (residual > TOLERANCE * gap || gap <= 1e-9 * value) {
     return {
@@ -63,7 +63,7 @@ export function eigenvector(graph: Graph): Scores {
   return { scores, reason: null };
 }
 
-function unsettled(value: number): Scores {
+function notConverged(value: number): Scores {
   return {
     scores: null,
     reason:
@@ -111,7 +111,7 @@ function polish(graph: Graph, vector: Float64Array): void {
  * Returns a deterministic pseudorandom vector with entries in (-1, 1), from Knuth's multiplicative hash of the node
  * index.
  */
-function scattered(nodeCount: number): Float64Array {
+function pseudorandomVector(nodeCount: number): Float64Array {
   const vector = new Float64Array(nodeCount);
   for (let node = 0; node < nodeCount; node++) {
     let hash = Math.imul(node + 1, 2654435761);

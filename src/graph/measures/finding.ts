@@ -31,40 +31,43 @@ export function missing(reason: string | null): Finding {
  */
 const LEVEL = 0.98;
 
-/** Computes the mean of scores. If there are fewer scores than `all`, the population size, the result is an estimate. */
-export function meanOf({ scores, reason }: Scores, all: number): Finding {
+/** Computes the mean of scores. If there are fewer scores than `populationSize`, the population size, the result is an estimate. */
+export function computeMeanFinding({ scores, reason }: Scores, populationSize: number): Finding {
   if (scores === null) return missing(reason);
   const value = mean(scores);
-  if (scores.length >= all) return exactly(value);
+  if (scores.length >= populationSize) return exactly(value);
   return {
     value,
-    error: standardDeviation(scores) * errorFactor(scores.length, all),
+    error: standardDeviation(scores) * errorFactor(scores.length, populationSize),
     remark: null,
   };
 }
 
 /**
- * Computes the sample standard deviation (divisor n - 1) of scores. If there are fewer scores than `all`, the
+ * Computes the sample standard deviation (divisor n - 1) of scores. If there are fewer scores than `populationSize`, the
  * population size, the result is an estimate.
  */
-export function deviationOf({ scores, reason }: Scores, all: number): Finding {
+export function computeDeviationFinding(
+  { scores, reason }: Scores,
+  populationSize: number,
+): Finding {
   if (scores === null) return missing(reason);
   const value = standardDeviation(scores);
   if (Number.isNaN(value)) return missing('a standard deviation needs at least two values');
-  if (scores.length >= all || value === 0) return exactly(value);
+  if (scores.length >= populationSize || value === 0) return exactly(value);
   // The variance is the mean of the squared deviations, so its error is the error of a mean. That error is then
   // propagated to the standard deviation.
   const center = mean(scores);
   const squares = scores.map((score) => (score - center) ** 2);
-  const ofVariance = standardDeviation(squares) * errorFactor(scores.length, all);
-  return { value, error: ofVariance / (2 * value), remark: null };
+  const varianceError = standardDeviation(squares) * errorFactor(scores.length, populationSize);
+  return { value, error: varianceError / (2 * value), remark: null };
 }
 
 /**
- * Returns the error bound for the mean of `count` values drawn without replacement from a population of size `all`, in
+ * Returns the error bound for the mean of `count` values drawn without replacement from a population of size `populationSize`, in
  * units of their standard deviation.
  */
-function errorFactor(count: number, all: number): number {
-  const drawn = Math.sqrt((1 - count / all) / count);
+function errorFactor(count: number, populationSize: number): number {
+  const drawn = Math.sqrt((1 - count / populationSize) / count);
   return drawn * studentQuantile((1 + LEVEL) / 2, count - 1);
 }

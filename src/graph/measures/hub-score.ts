@@ -14,7 +14,7 @@ export function hubScore(graph: Graph, leading: Scores = eigenvector(graph)): Sc
   if (leading.scores === null) {
     return { scores: null, reason: `hub scores are not unique: ${leading.reason}` };
   }
-  if (isBipartiteAround(graph, indexOfLargest(leading.scores))) {
+  if (isComponentBipartite(graph, indexOfLargest(leading.scores))) {
     return {
       scores: null,
       reason:
@@ -35,7 +35,7 @@ function indexOfLargest(scores: Float64Array): number {
 }
 
 /** Checks whether the connected component that contains `root` is bipartite. */
-function isBipartiteAround(graph: Graph, root: number): boolean {
+function isComponentBipartite(graph: Graph, root: number): boolean {
   const { nodeCount, offsets, neighbors } = graph;
   const side = new Int8Array(nodeCount);
   const queue = new Uint32Array(nodeCount);

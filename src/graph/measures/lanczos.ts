@@ -32,19 +32,19 @@ interface LanczosResult {
 export function lanczos(graph: Graph, options: LanczosOptions): LanczosResult {
   const { isEnough, maximumSteps } = options;
   const diagonal: number[] = [];
-  const beside: number[] = [];
+  const offDiagonal: number[] = [];
   const walk = createWalk(graph, options);
   for (let nextCheck = 1; ; ) {
     walk.step();
     diagonal.push(walk.along());
-    beside.push(walk.beside());
+    offDiagonal.push(walk.beside());
     const steps = diagonal.length;
-    const ends = beside[steps - 1] === 0 || steps >= maximumSteps;
+    const ends = offDiagonal[steps - 1] === 0 || steps >= maximumSteps;
     if (steps < nextCheck && !ends) continue;
     nextCheck = Math.ceil(steps * 1.1);
-    const { value, vector } = largestEigenpair(diagonal, beside);
-    const residual = beside[steps - 1] * Math.abs(vector[steps - 1]);
-    const enough = beside[steps - 1] === 0 || isEnough(value, residual, steps);
+    const { value, vector } = largestEigenpair(diagonal, offDiagonal);
+    const residual = offDiagonal[steps - 1] * Math.abs(vector[steps - 1]);
+    const enough = offDiagonal[steps - 1] === 0 || isEnough(value, residual, steps);
     if (enough || ends) {
       return { value, isEnough: enough, vector: () => combine(graph, options, vector) };
     }
@@ -66,23 +66,24 @@ function combine(graph: Graph, options: LanczosOptions, weights: Float64Array): 
 
 function createWalk(graph: Graph, { start, orthogonalTo }: LanczosOptions) {
   let current = start.slice();
-  if (orthogonalTo) removePart(current, orthogonalTo);
+  if (orthogonalTo) removeProjection(current, orthogonalTo);
   normalize(current);
   let previous = new Float64Array(graph.nodeCount);
   let product = new Float64Array(graph.nodeCount);
   let along = 0;
-  let beside = 0;
+  let offDiagonal = 0;
   return {
     vector: () => current,
     along: () => along,
-    beside: () => beside,
+    beside: () => offDiagonal,
     step() {
       multiply(graph, current, product);
-      for (let node = 0; node < product.length; node++) product[node] -= beside * previous[node];
+      for (let node = 0; node < product.length; node++)
+        product[node] -= offDiagonal * previous[node];
       along = dot(product, current);
       for (let node = 0; node < product.length; node++) product[node] -= along * current[node];
-      if (orthogonalTo) removePart(product, orthogonalTo);
-      beside = normalize(product);
+      if (orthogonalTo) removeProjection(product, orthogonalTo);
+      offDiagonal = normalize(product);
       [previous, current, product] = [current, product, previous];
     },
   };
@@ -119,7 +120,7 @@ export function normalize(vector: Float64Array): number {
   return norm;
 }
 
-function removePart(vector: Float64Array, direction: Float64Array): void {
+function removeProjection(vector: Float64Array, direction: Float64Array): void {
   const part = dot(vector, direction);
   for (let node = 0; node < vector.length; node++) vector[node] -= part * direction[node];
 }
@@ -133,36 +134,37 @@ interface LargestEigenpair {
 /**
  * Finds the largest eigenpair of a symmetric tridiagonal matrix by bisection, then inverse iteration.
  *
- * @param beside the positive off-diagonal entries: entry i is between rows i and i + 1. An extra entry at the end is
+ * @param offDiagonal the positive off-diagonal entries: entry i is between rows i and i + 1. An extra entry at the end is
  * ignored
  */
 function largestEigenpair(
   diagonal: readonly number[],
-  beside: readonly number[],
+  offDiagonal: readonly number[],
 ): LargestEigenpair {
   const size = diagonal.length;
-  const besideOf = (i: number) => (i < 0 || i + 1 >= size ? 0 : beside[i]);
+  const offDiagonalAt = (i: number) => (i < 0 || i + 1 >= size ? 0 : offDiagonal[i]);
   let low = diagonal[0];
   let high = low;
   for (let i = 0; i < size; i++) {
     low = Math.max(low, diagonal[i]);
-    high = Math.max(high, diagonal[i] + besideOf(i - 1) + besideOf(i));
+    high = Math.max(high, diagonal[i] + offDiagonalAt(i - 1) + offDiagonalAt(i));
   }
   // Gershgorin's bound may equal the eigenvalue, but the shift must be above it.
   high += Math.abs(high) * 1e-15 + Number.MIN_VALUE;
   const pivots = new Float64Array(size);
   for (let middle = (low + high) / 2; middle > low && middle < high; middle = (low + high) / 2) {
-    if (isAbove(middle, diagonal, beside, pivots)) high = middle;
+    if (isAbove(middle, diagonal, offDiagonal, pivots)) high = middle;
     else low = middle;
   }
-  isAbove(high, diagonal, beside, pivots);
+  isAbove(high, diagonal, offDiagonal, pivots);
   const vector = new Float64Array(size).fill(1);
   for (let iteration = 0; iteration < 3; iteration++) {
     // Solves (high I - T) y = vector with the pivots of its LDL factorization.
-    for (let i = 1; i < size; i++) vector[i] += (besideOf(i - 1) / pivots[i - 1]) * vector[i - 1];
+    for (let i = 1; i < size; i++)
+      vector[i] += (offDiagonalAt(i - 1) / pivots[i - 1]) * vector[i - 1];
     vector[size - 1] /= pivots[size - 1];
     for (let i = size - 2; i >= 0; i--) {
-      vector[i] = (vector[i] + besideOf(i) * vector[i + 1]) / pivots[i];
+      vector[i] = (vector[i] + offDiagonalAt(i) * vector[i + 1]) / pivots[i];
     }
     let largest = 0;
     for (const entry of vector) largest = Math.max(largest, Math.abs(entry));
@@ -181,11 +183,11 @@ function largestEigenpair(
 function isAbove(
   shift: number,
   diagonal: readonly number[],
-  beside: readonly number[],
+  offDiagonal: readonly number[],
   pivots: Float64Array,
 ): boolean {
   for (let i = 0; i < diagonal.length; i++) {
-    pivots[i] = shift - diagonal[i] - (i === 0 ? 0 : beside[i - 1] ** 2 / pivots[i - 1]);
+    pivots[i] = shift - diagonal[i] - (i === 0 ? 0 : offDiagonal[i - 1] ** 2 / pivots[i - 1]);
     if (!(pivots[i] > 0)) return false;
   }
   return true;

@@ -12,7 +12,7 @@ type Louvain = typeof louvainModule extends { default: infer Default }
 export const louvain = louvainModule as unknown as Louvain;
 
 /** Limits the number of nodes and of edges, because the algorithm keeps objects for them on the JavaScript heap. */
-const MAXIMUM = 2 ** 24;
+const MAX_GRAPH_SIZE = 2 ** 24;
 
 /**
  * Finds the community of each node by the Louvain method (V. D. Blondel et al.: Fast unfolding of communities in large
@@ -27,9 +27,9 @@ export function communities(graph: Graph, draw: () => number): Uint32Array {
   const { nodeCount, edgeCount } = graph;
   const nodes = new Uint32Array(nodeCount).map((_, node) => node);
   if (edgeCount === 0) return nodes;
-  if (edgeCount > MAXIMUM || nodeCount > MAXIMUM) {
+  if (edgeCount > MAX_GRAPH_SIZE || nodeCount > MAX_GRAPH_SIZE) {
     throw inputError(
-      `communities can be found in graphs with up to ${MAXIMUM} nodes and edges; this one has ${nodeCount} nodes and ${edgeCount} edges`,
+      `communities can be found in graphs with up to ${MAX_GRAPH_SIZE} nodes and edges; this one has ${nodeCount} nodes and ${edgeCount} edges`,
     );
   }
   const found = louvain(asGraphology(graph), { rng: draw, getEdgeWeight: null });
@@ -87,12 +87,12 @@ export function asGraphology({ nodeCount, edgeCount, offsets, neighbors }: Graph
       }
     },
     // graphology recognizes a graph by the presence of these two methods.
-    addUndirectedEdgeWithKey: refuseChange,
-    dropNode: refuseChange,
+    addUndirectedEdgeWithKey: rejectChange,
+    dropNode: rejectChange,
   };
   return view as unknown as UndirectedGraph;
 }
 
-function refuseChange(): never {
+function rejectChange(): never {
   throw new TypeError('this view of a graph cannot be changed');
 }

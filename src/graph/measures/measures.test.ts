@@ -5,7 +5,7 @@ import * as assert from 'uvu/assert';
 import { deriveKey } from '../../base/random/index.ts';
 import { seededDraw } from '../../base/statistics/seeded-draw.fixture.ts';
 import { graphFromEdges } from '../csr.ts';
-import { edgeListOf } from '../edge-list.ts';
+import { toEdgeList } from '../edge-list.ts';
 import { complete } from '../generators/families/complete.ts';
 import { erdosRenyi } from '../generators/families/erdos-renyi.ts';
 import { ring } from '../generators/families/ring.ts';
@@ -14,7 +14,7 @@ import type { Graph } from '../graph.ts';
 import { communityProbabilities } from './community-probability.ts';
 import { asGraphology, communities, communitySizes, louvain, modularity } from './louvain.ts';
 import { roundTo } from './round.ts';
-import { clustering, transitivity, trianglesOf } from './triangles.ts';
+import { clustering, countTriangles, transitivity } from './triangles.ts';
 
 /** Two triangles, 0 1 2 and 3 4 5, joined by the edge 2-3. */
 const twoTriangles = graphFromEdges(
@@ -79,10 +79,10 @@ test('computes transitivity as in closed forms and by counting triangles', () =>
 
 test('computes clustering as the share of joined pairs of neighbors', () => {
   assert.equal(
-    [...clustering(twoTriangles, trianglesOf(twoTriangles))],
+    [...clustering(twoTriangles, countTriangles(twoTriangles))],
     [1, 1, 1 / 3, 1 / 3, 1, 1],
   );
-  assert.equal([...clustering(star(4), trianglesOf(star(4)))], [0, 0, 0, 0]);
+  assert.equal([...clustering(star(4), countTriangles(star(4)))], [0, 0, 0, 0]);
 });
 
 test('numbers communities by their first node, and depends only on the draws', () => {
@@ -111,7 +111,7 @@ test('Louvain finds the same communities in the view of a graph as in a copy in 
       const graph = erdosRenyi(nodeCount, Math.min(1, 4 / nodeCount), deriveKey([seed]));
       const copy = new UndirectedGraph();
       for (let node = 0; node < nodeCount; node++) copy.addNode(node);
-      const { sources, targets } = edgeListOf(graph);
+      const { sources, targets } = toEdgeList(graph);
       for (let edge = 0; edge < graph.edgeCount; edge++) copy.addEdge(sources[edge], targets[edge]);
       const [found, expected] = [asGraphology(graph), copy].map((one) =>
         louvain(one, { rng: seededDraw(seed), getEdgeWeight: null }),

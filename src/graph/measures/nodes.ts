@@ -22,14 +22,14 @@ export const NODE_MEASURES = {
     const estimated = `betweenness is estimated from ${of.pivots} nodes: with 95 % probability, the error of every node is at most ${errorBound.toPrecision(2)}`;
     return { scores, reason: errorBound > 0 ? estimated : null };
   }),
-  closeness: real((of) => ofPivots(of, () => all(of.closeness()))),
+  closeness: real((of) => ifAllNodesArePivots(of, () => all(of.closeness()))),
   eigenvector: real((of) => of.eigenvector()),
   page_rank: real((of) => all(of.pageRank())),
   hub: real((of) => of.hubScores()),
   authority: real((of) => of.hubScores()),
   clustering: real((of) => all(of.clustering())),
   core_number: integer((of) => all(coreNumbers(of.graph))),
-  eccentricity: integer((of) => ofPivots(of, of.eccentricities)),
+  eccentricity: integer((of) => ifAllNodesArePivots(of, of.eccentricities)),
   community: integer((of) => all(of.communities())),
 } as const satisfies Record<string, NodeMeasure>;
 
@@ -80,7 +80,7 @@ function all(scores: ArrayLike<number>): NodeScores {
 }
 
 /** Returns per-pivot scores if every node is a pivot. Otherwise returns no scores, with a remark. */
-function ofPivots(of: Computations, scores: () => NodeScores): NodeScores {
+function ifAllNodesArePivots(of: Computations, scores: () => NodeScores): NodeScores {
   if (of.pivots === of.graph.nodeCount) return scores();
   return {
     scores: null,

@@ -23,14 +23,14 @@ export function powerLaw(graph: Graph): PowerLawFit | null {
   }
   const values = [...counts].sort(([a], [b]) => a - b);
   let best: PowerLawFit | null = null;
-  let least = Number.POSITIVE_INFINITY;
+  let minDistance = Number.POSITIVE_INFINITY;
   for (let first = 0; first < values.length - 1; first++) {
     const tail = values.slice(first);
-    const fit = { exponent: exponentOf(tail), from: tail[0][0] };
-    const distance = distanceOf(tail, fit);
-    if (distance < least) {
+    const fit = { exponent: estimateExponent(tail), from: tail[0][0] };
+    const distance = computeKsDistance(tail, fit);
+    if (distance < minDistance) {
       best = fit;
-      least = distance;
+      minDistance = distance;
     }
   }
   return best;
@@ -39,7 +39,7 @@ export function powerLaw(graph: Graph): PowerLawFit | null {
 /** The distinct degrees in ascending order, each with its number of nodes. */
 type Counts = readonly (readonly [degree: number, count: number])[];
 
-function exponentOf(tail: Counts): number {
+function estimateExponent(tail: Counts): number {
   let nodes = 0;
   let logarithms = 0;
   for (const [degree, count] of tail) {
@@ -49,7 +49,7 @@ function exponentOf(tail: Counts): number {
   return 1 + nodes / logarithms;
 }
 
-function distanceOf(tail: Counts, { exponent, from }: PowerLawFit): number {
+function computeKsDistance(tail: Counts, { exponent, from }: PowerLawFit): number {
   const nodes = tail.reduce((sum, [, count]) => sum + count, 0);
   let below = 0;
   let distance = 0;

@@ -4,7 +4,13 @@ import type { Computations } from './computations.ts';
 import { findEdgeConnectivity, findNodeConnectivity } from './connectivity/connectivity.ts';
 import { assortativity } from './degrees.ts';
 import type { Scores } from './finding.ts';
-import { deviationOf, exactly, type Finding, meanOf, missing } from './finding.ts';
+import {
+  computeDeviationFinding,
+  computeMeanFinding,
+  exactly,
+  type Finding,
+  missing,
+} from './finding.ts';
 import { communitySizes, modularity } from './louvain.ts';
 import { transitivity } from './triangles.ts';
 
@@ -38,7 +44,7 @@ export const MEASURES = {
   ),
   diameter: count('longest distance between two nodes', findDiameter),
   averagePathLength: measure('mean distance between two nodes', (of) =>
-    meanOf(of.pathLengths(), of.graph.nodeCount),
+    computeMeanFinding(of.pathLengths(), of.graph.nodeCount),
   ),
   nodeConnectivity: count(
     'minimum number of nodes whose removal disconnects the graph',
@@ -57,13 +63,13 @@ export const MEASURES = {
   ),
   averageBetweennessCentrality: measure(
     'mean of the share of shortest paths through a node',
-    (of) => meanOf(all(of.innerNodes()), of.graph.nodeCount),
+    (of) => computeMeanFinding(all(of.innerNodes()), of.graph.nodeCount),
   ),
   stdevBetweennessCentrality: measure(
     'standard deviation of the share of shortest paths through a node',
     async (of) => {
       const { scores, meanError } = await of.betweenness();
-      return { ...deviationOf(all(scores), scores.length), error: meanError };
+      return { ...computeDeviationFinding(all(scores), scores.length), error: meanError };
     },
   ),
   ...averageAndStdev(
@@ -84,19 +90,19 @@ export const MEASURES = {
   ),
   averageRichClubCoefficient: measure(
     'mean over k of the density among nodes with more than k neighbors',
-    (of) => meanOf(all(of.richClub()), 0),
+    (of) => computeMeanFinding(all(of.richClub()), 0),
   ),
   stdevRichClubCoefficient: measure(
     'standard deviation over k of the density among nodes with more than k neighbors',
-    (of) => deviationOf(all(of.richClub()), 0),
+    (of) => computeDeviationFinding(all(of.richClub()), 0),
   ),
   overallAverageCommunityClustering: measure(
     "mean of the share of a node's neighbor pairs that are joined by an edge",
-    (of) => meanOf(all(of.clustering()), 0),
+    (of) => computeMeanFinding(all(of.clustering()), 0),
   ),
   overallStdevCommunityClustering: measure(
     "standard deviation of the share of a node's neighbor pairs that are joined by an edge",
-    (of) => deviationOf(all(of.clustering()), 0),
+    (of) => computeDeviationFinding(all(of.clustering()), 0),
   ),
   modularity: measure('modularity of the communities (Louvain)', (of) =>
     exactly(modularity(of.graph, of.communities())),
@@ -105,10 +111,10 @@ export const MEASURES = {
     exactly(communitySizes(of.communities()).length),
   ),
   averageCommunitySize: measure('mean number of nodes per community', (of) =>
-    meanOf(all(communitySizes(of.communities())), 0),
+    computeMeanFinding(all(communitySizes(of.communities())), 0),
   ),
   stdevCommunitySize: measure('standard deviation of the number of nodes per community', (of) =>
-    deviationOf(all(communitySizes(of.communities())), 0),
+    computeDeviationFinding(all(communitySizes(of.communities())), 0),
   ),
   estimatedPowerLawExponent: measure('exponent of the power law that fits the degrees best', (of) =>
     exactly(of.powerLaw()?.exponent ?? Number.NaN, FEW_DEGREES),
@@ -139,10 +145,10 @@ function averageAndStdev<const Name extends string>(
 ) {
   return {
     [`average${name}`]: measure(`mean of ${meaning}`, (of) =>
-      meanOf(scores(of), of.graph.nodeCount),
+      computeMeanFinding(scores(of), of.graph.nodeCount),
     ),
     [`stdev${name}`]: measure(`standard deviation of ${meaning}`, (of) =>
-      deviationOf(scores(of), of.graph.nodeCount),
+      computeDeviationFinding(scores(of), of.graph.nodeCount),
     ),
   } as Record<`${'average' | 'stdev'}${Name}`, Measure>;
 }

@@ -4,7 +4,7 @@ import { degreeOf, type Graph } from '../graph.ts';
  * Counts the triangles that each node is part of. Each triangle is found once, from its node of lowest degree (M.
  * Latapy: Main-memory triangle computations, 2008). Takes O(m sqrt m).
  */
-export function trianglesOf(graph: Graph): Float64Array {
+export function countTriangles(graph: Graph): Float64Array {
   const { nodeCount, offsets, neighbors } = graph;
   const markedBy = new Int32Array(nodeCount).fill(-1);
   const triangles = new Float64Array(nodeCount);
@@ -36,7 +36,7 @@ export function clustering(graph: Graph, triangles: Float64Array): Float64Array 
 }
 
 /** Computes three times the number of triangles divided by the number of two-edge paths; 0 if there are none. */
-export function transitivity(graph: Graph, triangles = trianglesOf(graph)): number {
+export function transitivity(graph: Graph, triangles = countTriangles(graph)): number {
   let closed = 0;
   let paths = 0;
   for (let node = 0; node < graph.nodeCount; node++) {

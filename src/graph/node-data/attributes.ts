@@ -1,6 +1,6 @@
 import { excerpt, inputError } from '../../base/errors/index.ts';
 import { labelOf } from '../graph.ts';
-import { nodeNamesOf } from '../node-names.ts';
+import { createNodeNames } from '../node-names.ts';
 import type { GraphSource } from '../source.ts';
 
 /** A graph to which communities or start values have been added from a file or a node attribute. */
@@ -40,28 +40,28 @@ export function attributeTexts(source: GraphSource, name: string): string[] | nu
  * Describes a graph's node attributes, or only the numeric ones, for a message: "the graph g has the node attributes a,
  * b".
  */
-export function listAttributes(source: GraphSource, isOfNumbers: boolean): string {
+export function listAttributes(source: GraphSource, isNumericOnly: boolean): string {
   const { name, attributes, numericAttributes } = source;
-  const texts = isOfNumbers ? [] : (attributes?.keys() ?? []);
+  const texts = isNumericOnly ? [] : (attributes?.keys() ?? []);
   const names = [...new Set([...texts, ...(numericAttributes?.keys() ?? [])])];
-  const kind = `${isOfNumbers ? 'numeric ' : ''}node attribute${names.length === 1 ? '' : 's'}`;
+  const kind = `${isNumericOnly ? 'numeric ' : ''}node attribute${names.length === 1 ? '' : 's'}`;
   if (names.length === 0) return `the graph ${name} has no ${kind}`;
-  const more = names.length > MOST_LISTED ? ' …' : '';
-  return `the graph ${name} has the ${kind} ${names.slice(0, MOST_LISTED).map(excerpt).join(', ')}${more}`;
+  const more = names.length > MAX_LISTED ? ' …' : '';
+  return `the graph ${name} has the ${kind} ${names.slice(0, MAX_LISTED).map(excerpt).join(', ')}${more}`;
 }
 
 /** Maximum number of attributes in a message. */
-const MOST_LISTED = 20;
+const MAX_LISTED = 20;
 
 /**
  * Reads communities from a node attribute. Returns null if there is no such attribute.
  *
- * @param attribute defaults to the attribute whose name indicates communities (see `communityName`)
+ * @param attribute defaults to the attribute whose name indicates communities (see `findCommunityAttribute`)
  * @throws GossipError `input` if the default is ambiguous, or if a node does not have exactly one community
  */
-export function withAttributes(
+export function withCommunityAttribute(
   source: GraphSource,
-  attribute = communityName(
+  attribute = findCommunityAttribute(
     source.attributes?.keys() ?? [],
     source.file,
     ', or name it: --communities NAME',
@@ -73,7 +73,7 @@ export function withAttributes(
   const without = communities.indexOf('');
   if (without >= 0) {
     throw inputError(
-      `node ${nodeNamesOf(source).describe(without)} of graph ${name} has no community: set its attribute ${attribute}`,
+      `node ${createNodeNames(source).describe(without)} of graph ${name} has no community: set its attribute ${attribute}`,
       { place: file },
     );
   }
@@ -100,7 +100,7 @@ export function mayBeCommunity(name: string): boolean {
  *
  * @throws GossipError `input` if there are several candidates
  */
-export function communityName(
+export function findCommunityAttribute(
   names: Iterable<string>,
   file: string,
   otherFix = '',
@@ -117,7 +117,7 @@ export function communityName(
 /** A community number has at most 7 digits, because nodes are counted in arrays indexed by that number. */
 const NUMBER = /^\d{1,7}$/;
 /** Maximum number of community names to list in a notice. */
-const MOST_NAMED = 5;
+const MAX_NAMED = 5;
 
 /** Communities in the format of `GraphSource.communities`, and how their names were mapped to numbers. */
 interface NumberedCommunities {
@@ -142,14 +142,14 @@ export function numberCommunities(texts: readonly string[]): NumberedCommunities
     numbers.set(text, number);
     return number;
   });
-  const named = [...numbers].slice(0, MOST_NAMED).map(([text, number]) => {
+  const named = [...numbers].slice(0, MAX_NAMED).map(([text, number]) => {
     const shown = JSON.stringify(text.slice(0, 40));
     return `${shown} is ${number}`;
   });
-  const more = numbers.size > MOST_NAMED ? ' …' : '';
+  const more = numbers.size > MAX_NAMED ? ' …' : '';
   return {
     communities: communities.join(),
-    numbering: `${named.join(', ')}${more}${alikeNote(numbers.keys())}`,
+    numbering: `${named.join(', ')}${more}${describeSimilarNames(numbers.keys())}`,
   };
 }
 
@@ -157,7 +157,7 @@ export function numberCommunities(texts: readonly string[]): NumberedCommunities
  * Returns a note about the first two names that differ only in case, Unicode normalization, whitespace or a trailing
  * period.
  */
-function alikeNote(texts: Iterable<string>): string {
+function describeSimilarNames(texts: Iterable<string>): string {
   const seen = new Map<string, string>();
   for (const text of texts) {
     const simple = text
@@ -166,7 +166,7 @@ function alikeNote(texts: Iterable<string>): string {
       .replace(/\s|\.$/g, '');
     const other = seen.get(simple);
     if (other !== undefined) {
-      const [a, b] = [other, text].map((one) => JSON.stringify(excerpt(one)));
+      const [a, b] = [other, text].map((name) => JSON.stringify(excerpt(name)));
       return `. ${a} and ${b} are read as two communities; if they are the same community, spell it the same everywhere`;
     }
     seen.set(simple, text);

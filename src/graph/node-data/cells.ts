@@ -4,7 +4,7 @@ import { excerpt, inputError, quoted } from '../../base/errors/index.ts';
 import { isNumeric } from '../formats/numeric-attributes.ts';
 import type { Columns } from '../formats/tables/cells.ts';
 import { labelOf } from '../graph.ts';
-import { type NodeNames, nodeNamesOf } from '../node-names.ts';
+import { createNodeNames, type NodeNames } from '../node-names.ts';
 import type { GraphSource } from '../source.ts';
 
 /** A kind of per-node data that a table can provide, such as communities or start values. */
@@ -40,7 +40,7 @@ export function cellsFor(whole: Columns, source: GraphSource, quantity: Quantity
   const { name, graph } = source;
   const { noun, plural } = quantity;
   const { nodeCount } = graph;
-  const names = nodeNamesOf(source);
+  const names = createNodeNames(source);
   const find = (cell: string) => findCell(names, cell);
   const table = withoutMargins(whole);
   const { file, columns, lines } = table;
@@ -66,17 +66,19 @@ export function cellsFor(whole: Columns, source: GraphSource, quantity: Quantity
     if (chosen.graph !== null && columns[chosen.graph][row] !== name) continue;
     const text = columns[chosen.node][row];
     const nodes = find(text);
-    const refuse = (problem: string) => inputError(problem, { place: { file, line: lines[row] } });
+    const lineError = (problem: string) =>
+      inputError(problem, { place: { file, line: lines[row] } });
     if (nodes.length === 0 && text === '')
-      throw refuse('the node cell is empty: name a node, or remove the line');
+      throw lineError('the node cell is empty: name a node, or remove the line');
     if (nodes.length === 0)
-      throw refuse(`graph ${name} has no node ${quoted(text)}: ${names.hintFor(text)}`);
-    if (nodes.length > 1) throw refuse(`${quoted(text)} ${names.problemOf(text)}`);
+      throw lineError(`graph ${name} has no node ${quoted(text)}: ${names.hintFor(text)}`);
+    if (nodes.length > 1) throw lineError(`${quoted(text)} ${names.findProblem(text)}`);
     const [node] = nodes;
-    if (texts[node] !== '') throw refuse(`node ${quoted(text)} is already on line ${found[node]}`);
+    if (texts[node] !== '')
+      throw lineError(`node ${quoted(text)} is already on line ${found[node]}`);
     found[node] = lines[row];
     texts[node] = columns[chosen.cell][row];
-    if (texts[node] === '') throw refuse(`node ${quoted(text)} has no ${noun}`);
+    if (texts[node] === '') throw lineError(`node ${quoted(text)} has no ${noun}`);
   }
   const without = texts.indexOf('');
   if (without < 0) return { texts, lines: found, notices: [] };
@@ -99,7 +101,7 @@ export function findCell(names: NodeNames, cell: string): readonly number[] {
 export const NODE = /^((node|vertex)([ _-]?(id|name|label|number))?|id|name|label)$/i;
 
 /** Checks whether a row is a header that names both a node column and a column for the quantity. */
-export function isHeaderOf({ mayBe }: Quantity, cells: readonly string[]): boolean {
+export function isQuantityHeader({ mayBe }: Quantity, cells: readonly string[]): boolean {
   return cells.some((cell) => NODE.test(cell)) && cells.some(mayBe);
 }
 
@@ -170,29 +172,29 @@ function columnsFor(
   // Gephi writes both the ids of nodes and their labels.
   const others = called.length > 0 ? called : indices.filter((column) => column !== cell);
   const allAre = (test: (cell: string) => boolean) => (column: number) =>
-    others.length === 1 || columns[column].every((one, row) => row === 0 || test(one));
-  const isName = (one: string) => find(one).length === 1;
-  const ofGraph = names.indexOf('graph');
+    others.length === 1 || columns[column].every((text, row) => row === 0 || test(text));
+  const isName = (text: string) => find(text).length === 1;
+  const graphColumn = names.indexOf('graph');
   // R and pandas write row numbers in an unnamed column, so prefer named columns that contain each node exactly once.
-  const [node, ...rivals] = others.filter(
+  const [node, ...alternatives] = others.filter(
     (column) =>
       names[column] !== '' &&
       allAre(isLabel)(column) &&
       new Set(columns[column]).size === lines.length,
   );
-  const rival = rivals.find((column) =>
-    columns[column].some((one, row) => row > 0 && one !== columns[node][row]),
+  const alternative = alternatives.find((column) =>
+    columns[column].some((text, row) => row > 0 && text !== columns[node][row]),
   );
-  if (rival !== undefined && called.length === 0) {
+  if (alternative !== undefined && called.length === 0) {
     throw inputError(
-      `${quoted(names[node])} or ${quoted(names[rival])} could be the node column: rename the correct one to "node"`,
+      `${quoted(names[node])} or ${quoted(names[alternative])} could be the node column: rename the correct one to "node"`,
       { place },
     );
   }
   return {
     node: node ?? others.find(allAre(isLabel)) ?? others.find(allAre(isName)) ?? others[0],
     cell,
-    graph: ofGraph < 0 || ofGraph === cell ? null : ofGraph,
+    graph: graphColumn < 0 || graphColumn === cell ? null : graphColumn,
     first: 1,
   };
 }

@@ -2,7 +2,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { readGraphFile } from '../formats/graph-file.ts';
 import { messageOf, withFile } from '../formats/temporary-file.fixture.ts';
-import { readCommunities, withAttributes } from './index.ts';
+import { readCommunities, withCommunityAttribute } from './index.ts';
 
 /** A graph with the nodes d, b, a, and one with 3, 5, 10. */
 const FRIENDS = 'd b\nb a\n';
@@ -91,7 +91,7 @@ test('requires exactly one community for each node', async () => {
 /** Returns the communities in the attributes of a file's nodes. */
 const ofAttributes = (name: string, text: string) =>
   withFile(name, text, async (file) => {
-    const found = withAttributes(await readGraphFile(file));
+    const found = withCommunityAttribute(await readGraphFile(file));
     return found && { communities: found.source.communities, said: found.notices.join('\n') };
   });
 

@@ -1,2 +1,2 @@
-export { withAttributes } from './attributes.ts';
+export { withCommunityAttribute } from './attributes.ts';
 export { readCommunities, readNodeData } from './node-data.ts';

@@ -8,18 +8,18 @@ import { inputError } from '../../base/errors/index.ts';
 import type { GraphSource } from '../source.ts';
 import {
   type CompletedGraph,
-  communityName,
+  findCommunityAttribute,
   listAttributes,
   mayBeCommunity,
   numberCommunities,
-  withAttributes,
+  withCommunityAttribute,
 } from './attributes.ts';
 import { cellsFor, type Quantity } from './cells.ts';
 import { readNodeColumns } from './read-columns.ts';
 import { VALUES, withValueAttribute, withValueTable } from './values.ts';
 
 /** Adds per-node data to a graph. Throws GossipError `input` if the data does not match the graph's nodes. */
-type Complete = (source: GraphSource) => CompletedGraph;
+type AddNodeData = (source: GraphSource) => CompletedGraph;
 
 type Warn = (text: string) => void;
 
@@ -27,7 +27,7 @@ const COMMUNITIES: Quantity = {
   noun: 'community',
   plural: 'communities',
   mayBe: mayBeCommunity,
-  choose: communityName,
+  choose: findCommunityAttribute,
 };
 
 /**
@@ -37,7 +37,7 @@ const COMMUNITIES: Quantity = {
  *
  * @throws GossipError `input` with the file and the line
  */
-export async function readCommunities(file: string, warn: Warn = () => {}): Promise<Complete> {
+export async function readCommunities(file: string, warn: Warn = () => {}): Promise<AddNodeData> {
   const table = await readNodeColumns(file, COMMUNITIES, warn);
   return (source) => {
     const { texts, notices } = cellsFor(table, source, COMMUNITIES);
@@ -47,14 +47,14 @@ export async function readCommunities(file: string, warn: Warn = () => {}): Prom
   };
 }
 
-async function readValues(file: string, warn: Warn): Promise<Complete> {
+async function readValues(file: string, warn: Warn): Promise<AddNodeData> {
   const table = await readNodeColumns(file, VALUES, warn);
   return (source) => withValueTable(source, table);
 }
 
 const KINDS = {
-  communities: { read: readCommunities, ofAttribute: withAttributes, isOfNumbers: false },
-  values: { read: readValues, ofAttribute: withValueAttribute, isOfNumbers: true },
+  communities: { read: readCommunities, ofAttribute: withCommunityAttribute, isNumeric: false },
+  values: { read: readValues, ofAttribute: withValueAttribute, isNumeric: true },
 };
 
 /** Adapts `readNodeData` to where the user specified the communities and start values, such as in flags or in a study. */
@@ -82,15 +82,15 @@ export async function readNodeData(
   named: { readonly communities?: string; readonly values?: string },
   { pathOf, missing, notice }: NodeDataOptions,
 ): Promise<(source: GraphSource) => GraphSource> {
-  const steps: Complete[] = [];
+  const steps: AddNodeData[] = [];
   for (const kind of ['communities', 'values'] as const) {
     const text = named[kind];
     if (text === undefined) continue;
-    const { read, ofAttribute, isOfNumbers } = KINDS[kind];
-    const fromAttribute: Complete = (source) => {
+    const { read, ofAttribute, isNumeric } = KINDS[kind];
+    const fromAttribute: AddNodeData = (source) => {
       const found = ofAttribute(source, text);
       if (found !== null) return found;
-      throw inputError(`${missing(kind, text)}; ${listAttributes(source, isOfNumbers)}`);
+      throw inputError(`${missing(kind, text)}; ${listAttributes(source, isNumeric)}`);
     };
     steps.push(isFile(pathOf(text)) ? await read(pathOf(text), notice) : fromAttribute);
   }

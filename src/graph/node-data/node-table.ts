@@ -5,17 +5,17 @@
  */
 import { excerpt, inputError, quoted } from '../../base/errors/index.ts';
 import { checkLabel } from '../formats/label.ts';
-import { isNumeric, numericAttributesOf } from '../formats/numeric-attributes.ts';
+import { findNumericAttributes, isNumeric } from '../formats/numeric-attributes.ts';
 import type { Columns } from '../formats/tables/cells.ts';
 import {
   createScanner,
   filledCount,
+  getCellTexts,
   isQuoted,
   SURE_COMMENT,
-  textsOf,
 } from '../formats/tables/rows.ts';
 import { labelOf } from '../graph.ts';
-import { nodeNamesOf } from '../node-names.ts';
+import { createNodeNames } from '../node-names.ts';
 import type { GraphSource } from '../source.ts';
 import { findCell, NODE } from './cells.ts';
 
@@ -65,21 +65,22 @@ export function createNodeTable({
   columns: all,
   lines: [top, ...lines],
 }: Columns): NodeTable {
-  const refuse = (problem: string, line = top) => inputError(problem, { place: { file, line } });
+  const tableError = (problem: string, line = top) =>
+    inputError(problem, { place: { file, line } });
   const columns = new Map<string, readonly string[]>();
   for (const cells of all.filter(([name]) => name !== '')) {
     const [name] = cells;
     if (isNumeric(name) || name.length > 100)
-      throw refuse(
+      throw tableError(
         `${quoted(name)} is not a valid column name: begin the table with a header, such as node,region,upload`,
       );
-    if (columns.has(name)) throw refuse(`two columns are called ${quoted(name)}: rename one`);
+    if (columns.has(name)) throw tableError(`two columns are called ${quoted(name)}: rename one`);
     columns.set(name, cells.slice(1));
   }
   if (columns.size > MAX_COLUMNS)
-    throw refuse(`the table has more than ${MAX_COLUMNS} columns: remove some`);
+    throw tableError(`the table has more than ${MAX_COLUMNS} columns: remove some`);
   if (lines.length === 0 || columns.size === 0)
-    throw refuse(
+    throw tableError(
       'the table has no rows below its header: write one for each node, or for each group with its count',
     );
   const names = [...columns.keys()];
@@ -90,13 +91,13 @@ export function createNodeTable({
   const counts = columns.get(countColumn ?? '');
   const wrong = counts?.findIndex((count) => !/^\d+(\.0)?$/.test(count)) ?? -1;
   if (wrong >= 0)
-    throw refuse(
+    throw tableError(
       `the count is ${quoted(counts![wrong])}: write a whole number of nodes, without thousands separators`,
       lines[wrong],
     );
   const nodeCount = counts?.reduce((sum, count) => sum + Number(count), 0) ?? lines.length;
   if (nodeCount > MAX_TABLE_NODES)
-    throw refuse(
+    throw tableError(
       `the table has ${nodeCount} nodes, but the limit is ${MAX_TABLE_NODES}: use fewer`,
     );
   return { file, columns, lines, nodeColumn, countColumn, nodeCount };
@@ -117,7 +118,7 @@ export function parseNodeTable(text: string): NodeTable {
   const columns: string[][] = [];
   const lines: number[] = [];
   const push = createScanner(file, { separator: ',', hasQuotes: true, firstLine: 1 }, (row) => {
-    const cells = textsOf(row);
+    const cells = getCellTexts(row);
     if (
       row.count === 0 ||
       (!isQuoted(row, 0) && (filledCount(row) === 0 || SURE_COMMENT.test(cells[0])))
@@ -204,35 +205,41 @@ export function withGroups(source: GraphSource, table: NodeTable): GraphSource {
 /**
  * Assigns each row's attributes to the node that the row names. Nodes without a row get none of these attributes.
  *
- * @param isPart whether the graph may be a subgraph of the graph that the table describes
+ * @param isSubgraph whether the graph may be a subgraph of the graph that the table describes
  * @throws GossipError `input` if the table has groups, or a row does not name exactly one node
  */
-export function withNamedRows(source: GraphSource, table: NodeTable, isPart: boolean): GraphSource {
+export function withNamedRows(
+  source: GraphSource,
+  table: NodeTable,
+  isSubgraph: boolean,
+): GraphSource {
   const { name, graph } = source;
-  const refuse = (problem: string) =>
+  const tableError = (problem: string) =>
     inputError(`nodeTable: ${problem}`, { field: 'spec.nodeTable' });
-  const names = nodeNamesOf(source);
+  const names = createNodeNames(source);
   const hasNodes = ([column, cells]: [string, readonly string[]]) =>
     column !== table.countColumn && cells.every((cell) => findCell(names, cell).length === 1);
   const nodeColumn = table.nodeColumn ?? [...table.columns].slice(0, 1).find(hasNodes)?.[0];
   if (nodeColumn === undefined || table.countColumn !== undefined) {
-    throw refuse(
+    throw tableError(
       `with the graph ${name}, each row must be one of its nodes: list them in a column "node", without a column "count"; or omit the graph to create the nodes from the table`,
     );
   }
   const rows = new Map<string, number>();
   for (const [row, cell] of table.columns.get(nodeColumn)!.entries()) {
-    const nodes = findCell(names, cell).filter((node) => !isPart || labelOf(graph, node) === cell);
-    if (nodes.length === 0 && isPart) continue;
-    if (nodes.length !== 1) throw refuse(`${excerpt(cell) || '""'} ${names.problemOf(cell)}`);
+    const nodes = findCell(names, cell).filter(
+      (node) => !isSubgraph || labelOf(graph, node) === cell,
+    );
+    if (nodes.length === 0 && isSubgraph) continue;
+    if (nodes.length !== 1) throw tableError(`${excerpt(cell) || '""'} ${names.findProblem(cell)}`);
     const label = labelOf(graph, nodes[0]);
-    if (rows.has(label)) throw refuse(`node ${quoted(cell)} has two rows: remove one`);
+    if (rows.has(label)) throw tableError(`node ${quoted(cell)} has two rows: remove one`);
     rows.set(label, row);
   }
   const columns = new Map(table.columns);
   columns.delete(nodeColumn);
   // Store the table with node labels, because stored graphs and Graph resources keep no other names for their nodes.
-  const labels = isPart ? table.columns.get(nodeColumn)! : [...rows.keys()];
+  const labels = isSubgraph ? table.columns.get(nodeColumn)! : [...rows.keys()];
   return withColumns(
     source,
     columns,
@@ -263,7 +270,7 @@ function withColumns(
     attributes: new Map([...kept(source.attributes), ...added]),
     numericAttributes: new Map([
       ...kept(source.numericAttributes),
-      ...numericAttributesOf(source.graph, added),
+      ...findNumericAttributes(source.graph, added),
     ]),
     nodeTable: { text, columns: [...columns.keys()] },
   };

@@ -4,8 +4,8 @@ import { readChunks } from '../formats/read-chunks.ts';
 import { joinBytes } from '../formats/read-text.ts';
 import type { Columns } from '../formats/tables/cells.ts';
 import { readColumns, type TableKind, withTableFile } from '../formats/tables/table-file.ts';
-import { markedEncoding, peek, wholeText } from '../formats/text.ts';
-import { isHeaderOf, type Quantity } from './cells.ts';
+import { encodingFromBom, peek, wholeText } from '../formats/text.ts';
+import { isQuantityHeader, type Quantity } from './cells.ts';
 
 const MAX_JSON_LENGTH = 2 ** 28;
 
@@ -23,7 +23,7 @@ export async function readNodeColumns(
   if (json !== null) return parseJsonPairs(file, json);
   const kind: TableKind = {
     form: `write a node and its ${quantity.noun} in each line`,
-    isHeader: ([{ cells }]) => isHeaderOf(quantity, cells),
+    isHeader: ([{ cells }]) => isQuantityHeader(quantity, cells),
   };
   return withTableFile(file, kind, warn, (table) => readColumns(table, kind));
 }
@@ -34,7 +34,7 @@ async function readJsonText(file: string): Promise<string | null> {
   try {
     const { first, stream } = await peek(chunks, 256);
     const start = joinBytes(first).subarray(0, 256);
-    if (!/^\s*\{/.test(new TextDecoder(markedEncoding(start)).decode(start))) return null;
+    if (!/^\s*\{/.test(new TextDecoder(encodingFromBom(start)).decode(start))) return null;
     // Suppress the encoding warning: a wrongly decoded name matches no node, and is rejected later.
     return await wholeText(stream, { file, warn() {} }, MAX_JSON_LENGTH);
   } finally {

@@ -1,7 +1,12 @@
 /** Reads node tables from the files specified on the command line or in studies. */
 import { inputError, quoted } from '../../base/errors/index.ts';
 import { quotedList } from '../formats/lists/columns.ts';
-import { type Columns, doubtfulPoint, mixedMarks, THOUSANDS } from '../formats/tables/cells.ts';
+import {
+  ambiguousPointWarning,
+  type Columns,
+  mixedDecimalMarksMessage,
+  THOUSANDS,
+} from '../formats/tables/cells.ts';
 import {
   type FileContext,
   readColumns,
@@ -38,7 +43,7 @@ export async function readNodeTables(
     const cells = await withTableFile(file, NODE_TABLE, warn, (table) =>
       readColumns(table, NODE_TABLE),
     );
-    refuseTotals(cells);
+    rejectTotalsRow(cells);
     const { columns, lines, countColumn, nodeCount } = createNodeTable(
       withDecimalPoints(cells, warn),
     );
@@ -55,7 +60,7 @@ export async function readNodeTables(
 }
 
 /** Rejects a final row of totals, which would otherwise be read as additional nodes. */
-function refuseTotals({ file, columns, lines }: Columns): void {
+function rejectTotalsRow({ file, columns, lines }: Columns): void {
   const first = columns.map((cells) => cells.at(-1)!).find((cell) => cell !== '')!;
   if (lines.length < 3 || !/^((grand )?total|sum):?$/i.test(first)) return;
   throw inputError(
@@ -80,8 +85,9 @@ function withDecimalPoints(table: Columns, warn: FileContext['warn']): Columns {
   const withPoint = cells.find(
     (cell) => cell.includes('.') && isAmount(cell) && THOUSANDS.test(cell),
   );
-  if (withPoint && withComma) throw inputError(mixedMarks(withPoint, withComma), { place: file });
-  if (withPoint && separator === ';') warn(`${file}: ${doubtfulPoint(withPoint)}`);
+  if (withPoint && withComma)
+    throw inputError(mixedDecimalMarksMessage(withPoint, withComma), { place: file });
+  if (withPoint && separator === ';') warn(`${file}: ${ambiguousPointWarning(withPoint)}`);
   const convert = (cell: string) =>
     (isDecimal(cell) ? cell.replace(',', '.') : cell).replace(/^\u2212(?=\d)/, '-');
   return { ...table, columns: columns.map((column) => column.map(convert)) };

@@ -2,14 +2,19 @@
 
 import { inputError, type Place, quoted } from '../../base/errors/index.ts';
 import { isNumeric } from '../formats/numeric-attributes.ts';
-import { type Columns, doubtfulPoint, mixedMarks, THOUSANDS } from '../formats/tables/cells.ts';
-import { nodeNamesOf } from '../node-names.ts';
+import {
+  ambiguousPointWarning,
+  type Columns,
+  mixedDecimalMarksMessage,
+  THOUSANDS,
+} from '../formats/tables/cells.ts';
+import { createNodeNames } from '../node-names.ts';
 import type { GraphSource } from '../source.ts';
 import { attributeTexts, type CompletedGraph } from './attributes.ts';
 import { cellsFor, type Quantity } from './cells.ts';
 
 /** Maximum absolute value of a start value, so that the sum over all nodes stays finite. */
-export const GREATEST_VALUE = 1e300;
+export const MAX_START_VALUE = 1e300;
 
 const mayBe = (name: string) => /^((start|initial)[ _-]?)?values?$/i.test(name);
 
@@ -51,13 +56,13 @@ export function withValueTable(source: GraphSource, table: Columns): CompletedGr
   const { file, separator } = table;
   const { lines, notices, ...cells } = cellsFor(table, source, VALUES);
   const texts = cells.texts.map((text) => text.replace('\u2212', '-'));
-  const placeOf = (node: number) => ({ file, line: lines[node] });
+  const locateNode = (node: number) => ({ file, line: lines[node] });
   const comma = texts.find(
     (text) => COMMA.test(text) && (separator === ';' || !THOUSANDS.test(text)),
   );
   const point = texts.findIndex((text) => text.includes('.'));
   if (comma !== undefined && point >= 0) {
-    throw inputError(mixedMarks(texts[point], comma), { place: placeOf(point) });
+    throw inputError(mixedDecimalMarksMessage(texts[point], comma), { place: locateNode(point) });
   }
   const numbers = texts.map((text) => (comma && COMMA.test(text) ? text.replace(',', '.') : text));
   const fix = 'write numbers such as 1234.5, without units and thousands separators';
@@ -65,9 +70,9 @@ export function withValueTable(source: GraphSource, table: Columns): CompletedGr
     separator === ';' &&
     point >= 0 &&
     texts.every((text) => !text.includes('.') || THOUSANDS.test(text));
-  const doubt = `${file}: ${doubtfulPoint(texts[point])}`;
+  const doubt = `${file}: ${ambiguousPointWarning(texts[point])}`;
   return {
-    source: withValues(source, numbers, placeOf, fix),
+    source: withValues(source, numbers, locateNode, fix),
     notices: isDoubtful ? [...notices, doubt] : notices,
   };
 }
@@ -75,20 +80,20 @@ export function withValueTable(source: GraphSource, table: Columns): CompletedGr
 function withValues(
   source: GraphSource,
   texts: readonly string[],
-  placeOf: (node: number) => Place | string,
+  locateNode: (node: number) => Place | string,
   fix: string,
 ): GraphSource {
   const values = texts.map((text, node) => {
-    if (isNumeric(text) && Math.abs(Number(text)) <= GREATEST_VALUE) return Number(text);
+    if (isNumeric(text) && Math.abs(Number(text)) <= MAX_START_VALUE) return Number(text);
     const problem =
       text === ''
         ? `no value: ${fix}`
         : isNumeric(text)
-          ? `the value ${quoted(text)}, which is too large: the maximum magnitude is ${GREATEST_VALUE}`
+          ? `the value ${quoted(text)}, which is too large: the maximum magnitude is ${MAX_START_VALUE}`
           : `the value ${quoted(text)}, which is not a number: ${fix}`;
-    const named = nodeNamesOf(source).describe(node);
+    const named = createNodeNames(source).describe(node);
     throw inputError(`node ${named} of graph ${source.name} has ${problem}`, {
-      place: placeOf(node),
+      place: locateNode(node),
     });
   });
   return { ...source, valueList: values.join(), hasAddedValues: true };

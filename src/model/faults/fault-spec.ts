@@ -1,33 +1,33 @@
 import { z } from 'zod';
 import { amountIn, amountProblem } from '../../base/schema/amount.ts';
 import { orOne } from '../../base/schema/index.ts';
-import { amountOf, amountText } from '../../base/schema/units.ts';
-import { LONGEST_TIME } from '../time/settings.ts';
+import { amountText, parseAmount } from '../../base/schema/units.ts';
+import { MAX_TIME_MICROS } from '../time/settings.ts';
 import { MAX_SELECTION_LENGTH, parseSelection } from './selection.ts';
 
-const longestText = 1000;
-const longestList = 1000;
-const latestRound = 1_000_000_000;
+const MAX_TEXT_LENGTH = 1000;
+const MAX_LIST_LENGTH = 1000;
+const MAX_ROUND = 1_000_000_000;
 /** The id of a node or a community, written as a number or a string. */
-const name = z.union([z.int().min(0), z.string().max(longestText)]).transform(String);
-const round = z.int().min(1).max(latestRound);
+const name = z.union([z.int().min(0), z.string().max(MAX_TEXT_LENGTH)]).transform(String);
+const round = z.int().min(1).max(MAX_ROUND);
 
-const inRounds = new WeakMap<z.core.$ZodType, z.ZodNumber>();
+const roundsSchemas = new WeakMap<z.core.$ZodType, z.ZodNumber>();
 
 /**
- * Returns a schema that accepts either a number of rounds or a duration of at least `least` microseconds. Durations are
+ * Returns a schema that accepts either a number of rounds or a duration of at least `min` microseconds. Durations are
  * normalized with `amountText`.
  */
-function orDuration(rounds: z.ZodNumber, least: number) {
+function orDuration(rounds: z.ZodNumber, min: number) {
   const either = z.union(
-    [rounds, z.string().max(longestText)],
+    [rounds, z.string().max(MAX_TEXT_LENGTH)],
     `it must be ${rounds.isInt ? 'an integer' : 'a number'} of rounds, or a duration such as 30s`,
   );
-  inRounds.set(either, rounds);
+  roundsSchemas.set(either, rounds);
   return either.transform((input, context) => {
     if (typeof input === 'number') return input;
-    const message = amountProblem(input, 'duration', { least, most: LONGEST_TIME });
-    if (message === null) return amountText(amountOf(input, 'duration')!, 'duration');
+    const message = amountProblem(input, 'duration', { least: min, most: MAX_TIME_MICROS });
+    if (message === null) return amountText(parseAmount(input, 'duration')!, 'duration');
     context.issues.push({ code: 'custom', input, message });
     return z.NEVER;
   });
@@ -37,22 +37,22 @@ function orDuration(rounds: z.ZodNumber, least: number) {
  * For a field that accepts either rounds or a duration, returns the schema of the rounds. Returns undefined for other
  * fields.
  */
-export function roundsOf(field: z.core.$ZodType): z.ZodNumber | undefined {
-  return field instanceof z.ZodPipe ? inRounds.get(field.in) : undefined;
+export function findRoundsSchema(field: z.core.$ZodType): z.ZodNumber | undefined {
+  return field instanceof z.ZodPipe ? roundsSchemas.get(field.in) : undefined;
 }
 
 const moment = orDuration(
-  z.int().min(1, 'rounds count from 1; in a timed simulation, write 0s').max(latestRound),
+  z.int().min(1, 'rounds count from 1; in a timed simulation, write 0s').max(MAX_ROUND),
   0,
 );
 /**
  * The length of a fault. It has a lower bound because with shorter lengths, a run would consist almost entirely of
  * fault events.
  */
-const length = orDuration(z.number().min(0.1).max(latestRound), 1000);
+const length = orDuration(z.number().min(0.1).max(MAX_ROUND), 1000);
 
-const duration = amountIn('duration', { least: 0, most: LONGEST_TIME });
-const durationAbove0 = amountIn('duration', { least: 1000, most: LONGEST_TIME });
+const duration = amountIn('duration', { least: 0, most: MAX_TIME_MICROS });
+const durationAbove0 = amountIn('duration', { least: 1000, most: MAX_TIME_MICROS });
 
 /** Returns the schema of a node selection such as `class=home`. The keyword `word`, if given, is also accepted. */
 function selectionText(word?: string) {
@@ -81,7 +81,7 @@ const selection = {
     .min(1)
     .optional()
     .describe('number of nodes affected; drawn at random for each run'),
-  nodes: orOne(z.array(name).min(1).max(longestList))
+  nodes: orOne(z.array(name).min(1).max(MAX_LIST_LENGTH))
     .optional()
     .describe('the affected nodes, by id or name'),
   where: selectionText()
@@ -234,7 +234,7 @@ export const faultSpec = z.strictObject({
 });
 
 /** The paths of the faults and fault fields that only apply to timed simulations. */
-export const ONLY_IN_TIME = [
+export const TIMED_ONLY_FAULTS = [
   ['restart'],
   ['slow'],
   ['join'],

@@ -8,10 +8,10 @@ import { createFaults, type Faults } from './faults.ts';
 const NODES = 9;
 
 function readRound(of: Faults, round: number) {
-  const { isDown, isRestarted, fateOf } = of.ofRound(round);
+  const { isDown, isRestarted, drawFate } = of.ofRound(round);
   return Array.from({ length: NODES }, (_, node) => [
     ...[isDown(node), isRestarted(node)],
-    fateOf(node, node, (node + 1) % NODES),
+    drawFate(node, node, (node + 1) % NODES),
   ]);
 }
 

@@ -1,10 +1,10 @@
-import { deriveKey, type Key, keyOf, Purpose, word } from '../../base/random/index.ts';
+import { deriveKey, deriveStreamKey, type Key, Purpose, word } from '../../base/random/index.ts';
 import type { HostConfiguration } from '../configuration.ts';
 import { hasReplies, PLAIN } from '../node/settings.ts';
 import { CUT_OFF, createOutage, DOWN, GONE, MAY_FORGET, RESTARTED, select } from './outages.ts';
 
 /** What happens to the messages of an exchange. A reply can only be lost if the partner sends one. */
-export type Fate = 'delivered' | 'request lost' | 'reply lost';
+export type DeliveryResult = 'delivered' | 'request lost' | 'reply lost';
 
 /** The faults of one round. */
 export interface RoundFaults {
@@ -33,7 +33,7 @@ export interface RoundFaults {
    * Returns what happens to the messages of the exchange at position `place` in the round. A request to a partner that
    * is down counts as lost.
    */
-  fateOf(place: number, initiator: number, partner: number): Fate;
+  drawFate(place: number, initiator: number, partner: number): DeliveryResult;
 }
 
 /** The faults of a run. */
@@ -55,7 +55,7 @@ export interface FaultsConfiguration
 }
 
 /** Converts a loss probability to a threshold: a message is lost if its 32-bit random draw is below the threshold. */
-export function lossLimitOf(loss: number): number {
+export function toLossThreshold(loss: number): number {
   return loss * 2 ** 32;
 }
 
@@ -65,7 +65,7 @@ export function createFaults(simulation: FaultsConfiguration): Faults | null {
   const { loss, outages, partitions } = simulation.faults;
   const { nodeCount } = simulation.graph;
   const canLoseReplies = hasReplies(simulation.behavior ?? PLAIN);
-  const limit = lossLimitOf(loss);
+  const limit = toLossThreshold(loss);
   const affected = outages.map((outage) => createOutage(outage, nodeCount));
   /** For each partition, an array with 1 for every selected node. */
   const sides = partitions.map(() => new Uint8Array(nodeCount));
@@ -81,11 +81,11 @@ export function createFaults(simulation: FaultsConfiguration): Faults | null {
   function beginOutages(): void {
     current = 0;
     for (const [index, outage] of affected.entries()) {
-      outage.begin(keyOf(simulation, Purpose.outage, run, index));
+      outage.begin(deriveStreamKey(simulation, Purpose.outage, run, index));
     }
   }
 
-  const cutsOf = (round: number) =>
+  const listActivePartitions = (round: number) =>
     partitions.flatMap(({ from, until, isOneWay }, index) =>
       round >= from && round < until ? [{ side: sides[index], isOneWay }] : [],
     );
@@ -94,7 +94,7 @@ export function createFaults(simulation: FaultsConfiguration): Faults | null {
    * Advances the outages to a round, replaying from the start if necessary. Nodes that restarted in a skipped round are
    * not reported as restarted.
    */
-  function goTo(round: number): void {
+  function seekToRound(round: number): void {
     if (round <= current) beginOutages();
     const skips = round - 1 > current;
     let isNew = skips || partitions.some(({ from, until }) => [1, from, until].includes(round));
@@ -106,27 +106,27 @@ export function createFaults(simulation: FaultsConfiguration): Faults | null {
     if (!isNew) return;
     marked = { states: new Uint8Array(nodeCount), restarted: [] };
     for (const outage of affected) outage.mark(marked.states, marked.restarted);
-    for (const { side } of cutsOf(round)) {
+    for (const { side } of listActivePartitions(round)) {
       for (let node = 0; node < nodeCount; node++) marked.states[node] |= side[node] * CUT_OFF;
     }
   }
 
   return {
     begin(repetition) {
-      losses = keyOf(simulation, Purpose.loss, repetition);
+      losses = deriveStreamKey(simulation, Purpose.loss, repetition);
       run = repetition;
       beginOutages();
       for (const [index, side] of sides.entries()) {
-        const key = keyOf(simulation, Purpose.partition, repetition, index);
+        const key = deriveStreamKey(simulation, Purpose.partition, repetition, index);
         side.fill(0);
         for (const node of select(partitions[index].nodes, nodeCount, key)) side[node] = 1;
       }
     },
     ofRound(round) {
-      goTo(round);
+      seekToRound(round);
       const { states, restarted } = marked;
       const lossKey = deriveKey([round], losses);
-      const cuts = cutsOf(round);
+      const cuts = listActivePartitions(round);
       const isCut = (sender: number, receiver: number) =>
         cuts.some(({ side, isOneWay }) =>
           isOneWay ? side[sender] > side[receiver] : side[sender] !== side[receiver],
@@ -143,7 +143,7 @@ export function createFaults(simulation: FaultsConfiguration): Faults | null {
         mayForget: (node) => (states[node] & MAY_FORGET) !== 0,
         isRestarted: (node) => (states[node] & RESTARTED) !== 0,
         isCutOff: (node) => (states[node] & CUT_OFF) !== 0,
-        fateOf(place, initiator, partner) {
+        drawFate(place, initiator, partner) {
           const isDown = (states[partner] & DOWN) !== 0;
           if (isDown || isLost(initiator, partner, place, 0)) return 'request lost';
           return canLoseReplies && isLost(partner, initiator, place, 1)

@@ -40,10 +40,10 @@ export function createOutage(outage: Outage, nodeCount: number): OutageState {
   let changes = new Uint32Array(0);
   let bits = new Uint8Array(0);
   /** No state bit changes in any round up to and including this time. */
-  let calmUntil = 0;
+  let stableUntil = 0;
   let lengths: Key = { k0: 0, k1: 0 };
 
-  const lengthOf = (duration: Duration, node: number, change: number) =>
+  const drawLength = (duration: Duration, node: number, change: number) =>
     drawDuration(duration, unit(lengths.k0, lengths.k1, node, change));
 
   return {
@@ -53,17 +53,17 @@ export function createOutage(outage: Outage, nodeCount: number): OutageState {
       next = new Float64Array(nodes.length);
       changes = new Uint32Array(nodes.length);
       bits = new Uint8Array(nodes.length);
-      calmUntil = 0;
-      for (let at = 0; at < nodes.length; at++) next[at] = lengthOf(first, nodes[at], 0);
+      stableUntil = 0;
+      for (let at = 0; at < nodes.length; at++) next[at] = drawLength(first, nodes[at], 0);
     },
     advance(round) {
-      if (round <= calmUntil) return false;
+      if (round <= stableUntil) return false;
       let soonest = Infinity;
       for (let at = 0; at < nodes.length; at++) {
         const hasChanged = next[at] < round;
         while (next[at] < round) {
           const change = ++changes[at];
-          next[at] += lengthOf(change % 2 === 0 ? up : down, nodes[at], change);
+          next[at] += drawLength(change % 2 === 0 ? up : down, nodes[at], change);
         }
         const willChange = next[at] < Infinity;
         const isDown = changes[at] % 2 === 1;
@@ -72,7 +72,7 @@ export function createOutage(outage: Outage, nodeCount: number): OutageState {
         if (forgets && willChange) bits[at] |= MAY_FORGET;
         soonest = Math.min(soonest, isRestarted ? round : next[at]);
       }
-      calmUntil = soonest;
+      stableUntil = soonest;
       return true;
     },
     mark(states, restarted) {

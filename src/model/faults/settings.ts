@@ -35,7 +35,7 @@ export interface Outage {
 }
 
 /** Nodes that handle each message `delay` after it arrives. All times are in microseconds; `until` may be Infinity. */
-export interface Slowness {
+export interface SlowNodes {
   readonly nodes: Selection;
   readonly delay: number;
   readonly from: number;
@@ -43,7 +43,7 @@ export interface Slowness {
 }
 
 /** Nodes that join late: the first starts at time `at`, and the last at `at + over`. Both are in microseconds. */
-export interface Joining {
+export interface LateJoin {
   readonly nodes: Selection;
   readonly at: number;
   readonly over: number;
@@ -73,6 +73,6 @@ export interface FaultSettings {
   readonly outages: readonly Outage[];
   readonly partitions: readonly Partition[];
   /** `slow` and `join` only apply to timed simulations. */
-  readonly slow?: Slowness;
-  readonly join?: Joining;
+  readonly slow?: SlowNodes;
+  readonly join?: LateJoin;
 }

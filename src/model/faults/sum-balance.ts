@@ -62,16 +62,16 @@ export interface Damage {
   readonly sums: { readonly held: Float64Array; readonly missing: Float64Array } | null;
 }
 
-/** Returns the effects of faults after the latest round. `ofRound` is null before the first round. */
-export function damageOf(
-  ofRound: RoundFaults | null,
+/** Returns the effects of faults after the latest round. `roundFaults` is null before the first round. */
+export function computeDamage(
+  roundFaults: RoundFaults | null,
   balance: Balance | null,
   nodeCount: number,
 ): Damage {
   const each = (of: (node: number) => number) =>
     new Float64Array(nodeCount).map((_, node) => of(node));
   return {
-    isDown: (node) => ofRound?.isDown(node) ?? false,
+    isDown: (node) => roundFaults?.isDown(node) ?? false,
     sums: balance && { held: each(balance.heldBy), missing: each(balance.missingAt) },
   };
 }

@@ -56,10 +56,10 @@ export interface Behavior {
   /** Writes a partner's reply to the neighbor in `slot`, based on the partner's state before it applies the request. */
   answer(node: number, slot: number, round: number, request: Message, reply: Message): void;
   /**
-   * Whether an exchange gives either node new information. Call this before the initiator applies the reply. `isHeard`
+   * Whether an exchange gives either node new information. Call this before the initiator applies the reply. `isDelivered`
    * is whether the reply reaches the initiator.
    */
-  isUseful(initiator: number, slot: number, reply: Message, isHeard: boolean): boolean;
+  isUseful(initiator: number, slot: number, reply: Message, isDelivered: boolean): boolean;
   /**
    * Applies a message from the neighbor in `slot` to a node.
    *
@@ -71,8 +71,8 @@ export interface Behavior {
     slot: number,
     round: number,
     isInitiator: boolean,
-    heard: Message,
-    said: Message,
+    received: Message,
+    sent: Message,
     exchanges: number,
   ): boolean;
   /**
@@ -81,7 +81,7 @@ export interface Behavior {
    *
    * @param reply the partner's reply; null if the request or the reply was lost
    */
-  concludeAsked(
+  completeAsInitiator(
     node: number,
     round: number,
     exchange: number,
@@ -89,7 +89,7 @@ export interface Behavior {
     reply: Message | null,
   ): void;
   /** Completes an exchange on the partner's side. */
-  concludeAnswered(node: number, request: Message, reply: Message): void;
+  completeAsPartner(node: number, request: Message, reply: Message): void;
   /**
    * Returns the placeholder that an initiator gets for a lost reply. It carries only the reply's flags, which are
    * needed to count the exchange.
@@ -138,7 +138,13 @@ export function createBehavior(
     interests !== null && knows(node) && !interests.hasLost(node);
 
   /** Writes a node's outgoing message. `speaks` is whether the protocol sends content in this direction. */
-  function say(node: number, slot: number, round: number, speaks: boolean, message: Message): void {
+  function writeMessage(
+    node: number,
+    slot: number,
+    round: number,
+    speaks: boolean,
+    message: Message,
+  ): void {
     learner?.tell(node, values[node], round, message.told);
     message.flags = interests !== null && knows(node) ? KNOWS : 0;
     if (!speaks || (interests !== null && !isSpreading(node))) {
@@ -188,42 +194,47 @@ export function createBehavior(
     },
     ask(node, slot, round, request) {
       current.isInitiator = true;
-      say(node, slot, round, speakers !== 'partner', request);
+      writeMessage(node, slot, round, speakers !== 'partner', request);
       // In a push-only protocol, a node with no rumor to send has no reason to start an exchange.
       if (speakers === 'initiator' && (request.flags & EMPTY) !== 0) request.flags |= IDLE;
     },
     answer(node, slot, round, request, reply) {
       current.isInitiator = false;
-      say(node, slot, round, speakers !== 'initiator', reply);
+      writeMessage(node, slot, round, speakers !== 'initiator', reply);
       if ((request.flags & EMPTY) !== 0) return;
       if (protocol.isNews(load(node, slot), request.content)) reply.flags |= NEWS;
     },
-    isUseful(initiator, slot, reply, isHeard) {
+    isUseful(initiator, slot, reply, isDelivered) {
       if ((reply.flags & NEWS) !== 0) return true;
-      if (!isHeard || (reply.flags & EMPTY) !== 0) return false;
+      if (!isDelivered || (reply.flags & EMPTY) !== 0) return false;
       current.isInitiator = true;
       return protocol.isNews(load(initiator, slot), reply.content);
     },
-    hear(node, slot, round, isInitiator, heard, said, exchanges) {
-      learner?.hear(node, slot, values[node], round, heard.told);
-      if ((heard.flags & EMPTY) !== 0) return false;
+    hear(node, slot, round, isInitiator, received, sent, exchanges) {
+      learner?.hear(node, slot, values[node], round, received.told);
+      if ((received.flags & EMPTY) !== 0) return false;
       const before = values[node];
       current.isInitiator = isInitiator;
-      current.said = said.content;
+      current.said = sent.content;
       current.exchanges = exchanges;
-      protocol.hear(load(node, slot), heard.content);
+      protocol.hear(load(node, slot), received.content);
       store(node, slot);
       return values[node] !== before;
     },
-    concludeAsked(node, round, exchange, request, reply) {
+    completeAsInitiator(node, round, exchange, request, reply) {
       if (interests === null || (request.flags & EMPTY) !== 0) return;
       // Feedback comes from the reply, so an exchange with a lost message does not count.
       if (reply === null && interest?.after === 'feedback') return;
-      interests.countAsked(node, reply !== null && (reply.flags & KNOWS) === 0, round, exchange);
+      interests.countAsInitiator(
+        node,
+        reply !== null && (reply.flags & KNOWS) === 0,
+        round,
+        exchange,
+      );
     },
-    concludeAnswered(node, request, reply) {
+    completeAsPartner(node, request, reply) {
       if (interests === null || (reply.flags & EMPTY) !== 0) return;
-      interests.noteAnswered(node, (request.flags & KNOWS) === 0);
+      interests.recordAsPartner(node, (request.flags & KNOWS) === 0);
     },
     acknowledge({ flags }) {
       const message = createMessage(numbers.message, learner?.tells ?? 0);

@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { countsOf, createCounters, NO_COUNTS } from './counters.ts';
+import { createCounters, pickCounts, ZERO_COUNTS } from './counters.ts';
 
 test('each host gets the counts of its own nodes, round by round', () => {
   const counters = createCounters(6, [
@@ -15,7 +15,7 @@ test('each host gets the counts of its own nodes, round by round', () => {
     [11, 1100],
     [22, 2200],
   ]);
-  assert.equal(counters.take(0, 1), NO_COUNTS);
+  assert.equal(counters.take(0, 1), ZERO_COUNTS);
 });
 
 test('a new run does not get the counts of an unfinished one', () => {
@@ -23,11 +23,11 @@ test('a new run does not get the counts of an unfinished one', () => {
   counters.of(2, 1).useful++;
   assert.is(counters.of(0, 1).useful, 1);
   counters.clear();
-  assert.equal(counters.take(0, 1), NO_COUNTS);
+  assert.equal(counters.take(0, 1), ZERO_COUNTS);
 });
 
 test('missing counters are 0, and unknown ones are ignored', () => {
-  assert.equal(countsOf({ lost: 2, unknown: 5 }), { ...NO_COUNTS, lost: 2 });
+  assert.equal(pickCounts({ lost: 2, unknown: 5 }), { ...ZERO_COUNTS, lost: 2 });
 });
 
 test.run();

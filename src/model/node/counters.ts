@@ -3,7 +3,7 @@
  * outcomes. Model code increments one with `counters.of(node, round).name++`, and must do so in a function that runs
  * exactly once per counted event. Partner selection does not qualify, because shards may repeat it.
  */
-export const NO_COUNTS = {
+export const ZERO_COUNTS = {
   exchanges: 0,
   /** Exchanges in which a node received new information; see the outcome `useful`. */
   useful: 0,
@@ -16,10 +16,10 @@ export const NO_COUNTS = {
 };
 
 /** The value of each counter. */
-export type Counts = typeof NO_COUNTS;
+export type Counts = typeof ZERO_COUNTS;
 
 /** The names of all counters. */
-export const COUNTERS = Object.keys(NO_COUNTS) as readonly (keyof Counts)[];
+export const COUNTERS = Object.keys(ZERO_COUNTS) as readonly (keyof Counts)[];
 
 /** Adds `counts` to `sum` in place, and returns `sum`. Missing counters count as 0, and other fields are ignored. */
 export function addCounts(sum: Counts, counts: Readonly<Partial<Counts>>): Counts {
@@ -28,8 +28,8 @@ export function addCounts(sum: Counts, counts: Readonly<Partial<Counts>>): Count
 }
 
 /** Copies the counter fields of an object, omitting its other fields. */
-export function countsOf(counted: Readonly<Partial<Counts>>): Counts {
-  return addCounts({ ...NO_COUNTS }, counted);
+export function pickCounts(counted: Readonly<Partial<Counts>>): Counts {
+  return addCounts({ ...ZERO_COUNTS }, counted);
 }
 
 /**
@@ -56,19 +56,19 @@ export function createCounters(
   nodeCount: number,
   hosts?: readonly { readonly first: number; readonly end: number }[],
 ): RoundCounters {
-  const hostOf = hosts && new Int32Array(nodeCount).fill(-1);
-  for (const [host, { first, end }] of hosts?.entries() ?? []) hostOf?.fill(host, first, end);
-  const keyOf = (node: number, round: number) =>
-    round * (hosts?.length ?? 1) + (hostOf?.[node] ?? 0);
+  const hostByNode = hosts && new Int32Array(nodeCount).fill(-1);
+  for (const [host, { first, end }] of hosts?.entries() ?? []) hostByNode?.fill(host, first, end);
+  const toKey = (node: number, round: number) =>
+    round * (hosts?.length ?? 1) + (hostByNode?.[node] ?? 0);
   const open = new Map<number, Counts>();
-  const ofOthers = { ...NO_COUNTS };
+  const discarded = { ...ZERO_COUNTS };
 
   function of(node: number, round: number): Counts {
-    if (hostOf?.[node] === -1) return ofOthers;
-    const key = keyOf(node, round);
+    if (hostByNode?.[node] === -1) return discarded;
+    const key = toKey(node, round);
     let counts = open.get(key);
     if (counts === undefined) {
-      counts = { ...NO_COUNTS };
+      counts = { ...ZERO_COUNTS };
       open.set(key, counts);
     }
     return counts;
@@ -78,7 +78,7 @@ export function createCounters(
     of,
     take(node, round) {
       const counts = of(node, round);
-      open.delete(keyOf(node, round));
+      open.delete(toKey(node, round));
       return counts;
     },
     clear: () => open.clear(),

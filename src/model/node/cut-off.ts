@@ -9,12 +9,12 @@
  */
 import type { HostConfiguration } from '../configuration.ts';
 import type { RoundFaults } from '../faults/faults.ts';
-import type { Beginning } from './progress.ts';
+import type { RunStart } from './progress.ts';
 
 /** The state of a run after a round. */
 export interface RunState {
   readonly values: Float64Array;
-  readonly beginning: Pick<Beginning, 'final' | 'allowed'>;
+  readonly beginning: Pick<RunStart, 'final' | 'allowed'>;
   /** The faults of the round; null if the simulation has no faults. */
   readonly faults: Pick<RoundFaults, 'isGone' | 'mayForget'> | null;
   /** Whether the rumor is stuck at every node (see `Behavior`). Only used if nodes can lose interest. */
@@ -34,7 +34,7 @@ export interface CutOff {
    * Returns the number of nodes that the final value can reach: the total size of the components that contain it. Only
    * for a minimum or maximum without faults. A run cannot be cut off until that many nodes hold the final value.
    */
-  reachOf(valuesOf: () => Float64Array, final: number): number;
+  countReachable(getValues: () => Float64Array, final: number): number;
 }
 
 /**
@@ -51,43 +51,43 @@ export function createCutOff(configuration: HostConfiguration): CutOff {
   const members = new Uint32Array(nodeCount);
   const ends = new Uint32Array(nodeCount);
   const isFound = new Uint8Array(nodeCount);
-  let parts = 0;
+  let componentCount = 0;
   let largest = 0;
   /**
    * The number of permanently crashed nodes at the last search. That set only grows during a run, so an equal count
    * means an equal set.
    */
-  let goneThen = -1;
+  let lastGoneCount = -1;
   /**
    * The node last found to have a neighbor that can change its value. This is usually still true in the next round, so
    * starting there ends the check immediately.
    */
   let witness = 0;
-  /** The cached result of `reachOf`, which is valid for all runs with the same start values. */
+  /** The cached result of `countReachable`, which is valid for all runs with the same start values. */
   let reach = 0;
 
-  function canNeighborsChange({ values, faults }: RunState, most: number): boolean {
+  function canNeighborsChange({ values, faults }: RunState, tolerance: number): boolean {
     for (let step = 0; step < nodeCount; step++, witness = (witness + 1) % nodeCount) {
       if (faults?.isGone(witness)) continue;
       for (let slot = offsets[witness]; slot < offsets[witness + 1]; slot++) {
         const other = neighbors[slot];
-        const differs = isCustom || Math.abs(values[other] - values[witness]) > most;
+        const differs = isCustom || Math.abs(values[other] - values[witness]) > tolerance;
         if (differs && !faults?.isGone(other)) return true;
       }
     }
     return false;
   }
 
-  function findParts(faults: RunState['faults']): void {
-    if (faults === null && goneThen === 0) return;
+  function findComponents(faults: RunState['faults']): void {
+    if (faults === null && lastGoneCount === 0) return;
     let gone = 0;
     for (let node = 0; node < nodeCount; node++) {
       isFound[node] = faults?.isGone(node) ? 1 : 0;
       gone += isFound[node];
     }
-    if (gone === goneThen) return;
-    goneThen = gone;
-    parts = 0;
+    if (gone === lastGoneCount) return;
+    lastGoneCount = gone;
+    componentCount = 0;
     largest = 0;
     for (let root = 0, length = 0; root < nodeCount; root++) {
       if (isFound[root] === 1) continue;
@@ -101,74 +101,74 @@ export function createCutOff(configuration: HostConfiguration): CutOff {
           members[length++] = neighbors[slot];
         }
       }
-      ends[parts++] = length;
+      ends[componentCount++] = length;
       largest = Math.max(largest, length - start);
     }
   }
 
   /**
-   * Whether the nodes of each component agree within `most`, and no values within the components' ranges could satisfy
+   * Whether the nodes of each component agree within `tolerance`, and no values within the components' ranges could satisfy
    * the stopping rule.
    */
-  function isSettledApart({ values, faults, beginning: { final } }: RunState, most: number) {
-    let greatestLow = -Infinity;
-    let leastHigh = Infinity;
+  function isSettledApart({ values, faults, beginning: { final } }: RunState, tolerance: number) {
+    let maxLow = -Infinity;
+    let minHigh = Infinity;
     let mayHold = 0;
-    for (let part = 0, at = 0; part < parts; part++) {
-      const size = ends[part] - at;
+    for (let component = 0, at = 0; component < componentCount; component++) {
+      const size = ends[component] - at;
       let low = Infinity;
       let high = -Infinity;
-      for (; at < ends[part]; at++) {
+      for (; at < ends[component]; at++) {
         const value = values[members[at]];
         if (value < low) low = value;
         if (value > high) high = value;
-        if (high - low > most) return false;
+        if (high - low > tolerance) return false;
       }
-      greatestLow = Math.max(greatestLow, low);
-      leastHigh = Math.min(leastHigh, high);
-      if (low - final <= most && final - high <= most) mayHold += size;
+      maxLow = Math.max(maxLow, low);
+      minHigh = Math.min(minHigh, high);
+      if (low - final <= tolerance && final - high <= tolerance) mayHold += size;
     }
     if (until === undefined || (until.kind === 'agreement' && until.among === 'up')) {
-      return parts === 0 || greatestLow - leastHigh > most;
+      return componentCount === 0 || maxLow - minHigh > tolerance;
     }
     for (let node = 0; node < nodeCount; node++) {
       if (!faults?.isGone(node)) continue;
-      greatestLow = Math.max(greatestLow, values[node]);
-      leastHigh = Math.min(leastHigh, values[node]);
-      if (Math.abs(values[node] - final) <= most) mayHold++;
+      maxLow = Math.max(maxLow, values[node]);
+      minHigh = Math.min(minHigh, values[node]);
+      if (Math.abs(values[node] - final) <= tolerance) mayHold++;
     }
     if (until.kind === 'coverage') return mayHold / nodeCount < until.share;
-    return greatestLow - leastHigh > most;
+    return maxLow - minHigh > tolerance;
   }
 
   return {
     begin() {
-      goneThen = -1;
+      lastGoneCount = -1;
     },
-    reachOf(valuesOf, final) {
+    countReachable(getValues, final) {
       if (reach > 0 && configuration.redraw === 'graph') return reach;
-      const values = valuesOf();
-      findParts(null);
+      const values = getValues();
+      findComponents(null);
       reach = 0;
-      for (let part = 0, at = 0; part < parts; part++) {
-        const size = ends[part] - at;
-        while (at < ends[part] && values[members[at]] !== final) at++;
-        if (at < ends[part]) reach += size;
-        at = ends[part];
+      for (let component = 0, at = 0; component < componentCount; component++) {
+        const size = ends[component] - at;
+        while (at < ends[component] && values[members[at]] !== final) at++;
+        if (at < ends[component]) reach += size;
+        at = ends[component];
       }
       return reach;
     },
     count(state) {
       const { faults, beginning, isStuck } = state;
-      const most = aggregate === 'mean' ? beginning.allowed : 0;
+      const tolerance = aggregate === 'mean' ? beginning.allowed : 0;
       // Without faults the components never change, and scanning them is faster than scanning all edges.
       const readsEdges = faults !== null || isCustom;
-      if (hasInterest ? !isStuck : readsEdges && canNeighborsChange(state, most)) return 0;
+      if (hasInterest ? !isStuck : readsEdges && canNeighborsChange(state, tolerance)) return 0;
       for (let node = 0; faults !== null && node < nodeCount; node++) {
         if (faults.mayForget(node) && !faults.isGone(node)) return 0;
       }
-      findParts(faults);
-      return hasInterest || isSettledApart(state, most) ? nodeCount - largest : 0;
+      findComponents(faults);
+      return hasInterest || isSettledApart(state, tolerance) ? nodeCount - largest : 0;
     },
   };
 }

@@ -1,4 +1,4 @@
-import { deriveKey, type Key, keyOf, Purpose, unit } from '../../base/random/index.ts';
+import { deriveKey, deriveStreamKey, type Key, Purpose, unit } from '../../base/random/index.ts';
 import type { NodeArrays } from './arrays.ts';
 
 /**
@@ -27,19 +27,19 @@ export interface Interests {
    * Counts an exchange in which a node sent the rumor as the initiator. `exchange` is the position of the exchange in
    * the round.
    */
-  countAsked(node: number, wasNews: boolean, round: number, exchange: number): void;
+  countAsInitiator(node: number, wasNews: boolean, round: number, exchange: number): void;
   /** Records an exchange in which a node sent the rumor as the partner. */
-  noteAnswered(node: number, wasNews: boolean): void;
+  recordAsPartner(node: number, wasNews: boolean): void;
   /**
-   * Counts all exchanges recorded by `noteAnswered` in this round as a single exchange, which is informative if any of
+   * Counts all exchanges recorded by `recordAsPartner` in this round as a single exchange, which is informative if any of
    * them was.
    */
   endRound(node: number, round: number): void;
 }
 
 /** Attempt numbers that keep the random draws for initiators separate from the draws for partners. */
-const ASKED = 0;
-const ANSWERED = 1;
+const INITIATOR_ATTEMPT = 0;
+const PARTNER_ATTEMPT = 1;
 
 /** Creates the interest state of all nodes. */
 export function createInterests(
@@ -73,7 +73,7 @@ export function createInterests(
       bored.fill(0);
       tellings.fill(0);
       answered.fill(0);
-      key = keyOf(simulation, Purpose.interest, repetition);
+      key = deriveStreamKey(simulation, Purpose.interest, repetition);
       coins = { round: 0, key };
     },
     restart(node) {
@@ -82,13 +82,14 @@ export function createInterests(
     },
     coinsOf,
     hasLost: (node) => bored[node] === 1,
-    countAsked: (node, wasNews, round, exchange) => count(node, wasNews, round, exchange, ASKED),
-    noteAnswered(node, wasNews) {
+    countAsInitiator: (node, wasNews, round, exchange) =>
+      count(node, wasNews, round, exchange, INITIATOR_ATTEMPT),
+    recordAsPartner(node, wasNews) {
       answered[node] = Math.max(answered[node], wasNews ? 2 : 1);
     },
     endRound(node, round) {
       if (answered[node] === 0) return;
-      count(node, answered[node] === 2, round, node, ANSWERED);
+      count(node, answered[node] === 2, round, node, PARTNER_ATTEMPT);
       answered[node] = 0;
     },
   };

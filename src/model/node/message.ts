@@ -19,9 +19,9 @@ export const NEWS = 4;
 /** In a request: the initiator skips this turn. The message only tells the partner not to wait. */
 export const IDLE = 8;
 
-/** Creates an empty message with room for `content` protocol values and `told` strategy values. */
-export function createMessage(content: number, told: number): Message {
-  const numbers = new Float64Array(content + told);
+/** Creates an empty message with room for `content` protocol values and `piggybacked` strategy values. */
+export function createMessage(content: number, piggybacked: number): Message {
+  const numbers = new Float64Array(content + piggybacked);
   return {
     flags: 0,
     numbers,

@@ -1,12 +1,12 @@
-import { keyOf, Purpose } from '../../base/random/index.ts';
+import { deriveStreamKey, Purpose } from '../../base/random/index.ts';
 import type { HostConfiguration } from '../configuration.ts';
 import type { RoundFaults } from '../faults/faults.ts';
 import { type Aggregate, finalValue, spread } from './aggregate.ts';
-import { addCounts, type Counts, NO_COUNTS } from './counters.ts';
+import { addCounts, type Counts, ZERO_COUNTS } from './counters.ts';
 import { startValues } from './start.ts';
 
 /** The counts and arrivals of one completed round. */
-export interface Played extends Readonly<Counts> {
+export interface RoundActivity extends Readonly<Counts> {
   /**
    * For the `asynchronous` schedule: the positions in the round, in ascending order, of the exchanges in which a node
    * received the final value (one entry per node). Empty for other schedules and for the mean.
@@ -15,7 +15,7 @@ export interface Played extends Readonly<Counts> {
 }
 
 /** The partial result of a round, covering the exchanges that a subset of the nodes initiated. */
-export interface PlayedPart extends Played {
+export interface PartialRoundActivity extends RoundActivity {
   /** The number of nodes in the subset that still spread the rumor after the round; 0 if nodes cannot lose interest. */
   readonly spreading: number;
   /** Whether the rumor is stuck at every node in the subset; see `Behavior`. */
@@ -23,9 +23,9 @@ export interface PlayedPart extends Played {
 }
 
 /** Merges the partial results of a round. */
-export function addParts(parts: readonly PlayedPart[]): PlayedPart {
+export function mergeRoundActivity(parts: readonly PartialRoundActivity[]): PartialRoundActivity {
   return {
-    ...parts.reduce(addCounts, { ...NO_COUNTS }),
+    ...parts.reduce(addCounts, { ...ZERO_COUNTS }),
     spreading: parts.reduce((sum, { spreading }) => sum + spreading, 0),
     isStuck: parts.every(({ isStuck }) => isStuck),
     arrivals: parts.flatMap(({ arrivals }) => arrivals).sort((a, b) => a - b),
@@ -51,7 +51,7 @@ export function isOver({ converged, cutOff }: Progress): boolean {
 }
 
 /** The start values of a run, and the target that it converges to. */
-export interface Beginning {
+export interface RunStart {
   /** The start values by node. */
   readonly values: Float64Array;
   /** The value that all nodes should converge to. */
@@ -64,11 +64,11 @@ export interface Beginning {
  * Computes the start values and target of a repetition (counted from 1). The result does not depend on how nodes are
  * assigned to hosts.
  */
-export function beginningOf(configuration: HostConfiguration, repetition: number): Beginning {
+export function computeRunStart(configuration: HostConfiguration, repetition: number): RunStart {
   const { graph, start, aggregate, redraw, tolerance } = configuration;
   const purpose = start.kind === 'source' ? Purpose.source : Purpose.start;
   const draw = redraw === 'run' ? [repetition] : [];
-  const key = keyOf(configuration, purpose, ...draw);
+  const key = deriveStreamKey(configuration, purpose, ...draw);
   const values = startValues(graph, start, aggregate, key);
   return { values, final: finalValue(aggregate, values), allowed: tolerance * spread(values) };
 }
@@ -83,10 +83,10 @@ const ROUNDING = 1e-9;
  * @param faults the faults of the latest round, or null. Nodes that are down need not agree.
  * @param counted for a minimum or maximum, the number of nodes that hold the final value, if already known
  */
-export function progressOf(
+export function computeProgress(
   aggregate: Aggregate,
   values: Float64Array,
-  { final, allowed, values: start }: Beginning,
+  { final, allowed, values: start }: RunStart,
   spreading: number | null = null,
   faults: Pick<RoundFaults, 'isDown'> | null = null,
   counted?: number,
@@ -97,8 +97,8 @@ export function progressOf(
     if (!converged || faults !== null) return { converged, holding };
     // If the protocol conserves the mean, the exact mean lies within the range of the values, but rounding may have
     // moved `final` outside that range.
-    const most = allowed + ROUNDING * (Math.abs(final) + spread(start));
-    const isMean = countHolding(values, final, most) === values.length;
+    const maxError = allowed + ROUNDING * (Math.abs(final) + spread(start));
+    const isMean = countHolding(values, final, maxError) === values.length;
     return { converged, holding: isMean ? values.length : holding };
   }
   const holding = counted ?? countHolding(values, final);
@@ -108,10 +108,14 @@ export function progressOf(
 }
 
 /**
- * Whether at least one node is up and the values of all running nodes differ by at most `most`. Returns early at the
+ * Whether at least one node is up and the values of all running nodes differ by at most `tolerance`. Returns early at the
  * first value that exceeds the limit.
  */
-function agree(values: Float64Array, most: number, faults: Pick<RoundFaults, 'isDown'> | null) {
+function agree(
+  values: Float64Array,
+  tolerance: number,
+  faults: Pick<RoundFaults, 'isDown'> | null,
+) {
   let low = Infinity;
   let high = -Infinity;
   for (let node = 0, { length } = values; node < length; node++) {
@@ -119,16 +123,16 @@ function agree(values: Float64Array, most: number, faults: Pick<RoundFaults, 'is
     if ((value >= low && value <= high) || faults?.isDown(node)) continue;
     if (value < low) low = value;
     if (value > high) high = value;
-    if (high - low > most) return false;
+    if (high - low > tolerance) return false;
   }
   return low <= high;
 }
 
-/** Counts the nodes whose value is within `most` of the final value. */
-export function countHolding(values: Float64Array, final: number, most = 0): number {
+/** Counts the nodes whose value is within `tolerance` of the final value. */
+export function countHolding(values: Float64Array, final: number, tolerance = 0): number {
   let holding = 0;
   for (let node = 0, { length } = values; node < length; node++) {
-    holding += Math.abs(values[node] - final) <= most ? 1 : 0;
+    holding += Math.abs(values[node] - final) <= tolerance ? 1 : 0;
   }
   return holding;
 }

@@ -2,7 +2,7 @@ import type { CodeOrigin } from '../../base/plugins/registry.ts';
 import type { Graph } from '../../graph/index.ts';
 import type { Learner } from '../partners/learner.ts';
 import { type Protocol, PUSH_PULL } from '../protocols/index.ts';
-import { type NodeSettings, nodeSettingsOf } from '../settings.ts';
+import { extractNodeSettings, type NodeSettings } from '../settings.ts';
 
 /** A serializable description of a strategy that learns from exchanges, for sending to threads and hosts. */
 export interface LearningOrigin {
@@ -50,8 +50,8 @@ export function hasReplies({
 
 /** The plain exchange: push-pull with all node settings at their defaults. */
 export const PLAIN: BehaviorSettings = {
-  ...nodeSettingsOf({}),
-  origin: { protocol: { name: 'push-pull', file: null, sha256: null }, ...nodeSettingsOf({}) },
+  ...extractNodeSettings({}),
+  origin: { protocol: { name: 'push-pull', file: null, sha256: null }, ...extractNodeSettings({}) },
   protocol: PUSH_PULL,
   createLearner: null,
 };

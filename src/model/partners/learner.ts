@@ -9,8 +9,8 @@ export interface Learner {
   begin(values: Float64Array): void;
   /** Writes the weight of each neighbor of a node to out[0..degree). */
   weigh(node: number, value: number, round: number, out: Float64Array): void;
-  /** Writes the data that a node piggybacks on its message into `told`. */
-  tell(node: number, value: number, round: number, told: Float64Array): void;
+  /** Writes the data that a node piggybacks on its message into `piggybacked`. */
+  tell(node: number, value: number, round: number, piggybacked: Float64Array): void;
   /** Processes the piggybacked data that a node received from the neighbor in `slot`. */
-  hear(node: number, slot: number, value: number, round: number, told: Float64Array): void;
+  hear(node: number, slot: number, value: number, round: number, piggybacked: Float64Array): void;
 }

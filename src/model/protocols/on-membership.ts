@@ -13,7 +13,7 @@ import type {
   TimedProtocol,
   TimedValues,
 } from './timed-protocol.ts';
-import { timerNameOf } from './timer-name.ts';
+import { describeTimer } from './timer-name.ts';
 
 interface State {
   upper: unknown;
@@ -50,7 +50,7 @@ export function onMembership(
   let layers: { readonly node: Node; readonly upper: Layer; readonly lower: Layer } | undefined;
 
   /** Returns the node wrappers for the two layers. A driver reuses its node object, so the wrappers are cached too. */
-  function layersOf(node: Node): NonNullable<typeof layers> {
+  function getLayers(node: Node): NonNullable<typeof layers> {
     if (layers?.node === node) return layers;
     const { itemBytes = node.itemBytes } = lowerDefaults(node.parameters);
     const pick = () => node.sample(node.neighbors(), 1).at(0);
@@ -61,8 +61,8 @@ export function onMembership(
     };
     layers = {
       node,
-      upper: layerOf(node, false, { pick }, (kind) => (upper.kinds ? kind : undefined)),
-      lower: layerOf(node, true, { itemBytes, believe }, (kind = lowerKinds[0]) =>
+      upper: createLayer(node, false, { pick }, (kind) => (upper.kinds ? kind : undefined)),
+      lower: createLayer(node, true, { itemBytes, believe }, (kind = lowerKinds[0]) =>
         lower.kinds ? (prefixed.get(kind) ?? `membership_${kind}`) : 'membership_message',
       ),
     };
@@ -70,29 +70,29 @@ export function onMembership(
   }
 
   function enter(node: Node, layer: keyof State, state = node.state): Layer {
-    const own = layersOf(node)[layer] as { id: number; now: number; state: unknown };
-    own.id = node.id;
-    own.now = node.now;
-    own.state = state[layer];
-    return own as Layer;
+    const layerNode = getLayers(node)[layer] as { id: number; now: number; state: unknown };
+    layerNode.id = node.id;
+    layerNode.now = node.now;
+    layerNode.state = state[layer];
+    return layerNode as Layer;
   }
 
   /**
    * Calls a handler of the lower protocol, and only afterward notifies the upper protocol of view changes. A new
    * neighbor therefore gets the lower protocol's messages first.
    */
-  function below(node: Node, handler: (layer: Layer) => void): void {
+  function callLower(node: Node, handler: (layer: Layer) => void): void {
     changes.length = 0;
     handler(enter(node, 'lower'));
-    for (const [peer, hasCome] of changes) {
-      upper[hasCome ? 'reachable' : 'unreachable']?.(enter(node, 'upper'), peer);
+    for (const [peer, hasEntered] of changes) {
+      upper[hasEntered ? 'reachable' : 'unreachable']?.(enter(node, 'upper'), peer);
     }
   }
 
   const { views, bytesPerMember } = lower.membership;
   const protocol: MembershipProtocol<State, Wrapped, Wrapped> = {
     summary: `${lower.summary}; on top of it, ${upper.summary}`,
-    parameters: merged(upper.parameters, lower.parameters, 'parameter'),
+    parameters: mergeDisjoint(upper.parameters, lower.parameters, 'parameter'),
     presets: Object.fromEntries(
       Object.keys({ ...upper.presets, ...lower.presets }).map((name) => [
         name,
@@ -101,7 +101,7 @@ export function onMembership(
     ),
     warmUp: (upper.warmUp ?? 0) + (lower.warmUp ?? 0),
     kinds: [...upperKinds, ...prefixed.values()],
-    counters: merged(upper.counters, lower.counters, 'counter'),
+    counters: mergeDisjoint(upper.counters, lower.counters, 'counter'),
     membership: { views, bytesPerMember },
     libraryLimits: upper.libraryLimits,
     description: joinDescriptions(
@@ -111,7 +111,7 @@ export function onMembership(
       upper.kinds ? undefined : { item: 'items' },
     ),
     estimateCost: (values) => joinCosts(upper.estimateCost?.(values), lower.estimateCost?.(values)),
-    drawing: drawingOf(upper, lower),
+    drawing: mergeDrawings(upper, lower),
     defaults(values, preset) {
       const {
         streamTimeout,
@@ -136,7 +136,7 @@ export function onMembership(
     publish: (node, item) => upper.publish(enter(node, 'upper'), item),
     receive(node, from, message) {
       if (typeof message !== 'number' && message.isLower) {
-        return below(node, (layer) => lower.receive(layer, from, message.value));
+        return callLower(node, (layer) => lower.receive(layer, from, message.value));
       }
       upper.receive(enter(node, 'upper'), from, unwrap(message));
       // The message was in flight when its sender left the view, and handling it may have added the sender as a peer
@@ -148,12 +148,12 @@ export function onMembership(
       const isLower = typeof timer !== 'number' && timer.isLower;
       const owner = isLower ? lower : upper;
       if (owner.timeout === undefined) throw new Error('setTimer requires a timeout handler');
-      if (isLower) below(node, (layer) => lower.timeout!(layer, timer.value));
+      if (isLower) callLower(node, (layer) => lower.timeout!(layer, timer.value));
       else upper.timeout!(enter(node, 'upper'), unwrap(timer));
     },
-    unreachable: (node, peer) => below(node, (layer) => lower.unreachable?.(layer, peer)),
+    unreachable: (node, peer) => callLower(node, (layer) => lower.unreachable?.(layer, peer)),
     ...(lower.reachable && {
-      reachable: (node, peer) => below(node, (layer) => lower.reachable!(layer, peer)),
+      reachable: (node, peer) => callLower(node, (layer) => lower.reachable!(layer, peer)),
     }),
     end(node) {
       lower.end?.(enter(node, 'lower'));
@@ -166,12 +166,12 @@ export function onMembership(
 }
 
 /** Combines the `drawing` of both protocols. The upper protocol's edges take precedence. */
-function drawingOf(upper: TimedProtocol, lower: MembershipProtocol): Drawing<State, Wrapped> {
+function mergeDrawings(upper: TimedProtocol, lower: MembershipProtocol): Drawing<State, Wrapped> {
   const layer = upper.drawing?.edges ? 'upper' : 'lower';
   const edges = { upper, lower }[layer].drawing?.edges;
   return {
     edges: edges && { name: edges.name, of: (state) => edges.of(state[layer]) },
-    timerName: (timer) => timerNameOf(Object(timer).isLower ? lower : upper, unwrap(timer)),
+    timerName: (timer) => describeTimer(Object(timer).isLower ? lower : upper, unwrap(timer)),
   };
 }
 
@@ -184,18 +184,18 @@ const unwrap = (wrapped: Wrapped): unknown =>
   typeof wrapped === 'number' ? wrapped : wrapped.value;
 
 /**
- * Creates the node wrapper that one layer sees. `kindOf` maps the kind of one of the layer's messages to its kind in
+ * Creates the node wrapper that one layer sees. `toOuterKind` maps the kind of one of the layer's messages to its kind in
  * the combined protocol.
  */
-function layerOf(
+function createLayer(
   node: Node,
   isLower: boolean,
-  own: Partial<Layer>,
-  kindOf: (kind?: string) => string | undefined,
+  overrides: Partial<Layer>,
+  toOuterKind: (kind?: string) => string | undefined,
 ): Layer {
   const isBare = (value: unknown): value is number => !isLower && typeof value === 'number';
   const wrap = (value: unknown): Wrapped =>
-    isBare(value) ? value : { kind: kindOf(Object(value).kind), isLower, value };
+    isBare(value) ? value : { kind: toOuterKind(Object(value).kind), isLower, value };
   return {
     ...(node as unknown as Layer),
     send: (peer, message, bytes) => node.send(peer, wrap(message), bytes),
@@ -203,11 +203,11 @@ function layerOf(
     dial: (peer, message, bytes) => node.dial(peer, wrap(message), bytes),
     sendDatagram: (peer, message, bytes) => node.sendDatagram(peer, wrap(message), bytes),
     setTimer: (delay, value) => node.setTimer(delay, isBare(value) ? value : { isLower, value }),
-    ...own,
+    ...overrides,
   };
 }
 
-function merged<Entry>(
+function mergeDisjoint<Entry>(
   upper: Readonly<Record<string, Entry>> = {},
   lower: Readonly<Record<string, Entry>> = {},
   noun: string,

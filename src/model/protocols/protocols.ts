@@ -13,7 +13,7 @@ import { onMembership } from './on-membership.ts';
 import type { Protocol } from './protocol.ts';
 import { findDescription } from './stored-description.ts';
 import { isMembership, isTimedProtocol, type TimedProtocol } from './timed-protocol.ts';
-import { TIMED_PROTOCOLS, timedShapeOf } from './timed-protocols.ts';
+import { createTimedProtocolSchema, TIMED_PROTOCOLS } from './timed-protocols.ts';
 
 /** A protocol with its name and its origin. */
 export interface LoadedProtocol extends Omit<Plugin<Protocol>, 'code'> {
@@ -28,13 +28,13 @@ type Code = LoadedProtocol['protocol'];
 export type Protocols = Registry<LoadedProtocol>;
 
 /** The maximum length of a protocol's arrays: a message, the state per node, and the state per neighbor. */
-const MOST_NUMBERS = 64;
+const MAX_ARRAY_LENGTH = 64;
 
 const aggregate = z.enum(['minimum', 'maximum', 'mean'], 'it must be minimum, maximum or mean');
 const flag = z.boolean('it must be true or false');
-const count = (least: number) => {
-  const error = `it must be an integer from ${least} to ${MOST_NUMBERS}`;
-  return z.int(error).min(least, error).max(MOST_NUMBERS, error);
+const count = (min: number) => {
+  const error = `it must be an integer from ${min} to ${MAX_ARRAY_LENGTH}`;
+  return z.int(error).min(min, error).max(MAX_ARRAY_LENGTH, error);
 };
 const method = (parameters: string) =>
   z.custom((value) => typeof value === 'function', `it must be a function (${parameters})`);
@@ -91,7 +91,7 @@ export const PROTOCOL: PluginKind<Protocol | TimedProtocol> = {
     // Also recognize a timed protocol whose two handlers are both misnamed, as onPublish and onReceive.
     const isTimed =
       isTimedProtocol(code) || ('onReceive' in Object(code) && !('hear' in Object(code)));
-    const { error } = (isTimed ? timedShapeOf(code) : exchangeShape).safeParse(code);
+    const { error } = (isTimed ? createTimedProtocolSchema(code) : exchangeShape).safeParse(code);
     for (const issue of error?.issues ?? []) context.addIssue({ ...issue });
   }),
   isName: (name) => /^[a-z][a-z0-9_-]{0,62}$/.test(name),
@@ -141,17 +141,17 @@ export function createProtocols(registry = createRegistry(PROTOCOL)): Protocols 
     fileOf: (name) => registry.fileOf(mainPart(name)),
     async load(name, wanted) {
       const parts = name.split('+');
-      refuseParts(parts, registry.isCustom);
+      validateNameParts(parts, registry.isCustom);
       const main = await registry.load(mainPart(name), wanted);
       const loaded = parts.map((part) => (part === mainPart(name) ? main : registry.load(part)));
       const codes = (await Promise.all(loaded)).map(({ code }) => code);
       const { code: _, ...origin } = main;
-      return { name, protocol: joined(parts, codes), ...origin };
+      return { name, protocol: combineProtocols(parts, codes), ...origin };
     },
   };
 }
 
-function refuseParts(parts: readonly string[], isCustom: (name: string) => boolean): void {
+function validateNameParts(parts: readonly string[], isCustom: (name: string) => boolean): void {
   if (parts.length === 1) return;
   const name = quoted(parts.join('+'));
   if (parts.length > 2 || parts.includes('')) {
@@ -175,12 +175,12 @@ export function withFlooding(protocol: TimedProtocol): TimedProtocol {
   // The user did not ask for a broadcast protocol, so keep the membership protocol's default workload.
   const defaults: typeof flooded.defaults = (values, preset) =>
     protocol.defaults?.(values, preset) ?? {};
-  const own = findDescription(protocol);
-  const description: ProtocolDescription | undefined = own && {
+  const original = findDescription(protocol);
+  const description: ProtocolDescription | undefined = original && {
     ...flooded.description,
-    title: own.title,
-    citation: own.citation,
-    methods: [...(own.methods ?? []), FLOODING],
+    title: original.title,
+    citation: original.citation,
+    methods: [...(original.methods ?? []), FLOODING],
   };
   return Object.assign(flooded, { defaults, description, libraryLimits: protocol.libraryLimits });
 }
@@ -208,7 +208,7 @@ export function findBuiltIn(name: string, custom?: string): TimedProtocol | unde
   return isKnown ? onMembership(upper ?? UNKNOWN_BROADCAST, below) : undefined;
 }
 
-function joined(names: readonly string[], codes: readonly Code[]): Code {
+function combineProtocols(names: readonly string[], codes: readonly Code[]): Code {
   const [upper, lower] = codes;
   if (lower === undefined) return isTimedProtocol(upper) ? withFlooding(upper) : upper;
   const refuse = (problem: string) => inputError(`${names.join('+')}: ${problem}`);

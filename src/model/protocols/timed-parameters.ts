@@ -6,14 +6,14 @@
 import { inputError, quoted } from '../../base/errors/index.ts';
 import { suggestion } from '../../base/plugins/registry.ts';
 import { amountProblem } from '../../base/schema/amount.ts';
-import { amountOf, durationText } from '../../base/schema/units.ts';
-import { LONGEST_TIME } from '../time/settings.ts';
+import { durationText, parseAmount } from '../../base/schema/units.ts';
+import { MAX_TIME_MICROS } from '../time/settings.ts';
 import type { TimedParameter, TimedProtocol, TimedValues } from './timed-protocol.ts';
 
 type Written = number | string;
 
 /** A timed protocol, with the name and file to use in error messages. */
-interface Named {
+interface NamedProtocol {
   readonly name: string;
   readonly file: string;
   readonly protocol: TimedProtocol;
@@ -26,7 +26,7 @@ export function parameterProblem(parameter: TimedParameter, value: unknown): str
   }
   if (typeof value !== 'number' || !Number.isFinite(value)) return 'it must be a finite number';
   if (parameter.type === 'integer' && !Number.isSafeInteger(value)) return 'it must be an integer';
-  const { minimum, maximum } = boundsOf(parameter);
+  const { minimum, maximum } = resolveBounds(parameter);
   // Executions round durations to microseconds, which can push a value that equals a bound slightly past it.
   const isAt = (bound: number) =>
     parameter.type === 'duration' && value === Math.round(bound * 1000) / 1000;
@@ -37,9 +37,13 @@ export function parameterProblem(parameter: TimedParameter, value: unknown): str
   return null;
 }
 
-function boundsOf({ type, minimum, maximum }: Exclude<TimedParameter, { type: 'boolean' }>) {
-  const [least, most] = type === 'duration' ? [0, LONGEST_TIME / 1000] : [-Infinity, Infinity];
-  return { minimum: Math.max(least, minimum ?? least), maximum: Math.min(most, maximum ?? most) };
+function resolveBounds({ type, minimum, maximum }: Exclude<TimedParameter, { type: 'boolean' }>) {
+  const [lowest, highest] =
+    type === 'duration' ? [0, MAX_TIME_MICROS / 1000] : [-Infinity, Infinity];
+  return {
+    minimum: Math.max(lowest, minimum ?? lowest),
+    maximum: Math.min(highest, maximum ?? highest),
+  };
 }
 
 /** Converts a value to the format that executions store. */
@@ -61,18 +65,21 @@ function readValue(parameter: TimedParameter, written: Written): number | boolea
     const number = text === '' ? NaN : Number(text);
     return parameterProblem(parameter, number) ?? number;
   }
-  const { minimum, maximum } = boundsOf(parameter);
+  const { minimum, maximum } = resolveBounds(parameter);
   const range = { least: Math.round(minimum * 1000), most: Math.round(maximum * 1000) };
-  return amountProblem(text, 'duration', range) ?? amountOf(text, 'duration')! / 1000;
+  return amountProblem(text, 'duration', range) ?? parseAmount(text, 'duration')! / 1000;
 }
 
 /** Parses an execution's parameters into the values that the protocol receives. */
-export function timedValuesOf(
+export function parseTimedValues(
   { parameters = {} }: TimedProtocol,
   execution: Readonly<Record<string, Written>>,
 ): TimedValues {
   return Object.fromEntries(
-    Object.entries(parameters).map(([name, one]) => [name, readValue(one, execution[name])]),
+    Object.entries(parameters).map(([name, parameter]) => [
+      name,
+      readValue(parameter, execution[name]),
+    ]),
   ) as TimedValues;
 }
 
@@ -84,11 +91,11 @@ export function presetValues(
   { parameters = {}, presets = {} }: TimedProtocol,
   preset?: string,
 ): TimedValues {
-  const ofPreset = presets[preset ?? ''];
+  const overrides = presets[preset ?? ''];
   return Object.fromEntries(
     Object.entries(parameters).map(([name, parameter]) => [
       name,
-      ofPreset?.[name] ?? parameter.default,
+      overrides?.[name] ?? parameter.default,
     ]),
   );
 }
@@ -98,41 +105,44 @@ export function presetValues(
  * come from the preset or the defaults. The last parameter varies fastest.
  *
  * @param given a value or a list of values per name; names that are not parameters of the protocol are ignored
- * @param most the maximum number of combinations
+ * @param maxExecutions the maximum number of combinations
  * @throws GossipError `input`, naming the spec field, if the preset is unknown or a value is invalid
  */
 export function timedExecutions(
-  named: Named,
+  named: NamedProtocol,
   preset: string | undefined,
   given: Readonly<Record<string, Written | readonly Written[]>>,
-  most: number,
+  maxExecutions: number,
 ): Record<string, Written>[] {
   const { parameters = {} } = named.protocol;
-  const ofPreset = presetOf(named, preset);
+  const overrides = resolvePreset(named, preset);
   let all: TimedValues[] = [{}];
   for (const [name, parameter] of Object.entries(parameters)) {
     const field = `spec.parameters.${name}`;
     const values = !Object.hasOwn(given, name)
-      ? [ofPreset[name] ?? parameter.default]
+      ? [overrides[name] ?? parameter.default]
       : [given[name]].flat().map((written) => {
           const value = readValue(parameter, written);
           if (typeof value !== 'string') return value;
           const shown = typeof written === 'string' ? quoted(written) : written;
           throw inputError(`${name} is ${shown} in ${named.name}: ${value}`, { field });
         });
-    if (all.length * values.length > most) {
+    if (all.length * values.length > maxExecutions) {
       throw inputError(
-        `the parameters of ${named.name} result in more than ${most} executions; use shorter lists`,
+        `the parameters of ${named.name} result in more than ${maxExecutions} executions; use shorter lists`,
         { field },
       );
     }
-    all = all.flatMap((some) => values.map((value) => ({ ...some, [name]: value })));
+    all = all.flatMap((partial) => values.map((value) => ({ ...partial, [name]: value })));
   }
   const names = new Set(Object.keys(parameters).filter((name) => Object.hasOwn(given, name)));
-  return all.map((values) => settled(named, values, names));
+  return all.map((values) => applySettle(named, values, names));
 }
 
-function presetOf({ name, protocol }: Named, preset: string | undefined): Partial<TimedValues> {
+function resolvePreset(
+  { name, protocol }: NamedProtocol,
+  preset: string | undefined,
+): Partial<TimedValues> {
   const { presets = {} } = protocol;
   if (preset === undefined) return {};
   if (Object.hasOwn(presets, preset)) return presets[preset];
@@ -145,7 +155,11 @@ function presetOf({ name, protocol }: Named, preset: string | undefined): Partia
   );
 }
 
-function settled({ name, file, protocol }: Named, values: TimedValues, given: ReadonlySet<string>) {
+function applySettle(
+  { name, file, protocol }: NamedProtocol,
+  values: TimedValues,
+  given: ReadonlySet<string>,
+) {
   const { parameters = {} } = protocol;
   let result: TimedValues | string;
   try {

@@ -1,7 +1,7 @@
 /** Timed protocols as plugins: the built-in protocols, and the schema that validates a custom protocol. */
 import { z } from 'zod';
 import { faultSpec } from '../faults/fault-spec.ts';
-import { LONGEST_TIME } from '../time/settings.ts';
+import { MAX_TIME_MICROS } from '../time/settings.ts';
 import flood from './builtin/flood.ts';
 import gossipsub from './builtin/gossipsub.ts';
 import hyparview from './builtin/hyparview.ts';
@@ -24,9 +24,9 @@ export const TIMED_PROTOCOLS = {
 } as unknown as Readonly<Record<string, TimedProtocol>>;
 
 /** The maximum number of parameters, presets, message kinds and counters (each). */
-const MOST = 64;
+const MAX_ENTRIES = 64;
 /** The strategy parameters that every Simulation has as fields. A protocol's parameters cannot use these names. */
-const OF_STRATEGIES = ['factor', 'favor', 'priorPartnerFactor', 'weightingParamA'];
+const STRATEGY_PARAMETERS = ['factor', 'favor', 'priorPartnerFactor', 'weightingParamA'];
 
 const line = z
   .string('it must be a single-line string')
@@ -47,7 +47,10 @@ const column = name(/^[a-z][a-z0-9_]{0,39}$/, 'lower case letters, digits and _'
 const byName = <Value extends z.ZodType>(key: z.ZodString, value: Value) =>
   z
     .record(key, value, 'it must be an object')
-    .refine((all) => Object.keys(all).length <= MOST, `it must have at most ${MOST} entries`);
+    .refine(
+      (all) => Object.keys(all).length <= MAX_ENTRIES,
+      `it must have at most ${MAX_ENTRIES} entries`,
+    );
 const number = z.number('it must be a finite number');
 
 const aliases = z
@@ -55,7 +58,7 @@ const aliases = z
     z.string().regex(/^[a-zA-Z]\w{0,59}$/, 'it must be a name of up to 60 letters, digits and _'),
     'it must be a list of names',
   )
-  .max(MOST, `it must have at most ${MOST} entries`)
+  .max(MAX_ENTRIES, `it must have at most ${MAX_ENTRIES} entries`)
   .optional();
 const parameter = z.discriminatedUnion(
   'type',
@@ -78,11 +81,11 @@ const parameter = z.discriminatedUnion(
   "it must be an object whose type is 'boolean', 'integer', 'number' or 'duration'",
 );
 const parameterName = name(/^[a-z][a-zA-Z0-9_]{0,39}$/, 'letters, digits and _').refine(
-  (text) => !OF_STRATEGIES.includes(text),
+  (text) => !STRATEGY_PARAMETERS.includes(text),
   'it must have another name, because this name is reserved for a strategy parameter',
 );
-const warmUp = `it must be from 0 to ${LONGEST_TIME / 1000} milliseconds`;
-const timeout = `it must be from 1 to ${LONGEST_TIME / 1000} milliseconds`;
+const warmUp = `it must be from 0 to ${MAX_TIME_MICROS / 1000} milliseconds`;
+const timeout = `it must be from 1 to ${MAX_TIME_MICROS / 1000} milliseconds`;
 
 const fields = z.object({
   summary: line,
@@ -94,12 +97,12 @@ const fields = z.object({
   warmUp: z
     .number(warmUp)
     .min(0, warmUp)
-    .max(LONGEST_TIME / 1000, warmUp)
+    .max(MAX_TIME_MICROS / 1000, warmUp)
     .optional(),
   kinds: z
     .array(column, 'it must be a list of names')
     .min(1, 'it must have at least one entry')
-    .max(MOST, `it must have at most ${MOST} entries`)
+    .max(MAX_ENTRIES, `it must have at most ${MAX_ENTRIES} entries`)
     .refine((kinds) => new Set(kinds).size === kinds.length, 'it must name each kind once')
     .optional(),
   counters: byName(column, line).optional(),
@@ -111,7 +114,7 @@ const fields = z.object({
         itemBytes: number.min(1, 'it must be at least 1').optional(),
         streamTimeout: number
           .min(1, timeout)
-          .max(LONGEST_TIME / 1000, timeout)
+          .max(MAX_TIME_MICROS / 1000, timeout)
           .optional(),
       },
       "it must be an object such as { library: 'mine', itemBytes: 65536 }",
@@ -143,7 +146,7 @@ const membershipFields = fields.extend({
 });
 
 /** Creates the schema for a custom timed protocol, which is the default export of its file. */
-export function timedShapeOf(code: unknown): z.ZodType {
+export function createTimedProtocolSchema(code: unknown): z.ZodType {
   const { publish, membership } = Object(code);
   const hasViews = publish === undefined ? membership !== undefined : isMembership(code);
   return (hasViews ? membershipFields : fields).superRefine(
@@ -154,10 +157,10 @@ export function timedShapeOf(code: unknown): z.ZodType {
           : 'it must be one of the parameters';
         if (message !== null) context.addIssue({ code: 'custom', path, message });
       };
-      const names = new Set([...OF_STRATEGIES, ...Object.keys(parameters)]);
-      for (const [key, one] of Object.entries(parameters)) {
-        check(key, one.default, ['parameters', key, 'default']);
-        for (const alias of one.aliases ?? []) {
+      const names = new Set([...STRATEGY_PARAMETERS, ...Object.keys(parameters)]);
+      for (const [key, declaration] of Object.entries(parameters)) {
+        check(key, declaration.default, ['parameters', key, 'default']);
+        for (const alias of declaration.aliases ?? []) {
           const message = `${alias} is already the name of a parameter or an alias`;
           if (names.has(alias))
             context.addIssue({ code: 'custom', path: ['parameters', key, 'aliases'], message });
@@ -165,7 +168,8 @@ export function timedShapeOf(code: unknown): z.ZodType {
         }
       }
       for (const [preset, values] of Object.entries(presets)) {
-        for (const [key, one] of Object.entries(values)) check(key, one, ['presets', preset, key]);
+        for (const [key, value] of Object.entries(values))
+          check(key, value, ['presets', preset, key]);
       }
       checkDescription(code as TimedProtocol, context);
     },
@@ -173,7 +177,7 @@ export function timedShapeOf(code: unknown): z.ZodType {
 }
 
 /** The names, other than parameters, that a description's `when` conditions can use. */
-const OF_RUNS = ['items', 'warmUp', ...Object.keys(faultSpec.shape)];
+const RUN_CONDITIONS = ['items', 'warmUp', ...Object.keys(faultSpec.shape)];
 
 /**
  * Adds an issue for each invalid field of a protocol's description, and for each name in the description that the
@@ -201,7 +205,7 @@ function checkDescription(protocol: TimedProtocol, context: z.RefinementCtx): vo
   for (const field of ['methods', 'caveats'] as const) {
     for (const [index, entry] of (description[field] ?? []).entries()) {
       if (typeof entry === 'string') continue;
-      checkNames(entry.when, [...parameters, ...OF_RUNS], field, index, 'when');
+      checkNames(entry.when, [...parameters, ...RUN_CONDITIONS], field, index, 'when');
     }
   }
 }

@@ -1,7 +1,7 @@
 import type { TimedProtocol } from './timed-protocol.ts';
 
 /** Returns a human-readable name for a timer; see `Drawing.timerName`. */
-export function timerNameOf({ drawing }: Pick<TimedProtocol, 'drawing'>, timer: unknown): string {
+export function describeTimer({ drawing }: Pick<TimedProtocol, 'drawing'>, timer: unknown): string {
   const name = drawing?.timerName?.(timer) ?? Object(timer).kind ?? timer;
   return typeof name === 'string' ? name : 'timer';
 }

@@ -1,9 +1,9 @@
 import {
   deriveKey,
+  deriveStreamKey,
   exp,
   integer,
   type Key,
-  keyOf,
   Purpose,
   unit,
   word,
@@ -37,7 +37,7 @@ export interface Ticks {
  * Returns the upper limit on the mean number of ticks per round in a graph: 1000 per node, or the sum of all degrees if
  * that is larger. Higher rates would make a single round take almost forever.
  */
-export function mostTicks({
+export function maxTicksPerRound({
   nodeCount,
   neighbors,
 }: Pick<Graph, 'nodeCount' | 'neighbors'>): number {
@@ -45,7 +45,7 @@ export function mostTicks({
 }
 
 /** A Poisson variate with a large mean is hard to draw exactly, so it is computed as a sum of variates with this mean. */
-const MEAN = 16;
+const CHUNK_MEAN = 16;
 
 /** Creates the clocks. `rates` holds each node's mean number of ticks per round; null means all 1. */
 export function createTicks(
@@ -55,15 +55,15 @@ export function createTicks(
 ): Ticks {
   const total = rates === null ? nodeCount : rates.reduce((sum, rate) => sum + rate, 0);
   const tables = rates === null ? null : aliasTables(Uint32Array.of(0, nodeCount), rates);
-  const parts = Math.floor(total / MEAN);
-  const part = cumulativePoisson(MEAN);
-  const rest = cumulativePoisson(total - parts * MEAN);
-  const keysOf = (repetition: number) => ({
-    count: keyOf(simulation, Purpose.tick, repetition),
-    node: keyOf(simulation, Purpose.initiator, repetition),
-    time: keyOf(simulation, Purpose.time, repetition),
+  const parts = Math.floor(total / CHUNK_MEAN);
+  const part = cumulativePoisson(CHUNK_MEAN);
+  const rest = cumulativePoisson(total - parts * CHUNK_MEAN);
+  const createKeys = (repetition: number) => ({
+    count: deriveStreamKey(simulation, Purpose.tick, repetition),
+    node: deriveStreamKey(simulation, Purpose.initiator, repetition),
+    time: deriveStreamKey(simulation, Purpose.time, repetition),
   });
-  let keys = keysOf(0);
+  let keys = createKeys(0);
   let nodes = new Uint32Array(0);
   let last = { round: 0, count: 0 };
 
@@ -81,7 +81,7 @@ export function createTicks(
     count,
     begin(repetition) {
       last = { round: 0, count: 0 };
-      keys = keysOf(repetition);
+      keys = createKeys(repetition);
     },
     draw(round) {
       const ticks = count(round);

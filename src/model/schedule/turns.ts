@@ -1,4 +1,4 @@
-import { deriveKey, type Key, keyOf, Purpose } from '../../base/random/index.ts';
+import { deriveKey, deriveStreamKey, type Key, Purpose } from '../../base/random/index.ts';
 import type { HostConfiguration } from '../configuration.ts';
 import type { AliasTables } from '../partners/sampling.ts';
 import { drawTurns, listNodes } from './schedule.ts';
@@ -49,15 +49,15 @@ export function createOrder(
   const drawn = schedule === 'shuffled' || schedule === 'random' ? schedule : null;
   const ticks = schedule === 'asynchronous' ? createTicks(configuration, nodeCount, rates) : null;
   let nodes: Uint32Array | undefined;
-  const keysOf = (repetition: number) => ({
-    choice: keyOf(configuration, Purpose.choice, repetition),
-    order: keyOf(configuration, Purpose.order, repetition),
-    initiator: keyOf(configuration, Purpose.initiator, repetition),
+  const createKeys = (repetition: number) => ({
+    choice: deriveStreamKey(configuration, Purpose.choice, repetition),
+    order: deriveStreamKey(configuration, Purpose.order, repetition),
+    initiator: deriveStreamKey(configuration, Purpose.initiator, repetition),
   });
-  let keys = keysOf(0);
+  let keys = createKeys(0);
   return {
     reset(repetition) {
-      keys = keysOf(repetition);
+      keys = createKeys(repetition);
       ticks?.begin(repetition);
     },
     drawsByPlace: schedule === 'random' || schedule === 'asynchronous',

@@ -9,7 +9,7 @@ import {
 import type { MemoryKind } from '../index.ts';
 import { createProtocols, type Protocols } from '../protocols/protocols.ts';
 import { BUILTIN_STRATEGIES } from './builtin-strategies.ts';
-import { isBaseName, namesOf, parseAlgorithmName, quoted } from './name.ts';
+import { isBaseName, listAlgorithmNames, parseAlgorithmName, quoted } from './name.ts';
 import { strategyShape } from './shape.ts';
 import type { ParameterSchema, Strategy } from './strategy.ts';
 
@@ -64,7 +64,7 @@ export function createStrategies(
   protocols: Protocols = createProtocols(),
 ): Strategies {
   const bases = registry.names();
-  const names = bases.flatMap((base) => namesOf(base, base !== WITHOUT_MEMORY));
+  const names = bases.flatMap((base) => listAlgorithmNames(base, base !== WITHOUT_MEMORY));
 
   function parseKnown(name: string) {
     const { base, memory } = parseAlgorithmName(name);

@@ -1,5 +1,5 @@
 import { deriveKey, sequence } from '../../base/random/index.ts';
-import { zodOfParameter } from './parameters.ts';
+import { createParameterSchema } from './parameters.ts';
 import {
   MEASURES,
   type Measure,
@@ -25,7 +25,7 @@ const EXCHANGES = [0, 6];
  * Creates the test cases: every example node with the default parameters, and with each parameter in turn set to each
  * of its extreme values.
  */
-export function casesOf(strategy: Strategy): StrategyCase[] {
+export function createStrategyCases(strategy: Strategy): StrategyCase[] {
   const defaults = Object.fromEntries(
     Object.entries(strategy.parameters).map(([name, schema]) => [name, schema.default]),
   );
@@ -53,7 +53,7 @@ function extremes(schema: ParameterSchema): (number | string)[] {
   if (schema.type === 'string') return [...schema.enum];
   const low = schema.exclusiveMinimum ?? schema.minimum ?? -1e6;
   const high = schema.maximum ?? 1e6;
-  const valid = zodOfParameter(schema);
+  const valid = createParameterSchema(schema);
   const candidates = [low, low + step(low), high - step(high), high];
   return candidates.filter((value) => valid.safeParse(value).success);
 }
@@ -113,7 +113,7 @@ function node(name: string, degree: number, make: (k: number) => Neighbor): Exam
   const neighbors = Array.from({ length: degree }, (_, k) => make(k));
   const columns = MEASURES.map((measure) => [
     measure,
-    Float64Array.from(neighbors, (one) => one[measure]),
+    Float64Array.from(neighbors, (entry) => entry[measure]),
   ]);
   return { name, degree, measures: Object.fromEntries(columns) };
 }

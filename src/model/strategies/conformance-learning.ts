@@ -1,7 +1,7 @@
 import type { LearningNode, Parameters, Strategy, View } from './strategy.ts';
 
 /** The number of guard entries appended to each array. A strategy must not read or write them. */
-export const BEYOND = 8;
+export const GUARD_LENGTH = 8;
 
 /** Reports a violated rule, with a description of the problem. */
 type Report = (
@@ -22,15 +22,15 @@ const VALUES = [3, -2.5, 0, 1e6, 7, 7];
  * Simulates exchanges between a node and its neighbors, which run the same strategy.
  *
  * @param view the node's view, without its learning state
- * @param beyond the value of the guard entries, which the strategy must not read
+ * @param guardValue the value of the guard entries, which the strategy must not read
  * @param report called for each violated rule
  */
-export function learnInCase(
+export function simulateLearning(
   strategy: Strategy & Required<Pick<Strategy, 'learning'>>,
   parameters: Parameters,
   view: Omit<View, 'node'>,
   exchanges: number,
-  beyond: number,
+  guardValue: number,
   report: Report,
 ): Learned {
   const { numbers, begin, tell, hear } = strategy.learning;
@@ -44,10 +44,10 @@ export function learnInCase(
   const written: number[] = [];
   const create = (number: number) => ({
     ...{ number, value: VALUES[0], round: 0 },
-    neighbors: padded(sizes.neighbors, beyond, (k) => 2 * k + 1),
-    lastMet: padded(sizes.lastMet, beyond, () => 0),
-    kept: padded(sizes.kept, beyond, () => 0),
-    keptForNeighbors: padded(sizes.keptForNeighbors, beyond, () => 0),
+    neighbors: padded(sizes.neighbors, guardValue, (k) => 2 * k + 1),
+    lastMet: padded(sizes.lastMet, guardValue, () => 0),
+    kept: padded(sizes.kept, guardValue, () => 0),
+    keptForNeighbors: padded(sizes.keptForNeighbors, guardValue, () => 0),
   });
   const self = create(degree);
   const other = create(2 * degree + 1);
@@ -76,16 +76,16 @@ export function learnInCase(
     const counts = { ...sizes, told: numbers.told };
     for (const [array, values] of Object.entries(arrays)) {
       const count = counts[array as keyof typeof arrays];
-      const own = [...values.subarray(0, count)];
-      written.push(...own);
-      const wrong = own.findIndex((value) => !Number.isFinite(value));
+      const entries = [...values.subarray(0, count)];
+      written.push(...entries);
+      const wrong = entries.findIndex((value) => !Number.isFinite(value));
       if (wrong !== -1) {
         report(
           'numbers finite',
-          `${name} sets ${array}[${wrong}] to ${own[wrong]}; it must be a finite number`,
+          `${name} sets ${array}[${wrong}] to ${entries[wrong]}; it must be a finite number`,
         );
       }
-      if (!values.subarray(count).every((value) => Object.is(value, beyond))) {
+      if (!values.subarray(count).every((value) => Object.is(value, guardValue))) {
         report(
           'writes within its arrays',
           `${name} writes beyond the ${count} entries of ${array}; learning.numbers must declare enough entries for everything it stores and sends`,
@@ -94,12 +94,12 @@ export function learnInCase(
     }
   }
 
-  const tellBy = (node: typeof self) => {
-    const told = padded(numbers.told, beyond, () => 0);
+  const callTell = (node: typeof self) => {
+    const told = padded(numbers.told, guardValue, () => 0);
     if (tell) call('tell', node, told, (seen) => tell(seen, parameters, told));
     return told;
   };
-  const nothing = padded(numbers.told, beyond, () => 0);
+  const nothing = padded(numbers.told, guardValue, () => 0);
   for (const node of [self, other]) {
     if (begin) call('begin', node, nothing, (seen) => begin(seen, parameters));
   }
@@ -110,7 +110,7 @@ export function learnInCase(
       node.round = round;
       node.value = VALUES[(exchange + +(node === other)) % VALUES.length];
     }
-    const told = [tellBy(self), tellBy(other)];
+    const told = [callTell(self), callTell(other)];
     for (const [index, node] of [other, self].entries()) {
       if (hear) {
         call('hear', node, told[index], (seen) => hear(seen, parameters, neighbor, told[index]));
@@ -122,6 +122,6 @@ export function learnInCase(
   return { node: self, numbers: written };
 }
 
-function padded(count: number, beyond: number, value: (index: number) => number): Float64Array {
-  return new Float64Array(count + BEYOND).map((_, i) => (i < count ? value(i) : beyond));
+function padded(count: number, guardValue: number, value: (index: number) => number): Float64Array {
+  return new Float64Array(count + GUARD_LENGTH).map((_, i) => (i < count ? value(i) : guardValue));
 }

@@ -1,5 +1,5 @@
-import { casesOf, type StrategyCase } from './conformance-cases.ts';
-import { BEYOND, learnInCase } from './conformance-learning.ts';
+import { createStrategyCases, type StrategyCase } from './conformance-cases.ts';
+import { GUARD_LENGTH, simulateLearning } from './conformance-learning.ts';
 import { MEASURES, type Measure, type Strategy, type View } from './strategy.ts';
 
 /** A rule that a strategy violates. */
@@ -51,7 +51,7 @@ interface Outcome {
  * @returns for each violated rule, the first case that violates it
  */
 export function checkStrategy(strategy: Strategy): StrategyFinding[] {
-  const cases = casesOf(strategy);
+  const cases = createStrategyCases(strategy);
   const first = cases.map((testCase) => attempt(strategy, testCase, FIRST));
   const second = cases
     .toReversed()
@@ -99,10 +99,10 @@ function attempt(strategy: Strategy, testCase: StrategyCase, fill: Fill): Outcom
   const report = (check: Check, message: string) => void problems.set(check, message);
   const learned =
     learning &&
-    learnInCase({ ...strategy, learning }, parameters, seen, exchanges, fill.beyond, report);
+    simulateLearning({ ...strategy, learning }, parameters, seen, exchanges, fill.beyond, report);
   const kept = () => [...(learned?.node.kept ?? []), ...(learned?.node.keptForNeighbors ?? [])];
   const keptBefore = kept();
-  const out = new Float64Array(node.degree + BEYOND).fill(fill.out);
+  const out = new Float64Array(node.degree + GUARD_LENGTH).fill(fill.out);
   try {
     const view = Object.freeze({ ...seen, node: learned?.node }) as View;
     strategy.weigh(view, Object.freeze({ ...parameters }), out);
@@ -178,7 +178,7 @@ function unlisted(key: string): string {
 }
 
 function padded(values: Float64Array, beyond: number): Float64Array {
-  const array = new Float64Array(values.length + BEYOND).fill(beyond);
+  const array = new Float64Array(values.length + GUARD_LENGTH).fill(beyond);
   array.set(values);
   return array;
 }

@@ -1,13 +1,13 @@
 export type { LoadedStrategy, Strategies } from './algorithms.ts';
 export {
-  createKnowledge,
+  createKnowledgeLookup,
   type DescribedStrategy,
   describeStrategy,
   type Knowledge,
   knowledge,
-} from './described.ts';
-export { namesOf, parseAlgorithmName } from './name.ts';
-export { executions, zodOfParameter } from './parameters.ts';
+} from './describe-strategy.ts';
+export { listAlgorithmNames, parseAlgorithmName } from './name.ts';
+export { createParameterSchema, executions } from './parameters.ts';
 export type { Measure, ParameterSchema, Parameters, Strategy, View } from './strategy.ts';
 export type { NodeMeasures } from './view.ts';
 export { weigh } from './weights.ts';

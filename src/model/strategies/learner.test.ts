@@ -2,7 +2,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { star } from '../../graph/generators/index.ts';
 import labelPropagation from './builtin/community_label_propagation.ts';
-import { createLearnerOf } from './learner.ts';
+import { createLearnerFactory } from './learner.ts';
 import type { Strategy } from './strategy.ts';
 
 const NOTHING = { parameters: {}, measures: {}, attributes: {}, numbers: null };
@@ -10,7 +10,7 @@ const NOTHING = { parameters: {}, measures: {}, attributes: {}, numbers: null };
 const STAR = star(4);
 
 function learnerOf(strategy: Strategy, origin = {}) {
-  return createLearnerOf(strategy, { ...NOTHING, ...origin })(STAR);
+  return createLearnerFactory(strategy, { ...NOTHING, ...origin })(STAR);
 }
 
 test('community_label_propagation takes the most frequent label, and chooses communities uniformly', () => {

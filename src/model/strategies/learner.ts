@@ -5,7 +5,7 @@ import type { Learning, Strategy, View } from './strategy.ts';
 type Graph = HostConfiguration['graph'];
 
 /** A node's view with writable fields. The learner updates them, and the strategy only reads them. */
-type OwnView = Omit<View, 'node'> & {
+type MutableView = Omit<View, 'node'> & {
   readonly node: { -readonly [Field in keyof View['node']]: View['node'][Field] };
 };
 
@@ -16,7 +16,7 @@ type OwnView = Omit<View, 'node'> & {
  * @throws GossipError `input` if the strategy does not learn. The learner also throws later if the strategy produces a
  * negative or non-finite weight.
  */
-export function createLearnerOf(
+export function createLearnerFactory(
   strategy: Strategy,
   origin: Omit<LearningOrigin, 'strategy'>,
 ): (graph: Graph) => Learner {
@@ -37,14 +37,14 @@ function createLearner(
   }: Omit<LearningOrigin, 'strategy'>,
   { nodeCount, offsets, neighbors }: Graph,
 ): Learner {
-  const numberOf = (node: number) => (ids === null ? node : ids[node]);
-  const neighborNumbers = Float64Array.from(neighbors, numberOf);
+  const idOf = (node: number) => (ids === null ? node : ids[node]);
+  const neighborNumbers = Float64Array.from(neighbors, idOf);
   const lastMet = new Float64Array(neighbors.length);
   const kept = new Float64Array(nodeCount * numbers.node);
   const keptForNeighbors = new Float64Array(neighbors.length * numbers.neighbor);
-  const views: OwnView[] = new Array(nodeCount);
+  const views: MutableView[] = new Array(nodeCount);
 
-  function createView(node: number): OwnView {
+  function createView(node: number): MutableView {
     const first = offsets[node];
     const end = offsets[node + 1];
     const ofNeighbors = (arrays: LearningOrigin['measures']) =>
@@ -57,7 +57,7 @@ function createLearner(
       attributes: ofNeighbors(attributes),
       edgeAttributes: ofNeighbors(edgeAttributes),
       node: {
-        number: numberOf(node),
+        number: idOf(node),
         neighbors: neighborNumbers.subarray(first, end),
         value: 0,
         round: 0,
@@ -72,7 +72,7 @@ function createLearner(
   }
 
   /** Returns a node's view, updated with its current value and round. */
-  function look(node: number, value: number, round: number): OwnView {
+  function getView(node: number, value: number, round: number): MutableView {
     views[node] ??= createView(node);
     const view = views[node];
     view.node.value = value;
@@ -87,10 +87,11 @@ function createLearner(
       kept.fill(0);
       keptForNeighbors.fill(0);
       if (begin === undefined) return;
-      for (let node = 0; node < nodeCount; node++) begin(look(node, values[node], 0), parameters);
+      for (let node = 0; node < nodeCount; node++)
+        begin(getView(node, values[node], 0), parameters);
     },
     weigh(node, value, round, out) {
-      const view = look(node, value, round);
+      const view = getView(node, value, round);
       strategy.weigh(view, parameters, out);
       for (let k = 0; k < view.degree; k++) {
         if (out[k] >= 0 && out[k] < Number.POSITIVE_INFINITY) continue;
@@ -103,10 +104,10 @@ function createLearner(
       if (tell === undefined) return;
       // The array is reused, so it still holds another node's data.
       for (let i = 0; i < numbers.told; i++) told[i] = 0;
-      tell(look(node, value, round), parameters, told);
+      tell(getView(node, value, round), parameters, told);
     },
     hear(node, slot, value, round, told) {
-      hear?.(look(node, value, round), parameters, slot - offsets[node], told);
+      hear?.(getView(node, value, round), parameters, slot - offsets[node], told);
       lastMet[slot] = round;
     },
   };

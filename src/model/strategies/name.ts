@@ -29,7 +29,7 @@ export function parseAlgorithmName(name: string): AlgorithmName {
 }
 
 /** Returns the algorithm names for a strategy, one per kind of memory, starting with the name without memory. */
-export function namesOf(base: string, withMemory = true): string[] {
+export function listAlgorithmNames(base: string, withMemory = true): string[] {
   return withMemory ? [base, `${base}_memory`, `${base}_complex_memory`] : [base];
 }
 

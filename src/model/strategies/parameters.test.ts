@@ -3,7 +3,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GossipError } from '../../base/errors/errors.ts';
 import { openStrategies } from '../../simulation/plugins/index.ts';
-import { checkParameters, executions, typedParameters, valueOfText } from './parameters.ts';
+import { checkParameters, executions, parseParameterValue, typedParameters } from './parameters.ts';
 import type { ParameterSchema, Parameters } from './strategy.ts';
 
 const strategies = openStrategies();
@@ -183,7 +183,7 @@ test("converts values to the parameter's type, and keeps those that do not fit",
     '',
     '9007199254740993',
   ];
-  const values = texts.map(valueOfText);
+  const values = texts.map(parseParameterValue);
   assert.equal(values, [1, 0.5, -2, ...texts.slice(3)]);
 });
 

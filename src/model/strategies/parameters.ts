@@ -13,7 +13,7 @@ const SWEPT = ['factor', 'priorPartnerFactor', 'weightingParamA'];
 const KNOWN = [...SWEPT, 'favor'];
 
 /** The maximum number of executions, so that a mistake in the parameter lists cannot exhaust memory. */
-export const MOST_EXECUTIONS = 100_000;
+export const MAX_EXECUTIONS = 100_000;
 
 /** Anything with parameters, such as a LoadedStrategy. */
 export interface Parameterized {
@@ -22,7 +22,7 @@ export interface Parameterized {
 }
 
 /** Creates a zod schema for the values of a parameter. Its messages begin with "it must". */
-export function zodOfParameter(schema: ParameterSchema): z.ZodType<number | string> {
+export function createParameterSchema(schema: ParameterSchema): z.ZodType<number | string> {
   if (schema.type === 'string') {
     return z.enum(schema.enum, `it must be ${schema.enum.join(' or ')}`);
   }
@@ -40,7 +40,7 @@ export function zodOfParameter(schema: ParameterSchema): z.ZodType<number | stri
  * Parses a parameter value. Returns a number only if the string is that number's canonical form. Any other string is
  * returned unchanged, because the parameter may turn out to be a string enum.
  */
-export function valueOfText(text: string): number | string {
+export function parseParameterValue(text: string): number | string {
   const value = Number(text);
   return Number.isFinite(value) && String(value) === text ? value : text;
 }
@@ -98,25 +98,25 @@ export function executions(
   algorithm: Parameterized,
   lists: Readonly<Record<string, readonly unknown[]>>,
 ): Parameters[] {
-  refuseUnknown(algorithm, Object.keys(lists));
-  const own = Object.keys(algorithm.parameters).filter((name) => !SWEPT.includes(name));
-  const names = [...SWEPT.filter((name) => Object.hasOwn(algorithm.parameters, name)), ...own];
+  rejectUnknown(algorithm, Object.keys(lists));
+  const others = Object.keys(algorithm.parameters).filter((name) => !SWEPT.includes(name));
+  const names = [...SWEPT.filter((name) => Object.hasOwn(algorithm.parameters, name)), ...others];
   let product: Record<string, number | string>[] = [{}];
   for (const name of names) {
     const list = Object.hasOwn(lists, name) ? lists[name] : [];
-    const values = valuesOf(algorithm, name, list);
-    if (product.length * values.length > MOST_EXECUTIONS) {
+    const values = resolveValues(algorithm, name, list);
+    if (product.length * values.length > MAX_EXECUTIONS) {
       throw inputError(
-        `the parameters of ${algorithm.name} result in more than ${MOST_EXECUTIONS} executions; use shorter lists`,
+        `the parameters of ${algorithm.name} result in more than ${MAX_EXECUTIONS} executions; use shorter lists`,
         { field: name },
       );
     }
-    product = product.flatMap((some) => values.map((value) => ({ ...some, [name]: value })));
+    product = product.flatMap((partial) => values.map((value) => ({ ...partial, [name]: value })));
   }
   return product;
 }
 
-function valuesOf(
+function resolveValues(
   { name: algorithm, parameters }: Parameterized,
   name: string,
   list: readonly unknown[],
@@ -130,20 +130,20 @@ function valuesOf(
       },
     );
   }
-  const schema = zodOfParameter(parameters[name]);
+  const schema = createParameterSchema(parameters[name]);
   return list.map((value) => {
     const result = schema.safeParse(value);
     if (result.success) return result.data;
     throw inputError(
-      `${name} is ${shown(value)} in ${algorithm}: ${result.error.issues[0].message}`,
+      `${name} is ${formatValue(value)} in ${algorithm}: ${result.error.issues[0].message}`,
       { field: name },
     );
   });
 }
 
-function refuseUnknown(algorithm: Parameterized, given: string[]): void {
-  const own = Object.keys(algorithm.parameters);
-  const wrong = given.find((name) => !own.includes(name) && !KNOWN.includes(name));
+function rejectUnknown(algorithm: Parameterized, given: string[]): void {
+  const declared = Object.keys(algorithm.parameters);
+  const wrong = given.find((name) => !declared.includes(name) && !KNOWN.includes(name));
   if (wrong !== undefined) throw inputError(unknownParameter(wrong, algorithm), { field: wrong });
 }
 
@@ -161,7 +161,7 @@ export function unknownParameter(
   return `${name} has no parameter ${quoted(wrong)}${all}`;
 }
 
-function shown(value: unknown): string {
+function formatValue(value: unknown): string {
   if (typeof value === 'string') return quoted(value);
   if (Array.isArray(value)) return 'a list';
   return typeof value === 'object' && value !== null ? 'an object' : String(value);

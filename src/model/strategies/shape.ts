@@ -52,12 +52,12 @@ const parameterName = z
   );
 
 /** The maximum number of values that a strategy can send per message, or store per node or per neighbor. */
-const MOST_NUMBERS = 16;
+const MAX_ARRAY_LENGTH = 16;
 
 const count = z
-  .int(`it must be an integer from 0 to ${MOST_NUMBERS}`)
-  .min(0, `it must be an integer from 0 to ${MOST_NUMBERS}`)
-  .max(MOST_NUMBERS, `it must be an integer from 0 to ${MOST_NUMBERS}`);
+  .int(`it must be an integer from 0 to ${MAX_ARRAY_LENGTH}`)
+  .min(0, `it must be an integer from 0 to ${MAX_ARRAY_LENGTH}`)
+  .max(MAX_ARRAY_LENGTH, `it must be an integer from 0 to ${MAX_ARRAY_LENGTH}`);
 
 const hook = (parameters: string) =>
   z
@@ -80,8 +80,8 @@ const learning = z.object(
   'it must be an object with numbers, begin, tell and hear',
 );
 
-function attributeNames(one: string, kind: string) {
-  const message = `it must be the name of ${one} attribute`;
+function attributeNames(kindWithArticle: string, kind: string) {
+  const message = `it must be the name of ${kindWithArticle} attribute`;
   return z
     .array(z.string(message).min(1, message), `it must be a list of ${kind} attributes`)
     .optional();

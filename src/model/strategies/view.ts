@@ -67,9 +67,11 @@ export function createView(
     );
   const view = {
     degree: 0,
-    measures: show(measures, (measure) => fillOf[measure](graph, data)),
-    attributes: show(attributes, (name) => ofNeighbors(graph, data.attributes![name])),
-    edgeAttributes: show(edgeAttributes, (name) => ofEdges(graph, data.edgeAttributes![name])),
+    measures: show(measures, (measure) => FILL_FACTORIES[measure](graph, data)),
+    attributes: show(attributes, (name) => fillFromNeighbors(graph, data.attributes![name])),
+    edgeAttributes: show(edgeAttributes, (name) =>
+      fillFromEdges(graph, data.edgeAttributes![name]),
+    ),
   } as MovingView['view'] & { degree: number };
   return {
     view,
@@ -80,7 +82,7 @@ export function createView(
   };
 }
 
-const fillOf: Readonly<Record<Measure, (graph: Graph, data: NodeMeasures) => Fill>> = {
+const FILL_FACTORIES: Readonly<Record<Measure, (graph: Graph, data: NodeMeasures) => Fill>> = {
   degree: ({ offsets, neighbors }) => {
     return (node, out) => {
       for (let i = offsets[node], to = 0; i < offsets[node + 1]; i++, to++) {
@@ -88,7 +90,7 @@ const fillOf: Readonly<Record<Measure, (graph: Graph, data: NodeMeasures) => Fil
       }
     };
   },
-  community: (graph, data) => ofNeighbors(graph, required(data, 'communities')),
+  community: (graph, data) => fillFromNeighbors(graph, required(data, 'communities')),
   sameCommunity: ({ offsets, neighbors }, data) => {
     const communities = required(data, 'communities');
     return (node, out) => {
@@ -98,13 +100,19 @@ const fillOf: Readonly<Record<Measure, (graph: Graph, data: NodeMeasures) => Fil
     };
   },
   communityProbability: (graph, data) =>
-    ofEdges(graph, communityProbabilities(graph, required(data, 'communities'), data.decimals)),
-  betweenness: (graph, data) => ofNeighbors(graph, rounded(data, 'betweenness')),
-  eigenvector: (graph, data) => ofNeighbors(graph, rounded(data, 'eigenvector')),
-  hubScore: (graph, data) => ofNeighbors(graph, rounded(data, 'hubScore')),
+    fillFromEdges(
+      graph,
+      communityProbabilities(graph, required(data, 'communities'), data.decimals),
+    ),
+  betweenness: (graph, data) => fillFromNeighbors(graph, rounded(data, 'betweenness')),
+  eigenvector: (graph, data) => fillFromNeighbors(graph, rounded(data, 'eigenvector')),
+  hubScore: (graph, data) => fillFromNeighbors(graph, rounded(data, 'hubScore')),
 };
 
-function ofNeighbors({ offsets, neighbors }: Graph, values: Float64Array | Uint32Array): Fill {
+function fillFromNeighbors(
+  { offsets, neighbors }: Graph,
+  values: Float64Array | Uint32Array,
+): Fill {
   return (node, out) => {
     for (let i = offsets[node], to = 0; i < offsets[node + 1]; i++, to++) {
       out[to] = values[neighbors[i]];
@@ -112,7 +120,7 @@ function ofNeighbors({ offsets, neighbors }: Graph, values: Float64Array | Uint3
   };
 }
 
-function ofEdges({ offsets }: Graph, values: Float64Array): Fill {
+function fillFromEdges({ offsets }: Graph, values: Float64Array): Fill {
   return (node, out) => {
     for (let i = offsets[node], to = 0; i < offsets[node + 1]; i++, to++) out[to] = values[i];
   };

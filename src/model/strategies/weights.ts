@@ -37,7 +37,7 @@ export function weigh(
   // strategies do.
   const outs: Float64Array[] = [];
   let fallbacks = 0;
-  let alike = true;
+  let isUniform = true;
   for (let node = 0; node < nodeCount; node++) {
     const begin = offsets[node];
     const end = offsets[node + 1];
@@ -57,11 +57,11 @@ export function weigh(
         );
       }
       sum += weight;
-      if (weight !== slots[begin]) alike = false;
+      if (weight !== slots[begin]) isUniform = false;
     }
     if (!(sum > 0)) fallbacks++;
   }
   // Keep the array if a node's weights are all 0. Memory multiplies weights, so zeros stay uniform whereas ones would
   // be lowered.
-  return { slots: alike && fallbacks === 0 ? null : slots, fallbacks };
+  return { slots: isUniform && fallbacks === 0 ? null : slots, fallbacks };
 }

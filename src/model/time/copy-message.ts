@@ -1,12 +1,12 @@
 /** The maximum nesting depth of a message. This also catches circular references. */
-const DEEPEST = 32;
+const MAX_DEPTH = 32;
 
 /** Returns a copy of a message, as a receiver would decode it. Throws if the message is not plain data. */
 export function copyMessage(message: unknown, depth = 0): unknown {
   if (typeof message === 'function') throw notPlain('a function');
   if (typeof message !== 'object' || message === null) return message;
-  if (depth === DEEPEST)
-    throw notPlain(`a circular reference, or more than ${DEEPEST} levels of nesting`);
+  if (depth === MAX_DEPTH)
+    throw notPlain(`a circular reference, or more than ${MAX_DEPTH} levels of nesting`);
   if (message.constructor === Object) {
     const copy: Record<string, unknown> = { ...message };
     for (const field in copy) {

@@ -1,9 +1,9 @@
 import { inputError } from '../../base/errors/index.ts';
-import { deriveKey, type Key, keyOf, Purpose, unit } from '../../base/random/index.ts';
+import { deriveKey, deriveStreamKey, type Key, Purpose, unit } from '../../base/random/index.ts';
 import { firstAbove } from '../../graph/index.ts';
 import type { FaultsConfiguration } from '../faults/faults.ts';
 import { drawDuration, select } from '../faults/outages.ts';
-import type { Duration, Joining, Outage, Selection } from '../faults/settings.ts';
+import type { Duration, LateJoin, Outage, Selection } from '../faults/settings.ts';
 import type { TimeSettings } from './settings.ts';
 
 /**
@@ -46,7 +46,7 @@ export interface TimedFaults {
    * Returns the first time at or after `time` at which no crash or partition blocks streams between two nodes, or
    * Infinity if that does not happen before the run ends.
    */
-  joinedAt(one: number, other: number, time: number): number;
+  joinedAt(node: number, other: number, time: number): number;
   /**
    * Calls `visit` for every time that a node goes down or comes back during the run, ordered by outage, then node, then
    * time.
@@ -71,7 +71,7 @@ interface Span {
 }
 
 /** The maximum number of state changes of one outage in a run. */
-const MOST_CHANGES = 2 ** 23;
+const MAX_CHANGES = 2 ** 23;
 
 /**
  * Draws the faults of a repetition (counted from 1). They affect the same nodes as they would in a simulation in
@@ -87,30 +87,30 @@ export function createTimedFaults(
   const { nodeCount } = configuration.graph;
   const end = warmUp + duration;
   const outages = (configuration.faults?.outages ?? []).map((outage, index) => {
-    const key = keyOf(configuration, Purpose.outage, repetition, index);
-    return changesOf(outage, nodeCount, key, warmUp, end);
+    const key = deriveStreamKey(configuration, Purpose.outage, repetition, index);
+    return drawChanges(outage, nodeCount, key, warmUp, end);
   });
   const { slow, join } = configuration.faults ?? {};
-  const joinKey = keyOf(configuration, Purpose.join, repetition);
-  const joins = join && absencesOf(join, nodeCount, joinKey, warmUp, end);
+  const joinKey = deriveStreamKey(configuration, Purpose.join, repetition);
+  const joins = join && createJoinChanges(join, nodeCount, joinKey, warmUp, end);
   if (joins) outages.push(joins);
   const crashes = outages.filter(({ isPause }) => !isPause);
   const pauses = outages.filter(({ isPause }) => isPause);
-  const spanOf = <Fault extends Span>(fault: Fault, key: Key) => ({
+  const toSpan = <Fault extends Span>(fault: Fault, key: Key) => ({
     ...{ ...fault, from: warmUp + fault.from, until: warmUp + fault.until },
-    side: marksOf(fault.nodes, nodeCount, key),
+    side: createNodeMask(fault.nodes, nodeCount, key),
   });
   const partitions = (configuration.faults?.partitions ?? []).map((partition, index) => {
-    const key = keyOf(configuration, Purpose.partition, repetition, index);
-    const span = spanOf(partition, key);
+    const key = deriveStreamKey(configuration, Purpose.partition, repetition, index);
+    const span = toSpan(partition, key);
     const { peers } = partition;
     return {
       ...span,
-      otherSide: peers ? marksOf(peers, nodeCount, key) : span.side.map((mark) => 1 - mark),
+      otherSide: peers ? createNodeMask(peers, nodeCount, key) : span.side.map((mark) => 1 - mark),
     };
   });
   const slowness = slow?.delay
-    ? spanOf(slow, keyOf(configuration, Purpose.slow, repetition))
+    ? toSpan(slow, deriveStreamKey(configuration, Purpose.slow, repetition))
     : null;
   const spans = [...partitions, ...(slowness ? [slowness] : [])].filter(({ from }) => from < end);
   const goneAt = new Float64Array(nodeCount).fill(Infinity);
@@ -134,10 +134,10 @@ export function createTimedFaults(
     return open;
   }
 
-  function joinedAt(one: number, other: number, time: number): number {
-    let joined = Math.max(openAt(one, other, time, false), openAt(other, one, time, false));
+  function joinedAt(node: number, other: number, time: number): number {
+    let joined = Math.max(openAt(node, other, time, false), openAt(other, node, time, false));
     for (const changes of crashes) {
-      joined = Math.max(joined, upAt(changes, one, time), upAt(changes, other, time));
+      joined = Math.max(joined, upAt(changes, node, time), upAt(changes, other, time));
     }
     return joined;
   }
@@ -163,9 +163,9 @@ export function createTimedFaults(
       return crashes.some((changes) => stopsAt(changes, node, arrival) <= handled) ? null : handled;
     },
     isCut: (from, to, time, isDatagram) => openAt(from, to, time, isDatagram) > time,
-    joinedAt(one, other, time) {
+    joinedAt(node, other, time) {
       for (let at = time; at < end; ) {
-        const next = joinedAt(one, other, at);
+        const next = joinedAt(node, other, at);
         if (next === at) return at;
         at = next;
       }
@@ -184,14 +184,14 @@ export function createTimedFaults(
 }
 
 /** Returns a mask with 1 for each selected node and 0 for all other nodes. */
-function marksOf(nodes: Selection, nodeCount: number, key: Key): Uint8Array {
+function createNodeMask(nodes: Selection, nodeCount: number, key: Key): Uint8Array {
   const marks = new Uint8Array(nodeCount);
   for (const node of select(nodes, nodeCount, key)) marks[node] = 1;
   return marks;
 }
 
 /** Draws every time before `end` at which a node goes down, together with its recovery time, which may be after `end`. */
-function changesOf(
+function drawChanges(
   outage: Outage,
   nodeCount: number,
   key: Key,
@@ -199,7 +199,7 @@ function changesOf(
   end: number,
 ): Changes {
   const { k0, k1 } = deriveKey([0], key);
-  const isAffected = marksOf(outage.nodes, nodeCount, deriveKey([1], key));
+  const isAffected = createNodeMask(outage.nodes, nodeCount, deriveKey([1], key));
   const [from, until] = [begin + (outage.from ?? 0), begin + (outage.until ?? Infinity)];
   const offsets = new Uint32Array(nodeCount + 1);
   const times: number[] = [];
@@ -212,9 +212,9 @@ function changesOf(
       time = Math.min(until, time + Math.max(1, next(outage.down)));
       times.push(time);
       time += Math.max(1, next(outage.up));
-      if (times.length <= MOST_CHANGES) continue;
+      if (times.length <= MAX_CHANGES) continue;
       throw inputError(
-        `faults: nodes stop and come back more than ${MOST_CHANGES} times in a run: use longer times in faults, or a shorter duration`,
+        `faults: nodes stop and come back more than ${MAX_CHANGES} times in a run: use longer times in faults, or a shorter duration`,
       );
     }
     offsets[node + 1] = times.length;
@@ -226,8 +226,8 @@ function changesOf(
  * Models each late joiner as crashed from time 0 until it joins. The nodes join in the order in which they are listed
  * or drawn.
  */
-function absencesOf(
-  { nodes, at, over, contact }: Joining,
+function createJoinChanges(
+  { nodes, at, over, contact }: LateJoin,
   nodeCount: number,
   key: Key,
   begin: number,

@@ -1,4 +1,4 @@
-import { keyOf, Purpose, pairWord } from '../../base/random/index.ts';
+import { deriveStreamKey, Purpose, pairWord } from '../../base/random/index.ts';
 import { slotOf } from '../../graph/index.ts';
 import type { HostConfiguration } from '../configuration.ts';
 import type { Latency } from './settings.ts';
@@ -16,7 +16,7 @@ export function createDelay(
     case 'constant':
       return () => latency.delay;
     case 'uniform': {
-      const { k0, k1 } = keyOf(configuration, Purpose.latency, repetition);
+      const { k0, k1 } = deriveStreamKey(configuration, Purpose.latency, repetition);
       const { low, high } = latency;
       const step = (high - low + 1) / 2 ** 32;
       return (from, to) => low + Math.floor(step * (pairWord(k0, k1, from, to) >>> 0));

@@ -3,7 +3,7 @@
  * computed immediately, including all retransmissions, unless the stream has a congestion window. Times are in
  * microseconds since the nodes started.
  */
-import { type Key, keyOf, log, Purpose, unit } from '../../base/random/index.ts';
+import { deriveStreamKey, type Key, log, Purpose, unit } from '../../base/random/index.ts';
 import { slotOf } from '../../graph/index.ts';
 import type { HostConfiguration } from '../configuration.ts';
 import { hasFullViews } from '../protocols/timed-protocol.ts';
@@ -89,21 +89,27 @@ function createLinks(
   if (loss === 0 && jitter === 0 && !hasFaults) return createIdealLinks(delay, roundTrip);
   const streamLoss = network.streams === 'reliable' ? 0 : loss;
   const lossFrom = hasFullViews(configuration.timedProtocol) ? 0 : warmUp;
-  const drawLoss = createDraws(keyOf(configuration, Purpose.loss, repetition), graph.nodeCount);
-  const drawJitter = createDraws(keyOf(configuration, Purpose.jitter, repetition), graph.nodeCount);
+  const drawLoss = createDraws(
+    deriveStreamKey(configuration, Purpose.loss, repetition),
+    graph.nodeCount,
+  );
+  const drawJitter = createDraws(
+    deriveStreamKey(configuration, Purpose.jitter, repetition),
+    graph.nodeCount,
+  );
   /** When the last write on each stream arrives or times out. Indexed by slot for neighbors, and by node pair otherwise. */
   const lastBySlot = new Float64Array(graph.neighbors.length);
   const lastByPair = new Map<number, number>();
 
-  function arrivalOf(from: number, to: number, time: number): number {
+  function drawArrival(from: number, to: number, time: number): number {
     const extra = jitter === 0 ? 0 : Math.round(-jitter * log(1 - drawJitter(from)));
     return time + delay(from, to) + extra;
   }
 
   /** Returns the arrival time of a single packet, or `LOST`. */
-  function cross(from: number, to: number, time: number, isDatagram: boolean): number {
+  function sendPacket(from: number, to: number, time: number, isDatagram: boolean): number {
     const probability = isDatagram ? loss : streamLoss;
-    const arrival = arrivalOf(from, to, time);
+    const arrival = drawArrival(from, to, time);
     if (probability > 0 && time >= lossFrom && drawLoss(from) < probability) return LOST;
     return faults.isCut(from, to, time, isDatagram) || faults.isCrashed(to, arrival)
       ? LOST
@@ -114,15 +120,21 @@ function createLinks(
    * Retransmits with exponential backoff until a packet gets through, and returns its arrival time. For a handshake,
    * returns the arrival time of the reply.
    */
-  function insist(from: number, to: number, time: number, deadline: number, isHandshake: boolean) {
+  function sendWithRetries(
+    from: number,
+    to: number,
+    time: number,
+    deadline: number,
+    isHandshake: boolean,
+  ) {
     let wait = isHandshake
       ? FIRST_HANDSHAKE_WAIT
       : retransmissionTimeout(delay(from, to) + delay(to, from));
     let attempt = time;
     do {
       if (faults.isCrashed(from, attempt)) return LOST;
-      let arrival = cross(from, to, attempt, false);
-      if (isHandshake && arrival !== LOST) arrival = cross(to, from, arrival, false);
+      let arrival = sendPacket(from, to, attempt, false);
+      if (isHandshake && arrival !== LOST) arrival = sendPacket(to, from, arrival, false);
       if (arrival !== LOST) return arrival;
       attempt += wait;
       wait *= 2;
@@ -144,13 +156,13 @@ function createLinks(
   }
 
   function travel(from: number, to: number, transport: Transport, time: number): number {
-    if (transport === 'datagram') return cross(from, to, time, true);
+    if (transport === 'datagram') return sendPacket(from, to, time, true);
     const deadline = time + streamTimeout;
     if (transport === 'dialed') {
-      const opened = insist(from, to, time, deadline, true);
-      return opened < 0 ? opened : insist(from, to, opened, deadline, false);
+      const opened = sendWithRetries(from, to, time, deadline, true);
+      return opened < 0 ? opened : sendWithRetries(from, to, opened, deadline, false);
     }
-    const arrival = insist(from, to, time, deadline, false);
+    const arrival = sendWithRetries(from, to, time, deadline, false);
     if (arrival === TIMED_OUT) inOrder(from, to, deadline);
     return arrival < 0 ? arrival : inOrder(from, to, arrival);
   }
@@ -158,10 +170,10 @@ function createLinks(
   return {
     travel,
     complete(from, to, transport, time) {
-      const arrival = arrivalOf(from, to, time);
+      const arrival = drawArrival(from, to, time);
       return transport === 'stream' ? inOrder(from, to, arrival) : arrival;
     },
-    handshake: (from, to, time) => insist(from, to, time, time + streamTimeout, true),
+    handshake: (from, to, time) => sendWithRetries(from, to, time, time + streamTimeout, true),
     roundTrip,
     isBlocked: (from, to, time) =>
       faults.isCut(from, to, time, false) || faults.isCrashed(to, time + delay(from, to)),

@@ -9,21 +9,21 @@ export const MAX_REGIONS = 2500;
  */
 export const MAX_LISTED_REGIONS = 100;
 /** Maximum length of a region's name. */
-export const LONGEST_REGION = 64;
+export const MAX_REGION_NAME_LENGTH = 64;
 /** The maximum latency in a table or an edge attribute, in milliseconds (one hour). */
-export const LONGEST_LATENCY = 3_600_000;
+export const MAX_LATENCY_MS = 3_600_000;
 /** The default latency within a region, in milliseconds. A table can override it. */
-export const INSIDE_REGION = 1;
+export const INTRA_REGION_LATENCY_MS = 1;
 
 function createRegionsSchema(max: number, error?: string) {
   return z.strictObject({
     names: z
-      .array(z.string().max(LONGEST_REGION))
+      .array(z.string().max(MAX_REGION_NAME_LENGTH))
       .min(1)
       .max(max, error)
       .describe('names of the regions'),
     ms: z
-      .array(z.array(z.number().min(0).max(LONGEST_LATENCY)).max(max, error))
+      .array(z.array(z.number().min(0).max(MAX_LATENCY_MS)).max(max, error))
       .max(max, error)
       .describe(
         'one-way latencies in milliseconds: one row per sending region, with one number per receiving region, in the order of the names',
@@ -105,7 +105,7 @@ function unpack(packed: string, count: number): Float64Array | null {
   const delays = new Float64Array(count);
   for (let at = 0; at < 4 * count; at++)
     delays[at >> 2] += bytes.charCodeAt(at) * (1 << (8 * (at & 3)));
-  return delays.every((delay) => delay <= 1000 * LONGEST_LATENCY) ? delays : null;
+  return delays.every((delay) => delay <= 1000 * MAX_LATENCY_MS) ? delays : null;
 }
 
 /**
@@ -138,7 +138,7 @@ export const REGIONS_CREDIT =
 export const SHIPPED_REGIONS: Regions = {
   names: Object.keys(ROUND_TRIPS),
   ms: Object.values(ROUND_TRIPS).map((row) =>
-    row.map((trip) => (trip === null ? INSIDE_REGION : trip / 2)),
+    row.map((trip) => (trip === null ? INTRA_REGION_LATENCY_MS : trip / 2)),
   ),
 };
 
@@ -164,10 +164,10 @@ export function regionKey(name: string): string {
 export function createRegionSearch(names: readonly string[]): (name: string) => number | undefined {
   const byKey = Map.groupBy(names.keys(), (region) => regionKey(names[region]));
   return (name) => {
-    const alike = byKey.get(regionKey(name)) ?? [];
+    const candidates = byKey.get(regionKey(name)) ?? [];
     const spelled = name.trim().replace(/\s+/g, ' ').toLowerCase();
-    return alike.length === 1
-      ? alike[0]
-      : alike.find((region) => names[region].toLowerCase() === spelled);
+    return candidates.length === 1
+      ? candidates[0]
+      : candidates.find((region) => names[region].toLowerCase() === spelled);
   };
 }

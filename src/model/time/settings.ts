@@ -127,20 +127,20 @@ export const DEFAULT_TAIL_MS = 10_000;
 /** By default, a run of an exchange protocol continues for at most this many periods after the last fault. */
 export const DEFAULT_PERIODS = 1000;
 /** The upper limit for the warm-up, the duration and every other time: 5 days, in microseconds. */
-export const LONGEST_TIME = 5 * 24 * 3600 * 1e6;
+export const MAX_TIME_MICROS = 5 * 24 * 3600 * 1e6;
 /** The maximum number of nodes with full views, which gives 2^30 pairs. */
-export const MOST_FULL_VIEWS = 2 ** 15;
+export const MAX_FULL_VIEW_NODES = 2 ** 15;
 /** The maximum number of processes or pods in a live run. Every pair of them is connected, and its latency is measured. */
-export const MOST_LIVE_HOSTS = 100;
+export const MAX_LIVE_HOSTS = 100;
 /** Maximum size of a message in a live run, in bytes. */
-export const LARGEST_LIVE_MESSAGE = 2 ** 24;
+export const MAX_LIVE_MESSAGE_BYTES = 2 ** 24;
 /** Maximum number of items in a run. */
-export const MOST_ITEMS = 1_000_000;
+export const MAX_ITEMS = 1_000_000;
 /**
  * The limit on the total weight of the pending messages and timers in a run. One whose value is a number has weight 1,
  * and one whose value is an object has weight 8.
  */
-export const MOST_WAITING = 2 ** 25;
+export const MAX_PENDING_WEIGHT = 2 ** 25;
 
 /** The default size of an item or an exchange message, in bytes. A protocol can override it. */
 export const DEFAULT_ITEM_BYTES = 200;

@@ -30,7 +30,7 @@ export interface Uplink<Message> {
 }
 
 /** A queued message. `finish` is its virtual finish time: the value of `served` at which it has been fully sent. */
-interface Waiting<Message> {
+interface QueuedMessage<Message> {
   readonly finish: number;
   readonly flow: number;
   readonly message: Message;
@@ -46,10 +46,10 @@ const MIN_COMPACTION = 32;
 export function createUplink<Message>(bitsPerSecond: number): Uplink<Message> {
   const timePerByte = 8e6 / bitsPerSecond;
   /** Sorted by `finish`. The entries before index `first` have already been sent. */
-  const waiting: Waiting<Message>[] = [];
+  const waiting: QueuedMessage<Message>[] = [];
   let first = 0;
   /** The last message of each active flow. */
-  const last = new Map<number, Waiting<Message>>();
+  const last = new Map<number, QueuedMessage<Message>>();
   /** The virtual time: the number of bytes served per active flow as of the time `updated`, which is not rounded. */
   let served = 0;
   let updated = 0;
@@ -57,7 +57,7 @@ export function createUplink<Message>(bitsPerSecond: number): Uplink<Message> {
   const leavesAt = () =>
     updated + Math.max(0, waiting[first].finish - served) * last.size * timePerByte;
 
-  function insert(added: Waiting<Message>): void {
+  function insert(added: QueuedMessage<Message>): void {
     let place = waiting.length;
     while (place > first && waiting[place - 1].finish > added.finish) place--;
     if (place === waiting.length) waiting.push(added);
@@ -66,7 +66,7 @@ export function createUplink<Message>(bitsPerSecond: number): Uplink<Message> {
   }
 
   /** Removes and returns `message` and all later messages of its flow. */
-  function withdraw(flow: number, message: Message): Waiting<Message>[] {
+  function withdraw(flow: number, message: Message): QueuedMessage<Message>[] {
     const rest = waiting.splice(waiting.findLastIndex((entry) => entry.message === message));
     for (const entry of rest) if (entry.flow !== flow) waiting.push(entry);
     last.set(flow, waiting.findLast((entry) => entry.flow === flow)!);

@@ -1,5 +1,5 @@
-import { quantityOf } from '../../base/schema/index.ts';
-import { type DeploymentSpec, nodesPerHostOf } from '../plan/deployment.ts';
+import { parseQuantity } from '../../base/schema/index.ts';
+import { type DeploymentSpec, resolveNodesPerHost } from '../plan/deployment.ts';
 import { ETCD, SECRET } from './costs.ts';
 import {
   hostResources,
@@ -50,29 +50,29 @@ export interface Pods {
   readonly limits: Readonly<Record<string, string>>;
 }
 
-const PODS_A_MACHINE = 110;
-const ENDPOINTS_A_SLICE = 100;
+const PODS_PER_MACHINE = 110;
+const ENDPOINTS_PER_SLICE = 100;
 
 /** Estimates the needs of a simulation in a cluster. */
 export function clusterNeeds(sizes: SimulationSizes, deployment: DeploymentSpec): ClusterNeeds {
   const { graphs } = sizes;
-  const largest = largestOf(graphs);
+  const largest = findLargestSizes(graphs);
   const { parallelism = 1, pod } = deployment;
   const isLive = sizes.live !== undefined;
-  const nodesPerHost = nodesPerHostOf({ ...deployment, live: isLive }, largest.nodes);
+  const nodesPerHost = resolveNodesPerHost({ ...deployment, live: isLive }, largest.nodes);
   const live = isLive ? liveResources(largest, nodesPerHost, sizes.named?.views) : undefined;
   const onHosts = deployment.deployment !== 'memory';
   const count = onHosts ? Math.ceil(largest.nodes / nodesPerHost) : parallelism;
-  const own = onHosts
+  const estimated = onHosts
     ? (live?.host ?? hostResources(largest, nodesPerHost))
     : workerResources(largest, sizes.named?.keepsObjects, sizes.named?.views);
-  const holders = { count, ...merged(own, pod?.resources) };
+  const holders = { count, ...mergeResources(estimated, pod?.resources) };
   const runner = onHosts
     ? { count: 1, ...(live?.runner ?? runnerResources(largest, count)) }
     : null;
   const all = runner === null ? [holders] : [holders, runner];
   const pods = all.reduce((sum, { count }) => sum + count, 0);
-  const slices = onHosts ? Math.ceil(count / ENDPOINTS_A_SLICE) : 0;
+  const slices = onHosts ? Math.ceil(count / ENDPOINTS_PER_SLICE) : 0;
   // Finished runner pods are kept for their logs, along with the objects that they depend on.
   const runners = onHosts ? graphs.length : 1;
   const objects = {
@@ -91,7 +91,7 @@ export function clusterNeeds(sizes: SimulationSizes, deployment: DeploymentSpec)
     nodes: largest.nodes,
     nodesPerHost,
     pods,
-    machines: Math.ceil(pods / PODS_A_MACHINE),
+    machines: Math.ceil(pods / PODS_PER_MACHINE),
     requests: {
       cpu: total(all, 'requests', 'cpu') ?? 0,
       memory: total(all, 'requests', 'memory') ?? 0,
@@ -113,7 +113,7 @@ export function clusterNeeds(sizes: SimulationSizes, deployment: DeploymentSpec)
 }
 
 /** Returns the sizes of the graph with the most nodes, but with the largest edge count of any graph. */
-export function largestOf(graphs: readonly GraphSizes[]): GraphSizes {
+export function findLargestSizes(graphs: readonly GraphSizes[]): GraphSizes {
   const nodes = Math.max(...graphs.map((graph) => graph.nodes));
   const edges = Math.max(...graphs.map((graph) => graph.edges));
   return { ...graphs.find((graph) => graph.nodes === nodes)!, edges };
@@ -124,16 +124,16 @@ export function largestOf(graphs: readonly GraphSizes[]): GraphSizes {
  * limit for a resource, both estimates for that resource are dropped. As in Kubernetes, a limit without a request also
  * serves as the request.
  */
-function merged(
+function mergeResources(
   ours: PodResources,
   { requests = {}, limits = {} }: NonNullable<DeploymentSpec['pod']>['resources'] = {},
 ): Pick<Pods, 'requests' | 'limits'> {
-  const said = { ...requests, ...limits };
-  const unsaid = (figures: Readonly<Record<string, string>>) =>
-    Object.fromEntries(Object.entries(figures).filter(([name]) => !Object.hasOwn(said, name)));
+  const specified = { ...requests, ...limits };
+  const omitSpecified = (figures: Readonly<Record<string, string>>) =>
+    Object.fromEntries(Object.entries(figures).filter(([name]) => !Object.hasOwn(specified, name)));
   return {
-    requests: { ...unsaid(ours.requests), ...limits, ...requests },
-    limits: { ...unsaid(ours.limits), ...limits },
+    requests: { ...omitSpecified(ours.requests), ...limits, ...requests },
+    limits: { ...omitSpecified(ours.limits), ...limits },
   };
 }
 
@@ -142,7 +142,7 @@ function total(all: readonly Pods[], which: 'requests' | 'limits', name: string)
   let sum = 0;
   for (const { count, [which]: figures } of all) {
     if (figures[name] === undefined) return null;
-    sum += count * (quantityOf(figures[name]) ?? 0);
+    sum += count * (parseQuantity(figures[name]) ?? 0);
   }
   return sum;
 }

@@ -34,7 +34,7 @@ export const CACHED_SLOTS = 2_000_000;
  * The fraction of the `EXCHANGE` time that the lanes loop needs. It lies between the ratios that bench/rounds.ts
  * measures without and with memory.
  */
-export const IN_LANES = 0.25;
+export const LANES_TIME_FACTOR = 0.25;
 /** Seconds per run in memory, in addition to its exchanges. */
 export const RUN = 5e-5;
 /** Seconds per node and round to write a history, by its kind. */
@@ -69,7 +69,7 @@ export const MESSAGE = { alone: 4e-4, among: 1.2e-5 } as const;
 /** Seconds of wall time until the first pod on a machine is ready, and for each additional pod on that machine. */
 export const START_POD = { first: 4, each: 0.36 } as const;
 /** CPU seconds per pod to load and compile the code for its first request and first rounds. */
-export const FIRST_PLAY = 0.7;
+export const POD_WARM_UP = 0.7;
 /** Seconds for the operator to accept a Simulation and, at the end, to report its completion. */
 export const OPERATOR = 3;
 
@@ -143,7 +143,7 @@ export const EVENT = 1.5e-6;
  * protocols, whose state is in typed arrays. `objects` applies to protocols that keep their state in objects, such as
  * gossipsub and Plumtree.
  */
-export const IN_TIME = {
+export const TIMED_RUN_BYTES = {
   arrays: { node: 600, slot: 60, message: 30 },
   objects: { node: 5000, slot: 700, message: 160 },
 } as const;
@@ -168,7 +168,7 @@ export const VIEWS = {
   newsTime: 4.5e-5,
   /** The additional bytes of garbage per such update, and the cap on the total. */
   garbage: 1600,
-  mostGarbage: 160e6,
+  maxGarbage: 160e6,
   /** How long an update occupies memory, in seconds. */
   newsSeconds: 60,
   /** The fraction of the object bytes that is not garbage. */

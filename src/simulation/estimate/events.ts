@@ -26,9 +26,9 @@ export interface EventSizes {
 /** The assumed number of periods until the nodes of a well-connected graph agree. */
 const PERIODS = 20;
 /** The events per turn: the turn itself, a request and a reply. */
-const EVENTS_A_TURN = 3;
+const EVENTS_PER_TURN = 3;
 /** How long an item is assumed to be in flight, in microseconds. */
-const SPREADING = 1e6;
+const SPREAD_MICROS = 1e6;
 
 /**
  * Estimates the work of a timed run without simulating it. Assumes that each item crosses each edge in both directions,
@@ -43,7 +43,7 @@ export function guessEvents(
   const { nodeCount, edgeCount } = graph;
   if (workload.kind === 'exchanges') {
     const periods = Math.min(PERIODS, Math.ceil(duration / workload.period));
-    return { events: nodeCount * periods * EVENTS_A_TURN, inFlight: 2 * nodeCount };
+    return { events: nodeCount * periods * EVENTS_PER_TURN, inFlight: 2 * nodeCount };
   }
   const { items, interval } = workload;
   if (views !== undefined) {
@@ -53,7 +53,7 @@ export function guessEvents(
       items,
     });
   }
-  const atOnce = Math.min(items, Math.ceil(SPREADING / Math.max(1, interval)));
+  const atOnce = Math.min(items, Math.ceil(SPREAD_MICROS / Math.max(1, interval)));
   return {
     events: Math.ceil(items * 2 * edgeCount + (nodeCount * (warmUp + duration)) / 1e6),
     inFlight: atOnce * 2 * edgeCount,

@@ -1,8 +1,8 @@
-import { quantityOf } from '../../base/schema/index.ts';
-import { MOST_LIVE_HOSTS } from '../../model/time/settings.ts';
+import { parseQuantity } from '../../base/schema/index.ts';
+import { MAX_LIVE_HOSTS } from '../../model/time/settings.ts';
 import type { DeploymentSpec } from '../plan/index.ts';
 import type { ClusterNeeds, Pods } from './cluster.ts';
-import { bytesText, coresText, manyText } from './words.ts';
+import { bytesText, coresText, formatCountWithNoun } from './format.ts';
 
 /** The available capacity. A missing field means no limit. */
 export interface Limits {
@@ -36,32 +36,36 @@ export interface Quota {
 }
 
 /** Maximum size of the data of a Secret, in bytes. */
-const LARGEST_SECRET = 2 ** 20;
+const MAX_SECRET_BYTES = 2 ** 20;
 /** Maximum number of pods of an indexed Job. */
-const MOST_PODS_OF_A_JOB = 100_000;
+const MAX_PODS_PER_JOB = 100_000;
 
 /** Returns a message for each need that exceeds a cluster's limits. Each message is a sentence without a final period. */
-export function misfits(cluster: ClusterNeeds, limits: Limits, isLive = false): string[] {
+export function findLimitViolations(
+  cluster: ClusterNeeds,
+  limits: Limits,
+  isLive = false,
+): string[] {
   const { hosts, pods, cpu, memory, quotas = [] } = limits;
   const bounds: Bound[] = [
     { resource: 'holders', most: hosts, says: 'at most', allowed: 'are allowed' },
-    { resource: 'holders', most: MOST_PODS_OF_A_JOB, says: 'a Kubernetes Job has at most' },
-    { resource: 'secret', most: LARGEST_SECRET, says: 'a Secret holds' },
+    { resource: 'holders', most: MAX_PODS_PER_JOB, says: 'a Kubernetes Job has at most' },
+    { resource: 'secret', most: MAX_SECRET_BYTES, says: 'a Secret holds' },
     { resource: 'pods', most: pods, says: 'the limit is' },
     { resource: 'requests.cpu', most: cpu, says: 'the limit is' },
     { resource: 'requests.memory', most: memory, says: 'the limit is' },
   ];
   if (isLive)
-    bounds.push({ resource: 'holders', most: MOST_LIVE_HOSTS, says: 'a live run has at most' });
+    bounds.push({ resource: 'holders', most: MAX_LIVE_HOSTS, says: 'a live run has at most' });
   for (const { name, hard, scoped = false } of quotas) {
     if (scoped) continue;
     for (const [resource, text] of Object.entries(hard)) {
-      const most = quantityOf(text) ?? undefined;
+      const max = parseQuantity(text) ?? undefined;
       const allowed = resource === 'pods' ? '' : `(${resource})`;
-      bounds.push({ resource, most, says: `the ResourceQuota ${name} allows`, allowed });
+      bounds.push({ resource, most: max, says: `the ResourceQuota ${name} allows`, allowed });
     }
   }
-  return bounds.flatMap((bound) => problemOf(cluster, bound));
+  return bounds.flatMap((bound) => checkBound(cluster, bound));
 }
 
 /** The limit on a resource, and the wording that describes the limit in a message. */
@@ -78,11 +82,14 @@ interface Need {
   readonly text: (amount: number) => string;
   readonly verb: string;
   /** Suggests a change that reduces the need to at most the given amount. */
-  readonly instead?: (most: number) => string;
+  readonly instead?: (max: number) => string;
 }
 
-function problemOf(cluster: ClusterNeeds, { resource, most, says, allowed = '' }: Bound): string[] {
-  const need = needOf(cluster, resource);
+function checkBound(
+  cluster: ClusterNeeds,
+  { resource, most, says, allowed = '' }: Bound,
+): string[] {
+  const need = computeNeed(cluster, resource);
   if (need === null || most === undefined || need.amount <= most) return [];
   const { amount, text, verb, instead } = need;
   const better = instead === undefined ? '' : `: ${instead(most)}`;
@@ -93,29 +100,29 @@ function problemOf(cluster: ClusterNeeds, { resource, most, says, allowed = '' }
  * Returns how much of a resource the simulation needs. `resource` is a ResourceQuota resource name, or one of the
  * internal names `holders` and `secret`. Returns null for any other resource.
  */
-function needOf(cluster: ClusterNeeds, resource: string): Need | null {
+function computeNeed(cluster: ClusterNeeds, resource: string): Need | null {
   const { holders, runner, nodes, pods, requests, limits, objects, secretBytes } = cluster;
   const others = runner === null ? 0 : 1;
-  const fewer = (most: number) => {
-    if (most - others < 1) return 'it cannot run there';
-    if (runner === null) return `set parallelism: ${most} or less`;
-    return `set nodesPerHost: ${Math.ceil(nodes / (most - others))} or more`;
+  const suggestFewerPods = (maxPods: number) => {
+    if (maxPods - others < 1) return 'it cannot run there';
+    if (runner === null) return `set parallelism: ${maxPods} or less`;
+    return `set nodesPerHost: ${Math.ceil(nodes / (maxPods - others))} or more`;
   };
-  const counted = (amount: number, one: string, instead?: Need['instead']): Need => ({
+  const counted = (amount: number, noun: string, instead?: Need['instead']): Need => ({
     ...{ amount, verb: 'needs', instead },
-    text: (count) => manyText(count, one),
+    text: (count) => formatCountWithNoun(count, noun),
   });
-  const asked = (amount: number | null, text: Need['text'], verb: string): Need | null =>
+  const quantityNeed = (amount: number | null, text: Need['text'], verb: string): Need | null =>
     amount === null ? null : { amount, text, verb };
   switch (resource) {
     case 'holders':
-      return counted(holders.count, runner === null ? 'worker' : 'host', (most) =>
-        fewer(most + others),
+      return counted(holders.count, runner === null ? 'worker' : 'host', (maxHolders) =>
+        suggestFewerPods(maxHolders + others),
       );
     case 'pods':
-      return counted(pods, 'pod', fewer);
+      return counted(pods, 'pod', suggestFewerPods);
     case 'count/pods':
-      return counted(objects.Pod, 'pod', fewer);
+      return counted(objects.Pod, 'pod', suggestFewerPods);
     case 'secret':
       return {
         ...{ amount: secretBytes, text: bytesText, verb: 'lists its graphs in a Secret of' },
@@ -123,14 +130,14 @@ function needOf(cluster: ClusterNeeds, resource: string): Need | null {
       };
     case 'cpu':
     case 'requests.cpu':
-      return asked(requests.cpu, coresText, 'requests');
+      return quantityNeed(requests.cpu, coresText, 'requests');
     case 'limits.cpu':
-      return asked(limits.cpu, coresText, 'may use');
+      return quantityNeed(limits.cpu, coresText, 'may use');
     case 'memory':
     case 'requests.memory':
-      return asked(requests.memory, memoryText, 'requests');
+      return quantityNeed(requests.memory, memoryText, 'requests');
     case 'limits.memory':
-      return asked(limits.memory, memoryText, 'may use');
+      return quantityNeed(limits.memory, memoryText, 'may use');
     case 'services':
     case 'count/services':
       return counted(objects.Service, 'Service');
@@ -182,7 +189,8 @@ export function usableMachines(
       Object.entries(nodeSelector).every(([label, value]) => labels[label] === value) &&
       taints.every(
         (taint) =>
-          taint.effect === 'PreferNoSchedule' || tolerations.some((one) => tolerates(one, taint)),
+          taint.effect === 'PreferNoSchedule' ||
+          tolerations.some((toleration) => tolerates(toleration, taint)),
       ),
   );
 }
@@ -210,9 +218,10 @@ export function podsThatFit(machines: readonly Machine[], pods: Pods, runner: Po
 /** Returns how many of these pods fit on a machine that also runs one `other` pod. */
 function podsOn(allocatable: Machine['allocatable'], { requests }: Pods, other?: Pods): number {
   const counts = Object.entries({ ...requests, pods: '1' }).map(([resource, text]) => {
-    const each = quantityOf(text) ?? 0;
+    const each = parseQuantity(text) ?? 0;
     const taken = other === undefined ? '0' : { ...other.requests, pods: '1' }[resource];
-    const left = (quantityOf(allocatable[resource] ?? '0') ?? 0) - (quantityOf(taken ?? '0') ?? 0);
+    const left =
+      (parseQuantity(allocatable[resource] ?? '0') ?? 0) - (parseQuantity(taken ?? '0') ?? 0);
     return each === 0 ? Number.POSITIVE_INFINITY : Math.floor(left / each + ROUNDING);
   });
   return Math.max(0, Math.min(...counts));

@@ -5,9 +5,9 @@ import { TIMED_PROTOCOLS } from '../../model/protocols/timed-protocols.ts';
 import { simulationSpec } from '../../model/settings.ts';
 import { planResources } from '../plan/index.ts';
 import { openStrategies } from '../plugins/index.ts';
-import { setupOf } from '../run/interruptible-setup.ts';
+import { startTimedRun } from '../run/executors/execute-run.ts';
+import { createInterruptibleSetup } from '../run/interruptible-setup.ts';
 import { createMeasurer } from '../run/measures.ts';
-import { beginInTime } from '../run/players/play-run.ts';
 import { findHeapProblem, findHeapWarning } from './heap.ts';
 import { defaultCost } from './protocol-cost.ts';
 import { estimateRunHeap } from './views.ts';
@@ -52,10 +52,17 @@ for (const fields of process.env.GOSSIP_RUNS === 'full' ? MEASURED : []) {
     const plan = await createPlan(fields);
     const notice = () => {};
     const measurer = createMeasurer({ jobs: 1, exact: true, sample: null, notice });
-    const { host } = await setupOf(plan, { history: 'none' }, 0, 0, { measurer, notice }, false);
+    const { host } = await createInterruptibleSetup(
+      plan,
+      { history: 'none' },
+      0,
+      0,
+      { measurer, notice },
+      false,
+    );
     const { nodes, min, max } = estimateRunHeap(plan);
     const before = measureHeap();
-    const run = await beginInTime(host, 1);
+    const run = await startTimedRun(host, 1);
     retained.push(run);
     let peak = 0;
     for (let step = 2; run.advance(step * nodes) === null; step = Math.ceil(1.4 * step)) {

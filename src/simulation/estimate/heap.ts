@@ -2,13 +2,13 @@
  * Checks whether a timed run fits in the JavaScript heap. The check happens in advance because V8 aborts the process
  * when the heap is full.
  */
-import { HEAP_VARIABLE, type MemoryRoom, oldSpaceLimit } from '../../base/runtime/memory.ts';
+import { HEAP_VARIABLE, type MemoryLimits, oldSpaceLimit } from '../../base/runtime/memory.ts';
 import { SEGMENT_BYTES } from '../../model/time/congestion.ts';
 import { hasWindow } from '../../model/time/settings.ts';
 import { type PlannedGraph, plannedSetup, type SimulationPlan } from '../plan/plan.ts';
 import { HEAP } from './costs.ts';
+import { bytesText, countText } from './format.ts';
 import { declaredCost } from './protocol-cost.ts';
-import { bytesText, countText } from './words.ts';
 
 const MIB = 2 ** 20;
 
@@ -28,9 +28,9 @@ export interface HeapEstimate {
  * Estimates the heap of a plan's largest run. Returns undefined for a simulation in rounds, and for a protocol that
  * does not declare its heap usage.
  *
- * @param newsBytes the additional bytes that membership updates caused by faults may need with full member lists
+ * @param updateBytes the additional bytes that membership updates caused by faults may need with full member lists
  */
-export function estimateHeap(plan: SimulationPlan, newsBytes: number): HeapEstimate | undefined {
+export function estimateHeap(plan: SimulationPlan, updateBytes: number): HeapEstimate | undefined {
   if (plan.timedKind === undefined) return undefined;
   const { isBroadcast } = plan.timedKind;
   if (isBroadcast ? !declaredCost(plan).heap : plan.protocol.sha256 !== null) return undefined;
@@ -41,7 +41,7 @@ export function estimateHeap(plan: SimulationPlan, newsBytes: number): HeapEstim
     for (const execution of plan.executions.keys()) {
       const perNode = estimateNode(plan, graph, execution);
       min = Math.max(min, nodeCount * perNode.min);
-      max = Math.max(max, nodeCount * perNode.max + newsBytes);
+      max = Math.max(max, nodeCount * perNode.max + updateBytes);
     }
   }
   return {
@@ -112,7 +112,7 @@ export function mayExceedHeap(
  */
 export function findHeapProblem(
   estimate: HeapEstimate | undefined,
-  room: Partial<MemoryRoom>,
+  room: Partial<MemoryLimits>,
 ): string | null {
   if (estimate === undefined) return null;
   const needed = HEAP.program.min + estimate.min;
@@ -124,7 +124,7 @@ export function findHeapProblem(
 /** Like `findHeapProblem`, but for a run that is not rejected and yet may run out of heap. */
 export function findHeapWarning(
   estimate: HeapEstimate | undefined,
-  room: Partial<MemoryRoom>,
+  room: Partial<MemoryLimits>,
 ): string | null {
   if (!mayExceedHeap(estimate, room.oldSpace ?? Infinity) || findHeapProblem(estimate, room))
     return null;
@@ -138,7 +138,7 @@ export function findHeapWarning(
 function describeShortage(
   { protocol, nodes, hasNodesFlag, max }: HeapEstimate,
   need: string,
-  { oldSpace = Infinity, memory = Infinity }: Partial<MemoryRoom>,
+  { oldSpace = Infinity, memory = Infinity }: Partial<MemoryLimits>,
 ): string {
   const enough = HEAP.program.max + max;
   const raise = `set ${HEAP_VARIABLE}=--max-old-space-size=${Math.ceil(enough / MIB)}`;

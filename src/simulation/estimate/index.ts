@@ -1,8 +1,9 @@
 export type { Pods } from './cluster.ts';
 export { keepsObjects } from './events.ts';
 export type { Limits } from './fit.ts';
+export { bytesText, coresText, countText, formatCountWithNoun, secondsText } from './format.ts';
 export { liveTimeText } from './live.ts';
-export { type Needs, needsOf, type Way } from './needs.ts';
+export { type ExecutionTarget, estimateNeeds, type Needs } from './needs.ts';
 export {
   hostResources,
   liveResources,
@@ -11,8 +12,7 @@ export {
   runnerResources,
   workerResources,
 } from './pods.ts';
-export { modelOf, type RoundsEstimate } from './rounds.ts';
-export { type SimulationSizes, sizesOf } from './sizes.ts';
+export { modelGraphRounds, type RoundsEstimate } from './rounds.ts';
+export { computeSimulationSizes, type SimulationSizes } from './sizes.ts';
 export { namedViews } from './views.ts';
-export { bytesText, coresText, countText, manyText, secondsText } from './words.ts';
 export { measureSeconds } from './work.ts';

@@ -1,17 +1,17 @@
 /** Estimates the needs of live runs: wall-clock time, and space in the trace. */
 import { inputError } from '../../base/errors/index.ts';
 import { microseconds } from '../../base/schema/units.ts';
-import { MOST_FACTS } from '../../engine/live/trace.ts';
-import { modeOf } from '../../model/settings.ts';
+import { MAX_FACTS } from '../../engine/live/trace.ts';
+import { inferMode } from '../../model/settings.ts';
 import {
   type PlannedGraph,
+  partOfAllRuns,
   plannedSetup,
   type SimulationPlan,
   sizeOfPart,
-  wholeOf,
 } from '../plan/index.ts';
+import { countText, formatCountWithNoun } from './format.ts';
 import { declaredCost } from './protocol-cost.ts';
-import { countText, manyText } from './words.ts';
 
 /** The wall-clock time of a live run. */
 export interface LiveSizes {
@@ -22,10 +22,10 @@ export interface LiveSizes {
 }
 
 /** Returns the wall-clock time of each run of a live plan. */
-export function liveSizesOf({ spec }: SimulationPlan): LiveSizes {
+export function computeLiveSizes({ spec }: SimulationPlan): LiveSizes {
   return {
     seconds: (microseconds(spec.warmUp!) + microseconds(spec.duration!)) / 1e6,
-    mayEndEarly: modeOf(spec) === 'exchanges',
+    mayEndEarly: inferMode(spec) === 'exchanges',
   };
 }
 
@@ -41,18 +41,18 @@ export function realTimeText({ seconds, mayEndEarly }: LiveSizes): string {
 }
 
 /** Returns the number of runs of a plan that remain to be executed. */
-type RunsOf = (plan: SimulationPlan) => number;
+type RunCounter = (plan: SimulationPlan) => number;
 
 /** Returns the number of live runs in these plans, and their total wall-clock time. */
-export function totalOf(
+export function sumLiveRuns(
   plans: readonly SimulationPlan[],
-  runsOf: RunsOf = (plan) => sizeOfPart(wholeOf(plan)),
+  countRuns: RunCounter = (plan) => sizeOfPart(partOfAllRuns(plan)),
 ): LiveSizes & { readonly runs: number } {
   const total = { runs: 0, seconds: 0, mayEndEarly: false };
-  for (const plan of plans.filter((one) => one.spec.live && runsOf(one) > 0)) {
-    const { seconds, mayEndEarly } = liveSizesOf(plan);
-    total.runs += runsOf(plan);
-    total.seconds += runsOf(plan) * seconds;
+  for (const plan of plans.filter((candidate) => candidate.spec.live && countRuns(candidate) > 0)) {
+    const { seconds, mayEndEarly } = computeLiveSizes(plan);
+    total.runs += countRuns(plan);
+    total.seconds += countRuns(plan) * seconds;
     total.mayEndEarly ||= mayEndEarly;
   }
   return total;
@@ -62,16 +62,19 @@ export function totalOf(
  * Describes how long the live runs in these plans take, as a sentence without a final period. Returns null if there are
  * no live runs.
  *
- * @param runsOf defaults to counting all runs of a plan
+ * @param countRuns defaults to counting all runs of a plan
  */
-export function liveTimeText(plans: readonly SimulationPlan[], runsOf?: RunsOf): string | null {
-  const total = totalOf(plans, runsOf);
+export function liveTimeText(
+  plans: readonly SimulationPlan[],
+  countRuns?: RunCounter,
+): string | null {
+  const total = sumLiveRuns(plans, countRuns);
   if (total.runs === 0) return null;
   const early = total.mayEndEarly
     ? '; a run of an exchange protocol ends as soon as its nodes agree'
     : '';
   const [take, them] = total.runs === 1 ? ['takes', 'it'] : ['take', 'them'];
-  return `${manyText(total.runs, 'live run')} ${take} ${realTimeText(total)}, plus the time to set ${them} up${early}`;
+  return `${formatCountWithNoun(total.runs, 'live run')} ${take} ${realTimeText(total)}, plus the time to set ${them} up${early}`;
 }
 
 /**
@@ -80,24 +83,24 @@ export function liveTimeText(plans: readonly SimulationPlan[], runsOf?: RunsOf):
  *
  * @throws GossipError `input`
  */
-export function refuseLongTraces(plans: readonly SimulationPlan[]): void {
+export function rejectLongTraces(plans: readonly SimulationPlan[]): void {
   for (const plan of plans.filter(({ spec }) => spec.live)) {
     for (const graph of plan.graphs) {
       const facts = plan.executions.reduce(
-        (most, _, index) => Math.max(most, fewestFacts(plan, graph, index)),
+        (max, _, index) => Math.max(max, estimateMinFacts(plan, graph, index)),
         0,
       );
-      if (facts <= MOST_FACTS) continue;
+      if (facts <= MAX_FACTS) continue;
       const about = countText(Number(facts.toPrecision(2)));
       throw inputError(
-        `${plan.name}: a run has about ${about} or more messages and deliveries, but the trace of a live run has room for ${countText(MOST_FACTS)}: use fewer nodes, fewer items (--items) or a shorter duration (--duration), or simulate it in memory, without --live`,
+        `${plan.name}: a run has about ${about} or more messages and deliveries, but the trace of a live run has room for ${countText(MAX_FACTS)}: use fewer nodes, fewer items (--items) or a shorter duration (--duration), or simulate it in memory, without --live`,
       );
     }
   }
 }
 
 /** Returns a lower bound on the number of facts in a run's trace, so that a run that would fit is never rejected. */
-function fewestFacts(plan: SimulationPlan, planned: PlannedGraph, execution: number): number {
+function estimateMinFacts(plan: SimulationPlan, planned: PlannedGraph, execution: number): number {
   const { graph, time } = plannedSetup(plan, planned, execution);
   const { workload, duration } = time!;
   const { nodeCount, edgeCount } = graph;

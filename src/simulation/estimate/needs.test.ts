@@ -2,7 +2,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { DeploymentSpec } from '../plan/deployment.ts';
 import type { Limits } from './fit.ts';
-import { type Needs, needsOf } from './needs.ts';
+import { estimateNeeds, type Needs } from './needs.ts';
 import type { GraphSizes, SimulationSizes } from './sizes.ts';
 
 const GIBIBYTE = 2 ** 30;
@@ -25,7 +25,7 @@ function sizesOf(
 }
 
 function inCluster(nodes: number, deployment: DeploymentSpec = {}, limits: Limits = {}): Needs {
-  return needsOf(sizesOf([graph(nodes)]), { on: 'kubernetes', deployment }, limits);
+  return estimateNeeds(sizesOf([graph(nodes)]), { on: 'kubernetes', deployment }, limits);
 }
 
 test('counts one host per nodesPerHost nodes, and one pod for the runner', () => {
@@ -47,7 +47,10 @@ test('counts one host per nodesPerHost nodes, and one pod for the runner', () =>
 
 test('estimates pods for the largest graph of a series, and keeps all runners', () => {
   const series = sizesOf([graph(100), graph(300, 400), graph(200)]);
-  const { cluster, runs } = needsOf(series, { on: 'kubernetes', deployment: { nodesPerHost: 10 } });
+  const { cluster, runs } = estimateNeeds(series, {
+    on: 'kubernetes',
+    deployment: { nodesPerHost: 10 },
+  });
   assert.is(runs, 90);
   assert.is(cluster?.pods, 31);
   assert.equal(cluster?.objects, {
@@ -148,7 +151,7 @@ test('reports if the list of graphs exceeds the size of a Secret', () => {
   const many = sizesOf(
     Array.from({ length: 9000 }, (_, i) => graph(10, 20, `a-graph-with-a-long-name-${i}`)),
   );
-  const { problems } = needsOf(many, { on: 'kubernetes', deployment: {} });
+  const { problems } = estimateNeeds(many, { on: 'kubernetes', deployment: {} });
   assert.match(
     problems.join(),
     /Secret of .* a Secret holds 1 MiB: split it into several Simulations/,
@@ -158,10 +161,13 @@ test('reports if the list of graphs exceeds the size of a Secret', () => {
 test('notes graphs that are too large for a resource, and quotas that require limits', () => {
   const large = sizesOf([graph(100_000)]);
   const deployment = { nodesPerHost: 1000 };
-  const told = needsOf(large, { on: 'kubernetes', deployment }).notes.join('\n');
+  const told = estimateNeeds(large, { on: 'kubernetes', deployment }).notes.join('\n');
   assert.match(told, /a graph needs 3.8 MiB.*spec.source/);
   const medium = sizesOf([graph(10_000)]);
-  assert.match(needsOf(medium, { on: 'kubernetes', deployment }).notes.join('\n'), /--server-side/);
+  assert.match(
+    estimateNeeds(medium, { on: 'kubernetes', deployment }).notes.join('\n'),
+    /--server-side/,
+  );
   const limits = { quotas: [{ name: 'strict', hard: { 'limits.cpu': '100' } }] };
   assert.match(inCluster(10, {}, limits).notes.join('\n'), /strict requires limits.cpu/);
   const pod = { resources: { limits: { cpu: '1' } } };
@@ -187,13 +193,13 @@ test('estimates the number, memory and start time of processes', () => {
     processes: null,
     runsAtOnce: null,
   } as const;
-  const few = needsOf(sizesOf([graph(1000)]), { ...way, processes: 4 });
-  const many = needsOf(sizesOf([graph(100)]), way);
+  const few = estimateNeeds(sizesOf([graph(1000)]), { ...way, processes: 4 });
+  const many = estimateNeeds(sizesOf([graph(100)]), way);
   assert.is(few.processes, 4);
   assert.is(many.processes, 100);
   assert.ok(many.memory > few.memory && many.memory > 100 * 30e6);
   assert.ok(many.time.starting > few.time.starting);
-  const small = needsOf(sizesOf([graph(100)]), way, { memory: GIBIBYTE });
+  const small = estimateNeeds(sizesOf([graph(100)]), way, { memory: GIBIBYTE });
   assert.match(small.problems.join(), /^it needs about .* GiB of memory, but the limit is 1 GiB$/);
 });
 
@@ -206,7 +212,7 @@ test('estimates more time for more work in every deployment', () => {
   ] as const;
   for (const way of ways) {
     const seconds = (graphs: GraphSizes[], more: Partial<SimulationSizes> = {}) =>
-      needsOf(sizesOf(graphs, more), way).time.total;
+      estimateNeeds(sizesOf(graphs, more), way).time.total;
     const base = seconds([graph(1000)]);
     assert.ok(base > 0 && Number.isFinite(base));
     assert.ok(seconds([graph(2000)]) > base);
@@ -230,9 +236,9 @@ test('the total time is at most the sum of its phases', () => {
 test('uses the rounds of pilot runs instead of the model', () => {
   const sizes = sizesOf([graph(1000)]);
   const way = { on: 'memory', jobs: 1 } as const;
-  const model = needsOf(sizes, way);
+  const model = estimateNeeds(sizes, way);
   assert.is(model.rounds.tried, 0);
-  const tried = needsOf(sizes, way, {}, { byGraph: [1000], tried: 3, unfinished: 0 });
+  const tried = estimateNeeds(sizes, way, {}, { byGraph: [1000], tried: 3, unfinished: 0 });
   assert.ok(tried.time.playing > 10 * model.time.playing);
   assert.ok(tried.results.bytes > 10 * model.results.bytes);
 });
@@ -240,7 +246,7 @@ test('uses the rounds of pilot runs instead of the model', () => {
 test('the kernel shortens runs in memory, but not on hosts', () => {
   const playing = (deployment: DeploymentSpec['deployment'], loop: GraphSizes['loop']) => {
     const sizes = sizesOf([{ ...graph(1000), loop }], { history: 'none' });
-    return needsOf(sizes, { on: 'kubernetes', deployment: { deployment } }, {}).time.playing;
+    return estimateNeeds(sizes, { on: 'kubernetes', deployment: { deployment } }, {}).time.playing;
   };
   assert.ok(playing('memory', 'lanes') < playing('memory', 'fast') / 2);
   assert.is(playing('hosts', 'lanes'), playing('hosts', 'fast'));

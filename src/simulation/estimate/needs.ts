@@ -1,11 +1,12 @@
-import { quantityOf } from '../../base/schema/index.ts';
-import { type DeploymentSpec, runsFor, type Sharing } from '../plan/index.ts';
-import { type ClusterNeeds, clusterNeeds, largestOf } from './cluster.ts';
-import { type Limits, misfits } from './fit.ts';
+import { parseQuantity } from '../../base/schema/index.ts';
+import { concurrentRunsFor, type DeploymentSpec, type Sharing } from '../plan/index.ts';
+import { type ClusterNeeds, clusterNeeds, findLargestSizes } from './cluster.ts';
+import { checkClusterCapacity } from './cluster-capacity.ts';
+import { findLimitViolations, type Limits } from './fit.ts';
+import { bytesText, formatCountWithNoun } from './format.ts';
 import { findHeapProblem, findHeapWarning } from './heap.ts';
 import { hostBytes, memoryBytes, runnerBytes, timedBytes } from './pods.ts';
-import { type ResultsNeeds, resultsOf } from './results.ts';
-import { roomOn } from './room.ts';
+import { estimateResults, type ResultsNeeds } from './results.ts';
 import { modelRounds, type RoundsEstimate } from './rounds.ts';
 import type { GraphSizes, SimulationSizes } from './sizes.ts';
 import {
@@ -15,12 +16,17 @@ import {
   timeOnProcesses,
   timeOnWorkers,
 } from './time.ts';
-import { fewerThreadsText, misfitOf, threadsFor, type ViewSizes, viewBytes } from './views.ts';
-import { bytesText, manyText } from './words.ts';
+import {
+  fewerThreadsText,
+  findViewsProblem,
+  threadsFor,
+  type ViewSizes,
+  viewBytes,
+} from './views.ts';
 import type { HostSizes } from './work.ts';
 
 /** Where a simulation runs: in memory, on processes of this machine, or in a cluster. */
-export type Way =
+export type ExecutionTarget =
   | { readonly on: 'memory'; readonly jobs: number }
   | ({ readonly on: 'processes'; readonly cores: number } & Sharing)
   | { readonly on: 'kubernetes'; readonly deployment: DeploymentSpec };
@@ -57,58 +63,64 @@ export interface Needs {
 }
 
 /** Assumed number of cores per machine if it is unknown. */
-const CORES_A_MACHINE = 2;
+const CORES_PER_MACHINE = 2;
 /** The maximum size of a Graph resource, in bytes. etcd accepts 1.5 MiB, part of which the API server needs. */
-const LARGEST_GRAPH = 1.4 * 2 ** 20;
+const MAX_GRAPH_BYTES = 1.4 * 2 ** 20;
 /**
  * The maximum size of an object for client-side `kubectl apply`, in bytes. The limit exists because kubectl stores a
  * copy in an annotation.
  */
-const LARGEST_APPLIED = 256 * 2 ** 10;
+const MAX_APPLY_BYTES = 256 * 2 ** 10;
 
 /** Estimates the needs of a simulation and checks them against the limits. */
-export function needsOf(
+export function estimateNeeds(
   sizes: SimulationSizes,
-  way: Way,
+  target: ExecutionTarget,
   limits: Limits = {},
   rounds: RoundsEstimate = modelRounds(sizes),
 ): Needs {
   const runs = sizes.graphs.length * sizes.executions * sizes.repetitions;
-  const results = resultsOf(sizes, rounds.byGraph);
+  const results = estimateResults(sizes, rounds.byGraph);
   const isOnHosts =
-    way.on === 'processes' || (way.on === 'kubernetes' && way.deployment.deployment !== 'memory');
+    target.on === 'processes' ||
+    (target.on === 'kubernetes' && target.deployment.deployment !== 'memory');
   const loops = [...new Set(sizes.graphs.map(({ loop }) => (isOnHosts ? 'shards' : loop)))];
-  const common = { runs, ...(eventsOf(sizes) ?? { rounds }), loops, results };
-  if (way.on === 'kubernetes')
-    return { ...common, ...inCluster(sizes, way.deployment, limits, rounds) };
-  if (way.on === 'memory' && sizes.views !== undefined) {
-    return { ...common, ...withViews(sizes, sizes.views, Math.min(way.jobs, runs), limits) };
+  const common = { runs, ...(collectEventEstimates(sizes) ?? { rounds }), loops, results };
+  if (target.on === 'kubernetes')
+    return { ...common, ...inCluster(sizes, target.deployment, limits, rounds) };
+  if (target.on === 'memory' && sizes.views !== undefined) {
+    return { ...common, ...withViews(sizes, sizes.views, Math.min(target.jobs, runs), limits) };
   }
   const local =
-    way.on === 'memory' ? inMemory(sizes, way.jobs, rounds) : onProcesses(sizes, way, rounds);
-  const heap = way.on === 'memory' ? sizes.heap : undefined;
-  const problems = [findHeapProblem(heap, limits) ?? [], tooMuch(local.memory, limits)].flat();
+    target.on === 'memory'
+      ? inMemory(sizes, target.jobs, rounds)
+      : onProcesses(sizes, target, rounds);
+  const heap = target.on === 'memory' ? sizes.heap : undefined;
+  const problems = [
+    findHeapProblem(heap, limits) ?? [],
+    checkMemoryLimit(local.memory, limits),
+  ].flat();
   const notes = [findHeapWarning(heap, limits) ?? []].flat();
   return { ...common, ...local, cluster: null, problems, notes };
 }
 
-function eventsOf({ graphs }: SimulationSizes): Pick<Needs, 'events'> | null {
+function collectEventEstimates({ graphs }: SimulationSizes): Pick<Needs, 'events'> | null {
   const all = graphs.flatMap(({ inTime }) => inTime ?? []);
   if (all.length === 0) return null;
   const total = (field: 'tried' | 'unfinished') =>
-    all.reduce((sum, one) => sum + (one[field] ?? 0), 0);
+    all.reduce((sum, estimate) => sum + (estimate[field] ?? 0), 0);
   const byGraph = all.map(({ events }) => events);
   return { events: { byGraph, tried: total('tried'), unfinished: total('unfinished') } };
 }
 
 /** Returns the memory of a process that runs a timed simulation, in bytes. Returns null for a simulation in rounds. */
-function bytesInTime(
+function estimateTimedBytes(
   { graphs, executions, repetitions, keepsObjects = false }: SimulationSizes,
   jobs: number,
 ): number | null {
   const threads = Math.min(jobs, graphs.length * executions * repetitions);
-  const all = graphs.flatMap((one) =>
-    one.inTime ? timedBytes(one, one.inTime.inFlight, keepsObjects, threads) : [],
+  const all = graphs.flatMap((graph) =>
+    graph.inTime ? timedBytes(graph, graph.inTime.inFlight, keepsObjects, threads) : [],
   );
   return all.length === 0 ? null : Math.max(...all);
 }
@@ -117,9 +129,9 @@ function bytesInTime(
  * Warns if a worker's memory limit may be too low. The operator sizes workers by the graph alone, but many items in
  * flight at once need more memory.
  */
-function tightWorkers(sizes: SimulationSizes, { holders }: ClusterNeeds): string[] {
-  const bytes = sizes.views || sizes.live ? 0 : (bytesInTime(sizes, 1) ?? 0);
-  if (bytes <= (quantityOf(holders.limits.memory ?? '') ?? Number.POSITIVE_INFINITY)) return [];
+function warnAboutWorkerMemory(sizes: SimulationSizes, { holders }: ClusterNeeds): string[] {
+  const bytes = sizes.views || sizes.live ? 0 : (estimateTimedBytes(sizes, 1) ?? 0);
+  if (bytes <= (parseQuantity(holders.limits.memory ?? '') ?? Number.POSITIVE_INFINITY)) return [];
   return [
     `a worker may need up to ${bytesText(bytes)} of memory, but its limit is ${holders.limits.memory}: set spec.pod.resources.limits.memory`,
   ];
@@ -130,9 +142,9 @@ function tightWorkers(sizes: SimulationSizes, { holders }: ClusterNeeds): string
  * limits the number of threads.
  */
 function withViews(sizes: SimulationSizes, views: ViewSizes, jobs: number, limits: Limits) {
-  const { nodes } = largestOf(sizes.graphs);
+  const { nodes } = findLargestSizes(sizes.graphs);
   const threads = threadsFor(views, nodes, jobs, limits.memory ?? Infinity);
-  const misfit = misfitOf(views, nodes, limits) ?? findHeapProblem(sizes.heap, limits);
+  const problem = findViewsProblem(views, nodes, limits) ?? findHeapProblem(sizes.heap, limits);
   const notes = [
     findHeapWarning(sizes.heap, limits) ?? [],
     threads < jobs ? fewerThreadsText(threads, jobs) : [],
@@ -140,8 +152,8 @@ function withViews(sizes: SimulationSizes, views: ViewSizes, jobs: number, limit
   return {
     ...{ processes: 0, threads, memory: viewBytes(views, nodes, threads), cluster: null },
     time: timeInMemory(sizes, [], threads),
-    problems: misfit === null ? [] : [misfit],
-    notes: misfit === null ? notes.flat() : [],
+    problems: problem === null ? [] : [problem],
+    notes: problem === null ? notes.flat() : [],
   };
 }
 
@@ -151,32 +163,33 @@ function withViews(sizes: SimulationSizes, views: ViewSizes, jobs: number, limit
  */
 function viewsOnWorkers({ views, graphs }: SimulationSizes, { holders, runner }: ClusterNeeds) {
   if (views === undefined) return [];
-  const { nodes } = largestOf(graphs);
-  const anywhere = misfitOf(views, nodes, {});
+  const { nodes } = findLargestSizes(graphs);
+  const anywhere = findViewsProblem(views, nodes, {});
   if (anywhere !== null) return [anywhere];
   if (runner !== null) return [];
-  const here = misfitOf(views, nodes, {
-    memory: quantityOf(holders.limits.memory ?? '') ?? undefined,
+  const here = findViewsProblem(views, nodes, {
+    memory: parseQuantity(holders.limits.memory ?? '') ?? undefined,
   });
   return here === null ? [] : [`${here}, or raise spec.pod.resources.limits.memory`];
 }
 
 function inMemory(sizes: SimulationSizes, jobs: number, { byGraph }: RoundsEstimate) {
-  const memory = bytesInTime(sizes, jobs) ?? memoryBytes(largestOf(sizes.graphs), jobs);
+  const memory =
+    estimateTimedBytes(sizes, jobs) ?? memoryBytes(findLargestSizes(sizes.graphs), jobs);
   return { processes: 0, memory, time: timeInMemory(sizes, byGraph, jobs) };
 }
 
 function onProcesses(
   sizes: SimulationSizes,
-  way: Sharing & { readonly cores: number },
+  target: Sharing & { readonly cores: number },
   { byGraph }: RoundsEstimate,
 ) {
-  const shares = sizes.graphs.map(({ nodes }) => shareOf(nodes, way));
+  const shares = sizes.graphs.map(({ nodes }) => computeHostSizes(nodes, target));
   const processes = Math.max(...shares.map((share) => share.processes));
-  const largest = largestOf(sizes.graphs);
+  const largest = findLargestSizes(sizes.graphs);
   const nodesEach = Math.ceil(largest.nodes / processes);
   const memory = runnerBytes(largest, processes) + processes * hostBytes(largest, nodesEach);
-  return { processes, memory, time: timeOnProcesses(sizes, byGraph, shares, way.cores) };
+  return { processes, memory, time: timeOnProcesses(sizes, byGraph, shares, target.cores) };
 }
 
 function inCluster(
@@ -186,14 +199,14 @@ function inCluster(
   { byGraph }: RoundsEstimate,
 ) {
   const needed = clusterNeeds(sizes, deployment);
-  const room = limits.cluster && roomOn(limits.cluster, sizes, deployment);
+  const room = limits.cluster && checkClusterCapacity(limits.cluster, sizes, deployment);
   // With fewer pods than machines, only as many machines as pods are used.
   const known = room && Math.max(1, Math.min(room.machines, needed.pods));
   const cluster = { ...needed, machines: limits.machines ?? known ?? needed.machines };
   const { holders, runner, machines, requests } = cluster;
   const sharing = { nodesPerHost: needed.nodesPerHost, processes: null, runsAtOnce: null };
-  const shares = sizes.graphs.map(({ nodes }) => shareOf(nodes, sharing));
-  const cores = limits.cpu === undefined ? CORES_A_MACHINE : Math.max(1, limits.cpu / machines);
+  const shares = sizes.graphs.map(({ nodes }) => computeHostSizes(nodes, sharing));
+  const cores = limits.cpu === undefined ? CORES_PER_MACHINE : Math.max(1, limits.cpu / machines);
   const time =
     runner === null
       ? timeOnWorkers(sizes, byGraph, holders.count, machines, cores)
@@ -205,44 +218,51 @@ function inCluster(
     time,
     problems: [
       ...viewsOnWorkers(sizes, cluster),
-      ...misfits(cluster, limits, sizes.live !== undefined),
+      ...findLimitViolations(cluster, limits, sizes.live !== undefined),
       ...(room?.problems ?? []),
     ],
-    notes: [...notesOf(cluster, limits), ...tightWorkers(sizes, cluster), ...(room?.notes ?? [])],
+    notes: [
+      ...collectClusterNotes(cluster, limits),
+      ...warnAboutWorkerMemory(sizes, cluster),
+      ...(room?.notes ?? []),
+    ],
   };
 }
 
-function shareOf(nodes: number, { nodesPerHost, processes, runsAtOnce }: Sharing): HostSizes {
+function computeHostSizes(
+  nodes: number,
+  { nodesPerHost, processes, runsAtOnce }: Sharing,
+): HostSizes {
   const hosts = Math.ceil(nodes / nodesPerHost);
   const count = Math.min(processes ?? hosts, hosts);
-  const runs = runsFor(nodes, { nodesPerHost, processes: count, runsAtOnce });
+  const runs = concurrentRunsFor(nodes, { nodesPerHost, processes: count, runsAtOnce });
   return { processes: count, nodesPerHost, runsAtOnce: runs };
 }
 
-function tooMuch(memory: number, limits: Limits): string[] {
+function checkMemoryLimit(memory: number, limits: Limits): string[] {
   if (limits.memory === undefined || memory <= limits.memory) return [];
   return [
     `it needs about ${bytesText(memory)} of memory, but the limit is ${bytesText(limits.memory)}`,
   ];
 }
 
-function notesOf(
+function collectClusterNotes(
   { graphBytes, machines, limits: { cpu } }: ClusterNeeds,
   { quotas = [], machines: given, cluster }: Limits,
 ): string[] {
   const notes: string[] = [];
-  if (graphBytes > LARGEST_GRAPH) {
+  if (graphBytes > MAX_GRAPH_BYTES) {
     notes.push(
       `a graph needs ${bytesText(graphBytes)}, but a Kubernetes resource is limited to 1.4 MiB: upload its file to the storage, and name it in spec.source of the Graph`,
     );
-  } else if (graphBytes > LARGEST_APPLIED) {
+  } else if (graphBytes > MAX_APPLY_BYTES) {
     notes.push(
       `a graph needs ${bytesText(graphBytes)}, but plain kubectl apply is limited to 256 KiB: use kubectl apply --server-side`,
     );
   }
   if (machines > 1 && given === undefined && cluster === undefined) {
     notes.push(
-      `this assumes ${manyText(machines, 'machine')} with 110 pods each, the default limit of Kubernetes`,
+      `this assumes ${formatCountWithNoun(machines, 'machine')} with 110 pods each, the default limit of Kubernetes`,
     );
   }
   for (const { name, hard, scoped = false } of quotas) {

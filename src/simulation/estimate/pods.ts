@@ -1,6 +1,6 @@
-import { quantityOf } from '../../base/schema/index.ts';
-import { runsFor } from '../plan/index.ts';
-import { HOST, IN_TIME, RUNNER, WORKER } from './costs.ts';
+import { parseQuantity } from '../../base/schema/index.ts';
+import { concurrentRunsFor } from '../plan/index.ts';
+import { HOST, RUNNER, TIMED_RUN_BYTES, WORKER } from './costs.ts';
 import { type ViewSizes, viewBytes } from './views.ts';
 
 /** The `resources` of a container ("10m", "64Mi"). */
@@ -22,8 +22,8 @@ const STEP = 16;
  * The ratio of a pod's memory limit to its request. A pod that exceeds its limit is killed and loses its runs in
  * progress.
  */
-const MOST = 2;
-const LEAST_LIMIT = 128;
+const LIMIT_TO_REQUEST_RATIO = 2;
+const MIN_LIMIT_MIB = 128;
 
 /**
  * CPU requests in millicores. `HOST_CPU` is per host, which mostly waits for other hosts, and `NODE_CPU` is per
@@ -31,7 +31,7 @@ const LEAST_LIMIT = 128;
  */
 const HOST_CPU = 5;
 const NODE_CPU = 1;
-const MOST_HOST_CPU = 250;
+const MAX_HOST_CPU = 250;
 const RUNNER_CPU = 100;
 const WORKER_CPU = 500;
 
@@ -40,7 +40,7 @@ const WORKER_CPU = 500;
  * a machine shares its cores in proportion to the requests. A host uses at most one core. The runner evaluates the
  * trace's facts as they arrive.
  */
-const LIVE_CPU = { host: 50, node: 5, mostOfHost: 1000, runner: 250 };
+const LIVE_CPU = { host: 50, node: 5, maxPerHost: 1000, runner: 250 };
 /**
  * Memory for live runs, in bytes. `process` is a host's base size, and `peer` covers its two connections with each
  * other host. `queued` (the maximum backlog for slow peers) and `trace` (the longest trace while the runner compresses
@@ -50,14 +50,14 @@ const LIVE_BYTES = { process: 64e6, peer: 300e3, queued: 2 ** 28, trace: 2 ** 30
 
 /** Returns the resources of a host pod, which holds the whole graph and runs `nodesPerHost` of its nodes. */
 export function hostResources(graph: PodGraph, nodesPerHost = 1): PodResources {
-  const own = Math.min(nodesPerHost, graph.nodes);
-  const cpu = Math.min(MOST_HOST_CPU, HOST_CPU + (own - 1) * NODE_CPU);
-  return resourcesOf(cpu, hostBytes(graph, own));
+  const localNodes = Math.min(nodesPerHost, graph.nodes);
+  const cpu = Math.min(MAX_HOST_CPU, HOST_CPU + (localNodes - 1) * NODE_CPU);
+  return createResources(cpu, hostBytes(graph, localNodes));
 }
 
 /** Returns the resources of a runner pod for this number of hosts. */
 export function runnerResources(graph: PodGraph, hosts: number): PodResources {
-  return resourcesOf(RUNNER_CPU, runnerBytes(graph, hosts));
+  return createResources(RUNNER_CPU, runnerBytes(graph, hosts));
 }
 
 /** Returns the resources of each host pod of a live simulation, and of their runner. */
@@ -66,16 +66,16 @@ export function liveResources(
   nodesPerHost: number,
   views?: ViewSizes,
 ): { readonly host: PodResources; readonly runner: PodResources } {
-  const own = Math.min(nodesPerHost, graph.nodes);
-  const hosts = Math.ceil(graph.nodes / own);
+  const localNodes = Math.min(nodesPerHost, graph.nodes);
+  const hosts = Math.ceil(graph.nodes / localNodes);
   const whole = views ? viewBytes(views, graph.nodes) : timedBytes(graph, 2 * graph.edges, true, 1);
   const run = whole - WORKER.process;
   const { process, peer, queued, trace } = LIVE_BYTES;
-  const cpu = Math.min(LIVE_CPU.mostOfHost, LIVE_CPU.host + (own - 1) * LIVE_CPU.node);
-  const bytes = process + slotsOf(graph) * HOST.slot + hosts * peer + run / hosts;
+  const cpu = Math.min(LIVE_CPU.maxPerHost, LIVE_CPU.host + (localNodes - 1) * LIVE_CPU.node);
+  const bytes = process + countSlots(graph) * HOST.slot + hosts * peer + run / hosts;
   return {
-    host: resourcesOf(cpu, bytes, queued + run),
-    runner: resourcesOf(LIVE_CPU.runner, runnerBytes(graph, hosts), trace + run),
+    host: createResources(cpu, bytes, queued + run),
+    runner: createResources(LIVE_CPU.runner, runnerBytes(graph, hosts), trace + run),
   };
 }
 
@@ -92,7 +92,7 @@ export function workerResources(
 ): PodResources {
   const ofObjects = keepsObjects ? timedBytes(graph, 2 * graph.edges, true, 1) : 0;
   const inTime = views ? viewBytes(views, graph.nodes) : ofObjects;
-  return resourcesOf(WORKER_CPU, Math.max(inTime, memoryBytes(graph, 1)));
+  return createResources(WORKER_CPU, Math.max(inTime, memoryBytes(graph, 1)));
 }
 
 /**
@@ -100,7 +100,7 @@ export function workerResources(
  * small to detect the communities of a large graph.
  */
 export function nodeOptions(memoryLimit: string): string {
-  const mebibytes = (quantityOf(memoryLimit) ?? 0) / MEBIBYTE;
+  const mebibytes = (parseQuantity(memoryLimit) ?? 0) / MEBIBYTE;
   return `--max-old-space-size=${Math.floor(mebibytes * 0.75)}`;
 }
 
@@ -108,10 +108,10 @@ export function nodeOptions(memoryLimit: string): string {
 export function hostBytes(graph: PodGraph, nodesPerHost: number): number {
   const { nodes } = graph;
   const hosts = Math.ceil(nodes / nodesPerHost);
-  const runs = runsFor(nodes, { nodesPerHost, processes: hosts, runsAtOnce: null });
+  const runs = concurrentRunsFor(nodes, { nodesPerHost, processes: hosts, runsAtOnce: null });
   return (
     HOST.process +
-    slotsOf(graph) * (HOST.slot + HOST.weight) +
+    countSlots(graph) * (HOST.slot + HOST.weight) +
     hosts * HOST.address +
     nodes * runs * HOST.planned +
     Math.min(nodesPerHost * runs, HOST.mostPlayed) * HOST.played
@@ -121,10 +121,10 @@ export function hostBytes(graph: PodGraph, nodesPerHost: number): number {
 /** Returns the memory of a runner for this number of hosts, in bytes. */
 export function runnerBytes(graph: PodGraph, hosts: number): number {
   const nodesPerHost = Math.ceil(graph.nodes / hosts);
-  const runs = runsFor(graph.nodes, { nodesPerHost, processes: hosts, runsAtOnce: null });
+  const runs = concurrentRunsFor(graph.nodes, { nodesPerHost, processes: hosts, runsAtOnce: null });
   return (
     RUNNER.process +
-    slotsOf(graph) * (RUNNER.slot + RUNNER.community) +
+    countSlots(graph) * (RUNNER.slot + RUNNER.community) +
     hosts * RUNNER.host +
     graph.nodes * runs * RUNNER.planned
   );
@@ -134,8 +134,8 @@ export function runnerBytes(graph: PodGraph, hosts: number): number {
 export function memoryBytes(graph: PodGraph, threads: number): number {
   return (
     WORKER.process +
-    (threads - 1) * (WORKER.thread + slotsOf(graph) * WORKER.threadSlot) +
-    slotsOf(graph) * (WORKER.slot + WORKER.community) +
+    (threads - 1) * (WORKER.thread + countSlots(graph) * WORKER.threadSlot) +
+    countSlots(graph) * (WORKER.slot + WORKER.community) +
     Math.min(WORKER.histories, graph.nodes * WORKER.history)
   );
 }
@@ -151,14 +151,14 @@ export function timedBytes(
   keepsObjects: boolean,
   threads: number,
 ): number {
-  const { node, slot, message } = IN_TIME[keepsObjects ? 'objects' : 'arrays'];
-  const run = graph.nodes * node + slotsOf(graph) * slot + inFlight * message;
+  const { node, slot, message } = TIMED_RUN_BYTES[keepsObjects ? 'objects' : 'arrays'];
+  const run = graph.nodes * node + countSlots(graph) * slot + inFlight * message;
   return (
-    WORKER.process + (threads - 1) * WORKER.thread + slotsOf(graph) * WORKER.slot + threads * run
+    WORKER.process + (threads - 1) * WORKER.thread + countSlots(graph) * WORKER.slot + threads * run
   );
 }
 
-function slotsOf({ nodes, edges }: PodGraph): number {
+function countSlots({ nodes, edges }: PodGraph): number {
   return nodes + 2 * edges;
 }
 
@@ -167,10 +167,10 @@ function slotsOf({ nodes, edges }: PodGraph): number {
  *
  * @param reserve additional bytes that count toward the limit but not the request
  */
-function resourcesOf(cpu: number, bytes: number, reserve = 0): PodResources {
+function createResources(cpu: number, bytes: number, reserve = 0): PodResources {
   const rounded = (amount: number) => Math.ceil(amount / MEBIBYTE / STEP) * STEP;
   const request = rounded(bytes);
-  const limit = Math.max(LEAST_LIMIT, MOST * request + rounded(reserve));
+  const limit = Math.max(MIN_LIMIT_MIB, LIMIT_TO_REQUEST_RATIO * request + rounded(reserve));
   return {
     requests: { cpu: `${cpu}m`, memory: `${request}Mi` },
     limits: { memory: `${limit}Mi` },

@@ -2,7 +2,7 @@
 import { z } from 'zod';
 import { inputError } from '../../base/errors/index.ts';
 import type { ProtocolCost } from '../../model/protocols/cost.ts';
-import { presetValues, timedValuesOf } from '../../model/protocols/timed-parameters.ts';
+import { parseTimedValues, presetValues } from '../../model/protocols/timed-parameters.ts';
 import { isTimedProtocol, type TimedProtocol } from '../../model/protocols/timed-protocol.ts';
 import type { SimulationPlan } from '../plan/plan.ts';
 import { ADDED_PARAMETERS } from '../plan/rules.ts';
@@ -43,7 +43,7 @@ export function declaredCost(
 ): ProtocolCost {
   const { protocol, file } = loaded;
   if (!isTimedProtocol(protocol) || protocol.estimateCost === undefined) return {};
-  const values = timedValuesOf(protocol, { ...ADDED_PARAMETERS, ...executions[execution] });
+  const values = parseTimedValues(protocol, { ...ADDED_PARAMETERS, ...executions[execution] });
   let cost: unknown;
   try {
     cost = protocol.estimateCost(values);

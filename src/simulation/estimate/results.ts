@@ -21,7 +21,7 @@ const CHANGED_NODE = 25;
 /** Bytes per node for its community in summaries and manifests. */
 const COMMUNITY = 10;
 /** The maximum size of an adjacency list in a summary, in bytes. Larger lists are omitted. */
-const LONGEST_ADJACENCY = 2 ** 20;
+const MAX_ADJACENCY_BYTES = 2 ** 20;
 /** Bytes per node and per edge of a GEXF file. */
 const GEXF = { node: 165, edge: 40 } as const;
 const FILM = 150_000;
@@ -32,22 +32,26 @@ const PNG = 600_000;
  *
  * @param rounds the rounds per run, by graph
  */
-export function resultsOf(sizes: SimulationSizes, rounds: readonly number[]): ResultsNeeds {
+export function estimateResults(sizes: SimulationSizes, rounds: readonly number[]): ResultsNeeds {
   let objects = 2;
   let bytes = MANIFEST;
   for (const [index, graph] of sizes.graphs.entries()) {
-    const left = ofGraph(sizes, graph, rounds[index]);
-    objects += left.objects;
-    bytes += left.bytes;
+    const stored = estimateGraphResults(sizes, graph, rounds[index]);
+    objects += stored.objects;
+    bytes += stored.bytes;
   }
   return { objects, bytes };
 }
 
-function ofGraph(sizes: SimulationSizes, graph: GraphSizes, rounds: number): ResultsNeeds {
+function estimateGraphResults(
+  sizes: SimulationSizes,
+  graph: GraphSizes,
+  rounds: number,
+): ResultsNeeds {
   const { executions, repetitions, history, runsPerBlock, measures } = sizes;
   const { nodes, edges, resourceBytes, picturedRounds, isDrawn } = graph;
   const runs = executions * repetitions;
-  const adjacency = resourceBytes > LONGEST_ADJACENCY ? 0 : resourceBytes;
+  const adjacency = resourceBytes > MAX_ADJACENCY_BYTES ? 0 : resourceBytes;
   if (runsPerBlock !== null) {
     const traces = sizes.live ? runs : 0;
     const traced = Math.round(traces * (graph.inTime?.events ?? 0) * TRACED_EVENT);

@@ -26,11 +26,15 @@ const GROWTH = 2;
  * Algorithms, 2006). The estimate is accurate to a factor of 2 to 3, except on paths, rings and grids.
  */
 export function modelRounds(sizes: SimulationSizes): RoundsEstimate {
-  return { byGraph: sizes.graphs.map((graph) => modelOf(graph, sizes)), tried: 0, unfinished: 0 };
+  return {
+    byGraph: sizes.graphs.map((graph) => modelGraphRounds(graph, sizes)),
+    tried: 0,
+    unfinished: 0,
+  };
 }
 
 /** Estimates the rounds for a single graph; see `modelRounds`. */
-export function modelOf(
+export function modelGraphRounds(
   { informed, nodes }: Pick<GraphSizes, 'informed' | 'nodes'>,
   { aggregate, behavior }: Pick<SimulationSizes, 'aggregate' | 'behavior'>,
 ): number {

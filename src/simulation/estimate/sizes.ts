@@ -3,20 +3,20 @@ import type { Loop } from '../../engine/index.ts';
 import { chooseLoop } from '../../engine/rounds/loops.ts';
 import { type Graph, numberOf } from '../../graph/index.ts';
 import type { Measure } from '../../model/strategies/index.ts';
-import { isDrawn, mostRounds } from '../pictures/limits.ts';
+import { isDrawn, maxPicturedRounds } from '../pictures/limits.ts';
 import {
-  blockSizeOf,
+  computeBlockSize,
   type HistoryKind,
-  historyOf,
   type PlannedGraph,
   plannedSetup,
+  resolveHistory,
   type SimulationPlan,
 } from '../plan/index.ts';
 import { type EventSizes, guessEvents, keepsObjects } from './events.ts';
 import type { HeapEstimate } from './heap.ts';
-import { type LiveSizes, liveSizesOf } from './live.ts';
+import { computeLiveSizes, type LiveSizes } from './live.ts';
 import { declaredCost } from './protocol-cost.ts';
-import { estimateRunHeap, namedViews, type ViewSizes, viewsOf } from './views.ts';
+import { computeViewSizes, estimateRunHeap, namedViews, type ViewSizes } from './views.ts';
 
 /** The properties of a simulation that determine its needs. */
 export interface SimulationSizes {
@@ -99,7 +99,10 @@ const RANDOM_VALUES = 101;
 const METADATA = 400;
 
 /** Returns the properties of a plan that determine its needs. */
-export function sizesOf(plan: SimulationPlan, history: HistoryKind | null = null): SimulationSizes {
+export function computeSimulationSizes(
+  plan: SimulationPlan,
+  history: HistoryKind | null = null,
+): SimulationSizes {
   const { algorithm, executions, spec, aggregate, graphs } = plan;
   const isKnownToKeepObjects = keepsObjects(spec);
   return {
@@ -113,13 +116,13 @@ export function sizesOf(plan: SimulationPlan, history: HistoryKind | null = null
     ...(plan.timedKind && {
       keepsObjects:
         declaredCost(plan).keepsObjects ?? (plan.timedKind.isBroadcast || isKnownToKeepObjects),
-      views: viewsOf(plan),
+      views: computeViewSizes(plan),
       named: { keepsObjects: isKnownToKeepObjects, views: namedViews(spec) },
       heap: estimateRunHeap(plan),
     }),
-    ...(spec.live && { live: liveSizesOf(plan) }),
-    history: historyOf(plan, history),
-    runsPerBlock: blockSizeOf(plan, historyOf(plan, history)),
+    ...(spec.live && { live: computeLiveSizes(plan) }),
+    history: resolveHistory(plan, history),
+    runsPerBlock: computeBlockSize(plan, resolveHistory(plan, history)),
     ...(plan.behavior !== null && {
       behavior: {
         fanOut: plan.behavior.fanOut,
@@ -135,18 +138,21 @@ export function sizesOf(plan: SimulationPlan, history: HistoryKind | null = null
           ? 1 / RANDOM_VALUES
           : ((start.kind === 'source' && start.count) || 1) / graph.nodeCount,
       ...(rates !== null && { turns: mean(rates) }),
-      ...playingOf(plan, graphs[index]),
+      ...describeEngineWork(plan, graphs[index]),
       resourceBytes: METADATA + (valueList?.length ?? 0) + linesBytes(graph),
-      picturedRounds: spec.visualize ? mostRounds(graph) : 0,
+      picturedRounds: spec.visualize ? maxPicturedRounds(graph) : 0,
       isDrawn: isDrawn(graph),
     })),
   };
 }
 
-function playingOf(plan: SimulationPlan, graph: PlannedGraph): Pick<GraphSizes, 'loop' | 'inTime'> {
+function describeEngineWork(
+  plan: SimulationPlan,
+  graph: PlannedGraph,
+): Pick<GraphSizes, 'loop' | 'inTime'> {
   const setup = plannedSetup(plan, graph);
   if (setup.time !== undefined)
-    return { loop: 'events', inTime: guessEvents(setup, viewsOf(plan)) };
+    return { loop: 'events', inTime: guessEvents(setup, computeViewSizes(plan)) };
   return { loop: chooseLoop(setup, plan.spec.repetitions) };
 }
 

@@ -1,5 +1,5 @@
-import { EXCHANGES_AN_EVENT, FEW_EXCHANGES } from '../plan/index.ts';
-import { FIRST_PLAY, OPERATOR, START_HOST, START_POD, START_PROGRAM } from './costs.ts';
+import { MIN_WORK_FOR_THREADS, WORK_PER_EVENT } from '../plan/index.ts';
+import { OPERATOR, POD_WARM_UP, START_HOST, START_POD, START_PROGRAM } from './costs.ts';
 import type { GraphSizes, SimulationSizes } from './sizes.ts';
 import {
   configureSeconds,
@@ -39,9 +39,9 @@ export function timeInMemory(
   const runs = sizes.executions * sizes.repetitions;
   const work = sum(
     sizes,
-    ({ nodes, inTime }) => (inTime ? inTime.events * EXCHANGES_AN_EVENT : nodes) * runs,
+    ({ nodes, inTime }) => (inTime ? inTime.events * WORK_PER_EVENT : nodes) * runs,
   );
-  const threads = work > FEW_EXCHANGES ? Math.min(jobs, runs * sizes.graphs.length) : 1;
+  const threads = work > MIN_WORK_FOR_THREADS ? Math.min(jobs, runs * sizes.graphs.length) : 1;
   const starting = START_PROGRAM;
   const measuring = measuringAll(sizes, jobs);
   const { playing, storing } = inMemory(sizes, rounds, 'folder');
@@ -98,7 +98,7 @@ export function timeOnPods(
   // Every runner computes the measures of all graphs, because the manifest contains them.
   const measuring = shares.length * measuringAll(sizes, 1);
   const { playing, storing, ...work } = onHosts(sizes, rounds, shares, machines * cores, 'minio');
-  const first = shares.reduce((sum, { processes }) => sum + processes * FIRST_PLAY, 0);
+  const first = shares.reduce((sum, { processes }) => sum + processes * POD_WARM_UP, 0);
   const configuring = work.configuring + first / (machines * cores);
   const total = Math.max(starting, measuring) + configuring + playing + storing;
   return { starting, measuring, configuring, playing, storing, total };

@@ -1,10 +1,10 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { quantityOf } from '../../base/schema/index.ts';
+import { parseQuantity } from '../../base/schema/index.ts';
 import { simulationSpec } from '../../model/settings.ts';
 import { planResources } from '../plan/index.ts';
 import { openStrategies } from '../plugins/index.ts';
-import { keepsObjects, needsOf, sizesOf } from './index.ts';
+import { computeSimulationSizes, estimateNeeds, keepsObjects } from './index.ts';
 import { threadsThatFit } from './views.ts';
 
 const GIB = 2 ** 30;
@@ -35,15 +35,19 @@ test('the number of threads follows the memory, in a run as in its plan', async 
   assert.is(await threadsOf({ nodes: 200 }, GIB), 8);
   const threads = await threadsOf({ nodes: 20_000 }, 8 * GIB);
   assert.is(threads, 3);
-  const sizes = sizesOf(await plan({ nodes: 20_000 }));
-  const needs = needsOf(sizes, { on: 'memory', jobs: 8 }, { memory: 8 * GIB });
+  const sizes = computeSimulationSizes(await plan({ nodes: 20_000 }));
+  const needs = estimateNeeds(sizes, { on: 'memory', jobs: 8 }, { memory: 8 * GIB });
   assert.equal([needs.threads, needs.problems], [threads, []]);
   assert.ok(needs.memory > threads * 4 * 20_000 ** 2);
 });
 
 test('the suspicions that loss causes take memory, unless streams are reliable', async () => {
   const memoryOf = async (fields) =>
-    needsOf(sizesOf(await plan({ nodes: 5000, ...fields })), { on: 'memory', jobs: 1 }, {}).memory;
+    estimateNeeds(
+      computeSimulationSizes(await plan({ nodes: 5000, ...fields })),
+      { on: 'memory', jobs: 1 },
+      {},
+    ).memory;
   const faults = { loss: 0.05 };
   // Measured between regions: 0.3 GiB without loss, and 0.8 GiB with it.
   assert.ok((await memoryOf({ faults })) > 0.8 * GIB);
@@ -68,10 +72,10 @@ test('a run that cannot fit is refused with about the most nodes that do', async
 });
 
 test('a worker asks for the memory of its lists, and a lower limit is refused', async () => {
-  const sizes = sizesOf(await plan({ nodes: 20_000 }));
+  const sizes = computeSimulationSizes(await plan({ nodes: 20_000 }));
   const on = (pod?: object) =>
-    needsOf(sizes, { on: 'kubernetes', deployment: { deployment: 'memory', pod } });
-  assert.ok(quantityOf(on().cluster.holders.requests.memory) > 4 * 20_000 ** 2);
+    estimateNeeds(sizes, { on: 'kubernetes', deployment: { deployment: 'memory', pod } });
+  assert.ok(parseQuantity(on().cluster.holders.requests.memory) > 4 * 20_000 ** 2);
   assert.equal(on().problems, []);
   const [problem] = on({ resources: { limits: { memory: '1Gi' } } }).problems;
   assert.match(problem, /the limit is 1 GiB.*raise spec\.pod\.resources\.limits\.memory/);

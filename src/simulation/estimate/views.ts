@@ -3,8 +3,8 @@
  * quadratic in the number of nodes.
  */
 import { inputError } from '../../base/errors/index.ts';
-import { type MemoryRoom, memoryRoom } from '../../base/runtime/memory.ts';
-import { amountOf } from '../../base/schema/units.ts';
+import { getMemoryLimits, type MemoryLimits } from '../../base/runtime/memory.ts';
+import { parseAmount } from '../../base/schema/units.ts';
 import type { SelectionSpec } from '../../model/faults/fault-spec.ts';
 import type { ProtocolCost } from '../../model/protocols/cost.ts';
 import {
@@ -14,12 +14,12 @@ import {
 } from '../../model/protocols/protocols.ts';
 import { isMembership, type MembershipDeclaration } from '../../model/protocols/timed-protocol.ts';
 import type { SimulationSpec } from '../../model/settings.ts';
-import { MOST_FULL_VIEWS, MOST_WAITING } from '../../model/time/settings.ts';
+import { MAX_FULL_VIEW_NODES, MAX_PENDING_WEIGHT } from '../../model/time/settings.ts';
 import type { SimulationPlan } from '../plan/plan.ts';
 import { EVENT, VIEWS, WORKER } from './costs.ts';
+import { bytesText, countText, formatCountWithNoun } from './format.ts';
 import { estimateHeap, findHeapProblem, type HeapEstimate, mayExceedHeap } from './heap.ts';
 import { declaredCost, defaultCost } from './protocol-cost.ts';
-import { bytesText, countText, manyText } from './words.ts';
 
 /** The properties, other than the number of nodes, that determine the needs of a membership protocol. */
 export interface ViewSizes extends Pick<SimulationSpec, 'faults' | 'streams'> {
@@ -41,7 +41,7 @@ export function namedViews(spec: SimulationSpec): ViewSizes | undefined {
 }
 
 /** Returns the view sizes of a plan, or undefined if it has no membership protocol. */
-export function viewsOf(plan: SimulationPlan): ViewSizes | undefined {
+export function computeViewSizes(plan: SimulationPlan): ViewSizes | undefined {
   return describeViews(plan.spec, plan.protocol.protocol, declaredCost(plan));
 }
 
@@ -62,7 +62,8 @@ function describeViews(
   };
 }
 
-const seconds = (time: number | string) => (amountOf(String(time), 'duration') ?? Infinity) / 1e6;
+const seconds = (time: number | string) =>
+  (parseAmount(String(time), 'duration') ?? Infinity) / 1e6;
 
 /** Estimates how many members change status because of faults during `within` seconds. */
 function changedMembers({ faults = {} }: ViewSizes, nodes: number, within: number): number {
@@ -90,7 +91,7 @@ function changedMembers({ faults = {} }: ViewSizes, nodes: number, within: numbe
  * Estimates the total number of updates that running nodes receive during `within` seconds, counting one per node and
  * changed member.
  */
-function newsOf(sizes: ViewSizes, nodes: number, within: number): number {
+function estimateUpdateCount(sizes: ViewSizes, nodes: number, within: number): number {
   const { crash } = sizes.faults ?? {};
   const gone =
     crash?.recover === undefined
@@ -111,7 +112,7 @@ function suspectedMembers({ faults, streams }: ViewSizes, nodes: number, within:
 }
 
 /** Estimates a run's memory in typed arrays (`lists`) and in objects, in bytes, and the weight of its pending events. */
-function runOf(sizes: ViewSizes, nodes: number) {
+function estimateRun(sizes: ViewSizes, nodes: number) {
   const { views, bytesPerMember = VIEWS.member } = sizes.membership;
   const { onFullViews: upper, keepsObjects, calmBytesPerMember = bytesPerMember } = sizes.cost;
   if (views === 'partial') {
@@ -126,9 +127,9 @@ function runOf(sizes: ViewSizes, nodes: number) {
   const pairs = nodes * nodes;
   const { loss, slow, pause, churn } = sizes.faults ?? {};
   const isCalm = !(loss || slow || pause || churn);
-  const news = newsOf(sizes, nodes, VIEWS.newsSeconds);
+  const news = estimateUpdateCount(sizes, nodes, VIEWS.newsSeconds);
   const all = Math.min(pairs, news + nodes * suspectedMembers(sizes, nodes, VIEWS.newsSeconds));
-  const ofNews = all * VIEWS.news + Math.min(all * VIEWS.garbage, VIEWS.mostGarbage);
+  const ofNews = all * VIEWS.news + Math.min(all * VIEWS.garbage, VIEWS.maxGarbage);
   return {
     // The driver adds one byte per pair of nodes.
     lists: pairs * ((isCalm ? calmBytesPerMember : bytesPerMember) + 1),
@@ -143,32 +144,32 @@ function runOf(sizes: ViewSizes, nodes: number) {
  * `estimateHeap`.
  */
 export function estimateRunHeap(plan: SimulationPlan): HeapEstimate | undefined {
-  const sizes = viewsOf(plan);
+  const sizes = computeViewSizes(plan);
   const newsBytes = sizes
-    ? plan.graphs.map(({ source }) => runOf(sizes, source.graph.nodeCount).newsBytes)
+    ? plan.graphs.map(({ source }) => estimateRun(sizes, source.graph.nodeCount).newsBytes)
     : [];
   return estimateHeap(plan, Math.max(0, ...newsBytes));
 }
 
 /** Returns the memory of a process that executes runs of a membership protocol with this number of threads, in bytes. */
 export function viewBytes(sizes: ViewSizes, nodes: number, threads = 1): number {
-  const { lists, objects } = runOf(sizes, nodes);
+  const { lists, objects } = estimateRun(sizes, nodes);
   return WORKER.process + (threads - 1) * WORKER.thread + threads * (lists + objects);
 }
 
 /** The fraction of the memory that multiple threads may use. The rest is left for other programs. */
-const FILLED = 0.75;
+const MAX_MEMORY_FRACTION = 0.75;
 
 /** Returns how many threads, from 1 to `jobs`, can execute runs concurrently within `memory` bytes. */
 export function threadsFor(sizes: ViewSizes, nodes: number, jobs: number, memory: number): number {
   let threads = jobs;
-  while (threads > 1 && viewBytes(sizes, nodes, threads) > FILLED * memory) threads--;
+  while (threads > 1 && viewBytes(sizes, nodes, threads) > MAX_MEMORY_FRACTION * memory) threads--;
   return threads;
 }
 
 /** Explains why fewer threads are used than were requested. */
 export function fewerThreadsText(threads: number, jobs: number): string {
-  return `there is only enough memory for ${manyText(threads, 'thread')}, not ${jobs}`;
+  return `there is only enough memory for ${formatCountWithNoun(threads, 'thread')}, not ${jobs}`;
 }
 
 /** Estimates the work of a run that lasts `duration` seconds after a warm-up of `warmUp` seconds. */
@@ -188,25 +189,30 @@ export function guessViewEvents(
     change * Math.sqrt(changed);
   const events = Math.ceil(nodes * perNode);
   const more = isFull
-    ? nodes * nodes * VIEWS.startSeconds + newsOf(sizes, nodes, duration) * VIEWS.newsTime
+    ? nodes * nodes * VIEWS.startSeconds +
+      estimateUpdateCount(sizes, nodes, duration) * VIEWS.newsTime
     : 0;
   return { events, inFlight: nodes, secondsEach: EVENT + more / events };
 }
 
 /** Describes the limit that a run on this many nodes exceeds. Returns null if the run fits. */
-function excessOf(sizes: ViewSizes, nodes: number, room: Partial<MemoryRoom>): string | null {
+function findExceededLimit(
+  sizes: ViewSizes,
+  nodes: number,
+  room: Partial<MemoryLimits>,
+): string | null {
   const { memory = Infinity, heap = Infinity } = room;
-  if (sizes.membership.views === 'full' && nodes > MOST_FULL_VIEWS) {
-    return `exceeds the limit of ${countText(MOST_FULL_VIEWS)} nodes for full member lists`;
+  if (sizes.membership.views === 'full' && nodes > MAX_FULL_VIEW_NODES) {
+    return `exceeds the limit of ${countText(MAX_FULL_VIEW_NODES)} nodes for full member lists`;
   }
-  const { lists, objects, waiting } = runOf(sizes, nodes);
+  const { lists, objects, waiting } = estimateRun(sizes, nodes);
   const isMeasured = sizes.cost.heap !== undefined;
   const bytes = isMeasured ? viewBytes(sizes, nodes) : WORKER.process + lists;
   if (bytes > memory) {
     return `needs about ${bytesText(bytes)} of memory, but the limit is ${bytesText(memory)}`;
   }
   if (!isMeasured) return null;
-  if (waiting > MOST_WAITING)
+  if (waiting > MAX_PENDING_WEIGHT)
     return 'is expected to exceed the limit on pending messages and timers';
   const live = objects * VIEWS.liveShare;
   if (live <= heap) return null;
@@ -217,23 +223,23 @@ function excessOf(sizes: ViewSizes, nodes: number, room: Partial<MemoryRoom>): s
  * If a run cannot fit, returns the reason and the number of nodes that would fit, as a sentence without a final period.
  * Otherwise returns null.
  */
-export function misfitOf(
+export function findViewsProblem(
   sizes: ViewSizes,
   nodes: number,
-  room: Partial<MemoryRoom>,
+  room: Partial<MemoryLimits>,
 ): string | null {
-  const excess = excessOf(sizes, nodes, room);
+  const excess = findExceededLimit(sizes, nodes, room);
   if (excess === null) return null;
-  let most = nodes;
+  let maxNodes = nodes;
   // Count down through the numbers with two significant digits.
-  while (most >= 2 && excessOf(sizes, most, room) !== null) {
-    const step = 10 ** Math.max(0, String(most - 1).length - 2);
-    most = Math.floor((most - 1) / step) * step;
+  while (maxNodes >= 2 && findExceededLimit(sizes, maxNodes, room) !== null) {
+    const step = 10 ** Math.max(0, String(maxNodes - 1).length - 2);
+    maxNodes = Math.floor((maxNodes - 1) / step) * step;
   }
   const isFull = sizes.membership.views === 'full';
   const fixes = [
-    most < 2 ? 'more memory' : `at most ${countText(most)} nodes (--nodes ${most})`,
-    ...(excessOf({ ...sizes, faults: {} }, nodes, room) === null
+    maxNodes < 2 ? 'more memory' : `at most ${countText(maxNodes)} nodes (--nodes ${maxNodes})`,
+    ...(findExceededLimit({ ...sizes, faults: {} }, nodes, room) === null
       ? ['faults that affect fewer nodes']
       : []),
     ...(isFull ? [`${TYPICAL_PROTOCOLS.partialViews}, whose nodes know only a few others`] : []),
@@ -242,36 +248,36 @@ export function misfitOf(
 }
 
 /** Every machine is assumed to have this many bytes available, so small runs skip querying the available memory. */
-const ALWAYS_THERE = 2 ** 28;
+const ASSUMED_AVAILABLE_BYTES = 2 ** 28;
 
 /**
  * Returns how many threads, at most `jobs`, can execute the runs of these plans concurrently.
  *
- * @param roomOf returns the available memory
+ * @param getAvailableMemory returns the available memory
  * @throws GossipError `input` if even a single run cannot fit
  */
 export function threadsThatFit(
   plans: readonly SimulationPlan[],
   jobs: number,
-  roomOf = memoryRoom,
+  getAvailableMemory = getMemoryLimits,
 ): number {
   let threads = jobs;
   for (const plan of plans) {
-    const sizes = viewsOf(plan);
+    const sizes = computeViewSizes(plan);
     const nodes = Math.max(0, ...plan.graphs.map(({ source }) => source.graph.nodeCount));
     // The nodes of a live run are in other processes.
     const heap = plan.spec.live ? undefined : estimateRunHeap(plan);
     const isLarge =
-      mayExceedHeap(heap) || (sizes && viewBytes(sizes, nodes, threads) > ALWAYS_THERE);
-    const room = isLarge ? roomOf() : { memory: Infinity };
-    const misfit = (sizes && misfitOf(sizes, nodes, room)) ?? findHeapProblem(heap, room);
-    if (misfit !== null) throw inputError(misfit, { field: 'spec.nodes', reason: 'DoesNotFit' });
+      mayExceedHeap(heap) || (sizes && viewBytes(sizes, nodes, threads) > ASSUMED_AVAILABLE_BYTES);
+    const room = isLarge ? getAvailableMemory() : { memory: Infinity };
+    const problem = (sizes && findViewsProblem(sizes, nodes, room)) ?? findHeapProblem(heap, room);
+    if (problem !== null) throw inputError(problem, { field: 'spec.nodes', reason: 'DoesNotFit' });
     if (sizes !== undefined) threads = threadsFor(sizes, nodes, threads, room.memory);
   }
   return threads;
 }
 
 /** Throws GossipError `input` if any of these plans has a run that cannot fit on this machine. */
-export function refuseTooLarge(plans: readonly SimulationPlan[]): void {
+export function rejectTooLarge(plans: readonly SimulationPlan[]): void {
   threadsThatFit(plans, 1);
 }

@@ -7,7 +7,7 @@ import {
   EXCHANGE,
   FRAME,
   HISTORY,
-  IN_LANES,
+  LANES_TIME_FACTOR,
   MEASURE_SLOT,
   MESSAGE,
   PLAN_NODE,
@@ -20,13 +20,13 @@ import {
 import type { GraphSizes, SimulationSizes } from './sizes.ts';
 
 /** The ratio of executed to necessary exchanges. Hosts execute several rounds per call, so a run overshoots its end. */
-const PLAYED_AHEAD = 1.15;
+const OVERSHOOT_FACTOR = 1.15;
 /** Number of calls per host and run. */
-const CALLS_A_RUN = 2;
+const CALLS_PER_RUN = 2;
 /** Maximum number of frames of a GIF. Runs with fewer than 10 rounds have 5 frames per round. */
-const MOST_FRAMES = 100;
+const MAX_FRAMES = 100;
 const SHORT_RUN = 10;
-const FRAMES_A_ROUND = 5;
+const FRAMES_PER_ROUND = 5;
 
 /** Returns the time to read a graph, in seconds. */
 export function readSeconds({ nodes, edges }: GraphSizes): number {
@@ -64,10 +64,10 @@ export function runInMemory(sizes: SimulationSizes, graph: GraphSizes, rounds: n
           : 'uniform';
   const [small, large] = EXCHANGE[picks];
   const share = Math.min(1, (2 * edges) / CACHED_SLOTS);
-  const part = graph.loop === 'lanes' ? IN_LANES : 1;
+  const part = graph.loop === 'lanes' ? LANES_TIME_FACTOR : 1;
   return (
     RUN +
-    rounds * exchangesOf(sizes, graph) * (small + share * (large - small)) * part +
+    rounds * exchangesPerRound(sizes, graph) * (small + share * (large - small)) * part +
     historySeconds(sizes, nodes, rounds)
   );
 }
@@ -77,7 +77,10 @@ function isWeighted({ measures, readsEdges = false }: SimulationSizes): boolean 
 }
 
 /** Returns the mean number of exchanges per round. */
-function exchangesOf({ behavior }: SimulationSizes, { nodes, turns = 1 }: GraphSizes): number {
+function exchangesPerRound(
+  { behavior }: SimulationSizes,
+  { nodes, turns = 1 }: GraphSizes,
+): number {
   return nodes * turns * (behavior?.fanOut ?? 1);
 }
 
@@ -104,8 +107,9 @@ export function configureSeconds(
   const { processes, nodesPerHost } = hosts;
   const weights = isWeighted(sizes) ? 2 * edges : 0;
   const numbers = nodes + 2 * edges + weights;
-  const one = CONFIGURE.call + numbers * CONFIGURE.number + (nodes / nodesPerHost) * CONFIGURE.peer;
-  return { runner: processes * one, hosts: processes * one };
+  const perProcess =
+    CONFIGURE.call + numbers * CONFIGURE.number + (nodes / nodesPerHost) * CONFIGURE.peer;
+  return { runner: processes * perProcess, hosts: processes * perProcess };
 }
 
 /** Returns the CPU time of a run on hosts. */
@@ -116,13 +120,14 @@ export function runOnHosts(
   { processes, nodesPerHost, runsAtOnce }: HostSizes,
 ): Work {
   const { nodes, edges } = graph;
-  const played = rounds * PLAYED_AHEAD;
-  const calls = processes * CALLS_A_RUN;
-  const inHand = Math.max(1, (nodes / processes) * runsAtOnce);
-  const message = MESSAGE.among + (MESSAGE.alone - MESSAGE.among) / inHand;
-  const between = exchangesOf(sizes, graph) * (1 - Math.min(nodesPerHost, nodes) / nodes);
+  const executedRounds = rounds * OVERSHOOT_FACTOR;
+  const calls = processes * CALLS_PER_RUN;
+  const concurrentNodes = Math.max(1, (nodes / processes) * runsAtOnce);
+  const message = MESSAGE.among + (MESSAGE.alone - MESSAGE.among) / concurrentNodes;
+  const remoteExchanges =
+    exchangesPerRound(sizes, graph) * (1 - Math.min(nodesPerHost, nodes) / nodes);
   // With memory, a node's choice is sent to the hosts of all its neighbors.
-  const told =
+  const messagesPerExchange =
     sizes.memory === 'none' ? 1 : 1 + Math.min((2 * edges) / nodes, nodes / nodesPerHost);
   return {
     runner:
@@ -132,8 +137,8 @@ export function runOnHosts(
       historySeconds(sizes, nodes, rounds),
     hosts:
       calls * CALL.host +
-      processes * nodes * (CALL.value + played * PLAN_NODE) +
-      played * between * told * message,
+      processes * nodes * (CALL.value + executedRounds * PLAN_NODE) +
+      executedRounds * remoteExchanges * messagesPerExchange * message,
   };
 }
 
@@ -152,7 +157,7 @@ export function storeSeconds(
   if (sizes.runsPerBlock !== null) return PUT[where] / sizes.runsPerBlock;
   const objects = sizes.history === 'summaries' ? 2 : 3;
   if (rounds > graph.picturedRounds) return objects * PUT[where];
-  const frames = rounds < SHORT_RUN ? rounds * FRAMES_A_ROUND : Math.min(rounds, MOST_FRAMES);
+  const frames = rounds < SHORT_RUN ? rounds * FRAMES_PER_ROUND : Math.min(rounds, MAX_FRAMES);
   const film = graph.isDrawn ? frames * (FRAME.each + graph.nodes * FRAME.node) : 0;
   return (objects + rounds) * PUT[where] + film;
 }

@@ -9,10 +9,10 @@ export type Color = readonly [red: number, green: number, blue: number];
 const VIRIDIS = [
   0x440154, 0x48186a, 0x472d7b, 0x424086, 0x3b528b, 0x33638d, 0x2c728e, 0x26828e, 0x21918c,
   0x1fa088, 0x28ae80, 0x3fbc73, 0x5ec962, 0x84d44b, 0xaddc30, 0xd8e219, 0xfde725,
-].map(colorOf);
+].map(unpackColor);
 
 /** The color-blind safe scheme "bright" of P. Tol (Colour Schemes, SRON technical note, 2021). */
-const BRIGHT = [0x4477aa, 0xee6677, 0x228833, 0xccbb44, 0x66ccee, 0xaa3377].map(colorOf);
+const BRIGHT = [0x4477aa, 0xee6677, 0x228833, 0xccbb44, 0x66ccee, 0xaa3377].map(unpackColor);
 
 /** Returns the color of a value; `share` is its position between minimum (0) and maximum (1). */
 export function valueColor(share: number): Color {
@@ -44,6 +44,6 @@ export function hex(color: Color): string {
   return `#${color.map((part) => part.toString(16).padStart(2, '0')).join('')}`;
 }
 
-function colorOf(bits: number): Color {
+function unpackColor(bits: number): Color {
   return [bits >> 16, (bits >> 8) & 255, bits & 255];
 }

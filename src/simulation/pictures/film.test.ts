@@ -1,10 +1,17 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { chosenRounds, filmOf, finalOf, holdingText, titleOf, valuesAt } from './film.ts';
+import {
+  chosenRounds,
+  findFinalValue,
+  formatFrameTitle,
+  holdingText,
+  listFrames,
+  valuesAt,
+} from './film.ts';
 
 test('every round has a frame, and short films have four more between two rounds', () => {
   for (const rounds of [1, 2, 5, 9, 10, 42, 99]) {
-    const at = filmOf(rounds).map((frame) => frame.at);
+    const at = listFrames(rounds).map((frame) => frame.at);
     assert.is(at.length, rounds < 10 ? 5 * rounds + 1 : rounds + 1);
     for (let round = 0; round <= rounds; round++) assert.ok(at.includes(round), `${round}`);
     assert.equal(
@@ -16,7 +23,7 @@ test('every round has a frame, and short films have four more between two rounds
 
 test('a long film has 100 evenly spaced frames', () => {
   for (const rounds of [100, 101, 250, 1000]) {
-    const at = filmOf(rounds).map((frame) => frame.at);
+    const at = listFrames(rounds).map((frame) => frame.at);
     assert.is(new Set(at).size, 100);
     assert.is(at[0], 0);
     assert.is(at[99], rounds);
@@ -32,8 +39,8 @@ test('chooses evenly spaced rounds for a page', () => {
 });
 
 test('a frame between two rounds names both, and has interpolated values', () => {
-  assert.is(titleOf(3, 7), 'round 3 of 7');
-  assert.is(titleOf(2.4, 7), 'round 2 to 3 of 7');
+  assert.is(formatFrameTitle(3, 7), 'round 3 of 7');
+  assert.is(formatFrameTitle(2.4, 7), 'round 2 to 3 of 7');
   const values = [Float64Array.of(4, 8), Float64Array.of(4, 0)];
   assert.equal(valuesAt(values, 0), values[0]);
   assert.equal(valuesAt(values, 1), values[1]);
@@ -42,9 +49,9 @@ test('a frame between two rounds names both, and has interpolated values', () =>
 
 test('counts the nodes with the final value', () => {
   const values = [Float64Array.of(1, 8, 3), Float64Array.of(1, 1, 3), Float64Array.of(1, 1, 1)];
-  assert.is(finalOf(values), 1);
+  assert.is(findFinalValue(values), 1);
   assert.is(holdingText(values[1], 1), '2 of 3 nodes hold 1');
-  assert.is(finalOf(values.slice(0, 2)), null);
+  assert.is(findFinalValue(values.slice(0, 2)), null);
   assert.is(holdingText(values[1], null), '');
 });
 

@@ -9,14 +9,14 @@ export interface GifFrame {
 const FEW_ROUNDS = 10;
 const FRAMES_BETWEEN = 4;
 /** Maximum number of frames of longer runs. */
-const MOST_FRAMES = 100;
+const MAX_FRAMES = 100;
 
 /**
  * Returns the frames of an animation: one for the start and one for each round. With fewer than 10 rounds, 4
  * interpolated frames are added between consecutive rounds, for a total of 5 * rounds + 1. With more than 99 rounds,
  * 100 evenly spaced rounds are shown, including the first and the last.
  */
-export function filmOf(rounds: number): GifFrame[] {
+export function listFrames(rounds: number): GifFrame[] {
   const frames: GifFrame[] = [];
   if (rounds < FEW_ROUNDS) {
     const steps = FRAMES_BETWEEN + 1;
@@ -24,7 +24,7 @@ export function filmOf(rounds: number): GifFrame[] {
       frames.push({ at: step / steps, milliseconds: step % steps === 0 ? 700 : 90 });
     }
   } else {
-    for (const at of chosenRounds(rounds, MOST_FRAMES)) frames.push({ at, milliseconds: 400 });
+    for (const at of chosenRounds(rounds, MAX_FRAMES)) frames.push({ at, milliseconds: 400 });
   }
   frames.push({ ...frames.pop()!, milliseconds: 2000 });
   return frames;
@@ -37,7 +37,7 @@ export function chosenRounds(rounds: number, count: number): number[] {
 }
 
 /** Returns the title of a frame. */
-export function titleOf(at: number, rounds: number): string {
+export function formatFrameTitle(at: number, rounds: number): string {
   if (Number.isInteger(at)) return `round ${at} of ${rounds}`;
   return `round ${Math.floor(at)} to ${Math.ceil(at)} of ${rounds}`;
 }
@@ -54,7 +54,7 @@ export function valuesAt(values: readonly Float64Array[], at: number): Float64Ar
 }
 
 /** Returns the value that all nodes hold at the end, or null if their values differ. */
-export function finalOf(values: readonly Float64Array[]): number | null {
+export function findFinalValue(values: readonly Float64Array[]): number | null {
   const last = values[values.length - 1];
   return last.every((value) => value === last[0]) ? last[0] : null;
 }

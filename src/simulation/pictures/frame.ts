@@ -9,9 +9,9 @@ export const FRAME = { width: 800, height: 600 } as const;
 /** The area of the graph in a frame. */
 export const GRAPH_BOX: Box = { left: 24, top: 72, width: 752, height: 474 };
 
-/** The colors of titles (`INK`) and of secondary text (`QUIET`). */
-export const INK = '#22282c';
-export const QUIET = '#59636a';
+/** The colors of titles (`TITLE_COLOR`) and of secondary text (`SECONDARY_TEXT_COLOR`). */
+export const TITLE_COLOR = '#22282c';
+export const SECONDARY_TEXT_COLOR = '#59636a';
 
 /** The data that all pictures of a run share. */
 export interface Drawing {
@@ -24,7 +24,7 @@ export interface Drawing {
 }
 
 /** Returns the background of all frames, below the nodes, as an SVG document. */
-export function groundSvg({ ground }: Scene): string {
+export function backgroundSvg({ ground }: Scene): string {
   const { width, height } = FRAME;
   return svg(width, height, `<rect width="${width}" height="${height}" fill="#fff"/>${ground}`);
 }
@@ -41,10 +41,10 @@ export function frameSvg(
     FRAME.width,
     FRAME.height,
     `${scene.nodes(values, scale, final)}
-${text(left, 36, 26, INK, title)}
-${text(left, 60, fitting(caption, 15, width), QUIET, caption)}
+${text(left, 36, 26, TITLE_COLOR, title)}
+${text(left, 60, fitFontSize(caption, 15, width), SECONDARY_TEXT_COLOR, caption)}
 ${legend(left, bottom, scale, scene)}
-${holding(left + width, bottom, 15, values, final)}`,
+${drawHoldingLabel(left + width, bottom, 15, values, final)}`,
   );
 }
 
@@ -68,7 +68,7 @@ export function text(
 }
 
 /** Returns the largest font size, up to `size`, at which `content` fits into `width` pixels. */
-export function fitting(content: string, size: number, width: number): number {
+export function fitFontSize(content: string, size: number, width: number): number {
   return Math.min(size, width / (content.length * 0.55));
 }
 
@@ -76,7 +76,7 @@ export function fitting(content: string, size: number, width: number): number {
  * Draws a sample of the ring that marks the final value, followed by the number of nodes that hold that value. The text
  * ends at (x, y).
  */
-export function holding(
+export function drawHoldingLabel(
   x: number,
   y: number,
   size: number,
@@ -87,7 +87,7 @@ export function holding(
   const line = holdingText(values, final);
   const ring = x - line.length * size * 0.53 - size * 0.5;
   return `<circle cx="${ring}" cy="${y - size * 0.36}" r="${size * 0.3}" fill="none" stroke="${hex(RING)}" stroke-width="${size * 0.14}"/>
-${text(x, y, size, QUIET, line, 'end')}`;
+${text(x, y, size, SECONDARY_TEXT_COLOR, line, 'end')}`;
 }
 
 const BAR = 160;
@@ -101,8 +101,8 @@ export function legend(
   { low, high }: ColorRange,
   { communities }: Scene,
 ): string {
-  const [least, greatest] = [shortNumber(low), shortNumber(high)];
-  const bar = x + 50 + DIGIT * least.length;
+  const [minLabel, maxLabel] = [shortNumber(low), shortNumber(high)];
+  const bar = x + 50 + DIGIT * minLabel.length;
   let stops = '';
   for (let part = 0; part <= 16; part++) {
     stops += `<stop offset="${part / 16}" stop-color="${hex(valueColor(part / 16))}"/>`;
@@ -111,14 +111,14 @@ export function legend(
     communities === null
       ? ''
       : text(
-          bar + BAR + 30 + DIGIT * greatest.length,
+          bar + BAR + 30 + DIGIT * maxLabel.length,
           y,
           15,
-          QUIET,
+          SECONDARY_TEXT_COLOR,
           `outlined: ${communities} ${communities === 1 ? 'community' : 'communities'}`,
         );
   return `<linearGradient id="values">${stops}</linearGradient>
-${text(x, y, 15, QUIET, `value ${least}`)}
+${text(x, y, 15, SECONDARY_TEXT_COLOR, `value ${minLabel}`)}
 <rect x="${bar}" y="${y - 11}" width="${BAR}" height="12" fill="url(#values)"/>
-${text(bar + BAR + 8, y, 15, QUIET, greatest)}${outlined}`;
+${text(bar + BAR + 8, y, 15, SECONDARY_TEXT_COLOR, maxLabel)}${outlined}`;
 }

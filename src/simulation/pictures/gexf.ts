@@ -23,12 +23,12 @@ export function createGexf(
 ): (values: ArrayLike<number>, type: 'long' | 'double') => Uint8Array[] {
   const { graph, communities } = settings;
   const encoder = new TextEncoder();
-  const neighbors = networkOf(settings.adjacencyText);
-  const nodeOf = new Map<number, number>();
-  for (let node = 0; node < graph.nodeCount; node++) nodeOf.set(numberOf(graph, node), node);
+  const neighbors = parseAdjacency(settings.adjacencyText);
+  const indexById = new Map<number, number>();
+  for (let node = 0; node < graph.nodeCount; node++) indexById.set(numberOf(graph, node), node);
   const valueAttribute = communities === null ? 0 : 1;
   const nodes = Array.from(neighbors.keys(), (number) => {
-    const node = nodeOf.get(number)!;
+    const node = indexById.get(number)!;
     const label = graph.labels === null ? String(number) : xmlText(graph.labels[node]);
     const community =
       communities === null ? '' : `\n          <attvalue for="0" value="${communities[node]}" />`;
@@ -70,7 +70,7 @@ function head({ communities, date, creator }: GexfSettings, type: string): strin
 }
 
 /** Parses an adjacency list, and returns each node's neighbors in the order that networkx would have them. */
-function networkOf(adjacencyText: string): Map<number, Set<number>> {
+function parseAdjacency(adjacencyText: string): Map<number, Set<number>> {
   const neighbors = new Map<number, Set<number>>();
   const of = (number: number) => {
     const known = neighbors.get(number) ?? new Set();
@@ -80,11 +80,11 @@ function networkOf(adjacencyText: string): Map<number, Set<number>> {
   for (const line of adjacencyText.split(',')) {
     const [number, ...others] = (line.match(/\d+/g) ?? []).map(Number);
     if (number === undefined) continue;
-    const own = of(number);
+    const adjacent = of(number);
     for (const other of others) {
       // Skip self-loops, which graphs in Gossip never have.
       if (other === number) continue;
-      own.add(other);
+      adjacent.add(other);
       of(other).add(number);
     }
   }
@@ -95,8 +95,8 @@ function edgesText(neighbors: Map<number, Set<number>>): string {
   let text = '    </nodes>\n    <edges>\n';
   let id = 0;
   const done = new Set<number>();
-  for (const [number, own] of neighbors) {
-    for (const other of own) {
+  for (const [number, adjacent] of neighbors) {
+    for (const other of adjacent) {
       if (!done.has(other)) {
         text += `      <edge source="${number}" target="${other}" id="${id++}" />\n`;
       }

@@ -2,9 +2,9 @@
 import { setImmediate } from 'node:timers/promises';
 import gifenc from 'gifenc';
 import { COMMUNITY_COLORS, type Color, communityColors, RING, valueColor } from './colors.ts';
-import { filmOf, titleOf, valuesAt } from './film.ts';
+import { formatFrameTitle, listFrames, valuesAt } from './film.ts';
 import { type Drawing, FRAME, frameSvg } from './frame.ts';
-import { laidOver, type Renderer } from './render.ts';
+import { compositeOver, type Renderer } from './render.ts';
 
 const { GIFEncoder, applyPalette, quantize } = gifenc;
 
@@ -18,14 +18,14 @@ const SAME = 255;
 /**
  * Draws an animated GIF of a run.
  *
- * @param ground the background pixels, which are rendered once for all runs because drawing the edges takes most of the
+ * @param background the background pixels, which are rendered once for all runs because drawing the edges takes most of the
  * time
  * @param values the values of all nodes for each round, starting at round 0
  * @param signal aborts between two frames by throwing its reason
  */
 export async function drawGif(
   renderer: Renderer,
-  ground: Uint8Array,
+  background: Uint8Array,
   drawing: Drawing,
   values: readonly Float64Array[],
   signal: AbortSignal,
@@ -35,13 +35,13 @@ export async function drawGif(
   const encoder = GIFEncoder();
   let palette: Color[] = [];
   let before: Uint32Array | null = null;
-  for (const { at, milliseconds } of filmOf(rounds)) {
-    const svg = frameSvg(drawing, valuesAt(values, at), titleOf(at, rounds));
-    const pixels = laidOver(ground, renderer.pixels(svg));
-    if (before === null) palette = paletteOf(pixels);
+  for (const { at, milliseconds } of listFrames(rounds)) {
+    const svg = frameSvg(drawing, valuesAt(values, at), formatFrameTitle(at, rounds));
+    const pixels = compositeOver(background, renderer.pixels(svg));
+    if (before === null) palette = createPalette(pixels);
     const index = applyPalette(pixels, palette.slice(0, SAME));
     const now = new Uint32Array(pixels.buffer);
-    if (before !== null) leaveOut(index, before, now);
+    if (before !== null) maskUnchangedPixels(index, before, now);
     encoder.writeFrame(index, width, height, {
       palette: before === null ? palette : undefined,
       delay: milliseconds,
@@ -61,7 +61,7 @@ export async function drawGif(
  * Builds the palette for all frames: the exact colors of values and communities, plus quantized colors for blended
  * pixels.
  */
-function paletteOf(pixels: Uint8Array): Color[] {
+function createPalette(pixels: Uint8Array): Color[] {
   const palette: Color[] = [[255, 255, 255], RING];
   for (let value = 0; value < VALUE_COLORS; value++) {
     palette.push(valueColor(value / (VALUE_COLORS - 1)));
@@ -75,7 +75,7 @@ function paletteOf(pixels: Uint8Array): Color[] {
   return palette;
 }
 
-function leaveOut(index: Uint8Array, before: Uint32Array, now: Uint32Array): void {
+function maskUnchangedPixels(index: Uint8Array, before: Uint32Array, now: Uint32Array): void {
   for (let pixel = 0; pixel < now.length; pixel++) {
     if (now[pixel] === before[pixel]) index[pixel] = SAME;
   }

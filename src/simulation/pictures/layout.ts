@@ -9,11 +9,11 @@ export interface GraphLayout {
 }
 
 /** With more nodes than this, the forces of distant nodes are approximated. */
-const FEW_NODES = 1000;
+const MAX_EXACT_FORCE_NODES = 1000;
 /** Graphs with up to this many nodes get more iterations, and their nodes are drawn large enough to overlap. */
-const LARGE_NODES = 300;
-/** The number of final iterations in which a spacious layout (`isAiry`) prevents nodes from overlapping. */
-const SPACING = 100;
+const SMALL_GRAPH_NODES = 300;
+/** The number of final iterations in which a spacious layout (`isSpacious`) prevents nodes from overlapping. */
+const SPACING_ITERATIONS = 100;
 /** Angle between consecutive nodes of a spiral that fills a disk evenly. */
 const GOLDEN_ANGLE = Math.PI * (3 - Math.sqrt(5));
 
@@ -23,22 +23,22 @@ const GOLDEN_ANGLE = Math.PI * (3 - Math.sqrt(5));
  * spiral, or in one spiral per community. Edges within a community attract more strongly, which separates the
  * communities.
  *
- * @param isAiry whether to give communities and nodes more space, for pictures that are large enough to label nodes
+ * @param isSpacious whether to give communities and nodes more space, for pictures that are large enough to label nodes
  */
 export function layOut(
   graph: Graph,
   communities: ArrayLike<number> | null,
-  isAiry = false,
+  isSpacious = false,
 ): GraphLayout {
-  const settling = settle(graph, communities, isAiry);
+  const settling = startLayout(graph, communities, isSpacious);
   while (settling.step());
   const { x, y } = settling.layout();
   // Pictures are in landscape format, so transpose a tall layout.
-  return isHigh({ x, y }) ? { x: y, y: x } : { x, y };
+  return isTall({ x, y }) ? { x: y, y: x } : { x, y };
 }
 
 /** A layout in progress. */
-export interface Settling {
+export interface LayoutInProgress {
   /** Computes one iteration. Returns false after the last one. */
   step(): boolean;
   /** Returns the current positions. */
@@ -49,18 +49,18 @@ export interface Settling {
 const [PER_NODE, PER_EDGE] = [10, 3];
 
 /** Starts an incremental version of `layOut`. `first` optionally overrides the initial positions. */
-export function settle(
+export function startLayout(
   graph: Graph,
   communities: ArrayLike<number> | null,
-  isAiry = false,
+  isSpacious = false,
   first: GraphLayout | null = null,
-): Settling {
+): LayoutInProgress {
   const { nodeCount, edgeCount, offsets, neighbors } = graph;
   const of = (node: number) => communities?.[node] ?? 0;
-  const start = first ?? startOf(nodeCount, of);
+  const start = first ?? createInitialLayout(nodeCount, of);
   // Larger graphs have more edges between communities, so edges within a community need a stronger pull.
-  const usual = Math.min(20, Math.max(3, Math.sqrt(nodeCount) / 1.6));
-  const pull = communities === null ? 1 : isAiry ? 1.5 : usual;
+  const defaultPull = Math.min(20, Math.max(3, Math.sqrt(nodeCount) / 1.6));
+  const pull = communities === null ? 1 : isSpacious ? 1.5 : defaultPull;
   // Per node: x, y, the two force components, their previous values, mass, convergence, size, and whether the node is
   // fixed.
   const nodes = new Float32Array(PER_NODE * nodeCount);
@@ -83,24 +83,24 @@ export function settle(
   }
   const settings = {
     linLogMode: false,
-    outboundAttractionDistribution: isAiry,
+    outboundAttractionDistribution: isSpacious,
     adjustSizes: false,
     edgeWeightInfluence: 1,
     scalingRatio: 10,
-    strongGravityMode: isAiry,
-    gravity: isAiry ? 0.05 : 1,
+    strongGravityMode: isSpacious,
+    gravity: isSpacious ? 0.05 : 1,
     slowDown: 1 + Math.log(nodeCount),
-    barnesHutOptimize: nodeCount > (isAiry ? FEW_NODES / 2 : FEW_NODES),
+    barnesHutOptimize: nodeCount > (isSpacious ? MAX_EXACT_FORCE_NODES / 2 : MAX_EXACT_FORCE_NODES),
     barnesHutTheta: 1,
   };
-  let left = iterationsOf(nodeCount);
+  let left = countIterations(nodeCount);
   const layout = () => ({
     x: Float64Array.from({ length: nodeCount }, (_, node) => nodes[PER_NODE * node]),
     y: Float64Array.from({ length: nodeCount }, (_, node) => nodes[PER_NODE * node + 1]),
   });
   return {
     step() {
-      if (isAiry && nodeCount <= LARGE_NODES && left === SPACING) {
+      if (isSpacious && nodeCount <= SMALL_GRAPH_NODES && left === SPACING_ITERATIONS) {
         const radius = radiusIn(layout());
         for (let node = 0; node < nodeCount; node++) nodes[PER_NODE * node + 8] = radius;
         settings.adjustSizes = true;
@@ -119,13 +119,13 @@ function radiusIn({ x, y }: GraphLayout): number {
 }
 
 /** Returns the number of iterations. It is lower for large graphs, so that 10,000 nodes take a few seconds. */
-function iterationsOf(nodeCount: number): number {
-  if (nodeCount <= LARGE_NODES) return 300;
+function countIterations(nodeCount: number): number {
+  if (nodeCount <= SMALL_GRAPH_NODES) return 300;
   return Math.round(Math.min(100, Math.max(20, 500_000 / nodeCount)));
 }
 
 /** Returns whether a layout is taller than it is wide. */
-export function isHigh({ x, y }: GraphLayout): boolean {
+export function isTall({ x, y }: GraphLayout): boolean {
   return extent(y) > extent(x);
 }
 
@@ -135,15 +135,18 @@ export function bounds(coordinates: Float64Array): [least: number, greatest: num
 }
 
 function extent(coordinates: Float64Array): number {
-  const [least, greatest] = bounds(coordinates);
-  return greatest - least;
+  const [min, max] = bounds(coordinates);
+  return max - min;
 }
 
 /**
  * Computes the initial positions, with one spiral per community. The spirals' centers lie on a circle, and each gets an
  * arc in proportion to its number of nodes.
  */
-function startOf(nodeCount: number, communityOf: (node: number) => number): GraphLayout {
+function createInitialLayout(
+  nodeCount: number,
+  communityOf: (node: number) => number,
+): GraphLayout {
   const members: number[][] = [];
   for (let node = 0; node < nodeCount; node++) {
     const community = communityOf(node);

@@ -1,16 +1,22 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { ring } from '../../graph/generators/index.ts';
-import { gexfBytes, isDrawn, leftOut, mostRounds, tooManyRounds } from './limits.ts';
+import {
+  describeSkippedPictures,
+  gexfBytes,
+  isDrawn,
+  maxPicturedRounds,
+  tooManyRounds,
+} from './limits.ts';
 
 const sized = (nodeCount: number, edgeCount: number) => ({ ...ring(3), nodeCount, edgeCount });
 
 test('draws small graphs without a notice', () => {
   for (const graph of [ring(3), sized(1000, 3000), sized(2000, 20_000)]) {
     assert.ok(isDrawn(graph));
-    assert.is(leftOut('g', graph), null);
+    assert.is(describeSkippedPictures('g', graph), null);
   }
-  assert.is(mostRounds(ring(3)), 1000);
+  assert.is(maxPicturedRounds(ring(3)), 1000);
   assert.match(tooManyRounds('g', ring(3)), /^runs on g that took more than 1000 rounds/);
 });
 
@@ -18,15 +24,15 @@ test('large graphs have only GEXF files, and very large graphs have none', () =>
   for (const graph of [sized(2001, 2001), sized(500, 20_001)]) {
     assert.not.ok(isDrawn(graph));
     assert.match(
-      leftOut('g', graph)!,
+      describeSkippedPictures('g', graph)!,
       /the graph g has .* GEXF only: .* up to 2000 nodes and 20000/,
     );
   }
-  assert.is(mostRounds(sized(10_000, 30_000)), 49);
-  assert.is(mostRounds(sized(400_000, 1_600_000)), 0);
+  assert.is(maxPicturedRounds(sized(10_000, 30_000)), 49);
+  assert.is(maxPicturedRounds(sized(400_000, 1_600_000)), 0);
   assert.is(gexfBytes(sized(400_000, 1_600_000)), 0);
   assert.match(
-    leftOut('g', sized(400_000, 1_600_000))!,
+    describeSkippedPictures('g', sized(400_000, 1_600_000))!,
     /^visualize has no effect: the graph g has/,
   );
 });

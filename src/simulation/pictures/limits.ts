@@ -1,46 +1,43 @@
 import type { Graph } from '../../graph/index.ts';
 
 /** The maximum total number of nodes and edges across all GEXF files of a run, which is about 150 MB. */
-const MOST_ELEMENTS = 2_000_000;
+const MAX_ELEMENTS = 2_000_000;
 /** Maximum number of rounds of a run with pictures. */
-const MOST_ROUNDS = 1000;
+const MAX_ROUNDS = 1000;
 /** The maximum size of a graph in GIF and PNG pictures. In larger graphs, nodes overlap and drawing is slow. */
-const MOST_NODES = 2000;
-const MOST_EDGES = 20_000;
+const MAX_NODES = 2000;
+const MAX_EDGES = 20_000;
 
 /**
  * Returns the maximum number of rounds for which a run still gets GEXF files and pictures, or 0 if the graph is too
  * large.
  */
-export function mostRounds({ nodeCount, edgeCount }: Graph): number {
-  return Math.max(
-    0,
-    Math.min(MOST_ROUNDS, Math.floor(MOST_ELEMENTS / (nodeCount + edgeCount)) - 1),
-  );
+export function maxPicturedRounds({ nodeCount, edgeCount }: Graph): number {
+  return Math.max(0, Math.min(MAX_ROUNDS, Math.floor(MAX_ELEMENTS / (nodeCount + edgeCount)) - 1));
 }
 
 /** Checks whether a graph is small enough for GIF and PNG pictures. */
 export function isDrawn({ nodeCount, edgeCount }: Graph): boolean {
-  return nodeCount <= MOST_NODES && edgeCount <= MOST_EDGES;
+  return nodeCount <= MAX_NODES && edgeCount <= MAX_EDGES;
 }
 
 /** Returns the approximate size of one GEXF file of a graph, in bytes; 0 if none is written. */
 export function gexfBytes(graph: Graph): number {
-  return mostRounds(graph) === 0 ? 0 : 170 * graph.nodeCount + 50 * graph.edgeCount;
+  return maxPicturedRounds(graph) === 0 ? 0 : 170 * graph.nodeCount + 50 * graph.edgeCount;
 }
 
 /** Returns a notice about the pictures that are skipped because a graph is too large, or null if none are skipped. */
-export function leftOut(name: string, graph: Graph): string | null {
+export function describeSkippedPictures(name: string, graph: Graph): string | null {
   const size = `the graph ${name} has ${graph.nodeCount} nodes and ${graph.edgeCount} edges`;
-  const rounds = mostRounds(graph);
+  const rounds = maxPicturedRounds(graph);
   if (rounds === 0) {
-    return `visualize has no effect: ${size}, but the GEXF files of a run can have at most ${MOST_ELEMENTS} nodes and edges over all rounds`;
+    return `visualize has no effect: ${size}, but the GEXF files of a run can have at most ${MAX_ELEMENTS} nodes and edges over all rounds`;
   }
   if (isDrawn(graph)) return null;
-  return `${size}, so its rounds are written as GEXF only: GIF and PNG support up to ${MOST_NODES} nodes and ${MOST_EDGES} edges`;
+  return `${size}, so its rounds are written as GEXF only: GIF and PNG support up to ${MAX_NODES} nodes and ${MAX_EDGES} edges`;
 }
 
 /** Returns the notice for runs that took too many rounds to get pictures. */
 export function tooManyRounds(name: string, graph: Graph): string {
-  return `runs on ${name} that took more than ${mostRounds(graph)} rounds have no GEXF and no pictures`;
+  return `runs on ${name} that took more than ${maxPicturedRounds(graph)} rounds have no GEXF and no pictures`;
 }

@@ -1,6 +1,6 @@
 import { type Content, gexfKey, gifKey, pngKey, type RunPlace } from '../storage/index.ts';
-import { finalOf } from './film.ts';
-import { type Drawing, GRAPH_BOX, groundSvg } from './frame.ts';
+import { findFinalValue } from './film.ts';
+import { backgroundSvg, type Drawing, GRAPH_BOX } from './frame.ts';
 import { createGexf, type GexfSettings } from './gexf.ts';
 import { drawGif } from './gif.ts';
 import { layOut } from './layout.ts';
@@ -43,7 +43,7 @@ export function createPictures(settings: GexfSettings): Pictures {
   async function open(): Promise<Stage> {
     const renderer = await openRenderer();
     const scene = createScene(graph, communities, layOut(graph, communities), GRAPH_BOX);
-    return { renderer, scene, ground: renderer.pixels(groundSvg(scene)) };
+    return { renderer, scene, ground: renderer.pixels(backgroundSvg(scene)) };
   }
 
   return {
@@ -60,7 +60,12 @@ export function createPictures(settings: GexfSettings): Pictures {
       if (!isDrawn(graph)) return;
       stage ??= open();
       const { renderer, scene, ground } = await stage;
-      const drawing: Drawing = { scene, scale: scaleOf(values), final: finalOf(values), caption };
+      const drawing: Drawing = {
+        scene,
+        scale: computeColorRange(values),
+        final: findFinalValue(values),
+        caption,
+      };
       yield {
         key: gifKey(place),
         content: await drawGif(renderer, ground, drawing, values, signal),
@@ -86,7 +91,7 @@ interface Stage {
  * Returns the range of the start values. Later values never leave this range, because exchanges only move values closer
  * together.
  */
-function scaleOf([start]: readonly Float64Array[]): ColorRange {
+function computeColorRange([start]: readonly Float64Array[]): ColorRange {
   let low = Infinity;
   let high = -Infinity;
   for (const value of start) {

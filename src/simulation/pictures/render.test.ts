@@ -2,8 +2,8 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { graphFromEdges } from '../../graph/index.ts';
 import { communityColors, RING, valueColor } from './colors.ts';
-import { FRAME, frameSvg, GRAPH_BOX, groundSvg, svg } from './frame.ts';
-import { laidOver, openRenderer } from './render.ts';
+import { backgroundSvg, FRAME, frameSvg, GRAPH_BOX, svg } from './frame.ts';
+import { compositeOver, openRenderer } from './render.ts';
 import { createScene } from './scene.ts';
 
 const renderer = await openRenderer();
@@ -21,7 +21,7 @@ test('draws nodes over the edges, in the colors of their values', () => {
   const scene = createScene(graph, null, layout, GRAPH_BOX);
   const drawing = { scene, scale: { low: 10, high: 30 }, final: null, caption: '<a> & "b"' };
   const frame = frameSvg(drawing, Float64Array.of(10, 20, 30), 'round 1 of 2');
-  const pixels = laidOver(renderer.pixels(groundSvg(scene)), renderer.pixels(frame));
+  const pixels = compositeOver(renderer.pixels(backgroundSvg(scene)), renderer.pixels(frame));
   assert.equal(at(pixels, center, middle), [...valueColor(0.5)]);
   assert.equal(at(pixels, GRAPH_BOX.left + 10, middle), [...valueColor(0)]);
   assert.equal(at(pixels, FRAME.width - GRAPH_BOX.left - 10, middle), [...valueColor(1)]);
@@ -51,7 +51,7 @@ test('nodes with the final value have a ring', () => {
 test('draws outlines of communities, with their number in the legend', () => {
   const scene = createScene(graph, [0, 0, 1], layout, GRAPH_BOX);
   assert.is(scene.communities, 2);
-  const pixels = renderer.pixels(groundSvg(scene));
+  const pixels = renderer.pixels(backgroundSvg(scene));
   assert.equal(at(pixels, center, middle + 15), [...communityColors(0).area]);
   const down = Array.from({ length: 60 }, (_, i) => at(pixels, center, middle + i).join());
   assert.ok(down.includes(communityColors(0).outline.join()), down.join(' '));
@@ -60,7 +60,7 @@ test('draws outlines of communities, with their number in the legend', () => {
 
 test('blends transparent pixels with the background', () => {
   const half = svg(2, 1, '<rect width="1" height="1" fill="#f00" opacity=".5"/>');
-  const over = laidOver(Uint8Array.of(0, 0, 255, 255, 1, 2, 3, 255), renderer.pixels(half));
+  const over = compositeOver(Uint8Array.of(0, 0, 255, 255, 1, 2, 3, 255), renderer.pixels(half));
   assert.equal([...over], [128, 0, 127, 255, 1, 2, 3, 255]);
 });
 

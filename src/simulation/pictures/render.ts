@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { initWasm, Resvg } from '@resvg/resvg-wasm';
-import { ownFile } from '../../base/runtime/index.ts';
+import { resolveProgramFile } from '../../base/runtime/index.ts';
 
 /** Renders SVG. */
 export interface Renderer {
@@ -26,14 +26,14 @@ export function openRenderer(): Promise<Renderer> {
  * Composites a partially transparent picture over an opaque background. The arguments and the result are in the format
  * of `Renderer.pixels`.
  */
-export function laidOver(ground: Uint8Array, picture: Uint8Array): Uint8Array {
-  const result = ground.slice();
-  for (let i = 0; i < ground.length; i += 4) {
+export function compositeOver(background: Uint8Array, picture: Uint8Array): Uint8Array {
+  const result = background.slice();
+  for (let i = 0; i < background.length; i += 4) {
     // Most pixels are transparent.
     if (picture[i + 3] === 0) continue;
     const clear = 255 - picture[i + 3];
     for (let part = i; part < i + 3; part++) {
-      result[part] = picture[part] + Math.round((ground[part] * clear) / 255);
+      result[part] = picture[part] + Math.round((background[part] * clear) / 255);
     }
     result[i + 3] = 255;
   }
@@ -44,7 +44,7 @@ async function open(): Promise<Renderer> {
   const { resolve } = createRequire(import.meta.url);
   const [program, font] = await Promise.all([
     readFile(resolve('@resvg/resvg-wasm/index_bg.wasm')),
-    readFile(ownFile('src/simulation/pictures/font/inter-latin-400.woff2')),
+    readFile(resolveProgramFile('src/simulation/pictures/font/inter-latin-400.woff2')),
   ]);
   await initWasm(program);
   // WebAssembly memory is not garbage-collected, so it is freed explicitly.

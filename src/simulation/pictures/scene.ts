@@ -45,7 +45,7 @@ export function createScene(
   );
   return {
     communities: communities === null ? null : new Set(Array.from(communities)).size,
-    ground: `${communitiesOf(communities, points, outline)}${edgesOf(graph, points)}`,
+    ground: `${drawCommunities(communities, points, outline)}${drawEdges(graph, points)}`,
     nodes(values, { low, high }, final) {
       // The values are halved, so that their difference cannot overflow.
       const width = high / 2 - low / 2;
@@ -82,7 +82,7 @@ function fit(layout: GraphLayout, box: Box, margin: number): { x: number[]; y: n
  * Draws each community as disks around its nodes: first large disks in the outline color, then slightly smaller pale
  * disks on top.
  */
-function communitiesOf(
+function drawCommunities(
   communities: ArrayLike<number> | null,
   points: readonly string[],
   radius: number,
@@ -103,7 +103,7 @@ function communitiesOf(
 }
 
 /** Draws all edges as one path. With more edges, lines are thinner and paler. */
-function edgesOf(graph: Graph, points: readonly string[]): string {
+function drawEdges(graph: Graph, points: readonly string[]): string {
   const { nodeCount, edgeCount, offsets, neighbors } = graph;
   let path = '';
   for (let node = 0; node < nodeCount; node++) {

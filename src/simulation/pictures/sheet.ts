@@ -1,23 +1,23 @@
-import { chosenRounds, titleOf } from './film.ts';
+import { chosenRounds, formatFrameTitle } from './film.ts';
 import {
+  backgroundSvg,
   type Drawing,
+  drawHoldingLabel,
   FRAME,
-  fitting,
+  fitFontSize,
   GRAPH_BOX,
-  groundSvg,
-  holding,
-  INK,
   legend,
-  QUIET,
+  SECONDARY_TEXT_COLOR,
   svg,
+  TITLE_COLOR,
   text,
 } from './frame.ts';
 import type { Renderer } from './render.ts';
 
 const COLUMNS = 3;
-const MOST_PANELS = 6;
+const MAX_PANELS = 6;
 /** The scale of the graph in a panel, relative to its size in a frame. */
-const SHRUNK = 0.6;
+const PANEL_SCALE = 0.6;
 /** The zoom that gives about 300 pixels per inch when the sheet spans the width of a printed page. */
 const ZOOM = 1.5;
 const MARGIN = 24;
@@ -37,25 +37,28 @@ export function drawSheet(
   values: readonly Float64Array[],
 ): Uint8Array {
   const rounds = values.length - 1;
-  const chosen = chosenRounds(rounds, MOST_PANELS);
-  const panel = { width: GRAPH_BOX.width * SHRUNK, height: GRAPH_BOX.height * SHRUNK + TITLE };
+  const chosen = chosenRounds(rounds, MAX_PANELS);
+  const panel = {
+    width: GRAPH_BOX.width * PANEL_SCALE,
+    height: GRAPH_BOX.height * PANEL_SCALE + TITLE,
+  };
   const columns = Math.min(COLUMNS, chosen.length);
   const rows = Math.ceil(chosen.length / columns);
   const width = 2 * MARGIN + columns * panel.width + (columns - 1) * GAP;
   const height = HEADER + rows * panel.height + (rows - 1) * GAP + FOOTER;
   const content = [
     `<rect width="${width}" height="${height}" fill="#fff"/>`,
-    definitions(renderer.png(groundSvg(scene), SHRUNK * ZOOM)),
-    text(MARGIN, 34, fitting(caption, 17, width - 2 * MARGIN), QUIET, caption),
+    definitions(renderer.png(backgroundSvg(scene), PANEL_SCALE * ZOOM)),
+    text(MARGIN, 34, fitFontSize(caption, 17, width - 2 * MARGIN), SECONDARY_TEXT_COLOR, caption),
     legend(MARGIN, height - 22, scale, scene),
   ];
   for (const [index, round] of chosen.entries()) {
     const left = MARGIN + (index % columns) * (panel.width + GAP);
     const top = HEADER + Math.floor(index / columns) * (panel.height + GAP);
     content.push(
-      text(left, top + 20, 18, INK, titleOf(round, rounds)),
-      holding(left + panel.width, top + 20, 14, values[round], final),
-      `<g transform="translate(${left} ${top + TITLE}) scale(${SHRUNK}) translate(${-GRAPH_BOX.left} ${-GRAPH_BOX.top})">`,
+      text(left, top + 20, 18, TITLE_COLOR, formatFrameTitle(round, rounds)),
+      drawHoldingLabel(left + panel.width, top + 20, 14, values[round], final),
+      `<g transform="translate(${left} ${top + TITLE}) scale(${PANEL_SCALE}) translate(${-GRAPH_BOX.left} ${-GRAPH_BOX.top})">`,
       `<g clip-path="url(#panel)"><use href="#ground"/></g>${scene.nodes(values[round], scale, final)}</g>`,
     );
   }

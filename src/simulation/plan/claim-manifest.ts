@@ -5,7 +5,7 @@ import { manifestKey, type Storage } from '../storage/index.ts';
 import { endsCutOff, type Manifest, manifestText, parseManifest, rulesOf } from './manifest.ts';
 import type { SimulationPlan } from './plan.ts';
 import { LATEST_RULES } from './rules.ts';
-import { decisive } from './simulation-id.ts';
+import { pickIdFields } from './simulation-id.ts';
 
 /**
  * Writes the manifest, or returns the existing manifest if the same simulation was started before. Throws GossipError
@@ -18,7 +18,7 @@ export async function claim(storage: Storage, folder: string, wanted: Manifest):
   const bytes = await storage.get(key);
   const place = `${storage.describe()}/${key}`;
   const found = parseManifest(bytes ?? new Uint8Array(), place);
-  refuseOtherRules(found, place);
+  rejectNewerRules(found, place);
   if (!isSameSimulation(found, wanted)) {
     throw inputError(
       `${storage.describe()}/${folder} holds results of another simulation; choose another --results or --name`,
@@ -36,13 +36,13 @@ export async function claim(storage: Storage, folder: string, wanted: Manifest):
  *
  * @throws GossipError `input` if a stored manifest is invalid
  */
-export async function withStoredEnds(
+export async function withStoredCutOffRule(
   plans: readonly SimulationPlan[],
   storage: Storage,
   notice: (text: string) => void,
 ): Promise<readonly SimulationPlan[]> {
   const stored = new Map<SimulationPlan, boolean>();
-  for (const plan of plans.filter((one) => one.endsCutOff)) {
+  for (const plan of plans.filter((candidate) => candidate.endsCutOff)) {
     const key = manifestKey(plan.folder);
     const bytes = await storage.get(key);
     if (bytes === null) continue;
@@ -59,7 +59,7 @@ export async function withStoredEnds(
 }
 
 /** Throws GossipError `input` if a manifest uses simulation rules from a later version of Gossip. */
-export function refuseOtherRules(manifest: Manifest, place: string): void {
+export function rejectNewerRules(manifest: Manifest, place: string): void {
   const rules = rulesOf(manifest);
   if (rules <= LATEST_RULES) return;
   throw inputError(
@@ -69,8 +69,8 @@ export function refuseOtherRules(manifest: Manifest, place: string): void {
 }
 
 /** Whether two manifests describe the same simulation. Their formats and file names may differ. */
-export function isSameSimulation(one: Manifest, other: Manifest): boolean {
-  return JSON.stringify(comparable(one)) === JSON.stringify(comparable(other));
+export function isSameSimulation(manifest: Manifest, other: Manifest): boolean {
+  return JSON.stringify(comparable(manifest)) === JSON.stringify(comparable(other));
 }
 
 function comparable({ simulation, id, seed, schedule, spec, ...rest }: Manifest) {
@@ -78,7 +78,7 @@ function comparable({ simulation, id, seed, schedule, spec, ...rest }: Manifest)
   // algorithm used communities.
   const isPlanted = spec.communities === 'planted';
   return {
-    ...{ simulation, id, seed, schedule, spec: decisive(spec) },
+    ...{ simulation, id, seed, schedule, spec: pickIdFields(spec) },
     executions: rest.executions,
     strategy: rest.strategy && fingerprint(rest.strategy),
     protocol: rest.protocol && fingerprint(rest.protocol),

@@ -1,7 +1,7 @@
 /** Expands lists of setting values into simulations. Flags, studies and the library all use this logic. */
 
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { flagOf, inputError } from '../../base/errors/index.ts';
+import { inputError, toFlag } from '../../base/errors/index.ts';
 import { createSha256 } from '../../base/runtime/sha256.ts';
 import { AMOUNTS, faultSpec } from '../../model/faults/fault-spec.ts';
 import type { SimulationSpec } from '../../model/settings.ts';
@@ -15,10 +15,10 @@ import {
 } from '../../model/settings.ts';
 import { drawSeed } from './draw-seed.ts';
 import { drawMeasurement } from './measurement.ts';
-import { sharesOfProtocols } from './model/protocol-lists.ts';
+import { divideAmongProtocols } from './model/protocol-lists.ts';
 import { withoutOrderNotice } from './notices.ts';
 import type { Overrides } from './overrides.ts';
-import { LONGEST_NAME, type SimulationPlan } from './plan.ts';
+import { MAX_SIMULATION_NAME_LENGTH, type SimulationPlan } from './plan.ts';
 import {
   type PlannedSimulation,
   type Planning,
@@ -28,13 +28,13 @@ import {
 } from './plan-resources.ts';
 
 /** The maximum number of combinations. It is limited because planning each combination takes time. */
-const MOST = 10_000;
+const MAX_COMBINATIONS = 10_000;
 
 /**
  * The names of stored simulations depend on the order of these settings. All other settings follow in the order of
  * `SETTINGS`.
  */
-const FIRST = [
+const LEADING_SETTINGS = [
   'schedule',
   'aggregate',
   'start',
@@ -45,9 +45,12 @@ const FIRST = [
 ] as const;
 
 /** The settings that accept a list of values. Each value becomes a separate simulation. */
-export const LISTED = [
-  ...new Set([...FIRST, ...namesWhere(({ role, whyOne }) => role !== 'parameter' && !whyOne)]),
-] as Exclude<SettingName, NamesWith<{ role: 'parameter' } | { whyOne: string }>>[];
+export const LISTABLE_SETTINGS = [
+  ...new Set([
+    ...LEADING_SETTINGS,
+    ...namesWhere(({ role, singleValueReason }) => role !== 'parameter' && !singleValueReason),
+  ]),
+] as Exclude<SettingName, NamesWith<{ role: 'parameter' } | { singleValueReason: string }>>[];
 
 /**
  * Settings that only apply if an earlier setting has a specific value. If the earlier setting lists that value among
@@ -65,7 +68,7 @@ type Lists = Readonly<Record<string, readonly unknown[]>>;
 /** A request to plan Simulations for several values of their settings. */
 export interface CombinationRequest
   extends Omit<PlanRequest, 'overrides' | 'drawnSeed' | 'drawnMeasurement' | 'defaults'> {
-  /** A value or a list of values for each setting in `LISTED`. A list for a single fault uses a key such as faults.loss. */
+  /** A value or a list of values for each setting in `LISTABLE_SETTINGS`. A list for a single fault uses a key such as faults.loss. */
   readonly values: Fields;
   /** Additional groups of overrides, each of which is run with every combination. A group's `favor` may be a list. */
   readonly groups: readonly Overrides[];
@@ -85,28 +88,28 @@ export async function planCombinations({
 }: CombinationRequest): Promise<Planning> {
   const given = Object.entries(values).filter(([, value]) => value !== undefined);
   const all = Object.fromEntries(given.map(([field, value]) => [field, [value].flat()]));
-  refuseTooMany(all, groups, resources.simulations.length);
-  const lists = settledLists(all);
+  rejectTooMany(all, groups, resources.simulations.length);
+  const lists = normalizeLists(all);
   const drawn = { drawnSeed: drawSeed(), drawnMeasurement: drawMeasurement() };
   const planned = new Map<string, PlannedSimulation>();
   const warnings = new Set<string>();
   const problems: PlanProblem[] = [];
-  const said = new Set<string>();
-  const doubles: PlannedSimulation[] = [];
+  const reportedWarnings = new Set<string>();
+  const duplicates: PlannedSimulation[] = [];
   const specs = resources.simulations.map(({ spec }) => spec);
-  const shares = await sharesOfProtocols(lists, groups, specs, request.strategies);
-  const played = shares.flatMap((share) =>
-    playedCombinations(share.lists).map((combination) => ({ share, combination })),
+  const shares = await divideAmongProtocols(lists, groups, specs, request.strategies);
+  const combinations = shares.flatMap((share) =>
+    listEffectiveCombinations(share.lists).map((combination) => ({ share, combination })),
   );
-  for (const { share, combination } of played) {
+  for (const { share, combination } of combinations) {
     const words = Object.entries(combination)
       .filter(([field]) => lists[field].length > 1)
       .map(([field, value]) => nameWord(field, value));
     for (const { name, ...group } of share.groups) {
-      const simulations = resources.simulations.map((one) => ({
-        ...one,
-        name: nameWith(name ?? one.name, words, group.algorithms),
-        spec: share.specFor(one.spec, { ...combination, ...group.fields }),
+      const simulations = resources.simulations.map((simulation) => ({
+        ...simulation,
+        name: nameWith(name ?? simulation.name, words, group.algorithms),
+        spec: share.specFor(simulation.spec, { ...combination, ...group.fields }),
       }));
       const planning = await planResources({
         ...{ ...request, ...drawn, resources: { ...resources, simulations } },
@@ -115,21 +118,22 @@ export async function planCombinations({
       });
       for (const problem of planning.problems) problems.push(problem);
       for (const warning of planning.warnings) warnings.add(warning);
-      for (const one of planning.planned) {
-        if (planned.has(one.plan.folder)) doubles.push(one);
+      for (const simulation of planning.planned) {
+        if (planned.has(simulation.plan.folder)) duplicates.push(simulation);
         const isUnset = (field: keyof SimulationSpec) =>
           !(field in combination || field in group.fields) &&
           specs.every((spec) => spec[field] === undefined);
-        if (shares.length > 1) for (const text of describeShared(one, isUnset)) warnings.add(text);
+        if (shares.length > 1)
+          for (const text of describeShared(simulation, isUnset)) warnings.add(text);
         const plan = withoutRepeated(
-          withoutOrderNotice(one.plan),
-          words.length > 0 ? said : new Set(),
+          withoutOrderNotice(simulation.plan),
+          words.length > 0 ? reportedWarnings : new Set(),
         );
-        planned.set(plan.folder, { ...one, plan });
+        planned.set(plan.folder, { ...simulation, plan });
       }
     }
   }
-  if (doubles.length > 0) problems.push(doubleProblem(doubles[0], lists));
+  if (duplicates.length > 0) problems.push(createDuplicateProblem(duplicates[0], lists));
   return { planned: [...planned.values()], warnings: [...warnings], problems };
 }
 
@@ -148,7 +152,7 @@ function describeShared(
       spec.start && { start: spec.start, redraw: spec.redraw }),
   };
   const flags = Object.entries({ ...ofExchanges, ...shared }).map(
-    ([field, value]) => `${flagOf(field)} ${value}`,
+    ([field, value]) => `${toFlag(field)} ${value}`,
   );
   return flags.length === 0
     ? []
@@ -158,10 +162,10 @@ function describeShared(
 }
 
 /** Returns the cartesian product of the fields' values. The last field varies fastest. */
-export function combinationsOf(lists: Lists): Fields[] {
+export function cartesianProduct(lists: Lists): Fields[] {
   return Object.entries(lists).reduce<Fields[]>(
     (all, [field, values]) =>
-      all.flatMap((some) => values.map((one) => ({ ...some, [field]: one }))),
+      all.flatMap((partial) => values.map((value) => ({ ...partial, [field]: value }))),
     [{}],
   );
 }
@@ -171,29 +175,30 @@ export function countCombinations(lists: Lists): number {
   return Object.values(lists).reduce((count, { length }) => count * length, 1);
 }
 
-function refuseTooMany(lists: Lists, groups: readonly Overrides[], simulations: number): void {
+function rejectTooMany(lists: Lists, groups: readonly Overrides[], simulations: number): void {
   const algorithms = groups.reduce((sum, { algorithms }) => sum + (algorithms?.length ?? 1), 0);
   const count = countCombinations(lists);
-  if (count === 1 || count * algorithms * simulations <= MOST) return;
+  if (count === 1 || count * algorithms * simulations <= MAX_COMBINATIONS) return;
   const factors = [
     ...Object.entries(lists).map(([field, { length }]) => [length, groups[0].written(field)]),
     [algorithms, groups[0].written('algorithm')],
     [simulations, 'Simulations'],
   ].filter(([length]) => length !== 1);
   throw inputError(
-    `the lists result in more than ${MOST} simulations (${factors.map(([length, of]) => `${of}: ${length}`).join(', ')}): use fewer values`,
+    `the lists result in more than ${MAX_COMBINATIONS} simulations (${factors.map(([length, of]) => `${of}: ${length}`).join(', ')}): use fewer values`,
   );
 }
 
-/** Normalizes the lists: sorts them in the order of `LISTED`, and converts each value to its canonical form. */
-function settledLists(lists: Lists): Lists {
+/** Normalizes the lists: sorts them in the order of `LISTABLE_SETTINGS`, and converts each value to its canonical form. */
+function normalizeLists(lists: Lists): Lists {
   const ofFaults = Object.entries(lists).flatMap(([field, values]) =>
     field.startsWith('faults.') ? [[field.slice('faults.'.length), values]] : [],
   );
-  const faults = ofFaults.length > 0 ? combinationsOf(Object.fromEntries(ofFaults)) : lists.faults;
-  const all: Lists = { ...lists, faults: faults && settledFaults(faults) };
+  const faults =
+    ofFaults.length > 0 ? cartesianProduct(Object.fromEntries(ofFaults)) : lists.faults;
+  const all: Lists = { ...lists, faults: faults && normalizeFaults(faults) };
   return Object.fromEntries(
-    LISTED.filter((field) => all[field] !== undefined).map((field) => [
+    LISTABLE_SETTINGS.filter((field) => all[field] !== undefined).map((field) => [
       field,
       // Keep invalid values as they are. Planning reports them later.
       all[field].map((value) => SETTINGS[field].schema.safeParse(value).data ?? value),
@@ -205,7 +210,7 @@ function settledLists(lists: Lists): Lists {
  * Replaces each fault that affects no nodes with 0. Values that become equal as a result are merged into a single
  * control.
  */
-function settledFaults(values: readonly unknown[]): Fields[] {
+function normalizeFaults(values: readonly unknown[]): Fields[] {
   const controls = new Set<string>();
   return values.flatMap((value) => {
     let isControl = false;
@@ -224,17 +229,17 @@ function settledFaults(values: readonly unknown[]): Fields[] {
 }
 
 /** Returns the combinations to run, omitting settings from the combinations in which they would have no effect. */
-function playedCombinations(lists: Lists): Fields[] {
+function listEffectiveCombinations(lists: Lists): Fields[] {
   // A single tolerance is part of the id for every aggregate, so only a list of tolerances is restricted to the mean.
   const needs =
     lists.tolerance?.length > 1 ? { ...ONLY_WITH, tolerance: ['aggregate', 'mean'] } : ONLY_WITH;
   let all: Fields[] = [{}];
   for (const [field, values] of Object.entries(lists)) {
     const [other, needed] = Object(needs)[field] ?? [];
-    all = all.flatMap((some) =>
-      lists[other]?.includes(needed) && some[other] !== needed
-        ? [some]
-        : values.map((value) => ({ ...some, [field]: value })),
+    all = all.flatMap((partial) =>
+      lists[other]?.includes(needed) && partial[other] !== needed
+        ? [partial]
+        : values.map((value) => ({ ...partial, [field]: value })),
     );
   }
   return all;
@@ -260,7 +265,7 @@ function overridesWith(group: Overrides, combination: Fields): Overrides {
 function nameWith(name: string, words: readonly string[], algorithms: readonly string[] = []) {
   const whole = [name, ...words].join('-');
   const suffix = Math.max(0, ...algorithms.map(({ length }) => 1 + length));
-  if (words.length === 0 || whole.length + suffix <= LONGEST_NAME) return whole;
+  if (words.length === 0 || whole.length + suffix <= MAX_SIMULATION_NAME_LENGTH) return whole;
   const hash = createSha256();
   hash.update(words.join('-'));
   return `${name}-${bytesToHex(hash.digest().subarray(0, 8))}`;
@@ -295,18 +300,18 @@ function nameWord(field: string, value: unknown): string {
 
 /**
  * Removes the warnings that another combination of the same algorithm has already reported, and records the remaining
- * warnings in `said`.
+ * warnings in `reported`.
  */
-function withoutRepeated(plan: SimulationPlan, said: Set<string>): SimulationPlan {
+function withoutRepeated(plan: SimulationPlan, reported: Set<string>): SimulationPlan {
   const warnings = plan.warnings.filter((warning) => {
     if (!warning.startsWith(`${plan.name}: `)) return true;
     const key = warning.replace(plan.name, plan.algorithm.name);
-    return !said.has(key) && said.add(key);
+    return !reported.has(key) && reported.add(key);
   });
   return { ...plan, warnings };
 }
 
-function doubleProblem({ plan }: PlannedSimulation, lists: Lists): PlanProblem {
+function createDuplicateProblem({ plan }: PlannedSimulation, lists: Lists): PlanProblem {
   const [field] =
     Object.entries(lists).find(
       ([, values]) => new Set(values.map((value) => JSON.stringify(value))).size < values.length,

@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { LABELS } from '../../cluster/kubernetes/operator/names.ts';
-import { partsOf, simulationResource } from './simulation.ts';
+import { simulationResource, splitResourceSpec } from './simulation.ts';
 
 function parse(spec: object, more: object = {}) {
   return simulationResource.safeParse({
@@ -21,7 +21,7 @@ function wrong(spec: object): string {
 
 test('splits a spec into the simulation and the settings for a cluster', () => {
   const { data } = parse({ repetitions: 3, deployment: 'memory', parallelism: 4, suspend: true });
-  const { spec, deployment } = partsOf(data!.spec);
+  const { spec, deployment } = splitResourceSpec(data!.spec);
   assert.equal(deployment, { deployment: 'memory', parallelism: 4, suspend: true });
   assert.is(spec.repetitions, 3);
   assert.not('deployment' in spec);

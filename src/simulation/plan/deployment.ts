@@ -1,22 +1,22 @@
 import { z } from 'zod';
 import { inputError } from '../../base/errors/index.ts';
-import { mapOf, orOne, type Rule, withRules } from '../../base/schema/index.ts';
+import { createMapSchema, orOne, type Rule, withRules } from '../../base/schema/index.ts';
 import { isTimed, type SimulationSpec } from '../../model/settings.ts';
-import { MOST_LIVE_HOSTS } from '../../model/time/settings.ts';
+import { MAX_LIVE_HOSTS } from '../../model/time/settings.ts';
 
-const longestName = 253;
+const MAX_NAME_LENGTH = 253;
 /** The maximum length of a label or annotation key: a prefix, a slash and a name. */
-const longestKey = 317;
-const longestLabel = 63;
-const longestText = 1000;
-const mostEntries = 100;
-const mostResources = 20;
-const name = z.string().min(1).max(longestName);
-const text = z.string().max(longestText);
+const MAX_KEY_LENGTH = 317;
+const MAX_LABEL_LENGTH = 63;
+const MAX_TEXT_LENGTH = 1000;
+const MAX_ENTRIES = 100;
+const MAX_RESOURCES = 20;
+const name = z.string().min(1).max(MAX_NAME_LENGTH);
+const text = z.string().max(MAX_TEXT_LENGTH);
 
 const label = z
   .string()
-  .max(longestLabel)
+  .max(MAX_LABEL_LENGTH)
   .regex(/^([A-Za-z0-9]([-A-Za-z0-9_.]*[A-Za-z0-9])?)?$/, {
     error: 'a label must consist of letters and digits, with "-", "_" and "." between them',
   });
@@ -27,16 +27,16 @@ const quantity = z
       z.int().min(0, error),
       z
         .string()
-        .max(longestLabel)
+        .max(MAX_LABEL_LENGTH)
         .regex(/^([0-9]+(\.[0-9]*)?|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][-+]?[0-9]+)?$/, error),
     ],
     error,
   )
   .transform(String);
-const quantities = mapOf(longestKey, quantity, mostResources);
+const quantities = createMapSchema(MAX_KEY_LENGTH, quantity, MAX_RESOURCES);
 
 /** The labels that the operator and the Job controller use to find their pods. */
-const ownKeys = [
+const RESERVED_KEYS = [
   'app.kubernetes.io/name',
   'app.kubernetes.io/managed-by',
   'app.kubernetes.io/component',
@@ -44,40 +44,44 @@ const ownKeys = [
   'job-name',
 ];
 /** The key prefixes that users cannot set. The last prefix could be used to disable a container's AppArmor profile. */
-const ownPrefixes = [
+const RESERVED_PREFIXES = [
   'gossip.io/',
   'batch.kubernetes.io/',
   'container.apparmor.security.beta.kubernetes.io/',
 ];
-const isOwn = (key: string) =>
-  ownKeys.includes(key) || ownPrefixes.some((prefix) => key.startsWith(prefix));
-const ownCel = [
-  `key in ${JSON.stringify(ownKeys)}`,
-  ...ownPrefixes.map((prefix) => `key.startsWith(${JSON.stringify(prefix)})`),
+const isReserved = (key: string) =>
+  RESERVED_KEYS.includes(key) || RESERVED_PREFIXES.some((prefix) => key.startsWith(prefix));
+const isReservedCel = [
+  `key in ${JSON.stringify(RESERVED_KEYS)}`,
+  ...RESERVED_PREFIXES.map((prefix) => `key.startsWith(${JSON.stringify(prefix)})`),
 ].join(' || ');
 
-const notOwn: Rule<Record<string, string>> = {
-  message: `these keys are reserved for the operator and cannot be set: ${ownKeys.join(', ')}, and keys that begin with ${ownPrefixes.join(', ')}`,
-  holds: (map) => !Object.keys(map).some(isOwn),
-  cel: `!self.exists(key, ${ownCel})`,
+const noReservedKeys: Rule<Record<string, string>> = {
+  message: `these keys are reserved for the operator and cannot be set: ${RESERVED_KEYS.join(', ')}, and keys that begin with ${RESERVED_PREFIXES.join(', ')}`,
+  holds: (map) => !Object.keys(map).some(isReserved),
+  cel: `!self.exists(key, ${isReservedCel})`,
 };
 
 /** The pod settings that users can set. None of them can weaken a pod's security context. */
 const pod = z.strictObject({
-  labels: withRules(mapOf(longestKey, label, mostEntries), [notOwn])
+  labels: withRules(createMapSchema(MAX_KEY_LENGTH, label, MAX_ENTRIES), [noReservedKeys])
     .optional()
     .describe('labels to add to the pods'),
-  annotations: withRules(mapOf(longestKey, text, mostEntries), [notOwn])
+  annotations: withRules(createMapSchema(MAX_KEY_LENGTH, text, MAX_ENTRIES), [noReservedKeys])
     .optional()
     .describe('annotations to add to the pods'),
-  nodeSelector: mapOf(longestKey, label, mostEntries)
+  nodeSelector: createMapSchema(MAX_KEY_LENGTH, label, MAX_ENTRIES)
     .optional()
     .describe('labels that a machine must have to run the pods'),
   tolerations: orOne(
     z
       .array(
         z.strictObject({
-          key: z.string().max(longestKey).optional().describe("the taint's key (default: any key)"),
+          key: z
+            .string()
+            .max(MAX_KEY_LENGTH)
+            .optional()
+            .describe("the taint's key (default: any key)"),
           operator: z
             .enum(['Exists', 'Equal'])
             .optional()
@@ -96,13 +100,13 @@ const pod = z.strictObject({
             ),
         }),
       )
-      .max(mostEntries),
+      .max(MAX_ENTRIES),
   )
     .optional()
     .describe('taints that the pods tolerate'),
   priorityClassName: name.optional().describe('PriorityClass of the pods'),
   imagePullSecrets: orOne(
-    z.array(z.strictObject({ name: name.describe('name of the Secret') })).max(mostEntries),
+    z.array(z.strictObject({ name: name.describe('name of the Secret') })).max(MAX_ENTRIES),
   )
     .optional()
     .describe('Secrets with the credentials of the image registry'),
@@ -131,7 +135,7 @@ export const deploymentSpec = z.strictObject({
     .max(10_000_000)
     .optional()
     .describe(
-      `with deployment: hosts, number of nodes per pod (default: 1; with live, the smallest number that needs at most ${MOST_LIVE_HOSTS} pods)`,
+      `with deployment: hosts, number of nodes per pod (default: 1; with live, the smallest number that needs at most ${MAX_LIVE_HOSTS} pods)`,
     ),
   parallelism: z
     .int()
@@ -182,26 +186,27 @@ export type DeploymentSpec = z.infer<typeof deploymentSpec>;
  *
  * @throws GossipError `input` if a live simulation is configured to use workers
  */
-export function deploymentFor(spec: SimulationSpec, asked: DeploymentSpec): DeploymentSpec {
+export function deploymentFor(spec: SimulationSpec, requested: DeploymentSpec): DeploymentSpec {
   if (spec.live) {
-    if (asked.deployment !== 'memory' && asked.parallelism === undefined) return asked;
+    if (requested.deployment !== 'memory' && requested.parallelism === undefined) return requested;
     throw inputError(
       'live runs execute on hosts, one at a time, not on workers: remove deployment (--deployment) and parallelism (--parallelism); nodesPerHost (--nodes-per-host) determines the number of pods',
     );
   }
-  const isOpen = (asked.deployment ?? asked.nodesPerHost ?? asked.tls) === undefined;
-  return isOpen && isTimed(spec) ? { ...asked, deployment: 'memory' } : asked;
+  const isUnspecified =
+    (requested.deployment ?? requested.nodesPerHost ?? requested.tls) === undefined;
+  return isUnspecified && isTimed(spec) ? { ...requested, deployment: 'memory' } : requested;
 }
 
 /**
- * Returns the number of nodes per host pod, which is the same for all graphs of a simulation. `mostNodes` is the size
+ * Returns the number of nodes per host pod, which is the same for all graphs of a simulation. `maxNodes` is the size
  * of the largest graph.
  */
-export function nodesPerHostOf(
+export function resolveNodesPerHost(
   { live, nodesPerHost }: Pick<SimulationSpec, 'live'> & DeploymentSpec,
-  mostNodes: number,
+  maxNodes: number,
 ): number {
-  return nodesPerHost ?? (live ? Math.ceil(mostNodes / MOST_LIVE_HOSTS) : 1);
+  return nodesPerHost ?? (live ? Math.ceil(maxNodes / MAX_LIVE_HOSTS) : 1);
 }
 
 /** Rules for fields that apply to only one kind of deployment. */

@@ -5,7 +5,7 @@ import { GossipError, type Place } from '../../base/errors/index.ts';
  *
  * @param fieldIn maps the error's field to its path in the resource; null means no field
  */
-export async function at<T>(
+export async function withErrorPlace<T>(
   place: Place | string,
   make: () => T | Promise<T>,
   fieldIn = (field: string | null) => field,

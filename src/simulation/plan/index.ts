@@ -1,44 +1,49 @@
 export { type SimulationSpec, simulationSpec } from '../../model/settings.ts';
 export { type Assignment, parseAssignment } from './assignment.ts';
-export { claim, isSameSimulation, refuseOtherRules, withStoredEnds } from './claim-manifest.ts';
+export {
+  claim,
+  isSameSimulation,
+  rejectNewerRules,
+  withStoredCutOffRule,
+} from './claim-manifest.ts';
+export {
+  alignPart,
+  computeBlockSize,
+  createManifest,
+  type HistoryKind,
+  type MeasuredGraph,
+  resolveHistory,
+  timestamp,
+} from './create-manifest.ts';
 export type { DeploymentSpec } from './deployment.ts';
 export { drawSeed } from './draw-seed.ts';
+export { prepareSimulatedGraph, type SimulatedGraph } from './graphs/connected-graph.ts';
 export { type Connection, connectionText } from './graphs/connection.ts';
-export { type PlayedGraph, playedGraph } from './graphs/parts.ts';
-export { readLines } from './graphs/read-lines.ts';
+export { summarizeReadGraphs } from './graphs/read-summary.ts';
 export {
   connectionOf,
   describeOutdated,
   endsCutOff,
-  LARGEST_MANIFEST,
+  MAX_MANIFEST_BYTES,
   type Manifest,
   parseManifest,
   rulesOf,
   runsPerBlockOf,
   timedKindOf,
 } from './manifest.ts';
-export {
-  alignPart,
-  blockSizeOf,
-  type HistoryKind,
-  historyOf,
-  type MeasuredGraph,
-  manifestOf,
-  timestamp,
-} from './manifest-of.ts';
 export { drawMeasurement, isDrawnMeasurement } from './measurement.ts';
 export { withoutOrderNotice } from './notices.ts';
 export type { Overrides } from './overrides.ts';
 export {
   executionAt,
-  overlapOf,
+  indexOfRun,
+  intersectParts,
   type Part,
+  partOfAllRuns,
   partOfExecution,
   partOfGraph,
-  placeOfRun,
-  shareOf,
+  partOfWorker,
   sizeOfPart,
-  wholeOf,
 } from './part.ts';
 export {
   type PlannedGraph,
@@ -52,12 +57,12 @@ export {
 } from './plan.ts';
 export {
   type CustomCode,
-  customCodeOf,
-  missingCodeOf,
-  planOfManifest,
-  refuseUnnamedCode,
-  sampleOf,
-} from './plan-of-manifest.ts';
+  findBetweennessSample,
+  findMissingCode,
+  listCustomCode,
+  planFromManifest,
+  rejectUnavailableCode,
+} from './plan-from-manifest.ts';
 export {
   type PlannedSimulation,
   type Planning,
@@ -71,21 +76,21 @@ export {
   type Resources,
   readDocuments,
   readResources,
-  refuseDoubles,
+  rejectDuplicateNames,
 } from './resources.ts';
 export {
-  EXCHANGES_AN_EVENT,
-  FEW_EXCHANGES,
+  concurrentRunsFor,
+  MAX_CONCURRENT_RUNS,
+  MIN_WORK_FOR_THREADS,
   processesFor,
-  RUNS_AT_ONCE,
-  refuseTimeOnHosts,
-  runsFor,
+  rejectTimedOnHosts,
   type Sharing,
+  WORK_PER_EVENT,
 } from './sharing.ts';
 export {
   MAXIMUM_SEED,
-  partsOf,
   plainSimulation,
   type SimulationSource,
   simulationResource,
+  splitResourceSpec,
 } from './simulation.ts';

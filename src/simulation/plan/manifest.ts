@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { inputError } from '../../base/errors/index.ts';
 import { MAX_IMPORTS } from '../../base/plugins/hashes.ts';
-import { listOf, mapOf } from '../../base/schema/index.ts';
-import { amountOf } from '../../base/schema/units.ts';
+import { createListSchema, createMapSchema } from '../../base/schema/index.ts';
+import { parseAmount } from '../../base/schema/units.ts';
 import { originSpec, type Reading, readingSpec } from '../../graph/formats/index.ts';
 import { findBuiltIn } from '../../model/protocols/protocols.ts';
 import {
@@ -10,17 +10,17 @@ import {
   storedDescriptionSchema,
 } from '../../model/protocols/stored-description.ts';
 import { simulationSpec } from '../../model/settings.ts';
-import { namesOf } from '../../model/strategies/index.ts';
+import { listAlgorithmNames } from '../../model/strategies/index.ts';
 import { SEGMENT_BYTES } from '../../model/time/congestion.ts';
 import type { TimedKind } from '../record/timed-outcomes.ts';
 import type { Connection } from './graphs/connection.ts';
 import { missingCorrections } from './rules.ts';
 
 /** Maximum size of a manifest, in bytes. Large enough for the community assignments of ten million nodes. */
-export const LARGEST_MANIFEST = 64 * 2 ** 20;
+export const MAX_MANIFEST_BYTES = 64 * 2 ** 20;
 /** Maximum number of JSON values in a manifest and in its spec. Validating many more would take minutes and gigabytes. */
-const MOST_VALUES = 2_000_000;
-const MOST_IN_SPEC = 200_000;
+const MAX_VALUES = 2_000_000;
+const MAX_SPEC_VALUES = 200_000;
 
 /** A name that is also used for folders and files. */
 const name = z.string().regex(/^[a-z0-9][a-z0-9.-]{0,252}$/, 'it must be a name');
@@ -47,12 +47,12 @@ const code = z.strictObject({
   file: z.string(),
   sha256,
   /** See `CodeHashes.imports`. Always absent in manifests from earlier versions, which did not record imports. */
-  imports: mapOf(MAX_PATH_LENGTH, sha256, MAX_IMPORTS).optional(),
+  imports: createMapSchema(MAX_PATH_LENGTH, sha256, MAX_IMPORTS).optional(),
 });
 
-const played = {
+const executionFields = {
   spec: simulationSpec,
-  executions: listOf(z.record(z.string(), z.union([z.number(), z.string()]))),
+  executions: createListSchema(z.record(z.string(), z.union([z.number(), z.string()]))),
   /** The file of a custom strategy; null for a built-in one. */
   strategy: code.nullable(),
   /** The file of a custom protocol; absent for a built-in one. */
@@ -97,7 +97,7 @@ const timedKind: z.ZodType<TimedKind> = z.strictObject({
   hasUpdates: z.literal(true).optional(),
   addedOutcomes: z.array(column).max(1000).optional(),
   kinds: z.array(column).max(1000),
-  counters: mapOf(200, z.string(), 1000),
+  counters: createMapSchema(200, z.string(), 1000),
   description: storedDescriptionSchema.optional(),
 });
 
@@ -106,8 +106,8 @@ const format1 = z.strictObject({
   format: z.literal(1),
   ...identity,
   history: z.enum(['rounds', 'changes', 'none']),
-  ...played,
-  graphs: listOf(z.strictObject({ ...graph, ...measured })),
+  ...executionFields,
+  graphs: createListSchema(z.strictObject({ ...graph, ...measured })),
 });
 
 const format2 = z
@@ -132,9 +132,9 @@ const format2 = z
      * implementation.
      */
     runsPerBlock: z.int().min(1).nullable(),
-    ...played,
+    ...executionFields,
     // The order of the fields matters, because rerunning a simulation writes the parsed manifest back.
-    graphs: listOf(
+    graphs: createListSchema(
       z.strictObject({
         ...graph,
         /** The user's options for reading the file; absent if everything was detected from its content. */
@@ -144,9 +144,9 @@ const format2 = z
         /** How the graph was derived from a disconnected graph; absent if the input graph was simulated unchanged. */
         connection: connection.optional(),
         /** The numeric node attributes that the runs use; absent if there are none. */
-        attributes: listOf(z.string()).optional(),
+        attributes: createListSchema(z.string()).optional(),
         /** The edge attributes that the runs use; absent if there are none. */
-        edgeAttributes: listOf(z.string()).optional(),
+        edgeAttributes: createListSchema(z.string()).optional(),
         /**
          * The graph's hash without edge attributes and latency data, used to match its runs with others in comparisons.
          * Present only if the runs use such data.
@@ -171,13 +171,16 @@ const format2 = z
 
 const manifest = z
   .discriminatedUnion('format', [format1, format2])
-  .refine(({ strategy, spec }) => strategy === null || isFileOf(strategy.file, spec.algorithm), {
-    path: ['strategy', 'file'],
-    error: 'it must be named after the algorithm',
-  })
+  .refine(
+    ({ strategy, spec }) => strategy === null || isAlgorithmFile(strategy.file, spec.algorithm),
+    {
+      path: ['strategy', 'file'],
+      error: 'it must be named after the algorithm',
+    },
+  )
   .refine(
     ({ protocol, spec }) =>
-      protocol === undefined || spec.protocol?.split('+').includes(nameOf(protocol.file)!),
+      protocol === undefined || spec.protocol?.split('+').includes(parsePluginName(protocol.file)!),
     {
       path: ['protocol', 'file'],
       error: 'it must be named after the protocol',
@@ -202,7 +205,8 @@ export function parseManifest(bytes: Uint8Array, place: string): Manifest {
   const refuse = (why: string, cause?: unknown) =>
     inputError(`${place} is not a manifest: ${why}`, { cause });
   const tooMuch = 'it has more values than a manifest can have';
-  if (bytes.length > LARGEST_MANIFEST || hasMore(bytes, MOST_VALUES)) throw refuse(tooMuch);
+  if (bytes.length > MAX_MANIFEST_BYTES || hasMoreValuesThan(bytes, MAX_VALUES))
+    throw refuse(tooMuch);
   let json: { readonly spec?: unknown } | null;
   let spec: string;
   try {
@@ -211,7 +215,7 @@ export function parseManifest(bytes: Uint8Array, place: string): Manifest {
   } catch (error) {
     throw refuse((error as Error).message, error);
   }
-  if (hasMore(Buffer.from(spec), MOST_IN_SPEC)) throw refuse(tooMuch);
+  if (hasMoreValuesThan(Buffer.from(spec), MAX_SPEC_VALUES)) throw refuse(tooMuch);
   const result = manifest.safeParse(json);
   if (result.success) return result.data;
   const { path, message } = result.error.issues[0];
@@ -219,11 +223,11 @@ export function parseManifest(bytes: Uint8Array, place: string): Manifest {
 }
 
 /**
- * Checks, without parsing, whether a JSON document has more than `most` values. It counts commas, `[` and `{`, because
+ * Checks, without parsing, whether a JSON document has more than `max` values. It counts commas, `[` and `{`, because
  * each value except the first follows one of them.
  */
-function hasMore(json: Uint8Array, most: number): boolean {
-  let left = most;
+function hasMoreValuesThan(json: Uint8Array, max: number): boolean {
+  let left = max;
   for (const sign of [0x2c, 0x5b, 0x7b]) {
     for (let at = json.indexOf(sign); at >= 0; at = json.indexOf(sign, at + 1)) {
       if (--left < 0) return true;
@@ -233,13 +237,13 @@ function hasMore(json: Uint8Array, most: number): boolean {
 }
 
 /** Checks whether a POSIX or Windows path names the strategy file of an algorithm. */
-function isFileOf(file: string, algorithm: string): boolean {
-  const name = nameOf(file);
-  return name !== null && namesOf(name).includes(algorithm);
+function isAlgorithmFile(file: string, algorithm: string): boolean {
+  const name = parsePluginName(file);
+  return name !== null && listAlgorithmNames(name).includes(algorithm);
 }
 
 /** Returns the base name of a file with custom code, without its extension; null if the file name is invalid. */
-export function nameOf(file: string): string | null {
+export function parsePluginName(file: string): string | null {
   return /(?:^|[/\\])([a-z][a-z0-9_-]*)\.(?:ts|js|mjs)$/.exec(file)?.[1] ?? null;
 }
 
@@ -260,7 +264,7 @@ export function describeOutdated(manifest: Manifest): string | null {
   const lacksWindow =
     timedKindOf(manifest)?.isBroadcast &&
     streams === undefined &&
-    amountOf(itemSize, 'size')! > SEGMENT_BYTES;
+    parseAmount(itemSize, 'size')! > SEGMENT_BYTES;
   const reasons = [
     problems.length > 0 && `with rules ${rulesOf(manifest)}: ${problems.join(', and ')}`,
     lacksWindow && `before streams had a congestion window, which can slow items of ${itemSize}`,
@@ -283,12 +287,12 @@ export function timedKindOf(manifest: Manifest | null): TimedKind | undefined {
 }
 
 /** Like `timedKindOf`, but adds the description of the built-in protocol if the manifest has no description. */
-export function describedKindOf(manifest: Manifest | null): TimedKind | undefined {
+export function resolveDescribedKind(manifest: Manifest | null): TimedKind | undefined {
   const kind = timedKindOf(manifest);
   if (!kind?.isBroadcast || kind.description !== undefined) return kind;
   const { spec, protocol: custom } = manifest!;
   // A protocol that was passed to the library as a value has no file that is named after it.
-  const customName = custom && (nameOf(custom.file) ?? custom.file.replace(/.*\./s, ''));
+  const customName = custom && (parsePluginName(custom.file) ?? custom.file.replace(/.*\./s, ''));
   const protocol = findBuiltIn(spec.protocol!, customName);
   return { ...kind, description: protocol && storeDescription(protocol, spec.preset) };
 }

@@ -1,4 +1,4 @@
-import { amountOf, microseconds } from '../../base/schema/units.ts';
+import { microseconds, parseAmount } from '../../base/schema/units.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import type { Start } from '../../model/index.ts';
 import type { LoadedProtocol } from '../../model/protocols/index.ts';
@@ -9,7 +9,7 @@ import { findUploadAttribute } from './graphs/uploads.ts';
 import { COORDINATES } from './latency/coordinates.ts';
 import { parseForm } from './latency/form.ts';
 import { REGION } from './latency/regions.ts';
-import { faultTimes } from './model/faults-of.ts';
+import { faultTimes } from './model/faults.ts';
 
 /** The parts of a plan that its notices depend on. */
 interface Planned {
@@ -24,22 +24,22 @@ interface Planned {
 }
 
 /** Maximum number of graphs named in a notice. */
-const MOST_NAMED = 3;
+const MAX_NAMED_GRAPHS = 3;
 
 /** Returns notices about a plan, one sentence each: what determines the order of nodes, and which fields have no effect. */
-export function noticesOf(plan: Planned): string[] {
-  const ofSpec = [
-    ...uselessFields(plan),
+export function collectNotices(plan: Planned): string[] {
+  const specNotices = [
+    ...ineffectiveFields(plan),
     ...lateFaults(plan),
     ...oversizedItems(plan),
     ...repeatedExecutions(plan),
-    ...unsaidSide(plan),
+    ...defaultFavorNotice(plan),
   ];
   return [
     ...orderNotices(plan),
     ...unusedEdges(plan),
     ...unusedAttributes(plan),
-    ...ofSpec.map((text) => `${plan.name}: ${text}`),
+    ...specNotices.map((text) => `${plan.name}: ${text}`),
   ];
 }
 
@@ -47,7 +47,7 @@ const FILE_ORDER =
   'nodes take turns in the order in which the file lists them, so the order of its lines affects the rounds; to sort nodes by name instead, set orderNodes: name (--order-nodes name)';
 
 /** Checks whether nodes take turns in the order of the graph's file, so that the order of its lines affects the results. */
-export function playsInFileOrder({ graph }: GraphSource, spec: SimulationSpec): boolean {
+export function runsInFileOrder({ graph }: GraphSource, spec: SimulationSpec): boolean {
   return (
     !isTimed(spec) &&
     graph.labels !== null &&
@@ -56,7 +56,7 @@ export function playsInFileOrder({ graph }: GraphSource, spec: SimulationSpec): 
   );
 }
 
-/** Removes the notice about node order from a plan. For callers that print `readLines`, which has the same information. */
+/** Removes the notice about node order from a plan. For callers that print `summarizeReadGraphs`, which has the same information. */
 export function withoutOrderNotice<Plan extends { readonly warnings: readonly string[] }>(
   plan: Plan,
 ): Plan {
@@ -64,13 +64,13 @@ export function withoutOrderNotice<Plan extends { readonly warnings: readonly st
 }
 
 function orderNotices({ graphs, spec }: Planned): string[] {
-  const named = graphs.filter(({ source }) => playsInFileOrder(source, spec));
+  const named = graphs.filter(({ source }) => runsInFileOrder(source, spec));
   const numbered = graphs.filter(({ source }) => source.graph.labels === null);
   const notices: string[] = [];
-  if (named.length > 0) notices.push(`${namesOf(named)}: ${FILE_ORDER}`);
+  if (named.length > 0) notices.push(`${formatGraphNames(named)}: ${FILE_ORDER}`);
   if (numbered.length > 0 && spec.orderNodes !== undefined) {
     notices.push(
-      `${namesOf(numbered)}: orderNodes has no effect: the labels are integers, so nodes take turns in ascending order`,
+      `${formatGraphNames(numbered)}: orderNodes has no effect: the labels are integers, so nodes take turns in ascending order`,
     );
   }
   return notices;
@@ -80,7 +80,7 @@ function unusedEdges({ graphs, protocol }: Planned): string[] {
   const listed = graphs.filter(({ source }) => source.graph.edgeCount > 0);
   if (listed.length === 0 || !isMembership(protocol.protocol)) return [];
   return [
-    `${namesOf(listed)}: ${protocol.name} uses the nodes, but not the edges, since its nodes find their peers themselves`,
+    `${formatGraphNames(listed)}: ${protocol.name} uses the nodes, but not the edges, since its nodes find their peers themselves`,
   ];
 }
 
@@ -97,7 +97,7 @@ function unusedAttributes({ graphs, spec }: Planned): string[] {
   return [
     spec.upload !== 'nodes' &&
       withUploads.length > 0 &&
-      `${namesOf(withUploads)}: the node attribute ${findUploadAttribute(withUploads[0].source)} is not used; --upload nodes gives each node its uplink`,
+      `${formatGraphNames(withUploads)}: the node attribute ${findUploadAttribute(withUploads[0].source)} is not used; --upload nodes gives each node its uplink`,
     kind === undefined &&
       places.length > 0 &&
       `the node table says where nodes are, but the latency is ${spec.latency}; --latency ${places[0]} uses their locations`,
@@ -109,14 +109,14 @@ function unusedAttributes({ graphs, spec }: Planned): string[] {
   ].filter((notice) => typeof notice === 'string');
 }
 
-function namesOf(graphs: Planned['graphs']): string {
-  const names = graphs.slice(0, MOST_NAMED).map(({ source }) => source.name);
+function formatGraphNames(graphs: Planned['graphs']): string {
+  const names = graphs.slice(0, MAX_NAMED_GRAPHS).map(({ source }) => source.name);
   const more = graphs.length - names.length;
   return more === 0 ? names.join(', ') : `${names.join(', ')} and ${more} more graphs`;
 }
 
 /** Returns a notice for each field that has no effect, or an unwanted one, in combination with the others. */
-function uselessFields({ spec, given, graphs, protocol }: Planned): string[] {
+function ineffectiveFields({ spec, given, graphs, protocol }: Planned): string[] {
   const { aggregate, tolerance, redraw, faults, until } = spec;
   const isDrawn = graphs.some(
     ({ start }) =>
@@ -153,7 +153,7 @@ function uselessFields({ spec, given, graphs, protocol }: Planned): string[] {
 function oversizedItems({ spec, protocol: { protocol } }: Planned): string[] {
   const { library, itemBytes = Infinity } =
     (isTimedProtocol(protocol) && protocol.libraryLimits) || {};
-  if (!spec.items || amountOf(spec.itemSize!, 'size')! <= itemBytes) return [];
+  if (!spec.items || parseAmount(spec.itemSize!, 'size')! <= itemBytes) return [];
   return [
     `items of ${spec.itemSize} are simulated, but with their framing they exceed the default message limit of ${library}, which would not deliver them: raise that limit in your deployment, or use --item-size ${itemBytes}B or less`,
   ];
@@ -196,7 +196,7 @@ function repeatedExecutions({ algorithm, executions }: Planned): string[] {
   return notices;
 }
 
-function unsaidSide({ spec, algorithm, executions }: Planned): string[] {
+function defaultFavorNotice({ spec, algorithm, executions }: Planned): string[] {
   const isSided = executions.some(
     ({ factor, weightingParamA }) => factor !== 1 && weightingParamA !== 0,
   );

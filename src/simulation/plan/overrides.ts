@@ -1,7 +1,7 @@
 import { inputError, placeText } from '../../base/errors/index.ts';
 import { UNCOMPILED } from '../../base/schema/index.ts';
 import { LIVE_REPETITIONS, type SimulationSpec, simulationSpec } from '../../model/settings.ts';
-import { hasParameter, lackedParameter, type SimulationCode } from './model/executions-of.ts';
+import { describeUnknownParameter, hasParameter, type SimulationCode } from './model/executions.ts';
 import type { SimulationSource } from './simulation.ts';
 
 /** Values that override the fields of Simulations, such as those from command-line flags. */
@@ -39,20 +39,20 @@ export function withOverrides(
       ? { ...simulation.spec, repetitions: LIVE_REPETITIONS }
       : simulation.spec;
   if (overrides.algorithms === undefined)
-    return [{ ...simulation, name, spec: specWith(spec, overrides) }];
+    return [{ ...simulation, name, spec: applyOverrides(spec, overrides) }];
   return overrides.algorithms.map((algorithm) => ({
     ...simulation,
     // Names of resources cannot contain "_".
     name: `${name}-${algorithm.replaceAll('_', '-')}`,
-    spec: specWith({ ...spec, algorithm }, overrides),
+    spec: applyOverrides({ ...spec, algorithm }, overrides),
   }));
 }
 
-function specWith(spec: SimulationSpec, { fields, parameters, written }: Overrides) {
+function applyOverrides(spec: SimulationSpec, { fields, parameters, written }: Overrides) {
   const given: Record<string, unknown> = {
     ...spec,
     ...fields,
-    ...(fields.faults !== undefined && { faults: faultsWith(spec.faults, Object(fields.faults)) }),
+    ...(fields.faults !== undefined && { faults: mergeFaults(spec.faults, Object(fields.faults)) }),
     parameters: { ...spec.parameters, ...parameters },
   };
   const result = simulationSpec.safeParse(given, UNCOMPILED);
@@ -64,17 +64,17 @@ function specWith(spec: SimulationSpec, { fields, parameters, written }: Overrid
   const inner = path.slice(isFault ? 2 : 1);
   // For a nested field, such as `after` in `interest`, report that field instead of the whole object.
   const isNamed = inner.length > 0 && inner.every((name) => typeof name === 'string');
-  const wrong = isNamed ? inner.reduce((group, name) => Object(group)[name], value) : value;
+  const invalidValue = isNamed ? inner.reduce((group, name) => Object(group)[name], value) : value;
   const name = [written(field), ...(isNamed ? [inner.join('.')] : [])].join(': ');
-  throw inputError(`${name}: ${JSON.stringify(wrong, nameNumber)}: ${message}`);
+  throw inputError(`${name}: ${JSON.stringify(invalidValue, replaceSpecialNumbers)}: ${message}`);
 }
 
 /**
  * Merges fault overrides into a Simulation's faults. Each override replaces only the fault of the same kind, and an
  * undefined override removes that fault.
  */
-function faultsWith(own: SimulationSpec['faults'], given: object): object {
-  const faults = Object.entries({ ...own, ...given });
+function mergeFaults(base: SimulationSpec['faults'], given: object): object {
+  const faults = Object.entries({ ...base, ...given });
   return Object.fromEntries(faults.filter(([, fault]) => fault !== undefined));
 }
 
@@ -82,40 +82,48 @@ function faultsWith(own: SimulationSpec['faults'], given: object): object {
  * A JSON replacer that writes BigInt, NaN and Infinity as strings. JSON.stringify would throw on a BigInt and write
  * null for the other two.
  */
-function nameNumber(_key: string, value: unknown): unknown {
+function replaceSpecialNumbers(_key: string, value: unknown): unknown {
   const isPlain =
     typeof value !== 'bigint' && (typeof value !== 'number' || Number.isFinite(value));
   return isPlain ? value : String(value);
 }
 
 /** Fields of a Simulation that are parameters of algorithms. */
-const FIELDS = ['factor', 'favor', 'priorPartnerFactor', 'weightingParamA'] as const;
+const PARAMETER_FIELDS = ['factor', 'favor', 'priorPartnerFactor', 'weightingParamA'] as const;
 
 /** A Simulation with its loaded algorithm and protocol. */
-export interface Chosen extends SimulationCode {
+export interface LoadedSimulation extends SimulationCode {
   readonly simulation: SimulationSource;
 }
 
 /** Throws GossipError `input` if a parameter is set both as a field of the spec and in `parameters`. */
-export function refuseTwiceGiven({ place, spec }: SimulationSource): void {
-  const twice = FIELDS.find((field) => spec[field] !== undefined && field in spec.parameters);
-  if (twice === undefined) return;
-  throw inputError(`${twice} is given twice, as a field and in parameters: remove one of them`, {
-    place,
-    field: `spec.parameters.${twice}`,
-  });
+export function rejectDuplicateParameter({ place, spec }: SimulationSource): void {
+  const duplicate = PARAMETER_FIELDS.find(
+    (field) => spec[field] !== undefined && field in spec.parameters,
+  );
+  if (duplicate === undefined) return;
+  throw inputError(
+    `${duplicate} is given twice, as a field and in parameters: remove one of them`,
+    {
+      place,
+      field: `spec.parameters.${duplicate}`,
+    },
+  );
 }
 
 /** Throws GossipError `input` if an overriding parameter is not used by any algorithm or protocol. */
-export function refuseUnused(overrides: Overrides, all: readonly Chosen[]): void {
+export function rejectUnusedParameters(
+  overrides: Overrides,
+  all: readonly LoadedSimulation[],
+): void {
   const { fields, parameters, written } = overrides;
   const given = [
-    ...FIELDS.filter((field) => field in fields).map((name) => [name, name]),
+    ...PARAMETER_FIELDS.filter((field) => field in fields).map((name) => [name, name]),
     ...Object.keys(parameters).map((name) => [name, 'parameters']),
   ];
   for (const [name, field] of given) {
-    if (all.some((one) => hasParameter(one, name))) continue;
-    throw inputError(`${written(field)}: ${lackedParameter(name, all)}`, {
+    if (all.some((chosen) => hasParameter(chosen, name))) continue;
+    throw inputError(`${written(field)}: ${describeUnknownParameter(name, all)}`, {
       field: `spec.${field}`,
     });
   }
@@ -126,19 +134,19 @@ export function refuseUnused(overrides: Overrides, all: readonly Chosen[]): void
  * each value in `sides` if there are several and the algorithm has `favor`.
  */
 export function withUsedParameters(
-  chosen: Chosen,
+  chosen: LoadedSimulation,
   { parameters: added, sides = [] }: Overrides,
 ): SimulationSource[] {
   const { simulation } = chosen;
   const { spec } = simulation;
   const isUsed = (name: string) => !Object.hasOwn(added, name) || hasParameter(chosen, name);
   const used = Object.entries(spec.parameters).filter(([name]) => isUsed(name));
-  const one = { ...simulation, spec: { ...spec, parameters: Object.fromEntries(used) } };
-  if (sides.length < 2 || !hasParameter(chosen, 'favor')) return [one];
+  const filtered = { ...simulation, spec: { ...spec, parameters: Object.fromEntries(used) } };
+  if (sides.length < 2 || !hasParameter(chosen, 'favor')) return [filtered];
   return sides.map((favor) => ({
-    ...one,
-    name: `${one.name}-${favor}`,
-    spec: { ...one.spec, favor },
+    ...filtered,
+    name: `${filtered.name}-${favor}`,
+    spec: { ...filtered.spec, favor },
   }));
 }
 
@@ -146,17 +154,17 @@ export function withUsedParameters(
  * Returns a warning for each Simulation with fields that none of its algorithms uses. This is not an error, because the
  * files of the original Python implementation have such fields.
  */
-export function unusedFields(all: readonly Chosen[], overrides: Overrides): string[] {
+export function unusedFields(all: readonly LoadedSimulation[], overrides: Overrides): string[] {
   const byPlace = Map.groupBy(all, ({ simulation }) => simulation.place);
-  return [...byPlace].flatMap(([place, played]) => {
-    const { spec } = played[0].simulation;
-    const unused = FIELDS.filter(
+  return [...byPlace].flatMap(([place, variants]) => {
+    const { spec } = variants[0].simulation;
+    const unused = PARAMETER_FIELDS.filter(
       (field) =>
         spec[field] !== undefined &&
         !(field in overrides.fields) &&
-        !played.some((one) => hasParameter(one, field)),
+        !variants.some((variant) => hasParameter(variant, field)),
     );
-    const names = played.map(({ algorithm }) => algorithm.name).join(', ');
+    const names = variants.map(({ algorithm }) => algorithm.name).join(', ');
     return unused.length === 0
       ? []
       : [`${placeText(place)}: not used by ${names}: ${unused.join(', ')}`];

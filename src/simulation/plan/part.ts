@@ -11,7 +11,7 @@ export interface Part {
 }
 
 /** Returns the part with all runs. */
-export function wholeOf(plan: SimulationPlan): Part {
+export function partOfAllRuns(plan: SimulationPlan): Part {
   return { first: 0, end: plan.graphs.length * runsOfGraph(plan) };
 }
 
@@ -29,7 +29,7 @@ export function partOfExecution(plan: SimulationPlan, graph: number, execution: 
 }
 
 /** Returns the 0-based index of a run among all runs of the simulation. */
-export function placeOfRun(
+export function indexOfRun(
   plan: SimulationPlan,
   { graph, execution, run }: Pick<RunRow, 'graph' | 'execution' | 'run'>,
 ): number {
@@ -38,8 +38,8 @@ export function placeOfRun(
 }
 
 /** Returns the graph index and the 1-based execution number of the run with the given index. */
-export function executionAt({ spec, executions }: SimulationPlan, place: number) {
-  const execution = Math.floor(place / spec.repetitions);
+export function executionAt({ spec, executions }: SimulationPlan, runIndex: number) {
+  const execution = Math.floor(runIndex / spec.repetitions);
   return {
     graph: Math.floor(execution / executions.length),
     number: (execution % executions.length) + 1,
@@ -50,8 +50,8 @@ export function executionAt({ spec, executions }: SimulationPlan, place: number)
  * Returns the runs assigned to a worker (0-based) when all runs are divided evenly. The part may be empty if there are
  * fewer runs than workers.
  */
-export function shareOf(plan: SimulationPlan, worker: number, workers: number): Part {
-  const { end } = wholeOf(plan);
+export function partOfWorker(plan: SimulationPlan, worker: number, workers: number): Part {
+  const { end } = partOfAllRuns(plan);
   return {
     first: Math.floor((worker * end) / workers),
     end: Math.floor(((worker + 1) * end) / workers),
@@ -59,9 +59,9 @@ export function shareOf(plan: SimulationPlan, worker: number, workers: number): 
 }
 
 /** Returns the runs that two parts have in common. If there are none, `end` equals `first`. */
-export function overlapOf(one: Part, other: Part): Part {
-  const first = Math.max(one.first, other.first);
-  return { first, end: Math.max(first, Math.min(one.end, other.end)) };
+export function intersectParts(part: Part, other: Part): Part {
+  const first = Math.max(part.first, other.first);
+  return { first, end: Math.max(first, Math.min(part.end, other.end)) };
 }
 
 /** Returns the number of runs in a part. */

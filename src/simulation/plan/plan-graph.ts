@@ -6,24 +6,32 @@ import type { UsedAttributes } from '../../graph/source.ts';
 import type { FaultSpec } from '../../model/faults/fault-spec.ts';
 import type { FaultSettings, Start } from '../../model/index.ts';
 import { isMembership } from '../../model/protocols/timed-protocol.ts';
-import { isTimed, modeOf, type SimulationSpec } from '../../model/settings.ts';
+import { inferMode, isTimed, type SimulationSpec } from '../../model/settings.ts';
 import type { Latency } from '../../model/time/settings.ts';
 import { executionFolder } from '../storage/layout.ts';
-import { at } from './error-place.ts';
+import { withErrorPlace } from './error-place.ts';
+import {
+  listComponentWarnings,
+  prepareSimulatedGraph,
+  withComponentHint,
+} from './graphs/connected-graph.ts';
 import type { Connection } from './graphs/connection.ts';
-import { edgeAttributesOf } from './graphs/edge-attributes.ts';
+import { loadEdgeAttributes } from './graphs/edge-attributes.ts';
 import { graphError } from './graphs/graph-error.ts';
 import { faultSelections, sourceSelection } from './graphs/named-nodes.ts';
-import { attributesOf, namedAttributes, ratesOf } from './graphs/node-attributes.ts';
-import { inPart, partsWarnings, playedGraph } from './graphs/parts.ts';
+import {
+  loadNodeAttributes,
+  namedAttributes,
+  resolveClockRates,
+} from './graphs/node-attributes.ts';
 import { oncePerSource } from './graphs/per-source.ts';
-import { plantedOf, withPlanted } from './graphs/planted.ts';
+import { parsePlantedCommunities, withPlanted } from './graphs/planted.ts';
 import { type Selectable, selectedAttribute, selectNodes } from './graphs/selection.ts';
-import { startOf, storedValues, withStartValues } from './graphs/start.ts';
+import { resolveStart, storedValues, withStartValues } from './graphs/start.ts';
 import { findUploadAttribute, readUploads } from './graphs/uploads.ts';
 import { latencyAttributes, planLatency } from './latency/latency.ts';
-import type { SimulationCode } from './model/executions-of.ts';
-import { faultsOf } from './model/faults-of.ts';
+import type { SimulationCode } from './model/executions.ts';
+import { resolveFaults } from './model/faults.ts';
 
 /** A graph of a simulation, with the start values of its nodes. */
 export interface PlannedGraph {
@@ -81,11 +89,11 @@ interface GraphContext extends SimulationCode {
 }
 
 /** Maximum number of nodes for which measures are rounded by default, as in the published runs. */
-const LARGEST_ROUNDED = 1000;
+const MAX_NODES_FOR_ROUNDING = 1000;
 const PUBLISHED_DECIMALS = 4;
 
 /** Returns the hashes of a graph, memoized per graph. */
-export const hashesOf = oncePerSource((source) => ({
+export const computeGraphHashes = oncePerSource((source) => ({
   words: wordsOfHash(contentHash(source.graph)),
   sha256: sourceHash(source),
 }));
@@ -106,52 +114,57 @@ export async function planGraph(
   const usedAttributes = named.map(({ name }) => name);
   const used = { usedAttributes, usedEdgeAttributes: algorithm.strategy.edgeAttributes };
   // Connected components are irrelevant to a membership protocol, which ignores the edges.
-  const ofParts = isMembership(protocol.protocol)
+  const connectSpec = isMembership(protocol.protocol)
     ? { ...spec, connect: spec.connect ?? 'none' }
     : spec;
   const planted = withPlanted(read, spec);
   const { source: given, notices } = withStartValues(planted.source, spec);
-  const played = {
-    ...playedGraph(given, ofParts),
+  const simulated = {
+    ...prepareSimulatedGraph(given, connectSpec),
     ...(connection !== undefined && { connection }),
   };
-  warnings.push(...planted.notices, ...notices, ...partsWarnings(played, ofParts));
-  const ofNetwork = networkAttributes(spec, played.source);
-  const source = useAttributes(played.source, used, ofNetwork);
-  refuseName(source);
-  const network = isTimed(spec) ? await at(place, () => planLatency(spec, source, warnings)) : null;
+  warnings.push(...planted.notices, ...notices, ...listComponentWarnings(simulated, connectSpec));
+  const usedByNetwork = networkAttributes(spec, simulated.source);
+  const source = useAttributes(simulated.source, used, usedByNetwork);
+  checkGraphName(source);
+  const network = isTimed(spec)
+    ? await withErrorPlace(place, () => planLatency(spec, source, warnings))
+    : null;
   const latency = network?.latency ?? null;
   const selectable: Selectable =
     latency?.kind === 'regions'
       ? { ...source, placement: { names: spec.regions!.names, regionOf: latency.regionOf } }
       : source;
-  const start = inPart(played, () => startOf(selectable, spec, warnings));
+  const start = withComponentHint(simulated, () => resolveStart(selectable, spec, warnings));
   if (source.hasAddedValues && storedValues(source, context.graphCount) === undefined) {
     warnings.push(
       `${source.name}: its start values are too long for the manifest, so gossip verify and --from work only if the graph is small enough to be stored; values with fewer digits take less room`,
     );
   }
-  const communities = plantedOf(source, spec);
-  const attributes = attributesOf(source, named);
-  const isOfNetwork = (name: string) => ofNetwork.usedAttributes!.includes(name);
+  const communities = parsePlantedCommunities(source, spec);
+  const attributes = loadNodeAttributes(source, named);
+  const isUsedByNetwork = (name: string) => usedByNetwork.usedAttributes!.includes(name);
   return {
-    ...played,
+    ...simulated,
     source,
-    given: useAttributes(given, used, ofNetwork),
-    ...hashesOf(source),
-    ...((source.usedEdgeAttributes || source.usedAttributes?.some(isOfNetwork)) && {
-      unweightedSha256: hashesOf(useAttributes(played.source, { usedAttributes })).sha256,
+    given: useAttributes(given, used, usedByNetwork),
+    ...computeGraphHashes(source),
+    ...((source.usedEdgeAttributes || source.usedAttributes?.some(isUsedByNetwork)) && {
+      unweightedSha256: computeGraphHashes(useAttributes(simulated.source, { usedAttributes }))
+        .sha256,
     }),
     start,
-    rates: ratesOf(source, spec, attributes),
+    rates: resolveClockRates(source, spec, attributes),
     attributes,
-    edgeAttributes: edgeAttributesOf(played, algorithm, spec, warnings),
+    edgeAttributes: loadEdgeAttributes(simulated, algorithm, spec, warnings),
     decimals:
       spec.measureDecimals ??
-      (source.graph.nodeCount <= LARGEST_ROUNDED ? PUBLISHED_DECIMALS : null),
+      (source.graph.nodeCount <= MAX_NODES_FOR_ROUNDING ? PUBLISHED_DECIMALS : null),
     communities,
-    faults: await at(place, () =>
-      inPart(played, () => faultsOf(selectable, spec.faults, communities, isTimed(spec))),
+    faults: await withErrorPlace(place, () =>
+      withComponentHint(simulated, () =>
+        resolveFaults(selectable, spec.faults, communities, isTimed(spec)),
+      ),
     ),
     latency,
     latencySummary: network?.summary,
@@ -181,9 +194,10 @@ function networkAttributes(spec: SimulationSpec, source: GraphSource): UsedAttri
 }
 
 function countSelected(source: Selectable, spec: SimulationSpec): Record<string, number> {
-  const ofSource = modeOf(spec) === 'broadcasts' ? undefined : sourceSelection(source, spec);
+  const sourceSelector =
+    inferMode(spec) === 'broadcasts' ? undefined : sourceSelection(source, spec);
   const selections = faultSelections(spec.faults).filter(([, field]) => field === 'where');
-  if (ofSource !== undefined) selections.push(['source', '', ofSource]);
+  if (sourceSelector !== undefined) selections.push(['source', '', sourceSelector]);
   return Object.fromEntries(
     selections.map(([name, , text]) => [name, selectNodes(source, text, name).length]),
   );
@@ -215,7 +229,7 @@ export function withSelectedCounts(
   return counted;
 }
 
-function refuseName({ name, file }: GraphSource): void {
+function checkGraphName({ name, file }: GraphSource): void {
   try {
     executionFolder({ folder: '', graph: name, execution: 1, executions: 1 });
   } catch (error) {

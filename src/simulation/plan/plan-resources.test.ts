@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { inFolder } from '../../apps/cli/command.fixture.ts';
-import { askedFor } from '../../apps/cli/run/asked.ts';
+import { planFromFlags } from '../../apps/cli/run/plan-from-flags.ts';
 import { prepare } from '../../apps/page/server/jobs/prepare.ts';
 import { GossipError } from '../../base/errors/index.ts';
 import { GRAPH } from '../../cluster/kubernetes/api/kinds.ts';
@@ -61,7 +61,7 @@ async function onCommandLine(resource: SimulationResource): Promise<Outcome> {
       const path = join(folder, FILE);
       const flags = { jobs: 1, format: 'table' } as const;
       try {
-        const [{ plan }] = await askedFor([path], flags);
+        const [{ plan }] = await planFromFlags([path], flags);
         return { folder: plan.folder };
       } catch (error) {
         if (!(error instanceof GossipError)) throw error;

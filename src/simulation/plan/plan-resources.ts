@@ -6,19 +6,19 @@ import { SETTINGS, type SimulationSpec } from '../../model/settings.ts';
 import type { Strategies } from '../../model/strategies/index.ts';
 import type { Regions } from '../../model/time/regions.ts';
 import { drawSeed } from './draw-seed.ts';
-import { at } from './error-place.ts';
+import { withErrorPlace } from './error-place.ts';
 import { withNodeLabels } from './graphs/named-nodes.ts';
-import { graphOfNodes, withNodes } from './graphs/of-nodes.ts';
+import { generateNodesGraph, withNodes } from './graphs/nodes-graph.ts';
 import { type LabeledGraph, selectGraphs } from './graphs/select-graphs.ts';
 import { withNodeTable } from './graphs/with-node-table.ts';
 import { drawMeasurement } from './measurement.ts';
-import { findSharedWork } from './model/time-of.ts';
+import { findSharedWork } from './model/time-settings.ts';
 import {
-  type Chosen,
+  type LoadedSimulation,
   NO_OVERRIDES,
   type Overrides,
-  refuseTwiceGiven,
-  refuseUnused,
+  rejectDuplicateParameter,
+  rejectUnusedParameters,
   unusedFields,
   withOverrides,
   withUsedParameters,
@@ -57,7 +57,7 @@ export interface PlanRequest {
   /** Overrides each protocol's default item count and size, so that several protocols do the same work. */
   readonly defaults?: TimedDefaults;
   /** Memory limit for the graph that is generated from `nodes`, in bytes. Default: no limit. */
-  readonly mostBytes?: number;
+  readonly maxBytes?: number;
 }
 
 /** A planned Simulation that is ready to run. */
@@ -110,15 +110,15 @@ export async function planResources(request: PlanRequest): Promise<Planning> {
     }
   }
 
-  const all: Chosen[] = [];
-  const asked = await attempt(null, () =>
+  const all: LoadedSimulation[] = [];
+  const requested = await attempt(null, () =>
     resources.simulations.flatMap((simulation) => withOverrides(simulation, overrides)),
   );
-  for (const simulation of asked ?? []) {
-    const chosen = await attempt(simulation, () => choose(simulation, strategies));
+  for (const simulation of requested ?? []) {
+    const chosen = await attempt(simulation, () => loadSimulationCode(simulation, strategies));
     if (chosen !== undefined) all.push(chosen);
   }
-  if (problems.length === 0) await attempt(null, () => refuseUnused(overrides, all));
+  if (problems.length === 0) await attempt(null, () => rejectUnusedParameters(overrides, all));
   const warnings = problems.length === 0 ? unusedFields(all, overrides) : [];
 
   const graphs = resources.graphs.toSorted(({ name: a }, { name: b }) => (a < b ? -1 : 1));
@@ -136,16 +136,16 @@ export async function planResources(request: PlanRequest): Promise<Planning> {
       const shared = await sharedSettings(given, request);
       const { simulation, shape } = await withNodes(
         withTableNodes(
-          withTable({ ...given, spec: { ...given.spec, ...shared } }, request),
+          withLatencyTable({ ...given, spec: { ...given.spec, ...shared } }, request),
           request,
         ),
         strategies,
         overrides.fields.redraw !== undefined,
       );
       const { unread = [] } = resources;
-      const own =
-        shape && (unread.length > 0 ? [] : [graphOfNodes(shape, seed, request.mostBytes)]);
-      const selected = (own ?? selectGraphs(simulation, graphs, unread)).map((graph) =>
+      const generated =
+        shape && (unread.length > 0 ? [] : [generateNodesGraph(shape, seed, request.maxBytes)]);
+      const selected = (generated ?? selectGraphs(simulation, graphs, unread)).map((graph) =>
         complete(withNodeTable(graph, simulation)),
       );
       const { measurement = drawnMeasurement } = simulation.spec;
@@ -153,7 +153,7 @@ export async function planResources(request: PlanRequest): Promise<Planning> {
         await planOn(simulation, selected, strategies, seed),
         measurement,
       );
-      if (planned.has(plan.folder)) throw twice(plan);
+      if (planned.has(plan.folder)) throw createDuplicateError(plan);
       if (request.nodeTables?.has(given.spec.nodeTable ?? ''))
         warnings.push(
           `${given.spec.nodeTable} is called ${SETTINGS.nodeTable.text(plan.spec.nodeTable)} in results`,
@@ -172,18 +172,18 @@ async function sharedSettings(
 ): Promise<Partial<SimulationSpec>> {
   if (defaults === undefined) return {};
   const protocol = await strategies.protocols.load(spec.protocol!);
-  return at(place, () => findSharedWork(spec, protocol, defaults));
+  return withErrorPlace(place, () => findSharedWork(spec, protocol, defaults));
 }
 
 /**
  * Replaces a file name in `latency` with the file's table. An override of `latency` also removes the Simulation's
  * `regions` table, unless the override uses regions.
  */
-function withTable(
+function withLatencyTable(
   simulation: SimulationSource,
   { tables, overrides }: PlanRequest,
 ): SimulationSource {
-  const { regions: own, ...spec } = simulation.spec;
+  const { regions: specRegions, ...spec } = simulation.spec;
   const regions = tables?.get(spec.latency ?? '');
   if (regions) {
     // These settings were applied when the file was read.
@@ -191,7 +191,8 @@ function withTable(
     return { ...simulation, spec: { ...rest, latency: 'regions', regions } };
   }
   const { latency, regions: overriding } = overrides?.fields ?? {};
-  const isReplaced = own && !overriding && latency && !String(latency).startsWith('regions');
+  const isReplaced =
+    specRegions && !overriding && latency && !String(latency).startsWith('regions');
   return isReplaced ? { ...simulation, spec } : simulation;
 }
 
@@ -208,13 +209,16 @@ function withTableNodes(
   return { ...simulation, spec: { ...spec, nodeTable, ...(nodes !== undefined && { nodes }) } };
 }
 
-async function choose(simulation: SimulationSource, strategies: Strategies): Promise<Chosen> {
+async function loadSimulationCode(
+  simulation: SimulationSource,
+  strategies: Strategies,
+): Promise<LoadedSimulation> {
   const { place, spec } = simulation;
   const field = () => 'spec.algorithm';
-  const algorithm = await at(place, () => strategies.load(spec.algorithm), field);
-  refuseTwiceGiven(simulation);
+  const algorithm = await withErrorPlace(place, () => strategies.load(spec.algorithm), field);
+  rejectDuplicateParameter(simulation);
   const { protocol: name = SETTINGS.protocol.default } = spec;
-  const protocol = await at(
+  const protocol = await withErrorPlace(
     place,
     () => strategies.protocols.load(name),
     () => 'spec.protocol',
@@ -222,7 +226,7 @@ async function choose(simulation: SimulationSource, strategies: Strategies): Pro
   return { simulation, algorithm, protocol };
 }
 
-function twice({ name }: SimulationPlan): GossipError {
+function createDuplicateError({ name }: SimulationPlan): GossipError {
   return inputError(`${name} is given twice: name each algorithm and Simulation once`, {
     field: 'metadata.name',
   });

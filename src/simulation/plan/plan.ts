@@ -4,8 +4,8 @@ import { type GraphSource, orderNodes } from '../../graph/index.ts';
 import type { Aggregate, BehaviorOrigin, Schedule, Until } from '../../model/index.ts';
 import type { LoadedProtocol } from '../../model/protocols/index.ts';
 import {
+  inferMode,
   isTimed,
-  modeOf,
   SETTINGS,
   type SimulationSpec,
   simulationSpec,
@@ -15,25 +15,35 @@ import type { Setup } from '../../model/setup.ts';
 import type { LoadedStrategy, Parameters, Strategies } from '../../model/strategies/index.ts';
 import { typedParameters } from '../../model/strategies/parameters.ts';
 import { DEFAULT_STREAMS } from '../../model/time/settings.ts';
-import { leftOut } from '../pictures/limits.ts';
+import { describeSkippedPictures } from '../pictures/limits.ts';
 import type { TimedKind } from '../record/timed-outcomes.ts';
 import { simulationFolder } from '../storage/layout.ts';
-import { at } from './error-place.ts';
+import { withErrorPlace } from './error-place.ts';
 import type { Connection } from './graphs/connection.ts';
 import { graphError } from './graphs/graph-error.ts';
 import { withNodeLabels } from './graphs/named-nodes.ts';
-import { graphOfNodes } from './graphs/of-nodes.ts';
+import { generateNodesGraph } from './graphs/nodes-graph.ts';
 import { selectGraphs } from './graphs/select-graphs.ts';
 import { withNodeTable } from './graphs/with-node-table.ts';
 import { withLatency } from './latency/latency.ts';
 import { drawMeasurement } from './measurement.ts';
-import { behaviorOf } from './model/behavior-of.ts';
-import { executionsOf, withoutAliases } from './model/executions-of.ts';
-import { isWithoutEffect } from './model/faults-of.ts';
-import { kindOf, modeWith, timeOf, withTime } from './model/time-of.ts';
-import { canBeCutOff, untilOf } from './model/until-of.ts';
-import { noticesOf } from './notices.ts';
-import { hashesOf, type PlannedGraph, planGraph, withSelectedCounts } from './plan-graph.ts';
+import { resolveBehavior } from './model/behavior.ts';
+import { listExecutions, withoutAliases } from './model/executions.ts';
+import { isWithoutEffect } from './model/faults.ts';
+import {
+  createTimeSettings,
+  inferModeWith,
+  inferTimedKind,
+  withTime,
+} from './model/time-settings.ts';
+import { canBeCutOff, resolveUntil } from './model/until.ts';
+import { collectNotices } from './notices.ts';
+import {
+  computeGraphHashes,
+  type PlannedGraph,
+  planGraph,
+  withSelectedCounts,
+} from './plan-graph.ts';
 import { currentRules } from './rules.ts';
 import type { SimulationSource } from './simulation.ts';
 import { simulationId } from './simulation-id.ts';
@@ -75,9 +85,9 @@ export interface SimulationPlan {
 
 const DEFAULT_MAX_ROUNDS = SETTINGS.maxRounds.assumed;
 /** Maximum length of a simulation's name. File systems allow 255 bytes per name, and suffixes take up to 24. */
-export const LONGEST_NAME = 230;
+export const MAX_SIMULATION_NAME_LENGTH = 230;
 /** Maximum length of a graph's name with `visualize`, whose files have suffixes such as -round-1000.gexf. */
-const LONGEST_PICTURED = 239;
+const MAX_VISUALIZED_NAME_LENGTH = 239;
 
 /** Plans a Simulation on the graphs that it selects. Throws GossipError `input` if it cannot run. */
 export async function planSimulation(
@@ -103,40 +113,42 @@ export async function planOn(
   connections?: readonly (Connection | null)[],
 ): Promise<SimulationPlan> {
   const { place } = simulation;
-  refuseLongName(simulation.name, place);
+  rejectLongName(simulation.name, place);
   const warnings: string[] = [];
-  const algorithm = await at(
+  const algorithm = await withErrorPlace(
     place,
     () => strategies.load(simulation.spec.algorithm),
     () => 'spec.algorithm',
   );
-  const protocol = await at(
+  const protocol = await withErrorPlace(
     place,
     () => strategies.protocols.load(simulation.spec.protocol ?? SETTINGS.protocol.default),
     () => 'spec.protocol',
   );
-  const graphs = await at(place, () => selected.map((graph) => withNodeTable(graph, simulation)));
-  const parameters = await at(place, () =>
+  const graphs = await withErrorPlace(place, () =>
+    selected.map((graph) => withNodeTable(graph, simulation)),
+  );
+  const parameters = await withErrorPlace(place, () =>
     withoutAliases(simulation.spec.parameters, protocol, algorithm.parameters),
   );
   const learns = algorithm.strategy.learning !== undefined;
-  const timed = await at(place, () => {
+  const timed = await withErrorPlace(place, () => {
     // In a round-based simulation, `withTime` rejects any latency settings.
-    const isInRounds = modeWith(simulation.spec, protocol.protocol) === 'rounds';
+    const isInRounds = inferModeWith(simulation.spec, protocol.protocol) === 'rounds';
     const spec = isInRounds ? simulation.spec : withLatency(simulation, graphs, warnings);
     return withTime({ ...spec, parameters }, protocol, algorithm);
   });
-  const behavior = await at(place, () => behaviorOf(timed, protocol, learns));
-  const until = await at(place, () => untilOf(timed));
+  const behavior = await withErrorPlace(place, () => resolveBehavior(timed, protocol, learns));
+  const until = await withErrorPlace(place, () => resolveUntil(timed));
   const labeled = withNodeLabels({ ...simulation, spec: timed }, graphs);
   warnings.push(...labeled.notices);
   const spec = {
     ...labeled.spec,
     ...(connections && { connect: 'none' as const }),
-    ...(!simulation.isStored && defaultsOfNew(timed)),
+    ...(!simulation.isStored && newSimulationDefaults(timed)),
     parameters: typedParameters(algorithm, parameters),
   };
-  const combinations = await executionsOf(spec, { algorithm, protocol }, place);
+  const combinations = await listExecutions(spec, { algorithm, protocol }, place);
   const planned: PlannedGraph[] = [];
   for (const [index, graph] of graphs.entries()) {
     const context = { spec, algorithm, protocol, place, warnings, graphCount: graphs.length };
@@ -144,18 +156,18 @@ export async function planOn(
   }
   const { name, spec: given } = simulation;
   const parts = { name, spec, given, algorithm, protocol, executions: combinations };
-  warnings.push(...noticesOf({ ...parts, graphs: planned }));
-  if (spec.visualize) warnings.push(...planned.flatMap(({ source }) => unpictured(source)));
+  warnings.push(...collectNotices({ ...parts, graphs: planned }));
+  if (spec.visualize) warnings.push(...planned.flatMap(({ source }) => checkVisualizable(source)));
   const { connect } = given;
-  const faults = await at(place, () => withSelectedCounts(spec, planned));
+  const faults = await withErrorPlace(place, () => withSelectedCounts(spec, planned));
   const full = plannedSpec(
     { ...spec, faults, connect, seed, until: until === null ? undefined : spec.until },
     planned,
   );
   const timedKind = isTimed(spec)
-    ? await at(
+    ? await withErrorPlace(
         place,
-        () => kindOf(full, protocol),
+        () => inferTimedKind(full, protocol),
         () => 'spec.protocol',
       )
     : undefined;
@@ -192,10 +204,10 @@ export async function planOn(
  * Returns the defaults that apply only to new simulations. In a stored spec, the absence of these fields is
  * significant.
  */
-function defaultsOfNew(spec: SimulationSpec): Partial<SimulationSpec> {
+function newSimulationDefaults(spec: SimulationSpec): Partial<SimulationSpec> {
   return {
     ...(spec.live && { measurement: spec.measurement ?? drawMeasurement() }),
-    ...(modeOf(spec) === 'broadcasts' && { streams: spec.streams ?? DEFAULT_STREAMS }),
+    ...(inferMode(spec) === 'broadcasts' && { streams: spec.streams ?? DEFAULT_STREAMS }),
   };
 }
 
@@ -211,11 +223,11 @@ function plannedSpec(spec: SimulationSpec, planned: readonly PlannedGraph[]): Si
     source: spec.source === undefined ? undefined : String(spec.source),
     // Record the source count, because readers of a manifest cannot count the sources without the graph. Broadcasts
     // need no count, because their sources take turns.
-    ...(modeOf(spec) !== 'broadcasts' &&
+    ...(inferMode(spec) !== 'broadcasts' &&
       start?.kind === 'source' &&
       start.count !== undefined && { sources: start.count }),
     // Record even `retransmitted`, so that the spec has the same meaning when it is reused for a new simulation.
-    ...(modeOf(spec) === 'broadcasts' && spec.streams && { streams: spec.streams }),
+    ...(inferMode(spec) === 'broadcasts' && spec.streams && { streams: spec.streams }),
     faults: isWithoutEffect(spec.faults) ? undefined : spec.faults,
     connect: planned.some(({ connection }) => connection) ? (spec.connect ?? 'largest') : undefined,
     maxRounds: isTimed(spec) ? undefined : (spec.maxRounds ?? DEFAULT_MAX_ROUNDS),
@@ -242,7 +254,7 @@ export function plannedSetup(plan: SimulationPlan, planned: PlannedGraph, execut
     ...(faults !== null && { faults }),
     ...(until !== null && { until }),
     ...(plan.endsCutOff && canBeCutOff(spec, source.graph) && { endsCutOff: true }),
-    ...(network && { time: timeOf(plan, plan.executions[execution], network) }),
+    ...(network && { time: createTimeSettings(plan, plan.executions[execution], network) }),
   };
 }
 
@@ -253,12 +265,12 @@ export function withSeed(plan: SimulationPlan, seed: number): SimulationPlan {
   // The random graph that is generated from `nodes` depends on the seed, so regenerate it. Nothing else in the plan
   // depends on its edges.
   const { graph, origin } = orderNodes(
-    graphOfNodes({ nodes, peers, nodeTable, isListed: true }, seed),
+    generateNodesGraph({ nodes, peers, nodeTable, isListed: true }, seed),
     order,
   );
   const graphs = plan.graphs.map((planned) => {
     const source = { ...planned.source, graph, origin };
-    return { ...planned, source, given: source, ...hashesOf(source) };
+    return { ...planned, source, given: source, ...computeGraphHashes(source) };
   });
   return { ...withFields({ ...plan, graphs }, { seed }), seed };
 }
@@ -282,22 +294,22 @@ function withFields(plan: SimulationPlan, fields: Partial<SimulationSpec>): Simu
   return { ...plan, spec, id, folder: simulationFolder(plan.name, id) };
 }
 
-function refuseLongName(name: string, place: Place | string): void {
-  if (name.length <= LONGEST_NAME) return;
+function rejectLongName(name: string, place: Place | string): void {
+  if (name.length <= MAX_SIMULATION_NAME_LENGTH) return;
   throw inputError(
-    `the simulation's name, including the algorithm, has ${name.length} characters, but file name limits allow at most ${LONGEST_NAME}: choose a shorter one (--name)`,
+    `the simulation's name, including the algorithm, has ${name.length} characters, but file name limits allow at most ${MAX_SIMULATION_NAME_LENGTH}: choose a shorter one (--name)`,
     { place, field: 'metadata.name' },
   );
 }
 
-function unpictured({ name, graph, file }: GraphSource): string[] {
-  if (name.length > LONGEST_PICTURED) {
+function checkVisualizable({ name, graph, file }: GraphSource): string[] {
+  if (name.length > MAX_VISUALIZED_NAME_LENGTH) {
     throw graphError(
       file,
-      `the name of the graph has ${name.length} characters, but the file names that visualize writes allow at most ${LONGEST_PICTURED}`,
+      `the name of the graph has ${name.length} characters, but the file names that visualize writes allow at most ${MAX_VISUALIZED_NAME_LENGTH}`,
       { field: 'spec.visualize' },
     );
   }
-  const left = leftOut(name, graph);
-  return left === null ? [] : [left];
+  const warning = describeSkippedPictures(name, graph);
+  return warning === null ? [] : [warning];
 }

@@ -3,32 +3,32 @@ import {
   type GossipError,
   inputError,
   joinErrors,
-  MOST_ERRORS,
+  MAX_ERRORS,
   placeText,
 } from '../../base/errors/index.ts';
 import {
   fieldError,
   type Locate,
+  locateField,
+  type MemoryBudget,
   nameProblem,
   parseGraphResource,
-  placeOf,
   type Reading,
-  type Room,
   readingFlags,
 } from '../../graph/formats/index.ts';
 import { wholeText } from '../../graph/formats/text.ts';
 import type { GraphSource } from '../../graph/index.ts';
-import { partsOf, type SimulationSource, simulationResource } from './simulation.ts';
+import { type SimulationSource, simulationResource, splitResourceSpec } from './simulation.ts';
 
 /** The graphs, Simulations and warnings that have been collected from files. */
-export interface Found {
+export interface FileContents {
   readonly graphs: GraphSource[];
   readonly simulations: SimulationSource[];
   readonly warnings: string[];
 }
 
 const API_VERSION = 'gossip.io/v1';
-const LARGEST_JSON = 256 * 2 ** 20;
+const MAX_JSON_LENGTH = 256 * 2 ** 20;
 
 /**
  * Checks by file name whether a file can contain resources. JSON counts because it is valid YAML, although a JSON file
@@ -44,12 +44,12 @@ export function isYaml(file: string): boolean {
  * @param chunks the uncompressed bytes of the file
  * @throws GossipError `input` with file, line and field
  */
-export async function readFound(
+export async function readInputFile(
   file: string,
   chunks: AsyncGenerator<Uint8Array>,
-  found: Found,
+  found: FileContents,
   reading: Reading,
-  room?: Room,
+  room?: MemoryBudget,
 ): Promise<void> {
   const { graphs, simulations, warnings } = found;
   // Load each format's reader only when a file needs it.
@@ -63,32 +63,32 @@ export async function readFound(
   if (isJson(file)) {
     // Detect the encoding, because PowerShell writes redirected output as UTF-16.
     const warn = (sentence: string) => void warnings.push(`${file}: ${sentence}`);
-    const text = await wholeText(chunks, { file, warn }, LARGEST_JSON);
+    const text = await wholeText(chunks, { file, warn }, MAX_JSON_LENGTH);
     const isData = /^\s*[[{]/.test(text) && (reading.inputFormat ?? 'json') === 'json';
     const graph =
       isData || text.includes('apiVersion')
         ? (await import('../../graph/formats/node-link.ts')).parseNodeLink(file, text, reading)
-        : await readGraph(bytesOf(text));
+        : await readGraph(encodeAsChunks(text));
     if (graph !== null) {
       graphs.push(graph);
       return;
     }
-    documents = bytesOf(text);
+    documents = encodeAsChunks(text);
   }
   const { readYaml } = await import('./yaml/yaml.ts');
   const errors: GossipError[] = [];
-  for (const { value, locate, warnings: odd } of await readYaml(file, documents)) {
-    warnings.push(...odd);
+  for (const { value, locate, warnings: documentWarnings } of await readYaml(file, documents)) {
+    warnings.push(...documentWarnings);
     await collectErrors(errors, () => {
-      const kind = kindOf(value, file, locate);
+      const kind = parseResourceKind(value, file, locate);
       if (kind === 'Graph') graphs.push(parseGraphResource(value, file, locate, room));
       else if (kind === 'Simulation') simulations.push(parseSimulation(value, file, locate));
       else
         warnings.push(
-          `${placeText(placeOf(file, [], locate))}: skipped, because its apiVersion is not ${API_VERSION}`,
+          `${placeText(locateField(file, [], locate))}: skipped, because its apiVersion is not ${API_VERSION}`,
         );
     });
-    if (errors.length > MOST_ERRORS) break;
+    if (errors.length > MAX_ERRORS) break;
   }
   if (errors.length > 0) throw joinErrors(errors);
 }
@@ -100,7 +100,7 @@ export function unusedReading(reading: Reading, graphs: readonly GraphSource[]):
   return [`${flags} has no effect: it applies to graph files, not to resources`];
 }
 
-async function* bytesOf(text: string): AsyncGenerator<Uint8Array> {
+async function* encodeAsChunks(text: string): AsyncGenerator<Uint8Array> {
   yield new TextEncoder().encode(text);
 }
 
@@ -108,10 +108,14 @@ function isJson(file: string): boolean {
   return /\.json(\.gz)?$/i.test(file);
 }
 
-function kindOf(value: unknown, file: string, locate: Locate): 'Graph' | 'Simulation' | null {
+function parseResourceKind(
+  value: unknown,
+  file: string,
+  locate: Locate,
+): 'Graph' | 'Simulation' | null {
   if (typeof value !== 'object' || Array.isArray(value)) {
     throw inputError('a resource must be a map with apiVersion, kind, metadata and spec', {
-      place: placeOf(file, [], locate),
+      place: locateField(file, [], locate),
     });
   }
   const { apiVersion, kind } = value as Record<string, unknown>;
@@ -120,11 +124,11 @@ function kindOf(value: unknown, file: string, locate: Locate): 'Graph' | 'Simula
       'graphs' in value!
         ? 'if this is a study, run it with gossip study'
         : `write apiVersion: ${API_VERSION}`;
-    throw inputError(`apiVersion is missing: ${advice}`, { place: placeOf(file, [], locate) });
+    throw inputError(`apiVersion is missing: ${advice}`, { place: locateField(file, [], locate) });
   }
   if (apiVersion !== API_VERSION) return null;
   if (kind === 'Graph' || kind === 'Simulation') return kind;
-  const place = placeOf(file, ['kind'], locate);
+  const place = locateField(file, ['kind'], locate);
   throw inputError('it must be Graph or Simulation', { place });
 }
 
@@ -133,13 +137,13 @@ function parseSimulation(value: unknown, file: string, locate: Locate): Simulati
   if (!parsed.success) throw fieldError(simulationResource, parsed.error, value, file, locate);
   const { name, labels } = parsed.data.metadata;
   const problem = nameProblem(name);
-  const place = placeOf(file, ['metadata', 'name'], locate);
+  const place = locateField(file, ['metadata', 'name'], locate);
   if (problem !== null) throw inputError(`${JSON.stringify(name)} ${problem}`, { place });
   return {
     name,
-    ...partsOf(parsed.data.spec),
+    ...splitResourceSpec(parsed.data.spec),
     ...(parsed.data.spec.repetitions === undefined && { hasDefaultRepetitions: true }),
     ...(labels !== undefined && { labels }),
-    place: { ...placeOf(file, ['spec'], locate), field: undefined },
+    place: { ...locateField(file, ['spec'], locate), field: undefined },
   };
 }

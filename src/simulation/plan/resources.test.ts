@@ -19,7 +19,7 @@ import { parseResources, readResources } from './resources.ts';
 const EXAMPLES = ['karate', 'gnutella', 'sweep'].map((name) =>
   fileURLToPath(new URL(`../../../examples/${name}.yaml`, import.meta.url)),
 );
-const MOST = 2 ** 20;
+const MAX = 2 ** 20;
 const named = (name: string, content: string | Uint8Array) => ({
   name,
   content: typeof content === 'string' ? new TextEncoder().encode(content) : content,
@@ -33,23 +33,23 @@ async function errorOf(promise: Promise<unknown>): Promise<GossipError> {
 
 test('reads files in memory like files on disk', async () => {
   const files = EXAMPLES.map((path) => named(path, readFileSync(path)));
-  assert.equal(await parseResources(files, MOST), await readResources(EXAMPLES));
+  assert.equal(await parseResources(files, MAX), await readResources(EXAMPLES));
   const list = '0 1 5\n1 2 5\n2 2 5\n';
   const [plain, packed] = await Promise.all([
-    parseResources([named('a/g.txt', list)], MOST),
-    parseResources([named('a/g.txt.gz', gzipSync(list))], MOST),
+    parseResources([named('a/g.txt', list)], MAX),
+    parseResources([named('a/g.txt.gz', gzipSync(list))], MAX),
   ]);
   assert.is(plain.graphs[0].name, 'g');
   assert.equal(packed.graphs[0].graph, plain.graphs[0].graph);
   assert.equal(plain.graphs[0].read!.details.slice(0, 1), ['dropped 1 self-loop']);
   const yaml = gzipSync(readFileSync(EXAMPLES[2]));
-  const { simulations } = await parseResources([named('s.yaml.gz', yaml)], MOST);
+  const { simulations } = await parseResources([named('s.yaml.gz', yaml)], MAX);
   assert.is(simulations[0].name, 'sweep');
 });
 
 test('reads a .json file in UTF-16, as PowerShell writes it', async () => {
   const content = Buffer.from('\ufeff{"nodes": [{"id": "Zoë"}], "links": []}', 'utf16le');
-  const { graphs } = await parseResources([named('g.json', content)], MOST);
+  const { graphs } = await parseResources([named('g.json', content)], MAX);
   assert.equal(graphs[0].graph.labels, ['Zoë']);
 });
 
@@ -64,20 +64,20 @@ test('reads resources and node-link graphs from .json files', async () => {
   const files = [graph, nodeLink].map((json, index) =>
     named(`${index}.json`, JSON.stringify(json)),
   );
-  const { graphs } = await parseResources(files, MOST);
+  const { graphs } = await parseResources(files, MAX);
   assert.equal(
     graphs.map(({ name }) => name),
     ['named', '1'],
   );
   assert.equal(graphs[0].graph, graphs[1].graph);
   const packed = named('1.json.gz', gzipSync(JSON.stringify(nodeLink)));
-  assert.equal((await parseResources([packed], MOST)).graphs[0].graph, graphs[0].graph);
+  assert.equal((await parseResources([packed], MAX)).graphs[0].graph, graphs[0].graph);
 });
 
 test('opens no file for the names of files in memory', async () => {
   const { graphs } = await parseResources(
     [named(EXAMPLES[0].replace('.yaml', '.txt'), '0 1')],
-    MOST,
+    MAX,
   );
   assert.is(graphs[0].graph.nodeCount, 2);
 });
@@ -89,11 +89,8 @@ test('limits the total size after decompression', async () => {
     assert.match(error.message, /^a\..*: all files together have more than 0 MiB/);
   }
   const halves = ['a.txt', 'b.txt'].map((name) => named(name, `0 1\n${' '.repeat(600_000)}`));
-  assert.match(
-    (await errorOf(parseResources(halves, MOST))).message,
-    /^b\.txt: .* more than 1 MiB/,
-  );
-  const { graphs } = await parseResources(halves.slice(1), MOST);
+  assert.match((await errorOf(parseResources(halves, MAX))).message, /^b\.txt: .* more than 1 MiB/);
+  const { graphs } = await parseResources(halves.slice(1), MAX);
   assert.is(graphs.length, 1);
 });
 
@@ -107,7 +104,7 @@ test('reports all invalid files, and all invalid fields of a file', async () => 
         named('b.txt', '0\n'),
         named('c.txt', '0 1\n'),
       ],
-      MOST,
+      MAX,
     ),
   );
   assert.match(error.message, /^a\.yaml, line 4: spec\.foo: unknown field/);

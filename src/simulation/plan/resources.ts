@@ -6,12 +6,12 @@ import {
   GossipError,
   inputError,
   joinErrors,
-  MOST_ERRORS,
+  MAX_ERRORS,
 } from '../../base/errors/index.ts';
 import { isGraphFile, type Reading } from '../../graph/formats/index.ts';
-import { chunksOf, readChunks } from '../../graph/formats/read-chunks.ts';
+import { readChunks, readChunksFromBytes } from '../../graph/formats/read-chunks.ts';
 import type { GraphSource } from '../../graph/index.ts';
-import { type Found, isYaml, readFound, unusedReading } from './read-file.ts';
+import { type FileContents, isYaml, readInputFile, unusedReading } from './read-file.ts';
 import type { SimulationSource } from './simulation.ts';
 import type { YamlDocument } from './yaml/yaml.ts';
 
@@ -42,34 +42,34 @@ export async function readResources(
   paths: readonly string[],
   reading: Reading = {},
 ): Promise<Resources> {
-  const found = nothing();
+  const found = createEmptyContents();
   const errors: GossipError[] = [];
   for (const file of await findFiles(paths, found.warnings)) {
-    await collectErrors(errors, () => readFound(file, readChunks(file), found, reading));
-    if (errors.length > MOST_ERRORS) break;
+    await collectErrors(errors, () => readInputFile(file, readChunks(file), found, reading));
+    if (errors.length > MAX_ERRORS) break;
   }
   if (errors.length > 0) throw joinErrors(errors);
   found.warnings.push(...unusedReading(reading, found.graphs));
-  return together(found);
+  return toResources(found);
 }
 
 /**
- * Like `readResources`, but for files in memory. Their total size after decompression is limited to `most` bytes.
+ * Like `readResources`, but for files in memory. Their total size after decompression is limited to `maxBytes` bytes.
  * Throws the error of the first invalid file, with the errors of further files in `others`.
  */
 export async function parseResources(
   files: readonly NamedBytes[],
-  most: number,
+  maxBytes: number,
 ): Promise<Resources> {
-  const found = nothing();
+  const found = createEmptyContents();
   const errors: GossipError[] = [];
-  const left = { bytes: most };
+  const left = { bytes: maxBytes };
   for (const { name, content, reading = {} } of files) {
     await collectErrors(errors, async () => {
       const before = found.graphs.length;
-      await readFound(
+      await readInputFile(
         name,
-        limited(name, chunksOf(name, content), left, most),
+        limitTotalBytes(name, readChunksFromBytes(name, content), left, maxBytes),
         found,
         reading,
         left,
@@ -78,21 +78,21 @@ export async function parseResources(
     });
   }
   if (errors.length > 0) throw joinErrors(errors);
-  return together(found);
+  return toResources(found);
 }
 
 /** Yields the chunks unchanged, and throws once the total size of all files exceeds the limit. */
-async function* limited(
+async function* limitTotalBytes(
   file: string,
   chunks: AsyncIterable<Uint8Array>,
   left: { bytes: number },
-  most: number,
+  maxBytes: number,
 ): AsyncGenerator<Uint8Array> {
   for await (const chunk of chunks) {
     left.bytes -= chunk.length;
     if (left.bytes < 0) {
       throw inputError(
-        `all files together have more than ${Math.floor(most / 2 ** 20)} MiB after decompression, which is the limit here`,
+        `all files together have more than ${Math.floor(maxBytes / 2 ** 20)} MiB after decompression, which is the limit here`,
         { place: file },
       );
     }
@@ -100,18 +100,18 @@ async function* limited(
   }
 }
 
-function nothing(): Found {
+function createEmptyContents(): FileContents {
   return { graphs: [], simulations: [], warnings: [] };
 }
 
-function together({ graphs, simulations, warnings }: Found): Resources {
-  refuseDoubles(graphs);
-  const ofGraphs = graphs.flatMap((graph) => graph.warnings);
-  return { graphs, simulations, warnings: [...warnings, ...ofGraphs] };
+function toResources({ graphs, simulations, warnings }: FileContents): Resources {
+  rejectDuplicateNames(graphs);
+  const graphWarnings = graphs.flatMap((graph) => graph.warnings);
+  return { graphs, simulations, warnings: [...warnings, ...graphWarnings] };
 }
 
 /** Throws GossipError `input` if two graphs have the same name. */
-export function refuseDoubles(graphs: readonly GraphSource[]): void {
+export function rejectDuplicateNames(graphs: readonly GraphSource[]): void {
   const files = new Map<string, string>();
   for (const { name, file } of graphs) {
     const other = files.get(name);
@@ -129,7 +129,7 @@ export function refuseDoubles(graphs: readonly GraphSource[]): void {
  * `isGraphFile`.
  */
 const OTHER_FILE = /^out\.|\.(sif|dot|gv|graph|metis|dat|cyjs|xlsx|gr|col|clq|dimacs|paj)(\.gz)?$/i;
-const MOST_NAMED = 5;
+const MAX_NAMED_FILES = 5;
 
 /**
  * Expands paths into files. A folder yields the files directly in it that can contain graphs or resources, sorted by
@@ -153,10 +153,10 @@ export async function findFiles(paths: readonly string[], warnings: string[]): P
           .filter(holds)
           .map((name) => join(path, name))
           .filter((file) => !isFolder(file));
-      const isUsual = (name: string) => isYaml(name) || isGraphFile(name);
-      const usual = filesWhere(isUsual);
-      const others = filesWhere((name) => !isUsual(name) && OTHER_FILE.test(name));
-      const inside = usual.length > 0 ? usual : others;
+      const isCommonFormat = (name: string) => isYaml(name) || isGraphFile(name);
+      const commonFiles = filesWhere(isCommonFormat);
+      const others = filesWhere((name) => !isCommonFormat(name) && OTHER_FILE.test(name));
+      const inside = commonFiles.length > 0 ? commonFiles : others;
       const skipped = inside === others ? [] : others.filter((file) => !given.has(resolve(file)));
       if (skipped.length > 0) warnings.push(skippedWarning(path, skipped));
       if (inside.length === 0)
@@ -174,8 +174,8 @@ export async function findFiles(paths: readonly string[], warnings: string[]): P
 }
 
 function skippedWarning(folder: string, files: readonly string[]): string {
-  const names = files.slice(0, MOST_NAMED).map((file) => basename(file));
-  const more = files.length > MOST_NAMED ? ` and ${files.length - MOST_NAMED} more` : '';
+  const names = files.slice(0, MAX_NAMED_FILES).map((file) => basename(file));
+  const more = files.length > MAX_NAMED_FILES ? ` and ${files.length - MAX_NAMED_FILES} more` : '';
   return `${folder}: skipped ${names.join(', ')}${more}; to read such a file too, pass its path in addition to the folder`;
 }
 

@@ -2,9 +2,9 @@ import { inputError } from '../../base/errors/index.ts';
 import type { SimulationPlan } from './plan.ts';
 
 /** The minimum amount of work, in nodes × runs, at which threads save time. */
-export const FEW_EXCHANGES = 2_000_000;
-/** How many units of that work (see `FEW_EXCHANGES`) one event in a timed run counts as. */
-export const EXCHANGES_AN_EVENT = 2;
+export const MIN_WORK_FOR_THREADS = 2_000_000;
+/** How many units of that work (see `MIN_WORK_FOR_THREADS`) one event in a timed run counts as. */
+export const WORK_PER_EVENT = 2;
 
 /** How nodes and runs are distributed over processes. */
 export interface Sharing {
@@ -16,16 +16,16 @@ export interface Sharing {
 }
 
 /** Default limit on the number of processes. More could exhaust the machine's memory. */
-const MOST_PROCESSES = 256;
+const MAX_PROCESSES = 256;
 /**
  * Maximum number of concurrent runs. Waking a process costs more than its work for one run, so batching runs saves
  * time.
  */
-export const RUNS_AT_ONCE = 32;
+export const MAX_CONCURRENT_RUNS = 32;
 /** The number of nodes × concurrent runs that keeps one process busy. */
-const ENOUGH_NODES = 500;
+const SATURATING_NODES = 500;
 /** Default limit on the nodes × runs that each process plans ahead. */
-const MOST_PLANNED = 400_000;
+const MAX_PLANNED_NODES = 400_000;
 
 /**
  * Returns the number of processes for a graph. Throws GossipError `input` if `processes` is not set and the result
@@ -34,9 +34,9 @@ const MOST_PLANNED = 400_000;
 export function processesFor(nodeCount: number, { nodesPerHost, processes }: Sharing): number {
   const hosts = Math.ceil(nodeCount / nodesPerHost);
   if (processes !== null) return Math.min(processes, hosts);
-  if (hosts <= MOST_PROCESSES) return hosts;
+  if (hosts <= MAX_PROCESSES) return hosts;
   throw inputError(
-    `${nodeCount} nodes with ${nodesPerHost} per host need ${hosts} processes, more than the default limit of ${MOST_PROCESSES}: raise --nodes-per-host, or set --processes`,
+    `${nodeCount} nodes with ${nodesPerHost} per host need ${hosts} processes, more than the default limit of ${MAX_PROCESSES}: raise --nodes-per-host, or set --processes`,
   );
 }
 
@@ -45,7 +45,7 @@ export function processesFor(nodeCount: number, { nodesPerHost, processes }: Sha
  *
  * @param fix how to run the simulation instead
  */
-export function refuseTimeOnHosts({ name, timedKind, spec }: SimulationPlan, fix: string): void {
+export function rejectTimedOnHosts({ name, timedKind, spec }: SimulationPlan, fix: string): void {
   if (timedKind === undefined || spec.live) return;
   throw inputError(
     `${name} is a timed simulation, so the nodes of a run cannot be split among hosts: ${fix}`,
@@ -53,9 +53,9 @@ export function refuseTimeOnHosts({ name, timedKind, spec }: SimulationPlan, fix
 }
 
 /** Returns the number of concurrent runs. By default, it decreases as the number of nodes per process grows. */
-export function runsFor(nodeCount: number, settings: Sharing): number {
+export function concurrentRunsFor(nodeCount: number, settings: Sharing): number {
   if (settings.runsAtOnce !== null) return settings.runsAtOnce;
-  const inHand = (ENOUGH_NODES * processesFor(nodeCount, settings)) / nodeCount;
-  const most = Math.min(RUNS_AT_ONCE, inHand, MOST_PLANNED / nodeCount);
-  return Math.max(1, Math.floor(most));
+  const runsToSaturate = (SATURATING_NODES * processesFor(nodeCount, settings)) / nodeCount;
+  const limit = Math.min(MAX_CONCURRENT_RUNS, runsToSaturate, MAX_PLANNED_NODES / nodeCount);
+  return Math.max(1, Math.floor(limit));
 }

@@ -5,7 +5,7 @@ import { byName } from '../../base/schema/index.ts';
 import { namesWhere, type SimulationSpec } from '../../model/settings.ts';
 import type { Parameters } from '../../model/strategies/index.ts';
 import type { Connection } from './graphs/connection.ts';
-import type { SimulationCode } from './model/executions-of.ts';
+import type { SimulationCode } from './model/executions.ts';
 
 /** Returns a hash of everything that a simulation's results depend on, 8 hex digits. */
 export function simulationId(
@@ -16,7 +16,7 @@ export function simulationId(
 ): string {
   const connections = graphs.map(({ connection }) => connection && byName({ ...connection }));
   const content = {
-    ...decisive(spec),
+    ...pickIdFields(spec),
     ...(rules > 1 && { rules }),
     executions: combinations,
     strategy: fingerprint(algorithm),
@@ -36,6 +36,6 @@ export function simulationId(
 const REDUNDANT = ['graphSelector', ...namesWhere(({ isInId }) => isInId === false)];
 
 /** Returns the fields of a spec that results depend on, except those that the graphs and executions contain. */
-export function decisive(spec: SimulationSpec): Partial<SimulationSpec> {
+export function pickIdFields(spec: SimulationSpec): Partial<SimulationSpec> {
   return Object.fromEntries(Object.entries(spec).filter(([field]) => !REDUNDANT.includes(field)));
 }

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { Place } from '../../base/errors/index.ts';
 import { UNCOMPILED, withRules } from '../../base/schema/index.ts';
 import {
-  helpOf,
+  formatSettingHelp,
   LIVE_REPETITIONS,
   SETTINGS,
   type SimulationSpec,
@@ -21,7 +21,7 @@ function hasLabels({ graphSelector }: Pick<SimulationSpec, 'graphSelector'>): bo
   return Object.keys(graphSelector.matchLabels).length > 0;
 }
 
-/** The default depends on `live`, so `partsOf` fills it in. */
+/** The default depends on `live`, so `splitResourceSpec` fills it in. */
 const repetitions = SETTINGS.repetitions.schema
   .unwrap()
   .optional()
@@ -43,7 +43,7 @@ const nodeTable = z
   .describe(
     'a table with attributes of the nodes, as CSV with a header. With nodes, each row is a node, or a group of nodes if it has a count',
   );
-const regions = resourceRegionsSpec.optional().describe(helpOf(SETTINGS.regions));
+const regions = resourceRegionsSpec.optional().describe(formatSettingHelp(SETTINGS.regions));
 
 /** A Simulation resource (gossip.io/v1). Its metadata can have further fields that Kubernetes writes. */
 export const simulationResource = z.strictObject({
@@ -79,7 +79,7 @@ export const simulationResource = z.strictObject({
 });
 
 /** Splits the spec of a Simulation resource into the simulation, and the settings for a cluster. */
-export function partsOf(spec: z.infer<typeof simulationResource>['spec']): {
+export function splitResourceSpec(spec: z.infer<typeof simulationResource>['spec']): {
   spec: SimulationSpec;
   deployment: DeploymentSpec;
 } {

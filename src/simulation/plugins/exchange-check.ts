@@ -7,7 +7,7 @@ import { PLAIN } from '../../model/node/settings.ts';
 import type { Learner } from '../../model/partners/learner.ts';
 import type { Aggregate, Protocol } from '../../model/protocols/protocol.ts';
 import { type CallRule, isSame, watchExchanges } from './exchange-watch.ts';
-import { graphOf } from './timed-check.ts';
+import { createTestGraph } from './timed-check.ts';
 
 /** A rule that a protocol breaks. */
 export interface ProtocolFinding {
@@ -41,9 +41,9 @@ const STARTS = {
   'one informed node': [1, 0, 0, 0, 0, 0, 0, 0],
 } as const;
 
-const CHANGING =
+const NONDETERMINISTIC_MESSAGE =
   'the same exchanges give different values when they are repeated; the protocol must depend only on the arguments of its functions, and may read node.said only if the node has spoken';
-const ORDERED =
+const ORDER_DEPENDENT_MESSAGE =
   'the outcome depends on the order in which nodes speak; make sure that say does not change state that the node uses for its next messages, or set supports.synchronous to false';
 
 /** The largest spread of values that counts as agreement on a mean, as a fraction of the initial spread. */
@@ -61,15 +61,15 @@ const ROUNDING = 1e-9;
  */
 export async function checkProtocol(protocol: Protocol): Promise<ProtocolFinding[]> {
   const findings = new Map<ProtocolFinding['check'], ProtocolFinding>();
-  for (const testCase of casesOf(protocol)) {
+  for (const testCase of listCases(protocol)) {
     const isSynchronous = testCase.schedule === 'synchronous';
-    const first = await play(protocol, testCase, 12345.678, false);
-    const second = await play(protocol, testCase, -54321.5, isSynchronous);
+    const first = await runCase(protocol, testCase, 12345.678, false);
+    const second = await runCase(protocol, testCase, -54321.5, isSynchronous);
     const problems: Problems = new Map([...second.problems, ...first.problems]);
     const isRepeated = first.useful === second.useful && isSame(first.values, second.values);
     if (problems.size === 0 && !isRepeated) {
-      if (isSynchronous) problems.set('synchronous rounds', ORDERED);
-      else problems.set('deterministic', CHANGING);
+      if (isSynchronous) problems.set('synchronous rounds', ORDER_DEPENDENT_MESSAGE);
+      else problems.set('deterministic', NONDETERMINISTIC_MESSAGE);
     }
     // Check the final values only if there is no other problem, which would already explain a wrong result.
     if (problems.size === 0) checkValues(protocol, testCase, first.values, problems);
@@ -80,22 +80,22 @@ export async function checkProtocol(protocol: Protocol): Promise<ProtocolFinding
   return [...findings.values()];
 }
 
-function casesOf({ aggregates, supports }: Protocol): Case[] {
+function listCases({ aggregates, supports }: Protocol): Case[] {
   const plain = { schedule: 'ascending', fanOut: 1, silence: 0 } as const;
-  const ways: Readonly<Record<string, Pick<Case, keyof typeof plain>>> = {
+  const modes: Readonly<Record<string, Pick<Case, keyof typeof plain>>> = {
     'one after the other': plain,
     ...(supports.synchronous && { synchronous: { ...plain, schedule: 'synchronous' } }),
     ...(supports.fanOut && { 'three partners per turn': { ...plain, fanOut: 3 } }),
     ...(supports.interest && { 'silent nodes': { ...plain, silence: 0.25 } }),
   };
-  return Object.entries(ways).flatMap(([way, settings]) =>
+  return Object.entries(modes).flatMap(([mode, settings]) =>
     aggregates
       // Nodes can lose interest only in a rumor, not in a mean.
       .filter((aggregate) => settings.silence === 0 || aggregate !== 'mean')
       .flatMap((aggregate) =>
         Object.entries(STARTS).map(([name, start]) => ({
           ...{ aggregate, start: Float64Array.from(start), ...settings },
-          name: `${aggregate}, ${name}, ${way}`,
+          name: `${aggregate}, ${name}, ${mode}`,
         })),
       ),
   );
@@ -105,7 +105,7 @@ function casesOf({ aggregates, supports }: Protocol): Case[] {
  * Runs one case. See `Watch` for `filler` and `isReversed`. In the result, `useful` counts the exchanges in synchronous
  * rounds for which `isNews` was true.
  */
-async function play(protocol: Protocol, testCase: Case, filler: number, isReversed: boolean) {
+async function runCase(protocol: Protocol, testCase: Case, filler: number, isReversed: boolean) {
   const { aggregate, start, schedule, silence } = testCase;
   const problems: Problems = new Map();
   const report = (rule: CallRule, problem: string) => {
@@ -130,7 +130,7 @@ async function play(protocol: Protocol, testCase: Case, filler: number, isRevers
     },
   });
   const host = createHost();
-  await host.configure(configurationOf(watched, testCase, random));
+  await host.configure(createConfiguration(watched, testCase, random));
   try {
     await host.reset(1);
     for (; round <= ROUNDS; round++) await host.play(round);
@@ -144,7 +144,7 @@ async function play(protocol: Protocol, testCase: Case, filler: number, isRevers
  * Creates the host configuration for a case. The weights force the engine to pick the partners that `random` draws. Do
  * not change this sequence of partners: slowly converging protocols could get a different verdict.
  */
-function configurationOf(
+function createConfiguration(
   protocol: Protocol,
   { aggregate, start, schedule, fanOut }: Case,
   random: () => number,
@@ -164,7 +164,13 @@ function configurationOf(
   };
   const origin = { ...PLAIN.origin, fanOut, protocol: { name: 'checked', file: '', sha256: null } };
   return {
-    ...{ graph: graphOf(NODES, () => true), graphWords: [NODES], seed: 1, aggregate, schedule },
+    ...{
+      graph: createTestGraph(NODES, () => true),
+      graphWords: [NODES],
+      seed: 1,
+      aggregate,
+      schedule,
+    },
     ...{ weights: null, memory: 'none', priorPartnerFactor: 1, tolerance: 0, redraw: 'run' },
     start: { kind: 'values', values: start },
     behavior: { ...PLAIN, origin, protocol, fanOut, createLearner: () => learner },

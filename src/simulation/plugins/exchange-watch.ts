@@ -20,7 +20,7 @@ interface Watch {
 }
 
 /** The arrays that each method must not change. */
-const FIXED = {
+const READ_ONLY_ARRAYS = {
   begin: ['keptForNeighbor'],
   say: [],
   hear: ['message', 'said'],
@@ -35,12 +35,12 @@ const FIXED = {
 export function watchExchanges(protocol: Protocol, watch: Watch): Protocol {
   const { summary, aggregates, supports, speakers, numbers } = protocol;
   const { filler, report } = watch;
-  const unsaid: Float64Array = new Float64Array(numbers.message).fill(filler);
+  const blankMessage: Float64Array = new Float64Array(numbers.message).fill(filler);
   /** Each message that a node has sent (null if it was silent), and its effect on the receiver. */
-  const speeches: { message: Float64Array | null; isNews?: boolean; change?: number }[] = [];
+  const sentMessages: { message: Float64Array | null; isNews?: boolean; change?: number }[] = [];
   const arrays: Float64Array[] = [];
   /** In a reversed round, the calls that are deferred until the first `hear`. */
-  const waiting: Record<'say' | 'isNews', (() => void)[]> = { say: [], isNews: [] };
+  const deferred: Record<'say' | 'isNews', (() => void)[]> = { say: [], isNews: [] };
 
   function arrayAt(index: Float64Array, length: number): Float64Array {
     index[0] ||= arrays.push(new Float64Array(length));
@@ -51,7 +51,12 @@ export function watchExchanges(protocol: Protocol, watch: Watch): Protocol {
    * Returns a function that calls a protocol method for a node. It captures the node's state, because it may run after
    * the engine has reused the `node` object.
    */
-  function callOf(method: keyof typeof FIXED, node: Participant, message = unsaid, said = unsaid) {
+  function prepareCall(
+    method: keyof typeof READ_ONLY_ARRAYS,
+    node: Participant,
+    message = blankMessage,
+    said = blankMessage,
+  ) {
     let { value } = node;
     const kept = arrayAt(node.kept, numbers.node);
     const keptForNeighbor = arrayAt(node.keptForNeighbor, numbers.neighbor);
@@ -73,9 +78,11 @@ export function watchExchanges(protocol: Protocol, watch: Watch): Protocol {
       },
     });
     return (): unknown => {
-      const before = FIXED[method].map((part) => parts[part].slice());
+      const before = READ_ONLY_ARRAYS[method].map((part) => parts[part].slice());
       const result = protocol[method]?.(guarded, message);
-      const changed = FIXED[method].find((part, index) => !isSame(before[index], parts[part]));
+      const changed = READ_ONLY_ARRAYS[method].find(
+        (part, index) => !isSame(before[index], parts[part]),
+      );
       if (changed) report('input unchanged', `${method} changes ${changed}; it must only read it`);
       return result;
     };
@@ -91,38 +98,44 @@ export function watchExchanges(protocol: Protocol, watch: Watch): Protocol {
     report('messages complete', `say does not write message[${index}]; ${fix}`);
   }
 
-  function make(method: keyof typeof waiting, call: () => unknown): void {
-    if (watch.isReversed) waiting[method].push(call);
+  function callOrDefer(method: keyof typeof deferred, call: () => unknown): void {
+    if (watch.isReversed) deferred[method].push(call);
     else call();
   }
 
   return {
     ...{ summary, aggregates, supports, speakers: 'both' },
     numbers: { message: 1, node: 1, neighbor: 1 },
-    begin: (node) => void callOf('begin', node)(),
+    begin: (node) => void prepareCall('begin', node)(),
     say(node, index) {
       const speaks = speakers === 'both' || (speakers === 'initiator') === node.isInitiator;
-      const message = speaks && !watch.isSilent() ? unsaid.slice().fill(filler) : null;
-      index[0] = speeches.push({ message }) - 1;
+      const message = speaks && !watch.isSilent() ? blankMessage.slice().fill(filler) : null;
+      index[0] = sentMessages.push({ message }) - 1;
       if (message === null) return;
-      const say = callOf('say', node, message);
-      make('say', () => {
+      const say = prepareCall('say', node, message);
+      callOrDefer('say', () => {
         say();
         message.forEach(checkNumber);
       });
     },
     isNews(node, index) {
-      const heard = speeches[index[0]];
-      const isNews = heard.message && callOf('isNews', node, heard.message);
-      make('isNews', () => (heard.isNews = isNews?.() === true));
+      const heard = sentMessages[index[0]];
+      const isNews = heard.message && prepareCall('isNews', node, heard.message);
+      callOrDefer('isNews', () => (heard.isNews = isNews?.() === true));
       // Always false, because after a true result for one node the engine may skip the call for the other.
       return false;
     },
     hear(node, index) {
-      for (const calls of [waiting.say, waiting.isNews]) while (calls.length > 0) calls.pop()!();
-      const [said, heard, before] = [speeches[node.said[0]], speeches[index[0]], node.value];
-      heard.isNews ??= heard.message !== null && callOf('isNews', node, heard.message)() === true;
-      if (heard.message !== null) callOf('hear', node, heard.message, said.message ?? unsaid)();
+      for (const calls of [deferred.say, deferred.isNews]) while (calls.length > 0) calls.pop()!();
+      const [said, heard, before] = [
+        sentMessages[node.said[0]],
+        sentMessages[index[0]],
+        node.value,
+      ];
+      heard.isNews ??=
+        heard.message !== null && prepareCall('isNews', node, heard.message)() === true;
+      if (heard.message !== null)
+        prepareCall('hear', node, heard.message, said.message ?? blankMessage)();
       if (!Number.isFinite(node.value)) reportInfinite(`hear sets value to ${node.value}`);
       heard.change = Math.abs(node.value - before) || 0;
       if (said.change === undefined) return;

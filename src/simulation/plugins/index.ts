@@ -3,7 +3,7 @@ import { parse } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { checkPluginFile, loadPluginFile, openRegistry } from '../../base/plugins/index.ts';
 import { createRegistry } from '../../base/plugins/registry.ts';
-import { ownModule } from '../../base/runtime/own-files.ts';
+import { resolveProgramModule } from '../../base/runtime/program-files.ts';
 import { createProtocols, PROTOCOL, type Protocols } from '../../model/protocols/protocols.ts';
 import type { NodeCode } from '../../model/setup.ts';
 import { createStrategies, STRATEGY, type Strategies } from '../../model/strategies/algorithms.ts';
@@ -22,7 +22,7 @@ export function openStrategies(
   protocols?: Protocols,
 ): Strategies {
   const fileOfBuiltin = (name: string) =>
-    fileURLToPath(ownModule(`src/model/strategies/builtin/${name}`));
+    fileURLToPath(resolveProgramModule(`src/model/strategies/builtin/${name}`));
   return createStrategies(openRegistry(STRATEGY, directories, fileOfBuiltin), protocols);
 }
 
@@ -53,7 +53,7 @@ const builtin = openCode();
  * Loads code in the worker threads of the process that planned a simulation. Functions cannot be sent to threads, so
  * each thread rereads the files that the plan loaded.
  */
-export const codeOfFiles: NodeCode = {
+export const codeFromFiles: NodeCode = {
   async loadProtocol(origin) {
     const { name, file, sha256 } = origin;
     if (file === null) return builtin.loadProtocol(origin);
@@ -73,7 +73,7 @@ export const codeOfFiles: NodeCode = {
 
 const WORKER = 'src/simulation/plugins/check.worker';
 
-/** Checks the strategy in a file as checkStrategy does, with `limit` in place of CHECK_LIMIT. Throws the errors of checkPluginFile. */
+/** Checks the strategy in a file as checkStrategy does, with `limit` in place of CHECK_TIMEOUT_SECONDS. Throws the errors of checkPluginFile. */
 export function checkStrategyFile(
   file: string,
   limit?: number,
@@ -81,7 +81,7 @@ export function checkStrategyFile(
   return checkPluginFile(file, { noun: STRATEGY.noun, functions: 'weigh', module: WORKER, limit });
 }
 
-/** Checks the protocol in a file as checkProtocol or checkTimedProtocol does, with `limit` in place of CHECK_LIMIT. Throws the errors of checkPluginFile. */
+/** Checks the protocol in a file as checkProtocol or checkTimedProtocol does, with `limit` in place of CHECK_TIMEOUT_SECONDS. Throws the errors of checkPluginFile. */
 export function checkProtocolFile(
   file: string,
   limit?: number,

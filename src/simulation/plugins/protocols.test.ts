@@ -6,7 +6,7 @@ import { suite } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GossipError } from '../../base/errors/errors.ts';
 import { isTimedProtocol } from '../../model/protocols/timed-protocol.ts';
-import { missingCodeOf } from '../plan/index.ts';
+import { findMissingCode } from '../plan/index.ts';
 import { checkProtocolFile, openProtocols, openStrategies } from './index.ts';
 
 const GOOD = `export default {
@@ -109,7 +109,7 @@ test('stored code is missing although a built-in one has got its name', ({ direc
   const spec = { algorithm: 'edge_weighted_memory', protocol: 'flood' };
   const stored = { file: 'stored.js', sha256: '' };
   const missing = (codes, protocols = []) =>
-    missingCodeOf({ spec, ...codes }, openStrategies([], openProtocols(protocols)))?.name;
+    findMissingCode({ spec, ...codes }, openStrategies([], openProtocols(protocols)))?.name;
   assert.is(missing({ strategy: stored }), 'edge_weighted_memory');
   assert.is(missing({ strategy: null, protocol: stored }), 'flood');
   writeFileSync(join(directory, 'flood.js'), GOOD);

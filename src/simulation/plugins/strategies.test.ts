@@ -8,7 +8,7 @@ import * as assert from 'uvu/assert';
 import { GossipError } from '../../base/errors/errors.ts';
 import { importCode } from '../../base/plugins/files.ts';
 import { readSources } from '../../base/plugins/sources.ts';
-import { knowledge } from '../../model/strategies/described.ts';
+import { knowledge } from '../../model/strategies/describe-strategy.ts';
 import type { Learning, Measure } from '../../model/strategies/strategy.ts';
 import { openStrategies } from './index.ts';
 

@@ -11,7 +11,7 @@ import {
   type TimedProtocol,
   type TimedValues,
 } from '../../model/protocols/timed-protocol.ts';
-import { defaultsOf } from '../plan/model/workload-of.ts';
+import { resolveProtocolDefaults } from '../plan/model/workload.ts';
 import { isReservedColumn } from '../record/describe-runs.ts';
 import { HANDLERS, type Observer, type TimedRule, watchProtocol } from './timed-watch.ts';
 
@@ -42,7 +42,7 @@ const FIELDS = [
 ];
 const MEMBERSHIP_FIELDS = ['membership', 'mostItemBytes', 'defaults'];
 
-const namesIn = (protocol: TimedProtocol): string[] => [
+const knownFieldNames = (protocol: TimedProtocol): string[] => [
   ...HANDLERS,
   ...FIELDS,
   ...(isMembership(protocol) ? MEMBERSHIP_FIELDS : []),
@@ -50,12 +50,12 @@ const namesIn = (protocol: TimedProtocol): string[] => [
 
 const SECOND = 1e6;
 const ITEMS = 5;
-/** Timers fire for at least `BUSY` seconds after the warm-up. All messages should then stop within `QUIET` seconds. */
-const BUSY = 20;
-const QUIET = 10;
+/** Timers fire for at least `BUSY_SECONDS` seconds after the warm-up. All messages should then stop within `QUIET_SECONDS` seconds. */
+const BUSY_SECONDS = 20;
+const QUIET_SECONDS = 10;
 
 /** Creates a graph with an edge for each pair of nodes a < b that passes `isEdge`. */
-export function graphOf(nodes: number, isEdge: (a: number, b: number) => boolean): Graph {
+export function createTestGraph(nodes: number, isEdge: (a: number, b: number) => boolean): Graph {
   const all = Array.from({ length: nodes }, (_, node) => node);
   const edges = all.flatMap((b) => all.filter((a) => a < b && isEdge(a, b)).map((a) => [a, b]));
   const ends = (side: number) => Uint32Array.from(edges, (edge) => edge[side]);
@@ -67,7 +67,7 @@ const crash = (node: number, down: number, forgets: boolean): Outage => ({
   ...{ nodes: { kind: 'nodes', nodes: [node] }, forgets },
   ...{ first: fixed(1.03), down: fixed(down), up: fixed(Infinity) },
 });
-const RING = graphOf(12, (a, b) => [1, 3, 9, 11].includes(b - a));
+const RING = createTestGraph(12, (a, b) => [1, 3, 9, 11].includes(b - a));
 
 interface Case {
   readonly name: string;
@@ -78,8 +78,8 @@ interface Case {
 /** The first cases have no faults. */
 const CASES: readonly Case[] = [
   { name: '12 nodes with 4 neighbors each', graph: RING },
-  { name: 'a tree of 7 nodes', graph: graphOf(7, (a, b) => a === (b - 1) >> 1) },
-  { name: '8 nodes that all know each other', graph: graphOf(8, () => true) },
+  { name: 'a tree of 7 nodes', graph: createTestGraph(7, (a, b) => a === (b - 1) >> 1) },
+  { name: '8 nodes that all know each other', graph: createTestGraph(8, () => true) },
   { name: '12 nodes, 20 % loss', graph: RING, faults: { loss: 0.2, outages: [], partitions: [] } },
   {
     name: '12 nodes, crashes and a partition',
@@ -100,13 +100,16 @@ const CASES: readonly Case[] = [
 ];
 
 /** A membership protocol must recover from these faults within its `afterFaults` time. */
-const CHANGES: FaultSettings = {
+const MEMBERSHIP_FAULTS: FaultSettings = {
   ...{ loss: 0, outages: [crash(0, Infinity, false)], partitions: [] },
   join: { nodes: { kind: 'nodes', nodes: [11] }, at: SECOND, over: 0, contact: null },
 };
 const MEMBERSHIP_CASES: readonly Case[] = [
-  ...[12, 2].map((nodes) => ({ name: `${nodes} nodes`, graph: graphOf(nodes, () => false) })),
-  { name: '12 nodes, a crash and a join', graph: RING, faults: CHANGES },
+  ...[12, 2].map((nodes) => ({
+    name: `${nodes} nodes`,
+    graph: createTestGraph(nodes, () => false),
+  })),
+  { name: '12 nodes, a crash and a join', graph: RING, faults: MEMBERSHIP_FAULTS },
   ...CASES.filter(({ faults }) => faults !== undefined),
 ];
 
@@ -130,8 +133,8 @@ export function checkTimedProtocol(
     const isHarmless = check === 'message changed';
     if (!findings.has(key)) findings.set(key, { check, testCase, message, isHarmless });
   };
-  for (const name of Object.keys(protocol.counters ?? {}).filter((one) =>
-    isReservedColumn(one, isMembership(protocol)),
+  for (const name of Object.keys(protocol.counters ?? {}).filter((counter) =>
+    isReservedColumn(counter, isMembership(protocol)),
   )) {
     add(
       `counter ${name}`,
@@ -140,11 +143,11 @@ export function checkTimedProtocol(
       'all cases',
     );
   }
-  const [spied, strangers] = withSpiedStrangers(protocol, used);
+  const [spied, unknownFields] = spyOnUnknownFields(protocol, used);
   let isComplete = true;
   // Count `send` as used: the flooding that is added on top writes to streams, and those writes can time out too.
   if (protocol.publish === undefined) used.add('send');
-  for (const [preset, settings] of settingsOf(spied, file)) {
+  for (const [preset, settings] of listSettingsToCheck(spied, file)) {
     if (typeof settings === 'string') {
       add('runs', 'runs', settings, preset);
       isComplete = false;
@@ -154,11 +157,11 @@ export function checkTimedProtocol(
       const report: Observer['report'] = (rule, message) =>
         add(rule, rule, message, `${testCase.name}, ${preset}`);
       // Skip the remaining cases after a failed run, because they would fail in the same way.
-      isComplete &&= play(configurationOf(spied, file, settings, testCase), report, used);
+      isComplete &&= runCase(createConfiguration(spied, file, settings, testCase), report, used);
       onProgress?.();
     }
   }
-  for (const message of uncalled(protocol, strangers, used, isComplete)) {
+  for (const message of findUnusedHandlers(protocol, unknownFields, used, isComplete)) {
     add(message, 'handlers called', message, 'all cases');
   }
   return [...findings.values()];
@@ -174,7 +177,7 @@ interface Settings {
  * Returns the named settings to test: the defaults, and each preset that overrides any of them. An invalid entry has an
  * error message instead of settings.
  */
-function settingsOf(protocol: TimedProtocol, file: string): [string, Settings | string][] {
+function listSettingsToCheck(protocol: TimedProtocol, file: string): [string, Settings | string][] {
   const defaults = Object.entries(protocol.parameters ?? {}).map(([name, parameter]) => [
     name,
     parameter.default,
@@ -182,9 +185,9 @@ function settingsOf(protocol: TimedProtocol, file: string): [string, Settings | 
   const presets = Object.entries(protocol.presets ?? {}).filter(
     ([, preset]) => Object.keys(preset).length > 0,
   );
-  return [[undefined, {}] as const, ...presets].map(([preset, own]) => {
+  return [[undefined, {}] as const, ...presets].map(([preset, presetValues]) => {
     const name = preset === undefined ? 'default parameters' : `preset ${preset}`;
-    const values = { ...Object.fromEntries(defaults), ...own };
+    const values = { ...Object.fromEntries(defaults), ...presetValues };
     let parameters: TimedValues | string;
     try {
       parameters = protocol.settle?.(values, new Set()) ?? values;
@@ -195,7 +198,7 @@ function settingsOf(protocol: TimedProtocol, file: string): [string, Settings | 
       return [name, `settle rejects the protocol's own values: ${parameters}`];
     }
     try {
-      const { afterFaults = 0 } = defaultsOf(
+      const { afterFaults = 0 } = resolveProtocolDefaults(
         { name: file, file, sha256: null, protocol },
         { preset, parameters: {} },
       );
@@ -206,13 +209,16 @@ function settingsOf(protocol: TimedProtocol, file: string): [string, Settings | 
   });
 }
 
-function configurationOf(
+function createConfiguration(
   protocol: TimedProtocol,
   file: string,
   { parameters, afterFaults }: Settings,
   { graph, faults }: Case,
 ): HostConfiguration {
-  const busy = Math.max(BUSY, faults === CHANGES ? 2 + Math.ceil(afterFaults / 1000) : 0);
+  const busy = Math.max(
+    BUSY_SECONDS,
+    faults === MEMBERSHIP_FAULTS ? 2 + Math.ceil(afterFaults / 1000) : 0,
+  );
   const origin = { name: file, file, sha256: null };
   const { mostItemBytes = Infinity } = isMembership(protocol) ? protocol : {};
   return {
@@ -227,15 +233,15 @@ function configurationOf(
       workload: { kind: 'broadcast', protocol: origin, parameters, items: ITEMS, interval: SECOND },
       itemBytes: Math.min(2048, mostItemBytes),
       warmUp: Math.round((protocol.warmUp ?? 0) * 1000),
-      duration: (busy + QUIET) * SECOND,
+      duration: (busy + QUIET_SECONDS) * SECOND,
     },
   };
 }
 
 /** Runs one case. Returns whether the run finished without throwing. */
-function play(
+function runCase(
   configuration: HostConfiguration,
-  say: Observer['report'],
+  onProblem: Observer['report'],
   used: Set<string>,
 ): boolean {
   const protocol = configuration.timedProtocol!;
@@ -244,7 +250,7 @@ function play(
   const broken = new Set<TimedRule>();
   const report: Observer['report'] = (rule, message) => {
     broken.add(rule);
-    say(rule, message);
+    onProblem(rule, message);
   };
   let isEchoing = false;
   const { watched, finish } = watchProtocol(protocol, {
@@ -253,24 +259,24 @@ function play(
     admits(handler, now) {
       const seconds = (now - (protocol.warmUp ?? 0)) / 1000;
       if (handler === 'receive' && seconds > end - 1) isEchoing = true;
-      return handler !== 'timeout' || seconds < end - QUIET;
+      return handler !== 'timeout' || seconds < end - QUIET_SECONDS;
     },
   });
   try {
     const run = createTimedRun({ ...configuration, timedProtocol: withFlooding(watched) }, 1);
-    const { spread, membership } = withoutAmbience(report, () => run.advance(Infinity)!);
+    const { spread, membership } = withMonitoredGlobals(report, () => run.advance(Infinity)!);
     // Skip the shared-state check for a nondeterministic protocol: Math.random and clocks would look like shared state.
     if (!broken.has('deterministic')) finish();
-    if (membership !== undefined && (faults === undefined || faults === CHANGES)) {
+    if (membership !== undefined && (faults === undefined || faults === MEMBERSHIP_FAULTS)) {
       const views = Array.from({ length: graph.nodeCount }, (_, node) => run.viewOf(node));
-      const problem = viewsProblem(views, membership, end - QUIET);
+      const problem = findViewsProblem(views, membership, end - QUIET_SECONDS);
       if (problem !== null) report('views', problem);
     }
     if (faults !== undefined) return true;
     if (isEchoing) {
       report(
         'ends',
-        `nodes still answer each other's messages ${QUIET - 1} s after the last timer; forward an item only if node.deliver returns true`,
+        `nodes still answer each other's messages ${QUIET_SECONDS - 1} s after the last timer; forward an item only if node.deliver returns true`,
       );
     } else if (
       spread.delivered < spread.pairs &&
@@ -279,7 +285,7 @@ function play(
     ) {
       report(
         'delivery',
-        `without any fault, only ${spread.delivered} of ${spread.pairs} deliveries happen, though timers run for ${BUSY - ITEMS + 1} s after the last item; nodes must call node.deliver, and pass items on until all have them`,
+        `without any fault, only ${spread.delivered} of ${spread.pairs} deliveries happen, though timers run for ${BUSY_SECONDS - ITEMS + 1} s after the last item; nodes must call node.deliver, and pass items on until all have them`,
       );
     }
     return true;
@@ -295,14 +301,14 @@ function play(
  * Describes what is wrong with the views at the end of a run, or returns null if they are correct. `seconds` is how
  * long timers fired.
  */
-function viewsProblem(
+function findViewsProblem(
   views: readonly (number[] | null)[],
   { falseDeaths, isWhole, overlay }: Membership,
   seconds: number,
 ): string | null {
-  const lister = views.findIndex((view) => view?.some((peer) => views[peer] === null));
-  if (lister !== -1) {
-    return `node ${lister} has a crashed node in its view, though timers ran for ${seconds} s; nodes must declare a silent peer dead within the afterFaults time that defaults returns`;
+  const staleNode = views.findIndex((view) => view?.some((peer) => views[peer] === null));
+  if (staleNode !== -1) {
+    return `node ${staleNode} has a crashed node in its view, though timers ran for ${seconds} s; nodes must declare a silent peer dead within the afterFaults time that defaults returns`;
   }
   const fix = 'nodes must join through node.contact, and mark their peers as alive';
   if (!isWhole && overlay !== null) {
@@ -321,7 +327,7 @@ function thrownText(error: unknown): string {
 }
 
 /** The globals that a handler must not call, each with its replacement. */
-const AMBIENCE = [
+const FORBIDDEN_GLOBALS = [
   [Math, 'random', 'Math.random', 'node.random'],
   [Date, 'now', 'Date.now', 'node.now'],
   [performance, 'now', 'performance.now', 'node.now'],
@@ -331,8 +337,8 @@ const AMBIENCE = [
 ] as const;
 
 /** Calls `work`, and reports any calls that it makes to the runtime's clocks, timers or random number generator. */
-function withoutAmbience<Result>(report: Observer['report'], work: () => Result): Result {
-  const restorers = AMBIENCE.map(([owner, key, name, fix]) => {
+function withMonitoredGlobals<Result>(report: Observer['report'], work: () => Result): Result {
+  const restorers = FORBIDDEN_GLOBALS.map(([owner, key, name, fix]) => {
     const original = Reflect.get(owner, key);
     const note = () =>
       report(
@@ -364,34 +370,34 @@ function withoutAmbience<Result>(report: Observer['report'], work: () => Result)
  * Returns a proxy of the protocol, and the names of its fields that no driver knows. The proxy records in `used` which
  * of these fields the handlers read through `this`.
  */
-function withSpiedStrangers(protocol: TimedProtocol, used: Set<string>): [TimedProtocol, string[]] {
-  const known = namesIn(protocol);
-  const strangers = Object.keys(protocol).filter((name) => !known.includes(name));
+function spyOnUnknownFields(protocol: TimedProtocol, used: Set<string>): [TimedProtocol, string[]] {
+  const known = knownFieldNames(protocol);
+  const unknownFields = Object.keys(protocol).filter((name) => !known.includes(name));
   const spied = new Proxy(protocol, {
     get(target, name) {
-      if (strangers.includes(name as string)) used.add(`this.${String(name)}`);
+      if (unknownFields.includes(name as string)) used.add(`this.${String(name)}`);
       return Reflect.get(target, name);
     },
   });
-  return [spied, strangers];
+  return [spied, unknownFields];
 }
 
 /**
  * Describes the handlers and unknown fields that are never used. A timer without a `timeout` handler needs no check
  * here, because the engine rejects it.
  */
-function uncalled(
+function findUnusedHandlers(
   protocol: TimedProtocol,
-  strangers: readonly string[],
+  unknownFields: readonly string[],
   used: ReadonlySet<string>,
   isComplete: boolean,
 ): string[] {
   const { timeout, unreachable, reachable } = protocol;
-  const problems = strangers
+  const problems = unknownFields
     .filter((name) => !used.has(`this.${name}`))
     .map((name) => {
       const plain = name.replace(/^(on|handle)_?(.)/, (_, __, first) => first.toLowerCase());
-      const meant = nearest(plain, namesIn(protocol));
+      const meant = nearest(plain, knownFieldNames(protocol));
       const fix =
         meant === null ? `the handlers are ${HANDLERS.join(', ')}` : `did you mean ${meant}?`;
       return `${name} is never used, because a timed protocol has no such field; ${fix}`;

@@ -52,7 +52,7 @@ export type TimedRule =
   | 'views';
 
 /** Maximum number of messages and timers per simulated second, across all nodes. */
-const MOST_PER_SECOND = 50_000;
+const MAX_EVENTS_PER_SECOND = 50_000;
 /** The number of handler calls, counted from the start of a run, that are recorded and replayed. */
 const RECORDED_CALLS = 5000;
 
@@ -72,7 +72,7 @@ interface Call {
 }
 
 /** The per-node state that the watcher holds on behalf of the engine. */
-interface Kept {
+interface NodeRecord {
   state?: unknown;
   readonly timers: Map<unknown, unknown>;
   timersSet: number;
@@ -95,9 +95,9 @@ export function watchProtocol(
   protocol: TimedProtocol,
   { report, used, admits }: Observer,
 ): { readonly watched: TimedProtocol; finish(): void } {
-  const nodes: Kept[] = [];
+  const nodes: NodeRecord[] = [];
   const calls: Call[] = [];
-  const sharing = createSharing();
+  const sharing = createSharedStateDetector();
   const load = { second: 0, events: 0 };
 
   function checkRequest(node: MembershipNode, method: string, [peer]: unknown[]): void {
@@ -105,8 +105,8 @@ export function watchProtocol(
     if (!EVENTS.includes(method)) return;
     const second = Math.floor(node.now / 1000);
     if (second !== load.second) Object.assign(load, { second, events: 0 });
-    if (++load.events > MOST_PER_SECOND) {
-      const problem = `the nodes send more than ${MOST_PER_SECOND.toLocaleString('en-US')} messages or set as many timers within a second`;
+    if (++load.events > MAX_EVENTS_PER_SECOND) {
+      const problem = `the nodes send more than ${MAX_EVENTS_PER_SECOND.toLocaleString('en-US')} messages or set as many timers within a second`;
       report(
         'ends',
         `${problem}; forward an item only if node.deliver returns true, and do not repeat a timer with a delay of 0`,
@@ -127,13 +127,13 @@ export function watchProtocol(
     if (!admits(handler, now)) return;
     const facts = { id, nodeCount, now, parameters, itemBytes, streamTimeout, warmUp };
     const isRecorded = calls.length < RECORDED_CALLS;
-    const call: Call = { handler, facts, given: isRecorded ? copyOf(given) : [], requests: [] };
+    const call: Call = { handler, facts, given: isRecorded ? clone(given) : [], requests: [] };
     if (isRecorded) calls.push(call);
     nodes[id] ??= { timers: new Map(), timersSet: 0 };
-    callHandler(protocol, { ...call, given }, nodes[id], report, (method, asked) => {
-      checkRequest(node, method, asked);
-      const answer = Reflect.apply(Reflect.get(node, method), node, asked);
-      if (isRecorded) call.requests.push({ method, given: copyOf(asked), answer: copyOf(answer) });
+    callHandler(protocol, { ...call, given }, nodes[id], report, (method, args) => {
+      checkRequest(node, method, args);
+      const answer = Reflect.apply(Reflect.get(node, method), node, args);
+      if (isRecorded) call.requests.push({ method, given: clone(args), answer: clone(answer) });
       return answer;
     });
     if (handler === 'start') sharing.add(id, nodes[id].state);
@@ -165,19 +165,19 @@ export function watchProtocol(
   };
 }
 
-const copyOf = <Value>(value: Value): Value =>
+const clone = <Value>(value: Value): Value =>
   typeof value === 'object' ? structuredClone(value) : value;
 
 /** Calls a handler with a fresh `node` object that forwards all method calls to `ask`. */
 function callHandler(
   protocol: TimedProtocol,
   { handler, facts, given }: Call,
-  kept: Kept,
+  kept: NodeRecord,
   report: Observer['report'],
   ask: (method: string, given: unknown[]) => unknown,
 ): void {
-  const methods = METHODS.map((name) => [name, (...asked: unknown[]) => ask(name, asked)]);
-  const own = {
+  const methods = METHODS.map((name) => [name, (...args: unknown[]) => ask(name, args)]);
+  const nodeApi = {
     ...facts,
     ...Object.fromEntries(methods),
     state: handler === 'start' ? undefined : kept.state,
@@ -192,7 +192,7 @@ function callHandler(
     },
   };
   let isOver = false;
-  const node = new Proxy(own, {
+  const node = new Proxy(nodeApi, {
     get(target, name) {
       if (!isOver || typeof name === 'symbol') return target[name];
       report(
@@ -224,9 +224,9 @@ function callHandler(
  * only on its own events makes the same requests again. Returns the first call that behaves differently, or null.
  */
 function firstDifference(protocol: TimedProtocol, calls: readonly Call[]): Call | null {
-  for (const ofNode of Map.groupBy(calls, ({ facts }) => facts.id).values()) {
-    const kept: Kept = { timers: new Map(), timersSet: 0 };
-    for (const call of ofNode) {
+  for (const nodeCalls of Map.groupBy(calls, ({ facts }) => facts.id).values()) {
+    const kept: NodeRecord = { timers: new Map(), timersSet: 0 };
+    for (const call of nodeCalls) {
       const open = [...call.requests];
       try {
         callHandler(
@@ -236,7 +236,7 @@ function firstDifference(protocol: TimedProtocol, calls: readonly Call[]): Call 
           () => {},
           (method, given) => {
             const next = open.shift();
-            if (next?.method === method && isDeepStrictEqual(next.given, copyOf(given)))
+            if (next?.method === method && isDeepStrictEqual(next.given, clone(given)))
               return next.answer;
             throw new Error('another request');
           },
@@ -251,10 +251,10 @@ function firstDifference(protocol: TimedProtocol, calls: readonly Call[]): Call 
 }
 
 /** Detects objects that several nodes share in their initial states and that later change. Sharing constants is allowed. */
-function createSharing() {
+function createSharedStateDetector() {
   const owners = new Map<object, number>();
   const shared = new Map<object, { readonly place: string; readonly text: string }>();
-  const textOf = (value: object) => inspect(value, { depth: 8, maxArrayLength: null });
+  const serialize = (value: object) => inspect(value, { depth: 8, maxArrayLength: null });
 
   function add(id: number, value: unknown, path = 'node.state'): void {
     if (typeof value !== 'object' || value === null) return;
@@ -265,12 +265,12 @@ function createSharing() {
       for (const [name, part] of Object.entries(value)) add(id, part, `${path}.${name}`);
     } else if (owner !== id && !shared.has(value)) {
       const place = `${path} is shared by the nodes ${owner} and ${id}`;
-      shared.set(value, { place, text: textOf(value) });
+      shared.set(value, { place, text: serialize(value) });
     }
   }
   return {
     add,
     changed: () =>
-      [...shared].find(([value, { text }]) => textOf(value) !== text)?.[1].place ?? null,
+      [...shared].find(([value, { text }]) => serialize(value) !== text)?.[1].place ?? null,
   };
 }

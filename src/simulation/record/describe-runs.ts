@@ -1,10 +1,10 @@
-import { wordsOf } from '../../base/errors/index.ts';
-import { isInteger, numberOf, settingsWhere, settingText } from '../../model/settings.ts';
+import { splitCamelCase } from '../../base/errors/index.ts';
+import { isInteger, settingsWhere, settingText, toNumericColumn } from '../../model/settings.ts';
 import { connectionOf, type Manifest } from '../plan/manifest.ts';
 import { ROUNDS_FORM, type RowForm, timedForm } from '../storage/run-record.ts';
 import { type Cell, RUN_COLUMNS } from '../storage/runs-csv.ts';
+import { listRunOutcomes, type OutcomesOrigin } from './create-record.ts';
 import { hasOutcome, OUTCOME, UNRESERVED } from './outcomes.ts';
-import { type OutcomesOrigin, outcomesOf } from './record-of.ts';
 
 /** A column of a table of runs. */
 export interface Column {
@@ -58,7 +58,7 @@ export const CONNECTION_COLUMNS: readonly string[] = [LEFT_OUT.name, ADDED.name]
 export const LIVE_COLUMNS: readonly string[] = ['live', 'measurement'];
 
 /** Number of digits of a graph's hash in a table: enough to distinguish graphs. */
-const SHORT_HASH = 12;
+const SHORT_HASH_LENGTH = 12;
 /** Parameters that have columns in every table. The columns are numeric, except for `favor`. */
 const BUILT_IN = ['factor', 'priorPartnerFactor', 'weightingParamA', 'favor'];
 
@@ -88,14 +88,14 @@ export function isReservedColumn(
   spec: Partial<Manifest['spec']> = {},
 ): boolean {
   const { live: isLive = false } = spec;
-  const added = ADDED_SETTINGS.find((field) => wordsOf(field, '_') === name);
+  const added = ADDED_SETTINGS.find((field) => splitCamelCase(field, '_') === name);
   if (added !== undefined) return spec[added] !== undefined;
   if (LIVE_COLUMNS.includes(name)) return isLive;
   const timedKind = { ...(isMembership && { views: 'full' as const }), ...(isLive && { isLive }) };
   if (UNRESERVED.includes(name)) return hasOutcome({ timedKind }, name);
   const settings = settingsWhere(() => true).flatMap(([field, setting]) => [
-    wordsOf(field, '_'),
-    setting.column ?? numberOf(field, setting, '0')?.[0],
+    splitCamelCase(field, '_'),
+    setting.column ?? toNumericColumn(field, setting, '0')?.[0],
   ]);
   // Stored records keep the curves next to the outcomes, so the curves' names are reserved too.
   const outcomes = [...Object.keys(OUTCOME), 'holding', 'spread', 'delivery'];
@@ -113,7 +113,7 @@ type Described = (OutcomesOrigin & { readonly executions: readonly object[] }) |
 function applies(column: string, simulation: Described): boolean {
   const kind = simulation?.timedKind;
   if (simulation === null || kind === undefined) return true;
-  const parameter = BUILT_IN.find((name) => wordsOf(name, '_') === column);
+  const parameter = BUILT_IN.find((name) => splitCamelCase(name, '_') === column);
   if (parameter !== undefined) return simulation.executions.some((values) => parameter in values);
   if (Object.hasOwn(OUTCOME, column) || column === 'max_rounds') return false;
   if (column === 'source') return !kind.isWithoutItems;
@@ -121,23 +121,25 @@ function applies(column: string, simulation: Described): boolean {
   if (column === 'measure_decimals' || column === 'betweenness_sample') {
     return simulation.spec.algorithm !== 'default';
   }
-  const isOfExchanges = ['value', 'schedule', 'aggregate', 'start', 'redraw'].includes(column);
-  return !(isOfExchanges && kind.isBroadcast);
+  const isExchangeColumn = ['value', 'schedule', 'aggregate', 'start', 'redraw'].includes(column);
+  return !(isExchangeColumn && kind.isBroadcast);
 }
 
 /** Returns the leading columns of a runs table: the `RUN_COLUMNS` that apply to at least one of the simulations. */
-export function firstColumnsOf(simulations: readonly Described[]): readonly string[] {
+export function listLeadingColumns(simulations: readonly Described[]): readonly string[] {
   if (simulations.length === 0) return RUN_COLUMNS;
-  return RUN_COLUMNS.filter((column) => simulations.some((one) => applies(column, one)));
+  return RUN_COLUMNS.filter((column) =>
+    simulations.some((simulation) => applies(column, simulation)),
+  );
 }
 
 const forms = new WeakMap<object, RowForm>();
 
 /** Returns the format that a simulation's stored rows must have. */
-export function rowFormOf(simulation: Described): RowForm {
+export function resolveRowForm(simulation: Described): RowForm {
   if (simulation?.timedKind === undefined) return ROUNDS_FORM;
   if (!forms.has(simulation)) {
-    forms.set(simulation, timedForm(firstColumnsOf([simulation]), outcomesOf(simulation)));
+    forms.set(simulation, timedForm(listLeadingColumns([simulation]), listRunOutcomes(simulation)));
   }
   return forms.get(simulation)!;
 }
@@ -148,20 +150,20 @@ export function rowFormOf(simulation: Described): RowForm {
  */
 export function describeRuns(manifest: Manifest): RunsDescription {
   const { executions, spec } = manifest;
-  const own = Object.entries(executions[0] ?? {})
+  const customParameters = Object.entries(executions[0] ?? {})
     .filter(([name, value]) => !BUILT_IN.includes(name) || isWord(name, value))
     .map(([name]) => name);
-  const counted = outcomesOf(manifest)
+  const counted = listRunOutcomes(manifest)
     .filter(({ name }) => !RUN_COLUMNS.includes(name))
     .map(({ name, type }): Column => ({ name, type }));
-  const settings = settingsOf(spec);
+  const settings = describeSettings(spec);
   const connected = spec.connect === undefined ? [] : [spec.connect === 'edges' ? ADDED : LEFT_OUT];
   const taken: readonly string[] = [
     ...[...RUN_COLUMNS, ...Object.keys(FIXED)],
     ...[...counted.map(({ name }) => name), ...settings.map(({ name }) => name)],
     ...connected.map(({ name }) => name),
   ];
-  const columnOf = (parameter: string) =>
+  const columnNameFor = (parameter: string) =>
     taken.includes(parameter) ? `parameter_${parameter}` : parameter;
   const isNumber = (parameter: string) =>
     executions.every((parameters) => typeof parameters[parameter] === 'number');
@@ -177,9 +179,9 @@ export function describeRuns(manifest: Manifest): RunsDescription {
         applies(name, manifest) ? { name, type } : [],
       ),
       ...[...connected, ...settings].map(({ name, type }) => ({ name, type })),
-      ...own.map(
+      ...customParameters.map(
         (name): Column => ({
-          name: columnOf(name),
+          name: columnNameFor(name),
           type: isNumber(name) ? 'number' : 'text',
         }),
       ),
@@ -197,7 +199,9 @@ export function describeRuns(manifest: Manifest): RunsDescription {
         ...Object.fromEntries(fixed.filter(([name]) => applies(name, manifest))),
         ...Object.fromEntries(connected.map(({ name, field }) => [name, connection?.[field] ?? 0])),
         ...Object.fromEntries(settings.map(({ name, cell }) => [name, cell])),
-        ...Object.fromEntries(own.map((name) => [columnOf(name), parameters[name] ?? null])),
+        ...Object.fromEntries(
+          customParameters.map((name) => [columnNameFor(name), parameters[name] ?? null]),
+        ),
         ...properties,
       };
       known.set(key, cells);
@@ -207,15 +211,15 @@ export function describeRuns(manifest: Manifest): RunsDescription {
 }
 
 /** Returns the column and cell for each of a simulation's settings that has no fixed column. */
-function settingsOf(spec: Manifest['spec']): (Column & { readonly cell: Cell })[] {
+function describeSettings(spec: Manifest['spec']): (Column & { readonly cell: Cell })[] {
   const fixed: readonly string[] = [...RUN_COLUMNS, ...Object.keys(FIXED)];
-  const own = settingsWhere(({ role, column }) => role !== 'parameter' && column !== null);
-  return own.flatMap(([field, setting]): (Column & { readonly cell: Cell })[] => {
-    const name = setting.column ?? wordsOf(field, '_');
+  const candidates = settingsWhere(({ role, column }) => role !== 'parameter' && column !== null);
+  return candidates.flatMap(([field, setting]): (Column & { readonly cell: Cell })[] => {
+    const name = setting.column ?? splitCamelCase(field, '_');
     const value = spec[field];
     if (value === undefined || fixed.includes(name)) return [];
     // `latency` is not always a number and a column has a single type, so it is always text.
-    const amount = field === 'latency' ? null : numberOf(field, setting, value);
+    const amount = field === 'latency' ? null : toNumericColumn(field, setting, value);
     if (amount !== null) return [{ name: amount[0], type: 'number', cell: amount[1] }];
     if (typeof value !== 'number')
       return [{ name, type: 'text', cell: settingText(setting, value) }];
@@ -244,14 +248,14 @@ function fixedCells(
   favor: Cell,
 ): Record<keyof typeof FIXED, Cell> {
   const { id, spec, versions, graphs } = manifest;
-  const graph = graphs.find((one) => one.name === name);
-  const start = startOf(manifest, name);
+  const graph = graphs.find((entry) => entry.name === name);
+  const start = findStartKind(manifest, name);
   return {
     id,
     version: versions.gossip,
     nodes: graph?.nodes ?? null,
     edges: graph?.edges ?? null,
-    graph_hash: graph?.sha256.slice(0, SHORT_HASH) ?? null,
+    graph_hash: graph?.sha256.slice(0, SHORT_HASH_LENGTH) ?? null,
     favor,
     schedule: spec.schedule,
     aggregate: spec.aggregate,
@@ -269,7 +273,7 @@ function fixedCells(
  * Returns the kind of start values on a graph, or null if it is unknown. A format 1 manifest records the kind only if
  * its spec does.
  */
-function startOf(manifest: Manifest, graph: string): string | null {
+function findStartKind(manifest: Manifest, graph: string): string | null {
   if (manifest.format === 1) {
     return manifest.spec.start ?? (manifest.spec.randomInitialization === true ? 'random' : null);
   }

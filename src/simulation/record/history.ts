@@ -1,8 +1,8 @@
 import type { TimedMeasurements } from '../../engine/events/measurements.ts';
 import type { LiveMeasurements } from '../../engine/live/judge.ts';
 import type { HistoryKind } from '../plan/index.ts';
-import type { OnRound } from '../run/players/play-run.ts';
-import type { RunResult } from '../run/players/tally.ts';
+import type { OnRound } from '../run/executors/execute-run.ts';
+import type { RunResult } from '../run/executors/tally.ts';
 import { historyWriter } from '../storage/index.ts';
 
 /** Specifies what to record for each round of a run. */
@@ -26,7 +26,7 @@ export interface RecordedRounds {
 export interface RecordedRun extends RunResult, RecordedRounds {}
 
 /** The result of a round-based, timed or live run. */
-export type PlayedRun = RecordedRun | TimedMeasurements | LiveMeasurements;
+export type CompletedRun = RecordedRun | TimedMeasurements | LiveMeasurements;
 
 /** Records the rounds of one run. */
 export interface RoundsRecorder {
@@ -63,7 +63,7 @@ export function createRoundsRecorder(wanted: RoundsToRecord): RoundsRecorder {
 }
 
 /** Returns the arrays that hold the recorded rounds of a run. */
-export function piecesOf(run: PlayedRun): (Uint8Array | Float64Array)[] {
+export function listRecordedBuffers(run: CompletedRun): (Uint8Array | Float64Array)[] {
   return 'rounds' in run ? [...(run.history ?? []), ...(run.valuesByRound ?? [])] : [];
 }
 

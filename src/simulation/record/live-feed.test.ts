@@ -28,7 +28,7 @@ test('passes on each fact once, and leaves nothing behind, not even of a killed 
   const read = await reader.read(RUN);
   assert.equal(
     [read.hosts, read.until, read.facts.flatMap((piece) => [...piece])],
-    [HOSTS, 9, facts.flatMap((one) => [...one])],
+    [HOSTS, 9, facts.flatMap((fact) => [...fact])],
   );
   assert.equal([await reader.list(), await reader.read({ ...RUN, run: 1 })], [[RUN], null]);
   await feed.clear();

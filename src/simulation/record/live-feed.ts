@@ -7,26 +7,26 @@
 import pMap from 'p-map';
 import { z } from 'zod';
 import { type Cache, createCache } from '../../base/runtime/cache.ts';
-import { MOST_FACTS, type TraceSoFar, WIDTH } from '../../engine/live/trace.ts';
-import { LONGEST_TIME, MOST_LIVE_HOSTS } from '../../model/time/settings.ts';
+import { MAX_FACTS, type TraceSoFar, WIDTH } from '../../engine/live/trace.ts';
+import { MAX_LIVE_HOSTS, MAX_TIME_MICROS } from '../../model/time/settings.ts';
 import type { RunPlace } from '../storage/layout.ts';
 import type { Storage } from '../storage/storage.ts';
 
 const PREFIX = '.live.';
 /**
- * `PAUSE` is the minimum interval between pieces. If a feed's latest piece is older than `STALE`, its runner is
+ * `PIECE_INTERVAL_MS` is the minimum interval between pieces. If a feed's latest piece is older than `STALE_AFTER_MS`, its runner is
  * presumed dead. Both are in milliseconds.
  */
-const PAUSE = 1000;
-const STALE = 15_000;
+const PIECE_INTERVAL_MS = 1000;
+const STALE_AFTER_MS = 15_000;
 
 const count = z.int().min(0);
-const latencies = z.array(z.int().min(0).max(LONGEST_TIME)).max(MOST_LIVE_HOSTS);
+const latencies = z.array(z.int().min(0).max(MAX_TIME_MICROS)).max(MAX_LIVE_HOSTS);
 const head = z.object({
   ...{ folder: z.string(), graph: z.string(), execution: count, run: count },
   hosts: z
     .array(z.object({ first: count, end: count, latencies }))
-    .max(MOST_LIVE_HOSTS)
+    .max(MAX_LIVE_HOSTS)
     .refine((hosts) => hosts.every((host) => host.latencies.length === hosts.length)),
   until: z.number(),
   /** Milliseconds since 1970. */
@@ -34,12 +34,12 @@ const head = z.object({
 });
 
 /** Identifies a live run in progress. */
-export type FedRun = Pick<RunPlace, 'folder' | 'graph' | 'execution' | 'run'>;
+export type RunInProgress = Pick<RunPlace, 'folder' | 'graph' | 'execution' | 'run'>;
 
 /** Writes the feed of one run at a time. It never throws, because a problem with the feed must not fail the run. */
 export interface LiveFeed {
   /** Stores a piece if one is due. A different `facts` array starts a new feed. */
-  add(run: FedRun, soFar: () => TraceSoFar): void;
+  add(run: RunInProgress, soFar: () => TraceSoFar): void;
   /** Removes the feed, and any pieces that killed runners of the same simulation left behind. */
   clear(): Promise<void>;
 }
@@ -57,13 +57,13 @@ export function createLiveFeed(storage: Storage): LiveFeed {
   let last = -Infinity;
 
   async function write(
-    { folder, graph, execution, run }: FedRun,
+    { folder, graph, execution, run }: RunInProgress,
     { facts, hosts, until }: TraceSoFar,
   ) {
     // The run is complete and its trace is about to be stored, so no more pieces are needed.
     if (until === Infinity) return;
     if (feed?.facts !== facts) feed = { folder, facts, id: Date.now(), pieces: 0, taken: 0 };
-    const own = feed;
+    const current = feed;
     const line = JSON.stringify({
       folder,
       graph,
@@ -74,17 +74,17 @@ export function createLiveFeed(storage: Storage): LiveFeed {
       written: Date.now(),
     });
     const numbers = facts
-      .slice(own.taken)
-      .map((one) => Buffer.from(one.buffer, one.byteOffset, one.byteLength));
-    const key = `${PREFIX}${folder}.${own.id}.${`${own.pieces}`.padStart(7, '0')}`;
+      .slice(current.taken)
+      .map((array) => Buffer.from(array.buffer, array.byteOffset, array.byteLength));
+    const key = `${PREFIX}${folder}.${current.id}.${`${current.pieces}`.padStart(7, '0')}`;
     await storage.put(key, Buffer.concat([Buffer.from(`${line}\n`), ...numbers]));
-    own.pieces++;
-    own.taken += numbers.length;
+    current.pieces++;
+    current.taken += numbers.length;
   }
 
   return {
     add(run, soFar) {
-      if (writing !== null || performance.now() - last < PAUSE) return;
+      if (writing !== null || performance.now() - last < PIECE_INTERVAL_MS) return;
       last = performance.now();
       writing = write(run, soFar())
         .catch(() => {})
@@ -107,9 +107,9 @@ export function createLiveFeed(storage: Storage): LiveFeed {
 /** Reads the feeds in a storage. Feeds that are stale, damaged or being removed are treated as absent. */
 export interface FeedReader {
   /** Returns the runs in progress, or an empty list if the storage fails. Calls within half a second share one listing. */
-  list(): Promise<FedRun[]>;
+  list(): Promise<RunInProgress[]>;
   /** Returns a run's trace so far, or null if the run is not in progress. */
-  read(run: FedRun): Promise<TraceSoFar | null>;
+  read(run: RunInProgress): Promise<TraceSoFar | null>;
 }
 
 type Piece = Partial<{ head: z.infer<typeof head>; facts: Float64Array }>;
@@ -117,28 +117,35 @@ type Piece = Partial<{ head: z.infer<typeof head>; facts: Float64Array }>;
 /** Creates a reader that caches pieces, so that each is read only once. */
 export function createFeedReader(storage: Storage): FeedReader {
   const pieces: Cache<Piece> = createCache({
-    most: MOST_FACTS * WIDTH,
+    most: MAX_FACTS * WIDTH,
     weigh: ({ facts }) => 100 + (facts?.length ?? 0),
-    age: 40 * STALE,
+    age: 40 * STALE_AFTER_MS,
   });
-  const pieceOf = (key: string) => pieces.get(key, async () => parsePiece(await storage.get(key)));
+  const loadPiece = (key: string) =>
+    pieces.get(key, async () => parsePiece(await storage.get(key)));
 
   /** Returns the latest feed of each simulation, unless it is stale. */
   async function feeds(prefix: string) {
     const keys = await Array.fromAsync(storage.list(PREFIX + prefix));
     const byFeed = Map.groupBy(keys, (key) => key.replace(/\.\d+$/, ''));
-    const latest = new Map([...byFeed].map(([feed, some]) => [feed.replace(/\.\d+$/, ''), some]));
+    const latest = new Map(
+      [...byFeed].map(([feed, feedKeys]) => [feed.replace(/\.\d+$/, ''), feedKeys]),
+    );
     const found = await pMap(
       latest.values(),
-      async (keys) => ({ keys, ...(await pieceOf(keys.at(-1)!)) }),
+      async (keys) => ({ keys, ...(await loadPiece(keys.at(-1)!)) }),
       { concurrency: 8 },
     );
     return found.flatMap(({ keys, head }) =>
-      head && Date.now() - head.written < STALE ? { keys, head } : [],
+      head && Date.now() - head.written < STALE_AFTER_MS ? { keys, head } : [],
     );
   }
 
-  const looks = createCache<FedRun[]>({ most: 1, weigh: () => 1, age: PAUSE / 2 });
+  const listings = createCache<RunInProgress[]>({
+    most: 1,
+    weigh: () => 1,
+    age: PIECE_INTERVAL_MS / 2,
+  });
   const runs = async () =>
     (await feeds('')).map(({ head: { folder, graph, execution, run } }) => ({
       folder,
@@ -148,7 +155,7 @@ export function createFeedReader(storage: Storage): FeedReader {
     }));
 
   return {
-    list: () => looks.get('', runs).catch(() => []),
+    list: () => listings.get('', runs).catch(() => []),
     async read({ folder, graph, execution, run }) {
       const feed = (await feeds(`${folder}.`)).find(
         ({ head }) => head.graph === graph && head.execution === execution && head.run === run,
@@ -158,7 +165,7 @@ export function createFeedReader(storage: Storage): FeedReader {
         Number(feed.keys.at(-1)!.split('.').at(-1)) !== feed.keys.length - 1
       )
         return null;
-      const facts = (await pMap(feed.keys, pieceOf, { concurrency: 8 })).map(
+      const facts = (await pMap(feed.keys, loadPiece, { concurrency: 8 })).map(
         (piece) => piece.facts,
       );
       return facts.every((piece) => piece !== undefined) ? { ...feed.head, facts } : null;

@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
+import { listRunOutcomes } from './create-record.ts';
 import { COMMON_OUTCOMES, OUTCOMES } from './outcomes.ts';
-import { outcomesOf } from './record-of.ts';
 
 test('no outcome is added to all simulations, since stored results would lack its column', () => {
   assert.is(
@@ -27,7 +27,7 @@ test('the settings of a simulation decide which other outcomes it has', () => {
     [{ faults, aggregate: 'mean', protocol: 'custom' }, 'messages lost reached'],
   ];
   for (const [settings, expected] of cases) {
-    const found = outcomesOf({
+    const found = listRunOutcomes({
       spec: { schedule: 'ascending', aggregate: 'minimum', ...settings },
     });
     const names = found.slice(COMMON_OUTCOMES.length).map(({ name }) => name);

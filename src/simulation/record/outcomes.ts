@@ -82,19 +82,23 @@ const ROUNDS = { dimension: 'rounds', unit: 'rounds', subject: 'speed' } as cons
  * A run that hits the round limit is censored: how much more it would have needed is unknown, so it must not look fast
  * or cheap.
  */
-const UNTIL_THE_END = {
+const CENSORED_UNLESS_CONVERGED = {
   policy: 'censored',
   reason: 'did not converge',
   isUnfinished: (run: EndedRun) => !run.converged && !run.cut_off,
 } as const;
-const MESSAGES = { dimension: 'messages', subject: 'load', missing: UNTIL_THE_END } as const;
+const MESSAGES = {
+  dimension: 'messages',
+  subject: 'load',
+  missing: CENSORED_UNLESS_CONVERGED,
+} as const;
 const IF_REACHED = {
   isNullable: true,
   missing: { policy: 'partial', reason: 'did not get that far' },
 } as const;
 
 /** Returns 1 - share, rounded to the precision of stored shares. */
-const restOf = (share?: number) =>
+const complement = (share?: number) =>
   share === undefined ? undefined : Number((1 - share).toFixed(SHARE.storedDecimals));
 
 /**
@@ -159,7 +163,7 @@ const TABLE = {
     heading: 'rounds',
     definition: 'rounds until the end of the run',
     of: (run) => run.rounds,
-    missing: UNTIL_THE_END,
+    missing: CENSORED_UNLESS_CONVERGED,
     summary: { kind: 'censored', decimals: 2 },
     priority: 1,
   },
@@ -169,7 +173,7 @@ const TABLE = {
     unit: 'exchanges',
     definition: 'contacts between two nodes, including those in which neither sends a value',
     of: (run) => run.counts.exchanges,
-    missing: UNTIL_THE_END,
+    missing: CENSORED_UNLESS_CONVERGED,
   },
   useful: {
     ...COUNT,
@@ -225,7 +229,7 @@ const TABLE = {
     definition: 'share of nodes that never got the rumor',
     ...WITH_INTEREST,
     of: (run) => 1 - run.holding / run.nodes,
-    implied: (row) => restOf(row.reached) ?? (isAllReached(row) ? 0 : null),
+    implied: (row) => complement(row.reached) ?? (isAllReached(row) ? 0 : null),
     summary: { kind: 'interval', decimals: 4 },
     priority: 1,
   },
@@ -282,7 +286,7 @@ const TABLE = {
     exists: (spec) => (spec.faults ?? spec.until?.coverage ?? spec.until?.fixed) !== undefined,
     existsWith: '`faults`, or `until` with `coverage` or `fixed`',
     of: (run) => run.holding / run.nodes,
-    implied: (row) => restOf(row.residue) ?? (isAllReached(row) ? 1 : null),
+    implied: (row) => complement(row.residue) ?? (isAllReached(row) ? 1 : null),
     summary: { kind: 'mean', decimals: 1 },
     priority: 1,
   },
@@ -349,10 +353,10 @@ export const OUTCOMES: readonly (RunOutcome & RoundsOutcomeDeclaration)[] =
   namedOutcomes<RoundsOutcomeDeclaration>(TABLE);
 
 /** All timed outcomes, in the order of runs.csv, except those that protocols declare. */
-export const OUTCOMES_IN_TIME: readonly (RunOutcome & TimedOutcomeDeclaration)[] =
+export const TIMED_OUTCOME_LIST: readonly (RunOutcome & TimedOutcomeDeclaration)[] =
   namedOutcomes<TimedOutcomeDeclaration>(TIMED_OUTCOMES);
 
-const ADDED = OUTCOMES_IN_TIME.filter(({ isAdded }) => isAdded);
+const ADDED = TIMED_OUTCOME_LIST.filter(({ isAdded }) => isAdded);
 
 /** Returns the `TimedKind` of a new simulation, with `addedOutcomes` set to the `isAdded` outcomes that it can record. */
 export function withAddedOutcomes(kind: TimedKind): TimedKind {
@@ -364,14 +368,14 @@ export function withAddedOutcomes(kind: TimedKind): TimedKind {
 
 /** Returns the timed outcomes that a simulation's runs record, except those that its protocol declares. */
 export function recordedOutcomes(kind: TimedKind): (RunOutcome & TimedOutcomeDeclaration)[] {
-  return OUTCOMES_IN_TIME.filter(({ name, isAdded, exists }) =>
+  return TIMED_OUTCOME_LIST.filter(({ name, isAdded, exists }) =>
     isAdded ? kind.addedOutcomes?.includes(name) : (exists?.(kind) ?? true),
   );
 }
 
 /** All round-based and timed outcomes, by name. */
 export const OUTCOME = Object.fromEntries(
-  [...OUTCOMES, ...OUTCOMES_IN_TIME].map((outcome): [string, RunOutcome] => [
+  [...OUTCOMES, ...TIMED_OUTCOME_LIST].map((outcome): [string, RunOutcome] => [
     outcome.name,
     outcome,
   ]),
@@ -385,7 +389,7 @@ function namesWith(sort: Partial<TimedKind> = {}): string[] {
     .map(({ name }) => name);
 }
 
-const OF_ALL = namesWith();
+const ALWAYS_RESERVED = namesWith();
 
 /** Maps an outcome name to the `TimedKind` field that reserves it. Names that `views` reserves are not listed. */
 const RESERVED_BY = new Map<string, keyof TimedKind>(
@@ -398,8 +402,8 @@ const RESERVED_BY = new Map<string, keyof TimedKind>(
  * The names of the outcomes that only some kinds of simulation have, such as live simulations. Other simulations may
  * use these names for counters and parameters, so such a column is an outcome only if `hasOutcome` returns true.
  */
-export const UNRESERVED: readonly string[] = OUTCOMES_IN_TIME.map(({ name }) => name).filter(
-  (name) => !OF_ALL.includes(name),
+export const UNRESERVED: readonly string[] = TIMED_OUTCOME_LIST.map(({ name }) => name).filter(
+  (name) => !ALWAYS_RESERVED.includes(name),
 );
 
 /**

@@ -1,6 +1,6 @@
 import { VERSION } from '../../base/runtime/index.ts';
 import { adjacencyText, type GraphSource } from '../../graph/index.ts';
-import { mostRounds, tooManyRounds } from '../pictures/limits.ts';
+import { maxPicturedRounds, tooManyRounds } from '../pictures/limits.ts';
 import type { Pictures } from '../pictures/pictures.ts';
 import type { Storage } from '../storage/index.ts';
 import type { RecordedRounds } from './history.ts';
@@ -30,7 +30,7 @@ export interface DrawerSettings {
 export async function createDrawer(settings: DrawerSettings): Promise<Drawer | null> {
   const { storage, source, communities, timestamp, signal, notice } = settings;
   const { name, graph } = source;
-  if (mostRounds(graph) === 0) return null;
+  if (maxPicturedRounds(graph) === 0) return null;
   // Loaded on demand, since simulations without pictures do not need it.
   const { createPictures } = await import('../pictures/pictures.ts');
   const pictures: Pictures = createPictures({
@@ -49,7 +49,7 @@ export async function createDrawer(settings: DrawerSettings): Promise<Drawer | n
     if (values === null) return notice(tooManyRounds(name, graph));
     const pictured = {
       place: { ...recorded.place, run },
-      caption: captionOf(recorded, run),
+      caption: formatCaption(recorded, run),
       values,
     };
     for await (const { key, content, contentType } of pictures.of(pictured, signal)) {
@@ -69,7 +69,7 @@ export async function createDrawer(settings: DrawerSettings): Promise<Drawer | n
 }
 
 /** Returns a caption such as "karate · weighted_factor · factor 1.5 · run 3". */
-function captionOf({ place, played }: RecordedExecution, run: number): string {
+function formatCaption({ place, played }: RecordedExecution, run: number): string {
   const parts = [place.graph, played.algorithm];
   const { factor, priorPartnerFactor, weightingParamA } = played;
   for (const [name, value] of Object.entries({ factor, priorPartnerFactor, weightingParamA })) {

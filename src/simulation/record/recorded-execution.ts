@@ -6,8 +6,8 @@ import {
   type SimulationPlan,
 } from '../plan/index.ts';
 import type { RowForm, RunPlace, Summary } from '../storage/index.ts';
-import { rowFormOf } from './describe-runs.ts';
-import { outcomesOf, playedAlgorithm, type RowsOrigin } from './record-of.ts';
+import { listRunOutcomes, type RowsOrigin, toConfiguredAlgorithm } from './create-record.ts';
+import { resolveRowForm } from './describe-runs.ts';
 
 /** The properties of a simulation, graph and execution that are written to each run's stored objects. */
 export interface RecordedExecution extends RowsOrigin {
@@ -25,9 +25,9 @@ export interface RecordedExecution extends RowsOrigin {
 }
 
 /** Maximum length of the adjacency list in a run summary, in characters. A longer list is omitted. */
-const LONGEST_ADJACENCY = 2 ** 20;
+const MAX_ADJACENCY_LENGTH = 2 ** 20;
 /** Maximum number of nodes for which run summaries include the communities. */
-const MOST_COMMUNITIES = 10_000;
+const MAX_NODES_WITH_COMMUNITIES = 10_000;
 
 /** Returns the properties to record for an execution (1-based) on a graph (by its index in the plan). */
 export function recordedExecution(
@@ -36,20 +36,20 @@ export function recordedExecution(
   graphIndex: number,
   execution: number,
 ): RecordedExecution {
-  const played = playedAlgorithm(plan.algorithm.name, plan.executions[execution - 1]);
+  const algorithm = toConfiguredAlgorithm(plan.algorithm.name, plan.executions[execution - 1]);
   return {
     place: placeOfExecution(plan, graphIndex, execution),
     history: manifest.history,
     hasCurves: manifest.format > 1,
     aggregate: plan.aggregate,
     seed: plan.seed,
-    played,
+    played: algorithm,
     // A built-in protocol may have gained kinds or counters since the manifest was written.
-    outcomes: outcomesOf(plan.timedKind === undefined ? plan : manifest),
+    outcomes: listRunOutcomes(plan.timedKind === undefined ? plan : manifest),
     isBroadcast: plan.timedKind?.isBroadcast,
     rules: plan.rules,
-    form: rowFormOf(manifest),
-    summarize: () => summaryOf(plan, manifest, graphIndex, played),
+    form: resolveRowForm(manifest),
+    summarize: () => createSummary(plan, manifest, graphIndex, algorithm),
   };
 }
 
@@ -75,25 +75,25 @@ export function runPlaceAt(plan: SimulationPlan, place: number): RunPlace {
   return { ...placeOfExecution(plan, graph, number), run: (place % plan.spec.repetitions) + 1 };
 }
 
-function summaryOf(
+function createSummary(
   plan: SimulationPlan,
   manifest: Manifest,
   graphIndex: number,
-  played: RowsOrigin['played'],
+  algorithm: RowsOrigin['played'],
 ): Omit<Summary, 'rounds'> {
   const { source } = plan.graphs[graphIndex];
   const adjacency =
-    source.graph.edgeCount > LONGEST_ADJACENCY
+    source.graph.edgeCount > MAX_ADJACENCY_LENGTH
       ? ''
       : (source.adjacencyText ?? adjacencyText(source.graph));
   return {
     timestamp: manifest.timestamp,
-    ...played,
-    adjacencyText: adjacency === '' || adjacency.length > LONGEST_ADJACENCY ? null : adjacency,
+    ...algorithm,
+    adjacencyText: adjacency === '' || adjacency.length > MAX_ADJACENCY_LENGTH ? null : adjacency,
     graphMetadata: {
       properties: source.properties,
       graphType: source.graphType,
-      nodeCommunities: communitiesOf(source, adjacency, manifest.graphs[graphIndex].communities),
+      nodeCommunities: listCommunities(source, adjacency, manifest.graphs[graphIndex].communities),
     },
     algorithmMetadata: plan.spec.simulationProperties,
   };
@@ -103,13 +103,13 @@ function summaryOf(
  * Returns [node id, community] pairs in the order in which the nodes first appear in the adjacency list, like the
  * original Python implementation.
  */
-function communitiesOf(
+function listCommunities(
   source: GraphSource,
   adjacency: string,
   communities: string | null,
 ): [number, number][] | null {
   const { graph } = source;
-  if (communities === null || graph.nodeCount > MOST_COMMUNITIES) return null;
+  if (communities === null || graph.nodeCount > MAX_NODES_WITH_COMMUNITIES) return null;
   const byNumber = new Map(
     communities.split(' ').map((community, node) => [numberOf(graph, node), Number(community)]),
   );

@@ -4,7 +4,7 @@ import * as assert from 'uvu/assert';
 import { filesBelow, graphYaml, inFolder } from '../../apps/cli/command.fixture.ts';
 import { ringLines } from '../../cluster/kubernetes/assignment/assignment.fixture.ts';
 import { simulationSpec } from '../../model/settings.ts';
-import { shareOf } from '../plan/part.ts';
+import { partOfWorker } from '../plan/part.ts';
 import { planSimulation, type SimulationPlan } from '../plan/plan.ts';
 import { readResources } from '../plan/resources.ts';
 import { openStrategies } from '../plugins/index.ts';
@@ -39,7 +39,7 @@ async function left(plan: SimulationPlan, workers: number, order: readonly numbe
         ...{ storage: createDirectoryStorage(folder), jobs: 1, processes: null, history: 'none' },
         ...{ sample: null, timestamp: '2026-01-02-03-04-05', signal, notice, onRun: notice },
         measurer: createMeasurer({ jobs: 1, exact: true, sample: null, signal, notice }),
-        partOf: () => shareOf(plan, worker, workers),
+        partOf: () => partOfWorker(plan, worker, workers),
       });
     if (order === null) await Promise.all(Array.from({ length: workers }, (_, i) => work(i)));
     for (const worker of order ?? []) await work(worker);

@@ -2,9 +2,9 @@ import { mean } from '../../base/statistics/index.ts';
 import {
   averageKey,
   averageObject,
+  blockAtPosition,
   blockKey,
   blockObject,
-  blockOfPlace,
   changesKey,
   historyKey,
   parseBlock,
@@ -22,9 +22,9 @@ import {
   summaryKey,
   summaryObject,
 } from '../storage/index.ts';
-import type { PlayedRun } from './history.ts';
+import { createRunRecord } from './create-record.ts';
+import type { CompletedRun } from './history.ts';
 import type { Drawer } from './pictures.ts';
-import { recordOf } from './record-of.ts';
 import type { RecordedExecution } from './recorded-execution.ts';
 
 const JSON_TYPE = { contentType: 'application/json' };
@@ -34,7 +34,7 @@ export interface Recorder {
   /** Returns the row of a run that is already stored, or null. */
   finished(repetition: number): Promise<RunRow | null>;
   /** Records a run. Returns the rows that this call stored, which is none while a block is incomplete. */
-  record(repetition: number, result: PlayedRun): Promise<readonly RunRow[]>;
+  record(repetition: number, result: CompletedRun): Promise<readonly RunRow[]>;
   /** Writes the average over all repetitions if there are several. */
   average(rows: readonly RunRow[]): Promise<void>;
 }
@@ -66,7 +66,7 @@ export function createRecorder(
       }
       if (drawer !== null) puts.push(drawer.draw(recorded, run, result));
       await Promise.all(puts);
-      const record = recordOf(recorded, run, result);
+      const record = createRunRecord(recorded, run, result);
       const row = rowOfRecord(record);
       await storage.put(runKey(at), hasCurves ? recordLine(record) : runObject(row), JSON_TYPE);
       return [row];
@@ -88,7 +88,7 @@ export interface Blocks {
 }
 
 /** Maximum number of blocks in the read cache. Runs are looked up in order, with a few lookups in flight at a time. */
-const MOST_READ = 32;
+const MAX_CACHED_BLOCKS = 32;
 
 /** Creates the state for blocks of `size` runs each. */
 export function createBlocks(size: number): Blocks {
@@ -110,15 +110,15 @@ export function createBlockRecorder(
       const rows = read.get(key) ?? readStoredRows(storage, place, size, recorded.form);
       read.set(key, rows);
       const [oldest] = read.keys();
-      if (read.size > MOST_READ) read.delete(oldest);
-      const isIt = (row: RunRow) => row.execution === place.execution && row.run === run;
-      return (await rows).find(isIt) ?? null;
+      if (read.size > MAX_CACHED_BLOCKS) read.delete(oldest);
+      const isRequestedRun = (row: RunRow) => row.execution === place.execution && row.run === run;
+      return (await rows).find(isRequestedRun) ?? null;
     },
     async record(run, result) {
       const block = blockOfRun(placeOf(run), size);
       const records = begun.get(block.first) ?? [];
       begun.set(block.first, records);
-      records.push(recordOf(recorded, run, result));
+      records.push(createRunRecord(recorded, run, result));
       if (records.length <= block.last - block.first) return [];
       begun.delete(block.first);
       // Threads do not finish their runs in order.
@@ -133,7 +133,12 @@ export function createBlockRecorder(
 /** Returns the block of a run in a simulation that stores `size` runs per block. */
 function blockOfRun(place: RunPlace, size: number): RunBlock {
   const { execution, executions, run, repetitions } = place;
-  return blockOfPlace(place, (execution - 1) * repetitions + run, size, executions * repetitions);
+  return blockAtPosition(
+    place,
+    (execution - 1) * repetitions + run,
+    size,
+    executions * repetitions,
+  );
 }
 
 /**

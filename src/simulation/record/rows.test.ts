@@ -3,19 +3,19 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { inFolder } from '../../apps/cli/command.fixture.ts';
 import { accepted, dependencies } from '../../cluster/kubernetes/assignment/assignment.fixture.ts';
+import { executeAssignment } from '../../cluster/kubernetes/assignment/execute-assignment.ts';
 import { readAssignedGraphs } from '../../cluster/kubernetes/assignment/graphs.ts';
-import { playAssignment } from '../../cluster/kubernetes/assignment/play-assignment.ts';
 import { parseManifest } from '../plan/manifest.ts';
 import { planOn } from '../plan/plan.ts';
 import { createDirectoryStorage, manifestKey, type RunRow, runKey } from '../storage/index.ts';
 import { runPlaceAt } from './recorded-execution.ts';
 import { readStoredRows } from './recorder.ts';
-import { complete, spread } from './rows.ts';
+import { coarseToFine, writeSharedObjects } from './rows.ts';
 
 test('looks up all rows, first those that are far apart', () => {
   fc.assert(
     fc.property(fc.nat(1000), fc.nat(300), (first, size) => {
-      const places = [...spread({ first, end: first + size })];
+      const places = [...coarseToFine({ first, end: first + size })];
       assert.equal(
         places.toSorted((a, b) => a - b),
         Array.from({ length: size }, (_, index) => first + index),
@@ -39,7 +39,7 @@ test('a worker that is not the last one stops looking early', () =>
       play: { on: 'memory', workers: 1 } as const,
     };
     const around = dependencies(folder);
-    await playAssignment(assignment, around);
+    await executeAssignment(assignment, around);
     const { spec } = assignment;
     const graphs = await readAssignedGraphs(assignment, around.readGraph, storage);
     const source = { name: 'sim', spec, place: 'a test' };
@@ -58,7 +58,7 @@ test('a worker that is not the last one stops looking early', () =>
     for (let place = 100; place < 200; place++) {
       rows[place] = (await readStoredRows(storage, runPlaceAt(plan, place), null))[0];
     }
-    await complete(plan, manifest, { first: 100, end: 200 }, rows, { ...storage, get });
+    await writeSharedObjects(plan, manifest, { first: 100, end: 200 }, rows, { ...storage, get });
     assert.ok(looked > 0 && looked <= 2 * 16, String(looked));
   }));
 

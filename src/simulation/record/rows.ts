@@ -1,14 +1,14 @@
 import pMap from 'p-map';
 import {
   executionAt,
+  indexOfRun,
+  intersectParts,
   type Manifest,
-  overlapOf,
   type Part,
-  placeOfRun,
+  partOfAllRuns,
   runsPerBlockOf,
   type SimulationPlan,
   sizeOfPart,
-  wholeOf,
 } from '../plan/index.ts';
 import {
   guardedField,
@@ -22,15 +22,15 @@ import {
   type Cells,
   type Column,
   describeRuns,
-  firstColumnsOf,
-  rowFormOf,
+  listLeadingColumns,
+  resolveRowForm,
 } from './describe-runs.ts';
 import { recordedExecution, runPlaceAt } from './recorded-execution.ts';
 import { createRecorder, readStoredRows } from './recorder.ts';
 import { tidyRow, tidyRuns } from './tidy-runs.ts';
 
 /** Number of concurrent row lookups. */
-const LOOKUPS = 16;
+const CONCURRENT_LOOKUPS = 16;
 
 /**
  * Called after all runs of a part have finished. Writes the objects that also depend on other workers' rows: runs.csv,
@@ -39,7 +39,7 @@ const LOOKUPS = 16;
  *
  * @param rows the rows by run index; other workers' rows are added as they are found
  */
-export async function complete(
+export async function writeSharedObjects(
   plan: SimulationPlan,
   manifest: Manifest,
   part: Part,
@@ -52,21 +52,21 @@ export async function complete(
   );
   for (const execution of executions) {
     const runs = { first: execution * repetitions, end: (execution + 1) * repetitions };
-    if (sizeOfPart(overlapOf(runs, part)) === repetitions) continue;
+    if (sizeOfPart(intersectParts(runs, part)) === repetitions) continue;
     if (!(await findRows(plan, runs, rows, storage, manifest))) continue;
     await writeAverage(plan, manifest, execution, rows, storage);
   }
-  if (!(await findRows(plan, wholeOf(plan), rows, storage, manifest))) return;
-  await storage.put(runsCsvKey(plan.folder), storedCsvOf(manifest, rows), {
+  if (!(await findRows(plan, partOfAllRuns(plan), rows, storage, manifest))) return;
+  await storage.put(runsCsvKey(plan.folder), formatStoredCsv(manifest, rows), {
     contentType: 'text/csv',
   });
 }
 
 /** Returns the text of a simulation's runs.csv. Format 1 has no columns that describe the simulation. */
-export function storedCsvOf(manifest: Manifest, rows: readonly RunRow[]): string {
+export function formatStoredCsv(manifest: Manifest, rows: readonly RunRow[]): string {
   if (manifest.format === 1) return runsCsv(rows);
   const { columns, cellsOf } = describeRuns(manifest);
-  const names = [...firstColumnsOf([manifest]), ...columns.map(({ name }) => name)];
+  const names = [...listLeadingColumns([manifest]), ...columns.map(({ name }) => name)];
   return runsCsv(rows, names, ({ graph, execution }) => cellsOf(graph, execution));
 }
 
@@ -74,30 +74,30 @@ export function storedCsvOf(manifest: Manifest, rows: readonly RunRow[]): string
  * Returns the rows of several simulations as one tidy CSV table for export. Strings are escaped so that spreadsheets do
  * not evaluate them as formulas.
  *
- * @param ofGraphs additional columns, and a function that returns their cells for a graph (by name)
+ * @param graphColumns additional columns, and a function that returns their cells for a graph (by name)
  */
-export function runsCsvOf(
+export function formatExportCsv(
   simulations: readonly { readonly manifest: Manifest; readonly rows: readonly RunRow[] }[],
-  ofGraphs: { readonly columns: readonly string[]; cellsOn(graph: string): Cells },
+  graphColumns: { readonly columns: readonly string[]; cellsOn(graph: string): Cells },
 ): string {
   const manifests = simulations.map(({ manifest }) => manifest);
-  const { described, appended, cellsOf } = tidyRuns(manifests, ofGraphs.columns);
+  const { described, appended, cellsOf } = tidyRuns(manifests, graphColumns.columns);
   let simulation = 0;
   function* all(): Generator<PartialRunRow> {
     for (; simulation < simulations.length; simulation++) {
       for (const row of simulations[simulation].rows) yield tidyRow(row);
     }
   }
-  const namesOf = (columns: readonly Column[]) => columns.map(({ name }) => name);
+  const columnNames = (columns: readonly Column[]) => columns.map(({ name }) => name);
   const cellsOfRow = ({ graph, execution }: PartialRunRow) => {
     const cells = cellsOf(simulation, graph, execution);
-    return ofGraphs.columns.length === 0 ? cells : { ...cells, ...ofGraphs.cellsOn(graph) };
+    return graphColumns.columns.length === 0 ? cells : { ...cells, ...graphColumns.cellsOn(graph) };
   };
   const names = [
-    ...firstColumnsOf(manifests),
-    ...namesOf(described),
-    ...ofGraphs.columns,
-    ...namesOf(appended),
+    ...listLeadingColumns(manifests),
+    ...columnNames(described),
+    ...graphColumns.columns,
+    ...columnNames(appended),
   ];
   return runsCsv(all(), names, cellsOfRow, guardedField);
 }
@@ -128,10 +128,10 @@ async function findRows(
   storage: Storage,
   manifest: Manifest,
 ): Promise<boolean> {
-  const [size, form] = [runsPerBlockOf(manifest), rowFormOf(manifest)];
+  const [size, form] = [runsPerBlockOf(manifest), resolveRowForm(manifest)];
   let all = true;
   function* missing() {
-    for (const run of spread(runs)) {
+    for (const run of coarseToFine(runs)) {
       if (!all) return;
       if (rows[run] === undefined) yield run;
     }
@@ -139,9 +139,9 @@ async function findRows(
   async function find(run: number) {
     const found = await readStoredRows(storage, runPlaceAt(plan, run), size, form);
     if (found.length === 0) all = false;
-    for (const row of found) rows[placeOfRun(plan, row)] = row;
+    for (const row of found) rows[indexOfRun(plan, row)] = row;
   }
-  await pMap(missing(), find, { concurrency: LOOKUPS });
+  await pMap(missing(), find, { concurrency: CONCURRENT_LOOKUPS });
   return all;
 }
 
@@ -149,7 +149,7 @@ async function findRows(
  * Yields all run indices of a part, from coarse to fine: first indices that are far apart, then those in between. Other
  * workers execute their runs in order, so this finds missing rows early.
  */
-export function* spread(part: Part): Generator<number> {
+export function* coarseToFine(part: Part): Generator<number> {
   const size = sizeOfPart(part);
   // Every positive integer is an odd multiple of exactly one power of two, so each index is yielded once.
   for (let step = 2 ** Math.floor(Math.log2(size || 1)); step >= 1; step /= 2) {

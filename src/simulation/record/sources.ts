@@ -1,20 +1,20 @@
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { readSources } from '../../base/plugins/index.ts';
-import { graphResourceOf } from '../../graph/formats/index.ts';
+import { toGraphResource } from '../../graph/formats/index.ts';
 import { type GraphSource, numberOf } from '../../graph/index.ts';
 import {
   type CustomCode,
-  customCodeOf,
+  listCustomCode,
   type Manifest,
   type SimulationPlan,
 } from '../plan/index.ts';
 import { codeObjects, csvField, graphKey, nodesKey, type Storage } from '../storage/index.ts';
 
 /** Maximum size of a serialized graph that is stored with its simulation, in bytes. */
-const LARGEST_GRAPH = 2 ** 20;
+const MAX_STORED_GRAPH_BYTES = 2 ** 20;
 /** Each edge takes at least a space and a digit. */
-const SMALLEST_EDGE = 2;
+const MIN_BYTES_PER_EDGE = 2;
 
 /**
  * Writes the node names of a graph (by its index in the plan), and the graph itself unless it is too large. Format 1
@@ -30,9 +30,9 @@ export async function recordGraph(
   const { source } = plan.graphs[graphIndex];
   await recordNodes(storage, folder, source);
   if (manifest.format === 1 || source.isComplete) return;
-  if (source.graph.edgeCount * SMALLEST_EDGE > LARGEST_GRAPH) return;
+  if (source.graph.edgeCount * MIN_BYTES_PER_EDGE > MAX_STORED_GRAPH_BYTES) return;
   const text = graphText(source);
-  if (text.length > LARGEST_GRAPH) return;
+  if (text.length > MAX_STORED_GRAPH_BYTES) return;
   const key = graphKey({ folder, graph: source.name });
   await storage.put(key, text, { contentType: 'application/json' });
 }
@@ -48,7 +48,7 @@ export async function recordCode(
 ): Promise<void> {
   if (manifest.format === 1) return;
   const files = { strategy: algorithm.file, protocol: protocol.file };
-  for (const code of customCodeOf(manifest)) {
+  for (const code of listCustomCode(manifest)) {
     const sources = await readSources(files[code.kind]).catch(() => null);
     if (sources === null) continue;
     const current = [sources.entry, ...sources.imports.values()];
@@ -65,7 +65,7 @@ export async function recordCode(
  */
 export function graphText(source: GraphSource): string {
   const metadata = { name: source.name };
-  return `${JSON.stringify({ ...graphResourceOf(source), metadata })}\n`;
+  return `${JSON.stringify({ ...toGraphResource(source), metadata })}\n`;
 }
 
 /** Reads a file with custom code; null if it is missing or has changed. */

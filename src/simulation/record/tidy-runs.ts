@@ -3,12 +3,12 @@
  * uses, and pandas drops rows with an empty key when grouping. Exports therefore fill in every setting, and append the
  * columns that stored tables lack.
  */
-import { wordsOf } from '../../base/errors/index.ts';
+import { splitCamelCase } from '../../base/errors/index.ts';
 import type { Origin } from '../../graph/index.ts';
 import { type SettingValues, settingValues } from '../../model/setting-values.ts';
 import {
   appliesIn,
-  modeOf,
+  inferMode,
   SETTINGS,
   type SimulationSpec,
   settingsWhere,
@@ -16,9 +16,9 @@ import {
 } from '../../model/settings.ts';
 import { type Manifest, timedKindOf } from '../plan/manifest.ts';
 import { type Cell, type PartialRunRow, RUN_COLUMNS } from '../storage/runs-csv.ts';
+import { listRunOutcomes } from './create-record.ts';
 import { type Cells, type Column, describeRuns, mergeColumns } from './describe-runs.ts';
 import { isTimedRow, OUTCOME, OUTCOMES, UNRESERVED } from './outcomes.ts';
-import { outcomesOf } from './record-of.ts';
 
 /** The columns that follow `RUN_COLUMNS` in an export of several simulations, and the cells for their settings. */
 export interface TidyRuns {
@@ -35,7 +35,15 @@ export interface TidyRuns {
 /** The placeholder for a number that does not apply or is unknown. No built-in setting can be negative. */
 const NO_NUMBER = -1;
 
-const SELECTING = ['crash', 'churn', 'partition', 'pause', 'restart', 'slow', 'join'] as const;
+const FAULTS_WITH_SELECTION = [
+  'crash',
+  'churn',
+  'partition',
+  'pause',
+  'restart',
+  'slow',
+  'join',
+] as const;
 
 /**
  * The fill value of each column: a neutral value that has no effect, or `unknown` for data that only a manifest
@@ -43,7 +51,7 @@ const SELECTING = ['crash', 'churn', 'partition', 'pause', 'restart', 'slow', 'j
  */
 const ABSENT: ReadonlyMap<string, number | string> = new Map<string, number | string>([
   ...['factor', 'prior_partner_factor', 'weighting_param_a'].map((name) => [name, 1] as const),
-  ...SELECTING.flatMap((fault) => [`${fault}_share`, `${fault}_count`]).map(
+  ...FAULTS_WITH_SELECTION.flatMap((fault) => [`${fault}_share`, `${fault}_count`]).map(
     (name) => [name, 0] as const,
   ),
   ...['crash_rate', 'sources', 'left_out_nodes', 'added_edges'].map((name) => [name, 0] as const),
@@ -59,7 +67,7 @@ export function absentCell({ name, type }: Column): Cell {
 }
 
 /** The only schedule and aggregate that the original Python implementation supports. */
-const PUBLISHED = { schedule: 'ascending', aggregate: 'minimum' } as const;
+const ORIGINAL_SETTINGS = { schedule: 'ascending', aggregate: 'minimum' } as const;
 
 /** Returns a simulation's settings by column. Compound settings appear both as one string and as one column per field. */
 function settingCells(spec: Partial<SimulationSpec>): Cells {
@@ -68,7 +76,7 @@ function settingCells(spec: Partial<SimulationSpec>): Cells {
     settingText(SETTINGS[name], spec[name]),
   ]);
   const cells = { ...Object.fromEntries(texts), ...valueCells(settingValues(spec)) };
-  const mode = modeOf(spec);
+  const mode = inferMode(spec);
   for (const [name, { column }] of settingsWhere((setting) => !appliesIn(setting, mode))) {
     delete cells[column ?? name];
   }
@@ -82,7 +90,7 @@ export function valueCells(values: SettingValues): Cells {
   const cells: Record<string, Cell> = { sources: 0, ...values };
   // `clock_rate` can be an attribute name, so stored tables have it as text.
   cells.clock_rate = String(values.clock_rate ?? 1);
-  for (const fault of SELECTING) {
+  for (const fault of FAULTS_WITH_SELECTION) {
     if (!Object.keys(values).some((name) => name.startsWith(`${fault}_`))) continue;
     // A fault affects all nodes unless it selects some by share, count, nodes or community. Selectors that it does not
     // use get `NO_NUMBER` rather than 0.
@@ -98,7 +106,7 @@ export function originCells(origin: Origin | undefined, isTaken: (name: string) 
   if (origin === undefined) return {};
   const cells = Object.entries({ family: origin.family, ...origin.parameters }).map(
     ([key, value]) => {
-      const name = wordsOf(key, '_');
+      const name = splitCamelCase(key, '_');
       return [
         isTaken(name) ? `graph_${name}` : name,
         typeof value === 'number' ? value : String(value),
@@ -111,7 +119,7 @@ export function originCells(origin: Origin | undefined, isTaken: (name: string) 
 const INTEGERS = ['fan_out', 'sources', 'interest_k', 'max_rounds', 'measure_decimals'];
 
 /** Returns the columns that these cells need. */
-function columnsOf(cells: Cells): Column[] {
+function inferColumns(cells: Cells): Column[] {
   return Object.entries(cells).map(([name, cell]) => ({
     name,
     type: typeof cell !== 'number' ? 'text' : INTEGERS.includes(name) ? 'integer' : 'number',
@@ -134,9 +142,11 @@ export function tidyRuns(
   hasNull = false,
 ): TidyRuns {
   const descriptions = manifests.map((manifest) => manifest && describeRuns(manifest));
-  const described = mergeColumns(descriptions.map((one) => one?.columns ?? []));
+  const described = mergeColumns(descriptions.map((description) => description?.columns ?? []));
   const parameters = manifests.flatMap((manifest) => Object.keys(manifest?.executions[0] ?? {}));
-  const counters = manifests.flatMap((one) => Object.keys(timedKindOf(one)?.counters ?? {}));
+  const counters = manifests.flatMap((manifest) =>
+    Object.keys(timedKindOf(manifest)?.counters ?? {}),
+  );
   const foreign = new Set([...measures, ...parameters, ...counters]);
   const renamed = (cells: Cells): Cells =>
     Object.fromEntries(
@@ -150,7 +160,7 @@ export function tidyRuns(
   const notLive = manifests.some((manifest) => manifest?.spec.live) && { live: 'false' };
   const fair = manifests.some((manifest) => manifest?.spec.uplink) && { uplink: 'fair' };
   const settings = manifests.map((manifest) =>
-    renamed({ ...notLive, ...fair, ...settingCells(manifest?.spec ?? PUBLISHED) }),
+    renamed({ ...notLive, ...fair, ...settingCells(manifest?.spec ?? ORIGINAL_SETTINGS) }),
   );
   const taken = new Set([...measures, ...described.map(({ name }) => name)]);
   const others = new Set([
@@ -159,18 +169,20 @@ export function tidyRuns(
     ...Object.keys(OUTCOME),
     ...settings.flatMap(Object.keys),
   ]);
-  const originOf = (graph?: Manifest['graphs'][number]) =>
+  const originCellsFor = (graph?: Manifest['graphs'][number]) =>
     originCells(graph && 'origin' in graph ? graph.origin : undefined, (name) => others.has(name));
-  const hasRounds = manifests.length === 0 || manifests.some((one) => !timedKindOf(one));
+  const hasRounds = manifests.length === 0 || manifests.some((manifest) => !timedKindOf(manifest));
   // Like all outcomes, those that a protocol declares stay empty in the rows of other protocols.
   const outcomes = new Set<string>(
-    manifests.flatMap((one) => (one ? outcomesOf(one) : [])).map(({ name }) => name),
+    manifests
+      .flatMap((manifest) => (manifest ? listRunOutcomes(manifest) : []))
+      .map(({ name }) => name),
   );
   const appended = mergeColumns([
     hasRounds ? IMPLIED.map(({ name, type }) => ({ name, type })) : [],
     ...manifests.flatMap((manifest, index) => [
-      columnsOf(settings[index]),
-      ...(manifest?.graphs ?? []).map((graph) => columnsOf(originOf(graph))),
+      inferColumns(settings[index]),
+      ...(manifest?.graphs ?? []).map((graph) => inferColumns(originCellsFor(graph))),
     ]),
   ]).filter(({ name }) => !taken.has(name));
   /** Caches the last result. Rows arrive in order, so consecutive rows usually have the same cells. */
@@ -185,7 +197,7 @@ export function tidyRuns(
       if (key === last.key) return last.cells;
       const stored = descriptions[simulation]?.cellsOf(graph, execution) ?? {};
       const entry = manifests[simulation]?.graphs.find(({ name }) => name === graph);
-      const known = { ...settings[simulation], ...originOf(entry) };
+      const known = { ...settings[simulation], ...originCellsFor(entry) };
       const cells: Record<string, Cell> = {};
       for (const column of [...described, ...appended]) {
         if (outcomes.has(column.name) && !(column.name in stored)) continue;
@@ -203,7 +215,7 @@ export function tidyRuns(
 /** Returns a row with all settings filled in, and with the outcomes that can be derived from its other outcomes. */
 export function tidyRow(row: PartialRunRow): PartialRunRow {
   const tidy: Record<string, Cell | undefined> = withImplied(row);
-  for (const column of OF_ROWS) tidy[column.name] ??= absentCell(column);
+  for (const column of ROW_SETTINGS) tidy[column.name] ??= absentCell(column);
   return tidy as PartialRunRow;
 }
 
@@ -215,6 +227,6 @@ function withImplied(row: PartialRunRow): PartialRunRow {
 }
 
 /** The setting columns that are part of each row. */
-const OF_ROWS = ['factor', 'prior_partner_factor', 'weighting_param_a', 'seed'].map(
+const ROW_SETTINGS = ['factor', 'prior_partner_factor', 'weighting_param_a', 'seed'].map(
   (name): Column => ({ name, type: 'number' }),
 );

@@ -63,23 +63,23 @@ const SHARE = { ...AMOUNT, dimension: 'share', max: 1, storedDecimals: 12 } as c
 const IF_DELIVERED = { policy: 'partial', reason: 'delivered nothing' } as const;
 const interval = (decimals: number) => ({ kind: 'interval', decimals }) as const;
 
-const OF_ITEMS = {
+const WITH_ITEMS = {
   exists: ({ isWithoutItems }: TimedKind) => !isWithoutItems,
   existsWith: '`items` above 0',
 };
-const OF_BROADCASTS = {
-  exists: (kind: TimedKind) => kind.isBroadcast && OF_ITEMS.exists(kind),
+const WITH_BROADCASTS = {
+  exists: (kind: TimedKind) => kind.isBroadcast && WITH_ITEMS.exists(kind),
   existsWith: 'a timed protocol and `items` above 0',
 };
-const OF_COPIES = {
-  exists: (kind: TimedKind) => !kind.isMean && OF_ITEMS.exists(kind),
+const WITH_COPIES = {
+  exists: (kind: TimedKind) => !kind.isMean && WITH_ITEMS.exists(kind),
   existsWith: '`items` above 0, and an aggregate other than `mean`',
 };
-const OF_MEMBERSHIP = {
+const WITH_MEMBERSHIP = {
   exists: ({ views }: TimedKind) => views !== undefined,
   existsWith: 'a membership protocol',
 };
-const ofViews = (wanted: NonNullable<TimedKind['views']>) => ({
+const withViews = (wanted: NonNullable<TimedKind['views']>) => ({
   exists: ({ views }: TimedKind) => views === wanted,
   existsWith: `a membership protocol with ${wanted} views`,
 });
@@ -87,7 +87,7 @@ const ofViews = (wanted: NonNullable<TimedKind['views']>) => ({
 const time = (name: keyof NonNullable<Spread['times']>, what: string) =>
   ({
     ...TIME,
-    ...OF_ITEMS,
+    ...WITH_ITEMS,
     heading: name,
     label: `${name} time`,
     subject: 'delivery time',
@@ -119,7 +119,7 @@ const rate = (heading: string, definition: string, total: (run: TimedMeasurement
 const detection = (name: keyof Membership['times'], heading: string, until: string) =>
   ({
     ...TIME,
-    ...OF_MEMBERSHIP,
+    ...WITH_MEMBERSHIP,
     heading,
     label: `time until ${heading}`,
     subject: 'detection',
@@ -136,7 +136,7 @@ const detection = (name: keyof Membership['times'], heading: string, until: stri
     summary: interval(0),
   }) as const;
 
-const OF_LIVE_RUNS = {
+const LIVE_OUTCOME = {
   ...AMOUNT,
   isDetail: true,
   exists: ({ isLive }: TimedKind) => isLive === true,
@@ -148,7 +148,7 @@ const timekeeping = (
   definition: string,
 ) =>
   ({
-    ...OF_LIVE_RUNS,
+    ...LIVE_OUTCOME,
     ...TIME,
     heading,
     definition,
@@ -168,7 +168,7 @@ const alarms = (
 ) =>
   ({
     ...AMOUNT,
-    ...ofViews('full'),
+    ...withViews('full'),
     heading,
     definition,
     storedDecimals: undefined,
@@ -182,7 +182,7 @@ const alarms = (
 
 const share = (part: number, whole: number) => (whole === 0 ? 0 : part / whole);
 
-const OF_UPDATES = {
+const UPDATE_OUTCOME = {
   ...SHARE,
   unit: 'share of pairs',
   exists: ({ hasUpdates }: TimedKind) => hasUpdates === true,
@@ -193,7 +193,7 @@ const OF_UPDATES = {
 const COPIES = { ...AMOUNT, unit: 'copies per node and item', summary: interval(2) } as const;
 const HOPS = {
   ...AMOUNT,
-  ...OF_COPIES,
+  ...WITH_COPIES,
   dimension: 'hops',
   unit: 'hops',
   isNullable: true,
@@ -215,7 +215,7 @@ export const TIMED_OUTCOMES = {
   },
   delivered: {
     ...SHARE,
-    ...OF_ITEMS,
+    ...WITH_ITEMS,
     heading: 'delivered',
     label: 'share delivered',
     subject: 'delivery share',
@@ -236,7 +236,7 @@ export const TIMED_OUTCOMES = {
   max_ms: { ...time('max', 'longest time'), priority: 3 },
   duplicates: {
     ...COPIES,
-    ...OF_COPIES,
+    ...WITH_COPIES,
     heading: 'duplicates',
     subject: 'item cost',
     priority: 3,
@@ -245,7 +245,7 @@ export const TIMED_OUTCOMES = {
   },
   first_duplicates: {
     ...COPIES,
-    ...OF_BROADCASTS,
+    ...WITH_BROADCASTS,
     heading: 'duplicates of the first item',
     definition: 'duplicate copies that a surviving node gets of the first item',
     isDetail: true,
@@ -253,7 +253,7 @@ export const TIMED_OUTCOMES = {
   },
   later_duplicates: {
     ...COPIES,
-    ...OF_BROADCASTS,
+    ...WITH_BROADCASTS,
     heading: 'duplicates of later items',
     subject: 'item cost',
     definition: 'duplicate copies that a surviving node gets of an item after the first',
@@ -281,7 +281,7 @@ export const TIMED_OUTCOMES = {
   },
   bytes_per_item: {
     ...BYTES,
-    ...OF_ITEMS,
+    ...WITH_ITEMS,
     heading: 'bytes/item',
     label: 'bytes per item',
     subject: 'item cost',
@@ -347,7 +347,7 @@ export const TIMED_OUTCOMES = {
     min: 0,
     lessIsBetter: null,
     isDetail: true,
-    ...OF_MEMBERSHIP,
+    ...WITH_MEMBERSHIP,
     heading: 'crashes',
     unit: 'crashes',
     definition: 'crashes of nodes that were in the view of another node that stayed up',
@@ -355,7 +355,7 @@ export const TIMED_OUTCOMES = {
   },
   detected: {
     ...SHARE,
-    ...OF_MEMBERSHIP,
+    ...WITH_MEMBERSHIP,
     heading: 'detected',
     label: 'share of crashes detected',
     subject: 'detection',
@@ -371,7 +371,7 @@ export const TIMED_OUTCOMES = {
   },
   first_suspect_ms: {
     ...detection('firstSuspect', 'first suspected', 'one node suspects it'),
-    ...ofViews('full'),
+    ...withViews('full'),
     priority: 4,
   },
   first_dead_ms: {
@@ -388,7 +388,7 @@ export const TIMED_OUTCOMES = {
     min: 0,
     lessIsBetter: null,
     isDetail: true,
-    ...ofViews('full'),
+    ...withViews('full'),
     heading: 'node-hours',
     unit: 'hours',
     definition: 'total uptime of all nodes, including time spent slow, paused or cut off',
@@ -421,7 +421,7 @@ export const TIMED_OUTCOMES = {
   },
   agreed_ms: {
     ...TIME,
-    ...ofViews('full'),
+    ...withViews('full'),
     heading: 'views agree',
     label: 'time until views agree',
     subject: 'agreement',
@@ -435,7 +435,7 @@ export const TIMED_OUTCOMES = {
   },
   wrong_views: {
     ...SHARE,
-    ...ofViews('full'),
+    ...withViews('full'),
     heading: 'wrong entries',
     label: 'share of wrong entries',
     unit: 'share of pairs',
@@ -446,7 +446,7 @@ export const TIMED_OUTCOMES = {
   },
   view_size: {
     ...AMOUNT,
-    ...ofViews('partial'),
+    ...withViews('partial'),
     heading: 'neighbors',
     subject: 'overlay',
     priority: 3,
@@ -458,7 +458,7 @@ export const TIMED_OUTCOMES = {
   },
   one_sided: {
     ...SHARE,
-    ...ofViews('partial'),
+    ...withViews('partial'),
     heading: 'one-sided',
     label: 'share of one-sided links',
     subject: 'overlay',
@@ -471,7 +471,7 @@ export const TIMED_OUTCOMES = {
   },
   largest_part: {
     ...SHARE,
-    ...ofViews('partial'),
+    ...withViews('partial'),
     heading: 'connected',
     label: 'share of nodes connected',
     subject: 'overlay',
@@ -484,7 +484,7 @@ export const TIMED_OUTCOMES = {
     summary: interval(1),
   },
   is_late: {
-    ...{ ...OF_LIVE_RUNS, type: 'integer', max: 1 },
+    ...{ ...LIVE_OUTCOME, type: 'integer', max: 1 },
     heading: 'late',
     unit: '0 or 1',
     definition:
@@ -518,14 +518,14 @@ export const TIMED_OUTCOMES = {
     summary: interval(0),
   },
   superseded: {
-    ...OF_UPDATES,
+    ...UPDATE_OUTCOME,
     heading: 'superseded',
     definition:
       'share of the pairs of an item and a node that were not delivered, but whose node has a newer item of the same source',
     of: ({ spread }) => share(spread.updates!.superseded, spread.pairs),
   },
   newest_delivered: {
-    ...OF_UPDATES,
+    ...UPDATE_OUTCOME,
     heading: 'newest delivered',
     subject: 'delivery share',
     definition: 'share delivered of the newest item of each source',

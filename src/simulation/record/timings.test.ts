@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import type { RunTiming } from '../run/players/tally.ts';
+import type { RunTiming } from '../run/executors/tally.ts';
 import { createDirectoryStorage } from '../storage/index.ts';
 import { createTimings } from './timings.ts';
 

@@ -1,4 +1,4 @@
-import type { RunTiming } from '../run/players/tally.ts';
+import type { RunTiming } from '../run/executors/tally.ts';
 import { type RunPlace, type Storage, timingsCsvKey } from '../storage/index.ts';
 
 /** Identifies a run whose wall-clock timing was measured. */
@@ -29,7 +29,7 @@ const COLUMNS = [
 ];
 const HEADER = COLUMNS.join(',');
 /** Minimum time between two writes, in milliseconds: each write replaces the whole file. */
-const PAUSE = 2000;
+const MIN_WRITE_INTERVAL_MS = 2000;
 
 /** Creates the timings writer for a storage. Existing lines of other runs are kept. */
 export function createTimings(storage: Storage): Timings {
@@ -39,7 +39,7 @@ export function createTimings(storage: Storage): Timings {
   let written = Number.NEGATIVE_INFINITY;
   let writing: Promise<void> = Promise.resolve();
 
-  function linesOf(folder: string): Promise<Map<string, string>> {
+  function loadLines(folder: string): Promise<Map<string, string>> {
     let lines = files.get(folder);
     if (lines === undefined) {
       lines = storage.get(timingsCsvKey(folder)).then(parse);
@@ -60,7 +60,7 @@ export function createTimings(storage: Storage): Timings {
       // Created lazily, because the first collator takes 20 ms to create and in-memory runs never need one.
       const { compare } = new Intl.Collator('en', { numeric: true });
       // Parallel runs do not finish in order.
-      const byRun = [...(await linesOf(folder))].sort(([a], [b]) => compare(a, b));
+      const byRun = [...(await loadLines(folder))].sort(([a], [b]) => compare(a, b));
       const lines = [HEADER, ...byRun.map(([, line]) => line)];
       changed.delete(folder);
       await storage.put(timingsCsvKey(folder), `${lines.join('\n')}\n`, {
@@ -72,9 +72,9 @@ export function createTimings(storage: Storage): Timings {
   return {
     async add({ folder, graph, execution, run }, timing) {
       const name = `${graph},${execution},${run}`;
-      (await linesOf(folder)).set(name, `${name},${figures(timing).join(',')}`);
+      (await loadLines(folder)).set(name, `${name},${formatTiming(timing).join(',')}`);
       changed.add(folder);
-      if (performance.now() - written > PAUSE) await flush();
+      if (performance.now() - written > MIN_WRITE_INTERVAL_MS) await flush();
     },
     flush,
   };
@@ -91,7 +91,7 @@ function parse(bytes: Uint8Array | null): Map<string, string> {
   return new Map(whole.map((line) => [line.split(',', 3).join(','), line]));
 }
 
-function figures(timing: RunTiming): string[] {
+function formatTiming(timing: RunTiming): string[] {
   const { processes, nodesPerHost, runsAtOnce, bytes, retries, replays } = timing;
   const milliseconds = (value: number | null) => (value === null ? '' : value.toFixed(3));
   return [

@@ -5,7 +5,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GossipError } from '../../base/errors/index.ts';
 import { createFactList, FACT, FACTS, type TraceHead } from '../../engine/live/trace.ts';
-import { LONGEST_TIME, MOST_LIVE_HOSTS } from '../../model/time/settings.ts';
+import { MAX_LIVE_HOSTS, MAX_TIME_MICROS } from '../../model/time/settings.ts';
 import { readTraceFile, traceFile } from './trace-file.ts';
 
 const RUN = { folder: 'sim-0123abcd', graph: 'ring', execution: 1, run: 2 };
@@ -54,7 +54,7 @@ test('reads back every fact exactly, whatever its amount', async () => {
   const index = fc.integer({ min: 0, max: 2 ** 32 - 1 });
   const odd = [Number.NaN, Infinity, -Infinity, -0, 1e-300, 5e-324, -1.2345678901234567e-6];
   const fact = fc.tuple(
-    ...[fc.integer({ min: 0, max: 2 * LONGEST_TIME }), fc.nat(FACTS.length - 1)],
+    ...[fc.integer({ min: 0, max: 2 * MAX_TIME_MICROS }), fc.nat(FACTS.length - 1)],
     ...[index, index, index, fc.oneof(fc.double(), fc.constantFrom(...odd))],
   );
   const property = fc.asyncProperty(fc.array(fact, { maxLength: 30 }), async (facts) => {
@@ -68,7 +68,7 @@ test('reads back every fact exactly, whatever its amount', async () => {
 
 test('reads the longest head and lines that cross the pieces of gzip', async () => {
   const facts = Array.from({ length: 20_000 }, (_, at) => [at, FACT.change, at % 7, 0, 0, at / 7]);
-  const head = headOf(MOST_LIVE_HOSTS, LONGEST_TIME);
+  const head = headOf(MAX_LIVE_HOSTS, MAX_TIME_MICROS);
   assert.equal(await read(fileOf(facts, head)), { head, numbers: facts.flat() });
 });
 

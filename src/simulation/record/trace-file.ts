@@ -12,26 +12,26 @@ import {
   FACTS,
   type FactList,
   FIELDS,
-  MOST_FACTS,
+  MAX_FACTS,
   type Trace,
   type TraceHead,
   WIDTH,
 } from '../../engine/live/trace.ts';
-import { LONGEST_TIME, MOST_LIVE_HOSTS } from '../../model/time/settings.ts';
+import { MAX_LIVE_HOSTS, MAX_TIME_MICROS } from '../../model/time/settings.ts';
 import type { RunPlace } from '../storage/layout.ts';
 import { describeRun } from '../storage/run-record.ts';
 
 /** Maximum lengths of the first line and of every other line, in bytes. */
-const LONGEST_HEAD = 2 ** 20;
-const LONGEST_ROW = 96;
+const MAX_HEAD_BYTES = 2 ** 20;
+const MAX_ROW_BYTES = 96;
 const HASH = '# sha256 ';
 
-const time = z.int().min(0).max(LONGEST_TIME);
+const time = z.int().min(0).max(MAX_TIME_MICROS);
 const count = z.int().min(0);
 const name = z.string().max(1000);
 const host = z.strictObject({
   ...{ first: count, end: count, offset: z.int() },
-  latencies: z.array(time).max(MOST_LIVE_HOSTS),
+  latencies: z.array(time).max(MAX_LIVE_HOSTS),
   lateness: z.strictObject({ timers: count, p99: time, max: time }),
 });
 const head = z.strictObject({
@@ -39,7 +39,7 @@ const head = z.strictObject({
   hosts: z
     .array(host)
     .min(1)
-    .max(MOST_LIVE_HOSTS)
+    .max(MAX_LIVE_HOSTS)
     .refine(
       (hosts) =>
         hosts.every(
@@ -94,19 +94,19 @@ export async function readTraceFile(
   const hash = createHash('sha256');
   let found: z.infer<typeof head> | undefined;
   let [number, rest, isWhole] = [1, '', false];
-  const longest = () => (number === 1 ? LONGEST_HEAD : LONGEST_ROW);
+  const maxLineLength = () => (number === 1 ? MAX_HEAD_BYTES : MAX_ROW_BYTES);
 
-  function take(line: string): void {
+  function parseLine(line: string): void {
     if (isWhole) throw new Error('nothing may follow the hash');
-    if (line.length > longest()) throw new Error(`it has more than ${longest()} bytes`);
-    if (number === 1) found = headOf(line);
+    if (line.length > maxLineLength()) throw new Error(`it has more than ${maxLineLength()} bytes`);
+    if (number === 1) found = parseHead(line);
     else if (number === 2) {
       if (line !== FIELDS.join()) throw new Error(`it must be ${FIELDS.join()} and a line feed`);
     } else if (line.startsWith(HASH)) {
       isWhole = line === HASH + hash.digest('hex');
       if (isWhole) return;
       throw new Error('the hash does not match the preceding lines, so the file has been changed');
-    } else if (number - 2 > MOST_FACTS) throw new Error(`a run has at most ${MOST_FACTS} facts`);
+    } else if (number - 2 > MAX_FACTS) throw new Error(`a run has at most ${MAX_FACTS} facts`);
     else addFact(line, facts);
   }
 
@@ -119,10 +119,10 @@ export async function readTraceFile(
       const hashed = end === -1 ? lines : lines.slice(0, end);
       if (!isWhole && hashed.length > 0) hash.update(`${hashed.join('\n')}\n`, 'latin1');
       for (const line of lines) {
-        take(line);
+        parseLine(line);
         number++;
       }
-      if (rest.length > (isWhole ? 0 : longest())) take(rest);
+      if (rest.length > (isWhole ? 0 : maxLineLength())) parseLine(rest);
     }
     if (!isWhole) throw new Error('the file ends before its hash, so it is incomplete');
   } catch (cause) {
@@ -130,12 +130,12 @@ export async function readTraceFile(
     const where = errno === undefined ? `line ${number}` : 'gzip';
     throw inputError(`${place} is not a valid trace: ${where}: ${message}`, { cause });
   }
-  const [is, wanted] = [found!, run].map((one) => `${describeRun(one)} in ${one.folder}`);
+  const [is, wanted] = [found!, run].map((traced) => `${describeRun(traced)} in ${traced.folder}`);
   if (is !== wanted) throw inputError(`${place}: expected the trace of ${wanted}, found ${is}`);
   return { hosts: found!.hosts, clockUncertainty: found!.clockUncertainty };
 }
 
-function headOf(line: string): z.infer<typeof head> {
+function parseHead(line: string): z.infer<typeof head> {
   if (!line.startsWith('# {')) throw new Error('it must be # and a JSON object');
   const { data, error } = head.safeParse(JSON.parse(line.slice(2)));
   if (data !== undefined) return data;

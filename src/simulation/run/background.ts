@@ -14,10 +14,10 @@ export interface Background {
 }
 
 /**
- * Creates a background queue that runs at most `most` tasks at a time. Together the tasks hold at most `mostBytes`
+ * Creates a background queue that runs at most `maxConcurrent` tasks at a time. Together the tasks hold at most `maxBytes`
  * bytes, unless a single task holds more.
  */
-export function createBackground(most: number, mostBytes: number): Background {
+export function createBackground(maxConcurrent: number, maxBytes: number): Background {
   let running = 0;
   let held = 0;
   /** Resolves when the next task ends; null while no caller is waiting. */
@@ -53,10 +53,11 @@ export function createBackground(most: number, mostBytes: number): Background {
 
   return {
     async start(bytes, work) {
-      while (running >= most || (running > 0 && held + bytes > mostBytes)) await waitForOne();
+      while (running >= maxConcurrent || (running > 0 && held + bytes > maxBytes))
+        await waitForOne();
       throwFailure();
       const ended = run(bytes, work);
-      if (bytes > mostBytes) await ended;
+      if (bytes > maxBytes) await ended;
     },
     async end() {
       while (running > 0) await waitForOne();

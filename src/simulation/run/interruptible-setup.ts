@@ -1,6 +1,6 @@
 import { withDefaultSignals } from '../../base/runtime/index.ts';
 import type { Manifest, SimulationPlan } from '../plan/index.ts';
-import type { RecordingSetup } from './players/recording-player.ts';
+import type { RecordingSetup } from './executors/recording-executor.ts';
 import type { RunOptions } from './run-options.ts';
 import { createRunSetup } from './run-setup.ts';
 
@@ -8,7 +8,7 @@ import { createRunSetup } from './run-setup.ts';
  * Like `createRunSetup`, but restores the default signal handling while the strategy's code runs, so that a signal can
  * terminate the process.
  */
-export function setupOf(
+export function createInterruptibleSetup(
   plan: SimulationPlan,
   manifest: Pick<Manifest, 'history'>,
   graph: number,

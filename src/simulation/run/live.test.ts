@@ -4,13 +4,13 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { rebuildSimulation } from '../../analysis/results/index.ts';
 import { inFolder } from '../../apps/cli/command.fixture.ts';
-import { openNamedCode } from '../../apps/cli/flags/named-code.ts';
+import { openCustomCode } from '../../apps/cli/flags/named-code.ts';
 import { judgeTrace } from '../../engine/live/judge.ts';
 import { FACT } from '../../engine/live/trace.ts';
 import { parseManifest } from '../plan/index.ts';
 import { traceFile } from '../record/trace-file.ts';
 import { manifestKey, openStorage, traceKey } from '../storage/index.ts';
-import { judgeStored, keepTrace, openTrace } from './live.ts';
+import { evaluateStoredTrace, openTrace, storeTrace } from './live.ts';
 
 const FLOOD = fileURLToPath(
   new URL('../../../testing/results/format-2/live-flood', import.meta.url),
@@ -22,12 +22,12 @@ async function measured() {
   const storage = await openStorage(FLOOD, {});
   const manifest = parseManifest((await storage.get(manifestKey(folder)))!, folder);
   const { executionOf } = await rebuildSimulation(storage, folder, manifest, {
-    ...{ paths: [], strategies: openNamedCode({}), jobs: 1 },
+    ...{ paths: [], strategies: openCustomCode({}), jobs: 1 },
     ...{ signal: new AbortController().signal, notice: assert.unreachable },
   });
   const { setup, recorded } = await executionOf(0, 1);
   const place = { ...recorded.place, run: 1 };
-  const one = await judgeStored(storage, place, setup.host);
+  const one = await evaluateStoredTrace(storage, place, setup.host);
   const other = judgeTrace(setup.host, 1, { ...one.trace, facts: [] });
   assert.equal([one.spread.delivered, other.spread.delivered], [one.spread.pairs, 0]);
   return { place, host: setup.host, one, other };
@@ -37,18 +37,18 @@ test('a trace without a row stays, and decides the row', () =>
   inFolder({}, async (folder) => {
     const { place, host, one, other } = await measured();
     const storage = await openStorage(folder, {});
-    assert.is(await keepTrace(storage, place, host, one), one);
-    assert.equal(await keepTrace(storage, place, host, other), one);
-    assert.equal(await judgeStored(storage, place, host), one);
+    assert.is(await storeTrace(storage, place, host, one), one);
+    assert.equal(await storeTrace(storage, place, host, other), one);
+    assert.equal(await evaluateStoredTrace(storage, place, host), one);
   }));
 
 test('two runners that measure one run both get the outcomes of the trace that is stored', () =>
   inFolder({}, async (folder) => {
     const { place, host, one, other } = await measured();
     const kept = await Promise.all(
-      [one, other].map(async (run) => keepTrace(await openStorage(folder, {}), place, host, run)),
+      [one, other].map(async (run) => storeTrace(await openStorage(folder, {}), place, host, run)),
     );
-    const stored = await judgeStored(await openStorage(folder, {}), place, host);
+    const stored = await evaluateStoredTrace(await openStorage(folder, {}), place, host);
     assert.equal(kept, [stored, stored]);
   }));
 
@@ -57,7 +57,7 @@ test('an invalid trace is not replaced, and the error says what to do', () =>
     const { place, host, one } = await measured();
     const storage = await openStorage(folder, {});
     await storage.put(traceKey(place), 'damaged');
-    const { message } = await keepTrace(storage, place, host, one).catch((error) => error);
+    const { message } = await storeTrace(storage, place, host, one).catch((error) => error);
     assert.match(message, /gz is not a valid trace: .*; remove the file to measure its run again$/);
     assert.is(new TextDecoder().decode((await storage.get(traceKey(place)))!), 'damaged');
   }));
@@ -79,7 +79,7 @@ test('refuses a trace whose nodes or facts the simulation does not have', () =>
     for (const fact of facts) {
       const trace = { ...one.trace, facts: [Float64Array.from(fact)] };
       await storage.put(traceKey(place), traceFile(trace, place));
-      const { message } = await judgeStored(storage, place, host).catch((error) => error);
+      const { message } = await evaluateStoredTrace(storage, place, host).catch((error) => error);
       assert.match(
         message ?? `accepted ${fact}`,
         /_trace\.csv\.gz.* of node \d+ at \d+ µs of run 1: /,

@@ -3,7 +3,7 @@ import { GossipError, inputError } from '../../base/errors/index.ts';
 import type { LiveMeasurements } from '../../engine/live/judge.ts';
 import { createFactList, type FactList, type TraceHead } from '../../engine/live/trace.ts';
 import type { HostConfiguration } from '../../model/index.ts';
-import { at } from '../plan/error-place.ts';
+import { withErrorPlace } from '../plan/error-place.ts';
 import { readTraceFile, traceFile } from '../record/trace-file.ts';
 import { type RunPlace, traceKey } from '../storage/layout.ts';
 import type { Storage } from '../storage/storage.ts';
@@ -13,16 +13,16 @@ import type { Storage } from '../storage/storage.ts';
  * before it wrote the row or another runner is executing the same run. In that case, the existing trace is kept and its
  * outcomes are returned.
  */
-export async function keepTrace(
+export async function storeTrace(
   storage: Storage,
   place: RunPlace,
   configuration: HostConfiguration,
-  played: LiveMeasurements,
+  result: LiveMeasurements,
 ): Promise<LiveMeasurements> {
   const options = { ifAbsent: true, contentType: 'application/gzip' };
-  const isNew = await storage.put(traceKey(place), traceFile(played.trace, place), options);
-  if (isNew) return played;
-  return judgeStored(storage, place, configuration).catch((cause) => {
+  const isNew = await storage.put(traceKey(place), traceFile(result.trace, place), options);
+  if (isNew) return result;
+  return evaluateStoredTrace(storage, place, configuration).catch((cause) => {
     if (!(cause instanceof GossipError) || cause.code !== 'input') throw cause;
     throw inputError(`${cause.message}; remove the file to measure its run again`, { cause });
   });
@@ -33,7 +33,7 @@ export async function keepTrace(
  *
  * @throws GossipError `input` if the trace is missing or invalid
  */
-export async function judgeStored(
+export async function evaluateStoredTrace(
   storage: Storage,
   place: RunPlace,
   configuration: HostConfiguration,
@@ -42,7 +42,9 @@ export async function judgeStored(
   const head = await openTrace(storage, place, configuration.graph.nodeCount, facts);
   const trace = { ...head, facts: facts.take() };
   const { judgeTrace } = await import('../../engine/live/judge.ts');
-  return at(nameOf(storage, place), () => judgeTrace(configuration, place.run, trace));
+  return withErrorPlace(traceLocation(storage, place), () =>
+    judgeTrace(configuration, place.run, trace),
+  );
 }
 
 /**
@@ -57,7 +59,7 @@ export async function openTrace(
   nodeCount: number,
   facts?: FactList,
 ): Promise<TraceHead> {
-  const name = nameOf(storage, place);
+  const name = traceLocation(storage, place);
   const bytes = await storage.get(traceKey(place));
   if (bytes === null)
     throw inputError(
@@ -68,6 +70,6 @@ export async function openTrace(
   throw inputError(`${name} is not a trace of ${nodeCount} nodes`);
 }
 
-function nameOf(storage: Storage, place: RunPlace): string {
+function traceLocation(storage: Storage, place: RunPlace): string {
   return `${storage.describe()}/${traceKey(place)}`;
 }

@@ -43,7 +43,7 @@ export interface Measurer {
 }
 
 /** Exact betweenness requires --exact if it would take longer than this many seconds. */
-const LONGEST_SECONDS = 600;
+const MAX_SECONDS_WITHOUT_EXACT = 600;
 /** A computation is announced if it takes at least this many seconds. */
 const NOTABLE_SECONDS = 5;
 
@@ -56,10 +56,10 @@ export function createMeasurer(options: MeasurerOptions): Measurer {
     name: string,
     compute: () => Promise<T>,
   ): Promise<T> {
-    const ofGraph = known.get(graph) ?? new Map();
-    known.set(graph, ofGraph);
-    if (!ofGraph.has(name)) ofGraph.set(name, compute());
-    return ofGraph.get(name);
+    const graphCache = known.get(graph) ?? new Map();
+    known.set(graph, graphCache);
+    if (!graphCache.has(name)) graphCache.set(name, compute());
+    return graphCache.get(name);
   }
 
   return {
@@ -73,7 +73,7 @@ export function createMeasurer(options: MeasurerOptions): Measurer {
         communities: (key) => busy(`communities ${seed}`, () => cached.communities(key)),
         betweenness: (key) =>
           once(graph, `betweenness ${options.sample === null ? '' : seed}`, () =>
-            betweennessOf(source, cached, key, options),
+            measureBetweenness(source, cached, key, options),
           ),
         eigenvector: () =>
           busy('eigenvector', () =>
@@ -100,7 +100,7 @@ export function announceBetweenness(
   estimate = estimateBetweennessSeconds,
 ): void {
   const seconds = estimate(graph, jobs, anew);
-  if (seconds > LONGEST_SECONDS && !exact) {
+  if (seconds > MAX_SECONDS_WITHOUT_EXACT && !exact) {
     throw inputError(
       `${name}: exact betweenness of ${graph.nodeCount} nodes would take about ${duration(seconds)}; give --exact to wait for it, or --sample K to estimate it from K nodes`,
     );
@@ -109,7 +109,7 @@ export function announceBetweenness(
     notice(`${name}: computing betweenness takes about ${duration(seconds)}`);
 }
 
-async function betweennessOf(
+async function measureBetweenness(
   source: MeasurableGraph['source'],
   cached: ReturnType<typeof cachedMeasures>,
   key: Key,

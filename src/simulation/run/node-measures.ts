@@ -1,5 +1,5 @@
 import { inputError } from '../../base/errors/index.ts';
-import { type Key, keyOf, Purpose } from '../../base/random/index.ts';
+import { deriveStreamKey, type Key, Purpose } from '../../base/random/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import type { Scores } from '../../graph/measures/index.ts';
 import type { Measure } from '../../model/strategies/index.ts';
@@ -25,7 +25,7 @@ export async function measureNodes(
   seed: number,
   compute: NodeComputations,
 ): Promise<NodeMeasures> {
-  const keyFor = (purpose: number) => keyOf({ seed, graphWords: words }, purpose);
+  const keyFor = (purpose: number) => deriveStreamKey({ seed, graphWords: words }, purpose);
   const wants = (...names: Measure[]) => names.some((name) => measures.includes(name));
   const result: { -readonly [Name in keyof NodeMeasures]: NodeMeasures[Name] } = { decimals };
   if (wants('community', 'sameCommunity', 'communityProbability')) {

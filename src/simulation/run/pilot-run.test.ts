@@ -3,11 +3,11 @@ import * as assert from 'uvu/assert';
 import { type GraphSource, graphFromEdges } from '../../graph/index.ts';
 import { simulationSpec } from '../../model/settings.ts';
 import { modelRounds } from '../estimate/rounds.ts';
-import { sizesOf } from '../estimate/sizes.ts';
+import { computeSimulationSizes } from '../estimate/sizes.ts';
 import { planSimulation, type SimulationPlan } from '../plan/plan.ts';
 import { openStrategies } from '../plugins/index.ts';
 import { createMeasurer } from './measures.ts';
-import { tryRounds } from './pilot-run.ts';
+import { estimateRoundsByPilot } from './pilot-run.ts';
 
 const measurer = createMeasurer({ jobs: 1, exact: true, sample: null, notice: () => {} });
 
@@ -34,8 +34,8 @@ function planOf(graphs: readonly GraphSource[], more: object = {}): Promise<Simu
 
 test('plays a small graph, whose shape the model ignores', async () => {
   const plan = await planOf([path(200)]);
-  const [model] = modelRounds(sizesOf(plan)).byGraph;
-  const { byGraph, tried, unfinished } = await tryRounds(plan, measurer);
+  const [model] = modelRounds(computeSimulationSizes(plan)).byGraph;
+  const { byGraph, tried, unfinished } = await estimateRoundsByPilot(plan, measurer);
   assert.is(tried, 3);
   assert.is(unfinished, 0);
   assert.ok(byGraph[0] > 3 * model, `${byGraph[0]} rounds, the model says ${model}`);
@@ -46,7 +46,7 @@ test('plays some of many graphs and corrects the model for the others', async ()
     Array.from({ length: 40 }, (_, i) => path(100, `path-${i}`)),
     { repetitions: 1 },
   );
-  const { byGraph, tried } = await tryRounds(plan, measurer);
+  const { byGraph, tried } = await estimateRoundsByPilot(plan, measurer);
   assert.is(tried, 8);
   assert.is(byGraph.length, 40);
   assert.ok(Math.max(...byGraph) < 2 * Math.min(...byGraph));
@@ -58,19 +58,19 @@ test('tries some of the executions', async () => {
     favor: 'inside',
     factor: [1, 2, 4, 8],
   });
-  const { tried } = await tryRounds(plan, measurer);
+  const { tried } = await estimateRoundsByPilot(plan, measurer);
   assert.is(tried, 9);
 });
 
 test('counts runs that do not finish in pilot runs', async () => {
   const plan = await planOf([path(100_000)], { repetitions: 1 });
-  const { byGraph, tried, unfinished } = await tryRounds(plan, measurer);
+  const { byGraph, tried, unfinished } = await estimateRoundsByPilot(plan, measurer);
   assert.equal([tried, unfinished], [1, 1]);
   assert.is(byGraph[0], 200);
 });
 
 test('a run that reaches maxRounds counts as finished', async () => {
-  const { byGraph, unfinished } = await tryRounds(
+  const { byGraph, unfinished } = await estimateRoundsByPilot(
     await planOf([path(200)], { maxRounds: 7 }),
     measurer,
   );
@@ -90,9 +90,9 @@ test('nodes pick uniformly in pilot runs if measuring takes long', async () => {
     algorithm: 'betweenness_weighted',
     weightingParamA: [0],
   });
-  await tryRounds(plan, watched);
+  await estimateRoundsByPilot(plan, watched);
   assert.equal(measured, []);
-  await tryRounds(
+  await estimateRoundsByPilot(
     await planOf([path(50)], { algorithm: 'betweenness_weighted', weightingParamA: [0] }),
     watched,
   );

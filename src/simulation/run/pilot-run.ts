@@ -3,51 +3,54 @@ import { createHost } from '../../engine/index.ts';
 import type { HostConfiguration } from '../../model/index.ts';
 import { mayExceedHeap } from '../estimate/heap.ts';
 import {
+  computeSimulationSizes,
   measureSeconds,
-  modelOf,
+  modelGraphRounds,
   type RoundsEstimate,
   type SimulationSizes,
-  sizesOf,
 } from '../estimate/index.ts';
 import { viewBytes } from '../estimate/views.ts';
 import type { SimulationPlan } from '../plan/index.ts';
-import { setupOf } from './interruptible-setup.ts';
+import { executeRun, startTimedRun } from './executors/execute-run.ts';
+import { createInterruptibleSetup } from './interruptible-setup.ts';
 import type { Measurer } from './measures.ts';
-import { beginInTime, playRun } from './players/play-run.ts';
 
 /** Maximum total number of exchanges in all pilot runs, which keeps them to about a second or less. */
-const MOST_EXCHANGES = 20_000_000;
+const MAX_EXCHANGES = 20_000_000;
 /**
  * The maximum numbers of pilot runs per execution, executions per graph, and graphs to sample. The rest are assumed to
  * be similar.
  */
-const RUNS = 3;
-const EXECUTIONS = 3;
-const GRAPHS = 8;
+const MAX_PILOT_RUNS = 3;
+const MAX_PILOT_EXECUTIONS = 3;
+const MAX_PILOT_GRAPHS = 8;
 /**
  * If computing a graph's measures would take longer than this many seconds, nodes pick partners uniformly in the pilot
  * runs.
  */
-const LONGEST_MEASURING = 1;
+const MAX_MEASURING_SECONDS = 1;
 
 /**
  * Executes the first few runs of a simulation in memory to estimate how many rounds its runs take. For graphs that are
  * too large, it uses the model's prediction, corrected by the ratio of measured to predicted rounds on the other
  * graphs.
  */
-export async function tryRounds(plan: SimulationPlan, measurer: Measurer): Promise<RoundsEstimate> {
-  const sizes = sizesOf(plan);
-  const models = sizes.graphs.map((graph) => modelOf(graph, sizes));
-  const graphs = some(plan.graphs.length, GRAPHS);
-  const executions = some(plan.executions.length, EXECUTIONS);
-  const budget = MOST_EXCHANGES / graphs.length / executions.length;
+export async function estimateRoundsByPilot(
+  plan: SimulationPlan,
+  measurer: Measurer,
+): Promise<RoundsEstimate> {
+  const sizes = computeSimulationSizes(plan);
+  const models = sizes.graphs.map((graph) => modelGraphRounds(graph, sizes));
+  const graphs = sampleIndices(plan.graphs.length, MAX_PILOT_GRAPHS);
+  const executions = sampleIndices(plan.executions.length, MAX_PILOT_EXECUTIONS);
+  const budget = MAX_EXCHANGES / graphs.length / executions.length;
   const byGraph: (number | undefined)[] = new Array(models.length);
   let tried = 0;
   let unfinished = 0;
   for (const graph of graphs) {
     const found: number[] = [];
     for (const execution of executions) {
-      const runs = await tryRuns(plan, sizes, graph, execution, budget, measurer);
+      const runs = await executePilotRuns(plan, sizes, graph, execution, budget, measurer);
       found.push(...runs.rounds);
       unfinished += runs.unfinished;
     }
@@ -67,7 +70,7 @@ export async function tryRounds(plan: SimulationPlan, measurer: Measurer): Promi
 }
 
 /** Executes the first repetitions of an execution within a budget of exchanges, and returns their round counts. */
-async function tryRuns(
+async function executePilotRuns(
   plan: SimulationPlan,
   sizes: SimulationSizes,
   graph: number,
@@ -83,25 +86,25 @@ async function tryRuns(
   const setup = await pilotSetup(plan, sizes, graph, execution, measurer);
   const host = createHost();
   await host.configure(setup.host);
-  for (let run = 1; run <= Math.min(RUNS, plan.spec.repetitions) && left > 0; run++) {
+  for (let run = 1; run <= Math.min(MAX_PILOT_RUNS, plan.spec.repetitions) && left > 0; run++) {
     const maxRounds = Math.min(left, plan.maxRounds);
-    const played = await playRun(host, { ...setup.run, maxRounds }, run);
-    rounds.push(played.rounds);
-    left -= played.rounds;
-    if (!played.converged && played.cutOff === 0 && maxRounds < plan.maxRounds) unfinished++;
+    const result = await executeRun(host, { ...setup.run, maxRounds }, run);
+    rounds.push(result.rounds);
+    left -= result.rounds;
+    if (!result.converged && result.cutOff === 0 && maxRounds < plan.maxRounds) unfinished++;
   }
   await host.stop();
   return { rounds, unfinished };
 }
 
 /** Maximum total number of events in all timed pilot runs, which keeps them to a few seconds or less. */
-const MOST_EVENTS = 2_000_000;
+const MAX_EVENTS = 2_000_000;
 /**
  * Additional limits for the pilot runs of a membership protocol, whose events can be slow. The elapsed time is checked
  * after every `SLICE` events.
  */
-const MOST_VIEW_BYTES = 2 ** 29;
-const MOST_VIEW_SECONDS = 4;
+const MAX_VIEW_BYTES = 2 ** 29;
+const MAX_VIEW_SECONDS = 4;
 const SLICE = 10_000;
 
 /**
@@ -111,30 +114,30 @@ const SLICE = 10_000;
  *
  * @throws GossipError `input` if a handler throws or exceeds a limit
  */
-export async function tryInTime(
+export async function estimateTimedByPilot(
   plan: SimulationPlan,
   sizes: SimulationSizes,
   measurer: Measurer,
 ): Promise<SimulationSizes> {
   if (mayExceedHeap(sizes.heap)) return sizes;
   const graphs = [...sizes.graphs];
-  const chosen = some(graphs.length, GRAPHS);
-  const executions = some(plan.executions.length, EXECUTIONS);
-  const budget = MOST_EVENTS / chosen.length / executions.length;
+  const chosen = sampleIndices(graphs.length, MAX_PILOT_GRAPHS);
+  const executions = sampleIndices(plan.executions.length, MAX_PILOT_EXECUTIONS);
+  const budget = MAX_EVENTS / chosen.length / executions.length;
   const { views } = sizes;
   const isSmall = (nodes: number) =>
-    nodes <= budget / 10 && (views === undefined || viewBytes(views, nodes) <= MOST_VIEW_BYTES);
-  const seconds = views ? MOST_VIEW_SECONDS / chosen.length / executions.length : Infinity;
+    nodes <= budget / 10 && (views === undefined || viewBytes(views, nodes) <= MAX_VIEW_BYTES);
+  const seconds = views ? MAX_VIEW_SECONDS / chosen.length / executions.length : Infinity;
   for (const graph of chosen.filter((index) => isSmall(graphs[index].nodes))) {
     const runs: PilotRun[] = [];
     for (const execution of executions) {
       const { host } = await pilotSetup(plan, sizes, graph, execution, measurer);
       let left = budget;
-      for (let run = 1; run <= Math.min(RUNS, plan.spec.repetitions); run++) {
-        const played = await playEvents(host, run, left, seconds);
-        runs.push(played);
-        left -= played.events;
-        if (left < played.events || played.seconds > seconds / RUNS) break;
+      for (let run = 1; run <= Math.min(MAX_PILOT_RUNS, plan.spec.repetitions); run++) {
+        const pilot = await executeTimedPilot(host, run, left, seconds);
+        runs.push(pilot);
+        left -= pilot.events;
+        if (left < pilot.events || pilot.seconds > seconds / MAX_PILOT_RUNS) break;
       }
     }
     const guess = graphs[graph].inTime!;
@@ -167,21 +170,21 @@ interface PilotRun {
   readonly share: number;
 }
 
-/** Executes a timed run until it ends, or until it reaches about `most` events or `mostSeconds` seconds. */
-async function playEvents(
+/** Executes a timed run until it ends, or until it reaches about `maxEvents` events or `maxSeconds` seconds. */
+async function executeTimedPilot(
   host: HostConfiguration,
   repetition: number,
-  most: number,
-  mostSeconds: number,
+  maxEvents: number,
+  maxSeconds: number,
 ): Promise<PilotRun> {
-  const run = await beginInTime(host, repetition);
+  const run = await startTimedRun(host, repetition);
   const begin = performance.now();
-  const slice = Math.min(most, mostSeconds < Infinity ? SLICE : Infinity);
+  const slice = Math.min(maxEvents, maxSeconds < Infinity ? SLICE : Infinity);
   for (let events = slice; ; events += slice) {
     const measured = run.advance(Math.ceil(slice));
     const seconds = (performance.now() - begin) / 1000;
     if (measured !== null) return { events: measured.events, seconds, isOver: true, share: 1 };
-    if (events < most && seconds < mostSeconds) continue;
+    if (events < maxEvents && seconds < maxSeconds) continue;
     return { events, seconds, isOver: false, share: run.progress() || 1 };
   }
 }
@@ -193,22 +196,26 @@ function pilotSetup(
   execution: number,
   measurer: Measurer,
 ) {
-  const uniform = measureSeconds(sizes, sizes.graphs[graph], 1) > LONGEST_MEASURING;
+  const uniform = measureSeconds(sizes, sizes.graphs[graph], 1) > MAX_MEASURING_SECONDS;
   const { algorithm } = plan;
-  const strategy = { ...algorithm.strategy, measures: [], weigh: weighAlike };
+  const strategy = { ...algorithm.strategy, measures: [], weigh: weighUniformly };
   // Pilot runs always execute in memory, even for a live simulation.
   const predicted = { ...plan, spec: { ...plan.spec, live: false } };
-  const asked = uniform ? { ...predicted, algorithm: { ...algorithm, strategy } } : predicted;
+  const pilotPlan = uniform ? { ...predicted, algorithm: { ...algorithm, strategy } } : predicted;
   const quiet = { measurer, notice: () => {} };
-  return setupOf(asked, { history: 'none' }, graph, execution, quiet, false);
+  return createInterruptibleSetup(pilotPlan, { history: 'none' }, graph, execution, quiet, false);
 }
 
-function weighAlike({ degree }: { readonly degree: number }, _: unknown, out: Float64Array): void {
+function weighUniformly(
+  { degree }: { readonly degree: number },
+  _: unknown,
+  out: Float64Array,
+): void {
   out.fill(1, 0, degree);
 }
 
-/** Returns up to `most` indices, spread evenly from 0 to `count` - 1. */
-function some(count: number, most: number): number[] {
-  const chosen = Math.min(count, most);
+/** Returns up to `max` indices, spread evenly from 0 to `count` - 1. */
+function sampleIndices(count: number, max: number): number[] {
+  const chosen = Math.min(count, max);
   return Array.from({ length: chosen }, (_, i) => Math.floor((i * count) / chosen));
 }

@@ -1,15 +1,15 @@
 import type { HistoryKind, Manifest, Part, SimulationPlan } from '../plan/index.ts';
 import type { RunPlace, RunRow, Storage } from '../storage/index.ts';
+import type { OnRound } from './executors/execute-run.ts';
+import type { Executor } from './executors/executor.ts';
+import type { RecordingSetup } from './executors/recording-executor.ts';
 import type { Measurer } from './measures.ts';
-import type { OnRound } from './players/play-run.ts';
-import type { Player } from './players/player.ts';
-import type { RecordingSetup } from './players/recording-player.ts';
 
 /** Hosts in other processes that execute the runs instead of this process. */
-export interface RemotePlayers {
+export interface RemoteExecutors {
   /** Throws GossipError `input` for plans that these hosts cannot execute. Called before anything is started or written. */
   refuse(plans: readonly SimulationPlan[]): void;
-  createPlayer(): Promise<Player>;
+  createExecutor(): Promise<Executor>;
 }
 
 /** Options that all runs of a command share. */
@@ -19,7 +19,7 @@ export interface RunOptions {
   /** Number of threads that execute runs in memory. */
   readonly jobs: number;
   /** The remote hosts to use; null to execute runs in memory. */
-  readonly processes: RemotePlayers | null;
+  readonly processes: RemoteExecutors | null;
   /** Which histories to write; null: rounds for graphs of up to 10,000 nodes, none for larger ones. */
   readonly history: HistoryKind | null;
   /** Number of pivots to estimate betweenness from; null: compute it exactly. */
@@ -30,8 +30,8 @@ export interface RunOptions {
   readonly manifests?: readonly Manifest[];
   readonly signal: AbortSignal;
   readonly notice: (text: string) => void;
-  /** Called for each finished run. `played` is false if the run was already in the storage. */
-  readonly onRun: (row: RunRow, played: boolean) => void;
+  /** Called for each finished run. `wasExecuted` is false if the run was already in the storage. */
+  readonly onRun: (row: RunRow, wasExecuted: boolean) => void;
   /** Called during timed runs with the progress that `onRun` has not yet reported, as a fractional number of runs. */
   readonly onProgress?: (runs: number) => void;
   /**

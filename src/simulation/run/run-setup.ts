@@ -1,12 +1,12 @@
 import { shareGraph } from '../../graph/index.ts';
-import { createCodeOfPlan, loadSetup } from '../../model/setup.ts';
-import { learningOf } from '../../model/strategies/learning-of.ts';
+import { createCodeFromPlan, loadSetup } from '../../model/setup.ts';
+import { createLearningOrigin } from '../../model/strategies/learning-origin.ts';
 import { EQUAL, weigh } from '../../model/strategies/weights.ts';
-import { mostRounds } from '../pictures/limits.ts';
-import { at } from '../plan/error-place.ts';
+import { maxPicturedRounds } from '../pictures/limits.ts';
+import { withErrorPlace } from '../plan/error-place.ts';
 import type { Manifest, SimulationPlan } from '../plan/index.ts';
 import { plannedSetup } from '../plan/plan.ts';
-import type { RecordingSetup } from './players/recording-player.ts';
+import type { RecordingSetup } from './executors/recording-executor.ts';
 import type { RunOptions } from './run-options.ts';
 
 /** Runs work that may block the thread for a long time, such as a strategy's code. */
@@ -33,11 +33,11 @@ export async function createRunSetup(
   const parameters = plan.executions[executionIndex];
   const measures = await options.measurer.measure(planned, algorithm.strategy.measures, seed);
   const data = { ...measures, attributes, edgeAttributes };
-  const learning = learningOf(source.graph, algorithm, parameters, data);
+  const learning = createLearningOrigin(source.graph, algorithm, parameters, data);
   const { slots, fallbacks } =
     learning !== null
       ? EQUAL
-      : await at(algorithm.file, () =>
+      : await withErrorPlace(algorithm.file, () =>
           doWork(() => weigh(source.graph, algorithm.strategy, parameters, data)),
         );
   if (fallbacks > 0) {
@@ -58,12 +58,12 @@ export async function createRunSetup(
     ...(learning !== null && { behavior: { ...setup.behavior!, learning } }),
   };
   return {
-    host: await loadSetup(host, createCodeOfPlan(plan)),
+    host: await loadSetup(host, createCodeFromPlan(plan)),
     run: {
       maxRounds,
       history: manifest.history,
       aggregate,
-      pictureRounds: spec.visualize ? mostRounds(graph) : 0,
+      pictureRounds: spec.visualize ? maxPicturedRounds(graph) : 0,
       numbers: graph.numbers,
     },
   };

@@ -3,40 +3,45 @@ import { inputError } from '../../base/errors/index.ts';
 import { oldSpaceLimit } from '../../base/runtime/memory.ts';
 import { guessEvents } from '../estimate/events.ts';
 import { findHeapWarning } from '../estimate/heap.ts';
-import { estimateRunHeap, fewerThreadsText, threadsThatFit, viewsOf } from '../estimate/views.ts';
-import { at } from '../plan/error-place.ts';
 import {
-  EXCHANGES_AN_EVENT,
-  FEW_EXCHANGES,
-  historyOf,
+  computeViewSizes,
+  estimateRunHeap,
+  fewerThreadsText,
+  threadsThatFit,
+} from '../estimate/views.ts';
+import { withErrorPlace } from '../plan/error-place.ts';
+import {
+  createManifest,
+  intersectParts,
   isSameSimulation,
   type Manifest,
   type MeasuredGraph,
-  manifestOf,
-  overlapOf,
+  MIN_WORK_FOR_THREADS,
   type Part,
   type PlannedGraph,
+  partOfAllRuns,
   partOfGraph,
   plannedSetup,
+  resolveHistory,
   type SimulationPlan,
   sizeOfPart,
-  wholeOf,
-  withStoredEnds,
+  WORK_PER_EVENT,
+  withStoredCutOffRule,
 } from '../plan/index.ts';
-import { type PlayedRun, piecesOf } from '../record/history.ts';
+import { createRunRecord } from '../record/create-record.ts';
+import { type CompletedRun, listRecordedBuffers } from '../record/history.ts';
 import { createLiveFeed } from '../record/live-feed.ts';
-import { recordOf } from '../record/record-of.ts';
 import { recordedExecution } from '../record/recorded-execution.ts';
 import { createTimings } from '../record/timings.ts';
 import { type RunRow, rowOfRecord } from '../storage/index.ts';
 import { createBackground } from './background.ts';
-import { setupOf } from './interruptible-setup.ts';
-import { keepTrace } from './live.ts';
-import { createPlayer } from './players/player.ts';
-import { type RecordingPlayer, recordRounds } from './players/recording-player.ts';
-import { createThreadPlayer } from './players/thread-player.ts';
+import { createExecutor } from './executors/executor.ts';
+import { type RecordingExecutor, recordRounds } from './executors/recording-executor.ts';
+import { createThreadExecutor } from './executors/thread-executor.ts';
+import { createInterruptibleSetup } from './interruptible-setup.ts';
+import { storeTrace } from './live.ts';
 import type { RunOptions } from './run-options.ts';
-import { type Task, tasksOf } from './tasks.ts';
+import { generateTasks, type Task } from './tasks.ts';
 
 /**
  * A simulation and its rows, ordered by graph, execution and repetition. The rows of other workers' runs may be
@@ -48,7 +53,7 @@ export interface FinishedSimulation {
 }
 
 /** A finished simulation with its manifest, which describes its rows. */
-export interface PlayedSimulation extends FinishedSimulation {
+export interface CompletedSimulation extends FinishedSimulation {
   readonly manifest: Manifest;
 }
 
@@ -56,8 +61,8 @@ export interface PlayedSimulation extends FinishedSimulation {
  * Limits on the finished runs that are being written in the background: their count, and the total size of their
  * histories in bytes.
  */
-const RUNS_WRITTEN = 16;
-const BYTES_WRITTEN = 2 ** 26;
+const MAX_PENDING_WRITES = 16;
+const MAX_PENDING_WRITE_BYTES = 2 ** 26;
 
 /**
  * Runs all plans: measures their graphs, writes each manifest, executes the runs that are not finished yet, and writes
@@ -68,47 +73,50 @@ const BYTES_WRITTEN = 2 ** 26;
 export async function runSimulations(
   plans: readonly SimulationPlan[],
   options: RunOptions,
-): Promise<PlayedSimulation[]> {
+): Promise<CompletedSimulation[]> {
   options.processes?.refuse(plans);
-  const { partOf = wholeOf } = options;
-  const toPlay = plans.reduce((sum, plan) => sum + sizeOfPart(partOf(plan)), 0);
-  const wanted = options.processes === null ? Math.min(options.jobs, toPlay) : 1;
+  const { partOf = partOfAllRuns } = options;
+  const runCount = plans.reduce((sum, plan) => sum + sizeOfPart(partOf(plan)), 0);
+  const wanted = options.processes === null ? Math.min(options.jobs, runCount) : 1;
   const threads = threadsThatFit(plans, wanted);
   if (threads < wanted) options.notice(fewerThreadsText(threads, wanted));
   const isHeapTight =
-    options.processes === null && toPlay > 0 && warnOfTightHeap(plans, options.notice);
+    options.processes === null && runCount > 0 && warnOfTightHeap(plans, options.notice);
   // A worker thread that runs out of heap fails with a message, whereas the main thread aborts the process.
-  const useThreads = isHeapTight || (threads > 1 && work(plans, partOf) > FEW_EXCHANGES);
+  const useThreads =
+    isHeapTight || (threads > 1 && totalWork(plans, partOf) > MIN_WORK_FOR_THREADS);
   const finished: { plan: SimulationPlan; manifest: Manifest; rows: RunRow[] }[] = [];
   // Plans that were built from existing manifests already have those manifests' `endsCutOff` setting.
   const isRepeated = (options.manifests?.length ?? 0) > 0;
-  const ruled = isRepeated ? plans : await withStoredEnds(plans, options.storage, options.notice);
-  for (const plan of ruled) {
+  const resolvedPlans = isRepeated
+    ? plans
+    : await withStoredCutOffRule(plans, options.storage, options.notice);
+  for (const plan of resolvedPlans) {
     finished.push({ plan, manifest: await measured(plan, partOf(plan), options), rows: [] });
   }
   options.onMeasured?.();
-  const tasks = tasksOf(finished, options, useThreads ? threads : 1);
+  const tasks = generateTasks(finished, options, useThreads ? threads : 1);
   const timings = createTimings(options.storage);
-  const writing = createBackground(RUNS_WRITTEN, BYTES_WRITTEN);
+  const writing = createBackground(MAX_PENDING_WRITES, MAX_PENDING_WRITE_BYTES);
   const feed = createLiveFeed(options.storage);
-  const players: RecordingPlayer[] = [];
-  const close = () => Promise.all(players.map((player) => player.close()));
+  const executors: RecordingExecutor[] = [];
+  const close = () => Promise.all(executors.map((executor) => executor.close()));
   const abort = () => void close();
   options.signal.addEventListener('abort', abort);
   try {
     for (let i = 0; i < (useThreads ? threads : 1); i++) {
-      players.push(await playerOf(options, useThreads));
+      executors.push(await openExecutor(options, useThreads));
     }
     /** For each executor, the completed fraction of its current timed run. */
     const shares: number[] = [];
     /** The number of timed runs that have finished but are not stored yet. */
     let waiting = 0;
-    const report = () => options.onProgress?.(shares.reduce((sum, one) => sum + one, waiting));
+    const report = () => options.onProgress?.(shares.reduce((sum, share) => sum + share, waiting));
     // During a live run, nothing else is executed and only the feed is written, because other work could delay the
     // run's timers.
     const isLive = plans.some(({ spec }) => spec.live);
-    const played = Promise.all(
-      (isLive ? players : players.flatMap(loopsOf)).map(async (player, index) => {
+    const allFinished = Promise.all(
+      (isLive ? executors : executors.flatMap(executorSlots)).map(async (executor, index) => {
         const onProgress = (share: number) => {
           shares[index] = share;
           report();
@@ -117,7 +125,7 @@ export async function runSimulations(
           options.signal.throwIfAborted();
           const { setup, place, repetitions, recorder } = task;
           const isTimed = setup.host.time !== undefined;
-          const store = async (repetition: number, result: PlayedRun) => {
+          const store = async (repetition: number, result: CompletedRun) => {
             const stored = await recorder.record(repetition, result);
             const timing = 'timing' in result ? result.timing : undefined;
             if (timing !== undefined) await timings.add({ ...place, run: repetition }, timing);
@@ -127,21 +135,21 @@ export async function runSimulations(
             }
             for (const row of stored) await task.done(row);
           };
-          const onResult = async (run: number, result: PlayedRun) => {
+          const onResult = async (run: number, result: CompletedRun) => {
             if (isTimed) {
               waiting++;
               onProgress(0);
             }
             if (!('trace' in result))
-              return writing.start(sizeOf(result), () => store(run, result));
+              return writing.start(recordedBytes(result), () => store(run, result));
             await store(
               run,
-              await keepTrace(options.storage, { ...place, run }, setup.host, result),
+              await storeTrace(options.storage, { ...place, run }, setup.host, result),
             );
             await feed.clear();
           };
-          const playAll = () =>
-            player.playAll(
+          const executeAll = () =>
+            executor.executeAll(
               setup,
               repetitions,
               onResult,
@@ -151,11 +159,11 @@ export async function runSimulations(
                 if (live !== undefined) feed.add({ ...place, run: live.run }, live.soFar);
               },
             );
-          await (isTimed ? at(nameOf(place), playAll) : playAll());
+          await (isTimed ? withErrorPlace(describeExecution(place), executeAll) : executeAll());
         }
       }),
     );
-    await Promise.race([played, writing.failed]);
+    await Promise.race([allFinished, writing.failed]);
     await writing.end();
     options.signal.throwIfAborted();
   } catch (error) {
@@ -173,23 +181,26 @@ export async function runSimulations(
 }
 
 /** Describes an execution on a graph, for the error messages of its runs. */
-function nameOf({ simulation, graph, execution, executions }: Task['place']): string {
+function describeExecution({ simulation, graph, execution, executions }: Task['place']): string {
   return `${simulation} on ${graph}${executions > 1 ? `, execution ${execution}` : ''}`;
 }
 
 /** Returns the memory that a run's history and picture values take, in bytes. */
-function sizeOf(run: PlayedRun): number {
-  return piecesOf(run).reduce((sum, { byteLength }) => sum + byteLength, 0);
+function recordedBytes(run: CompletedRun): number {
+  return listRecordedBuffers(run).reduce((sum, { byteLength }) => sum + byteLength, 0);
 }
 
 /** Returns the executor repeated once for each run that it can execute concurrently. */
-function loopsOf(player: RecordingPlayer): RecordingPlayer[] {
-  return Array.from({ length: player.atOnce }, () => player);
+function executorSlots(executor: RecordingExecutor): RecordingExecutor[] {
+  return Array.from({ length: executor.atOnce }, () => executor);
 }
 
-async function playerOf({ processes }: RunOptions, useThreads: boolean): Promise<RecordingPlayer> {
-  if (processes !== null) return recordRounds(await processes.createPlayer());
-  return useThreads ? createThreadPlayer() : recordRounds(createPlayer());
+async function openExecutor(
+  { processes }: RunOptions,
+  useThreads: boolean,
+): Promise<RecordingExecutor> {
+  if (processes !== null) return recordRounds(await processes.createExecutor());
+  return useThreads ? createThreadExecutor() : recordRounds(createExecutor());
 }
 
 /**
@@ -200,9 +211,11 @@ async function measured(plan: SimulationPlan, part: Part, options: RunOptions): 
   const { measures } = plan.algorithm.strategy;
   const graphs: MeasuredGraph[] = [];
   for (const [index, graph] of plan.graphs.entries()) {
-    const isPlayed = sizeOfPart(overlapOf(part, partOfGraph(plan, index))) > 0;
+    const isSimulatedHere = sizeOfPart(intersectParts(part, partOfGraph(plan, index))) > 0;
     // Skip betweenness for graphs that this worker does not simulate: it is slow, and the manifest does not include it.
-    const wanted = isPlayed ? measures : measures.filter((measure) => measure !== 'betweenness');
+    const wanted = isSimulatedHere
+      ? measures
+      : measures.filter((measure) => measure !== 'betweenness');
     const found = await options.measurer.measure(graph, wanted, plan.seed);
     graphs.push({
       // Record planted communities too, because their file may be missing when the simulation is reproduced.
@@ -213,9 +226,14 @@ async function measured(plan: SimulationPlan, part: Part, options: RunOptions): 
     await setImmediate();
     options.signal.throwIfAborted();
   }
-  const made = manifestOf(plan, graphs, historyOf(plan, options.history), options.timestamp);
-  const isOfPlan = ({ simulation, id }: Manifest) => simulation === plan.name && id === plan.id;
-  const manifest = options.manifests?.find(isOfPlan) ?? made;
+  const made = createManifest(
+    plan,
+    graphs,
+    resolveHistory(plan, options.history),
+    options.timestamp,
+  );
+  const matchesPlan = ({ simulation, id }: Manifest) => simulation === plan.name && id === plan.id;
+  const manifest = options.manifests?.find(matchesPlan) ?? made;
   if (isSameSimulation(manifest, made)) return manifest;
   throw inputError(
     `${plan.name} cannot be reproduced byte for byte: the communities or measures of its graphs differ from its manifest. Use the version that wrote the manifest: gossip ${manifest.versions.gossip} with louvain ${manifest.versions.louvain}`,
@@ -245,21 +263,24 @@ export function countRuns(plans: readonly SimulationPlan[]): number {
 }
 
 /**
- * Estimates the work of one run, in the unit of `FEW_EXCHANGES`. For a round-based run, this is the number of exchanges
+ * Estimates the work of one run, in the unit of `MIN_WORK_FOR_THREADS`. For a round-based run, this is the number of exchanges
  * in one round.
  */
 function workOfRun(plan: SimulationPlan, graph: PlannedGraph): number {
   if (plan.timedKind === undefined) return graph.source.graph.nodeCount;
-  return guessEvents(plannedSetup(plan, graph), viewsOf(plan)).events * EXCHANGES_AN_EVENT;
+  return guessEvents(plannedSetup(plan, graph), computeViewSizes(plan)).events * WORK_PER_EVENT;
 }
 
 /** Returns the total work of all runs that this process executes. */
-function work(plans: readonly SimulationPlan[], partOf: (plan: SimulationPlan) => Part): number {
-  const ofGraph = (plan: SimulationPlan, index: number) =>
+function totalWork(
+  plans: readonly SimulationPlan[],
+  partOf: (plan: SimulationPlan) => Part,
+): number {
+  const workOnGraph = (plan: SimulationPlan, index: number) =>
     workOfRun(plan, plan.graphs[index]) *
-    sizeOfPart(overlapOf(partOf(plan), partOfGraph(plan, index)));
+    sizeOfPart(intersectParts(partOf(plan), partOfGraph(plan, index)));
   return plans.reduce(
-    (sum, plan) => plan.graphs.reduce((nodes, _, index) => nodes + ofGraph(plan, index), sum),
+    (sum, plan) => plan.graphs.reduce((nodes, _, index) => nodes + workOnGraph(plan, index), sum),
     0,
   );
 }
@@ -268,52 +289,59 @@ function work(plans: readonly SimulationPlan[], partOf: (plan: SimulationPlan) =
  * Executes a range of repetitions (1-based) of every execution on every graph, in memory. Returns the rows that
  * `runSimulations` would record, but stores nothing. The returned manifests have no communities or betweenness samples.
  */
-export async function playRows(
+export async function simulateRows(
   plans: readonly SimulationPlan[],
   repetitions: Part,
   options: Pick<RunOptions, 'measurer' | 'jobs' | 'notice'>,
-): Promise<PlayedSimulation[]> {
+): Promise<CompletedSimulation[]> {
   const count = sizeOfPart(repetitions);
-  const ofRepetition = plans
+  const workPerRepetition = plans
     .flatMap((plan) => plan.graphs.map((graph) => workOfRun(plan, graph) * plan.executions.length))
     .reduce((sum, more) => sum + more, 0);
   const threads = threadsThatFit(plans, Math.min(options.jobs, count));
-  const useThreads = threads > 1 && ofRepetition * count > FEW_EXCHANGES;
-  const players = useThreads
-    ? Array.from({ length: threads }, createThreadPlayer)
-    : [recordRounds(createPlayer())];
+  const useThreads = threads > 1 && workPerRepetition * count > MIN_WORK_FOR_THREADS;
+  const executors = useThreads
+    ? Array.from({ length: threads }, createThreadExecutor)
+    : [recordRounds(createExecutor())];
   try {
-    const played: PlayedSimulation[] = [];
+    const completed: CompletedSimulation[] = [];
     for (const plan of plans) {
-      played.push(await playPlan(plan, repetitions, players, options, useThreads));
+      completed.push(await simulatePlan(plan, repetitions, executors, options, useThreads));
     }
-    return played;
+    return completed;
   } finally {
-    await Promise.all(players.map((player) => player.close()));
+    await Promise.all(executors.map((executor) => executor.close()));
   }
 }
 
-async function playPlan(
+async function simulatePlan(
   plan: SimulationPlan,
   { first, end }: Part,
-  players: readonly RecordingPlayer[],
+  executors: readonly RecordingExecutor[],
   options: Pick<RunOptions, 'measurer' | 'notice'>,
   share: boolean,
-): Promise<PlayedSimulation> {
+): Promise<CompletedSimulation> {
   const measured = plan.graphs.map(() => ({ communities: null, betweennessSample: null }));
-  const manifest = manifestOf(plan, measured, 'none', '');
+  const manifest = createManifest(plan, measured, 'none', '');
   const rows: RunRow[] = [];
   for (const graph of plan.graphs.keys()) {
     for (const execution of plan.executions.keys()) {
-      const setup = await setupOf(plan, manifest, graph, execution, options, share);
+      const setup = await createInterruptibleSetup(
+        plan,
+        manifest,
+        graph,
+        execution,
+        options,
+        share,
+      );
       const recorded = recordedExecution(plan, manifest, graph, execution + 1);
       const from = rows.length;
       await Promise.all(
-        players.map(async (player, index) => {
+        executors.map(async (executor, index) => {
           const runs: number[] = [];
-          for (let run = first + index; run < end; run += players.length) runs.push(run);
-          await player.playAll(setup, runs, async (run, result) => {
-            rows[from + run - first] = rowOfRecord(recordOf(recorded, run, result));
+          for (let run = first + index; run < end; run += executors.length) runs.push(run);
+          await executor.executeAll(setup, runs, async (run, result) => {
+            rows[from + run - first] = rowOfRecord(createRunRecord(recorded, run, result));
           });
         }),
       );

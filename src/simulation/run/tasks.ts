@@ -3,16 +3,16 @@ import { chooseLoop } from '../../engine/rounds/loops.ts';
 import {
   alignPart,
   claim,
+  indexOfRun,
+  intersectParts,
   type Manifest,
-  overlapOf,
   type Part,
+  partOfAllRuns,
   partOfExecution,
   partOfGraph,
-  placeOfRun,
   runsPerBlockOf,
   type SimulationPlan,
   sizeOfPart,
-  wholeOf,
 } from '../plan/index.ts';
 import { createDrawer, type Drawer } from '../record/pictures.ts';
 import { type RecordedExecution, recordedExecution } from '../record/recorded-execution.ts';
@@ -22,15 +22,15 @@ import {
   createRecorder,
   type Recorder,
 } from '../record/recorder.ts';
-import { complete, writeAverage } from '../record/rows.ts';
+import { writeAverage, writeSharedObjects } from '../record/rows.ts';
 import { recordCode, recordGraph } from '../record/sources.ts';
 import type { RunRow, Storage } from '../storage/index.ts';
-import { setupOf } from './interruptible-setup.ts';
-import type { RecordingSetup } from './players/recording-player.ts';
+import type { RecordingSetup } from './executors/recording-executor.ts';
+import { createInterruptibleSetup } from './interruptible-setup.ts';
 import type { RunOptions } from './run-options.ts';
 
 /** Number of stored runs that are looked up concurrently. */
-const LOOKUPS = 16;
+const CONCURRENT_LOOKUPS = 16;
 
 /** A batch of runs from one execution, and the recorder for their results. */
 export interface Task {
@@ -43,19 +43,19 @@ export interface Task {
 }
 
 /** Creates the recorder of an execution on a graph. */
-type RecorderOf = (recorded: RecordedExecution) => Recorder;
+type RecorderFactory = (recorded: RecordedExecution) => Recorder;
 
 /** A simulation in progress. */
-interface Playing {
+interface ActiveSimulation {
   readonly plan: SimulationPlan;
   readonly manifest: Manifest;
   /** Whether some of the simulation's runs may already be in the storage. */
   readonly isBegun: boolean;
   /** Caches the recorder factory of the last graph. */
-  readonly recorders: Cache<RecorderOf>;
+  readonly recorders: Cache<RecorderFactory>;
   /** Caches the setup of the last execution. */
   readonly setups: Cache<RecordingSetup>;
-  done(row: RunRow, played: boolean): Promise<void>;
+  done(row: RunRow, wasExecuted: boolean): Promise<void>;
 }
 
 /**
@@ -65,12 +65,12 @@ interface Playing {
  *
  * @param threads the number of threads that execute the runs
  */
-export async function* tasksOf(
+export async function* generateTasks(
   finished: readonly { plan: SimulationPlan; manifest: Manifest; rows: RunRow[] }[],
   options: RunOptions,
   threads: number,
 ): AsyncGenerator<Task> {
-  const { storage, notice, partOf = wholeOf, partsOf } = options;
+  const { storage, notice, partOf = partOfAllRuns, partsOf } = options;
   for (const { plan, manifest: wanted, rows } of finished) {
     if (partsOf === undefined && sizeOfPart(partOf(plan)) === 0) continue;
     const manifest = await claim(storage, plan.folder, wanted);
@@ -79,15 +79,15 @@ export async function* tasksOf(
       notice(`${plan.name} was started with --history ${manifest.history} and continues with it`);
     }
     const size = runsPerBlockOf(manifest);
-    const part = partsOf === undefined ? alignPart(plan, partOf(plan), size) : wholeOf(plan);
-    const playing = {
-      ...{ plan, manifest, done: counter({ plan, manifest, part, rows }, options) },
+    const part = partsOf === undefined ? alignPart(plan, partOf(plan), size) : partOfAllRuns(plan);
+    const active = {
+      ...{ plan, manifest, done: createRowCollector({ plan, manifest, part, rows }, options) },
       isBegun: manifest !== wanted || partsOf !== undefined,
-      recorders: lastOf<RecorderOf>(),
-      setups: lastOf<RecordingSetup>(),
+      recorders: createSingleEntryCache<RecorderFactory>(),
+      setups: createSingleEntryCache<RecordingSetup>(),
     };
-    for await (const one of partsOf?.(plan, size) ?? [part]) {
-      yield* tasksOfPart(playing, one, options, threads);
+    for await (const nextPart of partsOf?.(plan, size) ?? [part]) {
+      yield* tasksOfPart(active, nextPart, options, threads);
     }
   }
 }
@@ -96,7 +96,7 @@ export async function* tasksOf(
  * Creates a single-entry cache. One entry is enough, because consecutive parts usually belong to the same graph and
  * execution.
  */
-function lastOf<T extends object>(): Cache<T> {
+function createSingleEntryCache<T extends object>(): Cache<T> {
   return createCache<T>({ most: 1, weigh: () => 1 });
 }
 
@@ -104,80 +104,88 @@ function lastOf<T extends object>(): Cache<T> {
  * Returns a function that collects the rows of a simulation. It writes averages and runs.csv once their rows are
  * complete.
  */
-function counter(
+function createRowCollector(
   {
     plan,
     manifest,
     part,
     rows,
-  }: Pick<Playing, 'plan' | 'manifest'> & { readonly part: Part; readonly rows: RunRow[] },
+  }: Pick<ActiveSimulation, 'plan' | 'manifest'> & { readonly part: Part; readonly rows: RunRow[] },
   { storage, onRun }: Pick<RunOptions, 'storage' | 'onRun'>,
-): Playing['done'] {
+): ActiveSimulation['done'] {
   const { repetitions } = plan.spec;
   const counts = new Map<number, number>();
   let missing = sizeOfPart(part);
-  return async (row, played) => {
-    const place = placeOfRun(plan, row);
+  return async (row, wasExecuted) => {
+    const place = indexOfRun(plan, row);
     rows[place] = row;
     const execution = Math.floor(place / repetitions);
     const count = (counts.get(execution) ?? 0) + 1;
     counts.set(execution, count);
     if (count === repetitions) await writeAverage(plan, manifest, execution, rows, storage);
-    onRun(row, played);
-    if (--missing === 0) await complete(plan, manifest, part, rows, storage);
+    onRun(row, wasExecuted);
+    if (--missing === 0) await writeSharedObjects(plan, manifest, part, rows, storage);
   };
 }
 
 async function* tasksOfPart(
-  playing: Playing,
+  active: ActiveSimulation,
   part: Part,
   options: RunOptions,
   threads: number,
 ): AsyncGenerator<Task> {
-  const { plan, manifest, isBegun, recorders, setups, done } = playing;
+  const { plan, manifest, isBegun, recorders, setups, done } = active;
   for (const graphIndex of plan.graphs.keys()) {
-    if (sizeOfPart(overlapOf(part, partOfGraph(plan, graphIndex))) === 0) continue;
+    if (sizeOfPart(intersectParts(part, partOfGraph(plan, graphIndex))) === 0) continue;
     for (const executionIndex of plan.executions.keys()) {
       const whole = partOfExecution(plan, graphIndex, executionIndex);
-      const runs = overlapOf(part, whole);
+      const runs = intersectParts(part, whole);
       if (sizeOfPart(runs) === 0) continue;
-      const recorderOf = await recorders.get(`${graphIndex}`, () =>
-        openGraph(playing, graphIndex, options),
+      const recorderFactory = await recorders.get(`${graphIndex}`, () =>
+        openGraph(active, graphIndex, options),
       );
       const recorded = recordedExecution(plan, manifest, graphIndex, executionIndex + 1);
-      const recorder = recorderOf(recorded);
+      const recorder = recorderFactory(recorded);
       const { place } = recorded;
       const repetitions = { first: runs.first - whole.first + 1, end: runs.end - whole.first + 1 };
-      const taskOf = (setup: RecordingSetup, some: readonly number[]): Task => {
-        return { setup, repetitions: some, recorder, place, done: (row) => done(row, true) };
+      const createTask = (setup: RecordingSetup, batch: readonly number[]): Task => {
+        return { setup, repetitions: batch, recorder, place, done: (row) => done(row, true) };
       };
       let missing: number[] = [];
       let setup: RecordingSetup | null = null;
-      for await (const [repetition, before] of runsOf(recorder, repetitions, isBegun)) {
+      for await (const [repetition, before] of lookUpRuns(recorder, repetitions, isBegun)) {
         if (before !== null) {
           await done(before, false);
           continue;
         }
         setup ??= await setups.get(`${graphIndex} ${executionIndex}`, () =>
-          setupOf(plan, manifest, graphIndex, executionIndex, options, threads > 1),
+          createInterruptibleSetup(
+            plan,
+            manifest,
+            graphIndex,
+            executionIndex,
+            options,
+            threads > 1,
+          ),
         );
         missing.push(repetition);
-        const most = options.processes === null ? runsPerTask(setup, sizeOfPart(runs), threads) : 1;
-        if (missing.length < most) continue;
-        yield taskOf(setup, missing);
+        const batchSize =
+          options.processes === null ? runsPerTask(setup, sizeOfPart(runs), threads) : 1;
+        if (missing.length < batchSize) continue;
+        yield createTask(setup, missing);
         missing = [];
       }
-      if (setup !== null && missing.length > 0) yield taskOf(setup, missing);
+      if (setup !== null && missing.length > 0) yield createTask(setup, missing);
     }
   }
 }
 
 /** Writes the objects that all runs on a graph share, and returns a factory for the runs' recorders. */
 async function openGraph(
-  { plan, manifest }: Playing,
+  { plan, manifest }: ActiveSimulation,
   graphIndex: number,
   options: RunOptions,
-): Promise<RecorderOf> {
+): Promise<RecorderFactory> {
   const { storage } = options;
   await recordGraph(storage, plan, manifest, graphIndex);
   const size = runsPerBlockOf(manifest);
@@ -185,12 +193,12 @@ async function openGraph(
     const blocks = createBlocks(size);
     return (recorded) => createBlockRecorder(storage, recorded, blocks);
   }
-  const drawer = await drawerOf(plan, manifest, graphIndex, options);
+  const drawer = await openDrawer(plan, manifest, graphIndex, options);
   return (recorded) => createRecorder(storage, recorded, drawer);
 }
 
 /** Returns the drawer for the runs on a graph (by its index in the plan), or null if the runs are not drawn. */
-export async function drawerOf(
+export async function openDrawer(
   plan: SimulationPlan,
   manifest: Manifest,
   graphIndex: number,
@@ -204,29 +212,29 @@ export async function drawerOf(
 }
 
 /** Yields each repetition with its stored row, or with null if it is not finished yet. */
-async function* runsOf(
+async function* lookUpRuns(
   recorder: Recorder,
   repetitions: Part,
   isBegun: boolean,
 ): AsyncGenerator<[number, RunRow | null]> {
-  for (let first = repetitions.first; first < repetitions.end; first += LOOKUPS) {
-    const some = Array.from(
-      { length: Math.min(LOOKUPS, repetitions.end - first) },
+  for (let first = repetitions.first; first < repetitions.end; first += CONCURRENT_LOOKUPS) {
+    const batch = Array.from(
+      { length: Math.min(CONCURRENT_LOOKUPS, repetitions.end - first) },
       (_, i) => first + i,
     );
     // A simulation that has just begun has no stored runs.
-    const rows = isBegun ? await Promise.all(some.map(recorder.finished)) : [];
-    for (const [i, repetition] of some.entries()) yield [repetition, rows[i] ?? null];
+    const rows = isBegun ? await Promise.all(batch.map(recorder.finished)) : [];
+    for (const [i, repetition] of batch.entries()) yield [repetition, rows[i] ?? null];
   }
 }
 
 /** Maximum number of runs per task. It is large so that each lane gets many runs and is rarely idle. */
-const MOST_RUNS = 1024;
+const MAX_RUNS_PER_TASK = 1024;
 /**
  * Upper limit on nodes × runs in a task that records histories, because the histories may wait in memory until they are
  * written.
  */
-const MOST_RECORDED = 2 ** 18;
+const MAX_RECORDED_WORK = 2 ** 18;
 
 /**
  * Returns how many repetitions of a setup a thread should execute in one batch: 1, unless batching is faster.
@@ -237,6 +245,8 @@ function runsPerTask({ host, run }: RecordingSetup, repetitions: number, threads
   if (host.time !== undefined || chooseLoop(host, repetitions) !== 'lanes') return 1;
   const isRecorded =
     run.history === 'rounds' || run.history === 'changes' || (run.pictureRounds ?? 0) > 0;
-  const most = isRecorded ? Math.floor(MOST_RECORDED / host.graph.nodeCount) : MOST_RUNS;
-  return Math.max(1, Math.min(MOST_RUNS, most, Math.ceil(repetitions / threads)));
+  const limit = isRecorded
+    ? Math.floor(MAX_RECORDED_WORK / host.graph.nodeCount)
+    : MAX_RUNS_PER_TASK;
+  return Math.max(1, Math.min(MAX_RUNS_PER_TASK, limit, Math.ceil(repetitions / threads)));
 }

@@ -6,7 +6,7 @@
 const FIELD = /(?:"([^"]*(?:""[^"]*){0,9999})"|([^",\n]*))(,|\n)/y;
 
 /** Maximum number of fields per record. A table of runs has a column for each field and property of a simulation. */
-const MOST_FIELDS = 10_000;
+const MAX_FIELDS = 10_000;
 
 /**
  * Yields the fields of each record of a CSV text (RFC 4180, but lines end with \n). If a part of the text is not valid
@@ -19,7 +19,7 @@ export function* csvRecords(text: string): Generator<string[] | null, undefined>
     // All callers share this sticky regular expression, so set its position before each match.
     FIELD.lastIndex = end;
     const match = FIELD.exec(text);
-    if (match === null || fields.length === MOST_FIELDS) {
+    if (match === null || fields.length === MAX_FIELDS) {
       yield null;
       return;
     }

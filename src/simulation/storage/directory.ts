@@ -14,9 +14,9 @@ import {
   type Content,
   codeOf,
   compareKeys,
-  folderOf,
   keySegments,
   type PutOptions,
+  parsePrefixFolder,
   type Storage,
 } from './storage.ts';
 
@@ -30,7 +30,7 @@ export function createDirectoryStorage(path: string): Storage {
   /** Folders in which leftover files of killed processes were already removed. */
   const clean = new Set<string>();
 
-  const pathOf = (key: string): string => {
+  const resolveKey = (key: string): string => {
     const segments = keySegments(key);
     if (segments.some(isTemporary)) {
       throw inputError(
@@ -42,7 +42,7 @@ export function createDirectoryStorage(path: string): Storage {
 
   return {
     async put(key: string, content: Content, options: PutOptions = {}): Promise<boolean> {
-      const file = pathOf(key);
+      const file = resolveKey(key);
       const folder = dirname(file);
       const temporary = join(folder, temporaryName());
       try {
@@ -62,7 +62,7 @@ export function createDirectoryStorage(path: string): Storage {
     },
 
     async get(key: string): Promise<Uint8Array | null> {
-      const file = pathOf(key);
+      const file = resolveKey(key);
       try {
         return await readFile(file);
       } catch (error) {
@@ -72,7 +72,7 @@ export function createDirectoryStorage(path: string): Storage {
     },
 
     async remove(key: string): Promise<void> {
-      const file = pathOf(key);
+      const file = resolveKey(key);
       try {
         if ((await lstat(file)).isFile()) await unlink(file);
       } catch (error) {
@@ -81,11 +81,11 @@ export function createDirectoryStorage(path: string): Storage {
     },
 
     async *list(prefix: string): AsyncIterable<string> {
-      yield* walk(root, folderOf(prefix), prefix);
+      yield* walk(root, parsePrefixFolder(prefix), prefix);
     },
 
     async *folders(prefix: string): AsyncIterable<string> {
-      const folder = folderOf(prefix);
+      const folder = parsePrefixFolder(prefix);
       for (const name of await namesIn(root, folder)) {
         const key = folder + name;
         if (name.endsWith('/') && key.startsWith(prefix)) yield key.slice(0, -1);

@@ -26,7 +26,7 @@ export async function makeFolder(path: string): Promise<void> {
   } catch (error) {
     // Another process may have created it at the same time.
     if (codeOf(error) === 'EEXIST' && isFolder(path)) return;
-    throw inputError(`cannot create the folder ${path}: ${await reasonOf(error, path)}`, {
+    throw inputError(`cannot create the folder ${path}: ${await explainCreateError(error, path)}`, {
       cause: error,
     });
   }
@@ -40,9 +40,12 @@ export async function prepareFolder(path: string): Promise<void> {
     await writeFile(temporary, '');
     await unlink(temporary);
   } catch (error) {
-    throw inputError(`cannot write to the folder ${path}: ${await reasonOf(error, temporary)}`, {
-      cause: error,
-    });
+    throw inputError(
+      `cannot write to the folder ${path}: ${await explainCreateError(error, temporary)}`,
+      {
+        cause: error,
+      },
+    );
   }
 }
 
@@ -59,7 +62,7 @@ function isFolder(path: string): boolean {
 }
 
 /** Explains why a folder or file cannot be created at `path`, and how to fix it. */
-async function reasonOf(error: unknown, path: string): Promise<string> {
+async function explainCreateError(error: unknown, path: string): Promise<string> {
   const code = codeOf(error);
   switch (code) {
     case 'EEXIST':
@@ -183,7 +186,7 @@ export function directoryError(
 }
 
 /** Throws GossipError `input` if the folder of a file does not exist. */
-export function checkFolderOf(path: string, cause?: unknown): void {
+export function checkParentFolder(path: string, cause?: unknown): void {
   const folder = dirname(path);
   if (existsSync(folder)) return;
   throw inputError(`cannot write ${path}: there is no folder ${folder}; create it first`, {
@@ -195,7 +198,7 @@ export function checkFolderOf(path: string, cause?: unknown): void {
  * Writes a file atomically: `write` gets the path of a temporary file, which is then renamed. Throws GossipError if
  * that fails, and the errors of `write`.
  */
-export async function writeWhole(
+export async function writeAtomically(
   path: string,
   write: (temporary: string) => Promise<void>,
 ): Promise<void> {
@@ -207,11 +210,11 @@ export async function writeWhole(
     await rename(temporary, path);
   } catch (error) {
     await unlink(temporary).catch(() => {});
-    if (codeOf(error) === 'ENOENT') checkFolderOf(path, error);
-    throw isOfSystem(error) ? directoryError(error, 'write', path) : error;
+    if (codeOf(error) === 'ENOENT') checkParentFolder(path, error);
+    throw isSystemError(error) ? directoryError(error, 'write', path) : error;
   }
 }
 
-function isOfSystem(error: unknown): boolean {
+function isSystemError(error: unknown): boolean {
   return typeof (error as NodeJS.ErrnoException | null)?.syscall === 'string';
 }

@@ -15,7 +15,7 @@ export interface HistoryWriter {
 }
 
 /** Approximate size of a chunk, in bytes. The buffer starts smaller and grows, because most histories are small. */
-const PIECE = 2 ** 18;
+const CHUNK_BYTES = 2 ** 18;
 const FIRST_BUFFER = 2 ** 12;
 /** An upper bound on the bytes in one node's line plus the text between two rounds. */
 const MARGIN = 256;
@@ -41,7 +41,7 @@ export function historyWriter(numbers: ArrayLike<number>): HistoryWriter {
 
   function makeRoom(): void {
     if (end + MARGIN <= bytes.length) return;
-    if (bytes.length < PIECE) {
+    if (bytes.length < CHUNK_BYTES) {
       const written = bytes;
       bytes = new Uint8Array(4 * written.length);
       bytes.set(written);

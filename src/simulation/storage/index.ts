@@ -2,9 +2,9 @@ export { csvField, guardedField } from './csv-field.ts';
 export { csvRecords, firstLines } from './csv-records.ts';
 export { createDirectoryStorage } from './directory.ts';
 export {
-  checkFolderOf,
+  checkParentFolder,
   directoryError,
-  writeWhole,
+  writeAtomically,
 } from './file-system.ts';
 export { historyWriter } from './history.ts';
 export {
@@ -19,11 +19,11 @@ export {
   graphKey,
   historyKey,
   leaseKey,
-  leaseOfKey,
   leasesPrefix,
   logsFolder,
   manifestKey,
   nodesKey,
+  parseLeaseKey,
   pngKey,
   type RunPlace,
   runFolder,
@@ -34,16 +34,16 @@ export {
   timingsCsvKey,
   traceKey,
 } from './layout.ts';
-export { delayOf } from './minio-errors.ts';
+export { getRetryDelay } from './minio-errors.ts';
 export { openStorage, openStorageToWrite } from './open.ts';
 export { parseRunsCsv } from './parse-runs-csv.ts';
 export { float, type PythonValue, pythonFloat, pythonJson } from './python-json.ts';
 export {
+  blockAtPosition,
   blockKey,
   blockObject,
-  blockOfKey,
-  blockOfPlace,
   parseBlock,
+  parseBlockKey,
   type RunBlock,
   runAt,
 } from './run-block.ts';

@@ -7,10 +7,10 @@ import {
   gifKey,
   historyKey,
   leaseKey,
-  leaseOfKey,
   leasesPrefix,
   manifestKey,
   nodesKey,
+  parseLeaseKey,
   pngKey,
   runFolder,
   runKey,
@@ -74,7 +74,7 @@ test.run();
 test('reads a lease from its key, and null from other keys', () => {
   const lease = { workers: 12, worker: 0, stretch: 345, holder: '0123abcd' };
   const key = leaseKey('sim-0123abcd', lease);
-  assert.equal(leaseOfKey(key), lease);
+  assert.equal(parseLeaseKey(key), lease);
   assert.ok(key.startsWith(leasesPrefix('sim-0123abcd')));
   for (const other of [
     `${key}-6`,
@@ -82,7 +82,7 @@ test('reads a lease from its key, and null from other keys', () => {
     key.replace('_gossip', 'graph'),
     'a/_gossip/_lease-1-2',
   ]) {
-    assert.is(leaseOfKey(other), null, other);
+    assert.is(parseLeaseKey(other), null, other);
   }
 });
 

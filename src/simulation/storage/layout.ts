@@ -23,7 +23,7 @@ export interface RunPlace {
 }
 
 /** The files that Gossip writes directly in a simulation's folder. Graphs cannot have these names. */
-const OWN_FILES = ['manifest.json', 'runs.csv', 'timings.csv'];
+const RESERVED_FILES = ['manifest.json', 'runs.csv', 'timings.csv'];
 
 /** Returns the folder of all objects of a simulation. */
 export function simulationFolder(simulation: string, id: string): string {
@@ -34,13 +34,13 @@ export function simulationFolder(simulation: string, id: string): string {
  * Returns the folder of an execution in the layout of the original Python implementation. It ends in exec-<i> if there
  * are several executions.
  *
- * @throws GossipError `input` if the graph's name is one of `OWN_FILES`
+ * @throws GossipError `input` if the graph's name is one of `RESERVED_FILES`
  */
 export function executionFolder(
   place: Omit<RunPlace, 'simulation' | 'run' | 'repetitions'>,
 ): string {
   const { folder, graph } = place;
-  if (OWN_FILES.includes(graph)) {
+  if (RESERVED_FILES.includes(graph)) {
     throw inputError(
       `a graph cannot be named "${graph}": results have a file with this name; rename the graph`,
     );
@@ -81,27 +81,27 @@ export function averageKey(place: RunPlace): string {
 
 /** Returns the key of a run's row and curve (recordLine). It is written last, so it marks the run as finished. */
 export function runKey(place: RunPlace): string {
-  return `${ownRunFolder(place)}/${place.simulation}_run.json`;
+  return `${gossipRunFolder(place)}/${place.simulation}_run.json`;
 }
 
 /** Returns the key of the changes in each round of a run. */
 export function changesKey(place: RunPlace): string {
-  return `${ownRunFolder(place)}/${place.simulation}_changes.jsonl`;
+  return `${gossipRunFolder(place)}/${place.simulation}_changes.jsonl`;
 }
 
 /** Returns the key of the trace of a live run. It is written before the run's row, and never replaced. */
 export function traceKey(place: RunPlace): string {
-  return `${ownRunFolder(place)}/${place.simulation}_trace.csv.gz`;
+  return `${gossipRunFolder(place)}/${place.simulation}_trace.csv.gz`;
 }
 
 /** Returns the key of an animated picture of a run's rounds. */
 export function gifKey(place: RunPlace): string {
-  return `${ownRunFolder(place)}/${place.simulation}_rounds.gif`;
+  return `${gossipRunFolder(place)}/${place.simulation}_rounds.gif`;
 }
 
 /** Returns the key of a picture of some rounds of a run, side by side. */
 export function pngKey(place: RunPlace): string {
-  return `${ownRunFolder(place)}/${place.simulation}_rounds.png`;
+  return `${gossipRunFolder(place)}/${place.simulation}_rounds.png`;
 }
 
 /** Returns the key of the table that maps a graph's numeric node ids to labels. */
@@ -189,7 +189,7 @@ export function timingsCsvKey(folder: string): string {
   return `${folder}/timings.csv`;
 }
 
-function ownRunFolder(place: RunPlace): string {
+function gossipRunFolder(place: RunPlace): string {
   return `${place.folder}/_gossip/${place.graph}${executionPart(place)}${runPart(place)}`;
 }
 
@@ -233,7 +233,7 @@ export function leasesPrefix(folder: string): string {
 }
 
 /** Returns the lease that a key describes, or null if it is the key of another object. */
-export function leaseOfKey(key: string): RunLease | null {
+export function parseLeaseKey(key: string): RunLease | null {
   const match = NAME.exec(key);
   if (match === null) return null;
   const [workers, worker, stretch] = match.slice(1, 4).map(Number);

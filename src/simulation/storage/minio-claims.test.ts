@@ -41,7 +41,7 @@ for (const conditions of ['honored', 'refused', 'ignored'] as const) {
       const storages = await Promise.all(Array.from({ length: 4 }, open));
       for (let key = 0; key < 8; key++) {
         const written = await Promise.all(
-          storages.map((one, i) => one.put(`k${key}`, `${i}`, ONCE)),
+          storages.map((storage, i) => storage.put(`k${key}`, `${i}`, ONCE)),
         );
         assert.is(written.filter(Boolean).length, 1);
         assert.is(String(objects.get(`bucket/k${key}`)?.bytes), `${written.indexOf(true)}`);

@@ -10,7 +10,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Client } from 'minio';
 import { GossipError, inputError } from '../../base/errors/index.ts';
 import type { StorageListener } from './minio-connection.ts';
-import { delayOf, isForbidden, shortly, statusOf } from './minio-errors.ts';
+import { getRetryDelay, isForbidden, statusOf, summarizeError } from './minio-errors.ts';
 import type { PutOptions } from './storage.ts';
 
 /** The operations on a bucket. All of them except `remove` throw the raw errors of the `minio` client. */
@@ -29,13 +29,13 @@ interface Bucket {
 type Send = (isConditional: boolean) => Promise<boolean>;
 
 /** The age at which a claim is assumed to be left over from a killed process, in milliseconds on the server's clock. */
-const STALE = 60_000;
+const STALE_CLAIM_MS = 60_000;
 /**
- * The delay between polls of other writers' claims, in milliseconds. It starts at `FIRST_PAUSE` and doubles up to
- * `LONGEST_PAUSE`.
+ * The delay between polls of other writers' claims, in milliseconds. It starts at `INITIAL_BACKOFF_MS` and doubles up to
+ * `MAX_BACKOFF_MS`.
  */
-const FIRST_PAUSE = 20;
-const LONGEST_PAUSE = 1000;
+const INITIAL_BACKOFF_MS = 20;
+const MAX_BACKOFF_MS = 1000;
 
 /** Checks whether an object is a claim. Claims are not part of the results. */
 export function isClaim(name: string): boolean {
@@ -59,7 +59,7 @@ export function createIfAbsentAttempts(
       if (reported.has(claim)) return;
       reported.add(claim);
       notice(
-        `cannot remove the temporary object s3://${bucket}/${claim} (${shortly(error.cause) || error.message}); the results are not affected, and you can delete it`,
+        `cannot remove the temporary object s3://${bucket}/${claim} (${summarizeError(error.cause) || error.message}); the results are not affected, and you can delete it`,
       );
     });
 
@@ -67,12 +67,12 @@ export function createIfAbsentAttempts(
    * Detects support for conditional writes by trying to overwrite our claim. Testing on any other object would damage
    * it if the server ignores the condition.
    */
-  async function tryCondition(claim: string): Promise<boolean> {
+  async function probeConditionalWrites(claim: string): Promise<boolean> {
     await write(claim, '');
     const isHonored = await write(claim, '', { ifAbsent: true })
       .then(
         (isWritten) => !isWritten,
-        (error: unknown) => (delayOf(error) === null ? false : Promise.reject(error)),
+        (error: unknown) => (getRetryDelay(error) === null ? false : Promise.reject(error)),
       )
       .finally(() => withdraw(claim));
     if (!isHonored)
@@ -84,10 +84,10 @@ export function createIfAbsentAttempts(
    * Throws the error for a failed read or listing. The default message would ask for write permission, which the user
    * already has.
    */
-  function cannotLook(cause: unknown): never {
+  function throwReadError(cause: unknown): never {
     if (!isForbidden(cause)) throw cause;
     throw inputError(
-      `cannot coordinate writes in s3://${bucket}: ${server} forbids reading or listing (${shortly(cause)}); without conditional writes, its user needs the permissions to read, list and delete`,
+      `cannot coordinate writes in s3://${bucket}: ${server} forbids reading or listing (${summarizeError(cause)}); without conditional writes, its user needs the permissions to read, list and delete`,
       { reason: 'StorageSettings', cause },
     );
   }
@@ -95,33 +95,38 @@ export function createIfAbsentAttempts(
   const exists = (name: string) =>
     client.statObject(bucket, name).then(
       () => true,
-      (error: unknown) => (statusOf(error) === 404 ? false : cannotLook(error)),
+      (error: unknown) => (statusOf(error) === 404 ? false : throwReadError(error)),
     );
 
   /**
    * Stores a claim and returns the other writers' claims that are not stale. Returns null if the listing does not
    * include the new claim.
    */
-  async function rivalsOf(claim: string, start: string): Promise<string[] | null> {
+  async function claimAndListRivals(claim: string, start: string): Promise<string[] | null> {
     await write(claim, '');
     const { objects } = await client
       .listObjectsV2Query(bucket, start, '', '', 1000, '')
-      .catch(cannotLook);
+      .catch(throwReadError);
     const now = objects.find(({ name }) => name === claim)?.lastModified;
     if (now === undefined) return null;
     const rivals: string[] = [];
     for (const { name = '', lastModified = now } of objects) {
-      if (now.getTime() - lastModified.getTime() > STALE) await withdraw(name);
+      if (now.getTime() - lastModified.getTime() > STALE_CLAIM_MS) await withdraw(name);
       else if (name !== claim) rivals.push(name);
     }
     return rivals;
   }
 
-  async function inTurn(name: string, send: Send, claim: string, start: string): Promise<boolean> {
-    const end = performance.now() + 2 * STALE;
+  async function writeWithClaim(
+    name: string,
+    send: Send,
+    claim: string,
+    start: string,
+  ): Promise<boolean> {
+    const end = performance.now() + 2 * STALE_CLAIM_MS;
     try {
-      for (let pause = FIRST_PAUSE; !(await exists(name)); pause *= 2) {
-        const rivals = await rivalsOf(claim, start);
+      for (let pause = INITIAL_BACKOFF_MS; !(await exists(name)); pause *= 2) {
+        const rivals = await claimAndListRivals(claim, start);
         if (rivals?.length === 0) return !(await exists(name)) && (await send(false));
         if (rivals?.some((rival) => rival < claim)) await withdraw(claim);
         if (performance.now() > end) {
@@ -130,9 +135,9 @@ export function createIfAbsentAttempts(
             `cannot write s3://${bucket}/${name}: ${rivals === null ? `the listings of ${server} do not show newly written objects, so it cannot store results safely; choose another server` : 'another command has claimed it for minutes; stop that command, then start again'}`,
           );
         }
-        if (pause >= LONGEST_PAUSE && pause < 2 * LONGEST_PAUSE)
+        if (pause >= MAX_BACKOFF_MS && pause < 2 * MAX_BACKOFF_MS)
           notice(`waiting up to a minute for another command's claim on s3://${bucket}/${name} …`);
-        await sleep(Math.min(pause, LONGEST_PAUSE));
+        await sleep(Math.min(pause, MAX_BACKOFF_MS));
         signal?.throwIfAborted();
       }
       return false;
@@ -148,11 +153,11 @@ export function createIfAbsentAttempts(
     // A retry reuses the same claim, so that it does not wait on an earlier claim of its own that it failed to remove.
     const claim = start + randomBytes(8).toString('hex');
     return async () => {
-      hasConditions ??= tryCondition(claim).catch((error: unknown) => {
+      hasConditions ??= probeConditionalWrites(claim).catch((error: unknown) => {
         hasConditions = null;
         throw error;
       });
-      return (await hasConditions) ? send(true) : inTurn(name, send, claim, start);
+      return (await hasConditions) ? send(true) : writeWithClaim(name, send, claim, start);
     };
   };
 }

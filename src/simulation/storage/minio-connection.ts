@@ -3,14 +3,14 @@ import { Agent as HttpsAgent } from 'node:https';
 import { Client } from 'minio';
 import { retry } from '../../base/runtime/index.ts';
 import {
-  delayOf,
+  getRetryDelay,
   isConnectionError,
   isForbidden,
   type MinioAction,
   minioError,
   ServerError,
-  shortly,
   statusOf,
+  summarizeError,
 } from './minio-errors.ts';
 import { AMAZON, type MinioSettings, REGION } from './minio-settings.ts';
 import { minioTransport } from './minio-transport.ts';
@@ -36,13 +36,13 @@ interface MinioConnection {
 }
 
 /** Maximum number of concurrent requests; others wait. */
-const CONNECTIONS = 16;
+const MAX_CONNECTIONS = 16;
 /** How long to keep retrying an unavailable server, in milliseconds, for the first request and for later requests. */
-const FIRST_PATIENCE = 10_000;
-const PATIENCE = 60_000;
+const FIRST_RETRY_TIMEOUT_MS = 10_000;
+const RETRY_TIMEOUT_MS = 60_000;
 /** The idle timeout of a connection, in milliseconds, for the first request and for later requests. */
-const FIRST_SILENCE = 5000;
-const SILENCE = 30_000;
+const FIRST_IDLE_TIMEOUT_MS = 5000;
+const IDLE_TIMEOUT_MS = 30_000;
 /** The region to use if the server reports none. */
 const DEFAULT_REGION = 'us-east-1';
 
@@ -58,11 +58,11 @@ export async function connectMinio(
 ): Promise<MinioConnection> {
   const { host, port, useSsl } = settings;
   const server = `the storage at ${host.includes(':') ? `[${host}]` : host}:${port}`;
-  const pool = { keepAlive: true, maxSockets: CONNECTIONS };
+  const pool = { keepAlive: true, maxSockets: MAX_CONNECTIONS };
   const transportAgent = useSsl
     ? new HttpsAgent({ ...pool, ca: settings.authorities ?? undefined })
     : new HttpAgent(pool);
-  const clientWith = (region: string | undefined, silence: number) =>
+  const clientWith = (region: string | undefined, idleTimeoutMs: number) =>
     new Client({
       endPoint: host === AMAZON ? amazonHost(region ?? DEFAULT_REGION) : host,
       pathStyle: !settings.isVirtual,
@@ -74,28 +74,29 @@ export async function connectMinio(
       region,
       // One PUT per object, so that objects are complete or missing, and no parts are left over.
       partSize: 5 * 2 ** 30,
-      transport: minioTransport(useSsl, silence),
+      transport: minioTransport(useSsl, idleTimeoutMs),
       transportAgent,
       retryOptions: { disableRetry: true },
     });
-  let away = false;
+  let isUnavailable = false;
 
   async function request<T>(action: MinioAction, url: string, call: () => Promise<T>): Promise<T> {
     const opening = action === 'open';
     try {
       const answer = await retry(call, {
         // If the first connection fails, a wrong address is more likely than an outage.
-        delayOf: (error) => (opening && isConnectionError(error) ? null : delayOf(error)),
-        patience: opening ? FIRST_PATIENCE : PATIENCE,
-        firstPause: 100,
-        longestPause: 2000,
+        delayOf: (error) => (opening && isConnectionError(error) ? null : getRetryDelay(error)),
+        patience: opening ? FIRST_RETRY_TIMEOUT_MS : RETRY_TIMEOUT_MS,
+        initialBackoffMs: 100,
+        maxBackoffMs: 2000,
         onRetry(error) {
-          if (!away) notice(`${server} is not available (${shortly(error)}); trying again …`);
-          away = true;
+          if (!isUnavailable)
+            notice(`${server} is not available (${summarizeError(error)}); trying again …`);
+          isUnavailable = true;
         },
         signal,
       });
-      away = false;
+      isUnavailable = false;
       return answer;
     } catch (error) {
       signal?.throwIfAborted();
@@ -104,9 +105,9 @@ export async function connectMinio(
   }
 
   const region = await request('open', `s3://${bucket}`, () =>
-    probe((region) => clientWith(region, FIRST_SILENCE), bucket, settings.region),
+    probe((region) => clientWith(region, FIRST_IDLE_TIMEOUT_MS), bucket, settings.region),
   );
-  return { client: clientWith(region, SILENCE), region, server, request };
+  return { client: clientWith(region, IDLE_TIMEOUT_MS), region, server, request };
 }
 
 /**

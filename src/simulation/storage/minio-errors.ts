@@ -18,9 +18,11 @@ export class ServerError extends Error {
     const field = (name: string) =>
       plain(new RegExp(`<${name}>(?:<!\\[CDATA\\[)?([^<]*?)(?:]]>)?</`).exec(body)?.[1] ?? '');
     const code = field('Code');
-    const said = code ? field('Message') : field('title') || plain(body.replace(/<[^<>]*>/g, ' '));
+    const detail = code
+      ? field('Message')
+      : field('title') || plain(body.replace(/<[^<>]*>/g, ' '));
     const moved = headers.location ? ` to ${plain(headers.location)}` : '';
-    super(`status ${statusCode}${code && ` ${code}`}${moved}${said && `: ${said}`}`);
+    super(`status ${statusCode}${code && ` ${code}`}${moved}${detail && `: ${detail}`}`);
     this.name = 'ServerError';
     this.status = statusCode;
     this.code = code;
@@ -36,7 +38,7 @@ const ENTITIES: Readonly<Record<string, string>> = {
   ...{ '#34': '"', '#39': "'", '#xA': ' ' },
 };
 /** Maximum number of characters of a server's text in a message. */
-const MOST_SAID = 400;
+const MAX_SERVER_TEXT_LENGTH = 400;
 
 /** Turns a server's XML or HTML text into one safe line. */
 function plain(text: string): string {
@@ -44,11 +46,13 @@ function plain(text: string): string {
     .replace(/&(amp|lt|gt|quot|apos|#34|#39|#xA);/g, (_, name) => ENTITIES[name])
     .replace(/\s+/g, ' ')
     .trim();
-  return visible(line.length > MOST_SAID ? `${line.slice(0, MOST_SAID)}…` : line);
+  return visible(
+    line.length > MAX_SERVER_TEXT_LENGTH ? `${line.slice(0, MAX_SERVER_TEXT_LENGTH)}…` : line,
+  );
 }
 
 /** HTTP statuses of temporary errors. 501 and 507 (storage full) are permanent. */
-const BUSY = [408, 429, 500, 502, 503, 504];
+const RETRYABLE_STATUSES = [408, 429, 500, 502, 503, 504];
 /** Codes of connection errors that may be temporary. */
 const CONNECTION = [
   'ECONNREFUSED',
@@ -85,22 +89,23 @@ export function isConnectionError(error: unknown): boolean {
 
 /** Checks whether an error means that the user lacks permission, as opposed to wrong credentials or a wrong address. */
 export function isForbidden(error: unknown): boolean {
-  return causeOf(error) === 'AccessDenied';
+  return normalizeErrorCode(error) === 'AccessDenied';
 }
 
 /** Returns the delay before a retry, in milliseconds (0: none given), or null if the error is permanent. */
-export function delayOf(error: unknown): number | null {
-  if (error instanceof ServerError && BUSY.includes(error.status)) return error.retryAfter;
+export function getRetryDelay(error: unknown): number | null {
+  if (error instanceof ServerError && RETRYABLE_STATUSES.includes(error.status))
+    return error.retryAfter;
   return isConnectionError(error) || TEMPORARY.includes(codeOf(error)) ? 0 : null;
 }
 
 /** Returns a short description of an error: the server's message, or else the system error code. */
-export function shortly(error: unknown): string {
+export function summarizeError(error: unknown): string {
   return error instanceof ServerError ? error.message : codeOf(error);
 }
 
 /** Returns the code of an error, mapping server-specific codes to Amazon's code for the same cause. */
-function causeOf(error: unknown): string {
+function normalizeErrorCode(error: unknown): string {
   if (!(error instanceof ServerError)) return codeOf(error);
   const { status, code, message } = error;
   if (/virtual[ -]?host|PathStyle|SecondLevelDomain|InvalidPathAccess/i.test(message))
@@ -135,13 +140,13 @@ export function minioError(
   const { endpoint, user, password, token, region, authorities } = settings.variables;
   const [message] = String((error as Error | null)?.message).split('\n', 1);
   const text = (problem: string, fix: string) =>
-    `cannot ${action} ${url}: ${problem} (${shortly(error) || message}); ${fix}`;
+    `cannot ${action} ${url}: ${problem} (${summarizeError(error) || message}); ${fix}`;
   const input = (problem: string, fix: string, reason?: string) =>
     inputError(text(problem, fix), { reason, cause: error });
   /** Creates an error that the user can fix by changing a storage setting. */
   const setting = (problem: string, fix: string) => input(problem, fix, 'StorageSettings');
   const renew = 'get new credentials, then start again: finished objects are kept';
-  switch (causeOf(error)) {
+  switch (normalizeErrorCode(error)) {
     case 'InvalidAccessKeyId':
       return setting(
         `${server} does not know ${user}`,
@@ -233,7 +238,7 @@ export function minioError(
     );
   }
   const failed = (message: string) => new GossipError('failed', message, { cause: error });
-  if (delayOf(error) !== null) {
+  if (getRetryDelay(error) !== null) {
     return failed(
       text(
         `${server} is not available`,
@@ -241,10 +246,10 @@ export function minioError(
       ),
     );
   }
-  const says = `cannot ${action} ${url}: ${server} says: ${message}`;
-  if (action !== 'open') return failed(says);
+  const description = `cannot ${action} ${url}: ${server} says: ${message}`;
+  if (action !== 'open') return failed(description);
   if (error instanceof ServerError && error.code !== '')
-    return inputError(says, { reason: 'StorageSettings', cause: error });
+    return inputError(description, { reason: 'StorageSettings', cause: error });
   if (settings.isVirtual) {
     return setting(
       `${server} does not speak S3 with the bucket in the host name`,

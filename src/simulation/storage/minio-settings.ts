@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { isIP, isIPv6 } from 'node:net';
 import { z } from 'zod';
 import { inputError } from '../../base/errors/index.ts';
-import { isName, refuse, required } from '../../base/schema/index.ts';
+import { isName, rejectText, required } from '../../base/schema/index.ts';
 import { codeOf } from './storage.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
@@ -49,7 +49,7 @@ function optional(pattern: RegExp, what: string) {
     .string()
     .optional()
     .transform((text, context) =>
-      !text ? null : pattern.test(text) ? text : refuse(context, text, what),
+      !text ? null : pattern.test(text) ? text : rejectText(context, text, what),
     );
 }
 
@@ -79,12 +79,12 @@ const schema = z.object({
  * @throws GossipError `input` that names each missing or invalid variable
  */
 export function minioSettings(environment: Environment, what: string): MinioSettings {
-  const wrong = (...lines: readonly string[]) =>
+  const settingsError = (...lines: readonly string[]) =>
     inputError(`${what}: ${lines.join('\n        ')}`, { reason: 'StorageSettings' });
-  const hasOwn = Boolean(environment.MINIO_USER || environment.MINIO_PASSWORD);
+  const hasMinio = Boolean(environment.MINIO_USER || environment.MINIO_PASSWORD);
   const hasAws =
-    !hasOwn && Boolean(environment.AWS_ACCESS_KEY_ID || environment.AWS_SECRET_ACCESS_KEY);
-  const variables = variablesOf(environment, hasAws);
+    !hasMinio && Boolean(environment.AWS_ACCESS_KEY_ID || environment.AWS_SECRET_ACCESS_KEY);
+  const variables = chooseVariables(environment, hasAws);
   const texts = Object.fromEntries(
     Object.entries(variables).map(([setting, name]) => [setting, environment[name]]),
   );
@@ -92,11 +92,11 @@ export function minioSettings(environment: Environment, what: string): MinioSett
   // MINIO_CA holds PEM text, but AWS_CA_BUNDLE names a file, which is read below.
   const result = schema.safeParse({ ...texts, authorities: environment.MINIO_CA });
   if (!result.success) {
-    throw wrong(
+    throw settingsError(
       ...result.error.issues.map(
         ({ path, message }) => `${variables[path[0] as keyof typeof variables]} ${message}`,
       ),
-      ...(hasOwn || hasAws
+      ...(hasMinio || hasAws
         ? []
         : ['Or set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY; profiles and roles are not read']),
     );
@@ -106,19 +106,19 @@ export function minioSettings(environment: Environment, what: string): MinioSett
   const isHttps = scheme?.toLowerCase() === 'https' || !environment[variables.endpoint];
   const useSsl = result.data.useSsl === null ? isHttps : /true/i.test(result.data.useSsl);
   if (scheme !== undefined && useSsl !== isHttps) {
-    throw wrong(
+    throw settingsError(
       `${variables.endpoint} begins with ${start}, but MINIO_USE_SSL is ${useSsl}: leave one of them out`,
     );
   }
-  const address = addressOf(endpoint.slice(start.length));
+  const address = parseAddress(endpoint.slice(start.length));
   if (address === null) {
-    throw wrong(
+    throw settingsError(
       `${variables.endpoint} must be host:port, http://host:port or https://host:port, without a path`,
     );
   }
   const { host } = address;
   if (style === 'virtual' && isIP(host) !== 0) {
-    throw wrong(
+    throw settingsError(
       `MINIO_ADDRESSING_STYLE is virtual, which puts the bucket in front of a host name, but ${variables.endpoint} has an IP address: use the server's name`,
     );
   }
@@ -126,7 +126,9 @@ export function minioSettings(environment: Environment, what: string): MinioSett
     try {
       return useSsl && file ? readFileSync(file, 'utf8') : null;
     } catch (error) {
-      throw wrong(`AWS_CA_BUNDLE cannot be read (${codeOf(error)}): it must name a PEM file`);
+      throw settingsError(
+        `AWS_CA_BUNDLE cannot be read (${codeOf(error)}): it must name a PEM file`,
+      );
     }
   }
   return {
@@ -147,7 +149,7 @@ export function minioSettings(environment: Environment, what: string): MinioSett
  * Chooses the variable to read for each setting: the first one that is set, or else the one that an error message
  * should ask for.
  */
-function variablesOf(environment: Environment, hasAws: boolean): MinioSettings['variables'] {
+function chooseVariables(environment: Environment, hasAws: boolean): MinioSettings['variables'] {
   const chosen = Object.entries(VARIABLES).map(([setting, names]) => [
     setting,
     hasAws ? (names.find((name) => environment[name]) ?? names[1] ?? names[0]) : names[0],
@@ -156,7 +158,7 @@ function variablesOf(environment: Environment, hasAws: boolean): MinioSettings['
 }
 
 /** Parses host, host:port or [IPv6 address]:port. */
-function addressOf(text: string): { host: string; port: number | null } | null {
+function parseAddress(text: string): { host: string; port: number | null } | null {
   const [, name, address, digits] =
     /^(?:([^:/[\]]+)|\[([^[\]/]+)\])(?::(\d{1,5}))?\/?$/.exec(text) ?? [];
   const port = digits === undefined ? null : Number(digits);

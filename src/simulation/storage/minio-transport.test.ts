@@ -3,7 +3,7 @@ import type { AddressInfo } from 'node:net';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { timedTest } from '../../cluster/transport/within.fixture.ts';
-import { delayOf, type ServerError } from './minio-errors.ts';
+import { getRetryDelay, type ServerError } from './minio-errors.ts';
 import { minioTransport } from './minio-transport.ts';
 
 /** Returns the response text of a server with this listener. */
@@ -55,7 +55,7 @@ test("a refusal is a permanent error with the server's own words, as one short a
     const error = await failure(
       answerOf((_, response) => response.writeHead(status).end(body), 10_000),
     );
-    assert.equal([error.message, delayOf(error)], [said, null]);
+    assert.equal([error.message, getRetryDelay(error)], [said, null]);
   }
 });
 
@@ -73,19 +73,19 @@ test('a response of a busy server is an error with its Retry-After time', async 
       const busy: RequestListener = (_, response) => response.writeHead(status, headers).end('no');
       const error = await failure(answerOf(busy, 10_000));
       assert.is(error.message, `status ${status}: no`);
-      assert.is(delayOf(error), milliseconds);
+      assert.is(getRetryDelay(error), milliseconds);
     }
   }
 });
 
 timedTest('a request without a response, or with a partial one, can be retried', async () => {
   const silent = await failure(answerOf(() => {}, 50));
-  assert.equal([silent.code, delayOf(silent)], ['ETIMEDOUT', 0]);
+  assert.equal([silent.code, getRetryDelay(silent)], ['ETIMEDOUT', 0]);
   const stalled: RequestListener = (_, response) => {
     response.writeHead(200, { 'content-length': 100 });
     response.write('half');
   };
-  assert.is(delayOf(await failure(answerOf(stalled, 50))), 0);
+  assert.is(getRetryDelay(await failure(answerOf(stalled, 50))), 0);
 });
 
 test.run();

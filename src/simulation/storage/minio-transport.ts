@@ -9,13 +9,16 @@ import { ServerError } from './minio-errors.ts';
 /** Maximum time to connect, in milliseconds. */
 const CONNECTION_DEADLINE = 5000;
 /** Maximum number of characters to read from the body of an error response. */
-const MOST_READ = 16_384;
+const MAX_ERROR_BODY_LENGTH = 16_384;
 
 /**
  * Creates a replacement for node:http for the `minio` client. A request fails with a `ServerError` if the server
- * returns an error status, and with ETIMEDOUT if no data arrives for `silence` milliseconds.
+ * returns an error status, and with ETIMEDOUT if no data arrives for `idleTimeoutMs` milliseconds.
  */
-export function minioTransport(useSsl: boolean, silence: number): Pick<typeof http, 'request'> {
+export function minioTransport(
+  useSsl: boolean,
+  idleTimeoutMs: number,
+): Pick<typeof http, 'request'> {
   const carrier = useSsl ? https : http;
 
   function request(
@@ -24,13 +27,13 @@ export function minioTransport(useSsl: boolean, silence: number): Pick<typeof ht
   ): ClientRequest {
     // Subdomains of localhost resolve to the loopback address (RFC 6761), but many resolvers do not implement that.
     const host = options.host?.endsWith('.localhost') ? 'localhost' : options.host;
-    const request = carrier.request({ ...options, host, timeout: silence }, (response) => {
+    const request = carrier.request({ ...options, host, timeout: idleTimeoutMs }, (response) => {
       if (response.statusCode! < 300) return callback(response);
       // MinIO (as of January 2025) closes the connection after a 412 without announcing it, which would reset the next
       // request.
       if (response.statusCode === 412) request.shouldKeepAlive = false;
       // Build the error here, because the client's errors omit the status and any body that is not XML.
-      beginningOf(response)
+      readBodyPrefix(response)
         .then((body) => new ServerError(response, body))
         .catch((error: unknown) => error)
         .then((error) => request.emit('error', error));
@@ -38,8 +41,8 @@ export function minioTransport(useSsl: boolean, silence: number): Pick<typeof ht
     request.on('timeout', () => request.destroy(timeout('no answer')));
     request.once('socket', (socket) => {
       if (!socket.connecting) return;
-      const give = () => request.destroy(timeout('no connection'));
-      const timer = setTimeout(give, CONNECTION_DEADLINE);
+      const abortConnect = () => request.destroy(timeout('no connection'));
+      const timer = setTimeout(abortConnect, CONNECTION_DEADLINE);
       for (const event of ['connect', 'close']) socket.once(event, () => clearTimeout(timer));
     });
     return request;
@@ -48,13 +51,13 @@ export function minioTransport(useSsl: boolean, silence: number): Pick<typeof ht
   return { request: request as typeof http.request };
 }
 
-async function beginningOf(response: IncomingMessage): Promise<string> {
+async function readBodyPrefix(response: IncomingMessage): Promise<string> {
   let text = '';
   for await (const piece of response.setEncoding('utf8')) {
     text += piece;
-    if (text.length > MOST_READ) break;
+    if (text.length > MAX_ERROR_BODY_LENGTH) break;
   }
-  return text.slice(0, MOST_READ);
+  return text.slice(0, MAX_ERROR_BODY_LENGTH);
 }
 
 function timeout(what: string): Error {

@@ -9,16 +9,16 @@ import type { S3Address } from './s3-address.ts';
 import {
   type Content,
   codeOf,
-  folderOf,
   keySegments,
   type PutOptions,
+  parsePrefixFolder,
   type Storage,
 } from './storage.ts';
 
 /** Maximum size of one PUT in S3, in bytes. */
-const LARGEST_PUT = 5 * 2 ** 30;
+const MAX_PUT_BYTES = 5 * 2 ** 30;
 /** Maximum size of an object that is read, in bytes, since it is kept in memory. */
-const LARGEST_GET = 2 * 2 ** 30;
+const MAX_GET_BYTES = 2 * 2 ** 30;
 /** Maximum number of keys per response in S3. */
 const PAGE = 1000;
 
@@ -35,9 +35,9 @@ export async function createMinioStorage(
   listener: StorageListener = {},
 ): Promise<Storage> {
   const { client, region, server, request } = await connectMinio(bucket, settings, listener);
-  const urlOf = (name: string) => `s3://${bucket}/${name}`;
+  const toUrl = (name: string) => `s3://${bucket}/${name}`;
 
-  const nameOf = (key: string): string => {
+  const toObjectName = (key: string): string => {
     keySegments(key);
     keySegments(prefix + key);
     return prefix + key;
@@ -59,7 +59,8 @@ export async function createMinioStorage(
   async function write(name: string, content: Content, options: PutOptions = {}): Promise<boolean> {
     const { contentType = 'application/octet-stream', ifAbsent = false } = options;
     const headers = { 'Content-Type': contentType, ...(ifAbsent && { 'If-None-Match': '*' }) };
-    const send = () => client.putObject(bucket, name, bodyOf(content), sizeOf(content), headers);
+    const send = () =>
+      client.putObject(bucket, name, toRequestBody(content), contentLength(content), headers);
     try {
       await send().catch(async (error) => {
         if (codeOf(error) !== 'NoSuchBucket') throw error;
@@ -74,7 +75,7 @@ export async function createMinioStorage(
   }
 
   const remove = (name: string): Promise<void> =>
-    request('remove', urlOf(name), async () => {
+    request('remove', toUrl(name), async () => {
       try {
         await client.removeObject(bucket, name);
       } catch (error) {
@@ -90,7 +91,7 @@ export async function createMinioStorage(
   async function* pages(prefix: string, delimiter: string) {
     let token = '';
     do {
-      const page = await request('list', urlOf(prefix), () =>
+      const page = await request('list', toUrl(prefix), () =>
         client
           .listObjectsV2Query(bucket, prefix, token, delimiter, PAGE, '')
           .catch((error: unknown) => {
@@ -105,23 +106,23 @@ export async function createMinioStorage(
 
   return {
     async put(key: string, content: Content, options: PutOptions = {}): Promise<boolean> {
-      const name = nameOf(key);
-      const size = sizeOf(content);
-      if (size > LARGEST_PUT) {
+      const name = toObjectName(key);
+      const size = contentLength(content);
+      if (size > MAX_PUT_BYTES) {
         throw inputError(
-          `cannot write ${urlOf(name)}: the object has ${size} bytes, but the limit of ${server} is ${LARGEST_PUT}; store less, for example with --history changes`,
+          `cannot write ${toUrl(name)}: the object has ${size} bytes, but the limit of ${server} is ${MAX_PUT_BYTES}; store less, for example with --history changes`,
         );
       }
       const send = (ifAbsent: boolean) => write(name, content, { ...options, ifAbsent });
       const attempt = options.ifAbsent ? ifAbsentAttempt(name, send) : () => send(false);
-      return request('write', urlOf(name), attempt);
+      return request('write', toUrl(name), attempt);
     },
 
     async get(key: string): Promise<Uint8Array | null> {
-      const name = nameOf(key);
-      return request('read', urlOf(name), async () => {
+      const name = toObjectName(key);
+      return request('read', toUrl(name), async () => {
         try {
-          return await bytesOf((await client.getObject(bucket, name)) as IncomingMessage);
+          return await readBody((await client.getObject(bucket, name)) as IncomingMessage);
         } catch (error) {
           if (isAbsent(error)) return null;
           throw error;
@@ -130,18 +131,18 @@ export async function createMinioStorage(
     },
 
     async remove(key: string): Promise<void> {
-      await remove(nameOf(key));
+      await remove(toObjectName(key));
     },
 
     async *list(keyPrefix: string): AsyncIterable<string> {
-      folderOf(keyPrefix);
+      parsePrefixFolder(keyPrefix);
       for await (const objects of pages(prefix + keyPrefix, '')) {
         for (const { name = '' } of objects) if (!isClaim(name)) yield name.slice(prefix.length);
       }
     },
 
     async *folders(keyPrefix: string): AsyncIterable<string> {
-      folderOf(keyPrefix);
+      parsePrefixFolder(keyPrefix);
       for await (const objects of pages(prefix + keyPrefix, '/')) {
         for (const { prefix: folder } of objects) {
           if (folder !== undefined) yield folder.slice(prefix.length, -1);
@@ -149,38 +150,38 @@ export async function createMinioStorage(
       }
     },
 
-    describe: () => urlOf(prefix).replace(/\/$/, ''),
+    describe: () => toUrl(prefix).replace(/\/$/, ''),
   };
 }
 
-function sizeOf(content: Content): number {
+function contentLength(content: Content): number {
   if (typeof content === 'string') return Buffer.byteLength(content);
   if (content instanceof Uint8Array) return content.length;
   return content.reduce((sum, { length }) => sum + length, 0);
 }
 
-function bodyOf(content: Content): Buffer | Readable {
+function toRequestBody(content: Content): Buffer | Readable {
   if (typeof content === 'string') return Buffer.from(content);
   if (!(content instanceof Uint8Array)) return Readable.from(content);
   return Buffer.from(content.buffer, content.byteOffset, content.length);
 }
 
-async function bytesOf(response: IncomingMessage): Promise<Uint8Array> {
+async function readBody(response: IncomingMessage): Promise<Uint8Array> {
   const length = Number(response.headers['content-length']);
   const chunks: Buffer[] = [];
   let size = 0;
   const refuse = () =>
     new GossipError(
       'failed',
-      `the object is larger than ${LARGEST_GET} bytes, the limit for reading`,
+      `the object is larger than ${MAX_GET_BYTES} bytes, the limit for reading`,
     );
-  if (length > LARGEST_GET) {
+  if (length > MAX_GET_BYTES) {
     response.destroy();
     throw refuse();
   }
   for await (const chunk of response) {
     size += chunk.length;
-    if (size > LARGEST_GET) throw refuse();
+    if (size > MAX_GET_BYTES) throw refuse();
     chunks.push(chunk);
   }
   // Node itself reports a connection that closes early, but other runtimes may not.

@@ -3,7 +3,7 @@ import { csvRecords, firstLines } from './csv-records.ts';
 import { ROUNDS_FORM } from './run-record.ts';
 import { RUN_COLUMNS, type RunRow } from './runs-csv.ts';
 
-const TEXTS: readonly string[] = ['simulation', 'graph', 'algorithm'];
+const STRING_COLUMNS: readonly string[] = ['simulation', 'graph', 'algorithm'];
 
 /**
  * Yields the rows of a runs.csv (runsCsv) without the columns that describe its simulation. Keeps only the text in memory, not the rows.
@@ -16,16 +16,16 @@ export function* parseRunsCsv(
   place: string,
   { first, row } = ROUNDS_FORM,
 ): Generator<RunRow> {
-  const text = textOf(bytes, place);
+  const text = decodeText(bytes, place);
   const records = csvRecords(text);
   const header = records.next().value;
   if (!header || first.some((column, index) => header[index] !== column)) {
-    throw notOne(`${place}, line 1`, `its first columns must be ${first.join(',')}`);
+    throw invalidFileError(`${place}, line 1`, `its first columns must be ${first.join(',')}`);
   }
   // Optional outcomes come before the columns that describe the simulation, which start with `id`.
   const described = header.indexOf('id', first.length);
-  const own = header.slice(0, Math.max(described, first.length));
-  const columns = own.filter(
+  const rowColumns = header.slice(0, Math.max(described, first.length));
+  const columns = rowColumns.filter(
     (column, index) =>
       index < first.length || (Object.hasOwn(row.shape, column) && !first.includes(column)),
   );
@@ -33,41 +33,44 @@ export function* parseRunsCsv(
   const empty = RUN_COLUMNS.filter((name) => name in row.shape && !first.includes(name));
   const nulls = empty.map((name) => [name, null]);
   let record = 0;
-  const wrong = (why: string, field = '') =>
-    notOne(`${place}, line ${firstLines(csvRecords(text).take(record))[record]}${field}`, why);
+  const rowError = (why: string, field = '') =>
+    invalidFileError(
+      `${place}, line ${firstLines(csvRecords(text).take(record))[record]}${field}`,
+      why,
+    );
   for (const fields of records) {
     record++;
-    if (fields === null) throw wrong('a quote or the end of the line is missing');
+    if (fields === null) throw rowError('a quote or the end of the line is missing');
     if (fields.length !== header.length) {
-      throw wrong(`it has ${fields.length} fields, not ${header.length}`);
+      throw rowError(`it has ${fields.length} fields, not ${header.length}`);
     }
-    const entries = columns.map((column, index) => [column, cellOf(column, fields[index])]);
+    const entries = columns.map((column, index) => [column, parseCell(column, fields[index])]);
     const result = row.safeParse(Object.fromEntries([...nulls, ...entries]));
     if (!result.success) {
       const { path, message } = result.error.issues[0];
-      throw wrong(message, `, field ${path.join('.')}`);
+      throw rowError(message, `, field ${path.join('.')}`);
     }
     yield result.data as RunRow;
   }
 }
 
-function cellOf(column: string, text: string): string | number | boolean | null {
-  if (TEXTS.includes(column)) return text;
+function parseCell(column: string, text: string): string | number | boolean | null {
+  if (STRING_COLUMNS.includes(column)) return text;
   if (text === '') return null;
   if (text === 'true' || text === 'false') return text === 'true';
   // Number() would convert whitespace to 0.
   return /^[-+.\de]+$/.test(text) ? Number(text) : text;
 }
 
-function textOf(bytes: Uint8Array, place: string): string {
+function decodeText(bytes: Uint8Array, place: string): string {
   try {
     return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);
   } catch (error) {
-    throw notOne(place, (error as Error).message, error);
+    throw invalidFileError(place, (error as Error).message, error);
   }
 }
 
-function notOne(place: string, why: string, cause?: unknown): Error {
+function invalidFileError(place: string, why: string, cause?: unknown): Error {
   return inputError(
     `${place} is invalid: ${why}; remove the file to have the runs read from their individual objects instead`,
     { cause },

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { blockKey, blockObject, blockOfKey, blockOfPlace, parseBlock } from './run-block.ts';
+import { blockAtPosition, blockKey, blockObject, parseBlock, parseBlockKey } from './run-block.ts';
 import type { RunRecord } from './run-record.ts';
 
 const GRAPH = { folder: 'sim-0a1b2c3d', graph: 'karate' };
@@ -24,9 +24,9 @@ test('every run is in one block, whose key has the numbers of its runs', () => {
         const keys = new Set<string>();
         let covered = 0;
         for (let place = 1; place <= runs; place++) {
-          const block = blockOfPlace(GRAPH, place, size, runs);
+          const block = blockAtPosition(GRAPH, place, size, runs);
           assert.ok(block.first <= place && place <= block.last);
-          assert.equal(blockOfKey(blockKey(block)), block);
+          assert.equal(parseBlockKey(blockKey(block)), block);
           if (!keys.has(blockKey(block))) covered += block.last - block.first + 1;
           keys.add(blockKey(block));
         }
@@ -41,7 +41,7 @@ test('every run is in one block, whose key has the numbers of its runs', () => {
     'a/_gossip/g/runs-0-1.jsonl',
     'a/g/runs-1-2.jsonl',
   ]) {
-    assert.is(blockOfKey(key), null, key);
+    assert.is(parseBlockKey(key), null, key);
   }
 });
 

@@ -1,12 +1,12 @@
 import { inputError } from '../../base/errors/index.ts';
 import type { RunPlace } from './layout.ts';
 import {
+  decodeObjectText,
   parseRecord,
   type RowForm,
   type RunName,
   type RunRecord,
   recordLine,
-  textOf,
 } from './run-record.ts';
 
 /**
@@ -28,7 +28,7 @@ export function blockKey({ folder, graph, first, last }: RunBlock): string {
 }
 
 /** Returns the block with this key, or null if it is the key of another object. The inverse of blockKey. */
-export function blockOfKey(key: string): RunBlock | null {
+export function parseBlockKey(key: string): RunBlock | null {
   const match = KEY.exec(key);
   if (match === null) return null;
   const [, folder, graph, first, last] = match;
@@ -40,7 +40,7 @@ export function blockOfKey(key: string): RunBlock | null {
  * Returns the block that contains the run at a 1-based position. `runs` is the total number of runs on the graph. Each
  * block has `size` runs, except that the last block may have fewer.
  */
-export function blockOfPlace(
+export function blockAtPosition(
   { folder, graph }: Pick<RunPlace, 'folder' | 'graph'>,
   place: number,
   size: number,
@@ -77,7 +77,7 @@ export function parseBlock(
   form?: RowForm,
 ): RunRecord[] {
   const runs = block.last - block.first + 1;
-  const lines = textOf(bytes, place).split('\n', runs + 2);
+  const lines = decodeObjectText(bytes, place).split('\n', runs + 2);
   if (lines.length !== runs + 1 || lines[runs] !== '') {
     const more = lines.length > runs + 1 ? ' or more' : '';
     throw inputError(

@@ -6,7 +6,7 @@ import { RUN_COLUMNS, type RunRow, rowSchema } from './runs-csv.ts';
 /**
  * Returns a schema for a list of numbers >= 0. Zod's own list schema would create a message for each invalid number.
  */
-function curveOf(message: string, isValue: (value: unknown) => boolean) {
+function curveSchema(message: string, isValue: (value: unknown) => boolean) {
   const isCurve = (list: unknown) =>
     Array.isArray(list) && list.every((value) => isValue(value) && value >= 0);
   return z.custom<number[]>(isCurve, message);
@@ -16,23 +16,25 @@ function curveOf(message: string, isValue: (value: unknown) => boolean) {
  * The curves of a round-based run, starting at round 0. A curve ends at its last change, and its last value applies
  * until the end of the run.
  */
-const inRounds = {
+const roundCurves = {
   /** Number of nodes with the final value after each round; for minimum and maximum. */
-  holding: curveOf('it must be a list of node counts', Number.isSafeInteger).optional(),
+  holding: curveSchema('it must be a list of node counts', Number.isSafeInteger).optional(),
   /** The largest value minus the smallest after each round, to 4 significant digits; for mean. */
-  spread: curveOf('it must be a list of distances', Number.isFinite).optional(),
+  spread: curveSchema('it must be a list of distances', Number.isFinite).optional(),
 };
 
-const inTime = {
+const timedCurves = {
   /** Entry k is the share of (item, node) pairs that were delivered within `curveTime(k)`. */
-  delivery: curveOf(
+  delivery: curveSchema(
     'it must be a list of shares',
     (share) => typeof share === 'number' && share <= 1,
   ),
 };
 
 /** A run's curve. At most one of the fields is set. */
-export type RunCurve = Readonly<Partial<z.infer<z.ZodObject<typeof inRounds & typeof inTime>>>>;
+export type RunCurve = Readonly<
+  Partial<z.infer<z.ZodObject<typeof roundCurves & typeof timedCurves>>>
+>;
 
 /** The stored data of every run: its row and its curve. Results of format 1 have no curves. */
 export type RunRecord = RunRow & RunCurve;
@@ -51,13 +53,13 @@ const roundsRow = rowSchema();
 export const ROUNDS_FORM: RowForm = {
   first: RUN_COLUMNS,
   row: roundsRow,
-  record: roundsRow.extend(inRounds),
+  record: roundsRow.extend(roundCurves),
 };
 
 /** Returns the row format of a timed simulation with these leading columns and outcomes. */
 export function timedForm(first: readonly string[], outcomes: readonly RunOutcome[]): RowForm {
   const row = rowSchema(outcomes);
-  return { first, row, record: row.extend(inTime) };
+  return { first, row, record: row.extend(timedCurves) };
 }
 
 /** Identifies a run of a simulation. */
@@ -91,7 +93,7 @@ export function parseRunObject(bytes: Uint8Array, key: string, run?: RunName): R
 
 /** Reads a `<simulation>_run.json` like parseRunObject, with the run's curve if it has one. */
 export function parseRunRecord(bytes: Uint8Array, key: string, run?: RunName): RunRecord {
-  return parseRecord(textOf(bytes, key), key, run);
+  return parseRecord(decodeObjectText(bytes, key), key, run);
 }
 
 /** Returns a record without its curve. */
@@ -106,7 +108,7 @@ export function rowOfRecord<Record extends RunCurve>({
 
 const ADVICE = 'remove the file to redo its runs';
 /** Maximum length of a record in characters, enough for a curve of two million rounds. */
-const LONGEST = 2 ** 24;
+const MAX_RECORD_LENGTH = 2 ** 24;
 
 /** Reads a record from text. Parameters and errors are those of parseRunObject. */
 export function parseRecord(
@@ -115,7 +117,8 @@ export function parseRecord(
   run?: RunName,
   form = ROUNDS_FORM,
 ): RunRecord {
-  if (text.length > LONGEST) throw inputError(`${place} is too long for a run; ${ADVICE}`);
+  if (text.length > MAX_RECORD_LENGTH)
+    throw inputError(`${place} is too long for a run; ${ADVICE}`);
   let json: unknown;
   try {
     json = JSON.parse(text);
@@ -137,7 +140,7 @@ export function parseRecord(
 }
 
 /** Decodes an object as UTF-8 text. Throws GossipError `input` if it is not UTF-8. */
-export function textOf(bytes: Uint8Array, key: string): string {
+export function decodeObjectText(bytes: Uint8Array, key: string): string {
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
   } catch (error) {

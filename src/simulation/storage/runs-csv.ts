@@ -11,7 +11,7 @@ import { pythonFloat } from './python-json.ts';
 const count = z.int().min(0);
 const parameter = z.number().nullable();
 
-function schemaOf({ type, min, max, isNullable }: RunOutcome): z.ZodType {
+function createOutcomeSchema({ type, min, max, isNullable }: RunOutcome): z.ZodType {
   let number = type === 'integer' ? z.int() : z.number();
   if (min !== undefined) number = number.min(min);
   if (max !== undefined) number = number.max(max);
@@ -47,15 +47,18 @@ export type RunRow = Readonly<z.infer<z.ZodObject<typeof identity & typeof end>>
 /**
  * Returns the schema of a row of runs.csv.
  *
- * @param inTime the outcomes of a timed simulation; omit for a round-based simulation
+ * @param timedOutcomes the outcomes of a timed simulation; omit for a round-based simulation
  */
-export function rowSchema(inTime?: readonly RunOutcome[]): z.ZodObject {
-  if (inTime !== undefined) {
-    const outcomes = inTime.map((outcome) => [outcome.name, schemaOf(outcome)]);
+export function rowSchema(timedOutcomes?: readonly RunOutcome[]): z.ZodObject {
+  if (timedOutcomes !== undefined) {
+    const outcomes = timedOutcomes.map((outcome) => [outcome.name, createOutcomeSchema(outcome)]);
     return z.strictObject({ ...identity, ...end, ...Object.fromEntries(outcomes) });
   }
   const { num_rounds, ...outcomes } = Object.fromEntries(
-    OUTCOMES.map((one) => [one.name, one.exists ? schemaOf(one).optional() : schemaOf(one)]),
+    OUTCOMES.map((outcome) => [
+      outcome.name,
+      outcome.exists ? createOutcomeSchema(outcome).optional() : createOutcomeSchema(outcome),
+    ]),
   );
   // In stored files, this outcome precedes the next two columns.
   return z.strictObject({ ...identity, num_rounds, ...end, ...outcomes });
@@ -107,25 +110,25 @@ export function runsCsv<Row extends PartialRunRow>(
   // Most cells are the same as in the previous row, so reuse their formatted text.
   const values: unknown[] = names.map(() => null);
   const fields = names.map(() => '');
-  const take = (from: Readonly<Record<string, unknown>>, index: number) => {
+  const updateField = (from: Readonly<Record<string, unknown>>, index: number) => {
     const value = from[names[index]];
     if (Object.is(value, values[index])) return;
     values[index] = value;
-    fields[index] = fieldOf(from, names[index], textField);
+    fields[index] = formatField(from, names[index], textField);
   };
   let shared: ReturnType<typeof cellsOf> | null = null;
-  let own: number[] = [];
+  let rowColumns: number[] = [];
   for (const row of rows) {
     const cells = cellsOf(row);
     if (cells !== shared) {
       shared = cells;
-      own = [];
+      rowColumns = [];
       for (const [index, name] of names.entries()) {
-        if (name in cells && !RUN_COLUMNS.includes(name)) take(cells, index);
-        else own.push(index);
+        if (name in cells && !RUN_COLUMNS.includes(name)) updateField(cells, index);
+        else rowColumns.push(index);
       }
     }
-    for (const index of own) take(row, index);
+    for (const index of rowColumns) updateField(row, index);
     lines.push(fields.join(','), '\n');
   }
   return lines.join('');
@@ -147,10 +150,10 @@ export function runsCsvLine(
   names: readonly string[],
   textField = csvField,
 ): string {
-  return `${names.map((column) => fieldOf(row, column, textField)).join(',')}\n`;
+  return `${names.map((column) => formatField(row, column, textField)).join(',')}\n`;
 }
 
-function fieldOf(
+function formatField(
   row: Readonly<Record<string, unknown>>,
   column: string,
   textField: typeof csvField,

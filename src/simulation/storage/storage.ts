@@ -42,7 +42,7 @@ export interface Storage {
 }
 
 /** Maximum length of a key in S3, in bytes of UTF-8. */
-const LONGEST_KEY = 1024;
+const MAX_KEY_BYTES = 1024;
 
 /**
  * Returns the segments of a key. Keys contain user input, so the checks keep them inside the storage.
@@ -54,8 +54,8 @@ export function keySegments(key: string): string[] {
     const shown = JSON.stringify(key.length > 80 ? `${key.slice(0, 80)}…` : key);
     return inputError(`${shown} is not a valid object key: ${why}`);
   };
-  if (Buffer.byteLength(key) > LONGEST_KEY)
-    throw refuse(`it is longer than ${LONGEST_KEY} bytes; use shorter names`);
+  if (Buffer.byteLength(key) > MAX_KEY_BYTES)
+    throw refuse(`it is longer than ${MAX_KEY_BYTES} bytes; use shorter names`);
   if (/[\0\\]/.test(key)) throw refuse('it contains a NUL or a backslash');
   if (!key.isWellFormed()) throw refuse('it is not well-formed Unicode');
   const segments = key.split('/');
@@ -78,7 +78,7 @@ export function isKey(key: string): boolean {
 }
 
 /** Returns the part of a prefix up to its last '/', or '' if it has none. Throws like keySegments. */
-export function folderOf(prefix: string): string {
+export function parsePrefixFolder(prefix: string): string {
   const folder = prefix.slice(0, prefix.lastIndexOf('/') + 1);
   if (folder !== '') keySegments(folder.slice(0, -1));
   return folder;

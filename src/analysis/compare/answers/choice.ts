@@ -1,19 +1,19 @@
 /** Presents a `Choice` as a table and conclusions. */
 
 import {
-  type ColumnOf,
+  type ColumnSpec,
   context,
   createTable,
   explanations,
   findings,
+  listNoteTexts,
   type Note,
-  notesOf,
   type Table,
   warnings,
 } from '../../answer/answer.ts';
 import {
-  aboutRuns,
   EMPTY_CELL,
+  formatApproximateCount,
   formatValue,
   listText,
   numberCell,
@@ -22,14 +22,14 @@ import {
   textCell,
 } from '../../answer/format.ts';
 import type { Alternative, Candidate, Choice } from '../choice/choice.ts';
-import { isAssuming, type Verdict } from '../choice/requirement.ts';
+import { assumesNoOutliers, type Verdict } from '../choice/requirement.ts';
 import { nameText, placeText, variableColumn } from '../distinguish/variables.ts';
 import { type Estimate, estimateCell, estimateText } from '../estimate.ts';
-import { isDetection, type Statistic, statisticOf } from '../statistic.ts';
+import { isDetection, parseStatistic, type Statistic } from '../statistic.ts';
 import { objectionSentences } from '../support/texts.ts';
-import { FEW } from '../trend/findings.ts';
-import type { Parts } from './rows.ts';
-import { definitionsOf } from './trend.ts';
+import { MAX_LISTED } from '../trend/findings.ts';
+import type { AnswerParts } from './rows.ts';
+import { listDefinitions } from './trend.ts';
 
 /** With more candidates than this, the table shows only the candidates that the answer depends on. */
 const MAX_ROWS = 24;
@@ -38,17 +38,17 @@ const MAX_ROWS = 24;
  * Returns the parts of an answer that describe a choice: what the runs did not test, the overall choice, and the choice
  * in each case.
  */
-export function choiceParts(choice: Choice): Parts {
+export function choiceParts(choice: Choice): AnswerParts {
   return {
     objections: choiceObjections(choice),
     conclusions: [...decisions(choice), ...warnings('proviso', ...provisoTexts(choice))],
     tables: [choiceTable(choice)],
-    statistics: statisticsOf(choice),
+    statistics: listStatistics(choice),
     notes: choiceNotes(choice),
   };
 }
 
-function statisticsOf({ cost, outcome, requirements }: Choice): Statistic[] {
+function listStatistics({ cost, outcome, requirements }: Choice): Statistic[] {
   return [cost, outcome, ...requirements.map(({ statistic }) => statistic)];
 }
 
@@ -57,8 +57,8 @@ function choiceObjections({ cases, ofCandidates, ofCases }: Choice): string[] {
     cases.flatMap(({ levels, candidates }) =>
       candidates
         .filter(({ verdict }) => verdict === wanted)
-        .map(({ levels: own, objection }) => ({
-          name: nameText({ ...levels, ...own }, [...ofCandidates, ...ofCases]),
+        .map(({ levels: candidateLevels, objection }) => ({
+          name: nameText({ ...levels, ...candidateLevels }, [...ofCandidates, ...ofCases]),
           objection,
         })),
     );
@@ -73,7 +73,10 @@ function provisoTexts(choice: Choice): string[] {
     .flatMap(({ candidates }) => candidates.filter(({ verdict }) => verdict === 'meets'))
     .flatMap((candidate) =>
       candidate.checks.flatMap((check) =>
-        (check.provisos ?? []).map((text) => ({ text, name: nameOf(choice, candidate) })),
+        (check.provisos ?? []).map((text) => ({
+          text,
+          name: formatCandidateName(choice, candidate),
+        })),
       ),
     );
   // Provisos that differ only in their numbers are reported once.
@@ -97,11 +100,11 @@ function decisions(choice: Choice): Note[] {
     ...(overall.length === 0
       ? findings('choice', `No combination ran${all}.`)
       : decide(choice, overall, all)),
-    ...eachCase(choice),
+    ...describeEachCase(choice),
   ];
 }
 
-function nameOf({ ofCandidates }: Choice, { levels }: Alternative): string {
+function formatCandidateName({ ofCandidates }: Choice, { levels }: Alternative): string {
   return nameText(levels, ofCandidates) || 'this combination';
 }
 
@@ -109,7 +112,7 @@ function nameOf({ ofCandidates }: Choice, { levels }: Alternative): string {
  * Returns the combination that comes closest to meeting the limits. Ties go to the combination that needs the fewest
  * runs for a verdict.
  */
-function nearestOf<One extends Alternative>(all: readonly One[]): One | undefined {
+function findClosest<One extends Alternative>(all: readonly One[]): One | undefined {
   const runs = ({ runsToDecide }: One) => runsToDecide ?? Number.MAX_VALUE;
   return all
     .filter(({ shortfall }) => shortfall !== null)
@@ -120,7 +123,7 @@ function nearestOf<One extends Alternative>(all: readonly One[]): One | undefine
  * Returns the undecided combinations that cost less than the chosen one, or all undecided combinations if none is
  * chosen.
  */
-function openOf<One extends Alternative>(all: readonly One[]): One[] {
+function listUndecided<One extends Alternative>(all: readonly One[]): One[] {
   const chosen = all.findIndex(({ isChosen }) => isChosen);
   return (chosen < 0 ? all : all.slice(0, chosen)).filter(
     ({ verdict, objection }) => verdict === 'undecided' && !objection,
@@ -134,8 +137,8 @@ function limitsText({ requirements }: Choice): string {
 function decide(choice: Choice, all: readonly (Alternative | Candidate)[], where: string): Note[] {
   const { requirements, cost } = choice;
   const chosen = all.find(({ isChosen }) => isChosen);
-  if (chosen === undefined) return chooseNone(choice, all, where);
-  const name = (alternative: Alternative) => nameOf(choice, alternative);
+  if (chosen === undefined) return describeNoChoice(choice, all, where);
+  const name = (alternative: Alternative) => formatCandidateName(choice, alternative);
   const { value } = chosen.cost;
   if (value === null && requirements.length === 0)
     return findings('choice', `No combination has a known ${cost.label}${where}.`);
@@ -149,7 +152,7 @@ function decide(choice: Choice, all: readonly (Alternative | Candidate)[], where
       ? 'at an unknown cost'
       : `with ${all.length === 1 ? `${cost.label} of` : `${lowest} among those shown to do so:`} ${amount()}`;
   const cheaper = all.slice(0, all.indexOf(chosen));
-  const open = openOf(all);
+  const open = listUndecided(all);
   const lead = open.some((other) => other.cost.value === null)
     ? 'Undecided'
     : 'Cheaper, but undecided';
@@ -188,11 +191,11 @@ function decide(choice: Choice, all: readonly (Alternative | Candidate)[], where
  * States that no combination qualifies, and names the combination that may qualify with more runs, or else the closest
  * one.
  */
-function chooseNone(choice: Choice, given: readonly Alternative[], where: string): Note[] {
+function describeNoChoice(choice: Choice, given: readonly Alternative[], where: string): Note[] {
   if (choice.requirements.length === 0) return findings('choice', `Nothing is chosen${where}.`);
   const meeting = given
     .filter(({ verdict }) => verdict === 'meets')
-    .map((candidate) => nameOf(choice, candidate));
+    .map((candidate) => formatCandidateName(choice, candidate));
   if (meeting.length > 0) {
     return findings(
       'choice',
@@ -201,7 +204,7 @@ function chooseNone(choice: Choice, given: readonly Alternative[], where: string
   }
   const all = given.filter(({ objection }) => !objection);
   if (all.length === 0) return [];
-  const open = openOf(all);
+  const open = listUndecided(all);
   const more = open.some(({ runsToDecide }) => runsToDecide !== null)
     ? ': more runs are needed'
     : '';
@@ -213,14 +216,18 @@ function chooseNone(choice: Choice, given: readonly Alternative[], where: string
 }
 
 function nearestText(choice: Choice, all: readonly Alternative[], isAlone: boolean): string {
-  const hope = openOf(all).find(({ shortfall }) => shortfall === 0);
-  if (hope !== undefined) {
-    const which = isAlone ? 'the' : `${nameOf(choice, hope)} is the cheapest whose`;
-    return `So far, ${which} estimates meet the limits; ${effortText([hope])}.`;
+  const promising = listUndecided(all).find(({ shortfall }) => shortfall === 0);
+  if (promising !== undefined) {
+    const which = isAlone
+      ? 'the'
+      : `${formatCandidateName(choice, promising)} is the cheapest whose`;
+    return `So far, ${which} estimates meet the limits; ${effortText([promising])}.`;
   }
-  const nearest = nearestOf(all);
+  const nearest = findClosest(all);
   if (nearest === undefined) return 'The table shows which values are unknown.';
-  const which = isAlone ? 'The runs have' : `The closest is ${nameOf(choice, nearest)}, with`;
+  const which = isAlone
+    ? 'The runs have'
+    : `The closest is ${formatCandidateName(choice, nearest)}, with`;
   const effort = nearest.verdict === 'undecided' ? `; ${effortText([nearest])}` : '';
   return `${which} ${missedText(choice, nearest)}${effort}.`;
 }
@@ -231,8 +238,10 @@ function nearestText(choice: Choice, all: readonly Alternative[], isAlone: boole
  */
 function incompleteText({ cases, requirements }: Choice, { name }: Alternative): string {
   if (requirements.some(({ statistic }) => statistic.subject === 'reach')) return '';
-  const own = cases.flatMap(({ candidates }) => candidates.filter((one) => one.name === name));
-  const incomplete = own.reduce((sum, one) => sum + one.incomplete, 0);
+  const matching = cases.flatMap(({ candidates }) =>
+    candidates.filter((candidate) => candidate.name === name),
+  );
+  const incomplete = matching.reduce((sum, candidate) => sum + candidate.incomplete, 0);
   return incomplete === 0
     ? ''
     : `${incomplete} of the choice's runs ended before all nodes held the final value; --require 'reached>=0.9' would limit this.`;
@@ -240,16 +249,18 @@ function incompleteText({ cases, requirements }: Choice, { name }: Alternative):
 
 /** For a timed combination, warns about incomplete delivery and about traffic that its bytes per item do not count. */
 function timedTexts({ cases, requirements, cost }: Choice, { name }: Alternative): string[] {
-  const own = cases.flatMap(({ candidates }) => candidates.filter((one) => one.name === name));
-  const least = Math.min(...own.map(({ delivered = 1 }) => delivered));
+  const matching = cases.flatMap(({ candidates }) =>
+    candidates.filter((candidate) => candidate.name === name),
+  );
+  const minDelivered = Math.min(...matching.map(({ delivered = 1 }) => delivered));
   const isLimited = requirements.some(({ statistic }) => statistic.subject === 'delivery share');
-  const share = `${percentText(least)}${own.length > 1 ? ' in its worst case' : ''}`;
+  const share = `${percentText(minDelivered)}${matching.length > 1 ? ' in its worst case' : ''}`;
   return [
-    least < 1 &&
+    minDelivered < 1 &&
       (isLimited
         ? `The choice delivered ${share}.`
-        : `But the choice delivered only ${share}; --require 'delivered>=${least < 0.999 ? 0.999 : 0.99999}' would limit this.`),
-    own[0].isExchange === true &&
+        : `But the choice delivered only ${share}; --require 'delivered>=${minDelivered < 0.999 ? 0.999 : 0.99999}' would limit this.`),
+    matching[0].isExchange === true &&
       cost.outcome === 'bytes_per_item' &&
       'The bytes per item of the choice are counted only until the nodes agree, but real nodes keep sending: see --minimize bytes_per_s.',
   ].filter((text) => text !== false);
@@ -257,19 +268,21 @@ function timedTexts({ cases, requirements, cost }: Choice, { name }: Alternative
 
 /** Warns if a combination missed crashes, or if it wrongly declared nodes dead and no requirement limits false deaths. */
 function membershipTexts({ cases, requirements, cost }: Choice, { name }: Alternative): string[] {
-  const own = cases.flatMap(({ candidates }) => candidates.filter((one) => one.name === name));
+  const matching = cases.flatMap(({ candidates }) =>
+    candidates.filter((candidate) => candidate.name === name),
+  );
   const limited = requirements.map(({ statistic }) => statistic.outcome);
-  const where = own.length > 1 ? ' in its worst case' : '';
-  const least = Math.min(...own.map(({ detected = 1 }) => detected));
-  const [deaths] = own
+  const where = matching.length > 1 ? ' in its worst case' : '';
+  const minDetected = Math.min(...matching.map(({ detected = 1 }) => detected));
+  const [deaths] = matching
     .flatMap(({ falseDeaths }) => (falseDeaths?.value ? falseDeaths : []))
     .sort((a, b) => b.value! - a.value!);
   return [
-    least < 1 &&
-      `${limited.includes('detected') ? 'The choice detected' : 'But the choice detected only'} ${percentText(least)} of the crashes${where}.`,
+    minDetected < 1 &&
+      `${limited.includes('detected') ? 'The choice detected' : 'But the choice detected only'} ${percentText(minDetected)} of the crashes${where}.`,
     deaths !== undefined &&
       ![cost.outcome, ...limited].some((outcome) => outcome.endsWith('_deaths')) &&
-      `But the choice declared running nodes dead, at a rate of ${bareText(deaths, statisticOf('false_deaths'))} per node and hour${where}; --require 'false_deaths<${10 ** Math.floor(Math.log10(deaths.value!) - 1)}' would limit this.`,
+      `But the choice declared running nodes dead, at a rate of ${bareText(deaths, parseStatistic('false_deaths'))} per node and hour${where}; --require 'false_deaths<${10 ** Math.floor(Math.log10(deaths.value!) - 1)}' would limit this.`,
   ].filter((text) => text !== false);
 }
 
@@ -284,19 +297,19 @@ function effortText(open: readonly Alternative[]): string {
   if (counts.length === 0)
     return 'the estimates are at a limit or unknown, so more runs may not give a verdict';
   const which = counts.length < open.length ? ` ${counts.length} of them` : '';
-  const most = Math.max(...counts);
-  const effort = `${aboutRuns(most)} repetitions would give a verdict${which && ` on${which}`}, if further runs are like these`;
-  const { exposure } = open.find(({ runsToDecide }) => runsToDecide === most)!;
+  const maxRuns = Math.max(...counts);
+  const effort = `${formatApproximateCount(maxRuns)} repetitions would give a verdict${which && ` on${which}`}, if further runs are like these`;
+  const { exposure } = open.find(({ runsToDecide }) => runsToDecide === maxRuns)!;
   if (exposure === undefined) return effort;
   const { nodeHours, nodeHoursToDecide, duration } = exposure;
   const longer =
-    duration !== null && open.every((one) => one.exposure)
+    duration !== null && open.every((alternative) => alternative.exposure)
       ? `, and so would the current number of repetitions with --duration ${roundDuration(duration)}`
       : '';
-  const had = Number(nodeHours.toPrecision(3)).toLocaleString('en-US', {
+  const observedHours = Number(nodeHours.toPrecision(3)).toLocaleString('en-US', {
     maximumFractionDigits: 9,
   });
-  return `${had} node-hours are too few, since ${aboutRuns(nodeHoursToDecide)} are needed: ${effort}${longer}`;
+  return `${observedHours} node-hours are too few, since ${formatApproximateCount(nodeHoursToDecide)} are needed: ${effort}${longer}`;
 }
 
 /** Rounds a duration in milliseconds up to whole minutes, or to whole hours if it exceeds two hours. */
@@ -307,9 +320,9 @@ function roundDuration(duration: number): string {
 
 /** Lists the estimates of a combination that miss a limit, taken from the case with the largest shortfall. */
 function missedText({ cases, requirements, ofCases }: Choice, nearest: Alternative): string {
-  const isWorst = (one: Candidate) =>
-    one.name === nearest.name && one.shortfall === nearest.shortfall;
-  const { levels, candidates } = cases.find((one) => one.candidates.some(isWorst))!;
+  const isWorst = (candidate: Candidate) =>
+    candidate.name === nearest.name && candidate.shortfall === nearest.shortfall;
+  const { levels, candidates } = cases.find((choiceCase) => choiceCase.candidates.some(isWorst))!;
   const { checks } = candidates.find(isWorst)!;
   const texts = requirements.flatMap(({ statistic }, at) =>
     checks[at].isPromising && nearest.shortfall! > 0
@@ -320,19 +333,19 @@ function missedText({ cases, requirements, ofCases }: Choice, nearest: Alternati
 }
 
 /** States which combination is chosen in each case. */
-function eachCase(choice: Choice): Note[] {
+function describeEachCase(choice: Choice): Note[] {
   const { cases, overall, ofCases } = choice;
   if (cases.every(({ candidates }) => candidates.every(({ objection }) => objection))) return [];
   const nameIn = (all: readonly Alternative[]) => {
     const chosen = all.find(({ isChosen }) => isChosen);
     const isGuess = choice.requirements.length === 0 && chosen?.cost.value === null;
-    return chosen === undefined || isGuess ? 'none' : nameOf(choice, chosen);
+    return chosen === undefined || isGuess ? 'none' : formatCandidateName(choice, chosen);
   };
   const groups = [...Map.groupBy(cases, ({ candidates }) => nameIn(candidates))].sort(
     (a, b) => b[1].length - a[1].length,
   );
-  const open = cases.filter(({ candidates }) => openOf(candidates).length > 0).length;
-  const doubt = warnings(
+  const open = cases.filter(({ candidates }) => listUndecided(candidates).length > 0).length;
+  const undecidedWarnings = warnings(
     'undecided',
     open > 0 && `More runs may change the choice in ${open} of the ${cases.length} cases.`,
   );
@@ -340,18 +353,18 @@ function eachCase(choice: Choice): Note[] {
     return groups[0][0] === 'none'
       ? [
           ...findings('each-case', 'No combination is chosen in any individual case either.'),
-          ...doubt,
+          ...undecidedWarnings,
         ]
       : explanations('each-case', 'The same combination is chosen in each individual case.');
   }
-  const texts = groups.slice(0, FEW).map(([name, some]) => {
-    return `${name} ${some.length === 1 ? placeText(some[0].levels, ofCases) : `in ${some.length} cases`}`;
+  const texts = groups.slice(0, MAX_LISTED).map(([name, groupCases]) => {
+    return `${name} ${groupCases.length === 1 ? placeText(groupCases[0].levels, ofCases) : `in ${groupCases.length} cases`}`;
   });
-  const rest = groups.slice(FEW).flatMap(([, some]) => some).length;
+  const rest = groups.slice(MAX_LISTED).flatMap(([, groupCases]) => groupCases).length;
   if (rest > 0) texts.push(`see the table for ${rest} more`);
   return [
     ...findings('each-case', `The choice for each case alone: ${texts.join('; ')}.`),
-    ...doubt,
+    ...undecidedWarnings,
   ];
 }
 
@@ -367,11 +380,14 @@ function choiceTable(choice: Choice): Table {
     [outcome, ...requirements.map(({ statistic }) => statistic)].every(
       ({ name }) => name !== 'delivered',
     ) && cases.some(({ candidates }) => candidates.some(({ delivered = 1 }) => delivered < 1));
-  const everywhere = overall.find(({ isChosen }) => isChosen)?.name;
+  const overallChoiceName = overall.find(({ isChosen }) => isChosen)?.name;
   const shown = (all: readonly Candidate[]) => {
-    const named = all.find(({ isChosen }) => isChosen) ?? nearestOf(all) ?? all[0];
-    const open = openOf(all).slice(0, FEW);
-    return all.filter((one) => one === named || one.name === everywhere || open.includes(one));
+    const named = all.find(({ isChosen }) => isChosen) ?? findClosest(all) ?? all[0];
+    const open = listUndecided(all).slice(0, MAX_LISTED);
+    return all.filter(
+      (candidate) =>
+        candidate === named || candidate.name === overallChoiceName || open.includes(candidate),
+    );
   };
   const rows = cases.flatMap(({ levels, candidates }) =>
     (isShortened(choice) ? shown(candidates) : candidates).map((candidate) => ({
@@ -383,7 +399,7 @@ function choiceTable(choice: Choice): Table {
     statistic: Statistic,
     label: string,
     of: (row: Candidate) => Estimate,
-  ): ColumnOf<Candidate> => ({
+  ): ColumnSpec<Candidate> => ({
     id: statistic.name,
     label,
     unit: statistic.unit,
@@ -391,7 +407,7 @@ function choiceTable(choice: Choice): Table {
     priority: 1,
     cell: (row) => estimateCell({ ...of(row), delivered: undefined }, statistic),
   });
-  const columns: ColumnOf<Candidate>[] = [
+  const columns: ColumnSpec<Candidate>[] = [
     ...[...ofCases, ...ofCandidates].map(variableColumn),
     ...(hasDelivered ? [DELIVERED] : []),
     values(cost, cost.label, (row) => row.cost),
@@ -405,7 +421,7 @@ function choiceTable(choice: Choice): Table {
   return createTable(`Combinations by ${cost.label} (95 % CI)`, columns, rows);
 }
 
-const DELIVERED: ColumnOf<Candidate> = {
+const DELIVERED: ColumnSpec<Candidate> = {
   id: 'delivered',
   label: 'delivered',
   type: 'number',
@@ -414,7 +430,7 @@ const DELIVERED: ColumnOf<Candidate> = {
     delivered === undefined ? EMPTY_CELL : numberCell(delivered, { dimension: 'share' }),
 };
 
-const VERDICT: ColumnOf<Candidate> = {
+const VERDICT: ColumnSpec<Candidate> = {
   id: 'verdict',
   label: 'verdict',
   type: 'text',
@@ -422,7 +438,8 @@ const VERDICT: ColumnOf<Candidate> = {
   cell({ isChosen, verdict, runsToDecide, objection }) {
     if (isChosen) return textCell('chosen');
     if (objection && verdict === 'undecided') return textCell('no verdict');
-    const effort = runsToDecide === null ? [] : [`needs ${aboutRuns(runsToDecide)} runs`];
+    const effort =
+      runsToDecide === null ? [] : [`needs ${formatApproximateCount(runsToDecide)} runs`];
     return { ...textCell(verdict, effort), value: verdict };
   },
 };
@@ -430,10 +447,10 @@ const VERDICT: ColumnOf<Candidate> = {
 /** Returns notes that explain the numbers and verdicts of a choice, and the assumptions behind them. */
 function choiceNotes(choice: Choice): Note[] {
   const { requirements, cases } = choice;
-  const candidates = cases.flatMap((own) => own.candidates);
+  const candidates = cases.flatMap((choiceCase) => choiceCase.candidates);
   const counts = candidates.map(({ cost }) => cost.runs);
-  const [runs, fewest] = [rangeText(counts), Math.min(...new Set(counts))];
-  const assuming = requirements.filter(isAssuming);
+  const [runs, minRuns] = [rangeText(counts), Math.min(...new Set(counts))];
+  const assuming = requirements.filter(assumesNoOutliers);
   const hasRates = requirements.some(({ statistic }) => statistic.kind === 'rate');
   return [
     ...warnings(
@@ -441,17 +458,17 @@ function choiceNotes(choice: Choice): Note[] {
       assuming.length > 0 &&
         `Verdicts on ${listText(assuming.map(({ text }) => text))} assume that there are no rare outliers far beyond the observed runs.`,
       assuming.some(({ statistic }) => statistic.outcome === 'delivered') &&
-        `Verdicts do not cover rare failures to deliver: if 1 run in ${10 * fewest} delivered nothing, ${fewest} run${fewest === 1 ? '' : 's'} would miss it 9 times in 10. A limit on the outcome converged covers such failures.`,
+        `Verdicts do not cover rare failures to deliver: if 1 run in ${10 * minRuns} delivered nothing, ${minRuns} run${minRuns === 1 ? '' : 's'} would miss it 9 times in 10. A limit on the outcome converged covers such failures.`,
     ),
     ...warnings(
       'partial',
-      statisticsOf(choice).some(isDetection) &&
+      listStatistics(choice).some(isDetection) &&
         candidates.some(({ detected = 1 }) => detected < 1) &&
         'For verdicts and costs, a run that missed a crash counts as infinitely slow.',
     ),
     ...explanations(
       'statistic',
-      ...definitionsOf(...statisticsOf(choice)),
+      ...listDefinitions(...listStatistics(choice)),
       `Each value is from ${runs} run${runs === '1' ? '' : 's'}. Its 95 % confidence interval, if it has one, applies to further runs on the same graphs.`,
     ),
     ...explanations(
@@ -474,5 +491,5 @@ function choiceNotes(choice: Choice): Note[] {
 /** Explains the numbers and verdicts of a choice, for the caption of its figure. */
 export function choiceCaption(choice: Choice): string[] {
   const notes = choiceNotes(choice);
-  return [...choiceObjections(choice), ...notesOf({ notes }, 'explanation', 'warning')];
+  return [...choiceObjections(choice), ...listNoteTexts({ notes }, 'explanation', 'warning')];
 }

@@ -7,16 +7,16 @@ import { SUBJECTS } from '../../../simulation/record/outcome-declaration.ts';
 import type { OutcomeName, RunOutcome } from '../../../simulation/record/outcomes.ts';
 import {
   type Cell,
-  type ColumnOf,
+  type ColumnSpec,
   explanations,
   type Note,
   warnings,
 } from '../../answer/answer.ts';
 import { EMPTY_CELL, listText, rangeCell } from '../../answer/format.ts';
-import { isMeaningful } from '../described.ts';
 import { type Estimate, estimateCell, measuredPart } from '../estimate.ts';
+import { isMeaningful } from '../protocol-descriptions.ts';
 import type { Sample } from '../samples.ts';
-import { meanOf, type Statistic, statisticName } from '../statistic.ts';
+import { defaultStatistic, type Statistic, statisticName } from '../statistic.ts';
 import { estimateIn, type RunsSummary } from '../summarize.ts';
 
 /** A row of an outcome table: the summary of one or more samples, together with their configuration. */
@@ -26,7 +26,7 @@ export interface OutcomeRow extends RunsSummary, Omit<Sample, 'runs'> {
 }
 
 /** The column of an outcome. */
-export interface OutcomeColumn extends ColumnOf<OutcomeRow> {
+export interface OutcomeColumn extends ColumnSpec<OutcomeRow> {
   readonly statistic: Statistic;
 }
 
@@ -37,7 +37,7 @@ export interface OutcomeColumn extends ColumnOf<OutcomeRow> {
 export type ColumnRules = Partial<Record<OutcomeName, (rows: readonly OutcomeRow[]) => boolean>>;
 
 /** An interval counts as wide if its half-width exceeds this fraction of the value. */
-const WIDE = 0.05;
+const WIDE_INTERVAL_FRACTION = 0.05;
 
 /** Returns a row's estimate of an outcome, or undefined if the outcome does not apply to the row. */
 function shownEstimate(row: OutcomeRow, name: OutcomeName): Estimate | undefined {
@@ -50,7 +50,7 @@ export function outcomeColumns(
   rows: readonly OutcomeRow[],
   rules: ColumnRules,
 ): OutcomeColumn[] {
-  const saysSomething = (row: OutcomeRow, { name, summary, priority }: RunOutcome) => {
+  const isInformative = (row: OutcomeRow, { name, summary, priority }: RunOutcome) => {
     const estimate = shownEstimate(row, name);
     const { value } = measuredPart(estimate);
     return value === null
@@ -61,7 +61,7 @@ export function outcomeColumns(
     2 * SUBJECTS.indexOf(subject) + Number(dimension === 'share' || dimension === 'number');
   return outcomes
     .filter(({ priority, summary }) => priority !== undefined && summary !== undefined)
-    .filter((outcome) => rows.some((row) => saysSomething(row, outcome)))
+    .filter((outcome) => rows.some((row) => isInformative(row, outcome)))
     .filter(({ name }) => rules[name]?.(rows) ?? true)
     .sort((a, b) => rank(a) - rank(b))
     .map(outcomeColumn);
@@ -71,7 +71,7 @@ export function outcomeColumns(
 export function outcomeColumn(outcome: RunOutcome): OutcomeColumn {
   const { name, priority = 1, unit, definition, dimension } = outcome;
   const { kind, decimals, isPerNode, heading = outcome.heading } = outcome.summary!;
-  const statistic = { ...meanOf(outcome), decimals };
+  const statistic = { ...defaultStatistic(outcome), decimals };
   // Only the main columns always show intervals. More intervals would bury the few that readers look for.
   const isMain = kind === 'rate' || (priority === 1 && MAIN_SUBJECTS.includes(statistic.subject));
 
@@ -82,14 +82,19 @@ export function outcomeColumn(outcome: RunOutcome): OutcomeColumn {
     const { nodes } = row.conditions;
     if (isPerNode && nodes === null) return EMPTY_CELL;
     // The delivered and detected shares have separate columns.
-    const { delivered: _, detected: __, ...own } = isPerNode ? divided(given, nodes!) : given;
-    const whole = estimateCell(own, statistic);
-    const { value, interval } = measuredPart(own);
-    const isWide = interval !== null && interval.high - interval.low > 2 * WIDE * value!;
+    const {
+      delivered: _,
+      detected: __,
+      ...cellEstimate
+    } = isPerNode ? divideByNodes(given, nodes!) : given;
+    const whole = estimateCell(cellEstimate, statistic);
+    const { value, interval } = measuredPart(cellEstimate);
+    const isWide =
+      interval !== null && interval.high - interval.low > 2 * WIDE_INTERVAL_FRACTION * value!;
     if (kind !== 'mean' && (isMain || isWide)) return whole;
     const bare = { interval: null, isAlike: false };
-    const partial = own.partial && { ...own.partial, ...bare };
-    const { text, lines } = estimateCell({ ...own, ...bare, partial }, statistic);
+    const partial = cellEstimate.partial && { ...cellEstimate.partial, ...bare };
+    const { text, lines } = estimateCell({ ...cellEstimate, ...bare, partial }, statistic);
     // Summaries of kind `mean` (the details of runs in rounds) have no interval at all. Other kinds keep a narrow
     // interval in the cell, but do not print it.
     return kind === 'mean' ? { value: whole.value, text, lines } : { ...whole, text, lines };
@@ -116,7 +121,7 @@ const MAIN_SUBJECTS: readonly Statistic['subject'][] = [
   'agreement',
 ];
 
-function divided(estimate: Estimate, nodes: number): Estimate {
+function divideByNodes(estimate: Estimate, nodes: number): Estimate {
   const { value, partial } = estimate;
   return {
     ...estimate,
@@ -158,7 +163,7 @@ export function columnNotes(
     ),
     ...explanations(
       'intervals',
-      `Values are means over runs. The 95 % confidence interval is shown for the main outcomes, and for other outcomes only if it exceeds ±${100 * WIDE} %.`,
+      `Values are means over runs. The 95 % confidence interval is shown for the main outcomes, and for other outcomes only if it exceeds ±${100 * WIDE_INTERVAL_FRACTION} %.`,
     ),
   ];
 }

@@ -5,7 +5,7 @@
 import { type Answer, type Note, warnings } from '../../answer/answer.ts';
 import { listText } from '../../answer/format.ts';
 import type { ComparedGraph } from '../compared-graph.ts';
-import { type Comparison, partsOf } from '../comparison.ts';
+import { type Comparison, splitByKind } from '../comparison.ts';
 import { distinguish, distinguishRows } from '../distinguish/distinguish.ts';
 import { createNames, type Names, samplesInTables } from '../distinguish/names.ts';
 import { byLevels } from '../distinguish/variables.ts';
@@ -22,19 +22,25 @@ import {
   rankingTables,
   rowsIn,
 } from './ranking.ts';
-import { answerAbout, describeRange, type Parts, variablesTable, wordingOf } from './rows.ts';
+import {
+  type AnswerParts,
+  assembleAnswer,
+  describeRange,
+  variablesTable,
+  wordingOf,
+} from './rows.ts';
 import { trendParts } from './trend.ts';
 
 /**
  * Returns the answers of a comparison: one for its round-based runs and one for its timed runs, as far as it has such
  * runs.
  */
-export function answersOf(comparison: Comparison | null): Answer[] {
-  return partsOf(comparison).map(answerOf);
+export function createComparisonAnswers(comparison: Comparison | null): Answer[] {
+  return splitByKind(comparison).map(createComparisonAnswer);
 }
 
 /** Returns the answer of a comparison whose runs are either all round-based or all timed. */
-export function answerOf(comparison: Comparison): Answer {
+export function createComparisonAnswer(comparison: Comparison): Answer {
   const { graphs, choice, trend, isRanked, excluded = [] } = comparison;
   const names = createNames(comparison);
   const questions = [
@@ -45,7 +51,7 @@ export function answerOf(comparison: Comparison): Answer {
       : trend?.isAsked === false && !choice && alarmParts(graphs),
   ].filter((parts) => typeof parts === 'object');
   const overloaded = namedRows(comparison, names, (row) => row.exceedsUplink && !row.objection);
-  return answerAbout(graphs.flatMap(rowsIn), distinguish(samplesInTables(graphs)), {
+  return assembleAnswer(graphs.flatMap(rowsIn), distinguish(samplesInTables(graphs)), {
     objections: [
       ...objectionSentences('No conclusion', excluded),
       ...questions.flatMap((parts) => parts.objections),
@@ -76,7 +82,7 @@ export function answerOf(comparison: Comparison): Answer {
  * Returns the parts of an answer that describe the ranking. If every table has a single row, the tables are merged into
  * one.
  */
-function rankingParts(comparison: Comparison, names: Names): Parts {
+function rankingParts(comparison: Comparison, names: Names): AnswerParts {
   const { graphs } = comparison;
   const rows = graphs.flatMap(rowsIn);
   const wording = wordingOf(rows[0]);
@@ -107,7 +113,7 @@ function rankingParts(comparison: Comparison, names: Names): Parts {
  * Returns a table of false alarms to accompany a trend that the user did not request, because faster detection costs
  * more false alarms.
  */
-function alarmParts(graphs: readonly ComparedGraph[]): Parts {
+function alarmParts(graphs: readonly ComparedGraph[]): AnswerParts {
   const rows = graphs.flatMap(rowsIn);
   const columns = wordingOf(rows[0])
     .columns(rows)
@@ -149,7 +155,7 @@ function sourceNotes(graphs: readonly ComparedGraph[], { graphName, rowName }: N
         : [];
     }),
   );
-  const namesakes = [...Map.groupBy(graphs, ({ conditions }) => conditions.graph)].flatMap(
+  const graphWarnings = [...Map.groupBy(graphs, ({ conditions }) => conditions.graph)].flatMap(
     ([name, tables]) => {
       const hashes = new Set(tables.map(({ conditions }) => conditions.sha256));
       const isUnknown = hashes.delete(null);
@@ -166,7 +172,7 @@ function sourceNotes(graphs: readonly ComparedGraph[], { graphName, rowName }: N
   );
   return [
     ...warnings('unfinished', ...unfinished),
-    ...warnings('graphs', ...namesakes),
+    ...warnings('graphs', ...graphWarnings),
     ...warnings(
       'versions',
       versions.size > 1 &&

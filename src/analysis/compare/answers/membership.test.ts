@@ -8,7 +8,7 @@ import {
   summaryOf,
   tablesOf,
 } from '../answer.fixture.ts';
-import { csvOf } from '../csv.ts';
+import { formatComparisonCsv } from '../csv.ts';
 import { compare } from '../index.ts';
 import { mainOutcomes } from '../kinds/main-outcomes.ts';
 import { members, NO_CRASH, timed } from '../sample.fixture.ts';
@@ -64,7 +64,7 @@ test('a run that missed the crash is named, blanks no row, and gets no rank', ()
     /flaky: 91.7 % were detected.* of the others, a has the lowest/,
   );
   assert.match(saidOf(comparison), 'leave out the runs that missed a crash');
-  const [head, , , last] = csvOf(comparison)
+  const [head, , , last] = formatComparisonCsv(comparison)
     .split('\n')
     .map((line) => line.replace(/".*"/, 'quoted').split(','));
   assert.equal(

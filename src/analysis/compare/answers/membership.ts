@@ -1,5 +1,5 @@
 /** Describes the results of membership protocols in terms that are familiar to cluster operators. */
-import { wordsOf } from '../../../base/errors/index.ts';
+import { splitCamelCase } from '../../../base/errors/index.ts';
 import { OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { findings, type Note } from '../../answer/answer.ts';
 import {
@@ -14,12 +14,12 @@ import {
   hasEndingFault,
   hasFault,
   hasLastingFault,
-  hasReturns,
+  hasRecoveries,
   isSteady,
-  troublesOf,
+  listUnhealthyStates,
 } from '../../results/faults.ts';
-import { absenceCaveats, isMeaningful } from '../described.ts';
 import type { Estimate } from '../estimate.ts';
+import { absenceCaveats, isMeaningful } from '../protocol-descriptions.ts';
 import { knownMean } from '../summarize.ts';
 import type { OutcomeRow } from './columns.ts';
 
@@ -62,7 +62,7 @@ function detectionText(row: OutcomeRow, isFull: boolean): string | null {
     const time = meanText(row, name);
     return time === null || !isMeaningful(row, name) ? [] : `${what} after ${time}`;
   });
-  const before = `before the run ended${hasReturns(row) ? ' or the node came back' : ''}`;
+  const before = `before the run ended${hasRecoveries(row) ? ' or the node came back' : ''}`;
   if (reached.length === 0) return `No crash was noticed ${before}.`;
   const caveat =
     detected === 1
@@ -77,7 +77,7 @@ function detectionText(row: OutcomeRow, isFull: boolean): string | null {
  * @param undetected the rows with runs that lack the time until all nodes know of a crash
  * @param unagreed the rows with runs that lack the time until views agree
  */
-export function remedies(undetected: OutcomeRow[], unagreed: OutcomeRow[]): string[] {
+export function explainMissingTimes(undetected: OutcomeRow[], unagreed: OutcomeRow[]): string[] {
   const isRestarted = (row: OutcomeRow) =>
     hasFault(row, 'restart') && !hasFault(row, 'crash', 'churn');
   const isExplained = (outcome: OutcomeName) => (row: OutcomeRow) =>
@@ -111,7 +111,7 @@ function runsText(count: number, { runs }: Pick<OutcomeRow, 'runs'>): string {
   return runs === 1 ? 'the only run' : `${count} of ${runs} runs`;
 }
 
-function counted(digits: string, noun: string): string {
+function pluralize(digits: string, noun: string): string {
   return noun === '' ? digits : `${digits} ${noun}${digits === '1' ? '' : 's'}`;
 }
 
@@ -120,18 +120,18 @@ function alarmsTexts(row: OutcomeRow): (string | false)[] {
   const { false_deaths: deaths, healthy_deaths: healthy, false_suspicions: probes } = row.estimates;
   if (!deaths?.interval) return [];
   const nodes = row.conditions.nodes!;
-  const countOf = ({ events = 0 }: Estimate) =>
+  const formatCount = ({ events = 0 }: Estimate) =>
     events === 1 ? 'once' : `${events.toLocaleString('en-US')} times`;
-  function rateOf({ value, interval, events }: Estimate, what = ''): string {
-    const [most, rate] = events ? ['', value!] : ['at most ', interval!.high];
+  function formatRate({ value, interval, events }: Estimate, what = ''): string {
+    const [prefix, rate] = events ? ['', value!] : ['at most ', interval!.high];
     // Do not extrapolate the false alarms of a transient fault to a whole day.
     const whole = !isSteady(row)
       ? `${rateDigits((rate * deaths!.nodeHours!) / row.runs, !events)} in a run`
       : `${rateDigits(24 * nodes * rate, !events)} a day among ${nodes.toLocaleString('en-US')} nodes`;
-    return `${most}${counted(rateDigits(rate, !events), what)} per node and hour, or ${whole}`;
+    return `${prefix}${pluralize(rateDigits(rate, !events), what)} per node and hour, or ${whole}`;
   }
-  const hours = `in ${counted(rateDigits(deaths.nodeHours!), 'node-hour')}`;
-  const troubles = troublesOf(row);
+  const hours = `in ${pluralize(rateDigits(deaths.nodeHours!), 'node-hour')}`;
+  const troubles = listUnhealthyStates(row);
   const hasUnhealthy = healthy!.events !== deaths.events;
   const including = hasUnhealthy
     ? `, including nodes that were ${troubles.join(' or ')} at some time`
@@ -140,12 +140,12 @@ function alarmsTexts(row: OutcomeRow): (string | false)[] {
     ? ', counting the views of the nodes that were cut off'
     : '';
   return [
-    `${deaths.events ? `A running node was marked failed ${countOf(deaths)}` : 'No running node was marked failed'} ${hours}${including}: ${rateOf(deaths, 'false death')}.`,
+    `${deaths.events ? `A running node was marked failed ${formatCount(deaths)}` : 'No running node was marked failed'} ${hours}${including}: ${formatRate(deaths, 'false death')}.`,
     hasUnhealthy &&
-      `Healthy nodes were ${healthy!.events ? `marked failed ${countOf(healthy!)}${byWhom}` : 'never marked failed'}: ${rateOf(healthy!)}.`,
+      `Healthy nodes were ${healthy!.events ? `marked failed ${formatCount(healthy!)}${byWhom}` : 'never marked failed'}: ${formatRate(healthy!)}.`,
     isMeaningful(row, 'false_suspicions') &&
       (probes!.events
-        ? `A running node was suspected after a failed probe ${countOf(probes!)}: ${rateOf(probes!, 'false suspicion')}.`
+        ? `A running node was suspected after a failed probe ${formatCount(probes!)}: ${formatRate(probes!, 'false suspicion')}.`
         : 'No probe of a running node failed.'),
   ];
 }
@@ -168,12 +168,12 @@ function deliveryText(row: OutcomeRow): string | null {
 }
 
 function trafficTexts(row: OutcomeRow): [total: string, byKind: string | false] {
-  const bytesOf = (kind: string) => row.estimates[`bytes_per_s_${kind}`]?.value ?? 0;
+  const bytesForKind = (kind: string) => row.estimates[`bytes_per_s_${kind}`]?.value ?? 0;
   const labels = new Map(Object.entries(row.timedKind!.description?.kindLabels ?? {}));
   const kinds = [...Map.groupBy(row.timedKind!.kinds, (kind) => labels.get(kind) ?? kind)]
-    .map(([purpose, some]) => ({
+    .map(([purpose, group]) => ({
       purpose,
-      bytes: some.reduce((sum, kind) => sum + bytesOf(kind), 0),
+      bytes: group.reduce((sum, kind) => sum + bytesForKind(kind), 0),
     }))
     .filter(({ bytes }) => bytes > 0)
     .sort((a, b) => b.bytes - a.bytes)
@@ -195,16 +195,16 @@ export function configSentences(rows: readonly OutcomeRow[]): string[] {
     JSON.stringify(timedKind!.description!.config),
   );
   const hasSeveralPresets = new Set(rows.flatMap(({ settings }) => settings.preset ?? [])).size > 1;
-  return [...groups.values()].map((some) => {
-    const { product, block, keys, defaults } = some[0].timedKind!.description!.config!;
+  return [...groups.values()].map((group) => {
+    const { product, block, keys, defaults } = group[0].timedKind!.description!.config!;
     const [named, others]: string[][] = [[], []];
     for (const [name, key] of Object.entries(keys)) {
-      const values = [...new Set(some.map(({ parameterValues }) => `${parameterValues[name]}`))];
+      const values = [...new Set(group.map(({ parameterValues }) => `${parameterValues[name]}`))];
       const differs = values.some((value) => value !== `${defaults[name]}`);
       if (key !== null) named.push(`${key} ${values.join(' or ')}`);
-      else if (differs) others.push(`${wordsOf(name, ' ')} ${values.join(' or ')}`);
+      else if (differs) others.push(`${splitCamelCase(name, ' ')} ${values.join(' or ')}`);
     }
-    const preset = hasSeveralPresets ? `, preset ${some[0].settings.preset}` : '';
+    const preset = hasSeveralPresets ? `, preset ${group[0].settings.preset}` : '';
     const fixed = others.length > 0 ? ` That block has no setting for: ${others.join(', ')}.` : '';
     return `In ${product}'s terms${preset} (${block}): ${named.join(', ')}.${fixed}`;
   });
@@ -213,12 +213,12 @@ export function configSentences(rows: readonly OutcomeRow[]): string[] {
 /** States how many runs with full views ended with an incorrect view. */
 export function wrongViewsText(rows: readonly OutcomeRow[]): string[] {
   const full = rows.filter(({ timedKind }) => timedKind?.views === 'full');
-  const open = full.filter((row) => row.converged < row.runs);
-  if (open.length === 0) return [];
-  const count = open.reduce((sum, row) => sum + row.runs - row.converged, 0);
+  const unconverged = full.filter((row) => row.converged < row.runs);
+  if (unconverged.length === 0) return [];
+  const count = unconverged.reduce((sum, row) => sum + row.runs - row.converged, 0);
   const runs = full.reduce((sum, row) => sum + row.runs, 0);
   // A run can also fail to converge because a node missed an item.
-  const item = open.some((row) => (knownMean(row, 'delivered').value ?? 1) < 1)
+  const item = unconverged.some((row) => (knownMean(row, 'delivered').value ?? 1) < 1)
     ? ' lacked an item,'
     : '';
   return [

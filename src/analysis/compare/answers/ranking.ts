@@ -2,10 +2,10 @@
  * Presents a ranking as tables and conclusions: one table for each set of conditions, and one for each series of
  * graphs.
  */
-import { FEWEST_FOR_INTERVAL } from '../../../base/statistics/index.ts';
+import { MIN_VALUES_FOR_INTERVAL } from '../../../base/statistics/index.ts';
 import { OUTCOME } from '../../../simulation/record/outcomes.ts';
 import {
-  type ColumnOf,
+  type ColumnSpec,
   createTable,
   explanations,
   findings,
@@ -14,8 +14,8 @@ import {
   warnings,
 } from '../../answer/answer.ts';
 import {
-  aboutRuns,
   EMPTY_CELL,
+  formatApproximateCount,
   formatValue,
   listText,
   numberCell,
@@ -30,8 +30,13 @@ import { type ComparedSeries, DIFFERENCE_LEVEL, type SeriesRow } from '../compar
 import type { Comparison } from '../comparison.ts';
 import { createNames, type Names } from '../distinguish/names.ts';
 import { kindOf } from '../kinds/index.ts';
-import { meanOf, type Statistic, statisticName, superlativeOf } from '../statistic.ts';
-import { deliveredOf, hasRumors } from '../summarize.ts';
+import {
+  defaultStatistic,
+  type Statistic,
+  statisticName,
+  superlativePhrases,
+} from '../statistic.ts';
+import { deliveredShare, hasRumors } from '../summarize.ts';
 import { objectionSentences } from '../support/texts.ts';
 import type { OutcomeRow } from './columns.ts';
 import { probabilityCell, reachText } from './rounds.ts';
@@ -51,7 +56,7 @@ export function rowsIn({ rows, conditions }: ComparedGraph): RankedRow[] {
 
 /** Returns the statistic that a table is ranked by. */
 export function rankedStatistic({ rankedBy }: ComparedGraph): Statistic {
-  return meanOf(OUTCOME[rankedBy]);
+  return defaultStatistic(OUTCOME[rankedBy]);
 }
 
 /** The cell of the baseline in a column of ratios. */
@@ -63,14 +68,14 @@ export function rankingTables(comparison: Comparison, names = createNames(compar
   const [first] = graphs[0].rows;
   const wording = wordingOf(first);
   const { rowSubject } = kindOf(first);
-  const name: ColumnOf<ComparedRow | SeriesRow> = {
+  const name: ColumnSpec<ComparedRow | SeriesRow> = {
     id: rowSubject,
     label: rowSubject,
     type: 'name',
     priority: 1,
     cell: names.rowCell,
   };
-  const rank = (by: Statistic): ColumnOf<ComparedRow | SeriesRow> => ({
+  const rank = (by: Statistic): ColumnSpec<ComparedRow | SeriesRow> => ({
     id: 'rank',
     label: 'rank',
     type: 'number',
@@ -88,9 +93,9 @@ export function rankingTables(comparison: Comparison, names = createNames(compar
       definition: `speed-up: ${by.label} of ${baseline} divided by that of the row, with intervals that are adjusted for all rows (Bonferroni).`,
     }) as const;
 
-  function ofSeries(over: ComparedSeries): Table {
+  function createSeriesTable(over: ComparedSeries): Table {
     const by = rankedStatistic(graphs[over.graphs[0]]);
-    const end = (id: 'min' | 'max', side: 'low' | 'high'): ColumnOf<SeriesRow> => ({
+    const end = (id: 'min' | 'max', side: 'low' | 'high'): ColumnSpec<SeriesRow> => ({
       id,
       label: id,
       type: 'number',
@@ -99,7 +104,7 @@ export function rankingTables(comparison: Comparison, names = createNames(compar
         'Over several graphs, the speed-up is the geometric mean; min and max are the lowest and highest speed-up on one graph.',
       cell: ({ range }) => numberCell(range[side]),
     });
-    const columns: ColumnOf<SeriesRow>[] = [
+    const columns: ColumnSpec<SeriesRow>[] = [
       rank(by),
       name,
       {
@@ -130,10 +135,10 @@ export function rankingTables(comparison: Comparison, names = createNames(compar
     return createTable(names.seriesName(over), columns, over.rows);
   }
 
-  function ofGraph(graph: ComparedGraph, index: number): Table {
+  function createGraphTable(graph: ComparedGraph, index: number): Table {
     const rows = rowsIn(graph);
     const by = rankedStatistic(graph);
-    const ratios: ColumnOf<RankedRow> = {
+    const ratios: ColumnSpec<RankedRow> = {
       ...speedUp(by),
       cell({ isBaseline, contrast, objection }) {
         if (isBaseline && !objection) return BASELINE_CELL;
@@ -143,7 +148,7 @@ export function rankingTables(comparison: Comparison, names = createNames(compar
           : numberCell(contrast.ratio, PLAIN, contrast.interval);
       },
     };
-    const columns: ColumnOf<RankedRow>[] = [
+    const columns: ColumnSpec<RankedRow>[] = [
       ...(rows.some(({ ranks }) => ranks !== null) ? [rank(by)] : []),
       name,
       ...(new Set(graphs.flatMap((table) => table.rows.map(({ runs }) => runs))).size > 1
@@ -159,7 +164,7 @@ export function rankingTables(comparison: Comparison, names = createNames(compar
     return createTable(names.graphName(index), columns, rows);
   }
 
-  return [...series.map(ofSeries), ...graphs.map(ofGraph)];
+  return [...series.map(createSeriesTable), ...graphs.map(createGraphTable)];
 }
 
 /** Returns sentences that name the rows excluded from the rankings, with the reasons. */
@@ -199,17 +204,19 @@ export function rankingConclusions(
   range: readonly Note[],
 ): Note[] {
   const { graphs, series, trend } = comparison;
-  const over = series.flatMap((one) => seriesConclusions(one, comparison, names));
+  const over = series.flatMap((graphSeries) => seriesConclusions(graphSeries, comparison, names));
   const isFew = graphs.length <= MAX_DESCRIBED_TABLES || series.length === 0;
-  const each = isFew ? graphs.map((_, index) => tableConclusions(comparison, index, names)) : [];
+  const conclusionsPerTable = isFew
+    ? graphs.map((_, index) => tableConclusions(comparison, index, names))
+    : [];
   const slowdowns = isFew && !trend ? slowdownConclusions(comparison, names) : [];
   const others = [
     ...range,
     ...over,
     ...(series.length === 0 ? findings('leader', commonLeader(graphs, names)) : []),
     // Put the first sentence of every table before the remaining sentences of any table.
-    ...each.flatMap((notes) => notes.slice(0, 1)),
-    ...each.flatMap((notes) => notes.slice(1)),
+    ...conclusionsPerTable.flatMap((notes) => notes.slice(0, 1)),
+    ...conclusionsPerTable.flatMap((notes) => notes.slice(1)),
   ];
   // If the same configuration ran with and without faults, the slowdown is the main result, so put it first.
   const isPair = graphs.length === 2 && graphs.every(({ rows }) => rows.length === 1);
@@ -248,7 +255,7 @@ function commonLeader(graphs: readonly ComparedGraph[], { rowName }: Names): str
   return (
     graphs.length > 2 &&
     wins.length > 1 &&
-    `In ${share} ${graphs.length} tables, ${wins[0]} ${superlativeOf(rankedStatistic(graphs[0]))[0]} of the rows that are ranked.`
+    `In ${share} ${graphs.length} tables, ${wins[0]} ${superlativePhrases(rankedStatistic(graphs[0]))[0]} of the rows that are ranked.`
   );
 }
 
@@ -265,20 +272,20 @@ function tableConclusions({ graphs, baseline }: Comparison, index: number, names
   if (rows.length === 1)
     return wording.describeRow(rows[0], place, names.rowName(rows[0]), isAlone);
   // If there are several tables, every sentence must name its table. The first sentence already does.
-  const placed = (notes: readonly Note[]) =>
+  const withTableName = (notes: readonly Note[]) =>
     notes.map((note, at) =>
       at === 0 || graphs.length === 1
         ? note
         : { ...note, text: `On ${place}, ${note.text[0].toLowerCase()}${note.text.slice(1)}` },
     );
-  if (hasRumors(table)) return placed(reachConclusions(rows, place, names));
+  if (hasRumors(table)) return withTableName(reachConclusions(rows, place, names));
 
   const by = rankedStatistic(table);
-  const estimateOf = ({ estimates }: ComparedRow) =>
+  const rankedEstimate = ({ estimates }: ComparedRow) =>
     estimates[statisticName({ name: table.rankedBy })];
   // Runs that missed some crashes still have a time and a rank. The sentence then says how many crashes they detected.
   const meanIn = (row: ComparedRow) => {
-    const { value = null, partial } = estimateOf(row) ?? {};
+    const { value = null, partial } = rankedEstimate(row) ?? {};
     const isWhole = by.missing?.policy !== 'censored' && partial?.runs === row.runs;
     return partial === undefined ? value : isWhole ? partial.value : null;
   };
@@ -294,10 +301,10 @@ function tableConclusions({ graphs, baseline }: Comparison, index: number, names
   const isAmong = rows.some((row) =>
     fastest.length > 0 ? row.ranks === null : meanIn(row) === null,
   );
-  const among = `among those with a value in each ${fastest.length > 0 ? `of at least ${FEWEST_FOR_INTERVAL} runs` : 'run'}, `;
+  const among = `among those with a value in each ${fastest.length > 0 ? `of at least ${MIN_VALUES_FOR_INTERVAL} runs` : 'run'}, `;
   const ends = [...new Set([first, leaders.at(-1)!].map((row) => formatValue(meanIn(row)!, by)))];
   const per = by.kind === 'rate' ? ` ${by.unit}` : '';
-  const [is, may] = superlativeOf(by);
+  const [is, may] = superlativePhrases(by);
   const value =
     by.dimension === 'rounds'
       ? `${ends.join(' to ')} rounds`
@@ -309,7 +316,7 @@ function tableConclusions({ graphs, baseline }: Comparison, index: number, names
       : fastest.length === 0
         ? `${names.rowName(first)} ${is} in these runs, which are too few for a test: ${value}`
         : `${names.rowName(first)} ${is}: ${value}${ratio ? `, ${ratio} times as fast as ${baseline}` : ''}`;
-  return placed([
+  return withTableName([
     ...findings(
       'leader',
       `On ${place}, ${isAmong ? among : ''}${verdict}${wording.qualify(leaders, by, names)}.`,
@@ -320,7 +327,7 @@ function tableConclusions({ graphs, baseline }: Comparison, index: number, names
       runsForDifference !== null &&
         (runsForDifference <= runs
           ? 'These runs are enough to detect a difference of 5 %.'
-          : `Detecting a difference of 5 % takes ${aboutRuns(runsForDifference)} runs of each.`),
+          : `Detecting a difference of 5 % takes ${formatApproximateCount(runsForDifference)} runs of each.`),
     ),
   ]);
 }
@@ -347,23 +354,23 @@ function seriesConclusions(series: ComparedSeries, comparison: Comparison, names
   } = series;
   const name = names.rowName(first);
   const tables = graphs.map((index) => comparison.graphs[index]);
-  const least = Math.min(
+  const minDelivered = Math.min(
     1,
-    ...tables.flatMap(({ rows }) => rows.filter((row) => row.name === name).map(deliveredOf)),
+    ...tables.flatMap(({ rows }) => rows.filter((row) => row.name === name).map(deliveredShare)),
   );
   const rivals = (first.ranks?.last ?? 1) - 1;
   const range = `${formatValue(first.range.low)} to ${formatValue(first.range.high)} times as fast as ${comparison.baseline}`;
   const further =
-    graphs.length < FEWEST_FOR_INTERVAL
+    graphs.length < MIN_VALUES_FOR_INTERVAL
       ? `; ${graphs.length} graphs are too few for conclusions about other graphs`
       : first.interval &&
         `; the estimate for similar graphs is ${formatValue(first.ratio, PLAIN, first.interval)}`;
   const lead = [
-    `Over ${names.seriesName(series)}, ${name} ${superlativeOf(rankedStatistic(tables[0]))[0]}`,
+    `Over ${names.seriesName(series)}, ${name} ${superlativePhrases(rankedStatistic(tables[0]))[0]}`,
     rivals > 0 &&
       ` (${rivals} ${rivals === 1 ? 'other is' : 'others are'} not significantly slower)`,
     !first.isBaseline && `: ${range}${further ?? ''}`,
-    least < 1 && `, but on one graph, it delivered only ${percentText(least)}`,
+    minDelivered < 1 && `, but on one graph, it delivered only ${percentText(minDelivered)}`,
   ];
   return findings(
     'series',
@@ -374,11 +381,11 @@ function seriesConclusions(series: ComparedSeries, comparison: Comparison, names
 
 /** Returns notes on the limitations of the ranks and speed-ups in a ranking. */
 export function rankingNotes({ graphs, series, baseline }: Comparison, names: Names): Note[] {
-  const ofTables = graphs.flatMap(({ rows }, index) => {
+  const notesPerTable = graphs.flatMap(({ rows }, index) => {
     const place = names.graphName(index);
-    const about = (isMeant: (row: ComparedRow) => unknown, text: string) => {
-      const some = rows.filter(isMeant);
-      return some.length > 0 && `${place}: ${listText(some.map(names.rowName))}: ${text}`;
+    const about = (predicate: (row: ComparedRow) => unknown, text: string) => {
+      const matching = rows.filter(predicate);
+      return matching.length > 0 && `${place}: ${listText(matching.map(names.rowName))}: ${text}`;
     };
     const isAlone = rows.length === 1 || hasRumors({ rows });
     return [
@@ -401,18 +408,18 @@ export function rankingNotes({ graphs, series, baseline }: Comparison, names: Na
         'pairs',
         about(
           ({ contrast }) => contrast?.means && contrast.pairs === null,
-          `runs are not paired with those of ${baseline}, since fewer than ${FEWEST_FOR_INTERVAL} are known to use the same random numbers. Welch's t-test compares them.`,
+          `runs are not paired with those of ${baseline}, since fewer than ${MIN_VALUES_FOR_INTERVAL} are known to use the same random numbers. Welch's t-test compares them.`,
         ),
         about(({ contrast }) => contrast?.isSame, `runs are identical to those of ${baseline}.`),
       ),
     ];
   });
   return [
-    ...ofTables,
+    ...notesPerTable,
     ...warnings(
       'series',
       series.length > 0 &&
-        `Over several graphs, intervals need at least ${FEWEST_FOR_INTERVAL} graphs, and assume that the graphs are a random sample.`,
+        `Over several graphs, intervals need at least ${MIN_VALUES_FOR_INTERVAL} graphs, and assume that the graphs are a random sample.`,
     ),
   ];
 }

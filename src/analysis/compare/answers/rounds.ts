@@ -4,7 +4,7 @@ import { findsMean } from '../../../model/protocols/builtin-protocols.ts';
 import { OUTCOME, OUTCOMES } from '../../../simulation/record/outcomes.ts';
 import { context, explanations, findings, type Note, warnings } from '../../answer/answer.ts';
 import {
-  ALIKE,
+  ALL_EQUAL_TEXT,
   capitalized,
   EMPTY_CELL,
   formatValue,
@@ -20,18 +20,18 @@ import {
 import { isPlain } from '../combination.ts';
 import type { ComparedRow } from '../compared-graph.ts';
 import {
+  countStoppedAtLimit,
   cutOffSentences,
+  DEFAULT_END,
+  describeNonDefaultEnds,
   endsText,
   includedClause,
   limitHints,
   RUMOR_END,
-  stoppedOf,
-  USUAL_END,
-  unusualEnds,
 } from '../ends.ts';
 import { estimateCell } from '../estimate.ts';
-import { statisticOf, unknownReach } from '../statistic.ts';
-import { hasRumors, residueOf } from '../summarize.ts';
+import { explainUnknownReach, parseStatistic } from '../statistic.ts';
+import { computeResidue, hasRumors } from '../summarize.ts';
 import {
   type ColumnRules,
   type OutcomeColumn,
@@ -55,15 +55,15 @@ const RULES: ColumnRules = {
   reached: (rows) => !hasRumors({ rows }),
 };
 
-const endsOf = (rows: readonly OutcomeRow[]) =>
-  rows.map(({ conditions, rumor }) => conditions.fields.end ?? (rumor ? RUMOR_END : USUAL_END));
+const listEndRules = (rows: readonly OutcomeRow[]) =>
+  rows.map(({ conditions, rumor }) => conditions.fields.end ?? (rumor ? RUMOR_END : DEFAULT_END));
 
 function roundsColumn(rows: readonly OutcomeRow[]): OutcomeColumn {
   const column = outcomeColumn(OUTCOME.num_rounds);
   return {
     ...column,
     ...(rows.some(({ interval }) => interval !== null) && { hint: '95 % CI' }),
-    definition: `rounds: mean number of rounds ${endsText(endsOf(rows))}.`,
+    definition: `rounds: mean number of rounds ${endsText(listEndRules(rows))}.`,
     cell(row) {
       const cell = column.cell(row);
       const { cutOff, runs } = row;
@@ -80,7 +80,7 @@ function roundsColumn(rows: readonly OutcomeRow[]): OutcomeColumn {
 }
 
 function reachedAllColumn(): OutcomeColumn {
-  const statistic = statisticOf('reached_all');
+  const statistic = parseStatistic('reached_all');
   return {
     id: statistic.name,
     label: 'reached all',
@@ -110,8 +110,8 @@ export const ROUNDS_WORDING: Wording = {
   columns(rows) {
     const others = outcomeColumns(OUTCOMES, rows, RULES).filter(({ id }) => id !== 'rounds');
     const afterResidue = others.findIndex(({ id }) => id === 'residue') + 1;
-    const ofRumors = afterResidue > 0 ? [reachedAllColumn()] : [];
-    return [roundsColumn(rows), ...others.toSpliced(afterResidue, 0, ...ofRumors)];
+    const rumorColumns = afterResidue > 0 ? [reachedAllColumn()] : [];
+    return [roundsColumn(rows), ...others.toSpliced(afterResidue, 0, ...rumorColumns)];
   },
   rankingColumns: [
     {
@@ -197,7 +197,7 @@ export const ROUNDS_WORDING: Wording = {
       'cut-off',
       ...limitHints(rows.map((row) => ({ ...row.conditions.fields, ...row }))),
     ),
-    ...context('end', ...unusualEnds(endsOf(rows))),
+    ...context('end', ...describeNonDefaultEnds(listEndRules(rows))),
     ...randomStarts(rows),
     ...explanations(
       'tolerance',
@@ -206,25 +206,26 @@ export const ROUNDS_WORDING: Wording = {
     ),
   ],
   tableNotes(rows) {
-    const alike = rows.filter(
+    const constantRows = rows.filter(
       ({ estimates: { rounds, residue }, rumor }) => rounds?.isAlike || (rumor && residue?.isAlike),
     );
-    const runs = Math.min(...new Set(alike.map((row) => row.runs)));
+    const runs = Math.min(...new Set(constantRows.map((row) => row.runs)));
     const hasShares = rows.some((row) => row.reachedAll !== undefined || row.converged < row.runs);
     return [
       ...warnings(
         'not-converged',
-        rows.some((row) => stoppedOf(row) > 0) &&
+        rows.some((row) => countStoppedAtLimit(row) > 0) &&
           '≥: a lower bound, since runs stopped at their limit; raise --max-rounds.',
       ),
       ...warnings(
         'reach',
-        rows.some(({ reachedAll }) => reachedAll === null) && `${capitalized(unknownReach())}.`,
+        rows.some(({ reachedAll }) => reachedAll === null) &&
+          `${capitalized(explainUnknownReach())}.`,
       ),
       ...warnings(
         'alike',
-        alike.length > 0 &&
-          `${ALIKE}: all runs had this value, so it has no interval. ${runs} such runs only show that at most ${Math.ceil(1000 * shareInterval(0, runs).high) / 10} % of further runs differ.`,
+        constantRows.length > 0 &&
+          `${ALL_EQUAL_TEXT}: all runs had this value, so it has no interval. ${runs} such runs only show that at most ${Math.ceil(1000 * shareInterval(0, runs).high) / 10} % of further runs differ.`,
       ),
       ...explanations(
         'intervals',
@@ -253,7 +254,7 @@ function costText({ knows, maxLoad }: ComparedRow, name: string): string | false
 /** Returns "97.1 % of the nodes with 3.2 messages per node". */
 export function reachText(row: OutcomeRow): string {
   const { runs, reachedAll = null } = row;
-  const residue = residueOf(row);
+  const residue = computeResidue(row);
   const reach =
     residue === null
       ? 'an unknown share of the nodes'

@@ -1,8 +1,8 @@
 /** The notes and tables that all answers have in common, regardless of the question. */
-import { FEWEST_FOR_INTERVAL } from '../../../base/statistics/index.ts';
+import { MIN_VALUES_FOR_INTERVAL } from '../../../base/statistics/index.ts';
 import {
   type Answer,
-  type ColumnOf,
+  type ColumnSpec,
   context,
   createAnswer,
   createTable,
@@ -19,7 +19,7 @@ import { type Design, type Levels, nameText, variableColumn } from '../distingui
 import { kindOf } from '../kinds/index.ts';
 import { isLive } from '../late-runs.ts';
 import type { Statistic } from '../statistic.ts';
-import { deliveredOf } from '../summarize.ts';
+import { deliveredShare } from '../summarize.ts';
 import { MISS_TOLERANCE } from '../support/claim.ts';
 import type { OutcomeRow } from './columns.ts';
 import { ROUNDS_WORDING } from './rounds.ts';
@@ -34,7 +34,7 @@ export function wordingOf(row: Parameters<typeof kindOf>[0]): Wording {
 }
 
 /** The content that one question (choice, trend, ranking or summary) contributes to an answer. */
-export interface Parts {
+export interface AnswerParts {
   /** The reasons why some runs do not support a conclusion, one sentence each. */
   readonly objections: readonly string[];
   /** One sentence each. The first sentence answers the question. */
@@ -51,7 +51,11 @@ export interface Parts {
  *
  * @param design the variables in which the rows differ
  */
-export function answerAbout(rows: readonly OutcomeRow[], design: Design, parts: Parts): Answer {
+export function assembleAnswer(
+  rows: readonly OutcomeRow[],
+  design: Design,
+  parts: AnswerParts,
+): Answer {
   const wording = wordingOf(rows[0]);
   const objections = warnings('objection', ...parts.objections);
   const further = [...parts.conclusions.slice(1), ...objections.slice(1), ...wording.caveats(rows)];
@@ -88,8 +92,8 @@ function intervalNotes(rows: readonly OutcomeRow[], tables: readonly Table[]): N
   return [
     ...warnings(
       'few-runs',
-      rows.some(({ runs }) => runs < FEWEST_FOR_INTERVAL) &&
-        `${hasRates ? 'Except for false alarms, intervals' : 'Intervals'} and tests need at least ${FEWEST_FOR_INTERVAL} repetitions; with fewer, values describe only these runs.`,
+      rows.some(({ runs }) => runs < MIN_VALUES_FOR_INTERVAL) &&
+        `${hasRates ? 'Except for false alarms, intervals' : 'Intervals'} and tests need at least ${MIN_VALUES_FOR_INTERVAL} repetitions; with fewer, values describe only these runs.`,
     ),
     ...context('confidence', scope && (isObvious ? 'Intervals have 95 % confidence.' : scope)),
     ...explanations('confidence', isObvious && scope),
@@ -103,24 +107,25 @@ export type PlacedRow = OutcomeRow & { readonly levels: Levels };
 export function variablesTable<Row extends PlacedRow>(
   title: string,
   { variables }: Design,
-  columns: readonly ColumnOf<Row>[],
+  columns: readonly ColumnSpec<Row>[],
   rows: readonly Row[],
 ): Table {
   const { rowSubject } = kindOf(rows[0]);
-  const subject: ColumnOf<Row> = {
+  const subject: ColumnSpec<Row> = {
     id: rowSubject,
     label: rowSubject,
     type: 'name',
     priority: 1,
     cell: (row) => textCell(subjectOf(row, rowSubject)),
   };
-  const runs: ColumnOf<Row>[] = new Set(rows.map((row) => row.runs)).size > 1 ? [RUNS_COLUMN] : [];
+  const runs: ColumnSpec<Row>[] =
+    new Set(rows.map((row) => row.runs)).size > 1 ? [RUNS_COLUMN] : [];
   const names = variables.length > 0 ? variables.map(variableColumn) : [subject];
   return createTable(title, [...names, ...runs, ...columns], rows);
 }
 
 /** The column with the number of runs, for tables in which that number varies between rows. */
-export const RUNS_COLUMN: ColumnOf<Pick<OutcomeRow, 'runs'>> = {
+export const RUNS_COLUMN: ColumnSpec<Pick<OutcomeRow, 'runs'>> = {
   id: 'runs',
   label: 'runs',
   type: 'number',
@@ -141,7 +146,7 @@ export function describeRange(
     const { value = null, isLowerBound } = estimates[statistic.name] ?? {};
     return isLowerBound ? null : value;
   };
-  const reach = rows.map((row) => deliveredOf(row) * (row.reached ?? 1)).sort((a, b) => a - b);
+  const reach = rows.map((row) => deliveredShare(row) * (row.reached ?? 1)).sort((a, b) => a - b);
   if (reach.at(-1)! - reach[0] > MISS_TOLERANCE || rows.some((row) => finalValue(row) === null))
     return [];
   const sorted = rows.toSorted((a, b) => finalValue(a)! - finalValue(b)!);

@@ -4,20 +4,27 @@ import { connectionSentences } from '../../../simulation/plan/graphs/connection.
 import { OUTCOME } from '../../../simulation/record/outcomes.ts';
 import {
   type Answer,
-  type ColumnOf,
+  type ColumnSpec,
   context,
   explanations,
   type Note,
   warnings,
 } from '../../answer/answer.ts';
-import { anyOf, EMPTY_CELL, numberCell, PLAIN, rangeCell, textCell } from '../../answer/format.ts';
+import {
+  EMPTY_CELL,
+  joinWithOr,
+  numberCell,
+  PLAIN,
+  rangeCell,
+  textCell,
+} from '../../answer/format.ts';
 import { subjectOf } from '../combination.ts';
 import { distinguishRows } from '../distinguish/distinguish.ts';
 import { type Design, nameText } from '../distinguish/variables.ts';
-import { stoppedOf } from '../ends.ts';
+import { countStoppedAtLimit } from '../ends.ts';
 import { kindOf } from '../kinds/index.ts';
 import type { Sample } from '../samples.ts';
-import { meanOf, type Statistic, statisticOf } from '../statistic.ts';
+import { defaultStatistic, parseStatistic, type Statistic } from '../statistic.ts';
 import { hasRumors } from '../summarize.ts';
 import type { SummaryRow } from '../summary-rows.ts';
 import type { Objection } from '../support/claim.ts';
@@ -26,7 +33,13 @@ import type { TimedRow } from '../timed-rows.ts';
 import { columnNotes } from './columns.ts';
 import { BASELINE_CELL } from './ranking.ts';
 import { MEDIAN_COLUMN } from './rounds.ts';
-import { answerAbout, describeRange, type PlacedRow, variablesTable, wordingOf } from './rows.ts';
+import {
+  assembleAnswer,
+  describeRange,
+  type PlacedRow,
+  variablesTable,
+  wordingOf,
+} from './rows.ts';
 
 /** A row of the table. */
 interface Line extends PlacedRow {
@@ -41,8 +54,8 @@ interface Line extends PlacedRow {
 interface Extras<Row> {
   readonly hasSpeedUps: boolean;
   /** The rows that summarize a single sample each (default: all rows). */
-  readonly ofSamples?: readonly Row[];
-  readonly columns?: readonly ColumnOf<Row>[];
+  readonly sampleRows?: readonly Row[];
+  readonly columns?: readonly ColumnSpec<Row>[];
   readonly notes?: readonly Note[];
 }
 
@@ -51,16 +64,16 @@ function summarize<Row extends Line>(
   design: Design,
   extras: Extras<Row>,
 ): Answer {
-  const { hasSpeedUps, ofSamples: rows = lines, columns: further = [], notes = [] } = extras;
+  const { hasSpeedUps, sampleRows: rows = lines, columns: further = [], notes = [] } = extras;
   const samples = design.placed.map(({ sample }) => sample);
   const kind = kindOf(rows[0]);
   const wording = wordingOf(rows[0]);
   const columns = wording.columns(rows);
-  const nameOf = (row: Row) => nameText(row.levels, design.variables);
-  const speed = meanOf(OUTCOME[kind.findMain(samples)?.ranked ?? kind.rankedBy.name]);
+  const formatRowName = (row: Row) => nameText(row.levels, design.variables);
+  const speed = defaultStatistic(OUTCOME[kind.findMain(samples)?.ranked ?? kind.rankedBy.name]);
   const objections = objectionSentences(
     'Warning',
-    rows.map((row) => ({ name: nameOf(row), objection: row.objection })),
+    rows.map((row) => ({ name: formatRowName(row), objection: row.objection })),
   );
   const isCompared =
     hasSpeedUps && lines.some((row) => !row.isBaseline && (row.speedUp ?? row.speedUpRange));
@@ -74,7 +87,7 @@ function summarize<Row extends Line>(
       ]
     : [];
   const [first] = rows;
-  return answerAbout(rows, design, {
+  return assembleAnswer(rows, design, {
     objections,
     conclusions:
       rows.length === 1
@@ -86,7 +99,7 @@ function summarize<Row extends Line>(
           )
         : objections.length > 0
           ? []
-          : describeRange(rows, design, hasRumors({ rows }) ? statisticOf('residue') : speed),
+          : describeRange(rows, design, hasRumors({ rows }) ? parseStatistic('residue') : speed),
     tables: [variablesTable('', design, [...columns, ...further, ...speedUps], lines)],
     statistics: columns.map(({ statistic }) => statistic),
     notes: [
@@ -110,13 +123,13 @@ function baselineText(row: Line, { variables }: Design): string {
   return nameText(row.levels, compared) || subjectOf(row, kindOf(row).rowSubject);
 }
 
-function speedUpColumn({ label }: Statistic, baselines: readonly string[]): ColumnOf<Line> {
+function speedUpColumn({ label }: Statistic, baselines: readonly string[]): ColumnSpec<Line> {
   return {
     id: 'speed_up',
     label: 'speed-up',
     type: 'number',
     priority: 1,
-    definition: `speed-up: ${label} of ${anyOf([...new Set(baselines)])} divided by that of the row, under the same conditions and with the same random draws. Its 95 % interval is adjusted for the number of such rows.`,
+    definition: `speed-up: ${label} of ${joinWithOr([...new Set(baselines)])} divided by that of the row, under the same conditions and with the same random draws. Its 95 % interval is adjusted for the number of such rows.`,
     cell({ isBaseline, speedUp, speedUpRange }) {
       if (isBaseline) return BASELINE_CELL;
       if (speedUp !== null) return numberCell(speedUp.ratio, PLAIN, speedUp.interval);
@@ -151,14 +164,14 @@ type RoundsLine = Line & Pick<SummaryRow, 'population' | 'connection' | 'size'>;
 export function roundsAnswer(rows: readonly SummaryRow[]): Answer {
   const onGraphs = rows.filter(({ population }) => population === 'runs');
   const design = distinguishRows(onGraphs.map(({ sample }) => sample));
-  const levelsOf = new Map(design.placed.map(({ sample, levels }) => [sample, levels]));
+  const levelsBySample = new Map(design.placed.map(({ sample, levels }) => [sample, levels]));
   const lines = rows.map((row): RoundsLine => {
     const { sample, ranges, graph, nodes } = row;
     return {
       ...row,
       ...withoutRuns(sample),
       conditions: { ...sample.conditions, nodes },
-      levels: { ...levelsOf.get(sample), ...(ranges && { graph }) },
+      levels: { ...levelsBySample.get(sample), ...(ranges && { graph }) },
       speedUpRange: ranges?.speedUp,
       ...(ranges && {
         outcomeRanges: { num_rounds: ranges.meanRounds, t99: ranges.t99, max_load: ranges.maxLoad },
@@ -167,9 +180,9 @@ export function roundsAnswer(rows: readonly SummaryRow[]): Answer {
   });
   return summarize(lines, design, {
     hasSpeedUps: true,
-    ofSamples: lines.filter(({ population }) => population === 'runs'),
+    sampleRows: lines.filter(({ population }) => population === 'runs'),
     columns: [
-      ...(rows.some((row) => stoppedOf(row) > 0)
+      ...(rows.some((row) => countStoppedAtLimit(row) > 0)
         ? [{ ...MEDIAN_COLUMN, priority: 1 } as const]
         : []),
       ...(rows.some(({ size }) => size !== undefined) ? [SIZE_COLUMN] : []),
@@ -188,7 +201,7 @@ export function roundsAnswer(rows: readonly SummaryRow[]): Answer {
   });
 }
 
-const SIZE_COLUMN: ColumnOf<RoundsLine> = {
+const SIZE_COLUMN: ColumnSpec<RoundsLine> = {
   id: 'size',
   label: 'size',
   hint: 'single nodes',
@@ -212,7 +225,7 @@ function connectionColumn(
   field: 'leftOutNodes' | 'addedEdges',
   id: string,
   label: string,
-): ColumnOf<RoundsLine>[] {
+): ColumnSpec<RoundsLine>[] {
   function cell({ population, connection }: RoundsLine) {
     const count = connection?.[field] ?? 0;
     return population === 'runs' ? textCell(`${count}`, [], count) : EMPTY_CELL;

@@ -1,8 +1,8 @@
 /** The table columns and sentences for timed runs. */
 import {
   OUTCOME,
-  OUTCOMES_IN_TIME,
   type OutcomeName,
+  TIMED_OUTCOME_LIST,
 } from '../../../simulation/record/outcomes.ts';
 import { context, explanations, findings, type Note, warnings } from '../../answer/answer.ts';
 import {
@@ -16,12 +16,12 @@ import {
 } from '../../answer/format.ts';
 import { FAULTS, hasFault, isSteady } from '../../results/faults.ts';
 import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
-import { generalCaveats, outcomeCaveats } from '../described.ts';
 import type { Names } from '../distinguish/names.ts';
 import { estimateText } from '../estimate.ts';
 import { durationSentences } from '../kinds/workloads.ts';
-import { isDetection, meanOf, type Statistic } from '../statistic.ts';
-import { deliveredOf, estimateIn, knownMean } from '../summarize.ts';
+import { generalCaveats, outcomeCaveats } from '../protocol-descriptions.ts';
+import { defaultStatistic, isDetection, type Statistic } from '../statistic.ts';
+import { deliveredShare, estimateIn, knownMean } from '../summarize.ts';
 import { caveatSentences } from './caveats.ts';
 import {
   type ColumnRules,
@@ -31,7 +31,12 @@ import {
   outcomeColumns,
   rowsWithGaps,
 } from './columns.ts';
-import { configSentences, describeMembership, remedies, wrongViewsText } from './membership.ts';
+import {
+  configSentences,
+  describeMembership,
+  explainMissingTimes,
+  wrongViewsText,
+} from './membership.ts';
 import type { Wording } from './wording.ts';
 
 type Rows = readonly OutcomeRow[];
@@ -41,12 +46,12 @@ const hasFullViews = ({ timedKind }: Pick<OutcomeRow, 'timedKind'>) => timedKind
  * Checks whether delivery times can vary between nodes. With the aggregate `mean`, all nodes get the result at once, so
  * the time quantiles equal the mean time.
  */
-const isSpread = (rows: Rows) => !rows.every(({ timedKind }) => timedKind!.isMean);
+const hasVaryingTimes = (rows: Rows) => !rows.every(({ timedKind }) => timedKind!.isMean);
 
 const RULES: ColumnRules = {
-  p50_ms: isSpread,
-  p99_ms: isSpread,
-  max_ms: isSpread,
+  p50_ms: hasVaryingTimes,
+  p99_ms: hasVaryingTimes,
+  max_ms: hasVaryingTimes,
   first_dead_ms: (rows) => rows.some(hasFullViews),
   healthy_deaths: (rows) =>
     rows.some(
@@ -61,7 +66,7 @@ const RULES: ColumnRules = {
 /** The wording for timed runs. */
 export const TIMED_WORDING: Wording = {
   columns: (rows) =>
-    outcomeColumns(OUTCOMES_IN_TIME, rows, RULES).flatMap((column) => {
+    outcomeColumns(TIMED_OUTCOME_LIST, rows, RULES).flatMap((column) => {
       if (column.id === 'duplicates') return withFirstItem(column);
       const isCounted = column.id === 'false_deaths' && rows.length > 1 && !rows.every(isSteady);
       return isCounted ? [column, deathsPerRun(column)] : column;
@@ -88,12 +93,12 @@ export const TIMED_WORDING: Wording = {
   tradeOffs: (table, leaders, names) => [
     ...falseDeaths(table, leaders, names),
     ...warnings('overlay', brokenOverlay(table, names)),
-    ...findings('bytes', table.rankedBy === 'mean_ms' && fewestBytes(table, names)),
+    ...findings('bytes', table.rankedBy === 'mean_ms' && describeLowestTraffic(table, names)),
   ],
   caveats: (rows) => [...warnings('caveat', ...caveatSentences(rows)), ...wrongMeans(rows)],
   notes(rows, statistics) {
     const has = (subject: Statistic['subject']) =>
-      statistics.some((own) => own.subject === subject);
+      statistics.some((statistic) => statistic.subject === subject);
     const outcomes = statistics.map(({ outcome }) => outcome as OutcomeName);
     const estimates = rows.flatMap((row) =>
       outcomes.flatMap((name) => estimateIn(row, name) ?? []),
@@ -164,7 +169,7 @@ export const TIMED_WORDING: Wording = {
         isPartial('detected') &&
           'Each time excludes the crashes that did not reach that stage of detection.',
       ),
-      ...warnings('partial', ...remedies(gaps('detection'), gaps('agreement'))),
+      ...warnings('partial', ...explainMissingTimes(gaps('detection'), gaps('agreement'))),
       ...warnings('wrong-views', ...wrongViewsText(rows)),
       ...warnings(
         'idle',
@@ -221,7 +226,7 @@ function deliveryText(row: OutcomeRow): string {
   const { delivered: _, ...time } = estimateIn(row, 'mean_ms')!;
   if (knownMean(row, 'mean_ms').value === null) return 'delivered nothing';
   const bytes = outcomeColumn(OUTCOME.bytes_per_item).cell(row).lines[0];
-  return `delivers ${row.estimates.delivered!.isLowerBound ? 'at least ' : ''}${percentText(deliveredOf(row))} in a mean time of ${estimateText(time, meanOf(OUTCOME.mean_ms))}, with ${bytes} per node and item`;
+  return `delivers ${row.estimates.delivered!.isLowerBound ? 'at least ' : ''}${percentText(deliveredShare(row))} in a mean time of ${estimateText(time, defaultStatistic(OUTCOME.mean_ms))}, with ${bytes} per node and item`;
 }
 
 /**
@@ -243,10 +248,10 @@ function falseDeaths(
   const outcome =
     OUTCOME[table.main!.shown.includes('healthy_deaths') ? 'healthy_deaths' : 'false_deaths'];
   const rateOf = (row: ComparedRow) => row.estimates[outcome.name]!;
-  const fewest = rows.reduce((best, row) =>
+  const lowest = rows.reduce((best, row) =>
     rateOf(row).value! < rateOf(best).value! ? row : best,
   );
-  const named = new Set([...leaders.filter((row) => rows.includes(row)).slice(0, 3), fewest]);
+  const named = new Set([...leaders.filter((row) => rows.includes(row)).slice(0, 3), lowest]);
   const rates = Array.from(
     named,
     (row) =>
@@ -260,15 +265,15 @@ function falseDeaths(
 
 /** Describes the most fragmented overlay, because neither times nor bytes reveal fragmentation. */
 function brokenOverlay({ rows }: ComparedGraph, { rowName }: Names): string | null {
-  const partOf = (row: ComparedRow) => knownMean(row, 'largest_part').value ?? 1;
+  const largestComponentShare = (row: ComparedRow) => knownMean(row, 'largest_part').value ?? 1;
   const [worst, ...others] = rows
-    .filter((row) => partOf(row) < 1)
-    .sort((a, b) => partOf(a) - partOf(b));
+    .filter((row) => largestComponentShare(row) < 1)
+    .sort((a, b) => largestComponentShare(a) - largestComponentShare(b));
   if (worst === undefined) return null;
-  return `The overlay did not always stay connected${others.length > 0 ? ` in ${others.length + 1} rows` : ''}: with ${rowName(worst)}, its largest connected component ends with ${percentText(partOf(worst))} of the nodes that are up, on average.`;
+  return `The overlay did not always stay connected${others.length > 0 ? ` in ${others.length + 1} rows` : ''}: with ${rowName(worst)}, its largest connected component ends with ${percentText(largestComponentShare(worst))} of the nodes that are up, on average.`;
 }
 
-function fewestBytes({ rows }: ComparedGraph, { rowName }: Names): string | null {
+function describeLowestTraffic({ rows }: ComparedGraph, { rowName }: Names): string | null {
   const timed = rows.filter(({ estimates }) => typeof estimates.mean_ms?.value === 'number');
   // An exchange protocol's bytes are counted only until its run ends, so they are not comparable with a broadcast
   // protocol's bytes.
@@ -280,7 +285,7 @@ function fewestBytes({ rows }: ComparedGraph, { rowName }: Names): string | null
     bytesOf(row).value! < bytesOf(best).value! ? row : best,
   );
   if (bytesOf(cheapest).isLowerBound) return null;
-  const share = deliveredOf(cheapest);
+  const share = deliveredShare(cheapest);
   return `In these runs, ${rowName(cheapest)} sends the fewest bytes${rivals.length < timed.length ? ' of the broadcast protocols' : ''}: ${formatValue(bytesOf(cheapest).value!, OUTCOME.bytes_per_item)} per node and item${share < 1 ? `, with ${percentText(share)} delivered` : ''}.`;
 }
 
@@ -288,7 +293,7 @@ function fewestBytes({ rows }: ComparedGraph, { rowName }: Names): string | null
 function wrongMeans(rows: Rows): Note[] {
   const errorOf = ({ estimates }: OutcomeRow) => estimates.mean_error?.value ?? 0;
   const wrong = rows.filter(
-    (row) => deliveredOf(row) > 0 && errorOf(row) > Number(row.conditions.fields.tolerance),
+    (row) => deliveredShare(row) > 0 && errorOf(row) > Number(row.conditions.fields.tolerance),
   );
   return warnings(
     'wrong-mean',

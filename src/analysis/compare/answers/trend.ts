@@ -1,7 +1,7 @@
 /** Presents a trend as a table and conclusions. */
 import {
   type Cell,
-  type ColumnOf,
+  type ColumnSpec,
   createTable,
   explanations,
   findings,
@@ -9,14 +9,14 @@ import {
   warnings,
 } from '../../answer/answer.ts';
 import { capitalized, EMPTY_CELL, numberCell, PLAIN, rangeText } from '../../answer/format.ts';
-import { endsOf, type Levels, levelText, variableColumn } from '../distinguish/variables.ts';
+import { extremeLevels, type Levels, levelText, variableColumn } from '../distinguish/variables.ts';
 import { estimateCell } from '../estimate.ts';
 import type { Ratio } from '../significance.ts';
 import type { Statistic } from '../statistic.ts';
 import type { Degradation } from '../trend/robustness.ts';
 import { pointsIn, type Trend, type TrendPoint } from '../trend/trend.ts';
 import { BASELINE_CELL } from './ranking.ts';
-import type { Parts } from './rows.ts';
+import type { AnswerParts } from './rows.ts';
 
 /** If `by` has more levels than this, the table has a row for each level instead of a column. */
 const MAX_COLUMNS = 5;
@@ -27,7 +27,7 @@ export function trendTitle({ statistic: { label }, by }: Trend): string {
 }
 
 /** Returns the parts of an answer that describe a trend. */
-export function trendParts(trend: Trend): Parts {
+export function trendParts(trend: Trend): AnswerParts {
   const { disputes = [], statistic } = trend;
   return {
     objections: disputes,
@@ -36,7 +36,7 @@ export function trendParts(trend: Trend): Parts {
     statistics: [statistic],
     notes: [
       ...warnings('trend', ...trend.problems),
-      ...explanations('statistic', ...definitionsOf(statistic), sampleText(trend)),
+      ...explanations('statistic', ...listDefinitions(statistic), sampleText(trend)),
     ],
   };
 }
@@ -45,7 +45,7 @@ export function trendParts(trend: Trend): Parts {
  * Returns sentences that define the outcomes of the given statistics. Rounds need no definition, because captions
  * already say when runs end.
  */
-export function definitionsOf(...statistics: readonly Statistic[]): string[] {
+export function listDefinitions(...statistics: readonly Statistic[]): string[] {
   const definitions = statistics
     .filter(({ outcome }) => outcome !== 'rounds')
     .map(
@@ -64,14 +64,14 @@ const INTERVALS = {
 
 /** Explains the values of a trend and the runs they come from, for the caption of its figure. */
 export function trendCaption(trend: Trend): string[] {
-  return [...definitionsOf(trend.statistic), sampleText(trend), ...trend.setting];
+  return [...listDefinitions(trend.statistic), sampleText(trend), ...trend.setting];
 }
 
 function sampleText(trend: Trend): string {
   const points = pointsIn(trend);
   const graphs = rangeText(points.map((point) => point.graphs));
   const runs = rangeText(points.map((point) => point.runs));
-  const isBare = points.some(
+  const lacksInterval = points.some(
     ({ value, interval, isAlike }) => value !== null && !interval && !isAlike,
   );
   return [
@@ -79,7 +79,7 @@ function sampleText(trend: Trend): string {
     points.some(({ interval }) => interval !== null)
       ? `, with its 95 % confidence interval (${INTERVALS[trend.statistic.kind]}) for further runs on the same graph${graphs === '1' ? '' : 's'}.`
       : '.',
-    isBare ? ' Values without an interval have too few runs for one.' : '',
+    lacksInterval ? ' Values without an interval have too few runs for one.' : '',
   ].join('');
 }
 
@@ -99,30 +99,32 @@ function trendTable(trend: Trend): Table {
   const { statistic, by, ofPanels, ofLines, degradations } = trend;
   const isWide = by !== null && by.levels.length <= MAX_COLUMNS;
   const rows = trend.panels.flatMap((panel) =>
-    ranked(panel.lines, trend).flatMap(({ name, levels: own, points, versus }): TrendRow[] => {
-      const levels = { ...panel.levels, ...own };
-      const isOwn = (ratio: Degradation) =>
-        ratio.fault === by?.name &&
-        Object.entries(ratio.levels).every(([key, level]) => levels[key] === level);
-      const line = {
-        levels,
-        points,
-        isBaseline: name === trend.baseline,
-        ratio: versus ?? degradations.find(isOwn),
-      };
-      if (isWide || by === null) return [line];
-      return points.map((point) => ({
-        ...line,
-        levels: { ...levels, [by.name]: point.at! },
-        points: [point],
-      }));
-    }),
+    rankLines(panel.lines, trend).flatMap(
+      ({ name, levels: lineLevels, points, versus }): TrendRow[] => {
+        const levels = { ...panel.levels, ...lineLevels };
+        const isForLine = (ratio: Degradation) =>
+          ratio.fault === by?.name &&
+          Object.entries(ratio.levels).every(([key, level]) => levels[key] === level);
+        const line = {
+          levels,
+          points,
+          isBaseline: name === trend.baseline,
+          ratio: versus ?? degradations.find(isForLine),
+        };
+        if (isWide || by === null) return [line];
+        return points.map((point) => ({
+          ...line,
+          levels: { ...levels, [by.name]: point.at! },
+          points: [point],
+        }));
+      },
+    ),
   );
   const values = (
     id: string,
     label: string,
     find: (row: TrendRow) => TrendPoint | undefined,
-  ): ColumnOf<TrendRow> => ({
+  ): ColumnSpec<TrendRow> => ({
     id,
     label,
     unit: statistic.unit,
@@ -130,7 +132,7 @@ function trendTable(trend: Trend): Table {
     priority: 1,
     cell: (row) => pointCell(find(row), statistic),
   });
-  const columns: ColumnOf<TrendRow>[] = [
+  const columns: ColumnSpec<TrendRow>[] = [
     ...[...ofPanels, ...ofLines, ...(by === null || isWide ? [] : [by])].map(variableColumn),
     ...(isWide
       ? by.levels.map((level) =>
@@ -153,16 +155,16 @@ function pointCell(point: TrendPoint | undefined, statistic: Statistic): Cell {
 }
 
 /** Returns the column of ratios, if the table has one. */
-function ratioColumn({ by, statistic, baseline, degradations }: Trend): ColumnOf<TrendRow>[] {
-  const isOwn = (ratio: Degradation) =>
+function ratioColumn({ by, statistic, baseline, degradations }: Trend): ColumnSpec<TrendRow>[] {
+  const isForTrend = (ratio: Degradation) =>
     ratio.fault === by?.name && ratio.statistic === statistic.name;
   const hasRatios =
     by === null
       ? baseline !== undefined
-      : by.levels.length <= MAX_COLUMNS && degradations.some(isOwn);
+      : by.levels.length <= MAX_COLUMNS && degradations.some(isForTrend);
   if (!hasRatios) return [];
   const [below, above] =
-    by === null ? [baseline, 'the row'] : endsOf(by).map((level) => levelText(by, level));
+    by === null ? [baseline, 'the row'] : extremeLevels(by).map((level) => levelText(by, level));
   const adjusted = " Its interval is Fieller's, adjusted for the number of ratios (Bonferroni).";
   return [
     {
@@ -183,7 +185,7 @@ function ratioColumn({ by, statistic, baseline, degradations }: Trend): ColumnOf
 }
 
 /** Sorts lines from best to worst if the trend has no `by` variable. Otherwise, keeps their order. */
-export function ranked<Line extends { readonly points: readonly TrendPoint[] }>(
+export function rankLines<Line extends { readonly points: readonly TrendPoint[] }>(
   lines: readonly Line[],
   { by, statistic }: Trend,
 ): readonly Line[] {

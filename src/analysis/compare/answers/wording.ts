@@ -1,5 +1,5 @@
 /** The interface through which each kind of simulation supplies its columns and sentences to answers. */
-import type { ColumnOf, Note } from '../../answer/answer.ts';
+import type { ColumnSpec, Note } from '../../answer/answer.ts';
 import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
 import type { Names } from '../distinguish/names.ts';
 import type { Statistic } from '../statistic.ts';
@@ -10,9 +10,9 @@ export interface Wording {
   /** Returns the outcome columns for a table of these rows. */
   columns(rows: readonly OutcomeRow[]): OutcomeColumn[];
   /** The columns that follow the speed-ups in a ranking. */
-  readonly rankingColumns: readonly ColumnOf<ComparedRow>[];
+  readonly rankingColumns: readonly ColumnSpec<ComparedRow>[];
   /** The columns that show what a row's algorithm requires. They also appear in rankings over several graphs. */
-  readonly needsColumns: readonly ColumnOf<Pick<ComparedRow, 'knows'>>[];
+  readonly needsColumns: readonly ColumnSpec<Pick<ComparedRow, 'knows'>>[];
   /**
    * Returns the conclusions for a row that is not compared with any other row.
    *

@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { conclusionsOf, latexOf, markdownOf, tablesOf } from '../answer.fixture.ts';
-import { compare, criteriaOf } from '../index.ts';
+import { compare, parseCriteria } from '../index.ts';
 import { sampleOf } from '../sample.fixture.ts';
 
 /** Returns rounds whose mean is `center`. */
@@ -147,7 +147,7 @@ test('with only a cost, it names the cheapest, its rivals and the frontier', () 
     ),
     ['fan-out 1 true', 'fan-out 3 false', 'fan-out 2 true'],
   );
-  assert.is(criteriaOf({ require: ['messages<=100'] }).cost.name, 'rounds');
+  assert.is(parseCriteria({ require: ['messages<=100'] }).cost.name, 'rounds');
 });
 
 test('on a large graph, a rounded residue of 0 does not count as reaching all nodes', () => {

@@ -2,7 +2,7 @@
 
 import { inputError, quoted } from '../../../base/errors/index.ts';
 import { mean } from '../../../base/statistics/index.ts';
-import { levelOf } from '../contrast.ts';
+import { bonferroniLevel } from '../contrast.ts';
 import { distinguish, withoutContained } from '../distinguish/distinguish.ts';
 import { settingSentences } from '../distinguish/settings.ts';
 import {
@@ -23,8 +23,8 @@ import {
   checkOutcome,
   isDetection,
   type Kinds,
+  parseStatistic,
   type Statistic,
-  statisticOf,
   valuesIn,
 } from '../statistic.ts';
 import type { Objection } from '../support/claim.ts';
@@ -32,10 +32,10 @@ import { findObjections } from '../support/support.ts';
 import {
   type Evidence,
   type Exposure,
-  evidenceOf,
+  evaluateRequirement,
   isUpper,
+  parseRequirement,
   type Requirement,
-  requirementOf,
   type Verdict,
 } from './requirement.ts';
 
@@ -133,7 +133,7 @@ export interface Candidate extends Alternative, CandidateFacts {
   readonly incomplete: number;
 }
 
-const MOST_REQUIREMENTS = 10;
+const MAX_REQUIREMENTS = 10;
 
 /**
  * Parses the requirements and the cost of a request. Returns null if the request does not ask for a choice.
@@ -141,20 +141,20 @@ const MOST_REQUIREMENTS = 10;
  * @param speed the outcome that the runs are ranked by, if the runs are already known
  * @throws GossipError `input` if a requirement or the cost is invalid
  */
-export function criteriaOf(
+export function parseCriteria(
   { require = [], minimize }: ChoiceRequest,
   kinds: Kinds = [],
   speed = kindOf(kinds[0]).typicalOutcomes(kinds)[0],
 ): Pick<Choice, 'requirements' | 'cost'> | null {
   if (require.length === 0 && minimize === undefined) return null;
-  if (require.length > MOST_REQUIREMENTS)
-    throw inputError(`--require: give at most ${MOST_REQUIREMENTS} requirements`);
-  const requirements = require.map((text) => requirementOf(text, kinds));
+  if (require.length > MAX_REQUIREMENTS)
+    throw inputError(`--require: give at most ${MAX_REQUIREMENTS} requirements`);
+  const requirements = require.map((text) => parseRequirement(text, kinds));
   const [, traffic] = kindOf(kinds[0]).typicalOutcomes(kinds);
   const limitsTraffic = requirements.every(({ statistic }) =>
     ['messages', 'bytes', 'byte rate'].includes(statistic.dimension),
   );
-  const cost = statisticOf(minimize ?? (limitsTraffic ? speed : traffic), '--minimize', kinds);
+  const cost = parseStatistic(minimize ?? (limitsTraffic ? speed : traffic), '--minimize', kinds);
   if (cost.lessIsBetter !== false) return { requirements, cost };
   throw inputError(
     `--minimize ${quoted(minimize!)}: more of this is better, so it is not a cost; minimize ${speed === 'rounds' ? 'residue, ' : ''}${[...new Set([traffic, speed])].join(' or ')}, or use --require '${cost.name}>=0.99'`,
@@ -166,26 +166,30 @@ export function criteriaOf(
  *
  * @throws GossipError `input` if the request is invalid, or if the runs lack an outcome that it names
  */
-export function choiceOf(
+export function computeChoice(
   samples: readonly Sample[],
   request: ChoiceRequest & { readonly outcome?: string; readonly details?: boolean },
 ): Choice | null {
   const kind = kindOf(samples[0]);
   const speed = kind.speedOf(samples);
-  const criteria = criteriaOf(request, samples, speed);
+  const criteria = parseCriteria(request, samples, speed);
   if (criteria === null) return null;
   const { requirements, cost } = criteria;
   const required = requirements.map(({ statistic }) => statistic);
   for (const statistic of required) checkOutcome(samples, statistic, '--require');
   checkOutcome(samples, cost, '--minimize');
   const [, traffic] = kind.typicalOutcomes(samples);
-  const usual = samples.some(({ settings }) => 'interest_k' in settings) ? 'residue' : speed;
+  const defaultOutcome = samples.some(({ settings }) => 'interest_k' in settings)
+    ? 'residue'
+    : speed;
   const outcome = [
-    ...(request.outcome === undefined ? [] : [statisticOf(request.outcome, '--outcome', samples)]),
+    ...(request.outcome === undefined
+      ? []
+      : [parseStatistic(request.outcome, '--outcome', samples)]),
     ...required,
     // Idle clusters are ranked by traffic, so both other defaults can equal the cost. `datagrams_per_s` is the
     // fallback.
-    ...[usual, traffic, 'datagrams_per_s'].map((name) => statisticOf(name)),
+    ...[defaultOutcome, traffic, 'datagrams_per_s'].map((name) => parseStatistic(name)),
   ].find(({ name }) => name !== cost.name)!;
   if (request.outcome !== undefined) checkOutcome(samples, outcome, '--outcome');
   const design = distinguish(withoutContained(samples));
@@ -198,15 +202,15 @@ export function choiceOf(
   // A candidate is wrongly accepted only if the test of a requirement that it fails gives the wrong result. The level
   // therefore needs no adjustment for the number of requirements (intersection-union test), only for the number of
   // candidates (Bonferroni).
-  const level = levelOf(splits.reduce((sum, { parts }) => sum + parts.length, 0));
-  const asked = { requirements, cost, outcome, ofCandidates };
+  const level = bonferroniLevel(splits.reduce((sum, { parts }) => sum + parts.length, 0));
+  const question = { requirements, cost, outcome, ofCandidates };
   const cases = splits.map(({ levels, parts }) => ({
     ...{ title: levelsText(levels, ofCases), levels },
-    candidates: candidatesOf(parts, asked, level),
+    candidates: evaluateCandidates(parts, question, level),
   }));
   return {
-    ...{ ...asked, ofCases, cases },
-    overall: cases.length > 1 ? overallOf(cases, cost) : [],
+    ...{ ...question, ofCases, cases },
+    overall: cases.length > 1 ? combineCases(cases, cost) : [],
     isDetailed: request.details === true,
     setting: [
       ...settingSentences(design),
@@ -215,12 +219,12 @@ export function choiceOf(
   };
 }
 
-function candidatesOf(
+function evaluateCandidates(
   parts: readonly Split[],
-  asked: Pick<Choice, 'requirements' | 'cost' | 'outcome' | 'ofCandidates'>,
+  question: Pick<Choice, 'requirements' | 'cost' | 'outcome' | 'ofCandidates'>,
   level: number,
 ): Candidate[] {
-  const { requirements, cost, outcome, ofCandidates } = asked;
+  const { requirements, cost, outcome, ofCandidates } = question;
   // Without requirements, the user wants the cheapest candidate, regardless of how much it delivers.
   const acceptsMisses =
     requirements.length === 0 ||
@@ -232,9 +236,9 @@ function candidatesOf(
     const samples = samplesIn(part);
     const checks = requirements.map((requirement) => ({
       ...estimate(samples, requirement.statistic),
-      ...evidenceOf(samples, requirement, level, acceptsMisses),
+      ...evaluateRequirement(samples, requirement, level, acceptsMisses),
     }));
-    const { runsToDecide: runs, ...evidence } = together(checks);
+    const { runsToDecide: runs, ...evidence } = combineEvidence(checks);
     return {
       name: levelsText(part.levels, ofCandidates),
       levels: part.levels,
@@ -244,8 +248,10 @@ function candidatesOf(
       checks,
       ...evidence,
       runsToDecide: runs && Math.ceil(runs / samples.length),
-      shortfall: largest(checks.map((check, at) => shortfallOf(check, requirements[at]))),
-      incomplete: valuesIn(samples, statisticOf('reached_all')).filter((one) => one === 0).length,
+      shortfall: largest(checks.map((check, at) => computeShortfall(check, requirements[at]))),
+      incomplete: valuesIn(samples, parseStatistic('reached_all')).filter(
+        (reachedAll) => reachedAll === 0,
+      ).length,
       ...kindOf(samples[0]).describeCandidate(samples),
     };
   });
@@ -263,9 +269,9 @@ function candidatesOf(
   );
   const chosen = all.find(({ isChosen }) => isChosen);
   const sign = outcome.lessIsBetter === false ? -1 : 1;
-  const points = all.map((one) => [
-    one.objection || one.cost.isLowerBound ? NaN : (one.cost.value ?? NaN),
-    sign * (one.outcome.value ?? NaN),
+  const points = all.map((candidate) => [
+    candidate.objection || candidate.cost.isLowerBound ? NaN : (candidate.cost.value ?? NaN),
+    sign * (candidate.outcome.value ?? NaN),
   ]);
   return all.map(({ samples, ...candidate }, index) => {
     const [x, y] = points[index];
@@ -279,12 +285,12 @@ function candidatesOf(
         !candidate.objection &&
         !candidate.isChosen &&
         candidate.cost.value !== null &&
-        !differs(samples, chosen.samples, cost, levelOf(all.length - 1)),
+        !differs(samples, chosen.samples, cost, bonferroniLevel(all.length - 1)),
     };
   });
 }
 
-function shortfallOf(
+function computeShortfall(
   { value, isPromising }: Estimate & Evidence,
   requirement: Requirement,
 ): number | null {
@@ -300,21 +306,27 @@ function largest(numbers: readonly (number | null)[]): number | null {
 }
 
 /** Combines the evidence on several requirements into one verdict. If any requirement fails, the result is `fails`. */
-function together(parts: readonly Evidence[]): Omit<Evidence, 'isPromising'> {
+function combineEvidence(parts: readonly Evidence[]): Omit<Evidence, 'isPromising'> {
   if (parts.some(({ verdict }) => verdict === 'fails'))
     return { verdict: 'fails', runsToDecide: null };
-  const open = parts.filter(({ verdict }) => verdict === 'undecided');
-  const objection = (open.length > 0 ? open : parts).find((part) => part.objection)?.objection;
-  if (open.length === 0)
+  const undecided = parts.filter(({ verdict }) => verdict === 'undecided');
+  const objection = (undecided.length > 0 ? undecided : parts).find(
+    (part) => part.objection,
+  )?.objection;
+  if (undecided.length === 0)
     return { verdict: 'meets', runsToDecide: null, ...(objection && { objection }) };
   if (objection) return { verdict: 'undecided', runsToDecide: null, objection };
-  const failing = open.flatMap((one) => (one.isPromising ? [] : (one.runsToDecide ?? [])));
+  const failing = undecided.flatMap((evidence) =>
+    evidence.isPromising ? [] : (evidence.runsToDecide ?? []),
+  );
   const runsToDecide =
-    failing.length > 0 ? Math.min(...failing) : largest(open.map((one) => one.runsToDecide));
+    failing.length > 0
+      ? Math.min(...failing)
+      : largest(undecided.map((evidence) => evidence.runsToDecide));
   // Longer runs help only with rates, so report the exposure only if all undecided requirements are rates.
   const exposure =
-    open.every((one) => one.exposure) &&
-    open.find((one) => one.runsToDecide === runsToDecide)?.exposure;
+    undecided.every((evidence) => evidence.exposure) &&
+    undecided.find((evidence) => evidence.runsToDecide === runsToDecide)?.exposure;
   return { verdict: 'undecided', runsToDecide, ...(exposure && { exposure }) };
 }
 
@@ -336,34 +348,39 @@ function withChosen<One extends Pick<Alternative, 'cost' | 'verdict' | 'objectio
     statistic.outcome === 'bytes_per_item' &&
     contenders.some(({ objection }) => objection?.reason === 'idle');
   const chosen = isInflated || contenders[0]?.objection ? undefined : contenders[0];
-  return sorted.map((one) => ({ ...one, isChosen: one === chosen }));
+  return sorted.map((alternative) => ({ ...alternative, isChosen: alternative === chosen }));
 }
 
-function overallOf(cases: readonly ChoiceCase[], statistic: Statistic): Alternative[] {
+function combineCases(cases: readonly ChoiceCase[], statistic: Statistic): Alternative[] {
   const hasNoCost = ({ cost, detected }: Candidate) =>
     isDetection(statistic) &&
     detected !== undefined &&
     cost.value === null &&
     cost.unfinished === 0;
-  const same = Map.groupBy(
+  const byCombination = Map.groupBy(
     cases.flatMap(({ candidates }) => candidates),
     ({ levels }) => JSON.stringify(levels),
   );
   return withChosen(
     statistic,
-    [...same.values()]
-      .filter((each) => each.length === cases.length)
-      .map((each) => {
+    [...byCombination.values()]
+      .filter((perCase) => perCase.length === cases.length)
+      .map((perCase) => {
         // A case without a crash has no detection time and favors no combination, so exclude it from the mean.
-        const costs = each.filter((one) => !hasNoCost(one)).map(({ cost }) => cost.value ?? NaN);
+        const costs = perCase
+          .filter((candidate) => !hasNoCost(candidate))
+          .map(({ cost }) => cost.value ?? NaN);
         const value = mean(costs);
         return {
-          ...{ name: each[0].name, levels: each[0].levels },
+          ...{ name: perCase[0].name, levels: perCase[0].levels },
           cost: { value: Number.isNaN(value) ? null : value },
-          ...together(
-            each.map((one) => ({ ...one, isPromising: one.checks.every((of) => of.isPromising) })),
+          ...combineEvidence(
+            perCase.map((candidate) => ({
+              ...candidate,
+              isPromising: candidate.checks.every((of) => of.isPromising),
+            })),
           ),
-          shortfall: largest(each.map(({ shortfall }) => shortfall)),
+          shortfall: largest(perCase.map(({ shortfall }) => shortfall)),
         };
       }),
   );

@@ -1,24 +1,24 @@
 /** Parses `--require` expressions, and tests whether a set of runs meets them. */
 
 import { inputError, quoted } from '../../../base/errors/index.ts';
-import { amountOf } from '../../../base/schema/units.ts';
+import { parseAmount } from '../../../base/schema/units.ts';
 import {
   binomialTail,
   boundedMeanTest,
   mean,
   rateInterval,
 } from '../../../base/statistics/index.ts';
-import { LONGEST_TIME } from '../../../model/time/settings.ts';
+import { MAX_TIME_MICROS } from '../../../model/time/settings.ts';
 import type { OutcomeDimension } from '../../../simulation/record/outcome-declaration.ts';
 import { isSteady } from '../../results/faults.ts';
 import { eventsIn } from '../estimate.ts';
 import type { Sample } from '../samples.ts';
 import {
-  boundsOf,
   type Kinds,
+  outcomeBounds,
+  parseStatistic,
+  SHARE_ROUNDING_NODE_COUNT,
   type Statistic,
-  statisticOf,
-  UNSEEN_NODE,
   valuesIn,
 } from '../statistic.ts';
 import type { Objection } from '../support/claim.ts';
@@ -70,8 +70,8 @@ export interface Exposure {
 }
 
 /** With fewer runs, their range says too little about how far further runs may deviate. */
-const FEWEST_FOR_MEAN = 10;
-const MOST_RUNS = 1_000_000;
+const MIN_RUNS_FOR_MEAN = 10;
+const MAX_RUNS = 1_000_000;
 
 /**
  * Parses a requirement such as "rounds:p99<=20" or "p99_ms<=0.5s".
@@ -79,58 +79,58 @@ const MOST_RUNS = 1_000_000;
  * @throws GossipError `input` if the text does not have this form, or if no number of runs could show that the
  * requirement is met
  */
-export function requirementOf(given: string, kinds: Kinds = []): Requirement {
-  const refuse = (why: string) => inputError(`--require ${quoted(given)}: ${why}`);
+export function parseRequirement(given: string, kinds: Kinds = []): Requirement {
+  const reject = (why: string) => inputError(`--require ${quoted(given)}: ${why}`);
   const [, name, sign, number] = /^([^<>=]+)([<>]=?)([^<>=]+)$/.exec(given.trim()) ?? [];
   if (name === undefined) {
-    throw refuse(
+    throw reject(
       "write one outcome, <= or >=, and a limit, in quotes for the shell: 'rounds<=20' or 'reached_all>=0.99'",
     );
   }
-  const statistic = statisticOf(name.trim(), '--require', kinds);
-  const [relation, limit] = [sign as Requirement['relation'], limitOf(number, statistic)];
-  const { min, max } = boundsOf(statistic);
+  const statistic = parseStatistic(name.trim(), '--require', kinds);
+  const [relation, limit] = [sign as Requirement['relation'], parseLimit(number, statistic)];
+  const { min, max } = outcomeBounds(statistic);
   if (!Number.isFinite(limit) || limit < min || limit > max) {
     const range = max === 1 ? ' from 0 to 1, such as 0.99' : min === 0 ? ' of at least 0' : '';
-    const example = WITH_UNITS[statistic.dimension]?.example;
-    throw refuse(
+    const example = UNIT_PARSERS[statistic.dimension]?.example;
+    throw reject(
       `the limit must be a number${range}${example ? `, or one with a unit, such as ${example}` : ''}`,
     );
   }
   const requirement = { statistic, relation, limit, text: `${statistic.name}${relation}${limit}` };
   const [best, worst] = isUpper(requirement) ? [min, max] : [max, min];
   if (limit === worst && relation.endsWith('='))
-    throw refuse(
+    throw reject(
       `every possible run meets this; use ${isUpper(requirement) ? '>=' : '<='}, or another limit`,
     );
   if (limit === best && (statistic.kind !== 'quantile' || !relation.endsWith('='))) {
-    throw refuse(
-      `no number of runs can show this, since the next run may differ; allow a margin, as in '${roomyExample(statistic)}'`,
+    throw reject(
+      `no number of runs can show this, since the next run may differ; allow a margin, as in '${achievableExample(statistic)}'`,
     );
   }
   return requirement;
 }
 
-function roomyExample({ outcome, kind, subject, lessIsBetter, dimension }: Statistic): string {
+function achievableExample({ outcome, kind, subject, lessIsBetter, dimension }: Statistic): string {
   if (kind === 'rate') return `${outcome}<0.001`;
   if (subject === 'reach') return 'reached_all>=0.99';
   return lessIsBetter ? `${outcome}<${dimension === 'share' ? 0.1 : 1}` : `${outcome}>=0.999`;
 }
 
 /** Parsers for limits that have a unit, by dimension. */
-const WITH_UNITS: Partial<
+const UNIT_PARSERS: Partial<
   Record<OutcomeDimension, { example: string; read(text: string): number | null }>
 > = {
-  time: { example: '0.5s', read: (text) => (amountOf(text, 'duration') ?? Number.NaN) / 1000 },
-  bytes: { example: '2kB', read: (text) => amountOf(text, 'size') },
-  'byte rate': { example: '2kB/s', read: (text) => amountOf(text.replace(/\/s$/, ''), 'size') },
+  time: { example: '0.5s', read: (text) => (parseAmount(text, 'duration') ?? Number.NaN) / 1000 },
+  bytes: { example: '2kB', read: (text) => parseAmount(text, 'size') },
+  'byte rate': { example: '2kB/s', read: (text) => parseAmount(text.replace(/\/s$/, ''), 'size') },
   share: { example: '99.9%', read: (text) => Number(text.replace(/(?<=\d) ?%$/, 'e-2')) },
 };
 
 /** Parses a limit and converts it to the unit of its outcome. Returns NaN if the text is not a valid limit. */
-function limitOf(text: string, { dimension }: Statistic): number {
+function parseLimit(text: string, { dimension }: Statistic): number {
   return Number.isNaN(Number(text))
-    ? (WITH_UNITS[dimension]?.read(text.trim()) ?? Number.NaN)
+    ? (UNIT_PARSERS[dimension]?.read(text.trim()) ?? Number.NaN)
     : Number(text);
 }
 
@@ -143,10 +143,11 @@ export function isUpper({ relation }: Requirement): boolean {
  * Checks whether the test of a requirement assumes a bound on outliers. All other tests are exact, or are tests of a
  * rate.
  */
-export function isAssuming({ statistic }: Requirement): boolean {
+export function assumesNoOutliers({ statistic }: Requirement): boolean {
   // `delivered` is bounded, but without the assumption, showing a delivery of 99.9 % would take thousands of runs with
   // complete delivery.
-  const isUnbounded = boundsOf(statistic).max === Infinity || statistic.outcome === 'delivered';
+  const isUnbounded =
+    outcomeBounds(statistic).max === Infinity || statistic.outcome === 'delivered';
   return statistic.kind === 'mean' && isUnbounded;
 }
 
@@ -156,7 +157,7 @@ export function isAssuming({ statistic }: Requirement): boolean {
  * @param level the maximum probability of a wrong verdict, separately for `meets` and for `fails`
  * @param acceptsMisses whether another requirement specifies how much must be delivered
  */
-export function evidenceOf(
+export function evaluateRequirement(
   samples: readonly Sample[],
   requirement: Requirement,
   level: number,
@@ -182,9 +183,9 @@ function testRequirement(
 ): Evidence {
   const values = valuesIn(samples, requirement.statistic);
   const isMean = requirement.statistic.kind === 'mean';
-  const isEndless = isMean && values.includes(Infinity);
-  if (isEndless || values.some(Number.isNaN) || isTooFine(samples, requirement)) {
-    const verdict = isEndless && isUpper(requirement) ? 'fails' : 'undecided';
+  const hasInfiniteValue = isMean && values.includes(Infinity);
+  if (hasInfiniteValue || values.some(Number.isNaN) || isTooFine(samples, requirement)) {
+    const verdict = hasInfiniteValue && isUpper(requirement) ? 'fails' : 'undecided';
     return { verdict, isPromising: false, runsToDecide: null };
   }
   const isRate = requirement.statistic.kind === 'rate';
@@ -195,18 +196,18 @@ function testRequirement(
       : countTest(values, requirement);
   if (isDecided(values.length, level))
     return { verdict: isPromising ? 'meets' : 'fails', isPromising, runsToDecide: null };
-  let [low, high] = [values.length, MOST_RUNS + 1];
+  let [low, high] = [values.length, MAX_RUNS + 1];
   while (high - low > 1) {
     const middle = Math.min(2 * low, Math.floor((low + high) / 2));
     if (isDecided(middle, level)) high = middle;
     else low = middle;
   }
-  if (high > MOST_RUNS) return { verdict: 'undecided', isPromising, runsToDecide: null };
+  if (high > MAX_RUNS) return { verdict: 'undecided', isPromising, runsToDecide: null };
   const all = samples.flatMap(({ runs }) => runs).length;
   return {
     // Runs without a crash contribute no value but still have to be simulated, so scale up to the total number of runs.
     ...{ verdict: 'undecided', isPromising, runsToDecide: Math.ceil((high * all) / values.length) },
-    ...(isRate && { exposure: exposureOf(samples, high / all) }),
+    ...(isRate && { exposure: computeExposure(samples, high / all) }),
   };
 }
 
@@ -215,13 +216,13 @@ function testRequirement(
  *
  * @param factor the needed node-hours, as a multiple of the observed node-hours
  */
-function exposureOf(samples: readonly Sample[], factor: number): Exposure {
+function computeExposure(samples: readonly Sample[], factor: number): Exposure {
   const runs = samples.flatMap((sample) => sample.runs);
   const nodeHours = runs.reduce((sum, run) => sum + run.node_hours!, 0);
   const duration = factor * runs[0].duration_ms!;
   // Crashed nodes accumulate no node-hours, so node-hours would not grow in proportion to the duration.
   const isShrinking = samples.some(({ settings }) => settings.crash_rate);
-  const isPossible = samples.every(isSteady) && !isShrinking && duration < LONGEST_TIME / 2000;
+  const isPossible = samples.every(isSteady) && !isShrinking && duration < MAX_TIME_MICROS / 2000;
   return {
     nodeHours,
     nodeHoursToDecide: factor * nodeHours,
@@ -237,8 +238,8 @@ function isTooFine(samples: readonly Sample[], { statistic, limit }: Requirement
   return (
     statistic.subject === 'reach' &&
     statistic.kind !== 'share' &&
-    Math.min(limit, 1 - limit) < 1 / UNSEEN_NODE &&
-    samples.some(({ conditions }) => (conditions.nodes ?? 0) >= UNSEEN_NODE)
+    Math.min(limit, 1 - limit) < 1 / SHARE_ROUNDING_NODE_COUNT &&
+    samples.some(({ conditions }) => (conditions.nodes ?? 0) >= SHARE_ROUNDING_NODE_COUNT)
   );
 }
 
@@ -269,10 +270,10 @@ function rateTest(samples: readonly Sample[], requirement: Requirement): Test {
       // Model further runs as copies of the observed ones. Beyond `MANY_RUNS`, each copy represents several runs and
       // has the variance of their sum.
       const copies = Math.ceil(Math.min(runs, MANY_RUNS) / seen.length);
-      const each = runs / (copies * seen.length);
+      const runsPerCopy = runs / (copies * seen.length);
       const scaled = seen.map(({ events, exposure }) => ({
-        events: each * rate * exposure + Math.sqrt(each) * (events - rate * exposure),
-        exposure: each * exposure,
+        events: runsPerCopy * rate * exposure + Math.sqrt(runsPerCopy) * (events - rate * exposure),
+        exposure: runsPerCopy * exposure,
       }));
       const all = runs === seen.length ? seen : Array.from({ length: copies }, () => scaled).flat();
       const { low, high } = rateInterval(all, 1 - 2 * level);
@@ -307,7 +308,7 @@ function countTest(values: readonly number[], requirement: Requirement): Test {
 /**
  * Tests a mean. A valid test of a mean needs a bound on the values. Shares of nodes have a natural bound. For other
  * outcomes, the bound is assumed to lie a margin beyond both the most extreme run and the limit. The margin is the
- * range of the runs or `strayOf`, whichever is larger.
+ * range of the runs or `estimateOutlierMargin`, whichever is larger.
  */
 function meanTest(
   values: readonly number[],
@@ -320,18 +321,19 @@ function meanTest(
   const sign = isPromising === isUpper(requirement) ? 1 : -1;
   const signed = values.map((value) => sign * value).sort((a, b) => a - b);
   const limit = sign * requirement.limit;
-  const { min, max } = boundsOf(requirement.statistic);
+  const { min, max } = outcomeBounds(requirement.statistic);
   const bound = sign === 1 ? max : -min;
-  if (!isAssuming(requirement)) {
+  if (!assumesNoOutliers(requirement)) {
     const exact = boundedMeanTest(signed, limit, bound);
     return { isPromising, isDecided: (runs, level) => exact(runs) <= level };
   }
-  const [least, most] = [signed[0], signed.at(-1)!];
-  const reach = Math.max(most - least, strayOf(samples, requirement, center, sign)) || 1;
-  const test = boundedMeanTest(signed, limit, Math.min(bound, Math.max(most, limit) + reach));
+  const [lowest, highest] = [signed[0], signed.at(-1)!];
+  const margin =
+    Math.max(highest - lowest, estimateOutlierMargin(samples, requirement, center, sign)) || 1;
+  const test = boundedMeanTest(signed, limit, Math.min(bound, Math.max(highest, limit) + margin));
   return {
     isPromising,
-    isDecided: (runs, level) => runs >= FEWEST_FOR_MEAN && test(runs) <= level,
+    isDecided: (runs, level) => runs >= MIN_RUNS_FOR_MEAN && test(runs) <= level,
   };
 }
 
@@ -339,13 +341,13 @@ function meanTest(
  * Estimates how far a rare run may deviate upward (`sign` 1) or downward (`sign` -1), even if all runs so far have the
  * same value.
  */
-function strayOf(
+function estimateOutlierMargin(
   samples: readonly Sample[],
   { statistic, limit }: Requirement,
   center: number,
   sign: number,
 ): number {
-  const wait = sign === 1 ? Math.max(...samples.map(longestWait)) : 1;
+  const wait = sign === 1 ? Math.max(...samples.map(maxFaultDelay)) : 1;
   if (statistic.outcome === 'delivered') return 1 - limit;
   const rounds = samples.flatMap(({ runs }) => runs.flatMap((run) => run.num_rounds ?? []));
   if (rounds.length > 0) return (wait * Math.abs(center)) / Math.max(1, mean(rounds));
@@ -357,12 +359,14 @@ function strayOf(
  * Returns how long a fault may delay a rare run, in rounds or milliseconds, and at least 1. For faults of random
  * length, uses 3 times the mean length.
  */
-function longestWait({ settings }: Sample): number {
-  const of = (name: string) => Number(settings[name] ?? settings[`${name}_ms`] ?? 0);
+function maxFaultDelay({ settings }: Sample): number {
+  const readSetting = (name: string) => Number(settings[name] ?? settings[`${name}_ms`] ?? 0);
   return Math.max(
     1,
-    ...['crash_recover', 'churn_pause_mean'].map((name) => 3 * of(name)),
-    ...['pause_length', 'slow_delay'].map(of),
-    ...['pause', 'partition', 'restart'].map((fault) => of(`${fault}_until`) - of(`${fault}_from`)),
+    ...['crash_recover', 'churn_pause_mean'].map((name) => 3 * readSetting(name)),
+    ...['pause_length', 'slow_delay'].map(readSetting),
+    ...['pause', 'partition', 'restart'].map(
+      (fault) => readSetting(`${fault}_until`) - readSetting(`${fault}_from`),
+    ),
   );
 }

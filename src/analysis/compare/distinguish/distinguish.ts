@@ -2,7 +2,7 @@
 
 import { AMOUNTS, faultSpec } from '../../../model/faults/fault-spec.ts';
 import { settingsWhere } from '../../../model/settings.ts';
-import { type Conditions, conditionsKey, cutOffRuleOf } from '../conditions.ts';
+import { type Conditions, conditionsKey, inferCutOffRule } from '../conditions.ts';
 import { haveSameDraws, isSameRun } from '../contrast.ts';
 import { kindOf } from '../kinds/index.ts';
 import type { Sample } from '../samples.ts';
@@ -29,13 +29,13 @@ const CONDITIONS = settingsWhere(({ role }) => role === 'condition').map(([name]
  *
  * @param graphs how to distinguish graphs: by family and parameters (`family`), so that graphs that differ only in
  * their seed have the same levels; by name (`graph`); or by family and a measure
- * @param asked variable names that the user specified. These variables are never treated as dependent on other
+ * @param requestedNames variable names that the user specified. These variables are never treated as dependent on other
  * variables.
  */
 export function distinguish(
   samples: readonly Sample[],
   graphs: 'family' | 'graph' | MeasuredGraphs = 'family',
-  asked: readonly string[] = [],
+  requestedNames: readonly string[] = [],
 ): Design {
   const kind = kindOf(samples[0]);
   const cells = samples.map((): Record<string, Level> => ({}));
@@ -43,16 +43,16 @@ export function distinguish(
   /** Adds variables. A name that is already in use gets `prefix`. */
   function add(all: readonly Levels[], roleOf: (name: string) => Variable['role'], prefix = '') {
     for (const name of new Set(all.flatMap(Object.keys))) {
-      const own = found.has(name) ? `${prefix}_${name}` : name;
-      found.set(own, { role: roleOf(name) });
+      const uniqueName = found.has(name) ? `${prefix}_${name}` : name;
+      found.set(uniqueName, { role: roleOf(name) });
       for (const [index, levels] of all.entries())
-        if (Object.hasOwn(levels, name)) cells[index][own] = levels[name];
+        if (Object.hasOwn(levels, name)) cells[index][uniqueName] = levels[name];
     }
   }
-  const { settings, parameters } = kind.readLevels(samples, asked);
+  const { settings, parameters } = kind.readLevels(samples, requestedNames);
   const markers = [...FAULT_FIELDS, 'interest', 'until'].map((group) => [
     group,
-    mark(settings, group),
+    completeNestedSetting(settings, group),
   ]);
   add(settings, roleOfSetting);
   for (const [group, name] of markers)
@@ -62,7 +62,7 @@ export function distinguish(
   add(graphLevels(samples, graphs), () => 'graph', 'graph');
   // Earlier versions let cut-off runs continue, so their simulations have different round counts despite equal
   // settings.
-  const rules = samples.map(({ conditions }) => cutOffRuleOf(conditions.fields));
+  const rules = samples.map(({ conditions }) => inferCutOffRule(conditions.fields));
   if (rules.includes('end') && rules.includes('go on')) {
     add(
       rules.map((rule): Levels => (rule === null ? {} : { cut_off_runs: rule })),
@@ -83,15 +83,15 @@ export function distinguish(
     );
   }
   const all = [...found].map(([name, role]): Variable => {
-    const levels = [...new Set(cells.flatMap((one) => one[name] ?? []))];
+    const levels = [...new Set(cells.flatMap((sampleLevels) => sampleLevels[name] ?? []))];
     const isNumeric = levels.every((level) => typeof level === 'number');
-    levels.sort(inOrder);
+    levels.sort(compareLevels);
     const label = name === 'fan_out' ? 'fan-out' : name.replaceAll('_', ' ');
     return { name, label, ...role, levels, isNumeric, ...kind.describeVariable(name) };
   });
   const varying = all.filter(({ levels }) => levels.length > 1);
-  const following = kind.findFollowing(varying, cells, asked, samples);
-  const variables = varying.filter((one) => !following.includes(one));
+  const following = kind.findFollowing(varying, cells, requestedNames, samples);
+  const variables = varying.filter((variable) => !following.includes(variable));
   return {
     variables,
     placed: samples.map((sample, index) => ({
@@ -111,13 +111,13 @@ export function distinguishRows(samples: readonly Sample[]): Design {
 }
 
 /** Levels that represent a control sort first. */
-const FIRST: readonly Level[] = ['no', 'none', 'default'];
+const CONTROL_LEVELS: readonly Level[] = ['no', 'none', 'default'];
 
-function inOrder(one: Level, other: Level): number {
-  if (typeof one === 'number' && typeof other === 'number') return one - other;
+function compareLevels(level: Level, other: Level): number {
+  if (typeof level === 'number' && typeof other === 'number') return level - other;
   return (
-    Number(FIRST.includes(other)) - Number(FIRST.includes(one)) ||
-    String(one).localeCompare(String(other), 'en', { numeric: true })
+    Number(CONTROL_LEVELS.includes(other)) - Number(CONTROL_LEVELS.includes(level)) ||
+    String(level).localeCompare(String(other), 'en', { numeric: true })
   );
 }
 
@@ -126,23 +126,24 @@ function inOrder(one: Level, other: Level): number {
  * repetitions.
  */
 export function withoutContained(samples: readonly Sample[]): Sample[] {
-  const keyOf = ({ conditions, algorithm, parameters, settings, seed }: Sample) =>
+  const sampleKey = ({ conditions, algorithm, parameters, settings, seed }: Sample) =>
     JSON.stringify([conditionsKey(conditions), algorithm, parameters, settings, seed]);
-  const kept = [...Map.groupBy(samples, keyOf).values()].flatMap((same) => {
-    const [longest, ...others] = same.toSorted((a, b) => b.runs.length - a.runs.length);
-    const isContained = (one: Sample) =>
-      haveSameDraws(one, longest) && one.runs.every((run, at) => isSameRun(run, longest.runs[at]));
-    return [longest, ...others.filter((one) => !isContained(one))];
+  const kept = [...Map.groupBy(samples, sampleKey).values()].flatMap((same) => {
+    const [largest, ...others] = same.toSorted((a, b) => b.runs.length - a.runs.length);
+    const isContained = (sample: Sample) =>
+      haveSameDraws(sample, largest) &&
+      sample.runs.every((run, at) => isSameRun(run, largest.runs[at]));
+    return [largest, ...others.filter((sample) => !isContained(sample))];
   });
   const isKept = new Set(kept);
   return samples.filter((sample) => isKept.has(sample));
 }
 
 function roleOfSetting(name: string): Variable['role'] {
-  const isOf = (setting: string) => name === setting || name.startsWith(`${setting}_`);
-  if (FAULT_FIELDS.some(isOf)) return 'fault';
+  const belongsTo = (setting: string) => name === setting || name.startsWith(`${setting}_`);
+  if (FAULT_FIELDS.some(belongsTo)) return 'fault';
   const others = ['item_bytes', 'item_interval', 'items', 'max_rounds', 'rules', 'measurement'];
-  return [...CONDITIONS, ...others].some(isOf) ? 'condition' : 'compared';
+  return [...CONDITIONS, ...others].some(belongsTo) ? 'condition' : 'compared';
 }
 
 /**
@@ -150,13 +151,16 @@ function roleOfSetting(name: string): Variable['role'] {
  * merely in which fields exist. Modifies `all`. Returns the field that indicates whether a sample has the setting, or
  * null if no sample has it.
  */
-function mark(all: readonly Record<string, Level>[], group: string): string | null {
+function completeNestedSetting(
+  all: readonly Record<string, Level>[],
+  group: string,
+): string | null {
   if (all.some((levels) => group in levels)) return group;
-  const fieldsOf = (levels: Levels) =>
+  const listGroupFields = (levels: Levels) =>
     Object.keys(levels).filter((name) => name.startsWith(`${group}_`));
   // Every sample counts as having `until`, because a run without an explicit end rule uses the default rule.
-  const having = all.filter((levels) => group === 'until' || fieldsOf(levels).length > 0);
-  const fields = new Set(having.flatMap(fieldsOf));
+  const having = all.filter((levels) => group === 'until' || listGroupFields(levels).length > 0);
+  const fields = new Set(having.flatMap(listGroupFields));
   if (fields.size === 0) return null;
   const amounts = AMOUNTS.map((field) => `${group}_${field}`).filter((name) =>
     having.every((levels) => name in levels),
@@ -172,7 +176,7 @@ function mark(all: readonly Record<string, Level>[], group: string): string | nu
   return amount ?? group;
 }
 
-const PARTS = {
+const COMPONENT_LABELS = {
   all: 'all parts',
   largest: 'largest part',
   source: "source's part",
@@ -189,7 +193,10 @@ function graphLevels(
   // Deduplicate first: a sweep has thousands of samples on only a few graphs.
   const distinct = [
     ...new Map(
-      all.map((one) => [JSON.stringify([one.graph, one.sha256, one.origin]), one]),
+      all.map((conditions) => [
+        JSON.stringify([conditions.graph, conditions.sha256, conditions.origin]),
+        conditions,
+      ]),
     ).values(),
   ];
   const twins = Map.groupBy(distinct, ({ graph, origin }) => JSON.stringify(origin ?? graph));
@@ -197,28 +204,32 @@ function graphLevels(
    * Returns a label that distinguishes a graph from other graphs with the same name or origin. Empty if there are no
    * such graphs.
    */
-  const variantOf = ({ graph, origin, sha256, connection }: Conditions) => {
+  const describeVariant = ({ graph, origin, sha256, connection }: Conditions) => {
     const others = twins
       .get(JSON.stringify(origin ?? graph))!
-      .filter((one) => one.sha256 !== sha256);
+      .filter((twin) => twin.sha256 !== sha256);
     if (others.length === 0) return '';
-    const isPart = others.every((one) => one.connection?.played !== connection?.played);
-    return isPart ? PARTS[connection?.played ?? 'all'] : (sha256?.slice(0, 8) ?? 'no hash');
+    const differsInComponent = others.every(
+      (twin) => twin.connection?.played !== connection?.played,
+    );
+    return differsInComponent
+      ? COMPONENT_LABELS[connection?.played ?? 'all']
+      : (sha256?.slice(0, 8) ?? 'no hash');
   };
   const byName = Map.groupBy(distinct, ({ graph }) => graph);
-  const nameOf = (one: Conditions) =>
-    byName.get(one.graph)!.some(({ sha256 }) => sha256 !== one.sha256)
-      ? `${one.graph} (${variantOf(one) || (one.sha256?.slice(0, 8) ?? 'no hash')})`
-      : one.graph;
+  const formatGraphName = (conditions: Conditions) =>
+    byName.get(conditions.graph)!.some(({ sha256 }) => sha256 !== conditions.sha256)
+      ? `${conditions.graph} (${describeVariant(conditions) || (conditions.sha256?.slice(0, 8) ?? 'no hash')})`
+      : conditions.graph;
   const hasFamilies = all.some(({ origin }) => origin !== undefined);
   return all.map((conditions): Levels => {
     const { origin, sha256 } = conditions;
     if (typeof graphs === 'object')
       return { family: origin?.family ?? 'files', [graphs.name]: graphs.values.get(sha256)! };
-    if (graphs === 'graph' || !hasFamilies) return { graph: nameOf(conditions) };
-    if (origin === undefined) return { family: nameOf(conditions) };
+    if (graphs === 'graph' || !hasFamilies) return { graph: formatGraphName(conditions) };
+    if (origin === undefined) return { family: formatGraphName(conditions) };
     const { family, parameters, near } = origin;
-    const variant = variantOf(conditions);
+    const variant = describeVariant(conditions);
     return {
       family: variant ? `${family} (${variant})` : family,
       connect: origin.connect,

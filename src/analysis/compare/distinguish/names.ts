@@ -2,11 +2,11 @@
 import { connectionSentences } from '../../../simulation/plan/graphs/connection.ts';
 import type { Cell } from '../../answer/answer.ts';
 import { textCell } from '../../answer/format.ts';
-import { type Combination, combinationOf, subjectOf } from '../combination.ts';
+import { type Combination, combinationKey, subjectOf } from '../combination.ts';
 import type { ComparedGraph, ComparedRow } from '../compared-graph.ts';
 import type { ComparedSeries } from '../compared-series.ts';
 import { kindOf } from '../kinds/index.ts';
-import { isOfNetwork } from '../kinds/timed-levels.ts';
+import { isNetworkCondition } from '../kinds/timed-levels.ts';
 import type { Sample } from '../samples.ts';
 import { distinguish, distinguishRows, withoutContained } from './distinguish.ts';
 import { type Levels, levelsText, levelTexts, levelValue, type Variable } from './variables.ts';
@@ -38,7 +38,7 @@ export function samplesInTables(tables: readonly ComparedGraph[]): Sample[] {
 }
 
 /** Matches the variables that only distinguish repeats of the same combination. */
-const OF_REPEATS = /^(simulation_)?(seed|folder|execution)$/;
+const REPEAT_VARIABLES = /^(simulation_)?(seed|folder|execution)$/;
 
 /** Creates names that are consistent over all tables of a comparison. */
 export function createNames({ graphs }: { readonly graphs: readonly ComparedGraph[] }): Names {
@@ -50,62 +50,68 @@ export function createNames({ graphs }: { readonly graphs: readonly ComparedGrap
   const variesInTable = ({ name }: Variable) =>
     tables.some((table) => new Set(table.flatMap(({ levels }) => levels[name] ?? [])).size > 1);
   const given = kind.tableVariables(design);
-  const ofRows = design.variables.filter(
+  const rowVariables = design.variables.filter(
     (variable) =>
       variable.name !== kind.rowSubject &&
-      (variesInTable(variable) || !(given.includes(variable) || OF_REPEATS.test(variable.name))),
+      (variesInTable(variable) ||
+        !(given.includes(variable) || REPEAT_VARIABLES.test(variable.name))),
   );
-  const ofTables = given.filter(
-    (variable) => variable.role !== 'graph' && !ofRows.includes(variable),
+  const titleVariables = given.filter(
+    (variable) => variable.role !== 'graph' && !rowVariables.includes(variable),
   );
-  const keyOf = (row: Named) => `${row.folder} ${row.execution} ${row.graph}`;
-  const byRow = new Map(design.placed.map(({ sample, levels }) => [keyOf(sample), levels]));
+  const rowKey = (row: Named) => `${row.folder} ${row.execution} ${row.graph}`;
+  const byRow = new Map(design.placed.map(({ sample, levels }) => [rowKey(sample), levels]));
   const byCombination = new Map(
-    design.placed.map(({ sample, levels }) => [combinationOf(sample), levels]),
+    design.placed.map(({ sample, levels }) => [combinationKey(sample), levels]),
   );
 
   function rowCell(row: Named): Cell {
-    const own = byRow.get(keyOf(row));
+    const rowLevels = byRow.get(rowKey(row));
     const details = levelTexts(
-      own ?? byCombination.get(combinationOf(row)) ?? {},
-      ofRows.filter(({ name }) => own !== undefined || !OF_REPEATS.test(name)),
+      rowLevels ?? byCombination.get(combinationKey(row)) ?? {},
+      rowVariables.filter(({ name }) => rowLevels !== undefined || !REPEAT_VARIABLES.test(name)),
     );
     const cell = textCell(subjectOf(row, kind.rowSubject), details);
     // Keep an existing name: it may have been assigned to distinguish this row among a larger set of rows.
     return row.name === undefined || row.name === cell.text ? cell : textCell(row.name);
   }
 
-  const namesakes = Map.groupBy(graphs, ({ conditions: { graph } }) => graph);
+  const tablesByGraphName = Map.groupBy(graphs, ({ conditions: { graph } }) => graph);
   /** Returns a prefix of the graph's hash if another graph has the same name. */
-  const hashOf = ({ graph, sha256 }: ComparedGraph['conditions']): string[] =>
-    namesakes.get(graph)!.some((other) => other.conditions.sha256 !== sha256)
+  const hashPrefix = ({ graph, sha256 }: ComparedGraph['conditions']): string[] =>
+    tablesByGraphName.get(graph)!.some((other) => other.conditions.sha256 !== sha256)
       ? [sha256?.slice(0, 8) ?? 'no hash']
       : [];
   const isShared = (name: string, value: string) =>
     graphs.every(({ conditions }) => conditions.fields[name] === value);
-  const conditionsApart = (index: number) =>
+  const differingConditions = (index: number) =>
     Object.entries(graphs[index].conditions.fields)
       .filter(([name, value]) => !isShared(name, value))
       .map(([name, value]) =>
         name === 'live' ? name : `${name === 'end' ? 'runs' : name} ${value}`,
       );
-  const levelsApart = tables.map(([{ levels }]) => levelTexts(levels, ofTables));
+  const differingLevels = tables.map(([{ levels }]) => levelTexts(levels, titleVariables));
   const titles = graphs.map(
-    ({ conditions }, index) => `${conditions.sha256} ${levelsApart[index]}`,
+    ({ conditions }, index) => `${conditions.sha256} ${differingLevels[index]}`,
   );
   // Tables can also differ in a condition that is not a variable, such as the seed that drew their start values.
-  const apartOf =
-    new Set(titles).size < titles.length ? conditionsApart : (index: number) => levelsApart[index];
-  const titled = (index: number, apart: readonly string[]) =>
-    textCell(graphs[index].conditions.graph, [...hashOf(graphs[index].conditions), ...apart]).text;
+  const listDifferences =
+    new Set(titles).size < titles.length
+      ? differingConditions
+      : (index: number) => differingLevels[index];
+  const titled = (index: number, differences: readonly string[]) =>
+    textCell(graphs[index].conditions.graph, [
+      ...hashPrefix(graphs[index].conditions),
+      ...differences,
+    ]).text;
   return {
     rowName: (row) => rowCell(row).text,
     rowCell,
-    graphName: (index) => titled(index, apartOf(index)),
+    graphName: (index) => titled(index, listDifferences(index)),
     // All graphs of a series have the same conditions.
     seriesName: ({ graphs: [first, ...others] }) =>
-      textCell(`${others.length + 1} graphs`, apartOf(first)).text,
-    fileName: (index) => titled(index, conditionsApart(index)),
+      textCell(`${others.length + 1} graphs`, listDifferences(first)).text,
+    fileName: (index) => titled(index, differingConditions(index)),
     connections: connectionSentences(
       graphs.map(({ conditions }, index) => ({ ...conditions, graph: titled(index, []) })),
     ),
@@ -124,16 +130,16 @@ export function withNames(samples: readonly Sample[]): readonly Sample[] {
   const naming = design.variables.filter(
     (variable) => !given.includes(variable) && variable.name !== kind.rowSubject,
   );
-  const workload = given.filter((variable) => !isOfNetwork(variable));
+  const workload = given.filter((variable) => !isNetworkCondition(variable));
   return design.placed.map(({ sample, levels, allLevels }) => {
     const fields = { ...sample.conditions.fields };
     if ('rules' in fields) fields.rules = String(allLevels.rules);
     for (const variable of workload) fields[variable.label] = fieldValue(levels, variable);
-    const apart = levelsText(levels, naming);
+    const differences = levelsText(levels, naming);
     return {
       ...sample,
       conditions: { ...sample.conditions, fields },
-      name: `${sample.behavior.protocol}${apart && ` (${apart})`}`,
+      name: `${sample.behavior.protocol}${differences && ` (${differences})`}`,
     };
   });
 }

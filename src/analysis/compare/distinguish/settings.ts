@@ -1,11 +1,11 @@
 /** Describes the settings that samples share, either in one line or in full sentences for self-contained captions. */
-import { wordsOf } from '../../../base/errors/index.ts';
+import { splitCamelCase } from '../../../base/errors/index.ts';
 import { defaultValues } from '../../../model/setting-values.ts';
-import { anyOf, listText, rangeText } from '../../answer/format.ts';
+import { joinWithOr, listText, rangeText } from '../../answer/format.ts';
 import { FAULTS } from '../../results/faults.ts';
 import type { Conditions } from '../conditions.ts';
 import { kindOf } from '../kinds/index.ts';
-import { OF_WORKLOAD } from '../kinds/workloads.ts';
+import { WORKLOAD_SETTINGS } from '../kinds/workloads.ts';
 import { type Design, levelText, levelValue, type Variable } from './variables.ts';
 
 /** Beyond these limits, graph families and levels are counted instead of listed. */
@@ -47,17 +47,17 @@ export function settingsLine(design: Design, runs: readonly number[]): string {
   const settings = withoutDefaults(design, [...shared, ...following]).filter(
     ({ name }) => name !== 'measurement',
   );
-  const groupOf = ({ name }: Variable) =>
+  const findGroup = ({ name }: Variable) =>
     NESTED.find(
       (group) =>
         placed.some(({ sample }) => name in sample.settings) && name.startsWith(`${group}_`),
     );
   const parts = Array.from(
-    Map.groupBy(settings, (variable) => groupOf(variable) ?? variable),
+    Map.groupBy(settings, (variable) => findGroup(variable) ?? variable),
     ([group, fields]) => {
-      if (typeof group !== 'string') return levelsOf(group, anyOf);
+      if (typeof group !== 'string') return formatLevels(group, joinWithOr);
       const texts = fields.map((field) =>
-        levelsOf({ ...field, label: field.label.slice(group.length + 1) }, anyOf),
+        formatLevels({ ...field, label: field.label.slice(group.length + 1) }, joinWithOr),
       );
       return `${group} (${texts.join(', ')})`;
     },
@@ -83,7 +83,7 @@ export function settingSentences(design: Design): string[] {
   const fixed = shared.filter(
     (variable) =>
       variable.role !== 'graph' &&
-      !OF_WORKLOAD.test(variable.name) &&
+      !WORKLOAD_SETTINGS.test(variable.name) &&
       !variable.name.startsWith('until_') &&
       (changed.includes(variable) ||
         stated.includes(variable.name) ||
@@ -92,7 +92,7 @@ export function settingSentences(design: Design): string[] {
   const varied = variables.filter(({ role }) => role !== 'graph');
   const seeds = new Set(placed.map(({ sample }) => sample.seed));
   const seed = seeds.size === 1 && !seeds.has(null) ? [`seed ${[...seeds][0]}`] : [];
-  const listed = (some: readonly Variable[]) => some.map((variable) => levelsOf(variable));
+  const listed = (subset: readonly Variable[]) => subset.map((variable) => formatLevels(variable));
   return [
     describeGraphs(placed.map(({ sample }) => sample.conditions)),
     ...(varied.length > 0 ? [`Varied: ${listed(varied).join('; ')}.`] : []),
@@ -102,31 +102,37 @@ export function settingSentences(design: Design): string[] {
 }
 
 /** Formats a variable with all its levels: "loss 0, 0.1". */
-function levelsOf(variable: Variable, join = (texts: string[]) => texts.join(', ')): string {
+function formatLevels(variable: Variable, join = (texts: string[]) => texts.join(', ')): string {
   const { label, levels, isNumeric } = variable;
-  if (levels.includes('yes')) return anyOf(levels.map((level) => levelText(variable, level)));
+  if (levels.includes('yes')) return joinWithOr(levels.map((level) => levelText(variable, level)));
   const texts = levels.map((level) => (variable.unit ? levelValue(level, variable) : `${level}`));
   if (texts.length <= MAX_LISTED_LEVELS) return `${label} ${join(texts)}`;
   return `${label} ${isNumeric ? `${texts[0]} to ${texts.at(-1)} ` : ''}(${texts.length} values)`;
 }
 
 function distinctGraphs(all: readonly Conditions[]): Conditions[] {
-  return [...new Map(all.map((one) => [one.sha256 ?? one.graph, one])).values()];
+  return [
+    ...new Map(
+      all.map((conditions) => [conditions.sha256 ?? conditions.graph, conditions]),
+    ).values(),
+  ];
 }
 
 /** Returns "Graphs: 10 of the family barabasi-albert (new edges 3, node count 1000); karate (34 nodes, 78 edges)." */
 function describeGraphs(all: readonly Conditions[]): string {
   const graphs = distinctGraphs(all);
   const sizes = graphs.map(({ nodes }) => nodes!).sort((a, b) => a - b);
-  if (graphs.every(({ isNetwork }) => isNetwork)) return `Network: ${anyOf(sizes)} nodes.`;
-  const kinds = [...Map.groupBy(graphs, (one) => one.origin?.family ?? one).values()];
+  if (graphs.every(({ isNetwork }) => isNetwork)) return `Network: ${joinWithOr(sizes)} nodes.`;
+  const kinds = [
+    ...Map.groupBy(graphs, (conditions) => conditions.origin?.family ?? conditions).values(),
+  ];
   const texts = kinds.slice(0, MAX_DESCRIBED_GRAPHS).map((kind) => {
     const [{ graph, nodes, edges, origin }] = kind;
     if (origin === undefined)
       return edges === null ? graph : `${graph} (${nodes} nodes, ${edges} edges)`;
     const parameters = Map.groupBy(
-      kind.flatMap((one) => Object.entries(one.origin!.parameters)),
-      ([name]) => wordsOf(name, ' '),
+      kind.flatMap((conditions) => Object.entries(conditions.origin!.parameters)),
+      ([name]) => splitCamelCase(name, ' '),
     );
     const parts = [...parameters].map(([name, entries]) => {
       const values = [...new Set(entries.map(([, value]) => value))].sort(

@@ -3,8 +3,8 @@
  * variables.
  */
 
-import { wordsOf } from '../../../base/errors/index.ts';
-import type { Cell, ColumnOf } from '../../answer/answer.ts';
+import { splitCamelCase } from '../../../base/errors/index.ts';
+import type { Cell, ColumnSpec } from '../../answer/answer.ts';
 import { EMPTY_CELL, settingAmount, textCell, type Unit } from '../../answer/format.ts';
 import { FAULTS } from '../../results/faults.ts';
 import type { Sample } from '../samples.ts';
@@ -39,7 +39,7 @@ export interface Variable {
 }
 
 /** A sample together with its value of each variable. */
-export interface Placed {
+export interface PlacedSample {
   readonly sample: Sample;
   readonly levels: Levels;
   /** Like `levels`, but including the design's `shared` and `following` variables. */
@@ -52,7 +52,7 @@ export interface Placed {
  */
 export interface Design {
   readonly variables: readonly Variable[];
-  readonly placed: readonly Placed[];
+  readonly placed: readonly PlacedSample[];
   /** The variables that have the same value in all samples to which they apply. */
   readonly shared: readonly Variable[];
   /**
@@ -69,7 +69,7 @@ export interface MeasuredGraphs {
 }
 
 /** Checks whether a name that the user wrote refers to this variable. The unit suffix is optional. */
-export function isCalled({ name, label, unit }: Variable, written: string): boolean {
+export function matchesName({ name, label, unit }: Variable, written: string): boolean {
   const wanted = columnName(written).replace(/^faults_/, '');
   return wanted === name || (unit !== undefined && wanted === label.replaceAll(' ', '_'));
 }
@@ -78,7 +78,7 @@ export function isCalled({ name, label, unit }: Variable, written: string): bool
 export function namedLevels(parameters: Readonly<Record<string, Level | boolean>>): Levels {
   return Object.fromEntries(
     Object.entries(parameters).map(([name, value]) => [
-      wordsOf(name, '_'),
+      splitCamelCase(name, '_'),
       typeof value === 'boolean' ? String(value) : value,
     ]),
   );
@@ -94,17 +94,17 @@ export function pick(levels: Levels, variables: readonly Variable[]): Levels {
 /** A group of samples that have the same levels of the variables passed to `splitBy`. */
 export interface Split {
   readonly levels: Levels;
-  readonly placed: readonly Placed[];
+  readonly placed: readonly PlacedSample[];
 }
 
 /**
  * Groups samples by the given variables, in the order of their levels. If a variable does not apply to a sample, the
  * sample joins the group of every level. For example, the runs without a crash are the control for each crash round.
  */
-export function splitBy(placed: readonly Placed[], variables: readonly Variable[]): Split[] {
+export function splitBy(placed: readonly PlacedSample[], variables: readonly Variable[]): Split[] {
   const groups = [
     ...Map.groupBy(placed, ({ levels }) => JSON.stringify(pick(levels, variables))).values(),
-  ].map((some) => ({ levels: pick(some[0].levels, variables), placed: some }));
+  ].map((members) => ({ levels: pick(members[0].levels, variables), placed: members }));
   const partial = groups.filter(({ levels }) => Object.keys(levels).length < variables.length);
   const isWithin = (part: Split, whole: Split) =>
     part !== whole &&
@@ -122,10 +122,11 @@ export function splitBy(placed: readonly Placed[], variables: readonly Variable[
 
 /** Returns a comparator that sorts by the level order of the given variables. Earlier variables take precedence. */
 export function byLevels(variables: readonly Variable[]) {
-  return (one: Pick<Split, 'levels'>, other: Pick<Split, 'levels'>): number =>
+  return (split: Pick<Split, 'levels'>, other: Pick<Split, 'levels'>): number =>
     variables
       .map(
-        ({ name, levels }) => levels.indexOf(one.levels[name]) - levels.indexOf(other.levels[name]),
+        ({ name, levels }) =>
+          levels.indexOf(split.levels[name]) - levels.indexOf(other.levels[name]),
       )
       .find((difference) => difference !== 0) ?? 0;
 }
@@ -136,7 +137,7 @@ export function samplesIn({ placed }: Split): Sample[] {
 }
 
 /** The variables whose levels are shown without the variable's name. */
-const PLAIN = ['algorithm', 'protocol', 'family', 'graph', 'folder'];
+const UNLABELED_VARIABLES = ['algorithm', 'protocol', 'family', 'graph', 'folder'];
 
 /** Returns a level in words: "push", "fan-out 2", "no churn". */
 export function levelText(variable: Variable, level: Level): string {
@@ -146,7 +147,7 @@ export function levelText(variable: Variable, level: Level): string {
   if (name === 'measurement' && level === 'none') return 'simulated runs';
   if (variable.isNetworkSize) return `${level} nodes`;
   const value = levelValue(level, variable);
-  return PLAIN.includes(name) ? value : `${label} ${value}`;
+  return UNLABELED_VARIABLES.includes(name) ? value : `${label} ${value}`;
 }
 
 /** Returns a level without the name of its variable: "700ms". */
@@ -156,7 +157,7 @@ export function levelValue(level: Level, { unit }: Variable): string {
 }
 
 /** Returns the table column that shows each row's level of a variable. */
-export function variableColumn(variable: Variable): ColumnOf<Pick<Placed, 'levels'>> {
+export function variableColumn(variable: Variable): ColumnSpec<Pick<PlacedSample, 'levels'>> {
   const { name, label, unit } = variable;
   const cell = (level?: Level): Cell =>
     level === undefined ? EMPTY_CELL : textCell(levelValue(level, variable), [], level);
@@ -200,6 +201,6 @@ export function nameText(levels: Levels, variables: readonly Variable[]): string
 }
 
 /** Returns the two levels of a fault that a ratio compares: the lowest and the highest. */
-export function endsOf({ levels, isNumeric }: Variable): [Level, Level] {
+export function extremeLevels({ levels, isNumeric }: Variable): [Level, Level] {
   return isNumeric ? [levels[0], levels.at(-1)!] : ['no', 'yes'];
 }

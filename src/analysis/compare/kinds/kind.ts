@@ -37,10 +37,10 @@ export interface Kind {
   /** Returns the facts that a choice must report about a candidate, regardless of the requirements. */
   describeCandidate(samples: readonly Sample[]): CandidateFacts;
 
-  /** Returns the settings and the parameters of each sample. `asked` holds the variable names that the user specified. */
+  /** Returns the settings and the parameters of each sample. `requestedNames` holds the variable names that the user specified. */
   readLevels(
     samples: readonly Sample[],
-    asked: readonly string[],
+    requestedNames: readonly string[],
   ): { readonly settings: Record<string, Level>[]; readonly parameters: readonly Levels[] };
   /** Returns the label and the unit of a variable, or null if the defaults derived from its name apply. */
   describeVariable(name: string): Partial<Variable> | null;
@@ -48,7 +48,7 @@ export interface Kind {
   findFollowing(
     varying: readonly Variable[],
     levels: readonly Levels[],
-    asked: readonly string[],
+    requestedNames: readonly string[],
     samples: readonly Sample[],
   ): Variable[];
   /** Returns the variables that distinguish the tables of a ranking, as opposed to the rows within a table. */

@@ -1,7 +1,7 @@
 /** Selects the outcomes that are relevant to a set of timed runs. Tables, trends and reports all use this selection. */
 import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { hasEndingFault } from '../../results/faults.ts';
-import { isMeaningful } from '../described.ts';
+import { isMeaningful } from '../protocol-descriptions.ts';
 import type { Sample } from '../samples.ts';
 
 /** The outcomes that are informative for a set of timed samples. */
@@ -29,13 +29,14 @@ export function mainOutcomes(
   const hasItems: Test = ({ timedKind }) => !timedKind?.isWithoutItems;
   const isFull: Test = ({ timedKind }) => timedKind?.views === 'full';
   const isPartial: Test = ({ timedKind }) => timedKind?.views === 'partial';
-  const hasViews: Test = (one) => isFull(one) || isPartial(one);
-  const hasCrashes: Test = (one) => hasViews(one) && one.runs.some(({ crashes }) => crashes);
-  const hasStages: Test = (one) => isFull(one) && hasCrashes(one);
-  const hasDeaths: Test = (one) =>
-    hasViews(one) && one.runs.some(({ false_deaths }) => false_deaths);
-  const hasUnhealthy: Test = (one) =>
-    hasViews(one) && one.runs.some((run) => run.healthy_deaths !== run.false_deaths);
+  const hasViews: Test = (sample) => isFull(sample) || isPartial(sample);
+  const hasCrashes: Test = (sample) =>
+    hasViews(sample) && sample.runs.some(({ crashes }) => crashes);
+  const hasStages: Test = (sample) => isFull(sample) && hasCrashes(sample);
+  const hasDeaths: Test = (sample) =>
+    hasViews(sample) && sample.runs.some(({ false_deaths }) => false_deaths);
+  const hasUnhealthy: Test = (sample) =>
+    hasViews(sample) && sample.runs.some((run) => run.healthy_deaths !== run.false_deaths);
   const when = (test: Test, ...names: OutcomeName[]) => (samples.some(test) ? names : []);
   const rankings: [OutcomeName, all: Test, some: Test][] = [
     ['all_dead_ms', isFull, hasCrashes],
@@ -49,11 +50,17 @@ export function mainOutcomes(
     ranked: ranking?.[0] ?? 'bytes_per_s',
     shown: [
       ...when(hasItems, 'delivered', 'mean_ms'),
-      ...when((one) => hasStages(one) && isMeaningful(one, 'first_suspect_ms'), 'first_suspect_ms'),
+      ...when(
+        (sample) => hasStages(sample) && isMeaningful(sample, 'first_suspect_ms'),
+        'first_suspect_ms',
+      ),
       ...when(hasStages, 'first_dead_ms'),
       ...when(hasCrashes, 'all_dead_ms', 'detected'),
       ...when(hasEndingFault, 'agreed_ms'),
-      ...when((one) => isFull(one) && isMeaningful(one, 'false_suspicions'), 'false_suspicions'),
+      ...when(
+        (sample) => isFull(sample) && isMeaningful(sample, 'false_suspicions'),
+        'false_suspicions',
+      ),
       ...when(isFull, 'false_deaths'),
       ...when(hasUnhealthy, 'healthy_deaths'),
       ...when(isPartial, 'view_size', 'largest_part'),

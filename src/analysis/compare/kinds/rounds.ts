@@ -1,7 +1,7 @@
 import { ratioProbability } from '../../../base/statistics/index.ts';
 import { OUTCOME, OUTCOMES } from '../../../simulation/record/outcomes.ts';
 import { type Design, namedLevels } from '../distinguish/variables.ts';
-import { endsText, USUAL_END } from '../ends.ts';
+import { DEFAULT_END, endsText } from '../ends.ts';
 import type { Kind } from './kind.ts';
 
 const SUMMARIZED = OUTCOMES.filter(({ summary }) => summary !== undefined);
@@ -41,9 +41,9 @@ export const ROUNDS: Kind = {
 
 function describeRuns({ placed }: Design): string[] {
   const fields = placed.map(({ sample }) => sample.conditions.fields);
-  const ends = fields.map(({ end }) => end ?? USUAL_END);
+  const ends = fields.map(({ end }) => end ?? DEFAULT_END);
   return [
-    ...(fields.some((own) => 'seed of the start' in own)
+    ...(fields.some((sampleFields) => 'seed of the start' in sampleFields)
       ? ['The start is drawn once per graph and seed, and is the same in all its runs.']
       : []),
     `Runs last ${endsText(ends)}.`,

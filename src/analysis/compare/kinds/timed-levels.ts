@@ -2,16 +2,16 @@
  * Converts the settings and parameters of timed samples to variables: their values, their defaults, and the
  * dependencies between them.
  */
-import { numberOf, SETTINGS } from '../../../model/settings.ts';
+import { SETTINGS, toNumericColumn } from '../../../model/settings.ts';
 import { DEFAULT_PERIODS, DEFAULT_TAIL_MS } from '../../../model/time/settings.ts';
 import { ADDED_PARAMETERS } from '../../../simulation/plan/rules.ts';
 import { settingAmount } from '../../answer/format.ts';
 import { FAULTS } from '../../results/faults.ts';
 import {
   type Design,
-  isCalled,
   type Level,
   type Levels,
+  matchesName,
   namedLevels,
   pick,
   type Variable,
@@ -22,17 +22,17 @@ import { columnName } from '../statistic.ts';
 import type { Kind } from './kind.ts';
 
 /** Implements Kind.readLevels. */
-export const readLevels: Kind['readLevels'] = (samples, asked) => ({
-  settings: withCounts(settingsInTime(samples), samples, asked),
-  parameters: withAddedParameters(samples).map(parametersInTime),
+export const readLevels: Kind['readLevels'] = (samples, requestedNames) => ({
+  settings: withCounts(readTimedSettings(samples), samples, requestedNames),
+  parameters: withAddedParameters(samples).map(readTimedParameters),
 });
 
-/** Implements Kind.defaultsOf. If a protocol has no description, only the general defaults are known. */
-export function defaultsOf({ timedKind, settings, conditions }: Sample): Levels {
+/** Implements Kind.resolveTimedDefaults. If a protocol has no description, only the general defaults are known. */
+export function resolveTimedDefaults({ timedKind, settings, conditions }: Sample): Levels {
   const { isBroadcast, description: { defaults, defaultItemBytes } = {} } = timedKind!;
   const { items, item_interval_ms: interval, period_ms: period, peers } = settings;
   const all = {
-    ...parametersInTime(defaults?.parameters ?? {}),
+    ...readTimedParameters(defaults?.parameters ?? {}),
     preset: 'default',
     ...((isBroadcast || conditions.isNetwork) && { start: 'source', redraw: 'run' }),
     // In a small network, the default is that every node has all other nodes as peers.
@@ -51,7 +51,7 @@ export function defaultsOf({ timedKind, settings, conditions }: Sample): Levels 
 }
 
 /** Returns the settings of timed samples, with an explicit value wherever an absent setting has a meaning. */
-function settingsInTime(samples: readonly Sample[]): Record<string, Level>[] {
+function readTimedSettings(samples: readonly Sample[]): Record<string, Level>[] {
   const has = (name: string) => samples.some(({ settings }) => name in settings);
   const [hasTexts, hasUpload, hasUplink, hasPreset] = [
     'latency',
@@ -92,21 +92,21 @@ const haveViews = (samples: readonly Sample[]) => samples.some(({ timedKind }) =
 function withCounts(
   all: Record<string, Level>[],
   samples: readonly Sample[],
-  asked: readonly string[],
+  requestedNames: readonly string[],
 ): Record<string, Level>[] {
   const [nodes, ...others] = new Set(samples.map(({ conditions }) => conditions.nodes));
   // Keep the existing columns for other protocols, because programs depend on them.
   if (!haveViews(samples) || !nodes || others.length > 0) return all;
-  const countOf = (share: Level) => Math.round(Number(share) * nodes);
+  const toNodeCount = (share: Level) => Math.round(Number(share) * nodes);
   for (const [count, share] of FAULTS.map((fault) => [`${fault}_count`, `${fault}_share`])) {
     const [counts, shares] = [count, share].map((name) => [
       ...new Set(all.flatMap((levels) => levels[name] ?? [])),
     ]);
-    const amounts = [...counts, ...shares.map(countOf)];
-    const isAsked = asked.some((name) => columnName(name).endsWith(share));
-    if (counts.length === 0 || isAsked || new Set(amounts).size < amounts.length) continue;
-    for (const levels of all.filter((one) => share in one)) {
-      levels[count] = countOf(levels[share]);
+    const amounts = [...counts, ...shares.map(toNodeCount)];
+    const isRequested = requestedNames.some((name) => columnName(name).endsWith(share));
+    if (counts.length === 0 || isRequested || new Set(amounts).size < amounts.length) continue;
+    for (const levels of all.filter((sampleLevels) => share in sampleLevels)) {
+      levels[count] = toNodeCount(levels[share]);
       delete levels[share];
     }
   }
@@ -129,10 +129,10 @@ function withAddedParameters(samples: readonly Sample[]): Sample['parameterValue
 }
 
 /** Like `namedLevels`, but converts durations to numbers under names such as `heartbeat_ms`. */
-function parametersInTime(parameters: Sample['parameterValues']): Levels {
+function readTimedParameters(parameters: Sample['parameterValues']): Levels {
   return Object.fromEntries(
     Object.entries(namedLevels(parameters)).map(
-      ([name, value]) => numberOf(name, { dimension: 'duration' }, value) ?? [name, value],
+      ([name, value]) => toNumericColumn(name, { dimension: 'duration' }, value) ?? [name, value],
     ),
   );
 }
@@ -147,10 +147,10 @@ export function describeVariable(name: string): Partial<Variable> | null {
 }
 
 /** Checks whether a variable of timed runs is a condition that all rows of a table share. */
-export function isOfNetwork({ name, role }: Variable): boolean {
+export function isNetworkCondition({ name, role }: Variable): boolean {
   // A custom protocol may also have a parameter named `uplink`.
   if (name === 'uplink') return role === 'condition';
-  return role === 'graph' || role === 'fault' || OF_NETWORK.test(name);
+  return role === 'graph' || role === 'fault' || NETWORK_CONDITIONS.test(name);
 }
 
 /**
@@ -160,11 +160,13 @@ export function isOfNetwork({ name, role }: Variable): boolean {
 export function tableVariables({ variables, placed }: Design): Variable[] {
   const hasWorkloads = placed.every(({ sample }) => sample.timedKind!.isBroadcast);
   return variables.filter(
-    (one) => isOfNetwork(one) || (hasWorkloads && /^(items|item_interval_ms)$/.test(one.name)),
+    (variable) =>
+      isNetworkCondition(variable) ||
+      (hasWorkloads && /^(items|item_interval_ms)$/.test(variable.name)),
   );
 }
 
-const OF_NETWORK =
+const NETWORK_CONDITIONS =
   /^(latency(_ms)?|latency_unit|round_trip|node_table|jitter_ms|upload_mbit|item_bytes|aggregate|tolerance|rules|measurement)$/;
 
 /**
@@ -174,14 +176,16 @@ const OF_NETWORK =
 export function findFollowing(
   varying: readonly Variable[],
   cells: readonly Levels[],
-  asked: readonly string[],
+  requestedNames: readonly string[],
   samples: readonly Sample[],
 ): Variable[] {
   const hasViews = haveViews(samples);
-  const isFree = (one: Variable) =>
-    /^(protocol|algorithm|preset|streams)$/.test(one.name) ||
-    asked.some((name) => isCalled(one, name));
-  const leading = varying.filter((one) => isFree(one) && !isOfNetwork(one));
+  const isIndependent = (variable: Variable) =>
+    /^(protocol|algorithm|preset|streams)$/.test(variable.name) ||
+    requestedNames.some((name) => matchesName(variable, name));
+  const leading = varying.filter(
+    (variable) => isIndependent(variable) && !isNetworkCondition(variable),
+  );
   const following: Variable[] = [];
   const isDuration = ({ name }: Variable) => name === 'max_duration_ms';
   const hasFaults = cells.some((levels) =>
@@ -189,27 +193,32 @@ export function findFollowing(
   );
   // Check the duration last, because its default depends on most other settings, including later ones. The same applies
   // to the warm-up of membership protocols, and to the number of items that span a fault.
-  const turnOf = (one: Variable) =>
-    isDuration(one)
+  const checkOrder = (variable: Variable) =>
+    isDuration(variable)
       ? 2
-      : +((hasViews && one.name === 'warm_up_ms') || (hasFaults && one.name === 'items'));
-  for (const one of varying.toSorted((a, b) => turnOf(a) - turnOf(b))) {
-    if (isFree(one) || isOfNetwork(one) || /^(seed|folder|execution)$/.test(one.name)) continue;
+      : +((hasViews && variable.name === 'warm_up_ms') || (hasFaults && variable.name === 'items'));
+  for (const variable of varying.toSorted((a, b) => checkOrder(a) - checkOrder(b))) {
+    if (
+      isIndependent(variable) ||
+      isNetworkCondition(variable) ||
+      /^(seed|folder|execution)$/.test(variable.name)
+    )
+      continue;
     // The default duration and item count extend past the last fault, so they can depend on fault variables. Small
     // networks have fewer peers, so `peers` can depend on graph variables.
     const given = varying.filter(({ role }) =>
-      isDuration(one) || (hasFaults && one.name === 'items')
+      isDuration(variable) || (hasFaults && variable.name === 'items')
         ? role === 'fault'
-        : role === 'graph' && one.name === 'peers',
+        : role === 'graph' && variable.name === 'peers',
     );
     const groups = Map.groupBy(
-      cells.filter((levels) => one.name in levels),
+      cells.filter((levels) => variable.name in levels),
       (levels) => JSON.stringify(pick(levels, [...leading, ...given])),
     );
     const follows = [...groups.values()].every((same) =>
-      same.every((levels) => levels[one.name] === same[0][one.name]),
+      same.every((levels) => levels[variable.name] === same[0][variable.name]),
     );
-    (follows ? following : leading).push(one);
+    (follows ? following : leading).push(variable);
   }
   return following;
 }

@@ -1,15 +1,15 @@
 import { SEGMENT_BYTES } from '../../../model/time/congestion.ts';
-import { hasOutcome, OUTCOME, OUTCOMES_IN_TIME } from '../../../simulation/record/outcomes.ts';
+import { hasOutcome, OUTCOME, TIMED_OUTCOME_LIST } from '../../../simulation/record/outcomes.ts';
 import { differenceProbability } from '../contrast.ts';
 import { deliveredIn, detectedIn, estimate } from '../estimate.ts';
-import { meanOf, ownOutcomes } from '../statistic.ts';
+import { defaultStatistic, listProtocolOutcomes } from '../statistic.ts';
 import type { Kind } from './kind.ts';
 import { mainOutcomes, typicalOutcomes } from './main-outcomes.ts';
 import {
-  defaultsOf,
   describeVariable,
   findFollowing,
   readLevels,
+  resolveTimedDefaults,
   tableVariables,
 } from './timed-levels.ts';
 import { describeWorkloads } from './workloads.ts';
@@ -20,8 +20,8 @@ export const TIMED: Kind = {
   rowSubject: 'protocol',
   baselineVariables: ['protocol', 'algorithm'],
   summarized: (samples) => [
-    ...OUTCOMES_IN_TIME.filter(({ name }) => hasOutcome(samples[0], name)),
-    ...ownOutcomes(samples),
+    ...TIMED_OUTCOME_LIST.filter(({ name }) => hasOutcome(samples[0], name)),
+    ...listProtocolOutcomes(samples),
   ],
   rankedBy: OUTCOME.mean_ms,
   findMain: (samples) =>
@@ -36,14 +36,16 @@ export const TIMED: Kind = {
       ...(!isWithoutItems && { delivered: deliveredIn(samples) }),
       isExchange: !isBroadcast,
       ...(views && { detected: detectedIn(samples) }),
-      ...(views === 'full' && { falseDeaths: estimate(samples, meanOf(OUTCOME.false_deaths)) }),
+      ...(views === 'full' && {
+        falseDeaths: estimate(samples, defaultStatistic(OUTCOME.false_deaths)),
+      }),
     };
   },
   readLevels,
   describeVariable,
   findFollowing,
   tableVariables,
-  defaultsOf,
+  defaultsOf: resolveTimedDefaults,
   statedVariables: (samples) => [
     'protocol',
     'stream_timeout_ms',

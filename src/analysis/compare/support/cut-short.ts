@@ -8,7 +8,7 @@ import { retransmissionTimeout } from '../../../model/time/congestion.ts';
 import { DEFAULT_TAIL_MS, hasWindow } from '../../../model/time/settings.ts';
 import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { formatValue, percentText } from '../../answer/format.ts';
-import { endsAtRandom, hasFault, hasReturns } from '../../results/faults.ts';
+import { endsAtRandom, hasFault, hasRecoveries } from '../../results/faults.ts';
 import type { ComparedRun } from '../samples.ts';
 import {
   type Claim,
@@ -38,8 +38,8 @@ const TYPICAL_LATENCY_MS = 100;
 export function findCutShort(experiment: Experiment, claim: Claim): Objection | null {
   if (experiment.timedKind === undefined) return null;
   const { subject } = claim;
-  const isOfViews = subject === 'detection' || subject === 'agreement';
-  const cut = isOfViews
+  const isAboutViews = subject === 'detection' || subject === 'agreement';
+  const cut = isAboutViews
     ? (findShortOutages(experiment, claim) ?? findUnsettledViews(experiment, claim))
     : (findUnfinishedFault(experiment, claim) ?? findUnsettledItems(experiment, claim));
   return cut && { reason: 'cut-short', ...cut };
@@ -69,7 +69,7 @@ function findUnsettledItems(experiment: Experiment, claim: Claim): Problem | nul
   // Would nodes that are down have received the rumor later? If nothing was delivered, the rumor was lost, unless its
   // source was only paused.
   const wouldReturn = (run: ComparedRun) =>
-    hasFault(experiment, 'pause') || (hasReturns(experiment) && run.delivered! > 0);
+    hasFault(experiment, 'pause') || (hasRecoveries(experiment) && run.delivered! > 0);
   if (incomplete.some((run) => run.duration_ms! < duration && wouldReturn(run))) {
     return {
       problem: 'runs ended when the nodes that were up agreed, before the others came back',
@@ -79,17 +79,17 @@ function findUnsettledItems(experiment: Experiment, claim: Claim): Problem | nul
   // If more is missing than can still arrive, the delivered share would be too low even in a longer run.
   const allowed = claim.outcome === 'delivered' ? 1 - (claim.below ?? 1) : 0;
   const sync = timedKind?.hasUpdates && claim.below !== undefined ? SYNC_MS : 0;
-  const settlingOf = (run: ComparedRun) => Math.max(sync, settlingTime(experiment, run));
-  const open = stopped.filter((run) => {
-    const pending = pendingShare(experiment, settlingOf(run));
+  const settlingTimeForRun = (run: ComparedRun) => Math.max(sync, settlingTime(experiment, run));
+  const unsettled = stopped.filter((run) => {
+    const pending = pendingShare(experiment, settlingTimeForRun(run));
     return (
       pending > 0 &&
       (subject !== 'delivery share' || missingShare(experiment, run) - pending <= allowed)
     );
   });
-  if (open.length === 0) return null;
+  if (unsettled.length === 0) return null;
   const release = Math.max(lastItem, ...holdingFaults(experiment).map(({ until }) => until));
-  const settling = open.reduce((longest, run) => Math.max(longest, settlingOf(run)), 0);
+  const settling = unsettled.reduce((max, run) => Math.max(max, settlingTimeForRun(run)), 0);
   return {
     problem: `runs ended at ${timeText(duration)} with ${percentText(1 - missing)} ${deliveredWord(experiment)}, while more may have been in transit`,
     fix: `use ${durationFlag(release + 3 * settling)}${timedKind?.isBroadcast ? ` --items ${items}` : ''}`,
@@ -252,7 +252,7 @@ function findShortOutages(experiment: Experiment, claim: Claim): Problem | null 
     fault === 'restart'
       ? Math.min(duration, until) - from < above
       : fault === 'churn' ||
-        (fault === 'crash' && (meanWait !== undefined || hasReturns(experiment))),
+        (fault === 'crash' && (meanWait !== undefined || hasRecoveries(experiment))),
   );
   const noticed = mean(runs.flatMap((run) => run[outcome as OutcomeName] ?? []));
   if (!canBeShort || noticed > above || runs.every((run) => (run.detected ?? 1) === 1)) return null;
@@ -274,13 +274,13 @@ function findUnsettledViews(experiment: Experiment, claim: Claim): Problem | nul
     if (isAgreement) return fault === 'join' ? from : until < Infinity ? until : [];
     // Only a permanent crash at a fixed time counts. A longer run would not detect a crash whose node has returned, and
     // with recurring crashes it would still end with recent ones undetected.
-    return fault === 'crash' && meanWait === undefined && !hasReturns(experiment) ? from : [];
+    return fault === 'crash' && meanWait === undefined && !hasRecoveries(experiment) ? from : [];
   });
   const { runs, timedKind } = experiment;
-  const open = runs.filter((run) =>
+  const unsettled = runs.filter((run) =>
     isAgreement ? run.agreed_ms === null : (run.detected ?? 1) < 1,
   );
-  if (!timedKind?.views || moments.length === 0 || open.length === 0) return null;
+  if (!timedKind?.views || moments.length === 0 || unsettled.length === 0) return null;
   const since = Math.max(...moments);
   const { duration } = readWorkload(experiment);
   const isDecided =
@@ -290,7 +290,7 @@ function findUnsettledViews(experiment: Experiment, claim: Claim): Problem | nul
   if (isDecided) return null;
   const wait = Math.max(60_000, 2 * (claim.above ?? 0), 4 * (duration - since));
   return {
-    problem: `${open.length} of ${runs.length} runs ended at ${timeText(duration)}, before ${isAgreement ? 'views agreed' : 'all nodes knew of each crash'}`,
+    problem: `${unsettled.length} of ${runs.length} runs ended at ${timeText(duration)}, before ${isAgreement ? 'views agreed' : 'all nodes knew of each crash'}`,
     fix: `use ${durationFlag(since + wait)}`,
   };
 }

@@ -3,7 +3,7 @@
 import { mean } from '../../../base/statistics/index.ts';
 import { DEFAULT_TAIL_MS } from '../../../model/time/settings.ts';
 import type { OutcomeName } from '../../../simulation/record/outcomes.ts';
-import { hasReturns } from '../../results/faults.ts';
+import { hasRecoveries } from '../../results/faults.ts';
 import type { Claim, Experiment, Objection } from './claim.ts';
 import {
   type FaultWindow,
@@ -29,7 +29,7 @@ const AFTERMATH_MS = 60_000;
  * in which faults can cause them. Otherwise, it is the time in which items are published.
  */
 export function activeShare(experiment: Experiment, claim: Claim): number | null {
-  if (claim.subject === 'alarms') return mostDiluted(experiment, true)?.share ?? null;
+  if (claim.subject === 'alarms') return findMostDilutedFault(experiment, true)?.share ?? null;
   const { items, interval, duration } = readWorkload(experiment);
   return items * interval > 0 ? Math.min(1, (items * interval) / duration) : null;
 }
@@ -60,23 +60,23 @@ export function findIdleTail(experiment: Experiment, claim: Claim): Objection | 
 }
 
 /**
- * Returns the fault that can affect the smallest share of the items or, if `isOfAlarms`, the smallest share of the
+ * Returns the fault that can affect the smallest share of the items or, if `isAboutAlarms`, the smallest share of the
  * run's duration.
  */
-function mostDiluted(
+function findMostDilutedFault(
   experiment: Experiment,
-  isOfAlarms: boolean,
+  isAboutAlarms: boolean,
 ): (FaultWindow & { share: number }) | undefined {
   const { items, interval, duration } = readWorkload(experiment);
-  const shareOf = ({ from, until }: FaultWindow) =>
-    isOfAlarms
+  const affectedShare = ({ from, until }: FaultWindow) =>
+    isAboutAlarms
       ? (Math.min(duration, until + AFTERMATH_MS) - from) / duration
       : Math.max(1, items - Math.ceil(from / interval)) / items;
   return (
     faultWindows(experiment)
       // A permanent crash causes no false alarms.
-      .filter(({ fault }) => !isOfAlarms || fault !== 'crash' || hasReturns(experiment))
-      .map((window) => ({ ...window, share: shareOf(window) }))
+      .filter(({ fault }) => !isAboutAlarms || fault !== 'crash' || hasRecoveries(experiment))
+      .map((window) => ({ ...window, share: affectedShare(window) }))
       .sort((a, b) => a.share - b.share)[0]
   );
 }
@@ -88,27 +88,29 @@ function mostDiluted(
 export function findDilutedFault(experiment: Experiment, claim: Claim): Objection | null {
   const { outcome, below = Infinity, above = -Infinity, standard } = claim;
   const { subject } = claim;
-  const isOfAlarms = subject === 'alarms';
-  const isMeanOverRun = isOfAlarms || subject === 'delivery time' || outcome === 'delivered';
+  const isAboutAlarms = subject === 'alarms';
+  const isMeanOverRun = isAboutAlarms || subject === 'delivery time' || outcome === 'delivered';
   const window =
-    experiment.timedKind?.isBroadcast && isMeanOverRun && mostDiluted(experiment, isOfAlarms);
+    experiment.timedKind?.isBroadcast &&
+    isMeanOverRun &&
+    findMostDilutedFault(experiment, isAboutAlarms);
   if (!window) return null;
   const { share, from, until } = window;
   const value = meanValue(experiment, claim);
   const couldFlip =
     outcome === 'delivered' ? 1 - (1 - value) / share < above : value / share > below;
   const isUnequal =
-    isOfAlarms && value > 0 && share < MIN_ACTIVE_SHARE * (standard?.activeShare ?? 0);
+    isAboutAlarms && value > 0 && share < MIN_ACTIVE_SHARE * (standard?.activeShare ?? 0);
   if (!isUnequal && !(share < MIN_AFFECTED_SHARE && couldFlip)) return null;
   const { items, duration } = readWorkload(experiment);
   const name = faultName(window);
   const fixes = [
     from > 0 && startEarlyText(experiment, window),
-    isOfAlarms && until < Infinity && `use --duration ${timeText(until - from + AFTERMATH_MS)}`,
+    isAboutAlarms && until < Infinity && `use --duration ${timeText(until - from + AFTERMATH_MS)}`,
   ];
   return {
     reason: 'diluted',
-    problem: isOfAlarms
+    problem: isAboutAlarms
       ? `the ${name} lasted for only ${timeText(Math.min(duration, until) - from)} of ${timeText(duration)}, which lowers the rate`
       : `${Math.round((1 - share) * items)} of the ${items} items came before the ${name}, which dilutes its effect on the mean`,
     fix: fixes.filter(Boolean).join(', and '),

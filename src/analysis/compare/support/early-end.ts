@@ -10,8 +10,14 @@ export function findEarlyEnd(experiment: Experiment, claim: Claim): Objection | 
   const { settings, runs, timedKind } = experiment;
   const isLimited = claim.below !== undefined && ['rounds', 'messages'].includes(claim.dimension);
   // A custom end rule already specifies how many nodes are enough.
-  const hasOwnEnd = Object.keys(settings).some((name) => /^(until|interest)_/.test(name));
-  if (timedKind || !isLimited || hasOwnEnd || claim.acceptsMisses || settings.aggregate === 'mean')
+  const hasCustomEnd = Object.keys(settings).some((name) => /^(until|interest)_/.test(name));
+  if (
+    timedKind ||
+    !isLimited ||
+    hasCustomEnd ||
+    claim.acceptsMisses ||
+    settings.aggregate === 'mean'
+  )
     return null;
   const partial = runs.filter((run) => run.converged && run.reached! < 1);
   const isPermanent = hasFault(experiment, 'crash') && !('crash_recover' in settings);

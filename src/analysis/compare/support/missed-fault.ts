@@ -20,7 +20,7 @@ const MIN_EXPECTED_STRIKES = 3;
 const AFTER_FAULT_MS = 60_000;
 const ITEMS_AFTER_FAULT = 20;
 
-const OF_ITEMS: readonly Claim['subject'][] = ['delivery time', 'delivery share', 'item cost'];
+const ITEM_SUBJECTS: readonly Claim['subject'][] = ['delivery time', 'delivery share', 'item cost'];
 
 /**
  * Returns an objection if most runs ended before a fault began, or if the claim is about items and no item encountered
@@ -30,10 +30,13 @@ export function findMissedFault(experiment: Experiment, claim: Claim): Objection
   const { isBroadcast, isWithoutItems, views } = experiment.timedKind ?? {};
   // A membership protocol keeps sending and updating its views without items, so only claims about items need an item
   // to encounter the fault.
-  const isOfItems = isBroadcast && !isWithoutItems && (!views || OF_ITEMS.includes(claim.subject));
+  const isAboutItems =
+    isBroadcast && !isWithoutItems && (!views || ITEM_SUBJECTS.includes(claim.subject));
   for (const window of faultWindows(experiment)) {
-    const miss = isOfItems ? missedByItems(experiment, window) : missedByRuns(experiment, window);
-    const found = miss ?? tooRare(experiment, window, isOfItems === true);
+    const miss = isAboutItems
+      ? missedByItems(experiment, window)
+      : missedByRuns(experiment, window);
+    const found = miss ?? tooRare(experiment, window, isAboutItems === true);
     if (found !== null) return { reason: 'missed-fault', ...found };
   }
   return null;
@@ -84,19 +87,23 @@ function missedByItems(experiment: Experiment, window: FaultWindow): Problem | n
   };
 }
 
-function tooRare(experiment: Experiment, window: FaultWindow, isOfItems: boolean): Problem | null {
+function tooRare(
+  experiment: Experiment,
+  window: FaultWindow,
+  isAboutItems: boolean,
+): Problem | null {
   const { runs, timedKind } = experiment;
   const { fault, from, until, meanWait } = window;
   if (meanWait === undefined) return null;
   const { lastItem } = readWorkload(experiment);
   let exposure = 0;
   for (const run of runs) {
-    const end = isOfItems ? lastItem + (run.max_ms ?? 0) : (run.duration_ms ?? run.num_rounds!);
+    const end = isAboutItems ? lastItem + (run.max_ms ?? 0) : (run.duration_ms ?? run.num_rounds!);
     exposure += Math.max(0, Math.min(end, until) - from);
   }
   const strikes = exposure / meanWait;
   if (strikes >= MIN_EXPECTED_STRIKES) return null;
-  const longer = isOfItems ? '--items or ' : timedKind?.isBroadcast ? '--duration or ' : '';
+  const longer = isAboutItems ? '--items or ' : timedKind?.isBroadcast ? '--duration or ' : '';
   return {
     problem: `the ${fault} is expected to strike only ${Number(strikes.toPrecision(2))} times in all runs together`,
     fix: `make it more frequent, or raise ${longer}--repetitions${strikes > 0 ? ` by a factor of at least ${Math.ceil(MIN_EXPECTED_STRIKES / strikes)}` : ''}`,

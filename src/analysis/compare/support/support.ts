@@ -6,7 +6,7 @@
 
 import { mean } from '../../../base/statistics/index.ts';
 import { percentText } from '../../answer/format.ts';
-import { findMissingFeature } from '../described.ts';
+import { findMissingFeature } from '../protocol-descriptions.ts';
 import { type Claim, type Experiment, MISS_TOLERANCE, type Objection } from './claim.ts';
 import { deliveredWord, findCutShort, missingShare } from './cut-short.ts';
 import { activeShare, findDilutedFault, findIdleTail } from './dilution.ts';
@@ -41,9 +41,9 @@ export function findObjections(
   candidates: readonly (readonly Experiment[])[],
   claim: Claim,
 ): (Objection | null)[] {
-  const alone = candidates.map((candidate) => findObjection(candidate, claim));
-  const sound = candidates.filter((_, index) => alone[index] === null);
-  if (sound.length < 2) return alone;
+  const individualObjections = candidates.map((candidate) => findObjection(candidate, claim));
+  const sound = candidates.filter((_, index) => individualObjections[index] === null);
+  if (sound.length < 2) return individualObjections;
   const standard = {
     completeShare: Math.max(...sound.map((candidate) => completeShare(candidate, claim))),
     activeShare: Math.max(
@@ -52,7 +52,8 @@ export function findObjections(
     ),
   };
   return candidates.map(
-    (candidate, index) => alone[index] ?? findObjection(candidate, { ...claim, standard }),
+    (candidate, index) =>
+      individualObjections[index] ?? findObjection(candidate, { ...claim, standard }),
   );
 }
 
@@ -84,11 +85,11 @@ function findInapplicable({ timedKind }: Experiment, { outcome }: Claim): Object
  * that was delivered or superseded.
  */
 function completeShare(experiments: readonly Experiment[], claim: Claim): number {
-  const isOfCrashes = claim.subject === 'detection';
+  const isAboutCrashes = claim.subject === 'detection';
   return mean(
     experiments.flatMap((experiment) =>
       experiment.runs.map((run) =>
-        isOfCrashes ? (run.detected ?? 1) : 1 - missingShare(experiment, run),
+        isAboutCrashes ? (run.detected ?? 1) : 1 - missingShare(experiment, run),
       ),
     ),
   );
@@ -101,18 +102,18 @@ function completeShare(experiments: readonly Experiment[], claim: Claim): number
 function findIncomplete(experiments: readonly Experiment[], claim: Claim): Objection | null {
   const { outcome, dimension, below, standard, acceptsMisses } = claim;
   const { subject } = claim;
-  const isOfCrashes = subject === 'detection' && dimension === 'time';
-  const isFlattered =
-    isOfCrashes || ['delivery time', 'item cost', 'traffic rate'].includes(subject);
-  if (!isFlattered || acceptsMisses) return null;
+  const isAboutCrashes = subject === 'detection' && dimension === 'time';
+  const benefitsFromMisses =
+    isAboutCrashes || ['delivery time', 'item cost', 'traffic rate'].includes(subject);
+  if (!benefitsFromMisses || acceptsMisses) return null;
   const share = completeShare(experiments, claim);
-  const [name, own] = [isOfCrashes ? 'detected' : 'delivered', percentText(share)];
-  const verb = isOfCrashes ? name : deliveredWord(experiments[0]);
+  const [name, percentage] = [isAboutCrashes ? 'detected' : 'delivered', percentText(share)];
+  const verb = isAboutCrashes ? name : deliveredWord(experiments[0]);
   const example = `--require '${name}>=${share > 0.99 ? 0.99 : 0.95}'`;
   if (standard && share < standard.completeShare - MISS_TOLERANCE) {
     return {
       reason: 'incomplete',
-      problem: `${own} were ${verb}, against ${percentText(standard.completeShare)} in the runs being compared with`,
+      problem: `${percentage} were ${verb}, against ${percentText(standard.completeShare)} in the runs being compared with`,
       fix: `compare --outcome ${name}, or specify how much is enough, as in ${example}`,
     };
   }
@@ -120,7 +121,7 @@ function findIncomplete(experiments: readonly Experiment[], claim: Claim): Objec
   if (subject !== 'delivery time' || below === undefined || share >= 1 - tolerance) return null;
   return {
     reason: 'incomplete',
-    problem: `${own} were ${verb}, and times leave out the rest`,
+    problem: `${percentage} were ${verb}, and times leave out the rest`,
     fix: `specify how much is enough, as in ${example}`,
   };
 }

@@ -1,7 +1,7 @@
 /** The findings of a trend: which combination is best, and what makes its points hard to compare. */
 
 import { capitalized, listText } from '../../answer/format.ts';
-import { leadersOf, levelOf } from '../contrast.ts';
+import { bonferroniLevel, findLeaders } from '../contrast.ts';
 import {
   type Design,
   type Levels,
@@ -15,13 +15,13 @@ import {
 import { detectedIn, estimate, estimateText } from '../estimate.ts';
 import { durationSentences } from '../kinds/workloads.ts';
 import type { Sample } from '../samples.ts';
-import { differs, fewestToTest, type TestName } from '../significance.ts';
+import { differs, minRunsForTest, type TestName } from '../significance.ts';
 import {
+  explainUnknownReach,
   isDetection,
+  parseStatistic,
   type Statistic,
-  statisticOf,
-  superlativeOf,
-  unknownReach,
+  superlativePhrases,
   valuesIn,
 } from '../statistic.ts';
 import type { Objection } from '../support/claim.ts';
@@ -29,7 +29,7 @@ import { findObjections } from '../support/support.ts';
 import { objectionSentences } from '../support/texts.ts';
 
 /** The maximum number of cases or groups of leaders that a sentence lists. */
-export const FEW = 3;
+export const MAX_LISTED = 3;
 
 /** The objections to the points of a trend, keyed by each sample of the point. */
 export type Objections = ReadonlyMap<Sample, Objection>;
@@ -41,9 +41,9 @@ export type Objections = ReadonlyMap<Sample, Objection>;
  */
 function splitRoles({ variables }: Design, by: Variable | null) {
   const compared = variables.filter(
-    (one) => one.role === 'compared' && !(one === by && by.isNumeric),
+    (variable) => variable.role === 'compared' && !(variable === by && by.isNumeric),
   );
-  return { compared, ofPlaces: variables.filter((one) => !compared.includes(one)) };
+  return { compared, ofPlaces: variables.filter((variable) => !compared.includes(variable)) };
 }
 
 /** Finds the points whose values are not comparable with those of their competitors, and explains why. */
@@ -92,10 +92,10 @@ export function leadSentences(
   const supported = { ...design, placed: placed.filter(({ sample }) => !objections.has(sample)) };
   const all = splitBy(placed, ofPlaces);
   const places = all.flatMap(
-    (place) => contestIn(place, compared, statistic, tests, objections) ?? [],
+    (place) => compareInPlace(place, compared, statistic, tests, objections) ?? [],
   );
   if (places.length === 0) return valuesText(supported, statistic, by, null);
-  const [is, may] = superlativeOf(statistic);
+  const [is, may] = superlativePhrases(statistic);
   const cases = `${ofPlaces.length > 1 ? 'combinations' : 'values'} of ${listText(ofPlaces.map(({ label }) => label))}`;
   const groups = [
     ...Map.groupBy(places, ({ names, known, count, needed }) =>
@@ -103,16 +103,16 @@ export function leadSentences(
     ).values(),
   ].sort((a, b) => b.length - a.length);
   const value = objections.size > 0 ? 'a comparable value' : 'a value';
-  const texts = groups.slice(0, FEW).map((group) => {
+  const texts = groups.slice(0, MAX_LISTED).map((group) => {
     const [{ names, known, count, needed }] = group;
-    const [some, total] = [group.length, all.length];
+    const [groupSize, total] = [group.length, all.length];
     const where =
       total === 1
         ? `of ${count} combinations`
-        : some === total
+        : groupSize === total
           ? `for ${total === 2 ? 'both' : `all ${total}`} ${cases}`
-          : some > FEW
-            ? `for ${some} of ${total} ${cases}`
+          : groupSize > MAX_LISTED
+            ? `for ${groupSize} of ${total} ${cases}`
             : group
                 .map(({ levels }) => placeText(levels, ofPlaces))
                 .join(ofPlaces.length > 1 ? '; and ' : ' and ');
@@ -125,7 +125,7 @@ export function leadSentences(
           : `${listText(names)} may each ${may}: these runs show no significant difference`;
     return `${capitalized(where)}, ${known < count ? `among those that have ${value}, ` : ''}${who}.`;
   });
-  const more = groups.slice(FEW).flat().length;
+  const more = groups.slice(MAX_LISTED).flat().length;
   if (more > 0) texts.push(`The table shows the other ${more}.`);
   if (groups.length === 1 && places[0].names.length === 1)
     texts.push(
@@ -138,7 +138,7 @@ export function leadSentences(
  * Returns the combinations in one place that no other combination beats significantly. Returns null if there is nothing
  * to compare.
  */
-function contestIn(
+function compareInPlace(
   { levels, placed }: Split,
   compared: readonly Variable[],
   statistic: Statistic,
@@ -148,20 +148,20 @@ function contestIn(
   const all = splitBy(placed, compared);
   const ranked = all
     .filter((candidate) => !objections.has(candidate.placed[0].sample))
-    .map((one) => ({ ...one, ...estimate(samplesIn(one), statistic) }))
+    .map((candidate) => ({ ...candidate, ...estimate(samplesIn(candidate), statistic) }))
     .filter(({ value }) => value !== null)
     .sort((a, b) => (statistic.lessIsBetter ? 1 : -1) * (a.value! - b.value!));
   if (all.length < 2 || ranked.length === 0 || statistic.lessIsBetter === null) return null;
-  const level = levelOf(ranked.length - 1);
-  const fewest = fewestToTest(statistic, level);
-  const isTested = ranked.every(({ runs }) => runs >= fewest);
-  const leaders = leadersOf([...ranked.keys()], (one, other) =>
+  const level = bonferroniLevel(ranked.length - 1);
+  const minRuns = minRunsForTest(statistic, level);
+  const isTested = ranked.every(({ runs }) => runs >= minRuns);
+  const leaders = findLeaders([...ranked.keys()], (first, other) =>
     isTested
-      ? differs(samplesIn(ranked[one]), samplesIn(ranked[other]), statistic, level, tests)
-      : ranked[one].value !== ranked[other].value,
+      ? differs(samplesIn(ranked[first]), samplesIn(ranked[other]), statistic, level, tests)
+      : ranked[first].value !== ranked[other].value,
   );
   return {
-    ...{ levels, count: all.length, known: ranked.length, needed: isTested ? 0 : fewest },
+    ...{ levels, count: all.length, known: ranked.length, needed: isTested ? 0 : minRuns },
     leader: ranked[0].levels,
     names: leaders.map((index) => nameText(ranked[index].levels, compared)),
   };
@@ -177,26 +177,26 @@ function valuesText(
   by: Variable | null,
   only: Levels | null,
 ): string[] {
-  const others = variables.filter((one) => one !== by);
-  const own = placed.filter(({ levels }) =>
+  const others = variables.filter((variable) => variable !== by);
+  const matching = placed.filter(({ levels }) =>
     Object.entries(only ?? {}).every(([name, level]) => (levels[name] ?? level) === level),
   );
-  const lines = splitBy(own, others);
-  if (lines.length === 0 || lines.length > FEW) return [];
+  const lines = splitBy(matching, others);
+  if (lines.length === 0 || lines.length > MAX_LISTED) return [];
   const named = others.filter(({ name }) => !(name in (only ?? {})));
-  const ofPoints =
+  const pointVariables =
     by === null ? [] : [{ ...by, role: by.isNumeric ? 'condition' : by.role } as const];
   const texts = lines.map((line) => {
-    const all = splitBy(line.placed, ofPoints);
+    const all = splitBy(line.placed, pointVariables);
     // Skip points without a crash, which have no detection time.
-    const crashed = all.filter((one) =>
-      samplesIn(one).some(({ runs }) => runs.some((run) => run.crashes)),
+    const crashed = all.filter((point) =>
+      samplesIn(point).some(({ runs }) => runs.some((run) => run.crashes)),
     );
     const points = isDetection(statistic) && crashed.length > 0 ? crashed : all;
     const ends = points.length > 2 && by!.isNumeric ? [points[0], points.at(-1)!] : points;
     const parts = ends.map((point) => {
       const text = estimateText(estimate(samplesIn(point), statistic), statistic);
-      return `${text} ${placeText(point.levels, ofPoints)}`.trim();
+      return `${text} ${placeText(point.levels, pointVariables)}`.trim();
     });
     const place = placeText(line.levels, named);
     return `${listText(parts)}${place && parts.length > 1 ? ',' : ''} ${place}`.trim();
@@ -229,12 +229,12 @@ export function trendCaveats(design: Design, statistic: Statistic, by: Variable 
       );
     }
   }
-  const reach = valuesIn(samples, statisticOf('reached_all'));
+  const reach = valuesIn(samples, parseStatistic('reached_all'));
   if (statistic.outcome === 'reached_all' && reach.includes(Number.NaN))
-    texts.push(`${capitalized(unknownReach())}.`);
+    texts.push(`${capitalized(explainUnknownReach())}.`);
   if (statistic.lessIsBetter && statistic.outcome !== 'residue' && reach.includes(0)) {
     texts.push(
-      `${reach.filter((one) => one === 0).length} of ${reach.length} runs ended before all nodes held the final value, so a lower value need not be better.`,
+      `${reach.filter((reachedAll) => reachedAll === 0).length} of ${reach.length} runs ended before all nodes held the final value, so a lower value need not be better.`,
     );
   }
   const runs = samples.flatMap((sample) => sample.runs);
@@ -244,27 +244,27 @@ export function trendCaveats(design: Design, statistic: Statistic, by: Variable 
       `${missing} of ${runs.length} runs did not deliver everything, so a lower value need not be better.`,
     );
   }
-  const hasty = runs.filter(({ false_deaths }) => false_deaths).length;
-  if (isDetection(statistic) && hasty > 0) {
+  const runsWithFalseDeaths = runs.filter(({ false_deaths }) => false_deaths).length;
+  if (isDetection(statistic) && runsWithFalseDeaths > 0) {
     texts.push(
-      `${hasty} of ${runs.length} runs declared running nodes dead, so faster need not be better: see --outcome false_deaths.`,
+      `${runsWithFalseDeaths} of ${runs.length} runs declared running nodes dead, so faster need not be better: see --outcome false_deaths.`,
     );
   }
   texts.push(...durationSentences([statistic], samples));
-  const graphsOf = (point: Split) =>
+  const graphSetKey = (point: Split) =>
     samplesIn(point)
       .map(({ conditions }) => conditions.sha256)
       .sort()
       .join();
-  const ofGraphs = variables.filter(({ role }) => role === 'graph');
-  const isUneven = splitBy(placed, ofGraphs).some(
-    (kind) => new Set(splitBy(kind.placed, variables).map(graphsOf)).size > 1,
+  const graphVariables = variables.filter(({ role }) => role === 'graph');
+  const isUneven = splitBy(placed, graphVariables).some(
+    (kind) => new Set(splitBy(kind.placed, variables).map(graphSetKey)).size > 1,
   );
   if (isUneven) texts.push('Not all points of a family are from the same graphs.');
-  const startOf = ({ conditions }: Sample) => conditions.fields['seed of the start'] ?? [];
+  const startSeed = ({ conditions }: Sample) => conditions.fields['seed of the start'] ?? [];
   if (
     !variables.some(({ name }) => name === 'seed') &&
-    new Set(samples.flatMap(startOf)).size > 1
+    new Set(samples.flatMap(startSeed)).size > 1
   ) {
     texts.push(
       `The simulations have different seeds, so their runs start differently${by === null ? '' : `, which may look like an effect of ${by.label}`}.`,

@@ -2,10 +2,10 @@
 
 import { sameRatioProbability } from '../../../base/statistics/index.ts';
 import { formatValue, listText, PLAIN } from '../../answer/format.ts';
-import { leadersOf, levelOf } from '../contrast.ts';
+import { bonferroniLevel, findLeaders } from '../contrast.ts';
 import {
   type Design,
-  endsOf,
+  extremeLevels,
   type Levels,
   levelsText,
   levelText,
@@ -15,12 +15,12 @@ import {
   splitBy,
   type Variable,
 } from '../distinguish/variables.ts';
-import { type Ratio, ratiosOf } from '../significance.ts';
-import { type Statistic, statisticOf } from '../statistic.ts';
+import { computeRatios, type Ratio } from '../significance.ts';
+import { parseStatistic, type Statistic } from '../statistic.ts';
 import type { Objection } from '../support/claim.ts';
 import { findObjections } from '../support/support.ts';
 import { objectionSentences } from '../support/texts.ts';
-import { FEW } from './findings.ts';
+import { MAX_LISTED } from './findings.ts';
 
 /** The value of a statistic with a fault, divided by its value without the fault. */
 export interface Degradation extends Ratio {
@@ -41,9 +41,9 @@ export interface WithheldRatio extends Pick<Degradation, 'fault' | 'levels'> {
 }
 
 /** For each fault that varies, returns the ratios, and sentences that say which combination degrades least. */
-export function robustnessOf(
+export function analyzeRobustness(
   design: Design,
-  asked: Statistic,
+  requested: Statistic,
   ofPanels: readonly Variable[],
 ): {
   readonly degradations: Degradation[];
@@ -51,10 +51,10 @@ export function robustnessOf(
   readonly sentences: string[];
 }[] {
   // Use `reached` instead of `residue`: without faults the residue is often 0, and the ratio would be undefined.
-  const statistic = asked.name === 'residue' ? statisticOf('reached') : asked;
+  const statistic = requested.name === 'residue' ? parseStatistic('reached') : requested;
   return design.variables.flatMap((fault) => {
     if (fault.fault === undefined || statistic.lessIsBetter === null) return [];
-    const { degradations, withheld } = degradationsOf(design, statistic, fault);
+    const { degradations, withheld } = computeDegradations(design, statistic, fault);
     const among = withheld.length > 0 ? ', among those that have a ratio' : '';
     // Objections with other reasons apply to individual points, and the trend has already reported them.
     const unequal = withheld
@@ -62,10 +62,10 @@ export function robustnessOf(
       .map(({ levels, objection }) => ({ name: nameText(levels, design.variables), objection }));
     const sentences = [
       ...(degradations.length > 0
-        ? [describe(design, statistic, fault, degradations, ofPanels, among)]
+        ? [describeDegradations(design, statistic, fault, degradations, ofPanels, among)]
         : []),
       ...objectionSentences(
-        `With ${levelText(fault, endsOf(fault)[1])}, there is no ratio`,
+        `With ${levelText(fault, extremeLevels(fault)[1])}, there is no ratio`,
         unequal,
       ),
     ];
@@ -73,16 +73,16 @@ export function robustnessOf(
   });
 }
 
-function degradationsOf(
+function computeDegradations(
   { variables, placed }: Design,
   statistic: Statistic,
   fault: Variable,
 ): { degradations: Degradation[]; withheld: WithheldRatio[] } {
   const withheld: WithheldRatio[] = [];
-  const others = variables.filter((one) => one !== fault);
+  const others = variables.filter((variable) => variable !== fault);
   const pairs = splitBy(placed, others).flatMap(({ levels, placed: line }) => {
-    const [control, faulty] = endsOf(fault).map((level) =>
-      line.flatMap((one) => (one.levels[fault.name] === level ? one.sample : [])),
+    const [control, faulty] = extremeLevels(fault).map((level) =>
+      line.flatMap((entry) => (entry.levels[fault.name] === level ? entry.sample : [])),
     );
     if (control.length === 0 || faulty.length === 0) return [];
     const objection = findObjections([faulty, control], statistic).find(Boolean);
@@ -90,7 +90,7 @@ function degradationsOf(
     withheld.push({ fault: fault.name, levels, objection });
     return [];
   });
-  const ratios = ratiosOf(
+  const ratios = computeRatios(
     pairs.map(({ pair }) => pair),
     statistic,
   );
@@ -101,15 +101,15 @@ function degradationsOf(
   return { degradations, withheld };
 }
 
-function groupBy(some: readonly Degradation[], variables: readonly Variable[]): Degradation[][] {
-  return [...Map.groupBy(some, ({ levels }) => JSON.stringify(pick(levels, variables))).values()];
+function groupBy(subset: readonly Degradation[], variables: readonly Variable[]): Degradation[][] {
+  return [...Map.groupBy(subset, ({ levels }) => JSON.stringify(pick(levels, variables))).values()];
 }
 
 /**
  * States which combinations degrade least. As in the figure, combinations compete separately on each graph and within
  * each panel of a compared variable.
  */
-function describe(
+function describeDegradations(
   { variables }: Design,
   { label, lessIsBetter }: Statistic,
   fault: Variable,
@@ -118,29 +118,32 @@ function describe(
   among: string,
 ): string {
   const compared = variables.filter(({ role }) => role === 'compared');
-  const ofPlaces = variables.filter((one) => one.role !== 'compared' && one !== fault);
+  const placeVariables = variables.filter(
+    (variable) => variable.role !== 'compared' && variable !== fault,
+  );
   const panels = ofPanels.filter(({ role }) => role === 'compared');
   const isSplit =
-    panels.length < compared.length && groupBy(degradations, panels).length <= FEW + 1;
+    panels.length < compared.length && groupBy(degradations, panels).length <= MAX_LISTED + 1;
   const strata = isSplit ? panels : [];
-  const competing = compared.filter((one) => !strata.includes(one));
+  const competing = compared.filter((variable) => !strata.includes(variable));
   const sentences = groupBy(degradations, strata).flatMap((stratum) => {
     const at = strata.length === 0 ? '' : ` at ${levelsText(stratum[0].levels, strata)}`;
-    const places = groupBy(stratum, ofPlaces).map((some) => {
-      const leaders = leastOf(some, lessIsBetter!);
+    const places = groupBy(stratum, placeVariables).map((subset) => {
+      const leaders = findLeastDegraded(subset, lessIsBetter!);
       const names = leaders.map(({ levels }) => nameText(levels, competing));
-      return { leaders, names, isAlone: some.length === 1 };
+      return { leaders, names, isAlone: subset.length === 1 };
     });
     const groups = [
       ...Map.groupBy(places, ({ names, isAlone }) => `${isAlone}${names.toSorted()}`).values(),
     ];
     return groups
       .sort((a, b) => b.length - a.length)
-      .slice(0, FEW)
+      .slice(0, MAX_LISTED)
       .map((group) => {
         const [{ names, isAlone }] = group;
         const ratios = group.flatMap(({ leaders }) => leaders);
-        const placeOf = ({ levels }: Degradation) => ` ${placeText(levels, ofPlaces)}`.trimEnd();
+        const formatPlace = ({ levels }: Degradation) =>
+          ` ${placeText(levels, placeVariables)}`.trimEnd();
         const [low, high] = [Math.min, Math.max].map((end) =>
           end(...ratios.map(({ ratio }) => ratio)).toFixed(2),
         );
@@ -148,12 +151,16 @@ function describe(
           group.length === places.length
             ? ''
             : group.length === 1
-              ? placeOf(ratios[0])
+              ? formatPlace(ratios[0])
               : ` in ${group.length} of ${places.length} cases`;
         const factors =
-          names.length === 1 && group.length <= FEW
+          names.length === 1 && group.length <= MAX_LISTED
             ? listText(
-                ratios.map((one) => formatValue(one.ratio, PLAIN, one.interval) + placeOf(one)),
+                ratios.map(
+                  (degradation) =>
+                    formatValue(degradation.ratio, PLAIN, degradation.interval) +
+                    formatPlace(degradation),
+                ),
               )
             : `${low === high ? low : `${low} to ${high}`}${where}`;
         if (isAlone) return `the ratio${names[0] && ` of ${names[0]}`}${at} is ${factors}`;
@@ -162,7 +169,7 @@ function describe(
           : `${listText(names)} may each degrade least${at}, with ratios of ${factors}`;
       });
   });
-  const [lowest, highest] = endsOf(fault);
+  const [lowest, highest] = extremeLevels(fault);
   const control =
     lowest === 0 || lowest === 'no' ? `without ${fault.fault}` : `with ${levelText(fault, lowest)}`;
   const faulty = levelText(fault, highest);
@@ -174,12 +181,12 @@ function describe(
  * Returns the degradations that no other degradation beats significantly. Ratios that cannot be tested are compared by
  * their point estimates.
  */
-function leastOf(some: readonly Degradation[], lessIsBetter: boolean): Degradation[] {
-  const ranked = some.toSorted((a, b) => (lessIsBetter ? 1 : -1) * (a.ratio - b.ratio));
-  const leaders = leadersOf([...ranked.keys()], (one, other) => {
-    const [a, b] = [ranked[one], ranked[other]];
+function findLeastDegraded(subset: readonly Degradation[], lessIsBetter: boolean): Degradation[] {
+  const ranked = subset.toSorted((a, b) => (lessIsBetter ? 1 : -1) * (a.ratio - b.ratio));
+  const leaders = findLeaders([...ranked.keys()], (first, other) => {
+    const [a, b] = [ranked[first], ranked[other]];
     if (a.means === null || b.means === null) return a.ratio !== b.ratio;
-    return (sameRatioProbability([a.means, b.means]) ?? 1) < levelOf(some.length - 1);
+    return (sameRatioProbability([a.means, b.means]) ?? 1) < bonferroniLevel(subset.length - 1);
   });
   return leaders.map((index) => ranked[index]);
 }

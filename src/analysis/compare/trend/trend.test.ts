@@ -4,8 +4,8 @@ import * as assert from 'uvu/assert';
 import { settingValues } from '../../../model/setting-values.ts';
 import { simulationSpec } from '../../../model/settings.ts';
 import { captionOf, conclusionsOf, tablesOf, warningsOf } from '../answer.fixture.ts';
-import { csvOf } from '../csv.ts';
-import { compare, statisticOf } from '../index.ts';
+import { formatComparisonCsv } from '../csv.ts';
+import { compare, parseStatistic } from '../index.ts';
 import { sampleOf } from '../sample.fixture.ts';
 
 const ROUNDS = [10, 12, 11, 13, 10, 14, 12, 11, 12, 15];
@@ -60,7 +60,7 @@ test('draws rounds against a fault, and says which is fastest and which degrades
 });
 
 test('CSV has what was asked for, and otherwise the ranking that programs expect', () => {
-  const linesOf = (question) => csvOf(compare(LOSS, question)).trimEnd().split('\n');
+  const linesOf = (question) => formatComparisonCsv(compare(LOSS, question)).trimEnd().split('\n');
   assert.match(linesOf({})[0], /^graph,graph_hash,algorithm,/);
   assert.equal(linesOf({ by: 'loss', details: true }), linesOf({}));
   const [head, first, ...others] = linesOf({ outcome: 'rounds:median' });
@@ -346,7 +346,7 @@ test('refuses a question that the runs cannot answer, with a fix', () => {
       (error) => error.message.includes(message),
       message,
     );
-  assert.is(statisticOf('num_rounds:p50').name, 'rounds:median');
+  assert.is(parseStatistic('num_rounds:p50').name, 'rounds:median');
 });
 
 test.run();

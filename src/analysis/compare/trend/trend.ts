@@ -5,18 +5,18 @@
 
 import { inputError, nearest, quoted } from '../../../base/errors/index.ts';
 import { listText } from '../../answer/format.ts';
-import { combinationOf } from '../combination.ts';
+import { combinationKey } from '../combination.ts';
 import { distinguish, withoutContained } from '../distinguish/distinguish.ts';
 import { settingSentences } from '../distinguish/settings.ts';
 import {
   type Design,
-  isCalled,
   type Level,
   type Levels,
   levelsText,
   levelValue,
   type MeasuredGraphs,
-  type Placed,
+  matchesName,
+  type PlacedSample,
   pick,
   type Split,
   samplesIn,
@@ -26,11 +26,11 @@ import {
 import { type Estimate, estimate } from '../estimate.ts';
 import { kindOf } from '../kinds/index.ts';
 import type { Sample } from '../samples.ts';
-import { type Ratio, ratiosOf, type TestName } from '../significance.ts';
-import { checkOutcome, columnName, type Statistic, statisticOf } from '../statistic.ts';
+import { computeRatios, type Ratio, type TestName } from '../significance.ts';
+import { checkOutcome, columnName, parseStatistic, type Statistic } from '../statistic.ts';
 import type { Objection } from '../support/claim.ts';
 import { disputePoints, leadSentences, type Objections, trendCaveats } from './findings.ts';
-import { type Degradation, robustnessOf, type WithheldRatio } from './robustness.ts';
+import { analyzeRobustness, type Degradation, type WithheldRatio } from './robustness.ts';
 
 /** The user's question about a comparison. Absent fields get defaults based on which variables vary. */
 export interface Question {
@@ -114,10 +114,10 @@ export interface TrendPoint extends Estimate {
 }
 
 /** Readability limits: the number of lines per panel, and the number of panels per figure. */
-const FEW_LINES = 6;
-const FEW_PANELS = 12;
+const MAX_READABLE_LINES = 6;
+const MAX_READABLE_PANELS = 12;
 /** Maximum number of panels. */
-const MOST_PANELS = 100;
+const MAX_PANELS = 100;
 
 /**
  * Computes the trend that answers a question. Returns null if the question is empty and no numeric variable or fault
@@ -126,37 +126,41 @@ const MOST_PANELS = 100;
  * @param baseline a sample of the line that the other lines are compared with, if each line has a single point
  * @throws GossipError `input` if the runs lack the outcome, or do not differ in a variable that the question names
  */
-export function trendOf(
+export function computeTrend(
   given: readonly Sample[],
   question: Question,
   baseline: Sample,
 ): Trend | null {
-  const { samples, design, notes, by, ofPanels, ofLines, splits } = layoutOf(given, question);
-  if (!isAsked(question)) {
-    const isLegible = splits.length <= FEW_PANELS && countLines(splits, ofLines) <= 2 * FEW_LINES;
+  const { samples, design, notes, by, ofPanels, ofLines, splits } = computeTrendLayout(
+    given,
+    question,
+  );
+  if (!isExplicitQuestion(question)) {
+    const isLegible =
+      splits.length <= MAX_READABLE_PANELS && countLines(splits, ofLines) <= 2 * MAX_READABLE_LINES;
     if (by === null || !(isLegible || by.role === 'fault')) return null;
   }
   const statistic = statisticFor(samples, question.outcome);
   const { objections, sentences: disputes } = disputePoints(design, statistic, by);
   const isSupported = ({ placed }: Split) => !objections.has(placed[0].sample);
   const isBase = (line: Split) =>
-    samplesIn(line).some((one) => combinationOf(one) === combinationOf(baseline));
+    samplesIn(line).some((sample) => combinationKey(sample) === combinationKey(baseline));
   const base = by === null ? splitBy(design.placed, ofLines).find(isBase) : undefined;
   // None of the variables that distinguish the other lines may apply to a line. Name such a line "without <variable>".
-  const nameOf = ({ levels }: Split) =>
+  const formatLineName = ({ levels }: Split) =>
     levelsText(levels, ofLines) || ofLines.map(({ label }) => `without ${label}`).join(', ');
-  const baseName = base && nameOf(base);
+  const baseName = base && formatLineName(base);
   const panels = splits.map(({ levels, placed }): TrendPanel => {
     const lines = splitBy(placed, ofLines).map((line) => ({
       ...line,
-      name: nameOf(line),
+      name: formatLineName(line),
     }));
     const control = lines.find(({ name }) => name === baseName);
     const others =
       control && isSupported(control)
         ? lines.filter((line) => line !== control && isSupported(line))
         : [];
-    const ratios = ratiosOf(
+    const ratios = computeRatios(
       others.map((line) => [samplesIn(line), samplesIn(control!)]),
       statistic,
     );
@@ -164,7 +168,7 @@ export function trendOf(
       ...{ title: levelsText(levels, ofPanels), levels },
       lines: lines.map((line) => {
         const versus = ratios[others.indexOf(line)];
-        const points = pointsOf(line.placed, by, statistic, objections);
+        const points = computePoints(line.placed, by, statistic, objections);
         return { name: line.name, levels: line.levels, points, ...(versus && { versus }) };
       }),
     };
@@ -172,10 +176,10 @@ export function trendOf(
   const isVersus = panels.some(({ lines }) => lines.some(({ versus }) => versus));
   const tests = new Set<TestName>();
   const lead = leadSentences(design, statistic, by, tests, objections);
-  const robustness = robustnessOf(design, statistic, ofPanels);
+  const robustness = analyzeRobustness(design, statistic, ofPanels);
   const withheldRatios = robustness.flatMap(({ withheld }) => withheld);
   return {
-    isAsked: isAsked(question),
+    isAsked: isExplicitQuestion(question),
     ...{ statistic, by, ofPanels, ofLines, panels },
     ...(isVersus && { baseline: baseName }),
     degradations: robustness.flatMap(({ degradations }) => degradations),
@@ -194,29 +198,29 @@ export function trendOf(
  *
  * @throws GossipError `input` if the samples do not differ in a variable that the question names
  */
-export function layoutOf(samples: readonly Sample[], question: Question) {
+export function computeTrendLayout(samples: readonly Sample[], question: Question) {
   const found = designFor(samples, question);
   const by =
     question.by === undefined
       ? defaultBy(found.design, question.panels)
-      : variableOf(found.design, question.by, '--by');
+      : resolveVariable(found.design, question.by, '--by');
   const named = question.panels
     ?.filter((name) => name !== 'none')
-    .map((name) => variableOf(found.design, name, '--panels'));
+    .map((name) => resolveVariable(found.design, name, '--panels'));
   if (by !== null && named?.includes(by)) {
     throw inputError(
       `--panels ${by.name}: this is the horizontal axis; name another variable here or with --by`,
     );
   }
-  const isWanted = isAsked(question) || by?.role === 'fault';
-  const design = isWanted ? pooled(found.design, [by, ...(named ?? [])]) : found.design;
+  const isWanted = isExplicitQuestion(question) || by?.role === 'fault';
+  const design = isWanted ? poolGraphs(found.design, [by, ...(named ?? [])]) : found.design;
   const rest = design.variables.filter((variable) => variable !== by);
   const ofPanels =
     named === undefined ? defaultPanels(design.placed, rest, by) : [...new Set(named)];
   const splits = splitBy(design.placed, ofPanels);
-  if (splits.length > MOST_PANELS && isAsked(question)) {
+  if (splits.length > MAX_PANELS && isExplicitQuestion(question)) {
     throw inputError(
-      `the figure would have ${splits.length} panels, but at most ${MOST_PANELS} fit: name fewer variables with --panels, or use --panels none`,
+      `the figure would have ${splits.length} panels, but at most ${MAX_PANELS} fit: name fewer variables with --panels, or use --panels none`,
     );
   }
   return {
@@ -224,7 +228,7 @@ export function layoutOf(samples: readonly Sample[], question: Question) {
     design,
     by,
     ofPanels,
-    ofLines: rest.filter((one) => !ofPanels.includes(one)),
+    ofLines: rest.filter((variable) => !ofPanels.includes(variable)),
     splits,
   };
 }
@@ -233,13 +237,19 @@ export function layoutOf(samples: readonly Sample[], question: Question) {
  * Drops graph variables until the remaining kinds of graph fit into panels, so that a point pools several graphs. This
  * is needed, for example, if each graph has randomly drawn parameters.
  */
-function pooled(design: Design, kept: readonly (Variable | null)[]): Design {
-  const ofGraphs = design.variables.filter((one) => one.role === 'graph' && !kept.includes(one));
+function poolGraphs(design: Design, kept: readonly (Variable | null)[]): Design {
+  const graphVariables = design.variables.filter(
+    (variable) => variable.role === 'graph' && !kept.includes(variable),
+  );
   const dropped: Variable[] = [];
   // The family is the first graph variable, so it is dropped last.
-  while (splitBy(design.placed, ofGraphs).length > FEW_PANELS) dropped.push(ofGraphs.pop()!);
-  const variables = design.variables.filter((one) => !dropped.includes(one));
-  const placed = design.placed.map((own) => ({ ...own, levels: pick(own.levels, variables) }));
+  while (splitBy(design.placed, graphVariables).length > MAX_READABLE_PANELS)
+    dropped.push(graphVariables.pop()!);
+  const variables = design.variables.filter((variable) => !dropped.includes(variable));
+  const placed = design.placed.map((entry) => ({
+    ...entry,
+    levels: pick(entry.levels, variables),
+  }));
   return { ...design, variables, placed };
 }
 
@@ -249,7 +259,7 @@ export function pointsIn({ panels }: Trend): TrendPoint[] {
 }
 
 /** Checks whether a question specifies at least one of `outcome`, `by` and `panels`. */
-export function isAsked({ outcome, by, panels }: Question): boolean {
+export function isExplicitQuestion({ outcome, by, panels }: Question): boolean {
   return (outcome ?? by ?? panels) !== undefined;
 }
 
@@ -257,9 +267,9 @@ export function isAsked({ outcome, by, panels }: Question): boolean {
 function designFor(samples: readonly Sample[], { by = '', panels = [], measured }: Question) {
   const name = columnName(by);
   const graphs = [by, ...panels].includes('graph') ? 'graph' : 'family';
-  const asked = [by, ...panels];
-  const design = distinguish(withoutContained(samples), graphs, asked);
-  const role = design.variables.find((one) => one.name === name)?.role;
+  const requestedNames = [by, ...panels];
+  const design = distinguish(withoutContained(samples), graphs, requestedNames);
+  const role = design.variables.find((variable) => variable.name === name)?.role;
   const having = design.placed.filter(({ levels }) => name in levels).map(({ sample }) => sample);
   const isMeasure = measured !== undefined && (role ?? 'graph') === 'graph';
   if (having.length === samples.length || (role !== 'graph' && !isMeasure))
@@ -272,14 +282,14 @@ function designFor(samples: readonly Sample[], { by = '', panels = [], measured 
     : having;
   if (known.length === 0) throw inputError(`--by ${by}: no graph has a value of this measure`);
   const lacking = new Set(
-    samples.flatMap((one) => (known.includes(one) ? [] : one.conditions.graph)),
+    samples.flatMap((sample) => (known.includes(sample) ? [] : sample.conditions.graph)),
   );
   return {
     samples: known,
     design: distinguish(
       withoutContained(known),
       isMeasure ? { name, values: measured } : graphs,
-      asked,
+      requestedNames,
     ),
     notes:
       lacking.size === 0
@@ -288,13 +298,14 @@ function designFor(samples: readonly Sample[], { by = '', panels = [], measured 
   };
 }
 
-function variableOf({ variables, shared }: Design, given: string, flag: string): Variable {
+function resolveVariable({ variables, shared }: Design, given: string, flag: string): Variable {
   const name = columnName(given).replace(/^faults_/, '');
   const named = (all: readonly Variable[]) =>
-    all.find((one) => isCalled(one, given)) ?? all.find(({ fault }) => fault === name);
+    all.find((candidate) => matchesName(candidate, given)) ??
+    all.find(({ fault }) => fault === name);
   const variable = named(variables);
   if (variable !== undefined) return variable;
-  const names = variables.map((one) => one.name);
+  const names = variables.map((candidate) => candidate.name);
   const same = named(shared);
   const why = same
     ? `all runs have the value ${same.unit ? levelValue(same.levels[0], same) : same.levels[0]}`
@@ -309,7 +320,7 @@ function variableOf({ variables, shared }: Design, given: string, flag: string):
 function defaultBy({ variables, placed }: Design, panels: readonly string[] = []): Variable | null {
   const isSwept = ({ isNumeric, levels, name, role }: Variable) =>
     isNumeric &&
-    (role !== 'graph' || placed.every((one) => name in one.levels)) &&
+    (role !== 'graph' || placed.every((entry) => name in entry.levels)) &&
     // A ranking is more useful than a trend for just two graphs, or two values of a strategy parameter.
     (levels.length > 2 || placed.some(({ sample }) => name in sample.settings));
   const candidates = [
@@ -318,40 +329,42 @@ function defaultBy({ variables, placed }: Design, panels: readonly string[] = []
     ...variables.filter(isSwept),
   ];
   const isCrossed = (by: Variable) => {
-    const others = variables.filter((one) => one !== by);
+    const others = variables.filter((variable) => variable !== by);
     const counts = splitBy(placed, others).map((line) => splitBy(line.placed, [by]).length);
     // With several kinds of fault, each kind has a separate line, so a fault only needs to vary within one line.
-    return by.role === 'fault' ? counts.some((count) => count > 1) : isMostly(counts);
+    return by.role === 'fault' ? counts.some((count) => count > 1) : variesInMostLines(counts);
   };
   return (
-    candidates.find((one) => !panels.some((name) => isCalled(one, name)) && isCrossed(one)) ?? null
+    candidates.find(
+      (variable) => !panels.some((name) => matchesName(variable, name)) && isCrossed(variable),
+    ) ?? null
   );
 }
 
-function isMostly(counts: readonly number[]): boolean {
+function variesInMostLines(counts: readonly number[]): boolean {
   return 2 * counts.filter((count) => count > 1).length >= counts.length;
 }
 
 /** Chooses the panel variables: first the graph variables, then further variables until each panel has few lines. */
 function defaultPanels(
-  placed: readonly Placed[],
+  placed: readonly PlacedSample[],
   variables: readonly Variable[],
   by: Variable | null,
 ): Variable[] {
   // Without `by`, each panel holds the points that share the same conditions.
   if (by === null) return variables.filter(({ role }) => role !== 'compared');
-  const ofGraphs = variables.filter(({ role }) => role === 'graph');
+  const graphVariables = variables.filter(({ role }) => role === 'graph');
   const others = variables.filter(({ role }) => role !== 'graph');
   const panels: Variable[] = [];
   const isCrowded = () => {
-    const ofLines = variables.filter((one) => !panels.includes(one));
-    return countLines(splitBy(placed, panels), ofLines) > FEW_LINES;
+    const ofLines = variables.filter((variable) => !panels.includes(variable));
+    return countLines(splitBy(placed, panels), ofLines) > MAX_READABLE_LINES;
   };
   const rank = ({ role, isNumeric }: Variable) => (role !== 'compared' ? 0 : isNumeric ? 1 : 2);
-  for (const variable of [...ofGraphs, ...others.toSorted((a, b) => rank(a) - rank(b))]) {
+  for (const variable of [...graphVariables, ...others.toSorted((a, b) => rank(a) - rank(b))]) {
     const isWanted = (variable.role === 'graph' && others.length > 0) || isCrowded();
     const isLast = panels.length === variables.length - 1;
-    if (isWanted && !isLast && splitBy(placed, [...panels, variable]).length <= FEW_PANELS)
+    if (isWanted && !isLast && splitBy(placed, [...panels, variable]).length <= MAX_READABLE_PANELS)
       panels.push(variable);
   }
   return panels;
@@ -369,18 +382,18 @@ function countLines(panels: readonly Split[], ofLines: readonly Variable[]): num
 export function statisticFor(samples: readonly Sample[], outcome?: string): Statistic {
   const has = (setting: string) => samples.some(({ settings }) => setting in settings);
   // Rounds are uninformative if runs end before all nodes have the value, or after a fixed number of rounds.
-  const usual = has('interest_k')
+  const defaultOutcome = has('interest_k')
     ? 'residue'
     : has('until_fixed')
       ? 'reached'
       : kindOf(samples[0]).speedOf(samples);
-  const statistic = statisticOf(outcome ?? usual, '--outcome', samples);
+  const statistic = parseStatistic(outcome ?? defaultOutcome, '--outcome', samples);
   checkOutcome(samples, statistic, '--outcome');
   return statistic;
 }
 
-function pointsOf(
-  placed: readonly Placed[],
+function computePoints(
+  placed: readonly PlacedSample[],
   by: Variable | null,
   statistic: Statistic,
   objections: Objections,

@@ -18,20 +18,20 @@ export interface Axis {
 /** The font size of tick labels. */
 export const TICK_SIZE = 10;
 /** An axis is logarithmic if its largest value is more than this many times its smallest. */
-const DECADES = 30;
+const LOG_AXIS_RATIO = 30;
 
 /**
  * Returns an axis for result values. A linear axis starts at 0, unless that would leave more than half of the axis
  * empty.
  *
  * @param isLog whether to use a logarithmic scale, provided that all values are positive (default: if the largest value
- * is more than `DECADES` times the smallest)
+ * is more than `LOG_AXIS_RATIO` times the smallest)
  */
 export function valueAxis(values: readonly number[], isLog?: boolean): Axis {
-  const [least, most] = extentOf(values);
-  if (least > 0 && (isLog ?? most / least > DECADES)) return logAxis(least / 1.15, most * 1.15);
-  const from = least >= 0 && (least === most || least < most / 2) ? 0 : least;
-  const to = most > from ? most : from + 1;
+  const [min, max] = computeExtent(values);
+  if (min > 0 && (isLog ?? max / min > LOG_AXIS_RATIO)) return logAxis(min / 1.15, max * 1.15);
+  const from = min >= 0 && (min === max || min < max / 2) ? 0 : min;
+  const to = max > from ? max : from + 1;
   const step = roundStep((to - from) / 5);
   const ends = [Math.floor(from / step + 1e-9), Math.ceil(to / step - 1e-9)];
   return linearAxis(ends[0] * step, ends[1] * step, step);
@@ -41,12 +41,12 @@ export function valueAxis(values: readonly number[], isLog?: boolean): Axis {
  * Times get a logarithmic axis if the largest exceeds the smallest by more than this factor, because one slow protocol
  * would otherwise hide the differences between the others.
  */
-export const TIMES_APART = 10;
+export const LOG_TIME_AXIS_RATIO = 10;
 
 /** Returns an axis for the values of an outcome. */
 export function outcomeAxis(values: readonly number[], { dimension }: Quantity): Axis {
-  const [least, most] = extentOf(values);
-  return valueAxis(values, dimension === 'time' ? most > TIMES_APART * least : undefined);
+  const [min, max] = computeExtent(values);
+  return valueAxis(values, dimension === 'time' ? max > LOG_TIME_AXIS_RATIO * min : undefined);
 }
 
 /**
@@ -54,14 +54,14 @@ export function outcomeAxis(values: readonly number[], { dimension }: Quantity):
  * labels fit. With `hasRoundTicks`, the axis is linear and has round ticks instead.
  */
 export function levelAxis(levels: readonly number[], { hasRoundTicks = false } = {}): Axis {
-  const [least, most] = extentOf(levels);
-  if (least === most) return valueAxis(levels);
-  const [positive] = extentOf(levels.filter((level) => level > 0));
-  const isLog = !hasRoundTicks && least >= 0 && levels.length > 2 && most / positive > DECADES;
+  const [min, max] = computeExtent(levels);
+  if (min === max) return valueAxis(levels);
+  const [positive] = computeExtent(levels.filter((level) => level > 0));
+  const isLog = !hasRoundTicks && min >= 0 && levels.length > 2 && max / positive > LOG_AXIS_RATIO;
   const whole = levels.every(Number.isInteger) ? 1 : 0;
   const axis = isLog
-    ? logAxis(positive, most, least === 0)
-    : linearAxis(least, most, Math.max(whole, roundStep((most - least) / 6)));
+    ? logAxis(positive, max, min === 0)
+    : linearAxis(min, max, Math.max(whole, roundStep((max - min) / 6)));
   const isShort = levels.every((level) => Number(level.toPrecision(4)) === level);
   return !hasRoundTicks && isShort && levels.length <= 10
     ? { ...axis, ticks: [levels, ...axis.ticks] }
@@ -89,9 +89,9 @@ export function withUnit(
   const symbols = SYMBOLS[dimension];
   if (symbols === undefined) return { axis, label };
   const [best = []] = axis.ticks;
-  const least = best.find((tick) => tick > 0) ?? 0;
+  const smallestTick = best.find((tick) => tick > 0) ?? 0;
   const step = symbols.findLastIndex(
-    (_, at) => at === 0 || (axis.ends[1] >= 2 * 1000 ** at && least >= 1000 ** at / 10),
+    (_, at) => at === 0 || (axis.ends[1] >= 2 * 1000 ** at && smallestTick >= 1000 ** at / 10),
   );
   return scaled(1000 ** step, symbols[step]);
 }
@@ -104,7 +104,7 @@ export function logSentences(axes: Readonly<Record<string, Axis>>): string[] {
 }
 
 /** Returns the smallest and largest finite value. Avoids Math.min and Math.max, which fail with very many arguments. */
-function extentOf(values: readonly number[]): [number, number] {
+function computeExtent(values: readonly number[]): [number, number] {
   const known = Float64Array.from(values.filter(Number.isFinite)).sort();
   return [known[0] ?? 0, known.at(-1) ?? 0];
 }
@@ -112,7 +112,9 @@ function extentOf(values: readonly number[]): [number, number] {
 /** Returns the smallest of … 0.5, 1, 2, 5, 10 … that is at least `step`. */
 export function roundStep(step: number): number {
   const power = 10 ** Math.floor(Math.log10(step));
-  return [1, 2, 5, 10].map((factor) => factor * power).find((one) => one >= step * (1 - 1e-9))!;
+  return [1, 2, 5, 10]
+    .map((factor) => factor * power)
+    .find((candidate) => candidate >= step * (1 - 1e-9))!;
 }
 
 function linearAxis(from: number, to: number, step: number): Axis {
@@ -167,11 +169,11 @@ function thinned(ticks: readonly number[]): (readonly number[])[] {
 }
 
 /** Returns the first tick set whose labels fit on an axis that is `length` pixels long. */
-export function fittingTicks(axis: Axis, length: number, isAcross: boolean): readonly number[] {
+export function fittingTicks(axis: Axis, length: number, isHorizontal: boolean): readonly number[] {
   const room = (tick: number) =>
-    isAcross ? textWidth(axis.text(tick), TICK_SIZE) / 2 + 3 : 0.8 * TICK_SIZE;
-  const isApart = (one: number, next: number) =>
-    (axis.share(next) - axis.share(one)) * length >= room(one) + room(next);
+    isHorizontal ? textWidth(axis.text(tick), TICK_SIZE) / 2 + 3 : 0.8 * TICK_SIZE;
+  const isApart = (tick: number, next: number) =>
+    (axis.share(next) - axis.share(tick)) * length >= room(tick) + room(next);
   const fits = (ticks: readonly number[]) =>
     ticks.slice(1).every((tick, before) => isApart(ticks[before], tick));
   return axis.ticks.find(fits) ?? axis.ticks.at(-1) ?? [];

@@ -39,7 +39,7 @@ export const POINTS = 2 / 3;
 const FONT = 'Inter, system-ui, sans-serif';
 
 /** An Observable Plot channel that takes each mark's color directly from the `color` field of its datum. */
-export const OWN_COLOR = { value: 'color', scale: null } as const;
+export const DATUM_COLOR = { value: 'color', scale: null } as const;
 
 /**
  * Returns a value and the bounds of its interval as a datum for marks. Without an interval, both bounds equal the
@@ -50,7 +50,7 @@ export function withEnds(value: number, interval: Interval | null = null) {
 }
 
 /** Returns the width of a canvas, in pixels. */
-export function widthOf({ isNarrow }: Canvas): number {
+export function canvasWidth({ isNarrow }: Canvas): number {
   return isNarrow ? NARROW : WIDE;
 }
 
@@ -61,7 +61,7 @@ export function drawPlot(
 ): SVGSVGElement {
   const { document, palette } = canvas;
   const svg = plot({
-    width: widthOf(canvas),
+    width: canvasWidth(canvas),
     ...options,
     document,
     marks: [...options.marks],
@@ -98,10 +98,10 @@ export function textWidth(text: string, size: number): number {
 }
 
 /**
- * Wraps a name into at most `most` lines of `width` pixels. Prefers to break after spaces and underscores, then after
+ * Wraps a name into at most `maxLines` lines of `width` pixels. Prefers to break after spaces and underscores, then after
  * hyphens. A name that does not fit is truncated with "…".
  */
-export function wrapName(name: string, size: number, width: number, most: number): string[] {
+export function wrapName(name: string, size: number, width: number, maxLines: number): string[] {
   const letters = Math.max(4, Math.floor(width / (size * LETTER_WIDTH)));
   const lines: string[] = [''];
   const fitting = new RegExp(`.{1,${Math.min(letters, 1000)}} ?`, 'gsu');
@@ -115,12 +115,13 @@ export function wrapName(name: string, size: number, width: number, most: number
     else if (lines.at(-1) === '') lines[lines.length - 1] = part;
     else lines.push(part);
   }
-  const shown = lines.slice(0, most).map((line) => line.trimEnd());
-  if (lines.length > most) shown[most - 1] = `${shown[most - 1].slice(0, letters - 1)}…`;
+  const shown = lines.slice(0, maxLines).map((line) => line.trimEnd());
+  if (lines.length > maxLines)
+    shown[maxLines - 1] = `${shown[maxLines - 1].slice(0, letters - 1)}…`;
   return shown;
 }
 
-/** Returns the largest font size, up to `size`, at which `longest` characters fit into `width` pixels. */
-export function fittingSize(longest: number, size: number, width: number): number {
-  return Math.min(size, Math.floor((10 * width) / (longest * LETTER_WIDTH)) / 10);
+/** Returns the largest font size, up to `size`, at which `characterCount` characters fit into `width` pixels. */
+export function fittingSize(characterCount: number, size: number, width: number): number {
+  return Math.min(size, Math.floor((10 * width) / (characterCount * LETTER_WIDTH)) / 10);
 }

@@ -6,11 +6,12 @@ import type { Candidate, Choice } from '../../compare/choice/choice.ts';
 import type { Estimate } from '../../compare/estimate.ts';
 import type { ComparedGraph, ComparedRow } from '../../compare/index.ts';
 import type { Statistic } from '../../compare/statistic.ts';
-import { residueOf } from '../../compare/summarize.ts';
+import { computeResidue } from '../../compare/summarize.ts';
 import { type Axis, logSentences, outcomeAxis, valueAxis, withUnit } from './axes.ts';
 import { type Canvas, type Figure, fileName } from './canvas.ts';
-import { cellsOf, drawGrid, type GridPanel, keyOf } from './grid.ts';
+import { assignCells, createLegendEntries, drawGrid, type GridPanel } from './grid.ts';
 import {
+  assignLineStyles,
   boundSentence,
   type DrawnLine,
   inPixels,
@@ -18,8 +19,7 @@ import {
   numbersIn,
   RING,
   type Spot,
-  spotOf,
-  stylesOf,
+  toSpot,
 } from './lines.ts';
 import { caveatText, pointLabels, shareSentence } from './point-labels.ts';
 import { isOftenLacking } from './trend.ts';
@@ -30,7 +30,10 @@ export function choiceFigure(choice: Choice): Figure {
   const all = cases.flatMap(({ candidates }) => candidates);
   const [x, y] = (['cost', 'outcome'] as const).map((what) =>
     outcomeAxis(
-      [...numbersIn(all.map((one) => spotOf(null, one[what]))), ...limitsOf(choice, choice[what])],
+      [
+        ...numbersIn(all.map((candidate) => toSpot(null, candidate[what]))),
+        ...listLimits(choice, choice[what]),
+      ],
       choice[what],
     ),
   );
@@ -46,8 +49,12 @@ export function choiceFigure(choice: Choice): Figure {
       `Chosen: the cheapest${requirements.length > 0 ? ' that is shown to meet all requirements' : ''}.`,
     !all.every(isKnown) &&
       'A dot is missing where runs lack an outcome or ended before reaching it.',
-    boundSentence(known.flatMap((one) => [one.cost, one.outcome].map((it) => spotOf(null, it)))),
-    shareSentence(all.map(markedOf)),
+    boundSentence(
+      known.flatMap((candidate) =>
+        [candidate.cost, candidate.outcome].map((estimate) => toSpot(null, estimate)),
+      ),
+    ),
+    shareSentence(all.map(labeledEstimate)),
     ...logSentences({ [cost.label]: x, [outcome.label]: y }),
     ...choiceCaption(choice),
     ...choice.setting,
@@ -65,16 +72,16 @@ function isKnown({ cost, outcome }: Candidate): boolean {
 }
 
 /** Returns the axis value at which an estimate is drawn. */
-function placeOf(estimate: Estimate): number {
-  return spotOf(null, estimate).y;
+function plottedValue(estimate: Estimate): number {
+  return toSpot(null, estimate).y;
 }
 
 /** Returns the estimate whose delivered or detected share labels the candidate's dot. */
-function markedOf({ cost, outcome }: Candidate): Estimate {
+function labeledEstimate({ cost, outcome }: Candidate): Estimate {
   return outcome.detected === undefined ? cost : outcome;
 }
 
-function limitsOf({ requirements }: Choice, { name }: Statistic): number[] {
+function listLimits({ requirements }: Choice, { name }: Statistic): number[] {
   return requirements.flatMap(({ statistic, limit }) => (statistic.name === name ? limit : []));
 }
 
@@ -90,39 +97,41 @@ function drawChoice(canvas: Canvas, choice: Choice, x: Axis, y: Axis): SVGSVGEle
   const { cost, outcome, cases, ofCases, ofCandidates } = choice;
   const { palette, isNarrow } = canvas;
   const all = cases.flatMap(({ candidates }) => candidates);
-  const styles = stylesOf(palette, all, ofCandidates, false);
-  const across = withUnit(x, cost.label, cost);
+  const styles = assignLineStyles(palette, all, ofCandidates, false);
+  const xAxis = withUnit(x, cost.label, cost);
   const frontier = { color: palette.quiet, dash: 'none', width: 0.8 };
   const limit = { color: palette.ink, dash: '5,3', width: 1 };
-  const { columns, cells } = cellsOf(cases, ofCases, isNarrow ? 2 : 3);
+  const { columns, cells } = assignCells(cases, ofCases, isNarrow ? 2 : 3);
   const panels = cases.map(({ title, candidates }, index): GridPanel => {
     const known = candidates.filter(isKnown);
     const best = known.filter(({ isOnFrontier }) => isOnFrontier);
     const chosen = candidates.find(({ isChosen }) => isChosen);
-    const bare = (at: number | null, value: number | null) => spotOf(at, { value, interval: null });
+    const bare = (at: number | null, value: number | null) => toSpot(at, { value, interval: null });
     // Draw the frontier as steps, because no combination exists between two neighboring points.
-    const steps = best.flatMap((one, at) =>
-      [best[at - 1] ?? one, one].map((level) => bare(placeOf(one.cost), placeOf(level.outcome))),
+    const steps = best.flatMap((candidate, at) =>
+      [best[at - 1] ?? candidate, candidate].map((level) =>
+        bare(plottedValue(candidate.cost), plottedValue(level.outcome)),
+      ),
     );
     const lines: DrawnLine[] = [
       { style: frontier, spots: steps },
-      ...limitsOf(choice, outcome).map((at) => ({
+      ...listLimits(choice, outcome).map((at) => ({
         style: limit,
         spots: x.ends.map((end) => bare(end, at)),
       })),
-      ...limitsOf(choice, cost).map((at) => ({
+      ...listLimits(choice, cost).map((at) => ({
         style: limit,
         spots: y.ends.map((end) => bare(at, end)),
       })),
-      ...known.map((one) => ({
-        style: styles.get(one.name)!,
-        spots: [spotOf(placeOf(one.cost), one.outcome)],
+      ...known.map((candidate) => ({
+        style: styles.get(candidate.name)!,
+        spots: [toSpot(plottedValue(candidate.cost), candidate.outcome)],
       })),
       ...known
-        .filter((one) => one === chosen)
-        .map((one) => ({
+        .filter((candidate) => candidate === chosen)
+        .map((candidate) => ({
           style: { color: palette.ink, ...RING },
-          spots: [bare(placeOf(one.cost), placeOf(one.outcome))],
+          spots: [bare(plottedValue(candidate.cost), plottedValue(candidate.outcome))],
         })),
     ];
     const isEmpty = known.length === 0 && [cost, outcome].some(isOftenLacking);
@@ -132,28 +141,28 @@ function drawChoice(canvas: Canvas, choice: Choice, x: Axis, y: Axis): SVGSVGEle
         .filter(Boolean)
         .map(visibleLine)
         .join('\n'),
-      ...{ cell: cells[index], x: across.axis, xLabel: across.label },
+      ...{ cell: cells[index], x: xAxis.axis, xLabel: xAxis.label },
       marks: (toX, toY, frame) => [
         ...lineMarks(
-          known.map((one) => {
-            const { y: at, low, high, isBound } = spotOf(null, one.cost);
+          known.map((candidate) => {
+            const { y: at, low, high, isBound } = toSpot(null, candidate.cost);
             const spot = {
               x: toX(at),
-              y: toY(placeOf(one.outcome)),
+              y: toY(plottedValue(candidate.outcome)),
               low: toX(low),
               high: toX(high),
               isBound,
             };
-            return { style: { color: styles.get(one.name)!.color }, spots: [spot] };
+            return { style: { color: styles.get(candidate.name)!.color }, spots: [spot] };
           }),
           palette,
           true,
         ),
         ...lineMarks(inPixels(lines, toX, toY), palette),
         ...pointLabels(
-          known.map((one) => ({
-            ...{ x: toX(placeOf(one.cost)), y: toY(placeOf(one.outcome)) },
-            text: caveatText({ ...markedOf(one), objection: one.objection }),
+          known.map((candidate) => ({
+            ...{ x: toX(plottedValue(candidate.cost)), y: toY(plottedValue(candidate.outcome)) },
+            text: caveatText({ ...labeledEstimate(candidate), objection: candidate.objection }),
           })),
           frame,
           palette,
@@ -163,7 +172,7 @@ function drawChoice(canvas: Canvas, choice: Choice, x: Axis, y: Axis): SVGSVGEle
   });
   const limits = requirementsText(choice, true);
   const key = [
-    ...keyOf(styles),
+    ...createLegendEntries(styles),
     { name: 'frontier', style: frontier },
     ...(limits === '' ? [] : [{ name: limits, style: limit }]),
     ...(all.some(({ isChosen }) => isChosen)
@@ -183,7 +192,7 @@ interface Cost {
  * Returns the points of a table, cheapest first. The y value is the percentage of nodes reached if `isReach`, and
  * otherwise the rounds.
  */
-export function costsOf(
+export function computeCostPoints(
   { rows, conditions: { nodes } }: ComparedGraph,
   isReach: boolean,
   rowName: (row: ComparedRow) => string,
@@ -194,15 +203,15 @@ export function costsOf(
       const cost = messages === null || nodes === null ? null : messages / nodes;
       return {
         name: rowName(row),
-        spot: spotOf(cost, isReach ? reachedOf(row) : { value, interval }),
+        spot: toSpot(cost, isReach ? computeReachedPercent(row) : { value, interval }),
       };
     })
     .filter(({ spot }) => !Number.isNaN(spot.x + spot.y))
     .sort((a, b) => a.spot.x - b.spot.x);
 }
 
-function reachedOf(row: ComparedRow) {
-  const [residue, missed] = [residueOf(row), row.rumor?.interval ?? null];
+function computeReachedPercent(row: ComparedRow) {
+  const [residue, missed] = [computeResidue(row), row.rumor?.interval ?? null];
   const reached = (share: number) => 100 * (1 - share);
   return {
     value: residue === null ? null : reached(residue),
@@ -213,7 +222,7 @@ function reachedOf(row: ComparedRow) {
 /** Draws rounds, or nodes reached, against messages. */
 export function drawCosts(canvas: Canvas, costs: readonly Cost[], isReach: boolean): SVGSVGElement {
   const { palette } = canvas;
-  const styles = stylesOf(
+  const styles = assignLineStyles(
     palette,
     costs.map(({ name }) => ({ name, levels: {} })),
     [],
@@ -227,5 +236,5 @@ export function drawCosts(canvas: Canvas, costs: readonly Cost[], isReach: boole
   };
   const axis = valueAxis([0, ...numbersIn(spots)]);
   const y = { axis, label: isReach ? 'nodes reached (%)' : 'mean rounds' };
-  return drawGrid(canvas, { panels: [panel], columns: 1, y, key: keyOf(styles) });
+  return drawGrid(canvas, { panels: [panel], columns: 1, y, key: createLegendEntries(styles) });
 }

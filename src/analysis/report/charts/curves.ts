@@ -1,9 +1,9 @@
 import type { ComparedGraph, ComparedRow } from '../../compare/index.ts';
-import { type Spread, spreadOf } from '../spread.ts';
+import { findSpread, type Spread } from '../spread.ts';
 import { levelAxis, valueAxis } from './axes.ts';
 import type { Canvas } from './canvas.ts';
 import { columnsFor, drawGrid, type GridPanel } from './grid.ts';
-import { kindsOf } from './knowledge-key.ts';
+import { listKnowledgeKinds } from './knowledge-key.ts';
 import { inPixels, lineMarks, type Spot, withoutInterval } from './lines.ts';
 import { knowledgeColor } from './palette.ts';
 
@@ -14,9 +14,9 @@ interface Panel {
 }
 
 /** Returns a panel for each algorithm on a graph that has curves, in table order. */
-export function panelsOf({ rows }: ComparedGraph, spreads: readonly Spread[]): Panel[] {
+export function listCurvePanels({ rows }: ComparedGraph, spreads: readonly Spread[]): Panel[] {
   return rows.flatMap((row) => {
-    const spread = spreadOf(row, spreads);
+    const spread = findSpread(row, spreads);
     return spread === undefined || spread.kind === 'delivery' ? [] : [{ row, spread }];
   });
 }
@@ -34,7 +34,7 @@ export function drawCurves(
   rowName: (row: ComparedRow) => string,
 ): SVGSVGElement {
   const { isNarrow, palette } = canvas;
-  const { spotsOf, last, axis, label } = scaleOf(panels, nodes);
+  const { spotsOf, last, axis, label } = createCurveScale(panels, nodes);
   const baseline = panels.length > 1 ? panels.find(({ row }) => row.isBaseline) : undefined;
   const dashed = { color: palette.quiet, dash: '3,2' };
   const solid = (knows: ComparedRow['knows']) => ({
@@ -42,14 +42,14 @@ export function drawCurves(
     dash: 'none',
   });
   const medians = baseline ? spotsOf(baseline).map(withoutInterval) : [];
-  const kinds = kindsOf(panels.map(({ row }) => row));
+  const kinds = listKnowledgeKinds(panels.map(({ row }) => row));
   const x = levelAxis([0, last], { hasRoundTicks: true });
   const columns = columnsFor(panels.length, isNarrow ? 2 : 4);
   return drawGrid(canvas, {
     panels: panels.map((panel): GridPanel => {
-      const own = { style: solid(panel.row.knows), spots: spotsOf(panel) };
+      const curve = { style: solid(panel.row.knows), spots: spotsOf(panel) };
       const lines =
-        baseline && panel !== baseline ? [{ style: dashed, spots: medians }, own] : [own];
+        baseline && panel !== baseline ? [{ style: dashed, spots: medians }, curve] : [curve];
       return {
         ...{ title: rowName(panel.row), x, xLabel: 'round' },
         marks: (toX, toY) => lineMarks(inPixels(lines, toX, toY), palette),
@@ -68,7 +68,7 @@ export function drawCurves(
 }
 
 /** Returns the vertical axis, the last round, and a function that converts a curve to points on that axis. */
-function scaleOf(panels: readonly Panel[], nodes: number | null) {
+function createCurveScale(panels: readonly Panel[], nodes: number | null) {
   const isHolding = panels[0].spread.kind === 'holding';
   const isShare = isHolding && nodes !== null;
   const last = Math.max(...panels.map(({ spread }) => spread.rounds.at(-1)!));
@@ -79,9 +79,11 @@ function scaleOf(panels: readonly Panel[], nodes: number | null) {
   ]);
   // The range of values shrinks by a constant factor each round and finally reaches 0. A logarithmic axis cannot show
   // 0, so clamp it to the smallest positive value.
-  const least = isHolding ? 0 : values.reduce((low, one) => (one > 0 && one < low ? one : low), 1);
-  const scaled = (value: number) => Math.max(least, isShare ? (100 * value) / nodes : value);
-  function spotsOf({ spread: { rounds, low, median, high } }: Panel): Spot[] {
+  const minValue = isHolding
+    ? 0
+    : values.reduce((low, value) => (value > 0 && value < low ? value : low), 1);
+  const scaled = (value: number) => Math.max(minValue, isShare ? (100 * value) / nodes : value);
+  function toSpots({ spread: { rounds, low, median, high } }: Panel): Spot[] {
     const spots = rounds.map((x, at) => ({
       ...{ x, y: scaled(median[at]), low: scaled(low[at]), high: scaled(high[at]) },
     }));
@@ -89,8 +91,8 @@ function scaleOf(panels: readonly Panel[], nodes: number | null) {
     return [...spots, { ...spots.at(-1)!, x: last }];
   }
   return {
-    ...{ spotsOf, last },
-    axis: valueAxis(isShare ? [0, 100] : [least, ...values.map(scaled)], !isHolding),
+    ...{ spotsOf: toSpots, last },
+    axis: valueAxis(isShare ? [0, 100] : [minValue, ...values.map(scaled)], !isHolding),
     label: isHolding
       ? `${isShare ? '% of nodes' : 'nodes'} with the final value`
       : 'range of values (max - min)',

@@ -2,7 +2,7 @@ import { dot, rectX, ruleX, ruleY } from '@observablehq/plot';
 import { mean, quantile } from '../../../base/statistics/index.ts';
 import { shareText } from '../../answer/format.ts';
 import type { ComparedGraph, ComparedRow } from '../../compare/index.ts';
-import { type Canvas, OWN_COLOR, withEnds } from './canvas.ts';
+import { type Canvas, DATUM_COLOR, withEnds } from './canvas.ts';
 import { drawRows } from './row-chart.ts';
 
 /** The axis is logarithmic if maximum / minimum is greater than this. */
@@ -11,7 +11,7 @@ const WIDE_RANGE = 15;
  * The maximum number of bins per row. Each bin covers one round count, or several if the range has more counts than
  * this.
  */
-const MOST_BINS = 60;
+const MAX_BINS = 60;
 
 /** Draws the distribution of rounds per algorithm, with quartiles and the mean with its interval. */
 export function drawDistribution(
@@ -25,16 +25,14 @@ export function drawDistribution(
     .flatMap(({ rounds }) => rounds.filter((count) => count !== null))
     .sort((a, b) => a - b);
   const ends = rows.flatMap(({ interval }) => Object.values(interval ?? {}));
-  const [least, most] = [Math.min(all[0], ...ends), Math.max(all.at(-1)!, ...ends)];
-  const isWide = least > 0 && most / least > WIDE_RANGE;
+  const [min, max] = [Math.min(all[0], ...ends), Math.max(all.at(-1)!, ...ends)];
+  const isWide = min > 0 && max / min > WIDE_RANGE;
   // An axis needs at least two ticks.
-  const margin = least === most ? 1 : 0.5;
-  const step = Math.ceil((all.at(-1)! - all[0] + 1) / MOST_BINS);
-  const binOf = (count: number) =>
-    isWide && step > 1
-      ? (MOST_BINS * Math.log(count / least)) / Math.log(most / least)
-      : count / step;
-  const bins = rows.map((row) => binsOf(row, binOf));
+  const margin = min === max ? 1 : 0.5;
+  const step = Math.ceil((all.at(-1)! - all[0] + 1) / MAX_BINS);
+  const toBin = (count: number) =>
+    isWide && step > 1 ? (MAX_BINS * Math.log(count / min)) / Math.log(max / min) : count / step;
+  const bins = rows.map((row) => computeBins(row, toBin));
   const highest = Math.max(...bins.flat().map(({ runs }) => runs));
   return drawRows(canvas, {
     ...{ rows, rowName, valueText: meanText },
@@ -42,8 +40,8 @@ export function drawDistribution(
     x: {
       label: isWide ? 'rounds (logarithmic)' : 'rounds',
       ...(isWide
-        ? { type: 'log', domain: [least * 0.9, most * 1.1] }
-        : { domain: [least - margin, most + margin], isWhole: true }),
+        ? { type: 'log', domain: [min * 0.9, max * 1.1] }
+        : { domain: [min - margin, max + margin], isWhole: true }),
     },
     marks: (placed) => {
       const { height } = placed[0];
@@ -55,21 +53,21 @@ export function drawDistribution(
       );
       const boxes = placed.flatMap(({ row: { rounds, meanRounds, interval }, y, color }) => {
         if (meanRounds === null) return [];
-        const [least, first, median, third, most] = [0, 0.25, 0.5, 0.75, 1].map((share) =>
+        const [minRounds, first, median, third, maxRounds] = [0, 0.25, 0.5, 0.75, 1].map((share) =>
           quantile(rounds as number[], share),
         );
-        const quartiles = { min: least, first, median, third, max: most };
+        const quartiles = { min: minRounds, first, median, third, max: maxRounds };
         return [{ ...quartiles, ...withEnds(meanRounds, interval), y: y + height * 0.26, color }];
       });
       const box = {
         y1: boxes.map(({ y }) => y - 3),
         y2: boxes.map(({ y }) => y + 3),
-        stroke: OWN_COLOR,
+        stroke: DATUM_COLOR,
       };
       const r = { value: 'r', scale: null };
       return [
-        dot(discs, { x: 'rounds', y: 'y', r, fill: OWN_COLOR, fillOpacity: 0.55 }),
-        ruleY(boxes, { x1: 'min', x2: 'max', y: 'y', stroke: OWN_COLOR, strokeWidth: 1 }),
+        dot(discs, { x: 'rounds', y: 'y', r, fill: DATUM_COLOR, fillOpacity: 0.55 }),
+        ruleY(boxes, { x1: 'min', x2: 'max', y: 'y', stroke: DATUM_COLOR, strokeWidth: 1 }),
         rectX(boxes, { x1: 'first', x2: 'third', fill: palette.ground, ...box }),
         ruleX(boxes, { x: 'median', strokeWidth: 2, ...box }),
         ruleY(boxes, { x1: 'low', x2: 'high', y: 'y', stroke: palette.ink, strokeWidth: 1.5 }),
@@ -80,10 +78,10 @@ export function drawDistribution(
 }
 
 /** Counts the runs in each bin. A bin is positioned at the mean of its runs, so it always lies within their range. */
-function binsOf({ rounds }: ComparedRow, binOf: (rounds: number) => number) {
+function computeBins({ rounds }: ComparedRow, toBin: (rounds: number) => number) {
   const bins = Map.groupBy(
     rounds.filter((count) => count !== null),
-    (count) => Math.floor(binOf(count)),
+    (count) => Math.floor(toBin(count)),
   );
   return [...bins.values()].map((counts) => ({ rounds: mean(counts), runs: counts.length }));
 }

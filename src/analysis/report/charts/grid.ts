@@ -6,7 +6,7 @@ import { link, type Markish, rect, type TextOptions, text } from '@observablehq/
 import { visibleLine } from '../../../base/errors/index.ts';
 import { type Levels, levelsText, type Variable } from '../../compare/distinguish/variables.ts';
 import { type Axis, fittingTicks, TICK_SIZE } from './axes.ts';
-import { type Canvas, drawPlot, textWidth, widthOf, wrapName } from './canvas.ts';
+import { type Canvas, canvasWidth, drawPlot, textWidth, wrapName } from './canvas.ts';
 import { type LineStyle, lineMarks, type ToPixels, withoutInterval } from './lines.ts';
 
 /** A rectangle, or a line between two corners. */
@@ -45,53 +45,53 @@ interface Label {
   readonly text: string;
 }
 
-const SIZE = 11;
-const LINE = 13;
+const FONT_SIZE = 11;
+const LINE_HEIGHT = 13;
 /** The padding at the ends of an axis, which leaves room for symbols. */
 const INSET = 8;
 const GAP = 14;
 /** The width of a line swatch in the legend, including its margin. */
-const SAMPLE = 32;
+const SWATCH_WIDTH = 32;
 /** Longer texts are truncated to this many lines. */
-const MOST_LINES = 8;
+const MAX_LINES = 8;
 
-/** Returns the number of columns, at most `most`, that needs the fewest rows and then leaves the fewest cells empty. */
-export function columnsFor(panels: number, most: number): number {
-  return Math.ceil(panels / Math.ceil(panels / most));
+/** Returns the number of columns, at most `maxColumns`, that needs the fewest rows and then leaves the fewest cells empty. */
+export function columnsFor(panels: number, maxColumns: number): number {
+  return Math.ceil(panels / Math.ceil(panels / maxColumns));
 }
 
 /**
  * Assigns panels to grid cells. If possible, each column shows one level of the variable with the most levels that
- * still fit in `most` columns. Otherwise, fills the grid row by row.
+ * still fit in `maxColumns` columns. Otherwise, fills the grid row by row.
  */
-export function cellsOf(
+export function assignCells(
   panels: readonly { readonly levels: Levels }[],
   variables: readonly Variable[],
-  most: number,
+  maxColumns: number,
 ): { columns: number; cells: number[] } {
   const across = variables
-    .filter(({ levels }) => levels.length <= most)
+    .filter(({ levels }) => levels.length <= maxColumns)
     .sort((a, b) => a.levels.length - b.levels.length)
     .at(-1);
-  const rowOf = (levels: Levels) =>
+  const rowKey = (levels: Levels) =>
     levelsText(
       levels,
-      variables.filter((one) => one !== across),
+      variables.filter((variable) => variable !== across),
     );
-  const rows = [...new Set(panels.map(({ levels }) => rowOf(levels)))];
+  const rows = [...new Set(panels.map(({ levels }) => rowKey(levels)))];
   const columns = across?.levels.length ?? 1;
   const isFull = 3 * panels.length > 2 * rows.length * columns;
   if (!across || !isFull || !panels.every(({ levels }) => across.name in levels))
-    return { columns: columnsFor(panels.length, most), cells: [...panels.keys()] };
+    return { columns: columnsFor(panels.length, maxColumns), cells: [...panels.keys()] };
   const cells = panels.map(
     ({ levels }) =>
-      rows.indexOf(rowOf(levels)) * columns + across.levels.indexOf(levels[across.name]),
+      rows.indexOf(rowKey(levels)) * columns + across.levels.indexOf(levels[across.name]),
   );
   return { columns, cells };
 }
 
 /** Returns the legend entries for styles keyed by series name. A lone series has an empty name and gets no entry. */
-export function keyOf(styles: ReadonlyMap<string, LineStyle>): KeyEntry[] {
+export function createLegendEntries(styles: ReadonlyMap<string, LineStyle>): KeyEntry[] {
   return [...styles].flatMap(([name, style]) => (name ? { name: visibleLine(name), style } : []));
 }
 
@@ -107,31 +107,34 @@ export function labels(className: string, all: readonly Label[], options: TextOp
 function wrapped(name: string, size: number, room: number): string {
   return name
     .split('\n')
-    .flatMap((part) => wrapName(part, size, room, MOST_LINES))
+    .flatMap((part) => wrapName(part, size, room, MAX_LINES))
     .join('\n');
 }
 
 /** Returns the number of lines of the longest text. */
 function linesIn(texts: readonly string[]): number {
-  return texts.reduce((most, one) => Math.max(most, one === '' ? 0 : one.split('\n').length), 0);
+  return texts.reduce(
+    (max, label) => Math.max(max, label === '' ? 0 : label.split('\n').length),
+    0,
+  );
 }
 
 function widest(texts: readonly string[]): number {
-  return texts.reduce((most, one) => Math.max(most, textWidth(one, TICK_SIZE)), 0);
+  return texts.reduce((max, label) => Math.max(max, textWidth(label, TICK_SIZE)), 0);
 }
 
 /** Computes the frame of each panel, and the total height. */
-function framesOf(canvas: Canvas, { panels, columns, y }: Grid, margin: number, above: number) {
-  const step = (widthOf(canvas) - margin + GAP - 10) / columns;
+function layOutFrames(canvas: Canvas, { panels, columns, y }: Grid, margin: number, above: number) {
+  const step = (canvasWidth(canvas) - margin + GAP - 10) / columns;
   const names = panels.flatMap(({ rows = [] }) => rows);
   const named = typeof y === 'number' ? Math.min(0.48 * step, widest(names) + 16) : 0;
   const width = step - GAP - named;
-  const titleSize = step < 200 ? TICK_SIZE : SIZE;
+  const titleSize = step < 200 ? TICK_SIZE : FONT_SIZE;
   const isOneLabel = named === 0 && panels.every(({ xLabel }) => xLabel === panels[0].xLabel);
   const fitted = panels.map((panel, index) => ({
     ...{ ...panel, cell: panel.cell ?? index },
     title: wrapped(panel.title, titleSize, step - GAP),
-    xLabel: isOneLabel ? '' : wrapped(panel.xLabel, SIZE, width + GAP),
+    xLabel: isOneLabel ? '' : wrapped(panel.xLabel, FONT_SIZE, width + GAP),
     rows: panel.rows?.map((name) => wrapped(name, TICK_SIZE, named - 10)) ?? [],
   }));
   const rowHeight = Math.max(Number(y) || 0, 12 * linesIn(fitted.flatMap(({ rows }) => rows)) + 6);
@@ -141,14 +144,14 @@ function framesOf(canvas: Canvas, { panels, columns, y }: Grid, margin: number, 
     ({ cell }) => Math.floor(cell / columns),
   );
   const frames = [...grid.values()].flatMap((row) => {
-    const y1 = bottom + 8 + LINE * linesIn(row.map(({ title }) => title));
-    const [least, most] = grid.size === 1 ? [150, 250] : [96, 170];
+    const y1 = bottom + 8 + LINE_HEIGHT * linesIn(row.map(({ title }) => title));
+    const [minHeight, maxHeight] = grid.size === 1 ? [150, 250] : [96, 170];
     const y2 =
       y1 +
       (typeof y === 'number'
         ? rowHeight * Math.max(...row.map(({ rows }) => rows.length))
-        : (y.height ?? Math.round(Math.min(most, Math.max(least, 0.68 * width)))));
-    bottom = y2 + 22 + LINE * linesIn(row.map(({ xLabel }) => xLabel));
+        : (y.height ?? Math.round(Math.min(maxHeight, Math.max(minHeight, 0.68 * width)))));
+    bottom = y2 + 22 + LINE_HEIGHT * linesIn(row.map(({ xLabel }) => xLabel));
     const toY: ToPixels = (value) =>
       typeof y === 'number'
         ? y1 + (value + 0.5) * rowHeight
@@ -172,22 +175,27 @@ function framesOf(canvas: Canvas, { panels, columns, y }: Grid, margin: number, 
  * Wraps the vertical axis label to fit beside the panels, and returns it with the left margin that the label and the
  * ticks need.
  */
-function leftOf(canvas: Canvas, grid: Grid): { label: string; margin: number } {
+function layOutLeftMargin(canvas: Canvas, grid: Grid): { label: string; margin: number } {
   const { y } = grid;
   if (typeof y === 'number') return { label: '', margin: 0 };
   const ticks = widest(y.axis.ticks.flat().map(y.axis.text)) + 16;
-  const { frames } = framesOf(canvas, grid, ticks + 2 * SIZE, 0);
-  const label = wrapped(y.label, SIZE, frames.at(-1)!.y2 - frames[0].y1 + 16);
-  return { label, margin: ticks + SIZE * linesIn([label]) };
+  const { frames } = layOutFrames(canvas, grid, ticks + 2 * FONT_SIZE, 0);
+  const label = wrapped(y.label, FONT_SIZE, frames.at(-1)!.y2 - frames[0].y1 + 16);
+  return { label, margin: ticks + FONT_SIZE * linesIn([label]) };
 }
 
 /** Draws panels below their legend. Panels with a vertical axis share it. */
 export function drawGrid(canvas: Canvas, grid: Grid): SVGSVGElement {
   const { panels, y, key } = grid;
   const { ink, quiet, line } = canvas.palette;
-  const { label, margin } = leftOf(canvas, grid);
-  const legend = legendOf(canvas, key, margin);
-  const { frames, bottom, titleSize, isOneLabel } = framesOf(canvas, grid, margin, legend.height);
+  const { label, margin } = layOutLeftMargin(canvas, grid);
+  const legend = layOutLegend(canvas, key, margin);
+  const { frames, bottom, titleSize, isOneLabel } = layOutFrames(
+    canvas,
+    grid,
+    margin,
+    legend.height,
+  );
   const across = ({ x1, x2 }: { x1: number; x2: number }, at: number) => ({
     x1,
     x2,
@@ -220,10 +228,10 @@ export function drawGrid(canvas: Canvas, grid: Grid): SVGSVGElement {
   );
   const titles = frames.map(({ title, titleX, y1 }) => ({ x: titleX, y: y1 - 4, text: title }));
   const xLabels = isOneLabel
-    ? [{ x: (margin + widthOf(canvas)) / 2, y: bottom, text: panels[0].xLabel }]
+    ? [{ x: (margin + canvasWidth(canvas)) / 2, y: bottom, text: panels[0].xLabel }]
     : frames.map(({ x1, x2, y2, xLabel }) => ({ x: (x1 + x2) / 2, y: y2 + 21, text: xLabel }));
   const yLabel = {
-    x: 3 + (SIZE * linesIn([label])) / 2,
+    x: 3 + (FONT_SIZE * linesIn([label])) / 2,
     y: (frames[0].y1 + frames.at(-1)!.y2) / 2,
     text: label,
   };
@@ -254,28 +262,34 @@ export function drawGrid(canvas: Canvas, grid: Grid): SVGSVGElement {
 }
 
 /** Lays out a legend: in one line if it fits, else in columns. */
-function legendOf(canvas: Canvas, entries: readonly KeyEntry[], margin: number) {
-  const widths = entries.map(({ name }) => SAMPLE + textWidth(name, SIZE) + GAP);
-  const before = (index: number) => widths.slice(0, index).reduce((sum, one) => sum + one, 0);
-  const isOneLine = before(entries.length) <= widthOf(canvas) - margin;
+function layOutLegend(canvas: Canvas, entries: readonly KeyEntry[], margin: number) {
+  const widths = entries.map(({ name }) => SWATCH_WIDTH + textWidth(name, FONT_SIZE) + GAP);
+  const before = (index: number) => widths.slice(0, index).reduce((sum, width) => sum + width, 0);
+  const isOneLine = before(entries.length) <= canvasWidth(canvas) - margin;
   const columns = isOneLine
     ? entries.length
-    : columnsFor(entries.length, Math.max(1, Math.floor(widthOf(canvas) / Math.max(...widths))));
-  const step = widthOf(canvas) / columns;
-  const room = isOneLine ? Infinity : step - SAMPLE - 4;
-  const names = entries.map(({ name }) => wrapped(name, SIZE, room));
-  const height = 3 + LINE * linesIn(names);
+    : columnsFor(
+        entries.length,
+        Math.max(1, Math.floor(canvasWidth(canvas) / Math.max(...widths))),
+      );
+  const step = canvasWidth(canvas) / columns;
+  const room = isOneLine ? Infinity : step - SWATCH_WIDTH - 4;
+  const names = entries.map(({ name }) => wrapped(name, FONT_SIZE, room));
+  const height = 3 + LINE_HEIGHT * linesIn(names);
   const rows = Math.ceil(entries.length / columns) || 0;
   const placed = entries.map(({ style }, index) => ({
     ...{ style, text: names[index], y: 2 + ((index % rows) + 0.5) * height },
-    x: SAMPLE + (isOneLine ? margin + before(index) : 2 + Math.floor(index / rows) * step),
+    x: SWATCH_WIDTH + (isOneLine ? margin + before(index) : 2 + Math.floor(index / rows) * step),
   }));
   const samples = placed.flatMap(({ style, x, y }) => {
     const spots = (...offsets: number[]) =>
       offsets.map((offset) => withoutInterval({ x: x - offset, y }));
     return [
-      { style: { ...style, symbol: undefined }, spots: spots(SAMPLE, 6) },
-      { style: { ...style, dash: undefined }, spots: spots(style.dash ? SAMPLE / 2 + 3 : 12) },
+      { style: { ...style, symbol: undefined }, spots: spots(SWATCH_WIDTH, 6) },
+      {
+        style: { ...style, dash: undefined },
+        spots: spots(style.dash ? SWATCH_WIDTH / 2 + 3 : 12),
+      },
     ];
   });
   return {

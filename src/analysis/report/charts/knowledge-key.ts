@@ -10,13 +10,13 @@ interface Knowing {
 }
 
 /** Returns the levels of graph knowledge that the given rows require, from least to most. */
-export function kindsOf(rows: readonly Knowing[]): (Knowledge | null)[] {
+export function listKnowledgeKinds(rows: readonly Knowing[]): (Knowledge | null)[] {
   return ORDER.filter((kind) => rows.some(({ knows }) => knows === kind));
 }
 
 /** Checks whether a figure needs the legend, which is the case if its rows have different colors. */
 export function hasKnowledgeKey(rows: readonly Knowing[]): boolean {
-  return kindsOf(rows).length > 1;
+  return listKnowledgeKinds(rows).length > 1;
 }
 
 /**
@@ -41,7 +41,7 @@ export function addKnowledgeKey(
   }
   const quiet = { fill: palette.quiet, 'font-size': '11' };
   line.append(part('A node must know ', quiet));
-  for (const kind of kindsOf(rows)) {
+  for (const kind of listKnowledgeKinds(rows)) {
     line.append(
       part('\u2022\u00a0', { fill: knowledgeColor(kind, palette), 'font-size': '18' }),
       part(`${kind ?? 'unknown'}\u2002\u2002`, quiet),

@@ -57,7 +57,7 @@ export const RING = { symbol: 'circle', width: 7 } as const;
  * Returns a line style. `hue` selects the color and the symbol. `variant` selects the dash pattern and whether the
  * symbol is hollow.
  */
-export function styleOf(palette: FigurePalette, hue: number, variant = 0): LineStyle {
+export function createLineStyle(palette: FigurePalette, hue: number, variant = 0): LineStyle {
   return {
     color: SERIES[hue] ?? palette.ink,
     symbol: SYMBOLS[(hue + Math.floor(variant / 2)) % HUES],
@@ -72,16 +72,16 @@ export function styleOf(palette: FigurePalette, hue: number, variant = 0): LineS
  *
  * @param areLines whether dashes are visible; if not, only symbols distinguish the series without color
  */
-export function stylesOf(
+export function assignLineStyles(
   palette: FigurePalette,
   all: readonly { readonly name: string; readonly levels: Levels }[],
   variables: readonly Variable[],
   areLines: boolean,
 ): Map<string, LineStyle> {
-  const placed = [...new Map(all.map((one) => [one.name, one])).values()];
+  const placed = [...new Map(all.map((series) => [series.name, series])).values()];
   placed.sort(byLevels(variables));
-  const [hues, variants] = [variables.slice(0, 1), variables.slice(1)].map((some) => {
-    const texts = placed.map(({ levels }) => levelsText(levels, some));
+  const [hues, variants] = [variables.slice(0, 1), variables.slice(1)].map((subset) => {
+    const texts = placed.map(({ levels }) => levelsText(levels, subset));
     const distinct = [...new Set(texts)];
     return texts.map((text) => distinct.indexOf(text));
   });
@@ -91,8 +91,8 @@ export function stylesOf(
     (areLines ? Math.max(...variants) < 4 : placed.length <= 2 * HUES);
   return new Map(
     placed.map(({ name }, at): [string, LineStyle] => {
-      const next = styleOf(palette, at % HUES, Math.floor(at / HUES));
-      const crossed = isCrossed ? styleOf(palette, hues[at], variants[at]) : next;
+      const next = createLineStyle(palette, at % HUES, Math.floor(at / HUES));
+      const crossed = isCrossed ? createLineStyle(palette, hues[at], variants[at]) : next;
       return [name, areLines ? crossed : { ...next, color: crossed.color, dash: undefined }];
     }),
   );
@@ -102,7 +102,7 @@ export function stylesOf(
  * Converts an estimate to a point. A rate with no observed events is not known to be 0, so its point is the upper
  * bound.
  */
-export function spotOf(
+export function toSpot(
   x: number | null,
   { value, interval, events }: Pick<Estimate, 'value' | 'interval' | 'events'>,
 ): Spot {
@@ -149,25 +149,25 @@ export function inPixels(lines: readonly DrawnLine[], toX: ToPixels, toY: ToPixe
  * or a band. An interval that is not part of a band is drawn as a bar. An upper bound gets an arrow toward 0 and is not
  * connected to a line.
  *
- * @param isAcross whether intervals are horizontal
+ * @param isHorizontal whether intervals are horizontal
  */
 export function lineMarks(
   lines: readonly DrawnLine[],
   { ground }: FigurePalette,
-  isAcross = false,
+  isHorizontal = false,
 ): Markish[] {
   const has = (spot?: Spot) => spot !== undefined && !Number.isNaN(spot.low);
   const fillOpacity = lines.length > HUES ? 0.1 : 0.2;
-  const ends = isAcross
+  const ends = isHorizontal
     ? { x1: 'low', x2: 'high', y1: 'y', y2: 'y' }
     : { x1: 'x', x2: 'x', y1: 'low', y2: 'high' };
-  const layers = dodged(lines, isAcross).map(
+  const layers = dodged(lines, isHorizontal).map(
     ({ style: { color, symbol, isHollow, dash, width }, spots }): Markish[] => {
       const isBand = (at: number) =>
         dash !== undefined && (has(spots[at - 1]) || has(spots[at + 1]));
       const bars = spots.filter((spot, at) => has(spot) && !isBand(at));
       const arrows = spots.flatMap(({ x, y, isBound }) =>
-        isBound ? { x, y, x2: isAcross ? x - ARROW : x, y2: isAcross ? y : y + ARROW } : [],
+        isBound ? { x, y, x2: isHorizontal ? x - ARROW : x, y2: isHorizontal ? y : y + ARROW } : [],
       );
       const joined = spots.map((spot) => (spot.isBound ? { ...spot, y: Number.NaN } : spot));
       const stroke = { x: 'x', y: 'y', stroke: color };
@@ -210,16 +210,16 @@ export function lineMarks(
  * Spreads out upper bounds that would be drawn at the same position. This happens because runs of the same length have
  * the same bound.
  */
-function dodged(lines: readonly DrawnLine[], isAcross: boolean): DrawnLine[] {
-  const placeOf = ({ x, y }: Spot) => `${Math.round(x)} ${Math.round(y)}`;
+function dodged(lines: readonly DrawnLine[], isHorizontal: boolean): DrawnLine[] {
+  const positionKey = ({ x, y }: Spot) => `${Math.round(x)} ${Math.round(y)}`;
   const bounds = lines.flatMap(({ spots }) => spots.filter(({ isBound }) => isBound));
-  const crowds = Map.groupBy(bounds, placeOf);
-  const side = isAcross ? 'y' : 'x';
+  const crowds = Map.groupBy(bounds, positionKey);
+  const side = isHorizontal ? 'y' : 'x';
   return lines.map(({ style, spots }) => ({
     style,
     spots: spots.map((spot) => {
       if (!spot.isBound) return spot;
-      const crowd = crowds.get(placeOf(spot))!;
+      const crowd = crowds.get(positionKey(spot))!;
       const step = Math.min(DODGE, (3 * DODGE) / crowd.length);
       return {
         ...spot,

@@ -4,28 +4,28 @@ import { visibleLine } from '../../../base/errors/index.ts';
 import { curveTime } from '../../../engine/events/measurements.ts';
 import { OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
 import { hostSentences, isPredicted, LATE_DIFFERENCE, rowTitle } from '../../live/answer.ts';
-import { FEWEST_LIVE_RUNS, type LivePart, type LiveSummary } from '../../live/summary.ts';
+import { type LivePart, type LiveSummary, MIN_LIVE_RUNS } from '../../live/summary.ts';
 import { createSpreadCollector } from '../spread.ts';
 import { MILLISECONDS, valueAxis, withUnit } from './axes.ts';
 import type { Canvas, Figure } from './canvas.ts';
 import { columnsFor, drawGrid, type GridPanel } from './grid.ts';
-import { inPixels, type LineStyle, lineMarks, spotOf, withoutInterval } from './lines.ts';
+import { inPixels, type LineStyle, lineMarks, toSpot, withoutInterval } from './lines.ts';
 import { SERIES } from './palette.ts';
 import { type Drawing, onAxis, timeAxis } from './timed.ts';
 
 /** Maximum number of rows that a figure shows. */
-const MOST_ROWS = 24;
+const MAX_ROWS = 24;
 
-const titleOf = ({ row }: LivePart) => visibleLine(rowTitle(row));
+const formatTitle = ({ row }: LivePart) => visibleLine(rowTitle(row));
 
 /** Returns the figures of the rows that have predictions. */
 export function liveFigures(summary: LiveSummary): Figure[] {
   const all = summary.parts.filter(isPredicted);
-  const parts = all.slice(0, MOST_ROWS);
+  const parts = all.slice(0, MAX_ROWS);
   if (parts.length === 0) return [];
   const setting = [
-    ...(all.length > MOST_ROWS
-      ? [`Only the first ${MOST_ROWS} of ${all.length} tables are drawn.`]
+    ...(all.length > MAX_ROWS
+      ? [`Only the first ${MAX_ROWS} of ${all.length} tables are drawn.`]
       : []),
     ...(parts.some(({ row }) => row.isLate)
       ? [
@@ -51,57 +51,72 @@ export function liveFigures(summary: LiveSummary): Figure[] {
  * Returns the styles for measured and predicted values, as symbols or as lines, and the legend entries that these rows
  * need.
  */
-function stylesOf({ palette }: Canvas, parts: readonly LivePart[], areLines: boolean) {
-  const styleOf = (color: string, symbol: LineStyle['symbol'], dash: string, isHollow = false) =>
-    areLines ? { color, dash } : { color, symbol, isHollow };
+function createLiveStyles({ palette }: Canvas, parts: readonly LivePart[], areLines: boolean) {
+  const createStyle = (
+    color: string,
+    symbol: LineStyle['symbol'],
+    dash: string,
+    isHollow = false,
+  ) => (areLines ? { color, dash } : { color, symbol, isHollow });
   const [onTime, late] = [
-    styleOf(SERIES[0], 'circle', 'none'),
-    styleOf(SERIES[5], 'triangle', '1.5,2.5'),
+    createStyle(SERIES[0], 'circle', 'none'),
+    createStyle(SERIES[5], 'triangle', '1.5,2.5'),
   ];
-  const predicted = styleOf(palette.ink, 'square', '5,3', true);
-  const measuredOf = ({ row }: LivePart) => (row.isLate ? late : onTime);
-  const used = [predicted, ...parts.map(measuredOf)];
+  const predicted = createStyle(palette.ink, 'square', '5,3', true);
+  const measuredStyle = ({ row }: LivePart) => (row.isLate ? late : onTime);
+  const used = [predicted, ...parts.map(measuredStyle)];
   const key = [
     { name: 'measured', style: onTime },
     { name: 'measured, late', style: late },
     { name: 'predicted', style: predicted },
   ];
-  return { measuredOf, predicted, key: key.filter(({ style }) => used.includes(style)) };
+  return {
+    measuredOf: measuredStyle,
+    predicted,
+    key: key.filter(({ style }) => used.includes(style)),
+  };
 }
 
 /** The outcomes that appear only in tables, because they largely duplicate another outcome. */
 const DETAILS: readonly OutcomeName[] = ['p50_ms', 'max_ms', 'duplicates'];
 /** The offset of a symbol from the center of its row, in pixels, so that equal values do not overlap. */
-const APART = 4;
+const SYMBOL_OFFSET = 4;
 
 function outcomesFigure(parts: readonly LivePart[]): Drawing {
   const names = new Set(
-    parts.flatMap(({ shown }) => shown.filter((one) => !DETAILS.includes(one))),
+    parts.flatMap(({ shown }) => shown.filter((name) => !DETAILS.includes(name))),
   );
-  const valuesOf = ({ row }: LivePart, name: OutcomeName) => {
+  const readMeans = ({ row }: LivePart, name: OutcomeName) => {
     const { measured, predicted, measuredRuns, predictedRuns } = row.outcomes[name]!;
     const known = (mean: number | null, runs: number) => (runs === row.runs ? mean! : Number.NaN);
     return [known(measured, measuredRuns), known(predicted, predictedRuns)];
   };
   const drawn = [...names].flatMap((name) => {
     const rows = parts.filter(({ shown }) => shown.includes(name));
-    const values = rows.flatMap((part) => valuesOf(part, name)).filter((one) => !Number.isNaN(one));
+    const values = rows
+      .flatMap((part) => readMeans(part, name))
+      .filter((value) => !Number.isNaN(value));
     if (values.length === 0) return [];
     const { heading, label = heading } = OUTCOME[name];
     return { name, rows, x: withUnit(valueAxis([0, ...values], false), label, OUTCOME[name]) };
   });
 
   function draw(canvas: Canvas): SVGSVGElement {
-    const { measuredOf, predicted, key } = stylesOf(canvas, parts, false);
+    const { measuredOf, predicted, key } = createLiveStyles(canvas, parts, false);
     const panels = drawn.map(
       ({ name, rows, x }): GridPanel => ({
-        ...{ title: '', x: x.axis, xLabel: x.label, rows: rows.map(titleOf) },
+        ...{ title: '', x: x.axis, xLabel: x.label, rows: rows.map(formatTitle) },
         marks: (toX, toY) =>
           lineMarks(
             rows.flatMap((part, at) =>
-              valuesOf(part, name).map((value, side) => ({
+              readMeans(part, name).map((value, side) => ({
                 style: side === 0 ? measuredOf(part) : predicted,
-                spots: [withoutInterval({ x: toX(value), y: toY(at) + (side ? APART : -APART) })],
+                spots: [
+                  withoutInterval({
+                    x: toX(value),
+                    y: toY(at) + (side ? SYMBOL_OFFSET : -SYMBOL_OFFSET),
+                  }),
+                ],
               })),
             ),
             canvas.palette,
@@ -120,7 +135,7 @@ function differencesFigure(parts: readonly LivePart[]): Drawing | null {
       if (difference === null || !predicted) return [];
       const percent = (value: number) => (100 * value) / predicted;
       const ends = interval && { low: percent(interval.low), high: percent(interval.high) };
-      return { name, spot: spotOf(null, { value: percent(difference), interval: ends }) };
+      return { name, spot: toSpot(null, { value: percent(difference), interval: ends }) };
     });
     return points.length === 0 ? [] : { part, points };
   });
@@ -130,10 +145,10 @@ function differencesFigure(parts: readonly LivePart[]): Drawing | null {
 
   function draw(canvas: Canvas): SVGSVGElement {
     const { palette, isNarrow } = canvas;
-    const { measuredOf } = stylesOf(canvas, parts, false);
+    const { measuredOf } = createLiveStyles(canvas, parts, false);
     const panels = drawn.map(
       ({ part, points }): GridPanel => ({
-        ...{ title: titleOf(part), x, xLabel: 'measured - predicted (% of predicted)' },
+        ...{ title: formatTitle(part), x, xLabel: 'measured - predicted (% of predicted)' },
         rows: points.map(({ name }) => OUTCOME[name].heading),
         marks(toX, toY, { y1, y2 }) {
           const placed = points.map(({ spot: { y, low, high } }, at) => ({
@@ -159,7 +174,7 @@ function differencesFigure(parts: readonly LivePart[]): Drawing | null {
     spots.some(({ low }) => !Number.isNaN(low)) &&
       "Bars: 95 % confidence intervals of the difference (Welch's), which a point may hide. If a bar crosses 0, the difference is not significant.",
     spots.some(({ low }) => Number.isNaN(low)) &&
-      `There is no bar with fewer than ${FEWEST_LIVE_RUNS} runs, or without variation.`,
+      `There is no bar with fewer than ${MIN_LIVE_RUNS} runs, or without variation.`,
   ];
   return { caption: sentences.filter(Boolean).join(' '), draw };
 }
@@ -167,9 +182,9 @@ function differencesFigure(parts: readonly LivePart[]): Drawing | null {
 function deliveryFigure(all: readonly LivePart[]): Drawing | null {
   const parts = all.filter(({ shown }) => shown.includes('delivered'));
   const curves = parts.map(({ sample: { runs } }) =>
-    [runs, runs.map((run) => run.predicted!)].map((some) => {
+    [runs, runs.map((run) => run.predicted!)].map((records) => {
       const collector = createSpreadCollector();
-      for (const { delivery = [] } of some) collector.add({ delivery });
+      for (const { delivery = [] } of records) collector.add({ delivery });
       const spread = collector.spread();
       const shares = spread?.kind === 'delivery' ? spread.mean : [];
       return shares.map((share, at) => withoutInterval({ x: curveTime(at), y: 100 * share }));
@@ -181,7 +196,7 @@ function deliveryFigure(all: readonly LivePart[]): Drawing | null {
   );
 
   function draw(canvas: Canvas): SVGSVGElement {
-    const { measuredOf, predicted, key } = stylesOf(canvas, parts, true);
+    const { measuredOf, predicted, key } = createLiveStyles(canvas, parts, true);
     const panels = parts.map((part, at): GridPanel => {
       const { axis, label } = axes[at];
       const lines = curves[at].map((spots, side) => ({
@@ -189,7 +204,7 @@ function deliveryFigure(all: readonly LivePart[]): Drawing | null {
         spots: onAxis(spots, axis),
       }));
       return {
-        ...{ title: titleOf(part), x: axis, xLabel: label },
+        ...{ title: formatTitle(part), x: axis, xLabel: label },
         marks: (toX, toY) => lineMarks(inPixels(lines, toX, toY), canvas.palette),
       };
     });

@@ -7,34 +7,34 @@ import { levelAxis, MILLISECONDS, valueAxis, withUnit } from './axes.ts';
 import type { Canvas } from './canvas.ts';
 import { columnsFor, drawGrid, type GridPanel } from './grid.ts';
 import {
+  createLineStyle,
   HUES,
   inPixels,
   lineMarks,
   numbersIn,
   type Spot,
-  spotOf,
-  styleOf,
+  toSpot,
   withoutInterval,
 } from './lines.ts';
 
 /** A measure gets a panel only if the range of its values exceeds this fraction of its largest absolute value. */
-const LEAST_DIFFERENCE = 0.05;
+const MIN_DIFFERENCE = 0.05;
 /** Minimum number of graphs for a fitted line. With fewer graphs, lines connect the points. */
-export const FITTED = 5;
+export const MIN_GRAPHS_FOR_FIT = 5;
 /** Maximum number of rows in the figure, besides the baseline. */
-export const MOST_OTHERS = 11;
+export const MAX_NON_BASELINE_ROWS = 11;
 /** The number of segments in the confidence band of a fitted line. */
 const SEGMENTS = 12;
 
 /** Returns the measures whose values differ enough between the graphs of a series to be worth a panel. */
-export function differing(
+export function selectVaryingMeasures(
   measures: readonly ComparedMeasure[],
   { graphs }: ComparedSeries,
 ): ComparedMeasure[] {
   return measures.filter(({ values }) => {
     const known = graphs.flatMap((graph) => values[graph] ?? []);
     const range = Math.max(...known) - Math.min(...known);
-    return range > LEAST_DIFFERENCE * Math.max(...known.map(Math.abs));
+    return range > MIN_DIFFERENCE * Math.max(...known.map(Math.abs));
   });
 }
 
@@ -52,21 +52,21 @@ export function drawMeasures(
   time: string | null,
 ): SVGSVGElement {
   const { isNarrow, palette } = canvas;
-  const others = rows.filter(({ isBaseline }) => !isBaseline).slice(0, MOST_OTHERS);
+  const others = rows.filter(({ isBaseline }) => !isBaseline).slice(0, MAX_NON_BASELINE_ROWS);
   const shown = rows.filter((row) => row.isBaseline || others.includes(row));
   const key = shown.map((row, at) => ({
     name: names.rowName(row),
-    style: styleOf(palette, at % HUES, Math.floor(at / HUES)),
+    style: createLineStyle(palette, at % HUES, Math.floor(at / HUES)),
   }));
   const drawn = measures.map(({ name, values }) => ({
     name,
     lines: shown.flatMap(({ means }, at) => {
       const { style } = key[at];
       const spots = means
-        .map((one, graph) => spotOf(values[graphs[graph]], one))
+        .map((estimate, graph) => toSpot(values[graphs[graph]], estimate))
         .filter(({ x }) => !Number.isNaN(x))
         .sort((a, b) => a.x - b.x);
-      const line = graphs.length < FITTED ? spots.map(withoutInterval) : fitOf(spots);
+      const line = graphs.length < MIN_GRAPHS_FOR_FIT ? spots.map(withoutInterval) : fitLine(spots);
       return [
         { style: { ...style, symbol: undefined }, spots: line },
         { style: { ...style, dash: undefined }, spots },
@@ -90,9 +90,9 @@ export function drawMeasures(
 }
 
 /** Returns the least-squares line through points that are ordered by x, with its 95 % confidence band. */
-function fitOf(spots: readonly Spot[]): Spot[] {
+function fitLine(spots: readonly Spot[]): Spot[] {
   const { length } = spots;
-  if (length < FITTED) return [];
+  if (length < MIN_GRAPHS_FOR_FIT) return [];
   const [centerX, centerY] = [mean(spots.map(({ x }) => x)), mean(spots.map(({ y }) => y))];
   const variance = mean(spots.map(({ x }) => (x - centerX) ** 2));
   const slope = mean(spots.map(({ x, y }) => (x - centerX) * (y - centerY))) / variance;

@@ -1,22 +1,30 @@
 /** Figures for membership protocols. Each question gets a dot plot of its outcomes, with one row per combination. */
 import {
   OUTCOME,
-  OUTCOMES_IN_TIME,
   type OutcomeName,
+  TIMED_OUTCOME_LIST,
 } from '../../../simulation/record/outcomes.ts';
 import { percentText } from '../../answer/format.ts';
-import { isMeaningful, outcomeCaveats } from '../../compare/described.ts';
 import type { ComparedGraph, ComparedRow } from '../../compare/index.ts';
-import { UNSTEADY } from '../../compare/kinds/workloads.ts';
-import { isDetection, meanOf } from '../../compare/statistic.ts';
+import { UNSTEADY_RATE_CAVEAT } from '../../compare/kinds/workloads.ts';
+import { isMeaningful, outcomeCaveats } from '../../compare/protocol-descriptions.ts';
+import { defaultStatistic, isDetection } from '../../compare/statistic.ts';
 import { estimateIn, knownMean } from '../../compare/summarize.ts';
 import { hasEndingFault, isSteady } from '../../results/faults.ts';
 import { logSentences, outcomeAxis, withUnit } from './axes.ts';
 import type { Canvas } from './canvas.ts';
 import { drawGrid, type GridPanel, labels } from './grid.ts';
-import { boundSentence, DODGE, lineMarks, numbersIn, type Spot, spotOf, styleOf } from './lines.ts';
+import {
+  boundSentence,
+  createLineStyle,
+  DODGE,
+  lineMarks,
+  numbersIn,
+  type Spot,
+  toSpot,
+} from './lines.ts';
 import { pointLabels } from './point-labels.ts';
-import { type Drawing, layoutOf } from './timed.ts';
+import { computePanelLayout, type Drawing } from './timed.ts';
 
 interface Question {
   /** The outcomes that answer the question, all in the same unit. Only the main outcomes of the tables are drawn. */
@@ -28,54 +36,55 @@ interface Question {
    * Checks whether the question applies to a row. The outcome's name is not enough, because another protocol can have a
    * counter with the same name.
    */
-  arises(row: ComparedRow): boolean;
+  appliesTo(row: ComparedRow): boolean;
   /** Returns a note on what the row's dots exclude, or on why the row has no dots. */
   note?(row: ComparedRow): string;
   /** A caption sentence that explains the notes. */
-  readonly ofNotes?: string;
+  readonly notesCaption?: string;
 }
 
 const QUESTIONS: Readonly<Record<string, Question>> = {
   'Time to notice a crash': {
-    outcomes: OUTCOMES_IN_TIME.filter((outcome) => isDetection(meanOf(outcome))).map(
+    outcomes: TIMED_OUTCOME_LIST.filter((outcome) => isDetection(defaultStatistic(outcome))).map(
       ({ name }) => name,
     ),
     label: 'mean time since the crash',
-    arises: (row) => detectedOf(row) !== null,
-    note: (row) => (detectedOf(row) === 1 ? '' : `${percentText(detectedOf(row)!)} detected`),
-    ofNotes:
+    appliesTo: (row) => detectedShare(row) !== null,
+    note: (row) => (detectedShare(row) === 1 ? '' : `${percentText(detectedShare(row)!)} detected`),
+    notesCaption:
       'Where not all crashes were detected (became known to all nodes), the row shows the detected share, and a hollow dot excludes the crashes that did not reach its stage of detection.',
   },
   'Time until views agree': {
     outcomes: ['agreed_ms'],
     label: 'mean time since the last fault ended',
-    arises: hasEndingFault,
+    appliesTo: hasEndingFault,
     note(row) {
       const { runs } = knownMean(row, 'agreed_ms');
       return runs === row.runs ? '' : `agreed in ${runs} of ${row.runs} runs`;
     },
-    ofNotes: 'A hollow dot is the mean of only those runs in which views had agreed by the end.',
+    notesCaption:
+      'A hollow dot is the mean of only those runs in which views had agreed by the end.',
   },
   'False alarms': {
     outcomes: ['healthy_deaths', 'false_deaths', 'false_suspicions'],
     label: 'events',
-    arises: (row) => estimateIn(row, 'false_deaths') !== undefined,
+    appliesTo: (row) => estimateIn(row, 'false_deaths') !== undefined,
   },
   'The overlay at the end': {
     outcomes: ['largest_part'],
-    arises: (row) => estimateIn(row, 'largest_part') !== undefined,
+    appliesTo: (row) => estimateIn(row, 'largest_part') !== undefined,
     label: 'share of the nodes in the largest connected component',
   },
   Traffic: {
     outcomes: ['bytes_per_s'],
     details: ['cross_region_bytes_per_s'],
     label: 'sent by a node',
-    arises: () => true,
+    appliesTo: () => true,
   },
 };
 
 /** Returns the mean share of crashes that all nodes detected, or null if there were no crashes. */
-export function detectedOf(row: Parameters<typeof knownMean>[0]): number | null {
+export function detectedShare(row: Parameters<typeof knownMean>[0]): number | null {
   return knownMean(row, 'detected').value;
 }
 
@@ -101,12 +110,12 @@ export function membershipFigures(
 }
 
 /** Returns the non-empty panels, with the rows to which a question applies. Single-row tables share one panel. */
-function panelsOf(tables: readonly ComparedGraph[], { arises }: Question) {
-  const { panels, names, nameOf } = layoutOf(tables);
+function buildPanels(tables: readonly ComparedGraph[], { appliesTo }: Question) {
+  const { panels, names, nameOf } = computePanelLayout(tables);
   const all = panels.map(({ title, rows }) => ({
     title,
     rows: rows
-      .filter(arises)
+      .filter(appliesTo)
       .map((row) => ({ row, name: nameOf(row) }))
       .sort((a, b) => names.indexOf(a.name) - names.indexOf(b.name)),
   }));
@@ -115,10 +124,10 @@ function panelsOf(tables: readonly ComparedGraph[], { arises }: Question) {
   return rows.length === 0 ? [] : [{ title: '', rows }];
 }
 
-function dotOf(row: ComparedRow, name: OutcomeName): Spot {
-  if (!isMeaningful(row, name)) return spotOf(null, { value: null, interval: null });
+function toDot(row: ComparedRow, name: OutcomeName): Spot {
+  if (!isMeaningful(row, name)) return toSpot(null, { value: null, interval: null });
   const { value, interval } = knownMean(row, name);
-  return spotOf(null, { value, interval, events: row.estimates[name]?.events });
+  return toSpot(null, { value, interval, events: row.estimates[name]?.events });
 }
 
 /**
@@ -127,35 +136,35 @@ function dotOf(row: ComparedRow, name: OutcomeName): Spot {
  */
 function dotsFigure(tables: readonly ComparedGraph[], question: Question): Drawing | null {
   if (question.outcomes.length === 0) return null;
-  const panels = panelsOf(tables, question);
+  const panels = buildPanels(tables, question);
   const rows = panels.flatMap((panel) => panel.rows.map(({ row }) => row));
-  const dotsOf = (name: OutcomeName) =>
-    rows.map((row) => dotOf(row, name)).filter(({ y }) => !Number.isNaN(y));
+  const listDots = (name: OutcomeName) =>
+    rows.map((row) => toDot(row, name)).filter(({ y }) => !Number.isNaN(y));
   const outcomes = [...question.outcomes, ...(question.details ?? [])].filter(
-    (name) => dotsOf(name).length > 0,
+    (name) => listDots(name).length > 0,
   );
-  const dots = outcomes.flatMap(dotsOf);
+  const dots = outcomes.flatMap(listDots);
   const outcome = OUTCOME[question.outcomes[0]];
   if (dots.length < 2 || dots.every(({ y }) => y === outcome.max)) return null;
   const x = withUnit(outcomeAxis(numbersIn(dots), outcome), question.label, outcome);
-  const noteOf = (row: ComparedRow) => question.note?.(row) ?? '';
+  const formatNote = (row: ComparedRow) => question.note?.(row) ?? '';
 
   function draw(canvas: Canvas): SVGSVGElement {
     const { palette, isNarrow } = canvas;
-    const lookOf = (at: number) => ({ ...styleOf(palette, at), dash: undefined });
+    const dotStyle = (at: number) => ({ ...createLineStyle(palette, at), dash: undefined });
     const drawn = panels.map(
-      ({ title, rows: own }): GridPanel => ({
-        ...{ title, rows: own.map(({ name }) => name), x: x.axis, xLabel: x.label },
+      ({ title, rows: panelRows }): GridPanel => ({
+        ...{ title, rows: panelRows.map(({ name }) => name), x: x.axis, xLabel: x.label },
         marks(toX, toY, frame) {
-          const placed = own.map(({ row }, place) => {
+          const placed = panelRows.map(({ row }, place) => {
             const spots = outcomes.flatMap((name, at) => {
-              const { y, low, high, isBound } = dotOf(row, name);
+              const { y, low, high, isBound } = toDot(row, name);
               if (Number.isNaN(y)) return [];
               const height = toY(place) + (at - (outcomes.length - 1) / 2) * DODGE;
-              const style = { ...lookOf(at), isHollow: noteOf(row) !== '' };
+              const style = { ...dotStyle(at), isHollow: formatNote(row) !== '' };
               return { x: toX(y), y: height, low: toX(low), high: toX(high), isBound, style };
             });
-            return { spots, y: toY(place), text: noteOf(row) };
+            return { spots, y: toY(place), text: formatNote(row) };
           });
           const points = placed.flatMap(({ spots, text }) =>
             spots.map((spot) => ({
@@ -178,7 +187,7 @@ function dotsFigure(tables: readonly ComparedGraph[], question: Question): Drawi
         },
       }),
     );
-    const key = outcomes.map((name, at) => ({ name: OUTCOME[name].heading, style: lookOf(at) }));
+    const key = outcomes.map((name, at) => ({ name: OUTCOME[name].heading, style: dotStyle(at) }));
     return drawGrid(canvas, {
       ...{ panels: drawn, columns: isNarrow ? 1 : Math.min(2, drawn.length) },
       ...{
@@ -194,8 +203,8 @@ function dotsFigure(tables: readonly ComparedGraph[], question: Question): Drawi
     dots.some(({ low }) => !Number.isNaN(low)) &&
       'Bars: 95 % confidence intervals, which a symbol may hide.',
     boundSentence(dots),
-    isRate && !rows.every(isSteady) && UNSTEADY,
-    rows.some(noteOf) && question.ofNotes,
+    isRate && !rows.every(isSteady) && UNSTEADY_RATE_CAVEAT,
+    rows.some(formatNote) && question.notesCaption,
     ...outcomes.map((name) => `“${OUTCOME[name].heading}”: ${OUTCOME[name].definition}.`),
     outcome.dimension === 'byte rate' && 'Bytes exclude transport headers.',
     ...outcomeCaveats(rows, outcomes),

@@ -57,8 +57,8 @@ export function pointLabels(
     ].filter((bar) => bar !== undefined),
   );
   const leaders: Box[] = [];
-  const crowd = (one: LabeledPoint) =>
-    points.filter(({ x, y }) => Math.hypot(x - one.x, y - one.y) < 40).length;
+  const crowd = (point: LabeledPoint) =>
+    points.filter(({ x, y }) => Math.hypot(x - point.x, y - point.y) < 40).length;
   // Points in crowded areas have the fewest free positions, so place their labels first.
   const order = points
     .filter(({ text }) => text !== '')
@@ -66,30 +66,31 @@ export function pointLabels(
   const placed = order
     .sort((a, b) => b.near - a.near)
     .map(({ point }) => {
-      const own = around(point, 0);
-      const others = taken.filter((box, at) => at >= points.length || !overlap(box, own));
-      let best = { cost: Infinity, ...placeOf(point, 0, 0) };
+      const pointBox = around(point, 0);
+      const others = taken.filter((box, at) => at >= points.length || !overlap(box, pointBox));
+      let best = { cost: Infinity, ...computePlacement(point, 0, 0) };
       for (const distance of DISTANCES) {
         if (best.cost <= distance) break;
         for (const angle of ANGLES) {
-          const place = placeOf(point, distance, angle);
+          const place = computePlacement(point, distance, angle);
           const { box, leader } = place;
           const isInside =
             box.x1 >= frame.x1 && box.x2 <= frame.x2 && box.y1 >= frame.y1 && box.y2 <= frame.y2;
-          const covered = taken.filter((one) => overlap(one, box)).length + Number(!isInside);
+          const covered =
+            taken.filter((obstacle) => overlap(obstacle, box)).length + Number(!isInside);
           const crossed = [
-            ...leaders.filter((one) => crosses(one, box)),
-            ...others.filter((one) => leader && crosses(leader, one)),
+            ...leaders.filter((otherLeader) => crosses(otherLeader, box)),
+            ...others.filter((obstacle) => leader && crosses(leader, obstacle)),
           ];
           // Without a leader line, a label must be closer to its point than to any other point.
-          const isDoubtful =
-            !leader && points.some((one) => one !== point && overlap(around(one, 9), box));
+          const isAmbiguous =
+            !leader && points.some((other) => other !== point && overlap(around(other, 9), box));
           const cost =
             distance +
             COST.text * covered +
             COST.leader * crossed.length +
-            COST.bar * bars.filter((one) => crosses(one, box)).length +
-            COST.doubt * Number(isDoubtful);
+            COST.bar * bars.filter((bar) => crosses(bar, box)).length +
+            COST.doubt * Number(isAmbiguous);
           if (cost < best.cost) best = { cost, ...place };
         }
       }
@@ -99,14 +100,14 @@ export function pointLabels(
     });
   // Text widths are only estimates, so anchor each label on the side that faces its point.
   const texts = (['end', 'middle', 'start'] as const).map((textAnchor, at) => {
-    const own = placed
+    const sideLabels = placed
       .filter(({ side }) => side === at - 1)
       .map(({ box: { x1, x2, y1 }, point: { text } }) => ({
         x: [x2 - 2, (x1 + x2) / 2, x1 + 2][at],
         y: y1 + HEIGHT / 2,
         text,
       }));
-    return labels('point-labels', own, { fill: ink, fontSize: SIZE, textAnchor });
+    return labels('point-labels', sideLabels, { fill: ink, fontSize: SIZE, textAnchor });
   });
   const ends = { x1: 'x1', x2: 'x2', y1: 'y1', y2: 'y2' };
   return {
@@ -138,7 +139,9 @@ function shareText({ delivered, detected }: Estimate): string {
 
 /** Returns caption sentences that explain the labels from `shareText`, if any of these estimates has such a label. */
 export function shareSentence(estimates: readonly Estimate[]): string | false {
-  const drawn = estimates.filter((one) => one.value !== null && shareText(one) !== '');
+  const drawn = estimates.filter(
+    (estimate) => estimate.value !== null && shareText(estimate) !== '',
+  );
   const sentences = [
     drawn.some(({ detected }) => detected === undefined) &&
       'A percentage beside a point is its share delivered, where that is below 100 %.',
@@ -152,7 +155,7 @@ export function shareSentence(estimates: readonly Estimate[]): string | false {
  * Returns the box of a label, whether it is left (-1) or right (1) of its point, and the leader line from the point to
  * the label.
  */
-function placeOf({ x, y, text }: LabeledPoint, distance: number, angle: number) {
+function computePlacement({ x, y, text }: LabeledPoint, distance: number, angle: number) {
   const [right, down] = [Math.cos(angle), -Math.sin(angle)];
   const [x2, y2] = [x + distance * right, y + distance * down];
   const width = textWidth(text, SIZE) + 4;

@@ -1,7 +1,7 @@
 import { axisX, gridX, type Markish, rectY, ruleX, text } from '@observablehq/plot';
 import type { Knowledge } from '../../../model/strategies/index.ts';
 import { roundStep, tickText } from './axes.ts';
-import { type Canvas, drawPlot, fittingSize, textWidth, widthOf, wrapName } from './canvas.ts';
+import { type Canvas, canvasWidth, drawPlot, fittingSize, textWidth, wrapName } from './canvas.ts';
 import { addKnowledgeKey, hasKnowledgeKey } from './knowledge-key.ts';
 import { knowledgeColor } from './palette.ts';
 
@@ -28,18 +28,18 @@ interface RowChart<Row> {
   readonly marks: (placed: readonly PlacedRow<Row>[]) => Markish[];
 }
 
-const SIZE = 11;
+const FONT_SIZE = 11;
 /** The minimum font size, which prints at 6 points. */
-const SMALLEST = 9;
+const MIN_FONT_SIZE = 9;
 /** On a narrow canvas, the distance from the top of a row up to the center of its name, in pixels. */
-const NEAR = 5;
+const NAME_OFFSET = 5;
 const BOTTOM = 36;
 /** With more rows than this, the row height is reduced. */
-const MANY = 12;
+const MANY_ROWS = 12;
 /** Maximum width of the column of names, in pixels. */
-const NAMES = 215;
+const MAX_NAME_WIDTH = 215;
 /** Longer names are truncated to this many lines. */
-const MOST_LINES = 8;
+const MAX_LINES = 8;
 
 /**
  * Draws named rows along a shared horizontal axis. On a narrow canvas, names are above the rows instead of beside them,
@@ -51,23 +51,30 @@ export function drawRows<Row extends { readonly knows: Knowledge | null }>(
 ): SVGSVGElement {
   const { rows, rowName, valueText, valueTitle, x, line, marks } = chart;
   const { isNarrow, palette } = canvas;
-  const width = widthOf(canvas);
+  const width = canvasWidth(canvas);
   const { size, above, height, names } = rowsLayout(rows.map(rowName), isNarrow, width);
-  const left = isNarrow ? 8 : Math.max(...names.flat().map((one) => textWidth(one, size))) + 16;
+  const left = isNarrow
+    ? 8
+    : Math.max(...names.flat().map((nameLine) => textWidth(nameLine, size))) + 16;
   const values = rows.map(valueText);
   const right = isNarrow
     ? 8
-    : Math.max(...[valueTitle, ...values].map((value) => textWidth(value, SIZE))) + 18;
+    : Math.max(...[valueTitle, ...values].map((value) => textWidth(value, FONT_SIZE))) + 18;
   const top = isNarrow && !hasKnowledgeKey(rows) ? 6 : 34;
   const bottom = top + rows.length * (above + height);
   const placed = rows.map((row, index) => ({
     ...{ row, height, color: knowledgeColor(row.knows, palette) },
     y: top + index * (above + height) + above + height / 2,
   }));
-  const nameAt = ({ y }: PlacedRow<Row>) => (isNarrow ? y - height / 2 - NEAR : y);
-  const ticks = ticksOf(x, isNarrow ? 5 : 8);
+  const nameAt = ({ y }: PlacedRow<Row>) => (isNarrow ? y - height / 2 - NAME_OFFSET : y);
+  const ticks = createTickOptions(x, isNarrow ? 5 : 8);
   const onLeft = { frameAnchor: 'left', textAnchor: 'start', dx: -left } as const;
-  const onRight = { frameAnchor: 'right', textAnchor: 'end', dx: right, fontSize: SIZE } as const;
+  const onRight = {
+    frameAnchor: 'right',
+    textAnchor: 'end',
+    dx: right,
+    fontSize: FONT_SIZE,
+  } as const;
   const svg = drawPlot(canvas, {
     height: bottom + BOTTOM,
     marginTop: top,
@@ -86,8 +93,8 @@ export function drawRows<Row extends { readonly knows: Knowledge | null }>(
       // A background behind the names keeps them legible over the grid.
       isNarrow
         ? rectY(placed, {
-            y1: (row) => nameAt(row) - above + NEAR,
-            y2: (row) => nameAt(row) + NEAR,
+            y1: (row) => nameAt(row) - above + NAME_OFFSET,
+            y2: (row) => nameAt(row) + NAME_OFFSET,
             fill: palette.ground,
           })
         : text([valueTitle], { y: [top - 14], fill: palette.quiet, ...onRight }),
@@ -106,24 +113,24 @@ export function drawRows<Row extends { readonly knows: Knowledge | null }>(
 
 /** Chooses the height of rows, and a font size and line breaks with which the longest name fits. */
 function rowsLayout(rows: readonly string[], isNarrow: boolean, width: number) {
-  const isMany = rows.length > MANY;
+  const isMany = rows.length > MANY_ROWS;
   const linesIn = (names: readonly string[][]) => Math.max(...names.map(({ length }) => length));
   if (isNarrow) {
-    const longest = Math.max(...rows.map((name) => name.length));
-    const size = Math.max(SMALLEST, fittingSize(longest, SIZE, width - 10));
-    const names = rows.map((name) => wrapName(name, size, width - 8, MOST_LINES));
+    const maxNameLength = Math.max(...rows.map((name) => name.length));
+    const size = Math.max(MIN_FONT_SIZE, fittingSize(maxNameLength, FONT_SIZE, width - 10));
+    const names = rows.map((name) => wrapName(name, size, width - 8, MAX_LINES));
     return { size, above: 6 + 10 * linesIn(names), height: isMany ? 17 : 26, names };
   }
-  const wrap = (size: number, most: number) =>
-    rows.map((name) => wrapName(name, size, NAMES, most));
-  const isLong = wrap(SIZE, 9).some(({ length }) => length > 2);
-  const size = isLong ? 10 : SIZE;
-  const names = wrap(size, MOST_LINES);
+  const wrap = (size: number, maxLines: number) =>
+    rows.map((name) => wrapName(name, size, MAX_NAME_WIDTH, maxLines));
+  const isLong = wrap(FONT_SIZE, 9).some(({ length }) => length > 2);
+  const size = isLong ? 10 : FONT_SIZE;
+  const names = wrap(size, MAX_LINES);
   return { size, above: 0, height: Math.max(isMany ? 32 : 44, 10.5 * linesIn(names)), names };
 }
 
 /** If the ratio of its ends is below this, a logarithmic axis has room for a label on every tick. */
-const SHORT = 5;
+const SHORT_AXIS_RATIO = 5;
 
 /** The options of an axis. */
 interface Axis {
@@ -134,9 +141,12 @@ interface Axis {
 }
 
 /** Returns Observable Plot's options for about `count` ticks. */
-function ticksOf({ type, domain: [low, high], isWhole }: Axis, count: number) {
+function createTickOptions({ type, domain: [low, high], isWhole }: Axis, count: number) {
   if (type === 'log') {
-    return { ticks: count, text: high / low < SHORT ? tickText : firstDigitIn(high / low) };
+    return {
+      ticks: count,
+      text: high / low < SHORT_AXIS_RATIO ? tickText : createLogTickFormatter(high / low),
+    };
   }
   if (!isWhole) return { ticks: count };
   return { interval: roundStep(Math.max(1, (high - low) / count)), text: tickText };
@@ -146,7 +156,7 @@ function ticksOf({ type, domain: [low, high], isWhole }: Axis, count: number) {
  * Returns a tick formatter for a logarithmic axis. It labels 1, 2, 3, 5, 10 and so on, or fewer ticks on longer axes,
  * and leaves the other ticks blank.
  */
-function firstDigitIn(ratio: number): (value: number) => string {
+function createLogTickFormatter(ratio: number): (value: number) => string {
   const digits = ratio < 20 ? '1235' : ratio < 200 ? '125' : '1';
   return (value) => (digits.includes(value.toExponential(0)[0]) ? tickText(value) : '');
 }

@@ -7,7 +7,7 @@ import type {
   ComparedSeries,
   Comparison,
 } from '../../compare/index.ts';
-import { type Canvas, OWN_COLOR, withEnds } from './canvas.ts';
+import { type Canvas, DATUM_COLOR, withEnds } from './canvas.ts';
 import { drawRows } from './row-chart.ts';
 
 /**
@@ -25,7 +25,7 @@ export function drawSpeedUps(
   const { palette } = canvas;
   const { rows } = graph;
   const ratios = onAxis
-    .flatMap((one) => one.rows)
+    .flatMap((table) => table.rows)
     .flatMap(({ contrast }) =>
       contrast === null ? [] : [contrast.ratio, ...Object.values(contrast.interval ?? {})],
     );
@@ -43,8 +43,8 @@ export function drawSpeedUps(
         }));
       const fill = { value: 'fill', scale: null };
       return [
-        ruleY(drawn, { x1: 'low', x2: 'high', y: 'y', stroke: OWN_COLOR, strokeWidth: 2 }),
-        dot(drawn, { x: 'value', y: 'y', r: 4, fill, stroke: OWN_COLOR, strokeWidth: 1.5 }),
+        ruleY(drawn, { x1: 'low', x2: 'high', y: 'y', stroke: DATUM_COLOR, strokeWidth: 2 }),
+        dot(drawn, { x: 'value', y: 'y', r: 4, fill, stroke: DATUM_COLOR, strokeWidth: 1.5 }),
       ];
     },
   });
@@ -88,7 +88,7 @@ export function drawOverGraphs(
       );
       const means = placed.map(({ row, y }) => ({ ...withEnds(row.ratio, row.interval), y }));
       return [
-        dot(each, { x: 'ratio', y: 'y', r: 4.5, fill: OWN_COLOR, fillOpacity: 0.45 }),
+        dot(each, { x: 'ratio', y: 'y', r: 4.5, fill: DATUM_COLOR, fillOpacity: 0.45 }),
         ruleY(means, { x1: 'low', x2: 'high', y: 'y', stroke: palette.ink, strokeWidth: 1.5 }),
         dot(means, { x: 'value', y: 'y', r: 2.5, fill: palette.ink }),
       ];

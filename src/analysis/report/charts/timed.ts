@@ -8,28 +8,28 @@ import { samplesInTables } from '../../compare/distinguish/names.ts';
 import { byLevels, levelsText } from '../../compare/distinguish/variables.ts';
 import type { ComparedGraph, ComparedRow } from '../../compare/index.ts';
 import { kindOf } from '../../compare/kinds/index.ts';
-import { deliveredOf } from '../../compare/summarize.ts';
-import { type Spread, spreadOf } from '../spread.ts';
+import { deliveredShare } from '../../compare/summarize.ts';
+import { findSpread, type Spread } from '../spread.ts';
 import {
   type Axis,
+  LOG_TIME_AXIS_RATIO,
   logSentences,
   MILLISECONDS,
   outcomeAxis,
-  TIMES_APART,
   valueAxis,
   withUnit,
 } from './axes.ts';
 import type { Canvas, Figure } from './canvas.ts';
-import { cellsOf, columnsFor, drawGrid, type GridPanel } from './grid.ts';
+import { assignCells, columnsFor, drawGrid, type GridPanel } from './grid.ts';
 import {
+  createLineStyle,
   HUES,
   inPixels,
   type LineStyle,
   lineMarks,
   numbersIn,
   type Spot,
-  spotOf,
-  styleOf,
+  toSpot,
   withoutInterval,
 } from './lines.ts';
 import { pointLabels } from './point-labels.ts';
@@ -38,10 +38,10 @@ import { pointLabels } from './point-labels.ts';
 export type Drawing = Pick<Figure, 'caption' | 'draw'>;
 
 /** With more combinations than this, each curve gets a separate panel. */
-export const MOST_CURVES = HUES + 1;
+export const MAX_CURVES = HUES + 1;
 
 /** Returns the panel titles, and the names and order of the combinations. Names and order match those of a trend. */
-export function layoutOf(tables: readonly ComparedGraph[]) {
+export function computePanelLayout(tables: readonly ComparedGraph[]) {
   const design = distinguish(samplesInTables(tables));
   const { placed } = design;
   const given = kindOf(placed[0].sample).tableVariables(design);
@@ -52,10 +52,13 @@ export function layoutOf(tables: readonly ComparedGraph[]) {
   const details = new Map(
     placed.map(({ sample, levels }) => [sample.name, levelsText(levels, compared)]),
   );
-  const nameOf = ({ name }: Pick<ComparedRow, 'name'>) =>
+  const formatName = ({ name }: Pick<ComparedRow, 'name'>) =>
     visibleLine((isOneProtocol && details.get(name)) || name!);
   const groups = new Map(
-    ordered.map(({ sample, levels }) => [nameOf(sample), levelsText(levels, compared.slice(0, 1))]),
+    ordered.map(({ sample, levels }) => [
+      formatName(sample),
+      levelsText(levels, compared.slice(0, 1)),
+    ]),
   );
   const hues = [...new Set(groups.values())];
   const panels = tables.map(({ rows, conditions }) => {
@@ -64,15 +67,15 @@ export function layoutOf(tables: readonly ComparedGraph[]) {
   });
   return {
     panels: panels.sort(byLevels(given)),
-    /** Arranges the drawn panels in a grid with at most `most` columns. */
-    inGrid(drawn: readonly GridPanel[], most: number) {
-      const { columns, cells } = cellsOf(panels, given, most);
+    /** Arranges the drawn panels in a grid with at most `maxColumns` columns. */
+    inGrid(drawn: readonly GridPanel[], maxColumns: number) {
+      const { columns, cells } = assignCells(panels, given, maxColumns);
       return { columns, panels: drawn.map((panel, at) => ({ ...panel, cell: cells[at] })) };
     },
-    ...{ nameOf, names: [...groups.keys()] },
+    ...{ nameOf: formatName, names: [...groups.keys()] },
     /** With many combinations, those with the same level of the first variable share a hue. */
     hueOf: (name: string) =>
-      groups.size > MOST_CURVES
+      groups.size > MAX_CURVES
         ? hues.indexOf(groups.get(name)!) % HUES
         : [...groups.keys()].indexOf(name),
   };
@@ -86,10 +89,10 @@ export function deliveryFigure(
   tables: readonly ComparedGraph[],
   spreads: readonly Spread[],
 ): Drawing | null {
-  const { panels: titled, names, nameOf, inGrid } = layoutOf(tables);
+  const { panels: titled, names, nameOf, inGrid } = computePanelLayout(tables);
   const curvesIn = ({ rows }: Pick<ComparedGraph, 'rows'>) =>
     rows.flatMap((row) => {
-      const spread = spreadOf(row, spreads);
+      const spread = findSpread(row, spreads);
       if (spread?.kind !== 'delivery') return [];
       const spots = spread.mean.map((share, at) => ({
         ...{ x: curveTime(at), y: 100 * share },
@@ -97,10 +100,10 @@ export function deliveryFigure(
       }));
       return [{ row, spots }];
     });
-  const placeOf = ({ row }: { row: ComparedRow }) => names.indexOf(nameOf(row));
+  const positionOf = ({ row }: { row: ComparedRow }) => names.indexOf(nameOf(row));
   const drawn = titled.map((table) => ({
     ...table,
-    curves: curvesIn(table).sort((a, b) => placeOf(a) - placeOf(b)),
+    curves: curvesIn(table).sort((a, b) => positionOf(a) - positionOf(b)),
   }));
   const all = drawn.flatMap(({ curves }) => curves);
   if (all.length === 0) return null;
@@ -109,20 +112,20 @@ export function deliveryFigure(
     'time since publishing',
     MILLISECONDS,
   );
-  const isApart = names.length > MOST_CURVES;
+  const hasPanelPerCurve = names.length > MAX_CURVES;
   const hasBands = all.some(({ row }) => row.runs > 1);
-  const baseline = isApart ? all.find(({ row }) => row.isBaseline) : undefined;
+  const baseline = hasPanelPerCurve ? all.find(({ row }) => row.isBaseline) : undefined;
 
   function draw(canvas: Canvas): SVGSVGElement {
     const { palette, isNarrow } = canvas;
     const dashed = { color: palette.quiet, dash: '3,2', width: 1 };
     const styleAt = (place: number): LineStyle => {
-      const { color, dash } = styleOf(palette, place, place);
+      const { color, dash } = createLineStyle(palette, place, place);
       return { color, dash };
     };
-    const panelOf = (title: string, curves: typeof all): GridPanel => {
+    const createPanel = (title: string, curves: typeof all): GridPanel => {
       const lines = curves.map(({ row, spots }) => ({
-        style: styleAt(isApart ? 0 : placeOf({ row })),
+        style: styleAt(hasPanelPerCurve ? 0 : positionOf({ row })),
         spots: onAxis(spots, x.axis),
       }));
       if (baseline && !curves.includes(baseline))
@@ -130,28 +133,32 @@ export function deliveryFigure(
           style: dashed,
           spots: onAxis(baseline.spots, x.axis).map(withoutInterval),
         });
-      const short = curves.flatMap(({ row }) => {
-        const share = percentText(deliveredOf(row)).replace(' ', '\u00a0');
-        return deliveredOf(row) === 1 ? [] : isApart ? share : `${nameOf(row)} ${share}`;
+      const incomplete = curves.flatMap(({ row }) => {
+        const share = percentText(deliveredShare(row)).replace(' ', '\u00a0');
+        return deliveredShare(row) === 1
+          ? []
+          : hasPanelPerCurve
+            ? share
+            : `${nameOf(row)} ${share}`;
       });
       return {
-        title: [title, short.length > 0 && `Delivered: ${short.join('; ')}`]
+        title: [title, incomplete.length > 0 && `Delivered: ${incomplete.join('; ')}`]
           .filter(Boolean)
           .join('\n'),
         ...{ x: x.axis, xLabel: x.label },
         marks: (toX, toY) => lineMarks(inPixels(lines, toX, toY), palette),
       };
     };
-    const panels = isApart
-      ? all.map((curve) => panelOf(nameOf(curve.row), [curve]))
-      : drawn.map(({ title, curves }) => panelOf(title, curves));
+    const panels = hasPanelPerCurve
+      ? all.map((curve) => createPanel(nameOf(curve.row), [curve]))
+      : drawn.map(({ title, curves }) => createPanel(title, curves));
     const y = { axis: valueAxis([0, 100]), label: 'delivered (% of pairs)' };
     return drawGrid(canvas, {
-      ...(isApart
+      ...(hasPanelPerCurve
         ? { panels, columns: columnsFor(panels.length, isNarrow ? 2 : 4) }
         : inGrid(panels, isNarrow ? 2 : 4)),
-      y: isApart ? { ...y, height: 72 } : y,
-      key: isApart
+      y: hasPanelPerCurve ? { ...y, height: 72 } : y,
+      key: hasPanelPerCurve
         ? [...(baseline ? [{ name: nameOf(baseline.row), style: dashed }] : [])]
         : names.map((name, place) => ({ name, style: styleAt(place) })),
     });
@@ -161,7 +168,7 @@ export function deliveryFigure(
     'Share of (item, node) pairs delivered within this time, counting surviving nodes other than the source of the item.',
     hasBands && 'Lines: means of the runs. Bands: 10th to 90th percentile of the runs.',
     'Shares are sampled at 16 points per doubling of time, starting at 1 ms, and are joined by straight lines. A run keeps its last share after its last delivery.',
-    all.some(({ row }) => deliveredOf(row) < 1) &&
+    all.some(({ row }) => deliveredShare(row) < 1) &&
       'Final shares below 100 % are stated above their panel.',
     ...logSentences({ time: x.axis }),
   ];
@@ -185,7 +192,7 @@ export function timeAxis(curves: readonly (readonly Spot[])[]) {
   const last = Math.max(2, ...curves.map((spots) => spots.at(-1)!.x));
   const rising = curves.filter((spots) => spots.at(-1)!.y > 0);
   const half = Math.min(...rising.map((all) => all.find(({ y }) => y >= all.at(-1)!.y / 2)!.x));
-  if (last <= TIMES_APART * half) return valueAxis([0, last]);
+  if (last <= LOG_TIME_AXIS_RATIO * half) return valueAxis([0, last]);
   const first = Math.min(...rising.map((spots) => spots.findIndex(({ y }) => y > 0)));
   return valueAxis([curveTime(Math.max(0, first - 1)), last], true);
 }
@@ -195,12 +202,12 @@ export function timeAxis(curves: readonly (readonly Spot[])[]) {
  * there are fewer than two points.
  */
 export function bytesFigure(tables: readonly ComparedGraph[]): Drawing | null {
-  const { panels: titled, names, nameOf, hueOf, inGrid } = layoutOf(tables);
+  const { panels: titled, names, nameOf, hueOf, inGrid } = computePanelLayout(tables);
   const drawn = titled.map(({ title, rows }) => ({
     title,
     points: rows.flatMap((row) => {
       const [bytes, time] = [row.estimates.bytes_per_item!, row.estimates.mean_ms!].map(
-        (estimate) => spotOf(null, estimate),
+        (estimate) => toSpot(null, estimate),
       );
       return Number.isNaN(bytes.y + time.y) ? [] : [{ row, bytes, time }];
     }),
@@ -225,7 +232,10 @@ export function bytesFigure(tables: readonly ComparedGraph[]): Drawing | null {
    */
   function draw(canvas: Canvas, isNumbered = false): SVGSVGElement {
     const { palette, isNarrow } = canvas;
-    const lookOf = (name: string) => ({ ...styleOf(palette, hueOf(name)), dash: undefined });
+    const pointStyle = (name: string) => ({
+      ...createLineStyle(palette, hueOf(name)),
+      dash: undefined,
+    });
     let isLegible = true;
     const panels = drawn.map(
       ({ title, points }): GridPanel => ({
@@ -233,33 +243,33 @@ export function bytesFigure(tables: readonly ComparedGraph[]): Drawing | null {
         marks(toX, toY, frame) {
           const placed = points.map(({ row, bytes, time }) => ({
             ...{ x: toX(bytes.y), y: toY(time.y) },
-            style: { ...lookOf(nameOf(row)), isHollow: deliveredOf(row) < 1 },
+            style: { ...pointStyle(nameOf(row)), isHollow: deliveredShare(row) < 1 },
             across: [toX(bytes.low), toX(bytes.high)] as const,
             down: [toY(time.low), toY(time.high)] as const,
             text: [
               isNumbered ? `${names.indexOf(nameOf(row)) + 1}` : nameOf(row),
-              ...(deliveredOf(row) < 1 ? [percentText(deliveredOf(row))] : []),
+              ...(deliveredShare(row) < 1 ? [percentText(deliveredShare(row))] : []),
             ].join(': '),
           }));
           const labeled = pointLabels(placed, frame, palette);
           isLegible &&= labeled.isLegible;
-          const barsOf = (side: 'across' | 'down') =>
+          const createBars = (side: 'across' | 'down') =>
             placed.map(({ style, x, y, [side]: [low, high] }) => ({
               style: side === 'down' ? style : { color: style.color },
               spots: [{ x, y, low, high }],
             }));
           return [
             ...labeled.marks,
-            ...lineMarks(barsOf('across'), palette, true),
-            ...lineMarks(barsOf('down'), palette),
+            ...lineMarks(createBars('across'), palette, true),
+            ...lineMarks(createBars('down'), palette),
           ];
         },
       }),
     );
-    const key = names.map((name, at) => ({ name: `${at + 1}: ${name}`, style: lookOf(name) }));
+    const key = names.map((name, at) => ({ name: `${at + 1}: ${name}`, style: pointStyle(name) }));
     const svg = drawGrid(canvas, {
       ...inGrid(panels, isNarrow ? 1 : 2),
-      y: { ...y, height: names.length > MOST_CURVES ? 340 : 220 },
+      y: { ...y, height: names.length > MAX_CURVES ? 340 : 220 },
       key: isNumbered ? key : [],
     });
     return isLegible || isNumbered ? svg : draw(canvas, true);
@@ -271,7 +281,7 @@ export function bytesFigure(tables: readonly ComparedGraph[]): Drawing | null {
     all.some(({ bytes, time }) => !Number.isNaN(bytes.low) || !Number.isNaN(time.low)) &&
       'Bars: 95 % confidence intervals, which a symbol may hide.',
     'Time is from publishing an item until a node first receives it. Bytes include everything that a node sends, except transport headers.',
-    all.some(({ row }) => deliveredOf(row) < 1) &&
+    all.some(({ row }) => deliveredShare(row) < 1) &&
       'A hollow point delivered only the share in its label, and its time leaves out what never arrived.',
     missing > 0 &&
       `${missing} of ${missing + all.length} points are missing, since some of their runs delivered nothing.`,

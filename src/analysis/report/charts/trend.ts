@@ -1,6 +1,6 @@
 /** The figure that answers a study's question: an outcome against a variable. */
 import { visibleLine } from '../../../base/errors/index.ts';
-import { ranked, trendCaption, trendTitle } from '../../compare/answers/trend.ts';
+import { rankLines, trendCaption, trendTitle } from '../../compare/answers/trend.ts';
 import { levelText, levelValue, type Variable } from '../../compare/distinguish/variables.ts';
 import { estimateText } from '../../compare/estimate.ts';
 import type { Statistic } from '../../compare/statistic.ts';
@@ -8,17 +8,24 @@ import type { Trend, TrendPoint } from '../../compare/trend/trend.ts';
 import { pointsIn } from '../../compare/trend/trend.ts';
 import { type Axis, levelAxis, logSentences, MILLISECONDS, outcomeAxis, withUnit } from './axes.ts';
 import { type Canvas, type Figure, fileName, textWidth } from './canvas.ts';
-import { type Box, cellsOf, drawGrid, type GridPanel, keyOf, labels } from './grid.ts';
 import {
+  assignCells,
+  type Box,
+  createLegendEntries,
+  drawGrid,
+  type GridPanel,
+  labels,
+} from './grid.ts';
+import {
+  assignLineStyles,
   boundSentence,
   DODGE,
   HUES,
   inPixels,
   lineMarks,
   numbersIn,
-  spotOf,
-  stylesOf,
   type ToPixels,
+  toSpot,
 } from './lines.ts';
 import { caveatText, pointLabels, shareSentence } from './point-labels.ts';
 
@@ -43,14 +50,19 @@ export function trendFigure(trend: Trend): Figure | null {
   const panels = trend.panels.filter(
     ({ lines }) => by === null || lines.some((line) => line.points.some(isKept)),
   );
-  const spots = points.map((point) => spotOf(null, point));
+  const spots = points.map((point) => toSpot(null, point));
   const axis = outcomeAxis(numbersIn(spots), statistic);
   const isLine = by?.isNumeric === true;
-  const isBare = ({ isAlike, interval }: TrendPoint) => isAlike && interval === null;
-  const has = (point?: TrendPoint) => point?.interval && point.events !== 0;
+  const lacksInterval = ({ isAlike, interval }: TrendPoint) => isAlike && interval === null;
+  const hasInterval = (point?: TrendPoint) => point?.interval && point.events !== 0;
   const hasBars = panels.some(({ lines }) =>
-    lines.some(({ points: own }) =>
-      own.some((point, at) => has(point) && !has(own[at - 1]) && !has(own[at + 1])),
+    lines.some(({ points: linePoints }) =>
+      linePoints.some(
+        (point, at) =>
+          hasInterval(point) &&
+          !hasInterval(linePoints[at - 1]) &&
+          !hasInterval(linePoints[at + 1]),
+      ),
     ),
   );
   const legend = [
@@ -59,9 +71,9 @@ export function trendFigure(trend: Trend): Figure | null {
       statistic.lessIsBetter !== null &&
       trend.ofLines.length > 0 &&
       'The best is first.',
-    points.some(has) &&
+    points.some(hasInterval) &&
       `${isLine ? (hasBars ? 'Bands and bars' : 'Bands') : 'Bars'}: 95 % confidence intervals.`,
-    points.some(isBare) && 'Where all runs have the same value, there is no interval.',
+    points.some(lacksInterval) && 'Where all runs have the same value, there is no interval.',
     boundSentence(spots),
     by !== null &&
       !points.every(isKept) &&
@@ -89,18 +101,18 @@ export function trendFigure(trend: Trend): Figure | null {
 function drawLines(canvas: Canvas, trend: Trend, axis: Axis): SVGSVGElement {
   const { by, statistic, ofLines, ofPanels } = trend;
   const { palette, isNarrow } = canvas;
-  const styles = stylesOf(
+  const styles = assignLineStyles(
     palette,
     trend.panels.flatMap(({ lines }) => lines),
     ofLines,
     true,
   );
-  const { axis: x, label } = axisOf(by!);
-  const { columns, cells } = cellsOf(trend.panels, ofPanels, isNarrow ? 3 : 5);
+  const { axis: x, label } = createVariableAxis(by!);
+  const { columns, cells } = assignCells(trend.panels, ofPanels, isNarrow ? 3 : 5);
   const panels = trend.panels.map(({ title, lines }, index): GridPanel => {
     const drawn = lines.map(({ name, points }) => ({
       style: styles.get(name)!,
-      spots: points.map((point) => spotOf(point.at as number, point)),
+      spots: points.map((point) => toSpot(point.at as number, point)),
     }));
     return {
       ...{ title: visibleLine(title), cell: cells[index], x, xLabel: visibleLine(label) },
@@ -118,11 +130,11 @@ function drawLines(canvas: Canvas, trend: Trend, axis: Axis): SVGSVGElement {
     };
   });
   const y = withUnit(axis, statistic.label, statistic);
-  return drawGrid(canvas, { panels, columns, y, key: keyOf(styles) });
+  return drawGrid(canvas, { panels, columns, y, key: createLegendEntries(styles) });
 }
 
 /** Returns the axis of a numeric variable, and its label. */
-function axisOf(by: Variable): { axis: Axis; label: string } {
+function createVariableAxis(by: Variable): { axis: Axis; label: string } {
   const axis = levelAxis(by.levels as number[]);
   // Byte ticks each get their own unit (below), because users write sizes in multiples of either 1,000 or 1,024.
   if (by.unit === 'ms') return withUnit(axis, by.label, MILLISECONDS);
@@ -137,7 +149,7 @@ function drawDots(canvas: Canvas, given: Trend, axis: Axis): SVGSVGElement {
   const { by, statistic } = trend;
   const { axis: x, label: xLabel } = withUnit(axis, statistic.label, statistic);
   const { palette } = canvas;
-  const styles = stylesOf(
+  const styles = assignLineStyles(
     palette,
     trend.panels.flatMap(({ lines }) => lines),
     trend.ofLines,
@@ -149,27 +161,31 @@ function drawDots(canvas: Canvas, given: Trend, axis: Axis): SVGSVGElement {
   const dots = by === null ? 1 : Math.max(...trend.panels.map(({ lines }) => lines.length));
   const height = Math.max(20, 10 + dots * DODGE);
   const panels = trend.panels.map((panel) => {
-    const lines = ranked(panel.lines, trend);
+    const lines = rankLines(panel.lines, trend);
     const levels = by?.levels.filter((level) =>
       lines.some(({ points }) => points.some(({ at }) => at === level)),
     );
     const rows = levels?.map((level) => levelText(by!, level)) ?? lines.map(({ name }) => name);
     const marks = (toX: ToPixels, toY: ToPixels, frame: Box) => {
-      const yOf = ({ at }: TrendPoint, line: number) =>
+      const computeY = ({ at }: TrendPoint, line: number) =>
         levels ? toY(levels.indexOf(at!)) + (line - (lines.length - 1) / 2) * DODGE : toY(line);
       const drawn = lines.map(({ name, points }, line) => ({
         style: isPlain ? plain : styles.get(name)!,
         spots: points.map((point) => {
-          const { y, low, high, isBound } = spotOf(null, point);
+          const { y, low, high, isBound } = toSpot(null, point);
           const across = [toX(low), toX(high)] as const;
-          const spot = { x: toX(y), y: yOf(point, line), low: across[0], high: across[1] };
+          const spot = { x: toX(y), y: computeY(point, line), low: across[0], high: across[1] };
           return { ...spot, isBound, across, text: caveatText(point) };
         }),
       }));
       const gaps = lines.flatMap(({ points }, line) =>
         points.flatMap((point) =>
           point.value === null && (by === null || (dots === 1 && isOftenLacking(statistic)))
-            ? { x: toX(x.ends[0]) + 4, y: yOf(point, line), text: estimateText(point, statistic) }
+            ? {
+                x: toX(x.ends[0]) + 4,
+                y: computeY(point, line),
+                text: estimateText(point, statistic),
+              }
             : [],
         ),
       );
@@ -190,14 +206,14 @@ function drawDots(canvas: Canvas, given: Trend, axis: Axis): SVGSVGElement {
     };
   });
   const isShort = panels.every(({ rows }) => rows.every((name) => textWidth(name, 10) < 100));
-  const { columns, cells } = cellsOf(
+  const { columns, cells } = assignCells(
     trend.panels,
     trend.ofPanels,
     canvas.isNarrow ? 1 : isShort ? 3 : 2,
   );
   return drawGrid(canvas, {
     panels: panels.map((panel, index) => ({ ...panel, cell: cells[index] })),
-    ...{ columns, y: height, key: by === null ? [] : keyOf(styles) },
+    ...{ columns, y: height, key: by === null ? [] : createLegendEntries(styles) },
   });
 }
 

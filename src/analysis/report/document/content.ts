@@ -1,25 +1,35 @@
-import { type Answer, captionOf, createTable, notesOf, type Table } from '../../answer/answer.ts';
+import {
+  type Answer,
+  buildCaption,
+  createTable,
+  listNoteTexts,
+  type Table,
+} from '../../answer/answer.ts';
 import { textCell } from '../../answer/format.ts';
 import { rankingTables } from '../../compare/answers/ranking.ts';
 import { trendTitle } from '../../compare/answers/trend.ts';
 import { createNames } from '../../compare/distinguish/names.ts';
-import { answerOf, type Comparison, type DescribedSample } from '../../compare/index.ts';
+import {
+  type Comparison,
+  createComparisonAnswer,
+  type DescribedSample,
+} from '../../compare/index.ts';
 import { kindOf } from '../../compare/kinds/index.ts';
 import { isLive } from '../../compare/late-runs.ts';
 import { type LiveSummary, lateSentences, liveAnswer } from '../../live/index.ts';
 import type { Figure } from '../charts/canvas.ts';
 import { liveFigures } from '../charts/live.ts';
 import type { Figures } from '../figures.ts';
-import { breakable, drawnFigure, type Html, html, tableOf } from './html.ts';
-import { liveMethods, methodsOf, rankingMethods } from './methods.ts';
+import { breakable, drawnFigure, type Html, html, renderHtmlTable } from './html.ts';
+import { describeMethods, liveMethods, rankingMethods } from './methods.ts';
 
 /** Beyond these counts, answer paragraphs, limitations and tables are collapsed, and a table's rows scroll. */
-const FEW = { paragraphs: 4, problems: 3, rows: 24, tables: 6 };
+const DISPLAY_LIMITS = { paragraphs: 4, problems: 3, rows: 24, tables: 6 };
 /**
  * Rankings get figures until the figures have this many rows in total. Each figure counts as 10 extra rows, for its
  * axes and caption.
  */
-const MOST_DRAWN = 1000;
+const MAX_FIGURE_ROWS = 1000;
 
 /** A comparison whose runs are either all round-based or all timed, with its figures. */
 interface Part {
@@ -31,7 +41,7 @@ interface Part {
  * Renders the content of a report, from the answer to the sources. `command` is the command line that reproduces the
  * report.
  */
-export function contentOf(
+export function renderContent(
   parts: readonly Part[],
   { command, live }: { readonly command: string; readonly live?: LiveSummary },
   document: Document,
@@ -44,15 +54,15 @@ export function contentOf(
     ),
     ...(live?.parts ?? []).map(({ sample }) => sample),
   ];
-  const sources = sourcesOf(samples, command);
+  const sources = renderSources(samples, command);
   const late = live ? lateSentences(live) : [];
-  const answers = comparisons.map(answerOf);
+  const answers = comparisons.map(createComparisonAnswer);
   const conclusions = comparisons.map(
-    (one, index) =>
-      html`${isMixed ? html`<h2>${kindName(one) === 'time' ? 'Timed runs' : 'Runs in rounds'}</h2>` : null}${conclusionsIn(answers[index])}`,
+    (comparison, index) =>
+      html`${isMixed ? html`<h2>${kindName(comparison) === 'time' ? 'Timed runs' : 'Runs in rounds'}</h2>` : null}${conclusionsIn(answers[index])}`,
   );
   const sections = parts.map((part, index) => {
-    const { shown, details } = sectionsOf(part, answers[index], document);
+    const { shown, details } = renderSections(part, answers[index], document);
     const kind = isMixed
       ? kindName(part.comparison) === 'time'
         ? ' for timed runs'
@@ -64,7 +74,7 @@ ${shown}
 </section>
 <section>
 <h2>Methods${kind}</h2>
-${paragraphs(methodsOf(part.comparison))}
+${paragraphs(describeMethods(part.comparison))}
 </section>
 <section>
 <div class="heading"><h2>Details${kind}</h2>${index === 0 ? html`<button type="button" id="unfold" hidden>Unfold all</button>` : null}</div>
@@ -73,7 +83,7 @@ ${index === parts.length - 1 ? sources : null}
 </section>`;
   });
   return html`<header>
-<h1>${titleOf(...comparisons)}</h1>
+<h1>${formatReportTitle(...comparisons)}</h1>
 ${conclusions}${late.length === 0 ? null : html`${parts.length > 0 ? html`<h2>Late runs</h2>` : null}<div class="answer">${paragraphs(late)}</div>`}
 </header>
 <main>
@@ -93,8 +103,8 @@ function liveSection(live: LiveSummary, isAlone: boolean, document: Document): H
   return html`<section>
 <h2>Measured and predicted</h2>
 ${first ?? null}
-${tables.length > FEW.tables ? fold(`${tables.length} tables`, html`${tables}`) : tables}
-<p class="quiet">${[...notesOf(answer, 'warning'), ...captionOf(answer)].join(' ')}</p>
+${tables.length > DISPLAY_LIMITS.tables ? fold(`${tables.length} tables`, html`${tables}`) : tables}
+<p class="quiet">${[...listNoteTexts(answer, 'warning'), ...buildCaption(answer)].join(' ')}</p>
 ${more}
 </section>
 <section>
@@ -108,31 +118,33 @@ function kindName({ graphs }: Comparison): string {
 }
 
 function conclusionsIn(answer: Answer): Html {
-  const texts = [...answer.headline, ...notesOf(answer, 'finding')];
-  return html`<div class="answer">${paragraphs(texts.slice(0, FEW.paragraphs))}</div>
-${texts.length > FEW.paragraphs ? fold('More of the answer', paragraphs(texts.slice(FEW.paragraphs))) : null}`;
+  const texts = [...answer.headline, ...listNoteTexts(answer, 'finding')];
+  return html`<div class="answer">${paragraphs(texts.slice(0, DISPLAY_LIMITS.paragraphs))}</div>
+${texts.length > DISPLAY_LIMITS.paragraphs ? fold('More of the answer', paragraphs(texts.slice(DISPLAY_LIMITS.paragraphs))) : null}`;
 }
 
 /** Returns the figures and tables that are shown up front, and the collapsed details. */
-function sectionsOf({ comparison, figures }: Part, answer: Answer, document: Document) {
+function renderSections({ comparison, figures }: Part, answer: Answer, document: Document) {
   const { answers, overviews } = figures;
-  const problems = notesOf(answer, 'warning');
-  const draw = (some: readonly Figure[]) => some.map((figure) => drawnFigure(figure, document));
-  const rankings = rankingsOf(comparison, figures);
+  const problems = listNoteTexts(answer, 'warning');
+  const draw = (subset: readonly Figure[]) => subset.map((figure) => drawnFigure(figure, document));
+  const rankings = listRankings(comparison, figures);
   const [shown, ...folded] = rankings;
   const questions = [comparison.choice, comparison.trend].filter(Boolean).length;
   const isAnswered = questions > 0;
   const parts = (isAnswered ? rankings : folded).map(({ table, drawn, note }) =>
-    fold(table.title, html`${tableOf(table)}${draw(drawn)}${note}`, 'ranking'),
+    fold(table.title, html`${renderHtmlTable(table)}${draw(drawn)}${note}`, 'ranking'),
   );
   const tables = isAnswered ? answer.tables.slice(0, questions) : [shown.table];
-  const columns = paragraphs(captionOf(answer, [...tables, ...rankings.map(({ table }) => table)]));
+  const columns = paragraphs(
+    buildCaption(answer, [...tables, ...rankings.map(({ table }) => table)]),
+  );
   const [first, ...more] = isAnswered ? [] : [...overviews.slice(0, 1), ...shown.drawn];
   return {
     shown: html`${draw(first ? [first] : answers)}
-${problems.length > FEW.problems ? fold(`${problems.length} limitations`, listOf(problems)) : problems.length > 0 ? html`<p class="limitations">Limitations:</p>${listOf(problems)}` : null}
-${tables.map(shownTable)}<p class="quiet">${notesOf(answer, 'context').join(' ')}</p>
-${draw(overviews.filter((one) => one !== first))}`,
+${problems.length > DISPLAY_LIMITS.problems ? fold(`${problems.length} limitations`, renderList(problems)) : problems.length > 0 ? html`<p class="limitations">Limitations:</p>${renderList(problems)}` : null}
+${tables.map(shownTable)}<p class="quiet">${listNoteTexts(answer, 'context').join(' ')}</p>
+${draw(overviews.filter((figure) => figure !== first))}`,
     details: html`${more.length === 0 ? null : fold(`More figures of ${shown.table.title}`, html`${draw(more)}`, 'ranking')}
 ${
   isAnswered
@@ -141,7 +153,7 @@ ${
         html`${hiddenRanking(comparison, problems)}${parts}`,
         'ranking',
       )
-    : html`${parts.length > FEW.tables ? fold(`${parts.length} more rankings`, html`${parts}`, 'ranking') : parts}`
+    : html`${parts.length > DISPLAY_LIMITS.tables ? fold(`${parts.length} more rankings`, html`${parts}`, 'ranking') : parts}`
 }${fold('Columns', columns)}`,
   };
 }
@@ -150,7 +162,7 @@ function paragraphs(texts: readonly string[]): Html {
   return html`${texts.map((text) => html`<p>${breakable(text)}</p>\n`)}`;
 }
 
-function listOf(texts: readonly string[]): Html {
+function renderList(texts: readonly string[]): Html {
   return html`<ul>${texts.map((text) => html`<li>${text}</li>`)}</ul>`;
 }
 
@@ -161,44 +173,45 @@ function fold(summary: string, content: Html, kind: 'ranking' | 'printed' = 'pri
 
 /** Renders a table that is shown up front. A long table scrolls. */
 function shownTable(table: Table): Html {
-  const isLong = table.rows.length > FEW.rows;
+  const isLong = table.rows.length > DISPLAY_LIMITS.rows;
   return html`<div class="${isLong ? 'shown long' : 'shown'}">
 <h3>${breakable(table.title)}${isLong ? html` <span class="quiet">${table.rows.length} rows</span>` : null}</h3>
-${tableOf(table)}
+${renderHtmlTable(table)}
 </div>\n`;
 }
 
-/** Returns the tables of the ranking, with as many of their figures as fit within `MOST_DRAWN`, to keep the file small. */
-function rankingsOf(comparison: Comparison, { rankings }: Figures) {
+/** Returns the tables of the ranking, with as many of their figures as fit within `MAX_FIGURE_ROWS`, to keep the file small. */
+function listRankings(comparison: Comparison, { rankings }: Figures) {
   let size = 0;
   return rankingTables(comparison).map((table, index) => {
     size += rankings[index].length * (table.rows.length + 10);
-    const drawn = index === 0 || size <= MOST_DRAWN ? rankings[index] : [];
+    const drawn = index === 0 || size <= MAX_FIGURE_ROWS ? rankings[index] : [];
     const note = html`<p class="quiet"><code>--figures FOLDER --all-figures</code> writes the figures of this table.</p>`;
     return { table, drawn, note: drawn.length < rankings[index].length ? note : null };
   });
 }
 
 /** Returns the methods and additional limitations of a ranking that the answer is not based on. */
-function hiddenRanking(comparison: Comparison, said: readonly string[]): Html | null {
+function hiddenRanking(comparison: Comparison, reported: readonly string[]): Html | null {
   if (comparison.isRanked) return null;
-  const problems = notesOf(answerOf({ ...comparison, isRanked: true }), 'warning').filter(
-    (text) => !said.includes(text),
-  );
+  const problems = listNoteTexts(
+    createComparisonAnswer({ ...comparison, isRanked: true }),
+    'warning',
+  ).filter((text) => !reported.includes(text));
   return html`<p>${rankingMethods(comparison)}</p>
-${problems.length === 0 ? null : fold('Limitations', listOf(problems), 'ranking')}`;
+${problems.length === 0 ? null : fold('Limitations', renderList(problems), 'ranking')}`;
 }
 
 /** Returns a title such as "Gossip: 30 algorithms on ba-1000". */
-export function titleOf(...parts: readonly Comparison[]): string {
+export function formatReportTitle(...parts: readonly Comparison[]): string {
   const subjects = parts.map(
-    (one) =>
-      `${parts.length > 1 ? `${kindName(one) === 'time' ? 'timed' : 'in rounds'}, ` : ''}${subjectOf(one)}`,
+    (comparison) =>
+      `${parts.length > 1 ? `${kindName(comparison) === 'time' ? 'timed' : 'in rounds'}, ` : ''}${describeSubject(comparison)}`,
   );
   return `Gossip: ${subjects.join('; ') || 'late live runs'}`;
 }
 
-function subjectOf(comparison: Comparison): string {
+function describeSubject(comparison: Comparison): string {
   const { graphs, trend } = comparison;
   const { graphName, rowName } = createNames(comparison);
   const algorithms = new Set(graphs.flatMap(({ rows }) => rows.map(rowName))).size;
@@ -214,7 +227,7 @@ function subjectOf(comparison: Comparison): string {
 }
 
 /** Returns the sources of a report: the command that reproduces it, its graphs and results, and the citation. */
-function sourcesOf(rows: readonly DescribedSample[], command: string): Html {
+function renderSources(rows: readonly DescribedSample[], command: string): Html {
   const versions = [...new Set(rows.flatMap(({ version }) => version ?? []))];
   const texts = (title: string, head: string[], cells: (string | number | null)[][]): Table =>
     createTable(
@@ -246,14 +259,14 @@ function sourcesOf(rows: readonly DescribedSample[], command: string): Html {
   const version = versions.length === 0 ? '' : ` (version ${versions.join(', ')})`;
   return html`<details class="printed"><summary>Reproduce this report</summary>
 <pre>${command}</pre>
-${graphTable.rows.length === 0 ? null : html`<h3>Graphs</h3>\n${tableOf(graphTable)}`}
+${graphTable.rows.length === 0 ? null : html`<h3>Graphs</h3>\n${renderHtmlTable(graphTable)}`}
 <h3>Results</h3>
 ${
   rows.some((row) => row.version !== null && !isLive(row))
     ? html`<p><code>gossip run --from FOLDER/manifest.json</code> repeats the runs of a folder${hasLive ? ', unless they are live' : ''}.</p>`
     : null
 }${hasLive ? html`<p>Live runs cannot be reproduced from their seed. <code>gossip verify FOLDER</code> computes their outcomes again from their traces.</p>` : null}
-${tableOf(resultTable)}
+${renderHtmlTable(resultTable)}
 </details>
 <details class="printed"><summary>Cite Gossip</summary>
 <p>The Gossip authors. Gossip${version}. Computer software.</p>

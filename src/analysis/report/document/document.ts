@@ -1,12 +1,12 @@
 import { createHash } from 'node:crypto';
 import { readFile, writeFile } from 'node:fs/promises';
 import { parseHTML } from 'linkedom';
-import { ownFile } from '../../../base/runtime/index.ts';
-import { writeWhole } from '../../../simulation/storage/index.ts';
-import { type Comparison, partsOf } from '../../compare/index.ts';
+import { resolveProgramFile } from '../../../base/runtime/index.ts';
+import { writeAtomically } from '../../../simulation/storage/index.ts';
+import { type Comparison, splitByKind } from '../../compare/index.ts';
 import { LIGHT_DARK } from '../charts/palette.ts';
 import { type FigureData, partsWithFigures } from '../figures.ts';
-import { contentOf, titleOf } from './content.ts';
+import { formatReportTitle, renderContent } from './content.ts';
 import { type Html, html } from './html.ts';
 
 /** Data that a report shows in addition to the comparison. */
@@ -21,8 +21,8 @@ export async function reportText(
   reported: ReportData,
 ): Promise<string> {
   const { document } = parseHTML('<html></html>');
-  const content = contentOf(partsWithFigures(comparison, reported), reported, document);
-  return documentOf(titleOf(...partsOf(comparison)), content);
+  const content = renderContent(partsWithFigures(comparison, reported), reported, document);
+  return renderDocument(formatReportTitle(...splitByKind(comparison)), content);
 }
 
 /**
@@ -36,7 +36,7 @@ export async function writeReport(
   file: string,
 ): Promise<void> {
   const text = await reportText(comparison, reported);
-  await writeWhole(file, (path) => writeFile(path, text));
+  await writeAtomically(file, (path) => writeFile(path, text));
 }
 
 const FONTS = { 400: 'inter-latin-400.woff2', 600: 'inter-latin-600.woff2' } as const;
@@ -45,15 +45,16 @@ const FONTS = { 400: 'inter-latin-400.woff2', 600: 'inter-latin-600.woff2' } as 
  * Returns a self-contained HTML document. Its Content-Security-Policy allows only its own script and style, and no
  * requests.
  */
-async function documentOf(title: string, content: Html): Promise<string> {
-  const read = (path: string) => readFile(ownFile(`src/analysis/report/document/${path}`), 'utf8');
+async function renderDocument(title: string, content: Html): Promise<string> {
+  const read = (path: string) =>
+    readFile(resolveProgramFile(`src/analysis/report/document/${path}`), 'utf8');
   const fonts = await Promise.all(Object.entries(FONTS).map(fontFace));
   const style = [...fonts, colors(), await read('page.css')].join('\n');
   const script = await read('page.js');
   const policy = [
     "default-src 'none'",
-    `script-src '${hashOf(script)}'`,
-    `style-src '${hashOf(style)}'`,
+    `script-src '${computeCspHash(script)}'`,
+    `style-src '${computeCspHash(style)}'`,
     'font-src data:',
     'img-src data: blob:',
     "base-uri 'none'",
@@ -77,7 +78,7 @@ ${content}
 }
 
 async function fontFace([weight, file]: [string, string]): Promise<string> {
-  const data = await readFile(ownFile(`src/simulation/pictures/font/${file}`), 'base64');
+  const data = await readFile(resolveProgramFile(`src/simulation/pictures/font/${file}`), 'base64');
   return `@font-face { font-family: Inter; font-weight: ${weight}; src: url(data:font/woff2;base64,${data}) }`;
 }
 
@@ -87,6 +88,6 @@ function colors(): string {
   return `:root { ${lines.join(' ')} }`;
 }
 
-function hashOf(text: string): string {
+function computeCspHash(text: string): string {
   return `sha256-${createHash('sha256').update(text).digest('base64')}`;
 }

@@ -13,13 +13,13 @@ type Part = string | number | Html | null | readonly Part[];
 
 /** A template tag for HTML that escapes all interpolated strings. Null renders as nothing. */
 export function html(pieces: TemplateStringsArray, ...parts: readonly Part[]): Html {
-  return { html: String.raw({ raw: pieces }, ...parts.map(written)) };
+  return { html: String.raw({ raw: pieces }, ...parts.map(renderPart)) };
 }
 
-function written(part: Part): string {
+function renderPart(part: Part): string {
   if (part === null) return '';
   if (typeof part === 'string' || typeof part === 'number') return xmlText(visible(`${part}`));
-  return 'html' in part ? part.html : part.map(written).join('');
+  return 'html' in part ? part.html : part.map(renderPart).join('');
 }
 
 /** Returns a string as HTML that browsers may wrap after underscores. */
@@ -32,7 +32,7 @@ export function breakable(text: string): Html {
 const FEW_COLUMNS = 8;
 
 /** Returns a sortable table. */
-export function tableOf({ title, columns, rows }: Table): Html {
+export function renderHtmlTable({ title, columns, rows }: Table): Html {
   // The CSS class also determines how a column sorts. Treat a column as numeric if any cell is a number, as with ranks,
   // or numeric levels mixed with "unlimited".
   const kinds = columns.map(({ type }, index): Column['type'] =>
@@ -42,12 +42,12 @@ export function tableOf({ title, columns, rows }: Table): Html {
     columns.length > FEW_COLUMNS && lines.length > 1
       ? html`${breakable(lines[0])} <wbr>(${lines.slice(1).join(', ')})`
       : breakable(text);
-  const cellOf = (cell: Cell, index: number) =>
+  const renderCell = (cell: Cell, index: number) =>
     html`<td class="${kinds[index]}"${typeof cell.value === 'number' ? html` data-value="${cell.value}"` : null}>${content(cell)}</td>`;
   return html`<div class="scroll" role="region" aria-label="Table: ${title}" tabindex="0"><table>
 <thead><tr>${columns.map((column, index) => html`<th scope="col" class="${kinds[index]}"><button type="button">${headText(column)}</button></th>`)}</tr></thead>
 <tbody>
-${rows.map((cells) => html`<tr>${cells.map(cellOf)}</tr>\n`)}</tbody>
+${rows.map((cells) => html`<tr>${cells.map(renderCell)}</tr>\n`)}</tbody>
 </table></div>`;
 }
 

@@ -1,9 +1,9 @@
-import { FEWEST_FOR_INTERVAL } from '../../../base/statistics/index.ts';
-import { MOST_LATENESS } from '../../../engine/events/measurements.ts';
+import { MIN_VALUES_FOR_INTERVAL } from '../../../base/statistics/index.ts';
+import { MAX_LATENESS } from '../../../engine/events/measurements.ts';
 import { listText, rangeText } from '../../answer/format.ts';
 import { rankedStatistic } from '../../compare/answers/ranking.ts';
 import type { Choice } from '../../compare/choice/choice.ts';
-import { isAssuming } from '../../compare/choice/requirement.ts';
+import { assumesNoOutliers } from '../../compare/choice/requirement.ts';
 import { pick } from '../../compare/distinguish/variables.ts';
 import type { Estimate } from '../../compare/estimate.ts';
 import type { ComparedSeries, Comparison } from '../../compare/index.ts';
@@ -15,24 +15,24 @@ import type { Trend } from '../../compare/trend/trend.ts';
 import { pointsIn } from '../../compare/trend/trend.ts';
 import { hostSentences, isPredicted } from '../../live/answer.ts';
 import type { LiveSummary } from '../../live/index.ts';
-import { settingOf } from '../figures.ts';
-import { describeEnds, modelOfTime } from './model-of-time.ts';
+import { describeSetting } from '../figures.ts';
+import { describeEnds, describeTimedModel } from './timed-model.ts';
 
 /** Describes how the numbers were computed, for the methods section of a paper. Mentions only tests that were used. */
-export function methodsOf(comparison: Comparison): string[] {
+export function describeMethods(comparison: Comparison): string[] {
   const { graphs, choice, trend, isRanked } = comparison;
   const versions = [...new Set(graphs.flatMap(({ rows }) => rows.map(({ version }) => version)))];
   const known = versions.filter((version) => version !== null);
-  const isPart = known.length < versions.length;
+  const hasUnknownVersion = known.length < versions.length;
   return [
     paragraph([
       known.length > 0 &&
-        `${isPart ? 'Some simulations' : 'Simulations'} were run with Gossip ${known.join(', ')}${isPart ? '; the program that ran the others is unknown' : ''}.`,
+        `${hasUnknownVersion ? 'Some simulations' : 'Simulations'} were run with Gossip ${known.join(', ')}${hasUnknownVersion ? '; the program that ran the others is unknown' : ''}.`,
       `The comparison has ${runsText(comparison)}.`,
       comparison.late ?? false,
-      ...settingOf(graphs),
+      ...describeSetting(graphs),
     ]),
-    ...modelOfTime(graphs.flatMap(({ rows }) => rows)).map(paragraph),
+    ...describeTimedModel(graphs.flatMap(({ rows }) => rows)).map(paragraph),
     choice ? choiceMethods(choice) : '',
     trend ? trendMethods(trend) : '',
     isRanked ? rankingMethods(comparison) : '',
@@ -55,7 +55,7 @@ export function liveMethods(live: LiveSummary, hasModel: boolean): string[] {
       'The seed determines the sources of items, the faults and the random numbers of nodes, but not the timing, so repeating a run gives different results. Outcomes were computed from the recorded trace of each run.',
       'Before each run, the hosts exchanged pings. The one-way latency is half of the median round trip, and clocks were corrected using the shortest round trip.',
       ...hostSentences(live),
-      `A run counts as late if, at any host, more than 1 % of the timers of its nodes, or of the host's own timers, fired more than ${MOST_LATENESS.p99} ms late, or any timer fired more than ${MOST_LATENESS.max} ms late. Late runs are shown separately and are excluded from rankings, trends and choices.`,
+      `A run counts as late if, at any host, more than 1 % of the timers of its nodes, or of the host's own timers, fired more than ${MAX_LATENESS.p99} ms late, or any timer fired more than ${MAX_LATENESS.max} ms late. Late runs are shown separately and are excluded from rankings, trends and choices.`,
     ]),
     paragraph([
       parts.some(isPredicted) &&
@@ -64,9 +64,9 @@ export function liveMethods(live: LiveSummary, hasModel: boolean): string[] {
         "95 % confidence intervals of differences are Welch's. They treat measured and predicted runs as independent, and are not adjusted for the number of outcomes.",
     ]),
     ...(hasModel
-      ? modelOfTime(parts.map(({ sample }) => ({ ...sample, ...summarizeSamples([sample]) }))).map(
-          paragraph,
-        )
+      ? describeTimedModel(
+          parts.map(({ sample }) => ({ ...sample, ...summarizeSamples([sample]) })),
+        ).map(paragraph)
       : []),
   ].filter((text) => text !== '');
 }
@@ -83,7 +83,7 @@ const INTERVALS = {
 
 /**
  * Describes the intervals of the given estimates, or returns false if none has an interval. The intervals of rates are
- * described by `modelOfMembership` instead.
+ * described by `describeMembershipModel` instead.
  */
 function intervalsText({ kind }: Statistic, estimates: readonly Estimate[]): string | false {
   const has = estimates.some(({ interval }) => interval !== null);
@@ -98,15 +98,15 @@ const LIMIT_TESTS = {
 
 function choiceMethods({ requirements, cost, outcome, cases }: Choice): string {
   const all = cases.flatMap(({ candidates }) => candidates);
-  const assuming = requirements.filter(isAssuming).map(({ text }) => text);
+  const assuming = requirements.filter(assumesNoOutliers).map(({ text }) => text);
   return paragraph([
     intervalsText(
       cost,
-      all.map((one) => one.cost),
+      all.map((candidate) => candidate.cost),
     ),
     intervalsText(
       outcome,
-      all.map((one) => one.outcome),
+      all.map((candidate) => candidate.outcome),
     ),
     ...requirements.map(
       ({ text, statistic }) =>
@@ -171,7 +171,7 @@ function areRatiosTested({ degradations, ofLines, ofPanels }: Trend): boolean {
 export function rankingMethods(comparison: Comparison): string {
   const { graphs, series } = comparison;
   return paragraph([
-    graphs.some(({ rows }) => rows.some(({ runs }) => runs >= FEWEST_FOR_INTERVAL)) &&
+    graphs.some(({ rows }) => rows.some(({ runs }) => runs >= MIN_VALUES_FOR_INTERVAL)) &&
       `95 % confidence intervals of means are ${INTERVALS.mean}.`,
     ...comparedText(comparison),
     ...(series.length === 0 ? [] : overGraphsText(series)),
@@ -190,14 +190,15 @@ function runsText({ graphs }: Comparison): string {
     graphs.length === 1
       ? `one ${place}`
       : `${graphs.length} ${sets.size === 1 ? `${place}s` : `combinations of ${place} and conditions`}`;
-  const endless = rows.reduce((sum, { runs, converged }) => sum + runs - converged, 0);
+  const unconverged = rows.reduce((sum, { runs, converged }) => sum + runs - converged, 0);
   const cutOff = rows.reduce((sum, row) => sum + (row.cutOff ?? 0), 0);
   const why =
     cutOff === 0
       ? ''
       : `; in ${cutOff}, nodes were permanently cut off, and the rounds were counted until no value could change`;
   const [done, undone] = describeEnds(rows);
-  const end = endless === 0 ? `all of which ${done}` : `${endless} of which ${undone}${why}`;
+  const end =
+    unconverged === 0 ? `all of which ${done}` : `${unconverged} of which ${undone}${why}`;
   const what = `${kindOf(rows[0]).rowSubject} configuration`;
   const which = samples === '1' ? `one ${what}` : `each of ${samples} ${what}s`;
   return `${each} runs of ${which} on ${where} (${all.toLocaleString('en-US')} runs in total, ${end})`;
@@ -229,7 +230,7 @@ function comparedText({ graphs, baseline }: Comparison): string[] {
 }
 
 function overGraphsText(series: readonly ComparedSeries[]): string[] {
-  const rows = series.flatMap((one) => one.rows);
+  const rows = series.flatMap((graphSeries) => graphSeries.rows);
   return [
     'Speed-ups over several graphs are geometric means of the speed-ups on each graph.',
     rows.some(({ interval }) => interval !== null)

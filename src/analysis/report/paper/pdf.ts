@@ -4,7 +4,7 @@ import svgToPdf from 'svg-to-pdfkit';
 import { POINTS } from '../charts/canvas.ts';
 
 /** Converts an SVG picture to a PDF file of the same size, with vector lines, selectable text and an embedded font. */
-export async function pdfOf(
+export async function svgToPdfBuffer(
   svg: string,
   { width, height, title }: { width: number; height: number; title: string },
   font: Buffer,

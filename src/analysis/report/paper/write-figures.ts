@@ -1,8 +1,8 @@
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { parseHTML } from 'linkedom';
-import { ownFile } from '../../../base/runtime/index.ts';
-import { directoryError, writeWhole } from '../../../simulation/storage/index.ts';
+import { resolveProgramFile } from '../../../base/runtime/index.ts';
+import { directoryError, writeAtomically } from '../../../simulation/storage/index.ts';
 import { latexCaption } from '../../answer/latex.ts';
 import { markdownText } from '../../answer/markdown.ts';
 import type { Comparison } from '../../compare/index.ts';
@@ -38,25 +38,27 @@ export async function writeFigures(
       isAll ? [...answers, ...overviews, ...rankings.flat()] : main,
   );
   if (figureData.live) figures.unshift(...liveFigures(figureData.live));
-  const font = await readFile(ownFile('src/simulation/pictures/font/inter-latin-400.woff'));
+  const font = await readFile(
+    resolveProgramFile('src/simulation/pictures/font/inter-latin-400.woff'),
+  );
   const names: string[] = [];
   async function write(name: string, content: string | Buffer): Promise<void> {
-    await writeWhole(join(directory, name), (path) => writeFile(path, content));
+    await writeAtomically(join(directory, name), (path) => writeFile(path, content));
     names.push(name);
   }
   for (const figure of figures) {
     for (const isNarrow of isAll ? [true, false] : [false]) {
-      const files = await filesOf(figure, isNarrow, font);
+      const files = await renderFigureFiles(figure, isNarrow, font);
       for (const [kind, content] of Object.entries(files))
         await write(`${figure.name}-${isNarrow ? NARROW : WIDE}.${kind}`, content);
     }
   }
-  await write('captions.tex', [NEEDS, ...figures.map(latexFigure)].join('\n'));
+  await write('captions.tex', [LATEX_REQUIREMENTS, ...figures.map(latexFigure)].join('\n'));
   await write('captions.md', figures.map(markdownFigure).join('\n'));
   return names;
 }
 
-const NEEDS = '% Needs \\usepackage{graphicx}, and this folder in \\graphicspath.\n';
+const LATEX_REQUIREMENTS = '% Needs \\usepackage{graphicx}, and this folder in \\graphicspath.\n';
 
 function latexFigure({ name, title, caption }: Figure): string {
   return String.raw`\begin{figure*}
@@ -73,9 +75,9 @@ function markdownFigure({ name, title, caption }: Figure): string {
   return `![${head}](${name}-${WIDE}.svg)\n\n**${head}.** ${text}\n`;
 }
 
-async function filesOf({ title, draw }: Figure, isNarrow: boolean, font: Buffer) {
+async function renderFigureFiles({ title, draw }: Figure, isNarrow: boolean, font: Buffer) {
   // Imported lazily: the PDF module is slow to load, and reports do not need it.
-  const { pdfOf } = await import('./pdf.ts');
+  const { svgToPdfBuffer } = await import('./pdf.ts');
   const { document } = parseHTML('<html></html>');
   const drawn = draw({ document, palette: PAPER, isNarrow });
   const [width, height] = ['width', 'height'].map((name) => Number(drawn.getAttribute(name)));
@@ -86,5 +88,8 @@ async function filesOf({ title, draw }: Figure, isNarrow: boolean, font: Buffer)
   const data = font.toString('base64');
   style.textContent = `@font-face { font-family: Inter; src: url(data:font/woff;base64,${data}) }`;
   drawn.prepend(style);
-  return { svg: `${svgText(drawn)}\n`, pdf: await pdfOf(text, { width, height, title }, font) };
+  return {
+    svg: `${svgText(drawn)}\n`,
+    pdf: await svgToPdfBuffer(text, { width, height, title }, font),
+  };
 }

@@ -16,10 +16,10 @@ export interface ArchivedObject {
 }
 
 /** Maximum size of an object in bytes. Storing an object requires holding all of it in memory. */
-const LARGEST_OBJECT = 2 ** 30;
+const MAX_OBJECT_BYTES = 2 ** 30;
 /** Maximum tar overhead in bytes: for the header of each entry, and for the zero padding at the end of the archive. */
-const MOST_OF_ENTRY = 4096;
-const MOST_OF_END = 2 ** 20;
+const MAX_ENTRY_OVERHEAD_BYTES = 4096;
+const MAX_END_PADDING_BYTES = 2 ** 20;
 /** Attributes of every file in an archive. They are constant, so that the same objects always produce the same archive. */
 const FILE = { mode: 0o644, mtime: new Date(0) };
 
@@ -33,7 +33,7 @@ export async function writeArchive(
   const written = pipeline(tar, createGzip(), to, { signal });
   const packed = (async () => {
     for await (const { key, bytes } of objects) {
-      if (bytes.length > LARGEST_OBJECT) throw tooLarge(key, bytes.length);
+      if (bytes.length > MAX_OBJECT_BYTES) throw tooLarge(key, bytes.length);
       await new Promise<void>((resolve, reject) => {
         const content = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
         tar.entry({ ...FILE, name: key, size: bytes.length }, content, (error) =>
@@ -52,21 +52,21 @@ export async function writeArchive(
  * Yields the objects in a .tar.gz, one at a time. The archive is untrusted, so every entry must be a file whose name is
  * a valid storage key. The total unpacked size, the tar overhead and the size of each object are limited.
  *
- * @param most maximum unpacked size, in bytes
+ * @param maxBytes maximum unpacked size, in bytes
  * @throws GossipError `input` if an entry is invalid or the archive is incomplete
  */
-export async function* readArchive(file: string, most: number): AsyncGenerator<ArchivedObject> {
+export async function* readArchive(file: string, maxBytes: number): AsyncGenerator<ArchivedObject> {
   const tar = extract();
   const source = createReadStream(file);
-  const room = { all: most, beyondObjects: MOST_OF_END };
-  const read = pipeline(source, createGunzip(), limited(room, file, most), tar);
+  const budget = { all: maxBytes, beyondObjects: MAX_END_PADDING_BYTES };
+  const read = pipeline(source, createGunzip(), limitSize(budget, file, maxBytes), tar);
   // The error is handled below. Without this handler, it would first be reported as an unhandled rejection.
   read.catch(() => {});
   try {
     for await (const entry of tar) {
       const { name, type, size = 0 } = entry.header;
       const shown = `${file}: the entry ${JSON.stringify(name.slice(0, 200))}`;
-      room.beyondObjects += MOST_OF_ENTRY;
+      budget.beyondObjects += MAX_ENTRY_OVERHEAD_BYTES;
       if (type === 'directory') {
         entry.resume();
         continue;
@@ -77,15 +77,15 @@ export async function* readArchive(file: string, most: number): AsyncGenerator<A
         );
       }
       keySegments(name);
-      if (size > LARGEST_OBJECT) throw tooLarge(shown, size);
-      room.beyondObjects += size;
+      if (size > MAX_OBJECT_BYTES) throw tooLarge(shown, size);
+      budget.beyondObjects += size;
       let taken = false;
       async function* pieces() {
         taken = true;
         try {
           for await (const piece of entry) yield piece as Uint8Array;
         } catch (error) {
-          throw readable(error, file);
+          throw toReadError(error, file);
         }
       }
       yield { key: name, size, pieces: pieces() };
@@ -93,7 +93,7 @@ export async function* readArchive(file: string, most: number): AsyncGenerator<A
     }
     await read;
   } catch (error) {
-    throw readable(error, file);
+    throw toReadError(error, file);
   } finally {
     tar.destroy();
     source.destroy();
@@ -104,17 +104,17 @@ export async function* readArchive(file: string, most: number): AsyncGenerator<A
  * Passes bytes through, and throws once a size limit is exceeded. A small archive can unpack to more than a disk can
  * store.
  */
-function limited(room: { all: number; beyondObjects: number }, file: string, most: number) {
+function limitSize(budget: { all: number; beyondObjects: number }, file: string, maxBytes: number) {
   return async function* (source: AsyncIterable<Buffer>) {
     for await (const piece of source) {
-      room.all -= piece.length;
-      room.beyondObjects -= piece.length;
-      if (room.all < 0) {
+      budget.all -= piece.length;
+      budget.beyondObjects -= piece.length;
+      if (budget.all < 0) {
         throw inputError(
-          `${file} is larger than ${most / 1e9} GB unpacked; if this is correct, raise the limit with --most`,
+          `${file} is larger than ${maxBytes / 1e9} GB unpacked; if this is correct, raise the limit with --most`,
         );
       }
-      if (room.beyondObjects < 0) {
+      if (budget.beyondObjects < 0) {
         throw inputError(
           `${file} is not an archive of results: it has too much data outside of its files`,
         );
@@ -126,11 +126,11 @@ function limited(room: { all: number; beyondObjects: number }, file: string, mos
 
 function tooLarge(what: string, size: number): GossipError {
   return inputError(
-    `${what} has ${size} bytes, but the limit for archives is ${LARGEST_OBJECT}; copy the folder instead`,
+    `${what} has ${size} bytes, but the limit for archives is ${MAX_OBJECT_BYTES}; copy the folder instead`,
   );
 }
 
-function readable(error: unknown, file: string): unknown {
+function toReadError(error: unknown, file: string): unknown {
   if (error instanceof GossipError) return error;
   const { syscall, code, message } = error as NodeJS.ErrnoException;
   if (syscall !== undefined) {

@@ -14,7 +14,7 @@ import { unpackSimulation } from './unpack.ts';
 
 /** Number of archives; `.ci/run long-fuzz` uses more. */
 const ARCHIVES = Number(process.env.GOSSIP_FUZZ ?? 100);
-const MOST = 1e7;
+const MAX = 1e7;
 
 const { folder: top, objects, rows } = ownObjects('own', ['a', 'b'], 2);
 const HONEST: (readonly [string, Buffer])[] = Object.entries({
@@ -63,7 +63,7 @@ test('a changed archive is imported completely, or rejected with a message', asy
     writeFileSync(file, await changedArchive(changes));
     const { storage, held } = memoryStorage();
     try {
-      const { written } = await unpackSimulation(file, storage, MOST);
+      const { written } = await unpackSimulation(file, storage, MAX);
       outcomes.imported++;
       assert.is(held.size, written);
       const wanted = { folder: null, simulations: null, algorithms: null };

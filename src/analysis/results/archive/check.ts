@@ -1,12 +1,12 @@
 import { createHash } from 'node:crypto';
 import { inputError } from '../../../base/errors/index.ts';
-import { customCodeOf, type Manifest, parseManifest } from '../../../simulation/plan/index.ts';
-import { rowFormOf } from '../../../simulation/record/describe-runs.ts';
+import { listCustomCode, type Manifest, parseManifest } from '../../../simulation/plan/index.ts';
+import { resolveRowForm } from '../../../simulation/record/describe-runs.ts';
 import { readTraceFile } from '../../../simulation/record/trace-file.ts';
 import {
-  blockOfKey,
   codeObjects,
   parseBlock,
+  parseBlockKey,
   parseRunObject,
   parseRunsCsv,
   type RunRow,
@@ -17,36 +17,36 @@ import { parseSummary } from '../summary.ts';
 import { readArchive } from './archive.ts';
 import {
   type ArchivedSimulation,
-  createKindOf,
-  LARGEST,
+  createObjectClassifier,
+  MAX_BYTES_BY_KIND,
   type ObjectKind,
   runOfObject,
 } from './object-kind.ts';
 
 /** Maximum number of objects, since their keys are kept in memory. */
-const MOST_OBJECTS = 2_000_000;
+const MAX_OBJECTS = 2_000_000;
 
 /**
  * Validates the names and sizes of the entries in an archive, and returns the simulation that all its objects belong
  * to.
  *
- * @param most maximum unpacked size of the archive, in bytes
+ * @param maxBytes maximum unpacked size of the archive, in bytes
  * @throws GossipError `input` that names the invalid object
  */
 export async function simulationInArchive(
   file: string,
-  most: number,
+  maxBytes: number,
 ): Promise<ArchivedSimulation & { readonly keys: readonly string[] }> {
   const sizes = new Map<string, number>();
   let manifest: Manifest | null = null;
-  for await (const { key, size, pieces } of readArchive(file, most)) {
+  for await (const { key, size, pieces } of readArchive(file, maxBytes)) {
     if (sizes.has(key)) throw inputError(`${file} has ${JSON.stringify(key)} twice`);
     sizes.set(key, size);
-    if (sizes.size > MOST_OBJECTS) {
-      throw inputError(`${file} has more than ${MOST_OBJECTS} objects; copy the folder instead`);
+    if (sizes.size > MAX_OBJECTS) {
+      throw inputError(`${file} has more than ${MAX_OBJECTS} objects; copy the folder instead`);
     }
     if (/^[^/]+\/manifest\.json$/.test(key)) {
-      refuseLarge(file, key, size, 'manifest');
+      checkObjectSize(file, key, size, 'manifest');
       manifest = parseManifest(Buffer.concat(await Array.fromAsync(pieces)), `${file}: ${key}`);
     } else if (!/\.(gif|png|gz)$/.test(key)) {
       for await (const piece of pieces) {
@@ -55,16 +55,16 @@ export async function simulationInArchive(
     }
   }
   const keys = [...sizes.keys()];
-  const simulation = { ...simulationOf(file, keys, manifest), keys };
-  const kindOf = createKindOf(simulation);
+  const simulation = { ...inferSimulation(file, keys, manifest), keys };
+  const classify = createObjectClassifier(simulation);
   for (const [key, size] of sizes) {
-    const kind = kindOf(key);
+    const kind = classify(key);
     if (kind === null) {
       throw inputError(
         `${file}: the entry ${JSON.stringify(key)} does not belong to the simulation ${simulation.name}`,
       );
     }
-    refuseLarge(file, key, size, kind);
+    checkObjectSize(file, key, size, kind);
     // Without a manifest, only the summary describes the run.
     const summary = key.replace('/_gossip/', '/').replace(/_run\.json$/, '_summary.json');
     if (kind === 'run' && manifest === null && !sizes.has(summary)) {
@@ -74,15 +74,15 @@ export async function simulationInArchive(
   return simulation;
 }
 
-function refuseLarge(file: string, key: string, size: number, kind: ObjectKind): void {
-  if (size <= LARGEST[kind]) return;
+function checkObjectSize(file: string, key: string, size: number, kind: ObjectKind): void {
+  if (size <= MAX_BYTES_BY_KIND[kind]) return;
   throw inputError(
-    `${file}: the entry ${JSON.stringify(key)} has ${size} bytes, but the limit for this kind of object is ${LARGEST[kind]}`,
+    `${file}: the entry ${JSON.stringify(key)} has ${size} bytes, but the limit for this kind of object is ${MAX_BYTES_BY_KIND[kind]}`,
   );
 }
 
 /** Returns the simulation that objects with these keys belong to. */
-function simulationOf(
+function inferSimulation(
   file: string,
   keys: readonly string[],
   manifest: Manifest | null,
@@ -130,22 +130,30 @@ type Check = (
 /** Validators for objects that list runs, for traces and for code. Objects of other kinds are only displayed. */
 const CHECKS: Readonly<Partial<Record<ObjectKind, Check>>> = {
   run(bytes, key, place, simulation) {
-    refuseOther([parseRunObject(bytes, place, runOfKey(key)!)], place, simulation);
+    rejectForeignRuns([parseRunObject(bytes, place, runOfKey(key)!)], place, simulation);
   },
   block(bytes, key, place, simulation) {
     const { repetitions } = simulation.manifest!.spec;
-    const form = rowFormOf(simulation.manifest);
-    refuseOther(parseBlock(bytes, blockOfKey(key)!, repetitions, place, form), place, simulation);
+    const form = resolveRowForm(simulation.manifest);
+    rejectForeignRuns(
+      parseBlock(bytes, parseBlockKey(key)!, repetitions, place, form),
+      place,
+      simulation,
+    );
   },
   runs(bytes, _, place, simulation) {
-    refuseOther(parseRunsCsv(bytes, place, rowFormOf(simulation.manifest)), place, simulation);
+    rejectForeignRuns(
+      parseRunsCsv(bytes, place, resolveRowForm(simulation.manifest)),
+      place,
+      simulation,
+    );
   },
   summary: (bytes, _, place) => void parseSummary(bytes, place),
   trace: (bytes, key, place, { folder }) =>
     readTraceFile(bytes, place, { folder, ...runOfObject(key) }),
   code(bytes, key, place, { folder, manifest }) {
     const sha256 = createHash('sha256').update(bytes).digest('hex');
-    for (const code of customCodeOf(manifest!)) {
+    for (const code of listCustomCode(manifest!)) {
       const expected = codeObjects(folder, code).get(key);
       if (expected === undefined || expected === sha256) continue;
       throw inputError(
@@ -158,23 +166,23 @@ const CHECKS: Readonly<Partial<Record<ObjectKind, Check>>> = {
 /**
  * Validates the content of an archive's run records, traces and custom code.
  *
- * @param most maximum unpacked size of the archive, in bytes
+ * @param maxBytes maximum unpacked size of the archive, in bytes
  * @throws GossipError `input` that names an object that does not match its key or belongs to another simulation
  */
 export async function checkObjects(
   file: string,
-  most: number,
+  maxBytes: number,
   simulation: ArchivedSimulation,
 ): Promise<void> {
-  const kindOf = createKindOf(simulation);
-  for await (const { key, pieces } of readArchive(file, most)) {
-    const check = CHECKS[kindOf(key)!];
+  const classify = createObjectClassifier(simulation);
+  for await (const { key, pieces } of readArchive(file, maxBytes)) {
+    const check = CHECKS[classify(key)!];
     if (check === undefined) continue;
     await check(Buffer.concat(await Array.fromAsync(pieces)), key, `${file}: ${key}`, simulation);
   }
 }
 
-function refuseOther(
+function rejectForeignRuns(
   rows: Iterable<RunRow>,
   place: string,
   { name, manifest }: ArchivedSimulation,

@@ -1,8 +1,8 @@
 import { graphText, readCode } from '../../../simulation/index.ts';
-import { type CustomCode, customCodeOf } from '../../../simulation/plan/index.ts';
+import { type CustomCode, listCustomCode } from '../../../simulation/plan/index.ts';
 import { codeKey, codeObjects, graphKey, type Storage } from '../../../simulation/storage/index.ts';
 import { fromFile } from '../graphs.ts';
-import { rebuiltGraph } from '../rebuilt-graph.ts';
+import { rebuildGraph } from '../rebuilt-graph.ts';
 import type { StoredSimulation } from '../simulations.ts';
 import type { PackedObject } from './pack.ts';
 
@@ -31,7 +31,7 @@ export async function* missingSources(
   for (const [index, wanted] of manifest.spec.nodes ? [] : manifest.graphs.entries()) {
     const key = graphKey({ folder, graph: wanted.name });
     const isStored = (await storage.get(key)) !== null;
-    if (isStored || (await rebuiltGraph(storage, manifest, folder, index)) !== null) continue;
+    if (isStored || (await rebuildGraph(storage, manifest, folder, index)) !== null) continue;
     const source = withoutGraphs ? null : await fromFile(wanted, manifest.spec);
     if (source !== null) yield { key, bytes: Buffer.from(graphText(source)) };
     else
@@ -39,7 +39,7 @@ export async function* missingSources(
         `the archive does not contain the graph ${wanted.name}: repeating the runs needs its file (${wanted.file})`,
       );
   }
-  for (const code of customCodeOf(manifest)) {
+  for (const code of listCustomCode(manifest)) {
     const key = codeKey(folder, code);
     const stored = await storage.get(key);
     const bytes = stored ?? (await readCode(code));

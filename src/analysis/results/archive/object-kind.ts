@@ -1,7 +1,10 @@
-import { customCodeOf, LARGEST_MANIFEST, type Manifest } from '../../../simulation/plan/index.ts';
+import {
+  listCustomCode,
+  MAX_MANIFEST_BYTES,
+  type Manifest,
+} from '../../../simulation/plan/index.ts';
 import {
   averageKey,
-  blockOfKey,
   changesKey,
   codeObjects,
   gexfKey,
@@ -10,6 +13,7 @@ import {
   historyKey,
   manifestKey,
   nodesKey,
+  parseBlockKey,
   pngKey,
   type RunPlace,
   runKey,
@@ -22,8 +26,8 @@ import {
 const MIB = 2 ** 20;
 
 /** Maximum size of each kind of object, in bytes. Objects that are parsed have lower limits. */
-export const LARGEST = {
-  manifest: LARGEST_MANIFEST,
+export const MAX_BYTES_BY_KIND = {
+  manifest: MAX_MANIFEST_BYTES,
   code: 16 * MIB,
   summary: 16 * MIB,
   average: 16 * MIB,
@@ -39,7 +43,7 @@ export const LARGEST = {
 } as const;
 
 /** The kind of an object in a simulation. */
-export type ObjectKind = keyof typeof LARGEST;
+export type ObjectKind = keyof typeof MAX_BYTES_BY_KIND;
 
 /** A simulation in an archive. */
 export interface ArchivedSimulation {
@@ -53,25 +57,25 @@ export interface ArchivedSimulation {
  * Matches the graph name, execution number and run number in a key. Graph names are DNS-1123 subdomains, except that
  * some end in the name of an algorithm.
  */
-const PLACE =
+const RUN_FOLDER_PATTERN =
   /^[^/]+\/(?:_gossip\/)?([a-z0-9][a-z0-9.-]*)(?:\/exec-([1-9]\d{0,8}))?(?:\/run-([1-9]\d{0,8}))?\//;
 
 /** Returns the graph, execution and run of the folder that contains an object. */
 export function runOfObject(key: string): Pick<RunPlace, 'graph' | 'execution' | 'run'> {
-  const [, graph, execution = 1, run = 1] = PLACE.exec(key)!;
+  const [, graph, execution = 1, run = 1] = RUN_FOLDER_PATTERN.exec(key)!;
   return { graph, execution: Number(execution), run: Number(run) };
 }
 
 /** Creates a function that returns the kind of an object by its key, or null if the simulation has no such object. */
-export function createKindOf({
+export function createObjectClassifier({
   folder,
   name: simulation,
   manifest,
 }: ArchivedSimulation): (key: string) => ObjectKind | null {
   const graphs = new Set(manifest?.graphs.map(({ name }) => name));
-  const codes = manifest === null ? [] : customCodeOf(manifest);
+  const codes = manifest === null ? [] : listCustomCode(manifest);
   const codeKeys = codes.flatMap((code) => [...codeObjects(folder, code).keys()]);
-  const ofAll = new Map<string, ObjectKind>([
+  const simulationWideKinds = new Map<string, ObjectKind>([
     [manifestKey(folder), 'manifest'],
     [runsCsvKey(folder), 'runs'],
     [timingsCsvKey(folder), 'timings'],
@@ -79,8 +83,8 @@ export function createKindOf({
   ]);
 
   return (key) => {
-    const [, graph, execution, run] = PLACE.exec(key) ?? [];
-    if (graph === undefined) return ofAll.get(key) ?? null;
+    const [, graph, execution, run] = RUN_FOLDER_PATTERN.exec(key) ?? [];
+    if (graph === undefined) return simulationWideKinds.get(key) ?? null;
     if (manifest !== null && !graphs.has(graph)) return null;
     // Without a manifest, only the key shows whether there are several executions or repetitions.
     const several = (part: string | undefined) =>
@@ -94,7 +98,7 @@ export function createKindOf({
     };
     const { executions, repetitions } = place;
     if (place.execution > executions || place.run > repetitions) return null;
-    const block = blockOfKey(key);
+    const block = parseBlockKey(key);
     if (block !== null) return block.last <= executions * repetitions ? 'block' : null;
     return manifest?.spec.live && key === traceKey(place) ? 'trace' : kindIn(place, key);
   };

@@ -2,19 +2,19 @@ import { createWriteStream } from 'node:fs';
 import type { Writable } from 'node:stream';
 import { pMapIterable } from 'p-map';
 import {
-  blockOfKey,
-  leaseOfKey,
   logsFolder,
   manifestKey,
+  parseBlockKey,
+  parseLeaseKey,
   runsCsvKey,
   type Storage,
-  writeWhole,
+  writeAtomically,
 } from '../../../simulation/storage/index.ts';
 import { writeArchive } from './archive.ts';
-import { type ArchivedSimulation, createKindOf } from './object-kind.ts';
+import { type ArchivedSimulation, createObjectClassifier } from './object-kind.ts';
 
 /** Number of objects to read concurrently. It is low, because some objects are large. */
-const AT_ONCE = 4;
+const READ_CONCURRENCY = 4;
 
 /** An additional object for an archive. */
 export interface PackedObject {
@@ -42,7 +42,7 @@ export async function packSimulation(
   options: PackOptions,
 ): Promise<number> {
   let count = 0;
-  await writeWhole(file, async (temporary) => {
+  await writeAtomically(file, async (temporary) => {
     count = await packInto(storage, simulation, createWriteStream(temporary), options);
   });
   return count;
@@ -55,17 +55,19 @@ export async function packInto(
   to: Writable,
   { signal, more = none(), notice }: PackOptions,
 ): Promise<number> {
-  const kindOf = createKindOf(simulation);
+  const classify = createObjectClassifier(simulation);
   let count = 0;
   async function* keys() {
-    for await (const key of keysOf(storage, simulation.folder)) {
-      if (kindOf(key) !== null) yield key;
+    for await (const key of listResultKeys(storage, simulation.folder)) {
+      if (classify(key) !== null) yield key;
       else notice(`${key} is not packed: it is not part of a simulation's results`);
     }
   }
   async function* objects() {
     const get = async (key: string) => ({ key, bytes: await storage.get(key) });
-    for await (const { key, bytes } of pMapIterable(keys(), get, { concurrency: AT_ONCE })) {
+    for await (const { key, bytes } of pMapIterable(keys(), get, {
+      concurrency: READ_CONCURRENCY,
+    })) {
       if (bytes === null) continue;
       count++;
       yield { key, bytes };
@@ -90,7 +92,7 @@ export const RANKS = [0, 1, 2, 3, 4] as const;
 export function rankOf(folder: string, key: string): (typeof RANKS)[number] {
   if (key === manifestKey(folder)) return 0;
   if (key === runsCsvKey(folder)) return 4;
-  if (key.endsWith('_run.json') || blockOfKey(key) !== null) return 3;
+  if (key.endsWith('_run.json') || parseBlockKey(key) !== null) return 3;
   return key.endsWith('_summary.json') ? 2 : 1;
 }
 
@@ -98,12 +100,12 @@ export function rankOf(folder: string, key: string): (typeof RANKS)[number] {
  * Yields the keys of a simulation's results. The markers of finished runs come first, so that every marked run is
  * complete when its objects are read, even if the simulation is still running.
  */
-async function* keysOf(storage: Storage, folder: string): AsyncGenerator<string> {
+async function* listResultKeys(storage: Storage, folder: string): AsyncGenerator<string> {
   yield runsCsvKey(folder);
   for (const marks of [true, false]) {
     for await (const key of storage.list(marks ? `${folder}/_gossip/` : `${folder}/`)) {
       // Leases and logs are only useful in the original storage.
-      if (leaseOfKey(key) !== null || key.startsWith(`${logsFolder(folder)}/`)) continue;
+      if (parseLeaseKey(key) !== null || key.startsWith(`${logsFolder(folder)}/`)) continue;
       const rank = rankOf(folder, key);
       if (rank < 4 && (rank === 3) === marks) yield key;
     }

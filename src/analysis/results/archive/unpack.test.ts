@@ -13,7 +13,7 @@ import { readArchive } from './archive.ts';
 import { packSimulation } from './pack.ts';
 import { unpackSimulation } from './unpack.ts';
 
-const MOST = 1e8;
+const MAX = 1e8;
 const never = new AbortController().signal;
 const folder = mkdtempSync(join(tmpdir(), 'gossip-archive-'));
 test.after(() => rmSync(folder, { recursive: true }));
@@ -56,7 +56,7 @@ const texts = (held: ReadonlyMap<string, Uint8Array>) =>
   Object.fromEntries([...held].map(([key, bytes]) => [key, Buffer.from(bytes).toString()]));
 
 async function refused(file: string, storage: Storage, ...words: (string | RegExp)[]) {
-  const error = await unpackSimulation(file, storage, MOST).then(
+  const error = await unpackSimulation(file, storage, MAX).then(
     () => assert.unreachable(`${words} must be refused`),
     (error) => error,
   );
@@ -78,10 +78,10 @@ test('restores our simulations and published ones unchanged, including large obj
     const { storage, held } = memoryStorage();
     const file = await packed(of, name);
     const count = Object.keys(of).length;
-    const first = await unpackSimulation(file, storage, MOST);
+    const first = await unpackSimulation(file, storage, MAX);
     assert.equal([first.folder, first.written, first.found], [name, count, 0]);
     assert.equal(texts(held), of);
-    const second = await unpackSimulation(file, storage, MOST);
+    const second = await unpackSimulation(file, storage, MAX);
     assert.equal([second.written, second.found], [0, count]);
   }
   assert.ok(readdirSync(folder).every((name) => name.endsWith('.tar.gz')));
@@ -140,7 +140,7 @@ test('packing a simulation during play includes a mark only with the objects of 
     const file = newFile();
     await pack(played, top, file);
     const { storage: there, held } = memoryStorage();
-    await unpackSimulation(file, there, MOST);
+    await unpackSimulation(file, there, MAX);
     for (const [key] of everything) {
       if (!held.has(key)) continue;
       if (key.endsWith('_run.json')) {
@@ -172,7 +172,7 @@ test('writes marks after the objects of their runs, regardless of the order in t
           return storage.put(key, ...more);
         },
       },
-      MOST,
+      MAX,
     );
     assert.is(written[0], `${top}/manifest.json`);
     assert.is(written.at(-1), runsCsvKey(top));
@@ -196,7 +196,7 @@ test('an interrupted import is listed as incomplete, and the next import complet
         return storage.put(...what);
       },
     };
-    await unpackSimulation(file, broken, MOST).then(
+    await unpackSimulation(file, broken, MAX).then(
       () => assert.unreachable(),
       () => {},
     );
@@ -212,7 +212,7 @@ test('an interrupted import is listed as incomplete, and the next import complet
       listed.map(({ finished, runs, hasRunsCsv }) => [finished, runs, hasRunsCsv]),
       end === 0 ? [] : [[marks, 4, false]],
     );
-    await unpackSimulation(file, storage, MOST);
+    await unpackSimulation(file, storage, MAX);
     assert.equal(texts(held), objects);
   }
 });
@@ -227,7 +227,7 @@ test('an import never replaces an existing object by a different one', async () 
   }
   const times = { [`${top}/timings.csv`]: '1' };
   const { storage, held } = memoryStorage({ [`${top}/timings.csv`]: '2' });
-  await unpackSimulation(await packed({ ...objects, ...times }, top), storage, MOST);
+  await unpackSimulation(await packed({ ...objects, ...times }, top), storage, MAX);
   assert.is(texts(held)[`${top}/timings.csv`], '2');
 });
 
@@ -319,7 +319,7 @@ test('stops unpacking a file at the size limit', async () => {
   }
   await refused(tail, storage, 'bytes, but the limit for archives is');
   assert.is(held.size, 0);
-  await unpackSimulation(bomb, storage, MOST);
+  await unpackSimulation(bomb, storage, MAX);
 });
 
 test('skips objects of an archive that are not read', async () => {
@@ -329,13 +329,13 @@ test('skips objects of an archive that are not read', async () => {
     ['a/d', 'y'],
   );
   const keys: string[] = [];
-  for await (const object of readArchive(file, MOST)) {
+  for await (const object of readArchive(file, MAX)) {
     keys.push(object.key);
     if (object.key === 'a/d')
       assert.is(Buffer.concat(await Array.fromAsync(object.pieces)).toString(), 'y');
   }
   assert.equal(keys, ['a/b', 'a/d']);
-  for await (const { key } of readArchive(file, MOST)) {
+  for await (const { key } of readArchive(file, MAX)) {
     assert.is(key, 'a/b');
     break;
   }

@@ -9,8 +9,8 @@ import { RANKS, rankOf } from './pack.ts';
  * Limits on a batch of concurrent writes: the number of objects, and their approximate total size in bytes. Concurrency
  * helps with remote storage.
  */
-const MOST_AT_ONCE = 16;
-const MOST_HELD = 16 * 2 ** 20;
+const MAX_BATCH_OBJECTS = 16;
+const MAX_BATCH_BYTES = 16 * 2 ** 20;
 
 /** The result of unpacking an archive. */
 export interface Unpacked {
@@ -28,24 +28,24 @@ export interface Unpacked {
  * objects have been validated and compared with existing objects. Objects are written in the order of `RANKS`, so after
  * an interruption the import can be repeated, or the missing runs can be executed.
  *
- * @param most maximum unpacked size of the archive, in bytes
+ * @param maxBytes maximum unpacked size of the archive, in bytes
  * @throws GossipError `input` if the archive is invalid, or if an existing object differs
  */
 export async function unpackSimulation(
   file: string,
   storage: Storage,
-  most: number,
+  maxBytes: number,
   signal?: AbortSignal,
 ): Promise<Unpacked> {
-  const simulation = await simulationInArchive(file, most);
+  const simulation = await simulationInArchive(file, maxBytes);
   const { folder, manifest, keys } = simulation;
-  await checkObjects(file, most, simulation);
-  await refuseDifferent(file, storage, folder, most);
+  await checkObjects(file, maxBytes, simulation);
+  await rejectConflicts(file, storage, folder, maxBytes);
   let written = 0;
   let found = 0;
   const ranks = new Set(keys.map((key) => rankOf(folder, key)));
   for (const rank of RANKS.filter((rank) => ranks.has(rank))) {
-    for await (const batch of batches(readArchive(file, most), folder, rank)) {
+    for await (const batch of batches(readArchive(file, maxBytes), folder, rank)) {
       signal?.throwIfAborted();
       const done = await Promise.all(batch.map((object) => restore(storage, object, folder)));
       written += done.filter(Boolean).length;
@@ -56,22 +56,22 @@ export async function unpackSimulation(
 }
 
 /** Throws GossipError `input` if an object of the archive already exists in the storage with different content. */
-async function refuseDifferent(
+async function rejectConflicts(
   file: string,
   storage: Storage,
   folder: string,
-  most: number,
+  maxBytes: number,
 ): Promise<void> {
   const existing = new Set<string>();
   for await (const key of storage.list(`${folder}/`)) existing.add(key);
   if (existing.size === 0) return;
-  for await (const { key, pieces } of readArchive(file, most)) {
+  for await (const { key, pieces } of readArchive(file, maxBytes)) {
     if (existing.has(key))
       await compare(storage, { key, pieces: await Array.fromAsync(pieces) }, folder);
   }
 }
 
-interface HeldObject {
+interface BufferedObject {
   readonly key: string;
   readonly pieces: readonly Uint8Array[];
 }
@@ -81,15 +81,15 @@ async function* batches(
   objects: AsyncIterable<ArchivedObject>,
   folder: string,
   rank: number,
-): AsyncGenerator<readonly HeldObject[]> {
-  let batch: HeldObject[] = [];
+): AsyncGenerator<readonly BufferedObject[]> {
+  let batch: BufferedObject[] = [];
   let size = 0;
   for await (const object of objects) {
     const { key } = object;
     if (rankOf(folder, key) !== rank) continue;
     batch.push({ key, pieces: await Array.fromAsync(object.pieces) });
     size += object.size;
-    if (batch.length < MOST_AT_ONCE && size < MOST_HELD) continue;
+    if (batch.length < MAX_BATCH_OBJECTS && size < MAX_BATCH_BYTES) continue;
     yield batch;
     batch = [];
     size = 0;
@@ -98,16 +98,16 @@ async function* batches(
 }
 
 /** Writes an object. Returns false if it already exists. */
-async function restore(storage: Storage, object: HeldObject, folder: string): Promise<boolean> {
+async function restore(storage: Storage, object: BufferedObject, folder: string): Promise<boolean> {
   const { key, pieces } = object;
-  const contentType = contentTypeOf(key);
+  const contentType = inferContentType(key);
   if (await storage.put(key, pieces, { ifAbsent: true, contentType })) return true;
   await compare(storage, object, folder);
   return false;
 }
 
 /** Throws GossipError `input` if an object differs from the stored object with the same key. */
-async function compare(storage: Storage, { key, pieces }: HeldObject, folder: string) {
+async function compare(storage: Storage, { key, pieces }: BufferedObject, folder: string) {
   // Timings are measured, so they differ each time a simulation is run.
   if (key === timingsCsvKey(folder) || isEqual(await storage.get(key), pieces)) return;
   throw inputError(
@@ -126,7 +126,7 @@ function isEqual(existing: Uint8Array | null, pieces: readonly Uint8Array[]): bo
   return existing?.length === end;
 }
 
-function contentTypeOf(key: string): string {
+function inferContentType(key: string): string {
   const types: Readonly<Record<string, string>> = {
     json: 'application/json',
     jsonl: 'application/json',

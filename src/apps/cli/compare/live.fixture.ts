@@ -3,7 +3,7 @@ import { hostsOf, playOnHosts } from '../../../engine/live/hosts.fixture.ts';
 import { createMeasurer, runSimulations } from '../../../simulation/index.ts';
 import { openStorageToWrite } from '../../../simulation/storage/index.ts';
 import { runOptions } from '../flags/run-flags.ts';
-import { askedFor } from '../run/asked.ts';
+import { planFromFlags } from '../run/plan-from-flags.ts';
 
 /**
  * For tests: stores a measurement whose hosts have virtual clocks, and returns its folders.
@@ -15,12 +15,12 @@ export async function measure(results: string, flags: string, options = {}): Pro
   const { delayOf = (_run, _protocol) => 0, latency = (a, b, _run) => 50 + 1000 * (a + b) } =
     options;
   const parsed = runOptions(new Command()).parse(['--live', ...flags.split(' ')], { from: 'user' });
-  const plans = (await askedFor([], parsed.opts())).map(({ plan }) => plan);
+  const plans = (await planFromFlags([], parsed.opts())).map(({ plan }) => plan);
   const { signal } = new AbortController();
   const quiet = { signal, notice() {}, jobs: 1, sample: null };
   const storage = await openStorageToWrite(results, {}, quiet);
   for (const plan of plans) {
-    async function playLive({ host }, repetition) {
+    async function executeLive({ host }, repetition) {
       const hosts = hostsOf(host, (a, b) => latency(a, b, repetition));
       const delay = delayOf(repetition, plan.spec.protocol);
       return playOnHosts(host, { hosts, repetition, wakeAt: (_, due) => due + delay });
@@ -28,7 +28,10 @@ export async function measure(results: string, flags: string, options = {}): Pro
     await runSimulations([plan], {
       ...{ ...quiet, storage, history: null, timestamp: '2026-01-01-00-00-00', onRun() {} },
       measurer: createMeasurer({ ...quiet, exact: true }),
-      processes: { refuse() {}, createPlayer: async () => ({ atOnce: 1, playLive, close() {} }) },
+      processes: {
+        refuse() {},
+        createExecutor: async () => ({ atOnce: 1, executeLive, close() {} }),
+      },
     });
   }
   return plans.map(({ folder }) => `${results}/${folder}`);

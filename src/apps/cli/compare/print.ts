@@ -1,9 +1,13 @@
 import type { Answer } from '../../../analysis/answer/answer.ts';
 import { renderLatex } from '../../../analysis/answer/latex.ts';
 import { renderMarkdown } from '../../../analysis/answer/markdown.ts';
-import { csvOf } from '../../../analysis/compare/csv.ts';
-import { answerOf, answersOf, type Comparison } from '../../../analysis/compare/index.ts';
-import { jsonOf } from '../../../analysis/compare/json.ts';
+import { formatComparisonCsv } from '../../../analysis/compare/csv.ts';
+import {
+  type Comparison,
+  createComparisonAnswer,
+  createComparisonAnswers,
+} from '../../../analysis/compare/index.ts';
+import { formatResultJson } from '../../../analysis/compare/json.ts';
 import { isLive } from '../../../analysis/compare/late-runs.ts';
 import { type LiveSummary, liveAnswer, liveCells } from '../../../analysis/live/index.ts';
 import { liveJson, noticeLate } from '../run/live-answer.ts';
@@ -22,7 +26,7 @@ export type ComparisonFormat = (typeof COMPARISON_FORMATS)[number];
  * always do
  * @param further additional answers to append in the human-readable formats
  */
-export function answerText(
+export function formatComparison(
   comparison: Comparison | null,
   format: ComparisonFormat,
   live?: LiveSummary,
@@ -30,11 +34,11 @@ export function answerText(
   further: readonly Answer[] = [],
 ): string {
   if (format === 'json')
-    return `${jsonOf({ ...(comparison && withAnswers(comparison)), ...(live && liveJson(live)) })}\n`;
-  if (format === 'csv') return csvOf(comparison, live && [liveCells(live)]);
-  const isRepeat = comparison !== null && live !== undefined && isOneLiveRow(comparison);
+    return `${formatResultJson({ ...(comparison && withAnswers(comparison)), ...(live && liveJson(live)) })}\n`;
+  if (format === 'csv') return formatComparisonCsv(comparison, live && [liveCells(live)]);
+  const isRedundant = comparison !== null && live !== undefined && isOneLiveRow(comparison);
   const answers = [
-    ...(isRepeat ? [] : answersOf(comparison)),
+    ...(isRedundant ? [] : createComparisonAnswers(comparison)),
     ...(live ? [liveAnswer(live)] : []),
     ...further,
   ];
@@ -47,7 +51,7 @@ export function answerText(
 function withAnswers({ inTime, ...comparison }: Comparison): object {
   return {
     ...comparison,
-    answer: answerOf(comparison),
+    answer: createComparisonAnswer(comparison),
     ...(inTime && { inTime: withAnswers(inTime) }),
   };
 }
@@ -63,14 +67,14 @@ function isOneLiveRow({ graphs, inTime, trend, choice, excluded }: Comparison): 
   );
 }
 
-/** Prints the output of `answerText`. */
+/** Prints the output of `formatComparison`. */
 export function printComparison(
   comparison: Comparison | null,
   { format, explain = false }: { readonly format: ComparisonFormat; readonly explain?: boolean },
   live?: LiveSummary,
   further?: readonly Answer[],
 ): void {
-  const text = answerText(comparison, format, live, explain, further);
+  const text = formatComparison(comparison, format, live, explain, further);
   if (format === 'table') console.log(text.slice(0, -1));
   else process.stdout.write(forReader(text));
   if (live && format !== 'table') noticeLate(live);

@@ -1,30 +1,40 @@
 import type { Command } from 'commander';
 import {
+  buildPlannedSamples,
   type Comparison,
   type ComparisonRequest,
   compare,
-  criteriaOf,
+  computeTrendLayout,
+  explainMissingOutcome,
   hasFaultsFor,
-  lackText,
-  layoutOf,
+  parseCriteria,
+  parseStatistic,
   type Sample,
-  samplesPlanned,
-  statisticOf,
 } from '../../../analysis/compare/index.ts';
-import { measureNamed, storedMeasure } from '../../../analysis/report/stored-measures.ts';
+import {
+  computeStoredMeasure,
+  findMeasureByName,
+} from '../../../analysis/report/stored-measures.ts';
 import { inputError, quoted } from '../../../base/errors/index.ts';
 import type { SimulationPlan } from '../../../simulation/plan/index.ts';
+import { listRunOutcomes } from '../../../simulation/record/create-record.ts';
 import { OUTCOME, type OutcomeName } from '../../../simulation/record/outcomes.ts';
-import { outcomesOf } from '../../../simulation/record/record-of.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
 import { listFlag } from '../flags/flags.ts';
 import { notice } from '../terminal/print.ts';
 
 /** Names of the flags in QuestionFlags. Studies have fields of the same names. */
-export const QUESTION = ['outcome', 'by', 'panels', 'details', 'require', 'minimize'] as const;
+export const QUESTION_FLAGS = [
+  'outcome',
+  'by',
+  'panels',
+  'details',
+  'require',
+  'minimize',
+] as const;
 
 /** The flags that define the question that a comparison answers. */
-export type QuestionFlags = Pick<ComparisonRequest, (typeof QUESTION)[number]>;
+export type QuestionFlags = Pick<ComparisonRequest, (typeof QUESTION_FLAGS)[number]>;
 
 /** Adds the options of QuestionFlags. */
 export function questionOptions(command: Command): Command {
@@ -66,8 +76,8 @@ export function checkQuestion(
   { outcome, ...flags }: QuestionFlags,
   plans: readonly SimulationPlan[] = [],
 ): void {
-  criteriaOf(flags, plans);
-  if (outcome !== undefined) statisticOf(outcome, '--outcome', plans);
+  parseCriteria(flags, plans);
+  if (outcome !== undefined) parseStatistic(outcome, '--outcome', plans);
 }
 
 /**
@@ -77,39 +87,39 @@ export function checkQuestion(
 export function checkAnswerable(plans: readonly SimulationPlan[], flags: QuestionFlags): void {
   const { by, panels, outcome, minimize, require = [] } = flags;
   checkQuestion(flags, plans);
-  const had = new Set(plans.flatMap(outcomesOf).map(({ name }) => name));
-  const hasRounds = had.has('num_rounds');
+  const available = new Set(plans.flatMap(listRunOutcomes).map(({ name }) => name));
+  const hasRounds = available.has('num_rounds');
   for (const [flag, text] of [
     ['--outcome', outcome],
     ['--minimize', minimize],
-    ...require.map((one) => ['--require', one]),
+    ...require.map((requirement) => ['--require', requirement]),
   ]) {
     const statistic =
-      text === undefined ? null : statisticOf(text.replace(/[<>].*/, ''), flag, plans);
+      text === undefined ? null : parseStatistic(text.replace(/[<>].*/, ''), flag, plans);
     if (statistic === null) continue;
     const name = statistic.outcome as OutcomeName;
     // Outcomes that are not in the `OUTCOME` table are derived from the outcomes of round-based runs.
     const isImplied = hasRounds && (!Object.hasOwn(OUTCOME, name) || OUTCOME[name].implied);
-    const isHad = had.has(name) || isImplied || statistic.outcome === 'converged';
-    if (!isHad || !hasFaultsFor(statistic, () => plans.flatMap(samplesPlanned)))
-      throw inputError(`${flag} ${quoted(text!)}: ${lackText(statistic, plans)}`);
+    const isAvailable = available.has(name) || isImplied || statistic.outcome === 'converged';
+    if (!isAvailable || !hasFaultsFor(statistic, () => plans.flatMap(buildPlannedSamples)))
+      throw inputError(`${flag} ${quoted(text!)}: ${explainMissingOutcome(statistic, plans)}`);
   }
   if ((by ?? panels) === undefined) return;
   // If round-based and timed plans are mixed, it is enough that one of the two kinds can answer the question.
-  if (hasRounds && had.has('mean_ms')) return;
-  const samples = plans.flatMap(samplesPlanned);
+  if (hasRounds && available.has('mean_ms')) return;
+  const samples = plans.flatMap(buildPlannedSamples);
   // The graphs have not been measured yet, so give each graph a distinct placeholder value.
   const values = new Map(samples.map(({ conditions }, index) => [conditions.sha256, index]));
-  layoutOf(samples, { by, panels, measured: measureNamed(by ?? '') && values });
+  computeTrendLayout(samples, { by, panels, measured: findMeasureByName(by ?? '') && values });
 }
 
 /** Compares samples as the flags specify. If --by names a measure, the graphs are read from `storages`. */
-export async function answer(
+export async function answerQuestion(
   samples: readonly Sample[],
   flags: QuestionFlags & { readonly baseline?: string },
   storages: readonly Storage[],
 ): Promise<Comparison> {
   const { outcome, by, panels, details, require, minimize, baseline } = flags;
-  const measured = await storedMeasure(samples, by ?? '', storages, notice);
+  const measured = await computeStoredMeasure(samples, by ?? '', storages, notice);
   return compare(samples, { outcome, by, panels, details, require, minimize, baseline, measured });
 }

@@ -1,4 +1,4 @@
-import { type Sample, samplesOf } from '../../../analysis/compare/index.ts';
+import { buildSamples, type Sample } from '../../../analysis/compare/index.ts';
 import { type LiveSample, withPredictions } from '../../../analysis/live/index.ts';
 import {
   findSimulations,
@@ -9,15 +9,15 @@ import {
   type StoredSimulation,
 } from '../../../analysis/results/index.ts';
 import { GossipError, inputError } from '../../../base/errors/index.ts';
-import { createKnowledge } from '../../../model/strategies/index.ts';
+import { createKnowledgeLookup } from '../../../model/strategies/index.ts';
 import {
   endsCutOff,
-  refuseOtherRules,
+  rejectNewerRules,
   type SimulationPlan,
 } from '../../../simulation/plan/index.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
 import type { CodeFlags } from '../flags/code-folders.ts';
-import { openNamedCode } from '../flags/named-code.ts';
+import { openCustomCode } from '../flags/named-code.ts';
 import {
   type ChoiceFlags,
   chosenSimulations,
@@ -36,20 +36,20 @@ export interface StoredResults {
 }
 
 /** Opens stored results. Returns null if the location contains no results, for example if it is a folder of graphs. */
-export async function resultsIn(
+export async function tryOpenResults(
   where: string,
   signal: AbortSignal,
 ): Promise<ResultsLocation | null> {
   const place = await openLocation(where, signal);
   if (place.folder !== null || where.startsWith('s3://')) return place;
-  let isThere = false;
+  let hasInvalidSimulation = false;
   const wanted = { folder: null, simulations: null, algorithms: null };
   const found = findSimulations(place.storage, wanted, () => {
-    isThere = true;
+    hasInvalidSimulation = true;
   });
   const { done } = await found.next();
   await found.return(undefined);
-  return isThere || !done ? place : null;
+  return hasInvalidSimulation || !done ? place : null;
 }
 
 /** Reads the samples to compare. A simulation that is stored in several places counts once. */
@@ -58,8 +58,8 @@ export async function readSamples(
   flags: ChoiceFlags & CodeFlags & { readonly jobs: number },
   signal: AbortSignal,
 ): Promise<StoredResults> {
-  const strategies = openNamedCode(flags);
-  const knows = createKnowledge(strategies);
+  const strategies = openCustomCode(flags);
+  const knows = createKnowledgeLookup(strategies);
   const options = { strategies, jobs: flags.jobs, signal, notice, paths: [] };
   const liveSamples: LiveSample[] = [];
   const failed = createProblemCounter();
@@ -72,7 +72,7 @@ export async function readSamples(
       // Include in the key whether runs stop once they are cut off, because the simulation id does not reflect that.
       const key = `${folder} ${manifest !== null && endsCutOff(manifest)}`;
       if (seen.has(key)) {
-        if (manifest?.spec.live) await refuseNamesakes(seen.get(key)!, place.storage, folder);
+        if (manifest?.spec.live) await rejectNameCollision(seen.get(key)!, place.storage, folder);
         notice(
           `ignored ${place.storage.describe()}/${folder}: the same simulation was read before`,
         );
@@ -81,13 +81,13 @@ export async function readSamples(
       seen.set(key, place.storage);
       if (manifest?.spec.live) {
         const runs = await liveRuns(place.storage, simulation, flags.graph, options);
-        const some = samplesOf(simulation, await knows(algorithm), runs);
-        liveSamples.push(...some);
-        samples.push(...some);
+        const simulationSamples = buildSamples(simulation, await knows(algorithm), runs);
+        liveSamples.push(...simulationSamples);
+        samples.push(...simulationSamples);
         continue;
       }
       const rows = await Array.fromAsync(readRows(place.storage, simulation, flags.graph ?? null));
-      samples.push(...samplesOf(simulation, await knows(algorithm), rows));
+      samples.push(...buildSamples(simulation, await knows(algorithm), rows));
     }
   }
   return { samples, liveSamples, failed: failed.count };
@@ -111,7 +111,7 @@ async function liveRuns(
   if (rows.length === 0) return [];
   let plan: SimulationPlan | null = null;
   try {
-    refuseOtherRules(manifest, folder);
+    rejectNewerRules(manifest, folder);
     ({ plan } = await rebuildSimulation(storage, folder, manifest, options));
   } catch (error) {
     if (!(error instanceof GossipError && error.code === 'input')) throw error;
@@ -124,10 +124,15 @@ async function liveRuns(
  * Rejects two folders of live results that have the same name, unless the second is a copy of the first. Otherwise,
  * skipping the second folder would drop distinct measurements.
  */
-async function refuseNamesakes(first: Storage, second: Storage, folder: string): Promise<void> {
+async function rejectNameCollision(first: Storage, second: Storage, folder: string): Promise<void> {
   for await (const key of second.list(`${folder}/_gossip/`)) {
-    const [one, other] = await Promise.all([first.get(key), second.get(key)]);
-    if (one !== null && other !== null && Buffer.compare(one, other) === 0) continue;
+    const [firstBytes, secondBytes] = await Promise.all([first.get(key), second.get(key)]);
+    if (
+      firstBytes !== null &&
+      secondBytes !== null &&
+      Buffer.compare(firstBytes, secondBytes) === 0
+    )
+      continue;
     throw inputError(
       `${second.describe()}/${folder} has live runs that ${first.describe()}/${folder} lacks, although the folders have the same name: compare them separately`,
     );

@@ -19,8 +19,8 @@ export interface CodeFlags {
 /** Returns the folders with custom code, from the flags and from STRATEGY_DIR and PROTOCOL_DIR. */
 export function codeFolders({ strategies, protocols }: CodeFlags): CodeFolders {
   return {
-    strategies: given(strategies, process.env.STRATEGY_DIR),
-    protocols: given(protocols, process.env.PROTOCOL_DIR),
+    strategies: nonEmpty(strategies, process.env.STRATEGY_DIR),
+    protocols: nonEmpty(protocols, process.env.PROTOCOL_DIR),
   };
 }
 
@@ -32,7 +32,7 @@ export function codeArguments({ strategies, protocols }: CodeFlags): string[] {
   ];
 }
 
-function given(...directories: (string | undefined)[]): string[] {
+function nonEmpty(...directories: (string | undefined)[]): string[] {
   return directories.filter(
     (directory): directory is string => directory !== undefined && directory !== '',
   );

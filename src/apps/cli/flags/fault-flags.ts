@@ -3,7 +3,7 @@
  * of the fault after a colon and its time after an @. The schema of the spec validates the numbers and units.
  */
 import { InvalidArgumentError } from 'commander';
-import { amountOf, amountText } from '../../../base/schema/units.ts';
+import { amountText, parseAmount } from '../../../base/schema/units.ts';
 import { numberFlag } from './flags.ts';
 
 type Time = number | string | undefined;
@@ -36,7 +36,10 @@ export const FAULT_FLAGS: readonly (readonly [string, string, (text: string) => 
       'nodes@from-until, such as 0.5@5-25, or 0.5@10s-40s in a timed simulation; the nodes can be followed by :one-way, :inbound, :datagrams, and either :all or a second selection, as in 1:inbound@10s-40s',
       [
         `(:(?:one-way|inbound|datagrams|all)(?::[^@]+)?|:[^=:@]+=[^@]+|)${SPAN}`,
-        (options, from, until) => ({ ...spanOf(from, until), ...partitionFields(String(options)) }),
+        (options, from, until) => ({
+          ...toSpanFields(from, until),
+          ...partitionFields(String(options)),
+        }),
       ],
     ),
   ],
@@ -48,9 +51,9 @@ export const FAULT_FLAGS: readonly (readonly [string, string, (text: string) => 
       // Try this form first, because the value in a selection may contain a colon.
       [
         `:${TIME}/${TIME}(?:${OPEN_SPAN})?`,
-        (length, every, from, until) => ({ length, every, ...spanOf(from, until, length) }),
+        (length, every, from, until) => ({ length, every, ...toSpanFields(from, until, length) }),
       ],
-      [SPAN, spanOf],
+      [SPAN, toSpanFields],
     ),
   ],
   [
@@ -67,14 +70,14 @@ export const FAULT_FLAGS: readonly (readonly [string, string, (text: string) => 
   [
     '--restart <nodes@from-until>',
     'crash nodes and restart them without their state: 1@10s-15s crashes 1 node at 10s and restarts it at 15s; 0 means no restart',
-    faultFlag('nodes@from-until, such as 1@10s-15s', [SPAN, spanOf]),
+    faultFlag('nodes@from-until, such as 1@10s-15s', [SPAN, toSpanFields]),
   ],
   [
     '--slow <nodes:delay>',
     'overload nodes, delaying their messages but not their timers: 4:2s makes 4 nodes handle each message 2s late; 4:2s@10s-40s does so only from 10s to 40s; 0 means no slow nodes',
     faultFlag('nodes:delay, such as 4:2s, or nodes:delay@from-until, such as 4:2s@10s-40s', [
       `:${TIME}(?:${OPEN_SPAN})?`,
-      (delay, from, until) => ({ delay, ...spanOf(from, until, delay) }),
+      (delay, from, until) => ({ delay, ...toSpanFields(from, until, delay) }),
     ]),
   ],
   [
@@ -94,10 +97,10 @@ export const FAULT_FLAGS: readonly (readonly [string, string, (text: string) => 
 function faultFlag(usage: string, ...forms: [string, (...times: Time[]) => object][]) {
   return (text: string): object => {
     if (text === '0') return { count: 0 };
-    for (const [form, fieldsOf] of forms) {
+    for (const [form, toFields] of forms) {
       const [, nodes, ...times] = new RegExp(`^${NODES}${form}$`).exec(text.trim()) ?? [];
       if (nodes === undefined) continue;
-      const fields = fieldsOf(...times.map((time) => (/^\d+$/.test(time) ? Number(time) : time)));
+      const fields = toFields(...times.map((time) => (/^\d+$/.test(time) ? Number(time) : time)));
       return { ...nodeFields(nodes), ...fields };
     }
     throw new InvalidArgumentError(
@@ -142,7 +145,7 @@ function partitionFields(text: string): object {
 }
 
 /** Builds the `from` and `until` fields. There is no round 0, so a `from` of 0 means 0s if `beside` is a duration. */
-function spanOf(from: Time, until: Time, beside = until): object {
+function toSpanFields(from: Time, until: Time, beside = until): object {
   return {
     ...(from !== undefined && { from: from === 0 && typeof beside === 'string' ? '0s' : from }),
     ...(until !== undefined && { until }),
@@ -151,7 +154,7 @@ function spanOf(from: Time, until: Time, beside = until): object {
 
 function joinTimes(at: Time, last: Time): object {
   if (last === undefined) return { at };
-  const [from, until] = [at, last].map((time) => amountOf(String(time), 'duration'));
+  const [from, until] = [at, last].map((time) => parseAmount(String(time), 'duration'));
   if (from !== null && until !== null && until >= from)
     return { at, over: amountText(until - from, 'duration') };
   throw new InvalidArgumentError('It must have two ascending times with units, as in 10@30s-60s.');

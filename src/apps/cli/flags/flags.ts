@@ -66,13 +66,13 @@ export function numberFlag(text: string): number {
 export const RANGE = /^([^.?]+(?:\.\d+)?)\.\.([^?]+)(\?)?$/;
 
 /** Maximum number of values of one setting. */
-export const MOST_VALUES = 1000;
+export const MAX_VALUES = 1000;
 
 /**
  * Expands a range such as 1..3 into its integers. Returns an error message if the range is invalid, or null if the
  * value is not a range.
  */
-export function rangeOf(value: unknown): number[] | string | null {
+export function expandRange(value: unknown): number[] | string | null {
   const [, first, last, drawn] = (typeof value === 'string' && RANGE.exec(value.trim())) || [];
   const [from, to] = [Number(first), Number(last)];
   if (Number.isNaN(from + to)) return null;
@@ -81,7 +81,7 @@ export function rangeOf(value: unknown): number[] | string | null {
   if (!Number.isSafeInteger(from) || !Number.isSafeInteger(to))
     return 'both ends of a range must be integers: list other numbers individually';
   const length = Math.abs(to - from) + 1;
-  if (length > MOST_VALUES) return `a setting can have at most ${MOST_VALUES} values`;
+  if (length > MAX_VALUES) return `a setting can have at most ${MAX_VALUES} values`;
   return Array.from({ length }, (_, index) => from + index * Math.sign(to - from));
 }
 

@@ -19,6 +19,6 @@ export function measureNames<Name extends string>(
   const unknown = names.find((name) => !known.includes(name as Name));
   if (unknown === undefined) return [...new Set(names as readonly Name[])];
   const near = nearest(unknown, known);
-  const right = near === null ? `choose from ${known.join(', ')}` : `did you mean ${near}?`;
-  throw inputError(`${flag}: unknown measure ${JSON.stringify(unknown)}; ${right}`);
+  const hint = near === null ? `choose from ${known.join(', ')}` : `did you mean ${near}?`;
+  throw inputError(`${flag}: unknown measure ${JSON.stringify(unknown)}; ${hint}`);
 }

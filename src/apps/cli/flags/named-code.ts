@@ -6,7 +6,7 @@ import { type CodeFlags, codeFolders } from './code-folders.ts';
  * Finds the custom strategies and protocols in the folders that the user has specified. Throws the same errors as
  * `openStrategies` and `openProtocols`.
  */
-export function openNamedCode(flags: CodeFlags): Strategies {
+export function openCustomCode(flags: CodeFlags): Strategies {
   const { strategies, protocols } = codeFolders(flags);
   return openStrategies(strategies, openProtocols(protocols));
 }

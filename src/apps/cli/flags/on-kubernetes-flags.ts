@@ -1,8 +1,8 @@
 import type { Command } from 'commander';
-import { flagOf, inputError } from '../../../base/errors/index.ts';
+import { inputError, toFlag } from '../../../base/errors/index.ts';
 import { deploymentFor } from '../../../simulation/plan/deployment.ts';
 import type { DeploymentSpec } from '../../../simulation/plan/index.ts';
-import { type PlannedSimulation, refuseTimeOnHosts } from '../../../simulation/plan/index.ts';
+import { type PlannedSimulation, rejectTimedOnHosts } from '../../../simulation/plan/index.ts';
 import { createChoiceOption, integerFlag } from './flags.ts';
 
 /** The flags of `gossip run --on kubernetes` that describe the deployment. */
@@ -18,7 +18,7 @@ export interface KubernetesFlags {
 const KUBERNETES_ONLY = ['namespace', 'context', 'deployment', 'parallelism'] as const;
 
 /** Flags that --on kubernetes does not support, each with the reason or an alternative. */
-const REFUSED: Readonly<Record<string, string>> = {
+const UNSUPPORTED_FLAGS: Readonly<Record<string, string>> = {
   jobs: 'use --deployment memory with --parallelism to set the number of workers',
   processes: 'use --nodes-per-host to set the number of nodes per pod',
   runsAtOnce: 'the runner in the cluster chooses the number of concurrent runs',
@@ -64,20 +64,20 @@ export function kubernetesOptions(command: Command): Command {
  * @param more additional flags of this command that require --on kubernetes
  * @throws GossipError `input`
  */
-export function refuseElsewhere(
+export function checkKubernetesFlags(
   flags: { readonly on: string },
   given: (flag: string) => boolean,
   more: readonly string[] = [],
 ): void {
-  const isThere = (flag: string) => Object.hasOwn(flags, flag) && given(flag);
+  const isSet = (flag: string) => Object.hasOwn(flags, flag) && given(flag);
   if (flags.on !== 'kubernetes') {
-    const wrong = [...KUBERNETES_ONLY, ...more].find(isThere);
-    if (wrong !== undefined) throw inputError(`${flagOf(wrong)} requires --on kubernetes`);
+    const wrong = [...KUBERNETES_ONLY, ...more].find(isSet);
+    if (wrong !== undefined) throw inputError(`${toFlag(wrong)} requires --on kubernetes`);
     return;
   }
-  for (const [flag, why] of Object.entries(REFUSED)) {
-    if (isThere(flag))
-      throw inputError(`${flagOf(flag)} cannot be combined with --on kubernetes: ${why}`);
+  for (const [flag, why] of Object.entries(UNSUPPORTED_FLAGS)) {
+    if (isSet(flag))
+      throw inputError(`${toFlag(flag)} cannot be combined with --on kubernetes: ${why}`);
   }
 }
 
@@ -95,7 +95,7 @@ export function deploymentFlags(flags: KubernetesFlags): DeploymentSpec {
  * Returns the deployment of a Simulation, with the flags overriding its fields. Throws GossipError `input` if the
  * simulation cannot run in that deployment.
  */
-export function deploymentOf(
+export function resolveDeployment(
   { plan, simulation }: PlannedSimulation,
   flags: KubernetesFlags,
 ): DeploymentSpec {
@@ -104,7 +104,7 @@ export function deploymentOf(
     ...deploymentFlags(flags),
   });
   if (deployment.deployment !== 'memory') {
-    refuseTimeOnHosts(
+    rejectTimedOnHosts(
       plan,
       'use --deployment memory without --nodes-per-host; its workers (--parallelism) share the runs',
     );

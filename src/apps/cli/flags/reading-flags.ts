@@ -1,5 +1,5 @@
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { flagOf, type GossipError, wordsOf } from '../../../base/errors/index.ts';
+import { type GossipError, splitCamelCase, toFlag } from '../../../base/errors/index.ts';
 import {
   INPUT_FORMATS,
   isSwitch,
@@ -27,10 +27,10 @@ export function readingOptions(command: Command): Command {
   command.optionsGroup('Reading graph files (default: detected from their content):');
   for (const field of READING_FIELDS) {
     const description = readingSpec.shape[field].description!;
-    const flag = flagOf(field);
+    const flag = toFlag(field);
     if (isSwitch(field)) {
       command.option(flag, description.replace('whether ', ''));
-      command.option(`--no-${wordsOf(field, '-')}`, `the opposite of ${flag}`);
+      command.option(`--no-${splitCamelCase(field, '-')}`, `the opposite of ${flag}`);
       continue;
     }
     const flags = `${flag} <${VALUES[field] ?? 'which'}>`;

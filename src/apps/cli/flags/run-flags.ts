@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { flagOf, inputError } from '../../../base/errors/index.ts';
+import { inputError, toFlag } from '../../../base/errors/index.ts';
 import { nameProblem, type Reading } from '../../../graph/formats/index.ts';
 import type { HistoryKind } from '../../../simulation/plan/index.ts';
 import { PROTOCOLS_FLAG, STRATEGIES_FLAG } from './code-folders.ts';
@@ -97,16 +97,16 @@ export function preparingOptions(command: Command): Command {
 /** Returns the given flags that define a simulation, as written on the command line ("--max-rounds"). */
 export function simulationFlags(flags: RunFlags): string[] {
   const names = [...SETTING_FLAGS, 'values', 'name', 'sample', 'history'] as (keyof RunFlags)[];
-  return names.filter((name) => flags[name] !== undefined).map(writtenFlag);
+  return names.filter((name) => flags[name] !== undefined).map(flagForField);
 }
 
 /** Returns the flag for a field of a spec, as written on the command line. */
-export function writtenFlag(field: string): string {
-  return field === 'parameters' ? '--parameter' : flagOf(field.replace('faults.', ''));
+export function flagForField(field: string): string {
+  return field === 'parameters' ? '--parameter' : toFlag(field.replace('faults.', ''));
 }
 
 /** Returns the value of --name. Throws GossipError `input` if it is invalid. */
-export function nameOf({ name }: RunFlags): string | undefined {
+export function parseNameFlag({ name }: RunFlags): string | undefined {
   const problem = name === undefined ? null : nameProblem(name);
   if (problem !== null) throw inputError(`--name: ${JSON.stringify(name)} ${problem}`);
   return name;

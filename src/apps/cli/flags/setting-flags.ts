@@ -2,30 +2,30 @@
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { z } from 'zod';
-import { flagOf } from '../../../base/errors/index.ts';
+import { toFlag } from '../../../base/errors/index.ts';
 import { isList } from '../../../base/schema/index.ts';
-import { ONLY_IN_TIME } from '../../../model/faults/fault-spec.ts';
+import { TIMED_ONLY_FAULTS } from '../../../model/faults/fault-spec.ts';
 import {
   appliesIn,
-  helpOf,
+  formatSettingHelp,
   SETTINGS,
   type Setting,
   type SettingName,
   type SimulationSpec,
   settingsWhere,
   TABLE_FILE,
-  valuesOf,
+  unwrapSchema,
 } from '../../../model/settings.ts';
-import { valueOfText } from '../../../model/strategies/parameters.ts';
+import { parseParameterValue } from '../../../model/strategies/parameters.ts';
 import type { LatencyReading } from '../../../simulation/plan/latency/meaning.ts';
 import { FAULT_FLAGS } from './fault-flags.ts';
 import {
+  expandRange,
   integerFlag,
   listFlag,
-  MOST_VALUES,
+  MAX_VALUES,
   numberFlag,
   numbersFlag,
-  rangeOf,
   wordFlag,
 } from './flags.ts';
 
@@ -54,7 +54,7 @@ type Flag = readonly [flag: string, help: string, parse: (text: string, before: 
 
 /** The flags that need a special syntax, because the value of their setting is not a single word or number. */
 const SYNTAX: Readonly<Partial<Record<SettingName, readonly Flag[]>>> = {
-  algorithm: [['--algorithm <a,b,…>', helpOf(SETTINGS.algorithm), listFlag]],
+  algorithm: [['--algorithm <a,b,…>', formatSettingHelp(SETTINGS.algorithm), listFlag]],
   parameters: [
     [
       '--parameter <name=x,…>',
@@ -81,18 +81,18 @@ const SYNTAX: Readonly<Partial<Record<SettingName, readonly Flag[]>>> = {
     [
       '--loss <p>',
       'lose each message with this probability (default: 0)',
-      severalNumbers(numberFlag),
+      numberListParser(numberFlag),
     ],
-    ...FAULT_FLAGS.map(([flag, help, parse]): Flag => [flag, help, several(parse)]),
+    ...FAULT_FLAGS.map(([flag, help, parse]): Flag => [flag, help, listParser(parse)]),
   ],
   until: [
     [
       '--until <rule>',
       'when a run ends: all waits until all nodes agree, including those that are down; rounds=3 waits until the nodes agree for 3 rounds in a row; coverage=0.99 waits until that share of the nodes has the final value; fixed=50 stops after 50 rounds (default: when all running nodes agree)',
-      several(untilFlag),
+      listParser(untilFlag),
     ],
   ],
-  latency: [['--latency <delay>', flagHelp(SETTINGS.latency), several(String, latencies)]],
+  latency: [['--latency <delay>', flagHelp(SETTINGS.latency), listParser(String, splitLatencies)]],
   source: [['--source <nodes>', flagHelp(SETTINGS.source), String]],
   communities: [
     [
@@ -106,7 +106,7 @@ const SYNTAX: Readonly<Partial<Record<SettingName, readonly Flag[]>>> = {
 const WITH_FLAGS = settingsWhere(({ flag }) => flag !== null);
 
 /** The attribute names under which commander stores the setting flags. */
-export const SETTING_FLAGS = WITH_FLAGS.flatMap(([name]) => namesOf(name));
+export const SETTING_FLAGS = WITH_FLAGS.flatMap(([name]) => listAttributeNames(name));
 
 const TIME_GROUP =
   'Time (with --latency, --period or a broadcast protocol; units as in 50ms, 30s, 128KiB, 20Mbit):';
@@ -116,9 +116,9 @@ export function settingOptions(command: Command): Command {
   for (const [name, setting] of WITH_FLAGS) {
     for (const [flag, help, parse] of SYNTAX[name] ?? [plainFlag(name, setting)]) {
       const option = new Option(flag, help).argParser(parse as (text: string) => unknown);
-      const isInTime = ONLY_IN_TIME.some((path) => path.join() === option.name());
+      const isTimedOnly = TIMED_ONLY_FAULTS.some((path) => path.join() === option.name());
       command.addOption(
-        appliesIn(setting, 'rounds') && !isInTime ? option : option.helpGroup(TIME_GROUP),
+        appliesIn(setting, 'rounds') && !isTimedOnly ? option : option.helpGroup(TIME_GROUP),
       );
     }
   }
@@ -129,8 +129,8 @@ export function settingOptions(command: Command): Command {
  * Returns the spec fields that the flags set, except for the algorithms and their custom parameters. Each fault is a
  * separate field, such as faults.loss.
  */
-export function fieldsOf(flags: object): Record<string, unknown> {
-  const faults = namesOf('faults');
+export function toSpecFields(flags: object): Record<string, unknown> {
+  const faults = listAttributeNames('faults');
   return Object.fromEntries(
     SETTING_FLAGS.filter((name) => name !== 'algorithm' && name !== 'parameter')
       .map((name) => [faults.includes(name) ? `faults.${name}` : name, Object(flags)[name]])
@@ -138,22 +138,23 @@ export function fieldsOf(flags: object): Record<string, unknown> {
   );
 }
 
-function namesOf(setting: SettingName): string[] {
+function listAttributeNames(setting: SettingName): string[] {
   return SYNTAX[setting]?.map(([flag]) => new Option(flag).attributeName()) ?? [setting];
 }
 
 function flagHelp(setting: Setting): string {
-  return helpOf(setting).replace(/^with (\w+): /, 'with --$1 ');
+  return formatSettingHelp(setting).replace(/^with (\w+): /, 'with --$1 ');
 }
 
 /** Derives a flag from the schema of a setting. */
 function plainFlag(name: string, setting: Setting): Flag {
-  const values = valuesOf(setting);
-  const named = flagOf(name);
-  const { whyOne } = setting;
+  const values = unwrapSchema(setting);
+  const named = toFlag(name);
+  const { singleValueReason } = setting;
   const flag = (value: string) => `${named} <${setting.flag ?? value}>`;
   const help = flagHelp(setting);
-  const each = (parse: Parse, list = several) => (whyOne ? onlyOne(parse, whyOne) : list(parse));
+  const each = (parse: Parse, list = listParser) =>
+    singleValueReason ? singleValueParser(parse, singleValueReason) : list(parse);
   if (values instanceof z.ZodEnum) {
     const words = values.options.map(String);
     return [
@@ -169,8 +170,8 @@ function plainFlag(name: string, setting: Setting): Flag {
   if (setting.dimension) return [flag(setting.dimension), help, each(String)];
   if (isList(values)) return [flag('x,…'), help, sweepFlag];
   if (!(values instanceof z.ZodNumber)) return [flag('name'), help, each(String)];
-  if (!values.isInt) return [flag('x'), help, each(numberFlag, severalNumbers)];
-  return [flag('n'), help, each(integerFlag(values.minValue!, values.maxValue!), severalNumbers)];
+  if (!values.isInt) return [flag('x'), help, each(numberFlag, numberListParser)];
+  return [flag('n'), help, each(integerFlag(values.minValue!, values.maxValue!), numberListParser)];
 }
 
 /** Parses one value of a flag. */
@@ -180,26 +181,26 @@ type Parse = (text: string) => unknown;
  * Returns a parser for a comma-separated list. For a single item, the parser returns the value itself instead of an
  * array.
  */
-function several(parse: Parse, split: (text: string) => string[] = listFlag) {
+function listParser(parse: Parse, split: (text: string) => string[] = listFlag) {
   return (text: string): unknown => {
     const items = split(text);
     if (items.includes(''))
       throw new InvalidArgumentError('It has an empty item: remove the extra comma.');
     const values = items.map((item) => parse(item));
-    if (values.length > MOST_VALUES)
-      throw new InvalidArgumentError(`A setting can have at most ${MOST_VALUES} values.`);
+    if (values.length > MAX_VALUES)
+      throw new InvalidArgumentError(`A setting can have at most ${MAX_VALUES} values.`);
     if (new Set(values.map((value) => JSON.stringify(value))).size < values.length)
       throw new InvalidArgumentError('A value is given twice: list each value once.');
     return values.length === 1 ? values[0] : values;
   };
 }
 
-/** Returns a parser like `several`, whose items may also be ranges. */
-function severalNumbers(parse: Parse) {
-  return several(parse, withRanges);
+/** Returns a parser like `listParser`, whose items may also be ranges. */
+function numberListParser(parse: Parse) {
+  return listParser(parse, withRanges);
 }
 
-function onlyOne(parse: Parse, why: string): Parse {
+function singleValueParser(parse: Parse, why: string): Parse {
   return (text) => {
     if (!/,|\.\./.test(text)) return parse(text);
     throw new InvalidArgumentError(`It takes one value: ${why}.`);
@@ -209,7 +210,7 @@ function onlyOne(parse: Parse, why: string): Parse {
 /** Splits a list, and replaces each range with its integers. */
 function withRanges(text: string): string[] {
   return listFlag(text).flatMap((item) => {
-    const range = rangeOf(item) ?? [item];
+    const range = expandRange(item) ?? [item];
     if (typeof range !== 'string') return range.map(String);
     throw new InvalidArgumentError(`${range[0].toUpperCase()}${range.slice(1)}.`);
   });
@@ -219,7 +220,7 @@ function withRanges(text: string): string[] {
 const LATENCY = /^-?[\d.]+ ?[a-zµμ]*(\.\.|$)|^(\d+[hms]){2}|^(edges|regions)(:|$)|^distance$|^$/i;
 
 /** Splits a list of latencies, keeping regions:A,B,C together as one item. */
-function latencies(text: string): string[] {
+function splitLatencies(text: string): string[] {
   const values: string[] = [];
   for (const item of listFlag(text)) {
     const isLatency = LATENCY.test(item) || TABLE_FILE.test(item);
@@ -243,14 +244,14 @@ function parameterFlag(
   if (!name || !values || others.length > 0) {
     throw new InvalidArgumentError('It must be name=value or name=value,value.');
   }
-  const more = withRanges(values).map(valueOfText);
+  const more = withRanges(values).map(parseParameterValue);
   return { ...before, [name]: [...(Object.hasOwn(before, name) ? before[name] : []), ...more] };
 }
 
 /** Parses a value of the form after,by,k. The schema of the spec validates `after` and `by`. */
 function interestFlag(text: string): { after: string; by: string; k: number } {
   const [after, by, k, ...others] = text.split(',').map((part) => part.trim());
-  if (!k || others.length > 0 || rangeOf(k) !== null) {
+  if (!k || others.length > 0 || expandRange(k) !== null) {
     throw new InvalidArgumentError(
       'It must have three parts, such as feedback,counter,2. To compare several rules, use a study with interest: {k: 1..4}.',
     );

@@ -34,7 +34,7 @@ export function tlsOptions(
  * @returns undefined if no flag names a file
  * @throws GossipError `input` that names the missing flag or the invalid file
  */
-export async function credentialsOf(flags: TlsFlags): Promise<Required<Credentials> | undefined> {
+export async function loadCredentials(flags: TlsFlags): Promise<Required<Credentials> | undefined> {
   const { tlsCert, tlsKey, tlsCa } = flags;
   if (tlsCert === undefined && tlsKey === undefined && tlsCa === undefined) return undefined;
   if (tlsCert === undefined || tlsKey === undefined || tlsCa === undefined) {
@@ -64,16 +64,16 @@ interface TokenPath {
 export function guardToken(
   { token, variable = 'GOSSIP_TOKEN', addresses, credentials }: TokenPath,
   { insecure = false }: TlsFlags,
-  say: (text: string) => void,
+  warn: (text: string) => void,
 ): void {
-  const far = addresses.find(({ host }) => !isLoopback(host));
-  if (token === '' || credentials !== undefined || far === undefined) return;
+  const remote = addresses.find(({ host }) => !isLoopback(host));
+  if (token === '' || credentials !== undefined || remote === undefined) return;
   if (!insecure) {
     throw inputError(
-      `${variable} would cross the network unencrypted (${far.host}): use --tls-cert, --tls-key and --tls-ca (gossip certificates creates the files), or allow it with --insecure`,
+      `${variable} would cross the network unencrypted (${remote.host}): use --tls-cert, --tls-key and --tls-ca (gossip certificates creates the files), or allow it with --insecure`,
     );
   }
-  say(
-    `traffic at ${far.host} is not encrypted: others on the network can read and use ${variable}`,
+  warn(
+    `traffic at ${remote.host} is not encrypted: others on the network can read and use ${variable}`,
   );
 }

@@ -5,11 +5,11 @@ import { nameProblem } from '../../../graph/formats/index.ts';
 import {
   type Connect,
   checkParameters,
-  describe,
-  familyNamed,
+  defaultGraphName,
   type GraphRequest,
   generate,
-  nameOf,
+  getFamily,
+  toGraphSource,
 } from '../../../graph/generators/index.ts';
 import type { GraphSource, Origin } from '../../../graph/index.ts';
 import {
@@ -44,7 +44,7 @@ interface GraphOptions {
  *
  * @throws GossipError `input` if parameters, count or measure are invalid or contradict each other
  */
-export async function askedGraphs(
+export async function createGraphRequests(
   family: string,
   flags: readonly ParameterFlag[],
   given: GivenParameters,
@@ -52,7 +52,7 @@ export async function askedGraphs(
 ): Promise<{ readonly requests: readonly GraphRequest[]; readonly near: Near | null }> {
   const count = parseCount(written);
   const sets = parameterSets(flags, given, count, seed);
-  for (const set of sets) checkParameters(familyNamed(family), set, family);
+  for (const set of sets) checkParameters(getFamily(family), set, family);
   const all = sets.map((parameters, i) => ({ family, parameters, seed: seed + i, connect }));
   if (count.keep !== null && near === undefined)
     throw inputError(`--count ${written} requires --near, which selects the graphs to keep`);
@@ -108,8 +108,8 @@ async function chooseNearest(
       { seed: 0, jobs: availableParallelism() },
       by,
     );
-    const is = findings.get(measure)?.value ?? null;
-    if (is !== null) found.push({ request, distance: Math.abs(is - value) });
+    const measuredValue = findings.get(measure)?.value ?? null;
+    if (measuredValue !== null) found.push({ request, distance: Math.abs(measuredValue - value) });
   }
   if (found.length === 0)
     throw inputError(`--near ${measure}=${value}: none of the graphs has this measure`);
@@ -132,14 +132,14 @@ export interface NamingFlags {
 }
 
 /** A generated graph, and the changes that were made to connect it. */
-export interface MadeGraph {
+export interface GeneratedGraphSource {
   readonly source: GraphSource;
   readonly addedEdges: number;
   readonly removedNodes: number;
 }
 
 /** Maximum length of a label and of a pod name on Kubernetes. */
-const LONGEST_NAME = 63;
+const MAX_NAME_LENGTH = 63;
 
 /**
  * Rejects an invalid graph name.
@@ -147,11 +147,11 @@ const LONGEST_NAME = 63;
  * @param written the flag or field that has the name, for messages
  * @throws GossipError `input`
  */
-export function refuseName(written: string, name: string | undefined): void {
+export function validateGraphName(written: string, name: string | undefined): void {
   const problem = name === undefined ? null : nameProblem(name);
   if (problem !== null) throw inputError(`${written} ${JSON.stringify(name)} ${problem}`);
-  if ((name?.length ?? 0) > LONGEST_NAME)
-    throw inputError(`${written} has ${name?.length} characters: use at most ${LONGEST_NAME}`);
+  if ((name?.length ?? 0) > MAX_NAME_LENGTH)
+    throw inputError(`${written} has ${name?.length} characters: use at most ${MAX_NAME_LENGTH}`);
 }
 
 /**
@@ -164,15 +164,15 @@ export function* makeGraphs(
   requests: readonly GraphRequest[],
   { name: given, series, values = false }: NamingFlags,
   near: Near | null,
-): Generator<MadeGraph> {
+): Generator<GeneratedGraphSource> {
   const times = new Map<string, number>();
   for (const request of requests) {
     const made = generate(request);
-    const base = shortened(given ?? nameOf(request.family, request.parameters), 0);
+    const base = truncateName(given ?? defaultGraphName(request.family, request.parameters), 0);
     const before = times.get(base) ?? 0;
     times.set(base, before + 1);
-    const name = before === 0 ? base : `${shortened(base, `-${before}`.length)}-${before}`;
-    const source = describe({ ...request, ...originOf(near) }, made, {
+    const name = before === 0 ? base : `${truncateName(base, `-${before}`.length)}-${before}`;
+    const source = toGraphSource({ ...request, ...toOriginFields(near) }, made, {
       name,
       labels: series === undefined ? {} : { series },
       valueList: values ? drawValues(made.graph.nodeCount, request.seed) : null,
@@ -182,7 +182,7 @@ export function* makeGraphs(
   }
 }
 
-function originOf(near: Near | null): Pick<Origin, 'near'> {
+function toOriginFields(near: Near | null): Pick<Origin, 'near'> {
   if (near === null) return {};
   const { measure, value, by } = near;
   const { file } = by[measure];
@@ -190,11 +190,11 @@ function originOf(near: Near | null): Pick<Origin, 'near'> {
 }
 
 /**
- * Truncates a long name from the left, so that the result starts with a letter or digit. `less` is the number of
+ * Truncates a long name from the left, so that the result starts with a letter or digit. `reserved` is the number of
  * characters to reserve for a suffix.
  */
-function shortened(name: string, less: number): string {
-  return name.slice(-(LONGEST_NAME - less)).replace(/^[^a-z0-9]+/, '');
+function truncateName(name: string, reserved: number): string {
+  return name.slice(-(MAX_NAME_LENGTH - reserved)).replace(/^[^a-z0-9]+/, '');
 }
 
 /** Draws start values uniformly from 1 to the number of nodes, as the original Python implementation does. */

@@ -1,12 +1,12 @@
 import { createInterface } from 'node:readline/promises';
 import { Option } from 'commander';
-import { flagOf, inputError } from '../../../base/errors/index.ts';
+import { inputError, toFlag } from '../../../base/errors/index.ts';
 import { deriveKey, Purpose, seedWords, unit } from '../../../base/random/index.ts';
 import {
   type Family,
   type FamilyParameters,
+  getParameterTraits,
   type ParameterType,
-  traitsOf,
 } from '../../../graph/generators/index.ts';
 import { RANGE } from '../flags/flags.ts';
 
@@ -27,8 +27,8 @@ const VALUES = { boolean: ' [true|false]', text: ' <text>', integer: ' <n>', rea
 /** Returns the flags of a family's parameters. The parameter `newEdges` has the flag --new-edges. */
 export function parameterFlags({ parameters }: Family): ParameterFlag[] {
   return Object.entries(parameters.shape).map(([name, schema]) => {
-    const { type, description, isNeeded, fallback } = traitsOf(schema);
-    const flag = flagOf(name);
+    const { type, description, isNeeded, fallback } = getParameterTraits(schema);
+    const flag = toFlag(name);
     const about = fallback === undefined ? description : `${description} (default: ${fallback})`;
     const option = new Option(flag + VALUES[type], about);
     return { name, written: flag, type, isNeeded, option };
@@ -39,13 +39,13 @@ export function parameterFlags({ parameters }: Family): ParameterFlag[] {
 export type GivenParameters = Readonly<Record<string, string | true | undefined>>;
 
 /** The input and output streams for prompting the user. */
-export interface Person {
+export interface PromptStreams {
   readonly input: NodeJS.ReadableStream;
   readonly output: NodeJS.WritableStream;
 }
 
 /** Returns the streams of the terminal, or null if the process is not interactive. */
-export function personAtTerminal(): Person | null {
+export function terminalStreams(): PromptStreams | null {
   const { stdin, stderr } = process;
   return stdin.isTTY && stderr.isTTY ? { input: stdin, output: stderr } : null;
 }
@@ -55,19 +55,19 @@ export function personAtTerminal(): Person | null {
  *
  * @throws GossipError `input` that names the first missing flag, if there is no terminal to prompt on
  */
-export async function askMissing(
+export async function promptForMissing(
   flags: readonly ParameterFlag[],
   given: GivenParameters,
-  person: Person | null,
+  streams: PromptStreams | null,
 ): Promise<GivenParameters> {
   const missing = flags.filter(({ name, isNeeded }) => isNeeded && given[name] === undefined);
   if (missing.length === 0) return given;
-  if (person === null) {
+  if (streams === null) {
     const [{ written, option }] = missing;
     throw inputError(`${written} is missing: ${option.description}`);
   }
   const answers: Record<string, string> = {};
-  const terminal = createInterface(person);
+  const terminal = createInterface(streams);
   try {
     for (const { name, option } of missing) {
       const answer = await terminal.question(`${name} (${option.description}): `);
@@ -88,8 +88,8 @@ export interface Count {
 }
 
 /** The id of the random stream for drawing parameters, which is separate from the streams that generate the graphs. */
-const PARAMETERS = 3;
-const MOST_GRAPHS = 100_000;
+const PARAMETER_STREAM = 3;
+const MAX_GRAPHS = 100_000;
 
 /**
  * Parses --count. N means N graphs, and MxN means N graphs for each of M parameter sets. The prefix K/ keeps only K of
@@ -97,12 +97,13 @@ const MOST_GRAPHS = 100_000;
  */
 export function parseCount(text: string): Count {
   const [, keep, sets, graphs] = /^(?:(\d{1,6})\/)?(?:(\d{1,6})x)?(\d{1,6})$/.exec(text) ?? [];
-  const numberOf = (digits: string | undefined) => (digits === undefined ? null : Number(digits));
-  const count = { sets: numberOf(sets), graphs: Number(graphs), keep: numberOf(keep) };
+  const parseDigits = (digits: string | undefined) =>
+    digits === undefined ? null : Number(digits);
+  const count = { sets: parseDigits(sets), graphs: Number(graphs), keep: parseDigits(keep) };
   const total = (count.sets ?? 1) * count.graphs;
-  if (total >= 1 && total <= MOST_GRAPHS && count.keep !== 0) return count;
+  if (total >= 1 && total <= MAX_GRAPHS && count.keep !== 0) return count;
   throw inputError(
-    `--count ${text}: use N for N graphs, MxN for N graphs for each of M parameter sets, or K/N with --near to generate N and keep the K nearest; at most ${MOST_GRAPHS} graphs in total`,
+    `--count ${text}: use N for N graphs, MxN for N graphs for each of M parameter sets, or K/N with --near to generate N and keep the K nearest; at most ${MAX_GRAPHS} graphs in total`,
   );
 }
 
@@ -133,7 +134,7 @@ export function parameterSets(
       `${wrong.flag.written} has ${wrong.values.length} values for ${length} parameter sets: give one value per set`,
     );
   }
-  const key = deriveKey([Purpose.graph, ...seedWords(seed), PARAMETERS]);
+  const key = deriveKey([Purpose.graph, ...seedWords(seed), PARAMETER_STREAM]);
   return Array.from({ length }, (_, set) =>
     Object.fromEntries(
       sweeps.map(({ flag, values, range }, position) => {
@@ -143,7 +144,7 @@ export function parameterSets(
           : length === 1
             ? 0
             : set / (length - 1);
-        return [flag.name, between(range, share, flag.type === 'integer')];
+        return [flag.name, interpolate(range, share, flag.type === 'integer')];
       }),
     ),
   ).flatMap((parameters) => Array.from({ length: graphs }, () => parameters));
@@ -174,14 +175,14 @@ function parseSweep(flag: ParameterFlag, text: string | true): Sweep {
   const texts = range === null ? String(text).split(',') : [range[1], range[2]];
   const values = texts.map(Number);
   // Number('') is 0, so empty items need a separate check.
-  if (values.some((value) => !Number.isFinite(value)) || texts.some((one) => one.trim() === ''))
+  if (values.some((value) => !Number.isFinite(value)) || texts.some((item) => item.trim() === ''))
     throw wrong('a number, a list such as 1,2,3, a range such as 1..10, or a random value: 1..10?');
   if (range === null) return { flag, values, range: null };
   return { flag, values: [], range: { from: values[0], to: values[1], isDrawn: range[3] === '?' } };
 }
 
 /** Interpolates within a range. Rounds to ten digits, so that the result is 1.1 and not 1.1000000000000001. */
-function between({ from, to, isDrawn }: Range, share: number, isInteger: boolean): number {
+function interpolate({ from, to, isDrawn }: Range, share: number, isInteger: boolean): number {
   if (!isInteger) return Number((from + (to - from) * share).toPrecision(10));
   if (!isDrawn) return Math.round(from + (to - from) * share);
   // Rounding down makes both ends of the range as likely as the values between them.

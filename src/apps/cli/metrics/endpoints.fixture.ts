@@ -15,7 +15,7 @@ export async function scrapes(): Promise<Record<string, string>> {
       queueDepth: 0,
       simulations: { Running: 1 },
       namespaces: { played: 1 },
-      longestQueued: 0,
+      oldestQueued: 0,
       podFailures: { worker: 1 },
     }),
     requests: [{ verb: 'get', kind: 'Job', status: 200, count: 1 }],

@@ -20,7 +20,11 @@ export interface PageParts {
  */
 export function exportedDocument(exported: Exported, parts: PageParts): string {
   const data = gzipSync(JSON.stringify(exported), { level: 9 }).toString('base64');
-  return documentOf(parts, `<script type="text/plain" id="${EXPORTED_ID}">${data}</script>`, []);
+  return renderDocument(
+    parts,
+    `<script type="text/plain" id="${EXPORTED_ID}">${data}</script>`,
+    [],
+  );
 }
 
 /**
@@ -28,12 +32,12 @@ export function exportedDocument(exported: Exported, parts: PageParts): string {
  * source text.
  */
 export function playgroundDocument(parts: PageParts): string {
-  return documentOf(parts, '', ['worker-src blob:']);
+  return renderDocument(parts, '', ['worker-src blob:']);
 }
 
-function documentOf(parts: PageParts, data: string, allowed: readonly string[]): string {
-  const script = insideScript(parts.script);
-  const licenses = insideScript(parts.licenses);
+function renderDocument(parts: PageParts, data: string, allowed: readonly string[]): string {
+  const script = escapeForScript(parts.script);
+  const licenses = escapeForScript(parts.licenses);
   // The font is embedded in the file and loads immediately, so there is no need for a fallback font.
   const style = parts.style.replaceAll('font-display:optional', 'font-display:block');
   if (/<\/style|\r/i.test(style)) {
@@ -41,8 +45,8 @@ function documentOf(parts: PageParts, data: string, allowed: readonly string[]):
   }
   const policy = [
     "default-src 'none'",
-    `script-src '${hashOf(script)}'`,
-    `style-src '${hashOf(style)}'`,
+    `script-src '${computeCspHash(script)}'`,
+    `style-src '${computeCspHash(style)}'`,
     'img-src data: blob:',
     'font-src data:',
     ...allowed,
@@ -72,13 +76,13 @@ function documentOf(parts: PageParts, data: string, allowed: readonly string[]):
 }
 
 /** Escapes a string for embedding in a script element. An end tag closes the element even inside a string literal. */
-function insideScript(text: string): string {
+function escapeForScript(text: string): string {
   if (/<!--|\r/.test(text)) {
     throw new Error('a script contains the start of an HTML comment or a carriage return');
   }
   return text.replaceAll(/<\/(script)/gi, '<\\/$1');
 }
 
-function hashOf(text: string): string {
+function computeCspHash(text: string): string {
   return `sha256-${createHash('sha256').update(text).digest('base64')}`;
 }

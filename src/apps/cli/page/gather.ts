@@ -31,12 +31,12 @@ import { type OpenRun, runHandlers } from '../../page/replay/index.ts';
 import { openStoredReader, type StoredReaderOptions } from '../../page/server/stored/index.ts';
 import type {
   Exported,
-  ExportedContestant,
+  ExportedCandidate,
+  ExportedExecution,
   ExportedGraph,
-  ExportedPlay,
   ExportedSimulation,
 } from '../../page/web/offline/exported.ts';
-import { playProblem, setupText } from '../../page/web/offline/play.ts';
+import { findReplayProblem, serializeSetup } from '../../page/web/offline/replay-setup.ts';
 
 /** The service that provides the exported simulations. */
 interface ExportSource {
@@ -48,13 +48,13 @@ interface ExportSource {
 }
 
 /** Maximum number of nodes per graph, so that a browser can replay a run without noticeable delay. */
-const MOST_NODES = 20_000;
+const MAX_NODES = 20_000;
 /**
  * Limits on the total number of runs and weights across all simulations. Larger totals would far exceed the maximum
  * file size.
  */
-const MOST_RUNS = 100_000;
-const MOST_WEIGHTS = 4_000_000;
+const MAX_RUNS = 100_000;
+const MAX_WEIGHTS = 4_000_000;
 const MEASURES = ['degree', 'betweenness', 'eigenvector', 'hubScore'] as const;
 
 /**
@@ -63,33 +63,33 @@ const MEASURES = ['degree', 'betweenness', 'eigenvector', 'hubScore'] as const;
  * @param folders the folders of the simulations
  * @throws GossipError `input` if a simulation cannot be exported; ConnectError if its results cannot be read
  */
-export async function gather(
+export async function gatherExportData(
   { client, openRun }: ExportSource,
   server: GetServerResponse,
   folders: readonly string[],
   signal: AbortSignal,
 ): Promise<Exported> {
-  let listed = 0;
-  let weighed = 0;
+  let runCount = 0;
+  let weightCount = 0;
   const graphs: ExportedGraph[] = [];
-  const indexOf = new Map<string, number>();
+  const graphIndexByKey = new Map<string, number>();
   const simulations: ExportedSimulation[] = [];
-  const contestants: ExportedContestant[] = [];
+  const candidates: ExportedCandidate[] = [];
   for (const folder of folders) {
     signal.throwIfAborted();
-    const told = await client.getSimulation({ folder });
-    refuse(folder, told.manifest, told.graphs);
-    const manifest = parseManifest(Buffer.from(told.manifest), `${folder}/manifest.json`);
+    const response = await client.getSimulation({ folder });
+    checkExportable(folder, response.manifest, response.graphs);
+    const manifest = parseManifest(Buffer.from(response.manifest), `${folder}/manifest.json`);
     const { maxRounds } = manifest.spec;
-    const simulation = { folder, algorithm: told.simulation!.algorithm, manifest };
+    const simulation = { folder, algorithm: response.simulation!.algorithm, manifest };
     const runs = await allRuns(folder);
-    listed += runs.length;
-    if (listed > MOST_RUNS) {
+    runCount += runs.length;
+    if (runCount > MAX_RUNS) {
       throw inputError(
-        `an exported page can have at most ${MOST_RUNS} runs: select fewer simulations`,
+        `an exported page can have at most ${MAX_RUNS} runs: select fewer simulations`,
       );
     }
-    const plays: ExportedPlay[] = [];
+    const replays: ExportedExecution[] = [];
     for (const first of firstRuns(runs)) {
       const { graph, execution, run } = first;
       const { replay } = await openRun(create(RunPlaceSchema, { folder, graph, execution, run }));
@@ -97,27 +97,27 @@ export async function gather(
         throw inputError(`${folder} cannot be replayed on ${graph}: ${replay.problem}`);
       }
       const host = replay.configuration;
-      const problem = playProblem(host);
+      const problem = findReplayProblem(host);
       if (problem !== null) {
         throw inputError(
           `${folder} cannot be exported, because ${problem}: select other simulations, or use gossip serve`,
         );
       }
-      weighed += host.weights?.length ?? 0;
-      if (weighed > MOST_WEIGHTS) {
+      weightCount += host.weights?.length ?? 0;
+      if (weightCount > MAX_WEIGHTS) {
         throw inputError(
           'the weights of these simulations are too large for one file: select fewer simulations',
         );
       }
-      const on = await graphOf(folder, graph, host);
-      plays.push({ graph, execution, on, maxRounds: maxRounds!, setup: setupText(host) });
-      contestants.push(await contestantOf(simulation, first));
+      const on = await addGraph(folder, graph, host);
+      replays.push({ graph, execution, on, maxRounds: maxRounds!, setup: serializeSetup(host) });
+      candidates.push(await describeCandidate(simulation, first));
     }
     simulations.push({
       folder,
-      told: toJson(GetSimulationResponseSchema, told),
+      told: toJson(GetSimulationResponseSchema, response),
       runs: runs.map((run) => toJson(RunSchema, run)),
-      plays,
+      plays: replays,
     });
   }
   return {
@@ -125,7 +125,7 @@ export async function gather(
     server: toJson(GetServerResponseSchema, server),
     graphs,
     simulations,
-    contestants,
+    contestants: candidates,
   };
 
   async function allRuns(folder: string): Promise<Run[]> {
@@ -144,21 +144,21 @@ export async function gather(
   }
 
   /** Returns the index of a graph in `graphs`, adding the graph if it is new. */
-  async function graphOf(folder: string, name: string, host: HostConfiguration): Promise<number> {
+  async function addGraph(folder: string, name: string, host: HostConfiguration): Promise<number> {
     const { graph: picture } = await client.getGraph({ folder, graph: name });
     const json = toJson(GraphPictureSchema, picture!);
     const key = JSON.stringify([json, host.graphWords]);
-    if (!indexOf.has(key)) {
+    if (!graphIndexByKey.has(key)) {
       const measures: Record<string, number[] | string> = {};
       for (const measure of MEASURES) measures[measure] = await measured(folder, name, measure);
-      indexOf.set(key, graphs.length);
+      graphIndexByKey.set(key, graphs.length);
       const whole = toJson(
         MeasureGraphResponseSchema,
         await client.measureGraph({ folder, graph: name }),
       );
       graphs.push({ picture: json, measures, whole });
     }
-    return indexOf.get(key)!;
+    return graphIndexByKey.get(key)!;
   }
 
   async function measured(folder: string, graph: string, measure: string) {
@@ -174,23 +174,23 @@ export async function gather(
   }
 
   /** Returns the comparison data for all runs that have the same graph and execution as the given run. */
-  async function contestantOf(
+  async function describeCandidate(
     simulation: SampledSimulation,
     { graph, execution }: Run,
-  ): Promise<ExportedContestant> {
-    const contestant = { folder: simulation.folder, graph, execution };
-    const answer = await client.compareSimulations({ contestants: [contestant] });
+  ): Promise<ExportedCandidate> {
+    const candidate = { folder: simulation.folder, graph, execution };
+    const answer = await client.compareSimulations({ contestants: [candidate] });
     const [alone] = answer.contestants;
     const knows = (alone.knows || null) as DescribedSample['knows'];
     return {
       alone: toJson(ComparedSchema, alone),
-      sample: describeSample(simulation, knows, contestant),
+      sample: describeSample(simulation, knows, candidate),
     };
   }
 }
 
 /** Rejects a simulation that cannot be exported. Throws GossipError `input`. */
-function refuse(
+function checkExportable(
   folder: string,
   manifest: string,
   graphs: readonly { readonly name: string; readonly nodes: number }[],
@@ -200,10 +200,10 @@ function refuse(
       `${folder} has no manifest, so its seed is unknown and its runs cannot be replayed: select other simulations`,
     );
   }
-  const large = graphs.find(({ nodes }) => nodes > MOST_NODES);
+  const large = graphs.find(({ nodes }) => nodes > MAX_NODES);
   if (large === undefined) return;
   throw inputError(
-    `${folder} has runs on ${large.name} with ${large.nodes} nodes, but an exported page supports at most ${MOST_NODES}: select other simulations, or use gossip serve`,
+    `${folder} has runs on ${large.name} with ${large.nodes} nodes, but an exported page supports at most ${MAX_NODES}: select other simulations, or use gossip serve`,
   );
 }
 

@@ -1,32 +1,32 @@
 import { GossipError } from '../../../base/errors/index.ts';
 import {
   connectKubernetes,
-  machinesOf,
+  listMachines,
+  listQuotas,
   openCluster,
-  quotasIn,
 } from '../../../cluster/kubernetes/api/index.ts';
 import type { Limits } from '../../../simulation/estimate/index.ts';
 import type { KubernetesFlags } from '../flags/on-kubernetes-flags.ts';
 
 /** The capacity of a cluster, as far as it is known. */
-export interface ClusterRoom {
+export interface ClusterCapacity {
   readonly limits: Pick<Limits, 'quotas' | 'cluster'>;
   /** The sentences to print if a simulation fits these limits. */
   readonly fits: string;
 }
 
 /** Request options for when no flag names a cluster: a single attempt, with a deadline in milliseconds. */
-const BRIEFLY = { patience: 0, deadline: 5000 };
+const SINGLE_ATTEMPT = { patience: 0, deadline: 5000 };
 
 /**
  * Reads the ResourceQuotas of a namespace and the machines of its cluster. Uses the same cluster as kubectl.
  *
  * @throws GossipError if the cluster does not respond and --context or --namespace was given
  */
-export async function roomInCluster(flags: KubernetesFlags): Promise<ClusterRoom> {
+export async function readClusterCapacity(flags: KubernetesFlags): Promise<ClusterCapacity> {
   const isNamed = flags.namespace !== undefined || flags.context !== undefined;
   try {
-    return await ask(flags, isNamed ? {} : BRIEFLY);
+    return await queryCapacity(flags, isNamed ? {} : SINGLE_ATTEMPT);
   } catch (error) {
     if (isNamed || !(error instanceof GossipError)) throw error;
     const fits = `Whether it fits a cluster is unknown, because no cluster responded: ${error.message}.`;
@@ -34,16 +34,16 @@ export async function roomInCluster(flags: KubernetesFlags): Promise<ClusterRoom
   }
 }
 
-async function ask(
+async function queryCapacity(
   { namespace, context }: KubernetesFlags,
-  options: Partial<typeof BRIEFLY>,
-): Promise<ClusterRoom> {
+  options: Partial<typeof SINGLE_ATTEMPT>,
+): Promise<ClusterCapacity> {
   const connection = await connectKubernetes(process.env, context);
   const cluster = openCluster(connection, { fieldManager: 'gossip-plan' });
   try {
     const where = namespace ?? cluster.namespace;
-    const quotas = await quotasIn(cluster, where, options);
-    const machines = await machinesOf(cluster, options);
+    const quotas = await listQuotas(cluster, where, options);
+    const machines = await listMachines(cluster, options);
     // No quotas may also mean that the namespace does not exist. Checking that would require permission to list
     // namespaces.
     const inQuotas =

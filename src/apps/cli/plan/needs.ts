@@ -1,14 +1,14 @@
 import { availableParallelism } from 'node:os';
-import { memoryRoom } from '../../../base/runtime/memory.ts';
-import { refuseOnProcesses } from '../../../cluster/index.ts';
+import { getMemoryLimits } from '../../../base/runtime/memory.ts';
+import { validatePlansForProcesses } from '../../../cluster/index.ts';
 import {
+  computeSimulationSizes,
+  type ExecutionTarget,
+  estimateNeeds,
   type Limits,
   liveTimeText,
   type Needs,
-  needsOf,
   type SimulationSizes,
-  sizesOf,
-  type Way,
 } from '../../../simulation/estimate/index.ts';
 import { createMeasurer } from '../../../simulation/index.ts';
 import type {
@@ -16,47 +16,47 @@ import type {
   PlannedSimulation,
   SimulationPlan,
 } from '../../../simulation/plan/index.ts';
-import { tryInTime, tryRounds } from '../../../simulation/run/pilot-run.ts';
-import { deploymentOf } from '../flags/on-kubernetes-flags.ts';
+import { estimateRoundsByPilot, estimateTimedByPilot } from '../../../simulation/run/pilot-run.ts';
+import { resolveDeployment } from '../flags/on-kubernetes-flags.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
-import { processesOf, type WhereFlags } from '../run.ts';
+import { resolveProcessSettings, type WhereFlags } from '../run.ts';
 
 /** A simulation and where it will run. */
 export interface Planned {
   readonly plan: SimulationPlan;
-  readonly way: Way;
+  readonly way: ExecutionTarget;
 }
 
 /** Determines where each of these simulations will run. Throws GossipError `input` if any of them cannot run there. */
-export function waysOf(
-  asked: readonly PlannedSimulation[],
+export function resolvePlacements(
+  requested: readonly PlannedSimulation[],
   flags: WhereFlags & Pick<RunFlags, 'jobs'>,
 ): Planned[] {
   if (flags.on === 'kubernetes') {
-    return asked.map((one) => ({
-      plan: one.plan,
-      way: { on: 'kubernetes', deployment: deploymentOf(one, flags) },
+    return requested.map((planned) => ({
+      plan: planned.plan,
+      way: { on: 'kubernetes', deployment: resolveDeployment(planned, flags) },
     }));
   }
-  const plans = asked.map(({ plan }) => plan);
-  const way = localWay(plans, flags);
+  const plans = requested.map(({ plan }) => plan);
+  const way = resolveLocalPlacement(plans, flags);
   return plans.map((plan) => ({ plan, way }));
 }
 
-/** Determines how simulations will run on this machine. Throws the same errors as `waysOf`. */
-export function localWay(
+/** Determines how simulations will run on this machine. Throws the same errors as `resolvePlacements`. */
+export function resolveLocalPlacement(
   plans: readonly SimulationPlan[],
   flags: WhereFlags & Pick<RunFlags, 'jobs'>,
-): Way {
-  const settings = processesOf(plans, flags, () => {});
+): ExecutionTarget {
+  const settings = resolveProcessSettings(plans, flags, () => {});
   if (settings === null) return { on: 'memory', jobs: flags.jobs };
-  refuseOnProcesses(plans, settings);
+  validatePlansForProcesses(plans, settings);
   const { nodesPerHost, processes, runsAtOnce } = settings;
   return { on: 'processes', cores: availableParallelism(), nodesPerHost, processes, runsAtOnce };
 }
 
 /** Estimates the resources that each simulation needs, from pilot runs in memory. */
-export async function* needsOfEach(
+export async function* estimateEach(
   all: readonly Planned[],
   {
     jobs,
@@ -71,17 +71,17 @@ export async function* needsOfEach(
 ): AsyncGenerator<Planned & { readonly sizes: SimulationSizes; readonly needs: Needs }> {
   const measurer = createMeasurer({ jobs, exact: true, sample, notice: () => {} });
   for (const { plan, way } of all) {
-    const guessed = sizesOf(plan, history);
-    const sizes = plan.timedKind ? await tryInTime(plan, guessed, measurer) : guessed;
-    const rounds = plan.timedKind ? undefined : await tryRounds(plan, measurer);
-    const needs = needsOf(sizes, way, limits, rounds);
+    const guessed = computeSimulationSizes(plan, history);
+    const sizes = plan.timedKind ? await estimateTimedByPilot(plan, guessed, measurer) : guessed;
+    const rounds = plan.timedKind ? undefined : await estimateRoundsByPilot(plan, measurer);
+    const needs = estimateNeeds(sizes, way, limits, rounds);
     const notes = [liveTimeText([plan]) ?? [], needs.notes].flat();
     yield { plan, way, sizes, needs: { ...needs, notes } };
   }
 }
 
 /** The flags that describe the available capacity. */
-export interface RoomFlags {
+export interface CapacityFlags {
   readonly mostPods?: number;
   readonly machines?: number;
   readonly cpu?: number;
@@ -89,23 +89,23 @@ export interface RoomFlags {
 }
 
 /** The flags that limit the capacity of a cluster, each with its spelling on the command line. */
-const ROOM_GIVEN = [
+const CAPACITY_FLAGS = [
   ['mostPods', '--most-pods'],
   ['cpu', '--cpu'],
   ['memory', '--memory'],
 ] as const;
 
 /** Returns the available capacity, and the sentences to print if a simulation fits. */
-export async function roomOf(
-  flags: WhereFlags & RoomFlags,
+export async function resolveCapacity(
+  flags: WhereFlags & CapacityFlags,
 ): Promise<{ limits: Limits; fits: string }> {
   const { on, mostPods: pods, machines, cpu, memory } = flags;
   if (on !== 'kubernetes')
-    return { limits: memory === undefined ? memoryRoom() : { memory }, fits: 'It fits.' };
+    return { limits: memory === undefined ? getMemoryLimits() : { memory }, fits: 'It fits.' };
   // Imported lazily, because the module is large.
-  const { roomInCluster } = await import('./cluster.ts');
-  const found = await roomInCluster(flags);
-  const given = ROOM_GIVEN.filter(([flag]) => flags[flag] !== undefined).map(
+  const { readClusterCapacity } = await import('./cluster.ts');
+  const found = await readClusterCapacity(flags);
+  const given = CAPACITY_FLAGS.filter(([flag]) => flags[flag] !== undefined).map(
     ([, written]) => written,
   );
   const fits = given.length === 0 ? [] : [`It fits the limits of ${given.join(', ')}.`];

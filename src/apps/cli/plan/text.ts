@@ -2,13 +2,13 @@ import {
   bytesText,
   coresText,
   countText,
-  manyText,
+  type ExecutionTarget,
+  formatCountWithNoun,
   type Needs,
   type Pods,
   type RoundsEstimate,
   type SimulationSizes,
   secondsText,
-  type Way,
 } from '../../../simulation/estimate/index.ts';
 import { plainTable } from '../terminal/table.ts';
 
@@ -20,38 +20,47 @@ type Line = readonly [what: string, amount: string, details: string];
  *
  * @param fits the sentences to print if there are no problems
  */
-export function needsText(sizes: SimulationSizes, way: Way, needs: Needs, fits: string): string {
+export function needsText(
+  sizes: SimulationSizes,
+  way: ExecutionTarget,
+  needs: Needs,
+  fits: string,
+): string {
   const lines = [...holderLines(sizes, way, needs), ...commonLines(sizes, needs)];
   const table = plainTable(['', 'amount', 'details'], lines, ['left', 'right', 'left']);
   const { problems, notes } = needs;
-  const said = [
+  const messages = [
     ...problems.map((problem) => `Does not fit: ${problem}.`),
     ...notes.map((note) => `Note: ${note}.`),
     ...(problems.length === 0 ? [fits] : []),
   ];
-  return [heading(sizes, way, needs), '', table, '', ...said].join('\n');
+  return [heading(sizes, way, needs), '', table, '', ...messages].join('\n');
 }
 
-function heading({ name, graphs }: SimulationSizes, way: Way, { runs }: Needs): string {
+function heading({ name, graphs }: SimulationSizes, way: ExecutionTarget, { runs }: Needs): string {
   const nodes = graphs.map((graph) => graph.nodes);
-  const [least, most] = [Math.min(...nodes), Math.max(...nodes)];
-  const size = least === most ? countText(most) : `${countText(least)} to ${countText(most)}`;
-  const of = graphs.length === 1 ? 'a graph' : manyText(graphs.length, 'graph');
+  const [min, max] = [Math.min(...nodes), Math.max(...nodes)];
+  const size = min === max ? countText(max) : `${countText(min)} to ${countText(max)}`;
+  const of = graphs.length === 1 ? 'a graph' : formatCountWithNoun(graphs.length, 'graph');
   const where = { memory: 'in memory', processes: 'on processes', kubernetes: 'on Kubernetes' };
-  return `${name}: ${manyText(runs, 'run')} on ${of} of ${size} nodes, ${where[way.on]}`;
+  return `${name}: ${formatCountWithNoun(runs, 'run')} on ${of} of ${size} nodes, ${where[way.on]}`;
 }
 
 /** Returns the rows for the processes or pods that hold the nodes. */
 function holderLines(
   { live }: SimulationSizes,
-  way: Way,
+  way: ExecutionTarget,
   { cluster, processes, threads, memory, events }: Needs,
 ): Line[] {
   if (way.on === 'memory') {
     // For timed runs, this is not an upper bound, because a protocol may keep any amount of state.
     const how = events === undefined ? 'at most' : 'rough guess';
     return [
-      ['memory', bytesText(memory), `${how}, with ${manyText(threads ?? way.jobs, 'thread')}`],
+      [
+        'memory',
+        bytesText(memory),
+        `${how}, with ${formatCountWithNoun(threads ?? way.jobs, 'thread')}`,
+      ],
     ];
   }
   if (way.on === 'processes') {
@@ -59,7 +68,7 @@ function holderLines(
       [
         'processes',
         countText(processes),
-        `${live ? 'they share the nodes' : `${manyText(way.nodesPerHost, 'node')} per host`}; plus the runner`,
+        `${live ? 'they share the nodes' : `${formatCountWithNoun(way.nodesPerHost, 'node')} per host`}; plus the runner`,
       ],
       ['addresses', countText(2 * processes), 'ports on this machine, two per process'],
       ['memory', bytesText(memory), `${live ? 'rough guess' : 'at most'}, for all processes`],
@@ -68,15 +77,19 @@ function holderLines(
   const { holders, runner, pods, machines, requests, limits, objects, bytes, graphBytes } =
     cluster!;
   const each =
-    runner === null ? 'they share the runs' : `${manyText(cluster!.nodesPerHost, 'node')} each`;
-  const atMost = limits.memory === null ? '' : `; limits ${bytesText(limits.memory)}`;
+    runner === null
+      ? 'they share the runs'
+      : `${formatCountWithNoun(cluster!.nodesPerHost, 'node')} each`;
+  const limitText = limits.memory === null ? '' : `; limits ${bytesText(limits.memory)}`;
   return [
     [
       runner === null ? 'workers' : 'hosts',
-      manyText(holders.count, 'pod'),
+      formatCountWithNoun(holders.count, 'pod'),
       `${each}; ${podText(holders)}`,
     ],
-    ...(runner === null ? [] : [['runner', manyText(1, 'pod'), podText(runner)] as const]),
+    ...(runner === null
+      ? []
+      : [['runner', formatCountWithNoun(1, 'pod'), podText(runner)] as const]),
     ['machines', countText(machines), 'assumed for the time estimate'],
     [
       'addresses',
@@ -84,7 +97,7 @@ function holderLines(
       runner === null ? 'one per pod' : 'one per pod; hosts listen on ports 50051 and 50052',
     ],
     ['CPU', coresText(requests.cpu), 'requested'],
-    ['memory', bytesText(requests.memory), `requested${atMost}`],
+    ['memory', bytesText(requests.memory), `requested${limitText}`],
     ['API objects', countText(sum(objects)), objectsText(objects)],
     ['in etcd', bytesText(bytes), `largest Graph ${bytesText(graphBytes)}; the limit is 1.4 MiB`],
   ];
@@ -108,7 +121,7 @@ function commonLines(
   );
   return [
     ['loop', loops.join(', '), loops.length === 1 ? LOOPS[loops[0]] : 'depends on the graph'],
-    ['results', manyText(results.objects, 'object'), bytesText(results.bytes)],
+    ['results', formatCountWithNoun(results.objects, 'object'), bytesText(results.bytes)],
     rounds === undefined
       ? ['events', `${countText(mean)} per run`, eventsText(events!)]
       : ['rounds', `${mean} per run`, roundsText(rounds)],
@@ -123,15 +136,17 @@ function commonLines(
 function roundsText({ tried, unfinished }: RoundsEstimate): string {
   if (tried === 0)
     return 'rough guess from the number of nodes, which is too large for a pilot run';
-  if (unfinished > 0) return `at least; ${unfinished} of ${manyText(tried, 'pilot run')} timed out`;
-  return `estimated from ${manyText(tried, 'pilot run')} in memory`;
+  if (unfinished > 0)
+    return `at least; ${unfinished} of ${formatCountWithNoun(tried, 'pilot run')} timed out`;
+  return `estimated from ${formatCountWithNoun(tried, 'pilot run')} in memory`;
 }
 
 function eventsText({ tried, unfinished }: RoundsEstimate): string {
   const guess = 'rough guess from the graph and the settings';
   if (tried === 0) return `${guess}, which are too large for a pilot run`;
-  if (unfinished > 0) return `${guess}; ${unfinished} of ${manyText(tried, 'pilot run')} timed out`;
-  return `counted in ${manyText(tried, 'pilot run')} in memory`;
+  if (unfinished > 0)
+    return `${guess}; ${unfinished} of ${formatCountWithNoun(tried, 'pilot run')} timed out`;
+  return `counted in ${formatCountWithNoun(tried, 'pilot run')} in memory`;
 }
 
 function timeText({ starting, measuring, configuring, playing, storing }: Needs['time']): string {
@@ -149,7 +164,7 @@ function podText({ requests, limits }: Pods): string {
 function objectsText(objects: Readonly<Record<string, number>>): string {
   return Object.entries(objects)
     .filter(([, count]) => count > 0)
-    .map(([kind, count]) => manyText(count, kind))
+    .map(([kind, count]) => formatCountWithNoun(count, kind))
     .join(', ');
 }
 

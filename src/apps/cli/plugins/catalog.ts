@@ -15,7 +15,7 @@ import {
   describeStrategy,
   type ParameterSchema,
 } from '../../../model/strategies/index.ts';
-import { defaultsOf } from '../../../simulation/plan/model/workload-of.ts';
+import { resolveProtocolDefaults } from '../../../simulation/plan/model/workload.ts';
 import { openProtocols, openStrategies } from '../../../simulation/plugins/index.ts';
 
 /** Returns the built-in algorithms and those of the custom strategies in these folders. */
@@ -111,13 +111,15 @@ function timedRow(loaded: LoadedProtocol, protocol: TimedProtocol): ProtocolRow 
     kinds = [],
     counters = {},
   } = protocol;
-  const defaults = (preset?: string) => defaultsOf(loaded, { preset, parameters: {} });
+  const defaults = (preset?: string) => resolveProtocolDefaults(loaded, { preset, parameters: {} });
   const membership = !isMembership(protocol)
     ? undefined
     : {
         views: protocol.membership.views,
         defaults: defaults(),
-        presetDefaults: Object.fromEntries(Object.keys(presets).map((one) => [one, defaults(one)])),
+        presetDefaults: Object.fromEntries(
+          Object.keys(presets).map((preset) => [preset, defaults(preset)]),
+        ),
       };
   return {
     name: loaded.name,

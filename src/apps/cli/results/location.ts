@@ -33,7 +33,7 @@ export function choiceOptions(command: Command): Command {
 }
 
 /** Converts the flags to a filter for the simulations of a location. */
-export function filterOf(
+export function toSimulationFilter(
   { folder }: ResultsLocation,
   { simulation, algorithm }: ChoiceFlags,
 ): SimulationFilter {
@@ -111,7 +111,7 @@ export function createNotFoundError(
  * Returns the only simulation, or the only simulation with the given name. Throws GossipError `input` unless exactly
  * one matches.
  */
-export async function oneSimulation(
+export async function findSingleSimulation(
   location: ResultsLocation,
   name: string | undefined,
 ): Promise<StoredSimulation> {
@@ -133,7 +133,7 @@ export async function simulationsNamed(
 ): Promise<StoredSimulation[]> {
   const flags = name === undefined ? {} : { simulation: [name] };
   const found = await Array.fromAsync(
-    findSimulations(location.storage, filterOf(location, flags), (problem) => {
+    findSimulations(location.storage, toSimulationFilter(location, flags), (problem) => {
       throw problem;
     }),
   );
@@ -152,18 +152,18 @@ export async function* chosenSimulations(
 ): AsyncGenerator<StoredSimulation> {
   const { simulation, algorithm, graph } = flags;
   const found = { simulation: new Set(), algorithm: new Set(), graph: new Set() };
-  for await (const one of findSimulations(
+  for await (const stored of findSimulations(
     location.storage,
-    filterOf(location, flags),
+    toSimulationFilter(location, flags),
     failed.add,
   )) {
-    if (graph !== undefined && !one.graphs.some((name) => graph.includes(name))) continue;
-    found.simulation.add(one.name).add(one.folder);
-    found.algorithm.add(one.algorithm);
-    for (const name of one.graphs) found.graph.add(name);
-    const outdated = one.manifest && describeOutdated(one.manifest);
+    if (graph !== undefined && !stored.graphs.some((name) => graph.includes(name))) continue;
+    found.simulation.add(stored.name).add(stored.folder);
+    found.algorithm.add(stored.algorithm);
+    for (const name of stored.graphs) found.graph.add(name);
+    const outdated = stored.manifest && describeOutdated(stored.manifest);
     if (outdated) notice(outdated);
-    yield one;
+    yield stored;
   }
   if (found.algorithm.size === 0) {
     if (failed.count === 0) throw createNotFoundError(location, flags);

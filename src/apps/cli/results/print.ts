@@ -1,15 +1,15 @@
 import { availableParallelism } from 'node:os';
 import {
+  collectFields,
   csvLines,
   differingFields,
   type Fields,
-  fieldsOf,
+  formatFieldValues,
   jsonLines,
   type ResultsLocation,
   type RunsTable,
   runsTable,
   type StoredSimulation,
-  textOf,
   withMeasures,
 } from '../../../analysis/results/index.ts';
 import { writeParquet } from '../../../analysis/results/parquet.ts';
@@ -18,7 +18,7 @@ import { knownMeasures, loadMeasures } from '../../../graph/measures/index.ts';
 import { connectionNote } from '../../../simulation/plan/graphs/connection.ts';
 import { LIVE_COLUMNS } from '../../../simulation/record/describe-runs.ts';
 import { tidyRuns } from '../../../simulation/record/tidy-runs.ts';
-import { type DescribedRow, writeWhole } from '../../../simulation/storage/index.ts';
+import { type DescribedRow, writeAtomically } from '../../../simulation/storage/index.ts';
 import { measureNames } from '../flags/measure-names.ts';
 import { notice } from '../terminal/print.ts';
 import { plainTable } from '../terminal/table.ts';
@@ -44,7 +44,7 @@ export async function printSimulations(
   const simulations: ListedSimulation[] = [];
   for await (const { manifest, ...simulation } of chosenSimulations(location, flags, failed)) {
     signal.throwIfAborted();
-    const fields = new Map(fieldsOf({ manifest }));
+    const fields = new Map(collectFields({ manifest }));
     const measurement = manifest?.spec.live ? (manifest.spec.measurement ?? '') : null;
     // The table shows these fields in its `live` column instead.
     if (measurement !== null) for (const name of LIVE_COLUMNS) fields.delete(name);
@@ -84,7 +84,7 @@ export async function writeRuns(
   const table = { ...read, columns, rows: until(signal, read.rows) };
   if (format === 'parquet') {
     if (output === undefined) throw inputError('--format parquet requires --output <file>');
-    await writeWhole(output, (temporary) => writeParquet(temporary, table));
+    await writeAtomically(output, (temporary) => writeParquet(temporary, table));
   } else {
     const texts =
       format === 'csv' ? csvLines(table) : format === 'json' ? jsonLines(table) : runTables(table);
@@ -121,8 +121,8 @@ function simulationsTable(simulations: readonly ListedSimulation[]): string {
   const head = ['simulation', 'id', 'algorithm', 'graphs', 'runs', 'seed', 'when'];
   const hasLive = simulations.some(({ measurement }) => measurement !== null);
   if (hasLive) head.push('live');
-  const apart = differences(simulations);
-  const isShown = apart.some((text) => text !== '');
+  const differenceTexts = differences(simulations);
+  const isShown = differenceTexts.some((text) => text !== '');
   const rows = simulations.map(
     ({ name, id, algorithm, graphs, seed, timestamp, measurement, ...simulation }, index) =>
       [
@@ -132,7 +132,7 @@ function simulationsTable(simulations: readonly ListedSimulation[]): string {
         seed === null ? 'unknown' : String(seed),
         timestamp.replace(/^(\d{4}-\d\d-\d\d)-(\d\d)-(\d\d)-(\d\d)$/, '$1 $2:$3:$4'),
         ...(hasLive ? [measurement === null ? 'no' : `measurement ${measurement}`] : []),
-        ...(isShown ? [apart[index]] : []),
+        ...(isShown ? [differenceTexts[index]] : []),
       ].map(visibleLine),
   );
   return plainTable(isShown ? [...head, 'differs in'] : head, rows, [
@@ -156,19 +156,22 @@ function graphsText(graphs: readonly string[], fields: Fields): string {
 function differences(simulations: readonly ListedSimulation[]): string[] {
   // Group timed simulations by protocol. Each protocol has different settings and parameters, which would otherwise all
   // be listed.
-  const kindOf = ({ name, fields }: ListedSimulation) =>
-    fields.has('latency') ? `${name} ${textOf(fields.get('protocol'))}` : name;
+  const groupKeyOf = ({ name, fields }: ListedSimulation) =>
+    fields.has('latency') ? `${name} ${formatFieldValues(fields.get('protocol'))}` : name;
   const fields = new Map<string, string[]>();
   for (const named of Map.groupBy(simulations, ({ name }) => name).values()) {
-    const kinds = Map.groupBy(named, kindOf);
-    for (const [kind, some] of kinds) {
-      const own = differingFields(some.map((one) => one.fields));
-      fields.set(kind, kinds.size === 1 ? own : [...new Set(['protocol', 'latency', ...own])]);
+    const kinds = Map.groupBy(named, groupKeyOf);
+    for (const [kind, group] of kinds) {
+      const differing = differingFields(group.map((simulation) => simulation.fields));
+      fields.set(
+        kind,
+        kinds.size === 1 ? differing : [...new Set(['protocol', 'latency', ...differing])],
+      );
     }
   }
-  return simulations.map((one) =>
-    (fields.get(kindOf(one)) ?? [])
-      .map((field) => [field, textOf(one.fields.get(field))])
+  return simulations.map((simulation) =>
+    (fields.get(groupKeyOf(simulation)) ?? [])
+      .map((field) => [field, formatFieldValues(simulation.fields.get(field))])
       .filter(([, text]) => text !== '-')
       .map((part) => part.join('='))
       .join(' '),
@@ -176,8 +179,8 @@ function differences(simulations: readonly ListedSimulation[]): string[] {
 }
 
 /** Maximum number of rows per table. Each further table repeats the header. */
-const ROWS = 1000;
-const TEXTS: readonly string[] = ['simulation', 'graph', 'algorithm'];
+const MAX_TABLE_ROWS = 1000;
+const TEXT_COLUMNS: readonly string[] = ['simulation', 'graph', 'algorithm'];
 
 /**
  * Formats runs as tables of at most 1,000 rows each. A table must be buffered, because its column widths depend on all
@@ -188,15 +191,15 @@ async function* runTables({ first, telling, rows }: RunsTable): AsyncGenerator<s
   let batch: DescribedRow[] = [];
   for await (const row of rows) {
     batch.push(row);
-    if (batch.length < ROWS) continue;
-    yield `${tableOf(batch, columns)}\n`;
+    if (batch.length < MAX_TABLE_ROWS) continue;
+    yield `${formatRunTable(batch, columns)}\n`;
     batch = [];
   }
-  if (batch.length > 0) yield `${tableOf(batch, columns)}\n`;
+  if (batch.length > 0) yield `${formatRunTable(batch, columns)}\n`;
 }
 
 /** Formats a table like `plainTable`, but about a hundred times faster, which matters because there can be many rows. */
-function tableOf(rows: readonly DescribedRow[], columns: readonly string[]): string {
+function formatRunTable(rows: readonly DescribedRow[], columns: readonly string[]): string {
   const cells = rows.map((row) => columns.map((column) => visibleLine(cell(row, column))));
   const words = columns.map((column) => column.split('_'));
   const height = Math.max(...words.map(({ length }) => length));
@@ -205,7 +208,9 @@ function tableOf(rows: readonly DescribedRow[], columns: readonly string[]): str
   const widths = columns.map((_, index) => Math.max(...lines.map((line) => line[index].length)));
   const rule = widths.map((width) => '─'.repeat(width));
   const aligned = (text: string, index: number) =>
-    TEXTS.includes(columns[index]) ? text.padEnd(widths[index]) : text.padStart(widths[index]);
+    TEXT_COLUMNS.includes(columns[index])
+      ? text.padEnd(widths[index])
+      : text.padStart(widths[index]);
   return [...head, rule, ...cells].map((line) => line.map(aligned).join('  ').trimEnd()).join('\n');
 }
 

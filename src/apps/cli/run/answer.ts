@@ -1,14 +1,14 @@
 import { roundsAnswer, timedAnswer } from '../../../analysis/compare/answers/summary.ts';
-import { baselineOf } from '../../../analysis/compare/groups.ts';
-import { jsonOf } from '../../../analysis/compare/json.ts';
+import { resolveBaseline } from '../../../analysis/compare/groups.ts';
+import { formatResultJson } from '../../../analysis/compare/json.ts';
 import { kindOf } from '../../../analysis/compare/kinds/index.ts';
 import { isLive, withoutLate } from '../../../analysis/compare/late-runs.ts';
-import { samplesPlayed } from '../../../analysis/compare/samples.ts';
+import { buildCompletedSamples } from '../../../analysis/compare/samples.ts';
 import { summaryRows } from '../../../analysis/compare/summary-rows.ts';
 import { timedRows } from '../../../analysis/compare/timed-rows.ts';
 import { inputError } from '../../../base/errors/index.ts';
 import { MEASURES, type MeasureName } from '../../../graph/measures/index.ts';
-import { type PlayedSimulation, runsCsvOf } from '../../../simulation/index.ts';
+import { type CompletedSimulation, formatExportCsv } from '../../../simulation/index.ts';
 import type { SimulationPlan } from '../../../simulation/plan/index.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
 import { measureNames } from '../flags/measure-names.ts';
@@ -16,7 +16,7 @@ import type { RunFlags } from '../flags/run-flags.ts';
 import { renderAnswers } from '../terminal/answer.ts';
 import { forReader, notice } from '../terminal/print.ts';
 import { checkSaveLatency } from './live.ts';
-import { errorsText, measureGraphs, measuresAnswer, valuesOf } from './measured-graphs.ts';
+import { errorsText, getMeasureValues, measureGraphs, measuresAnswer } from './measured-graphs.ts';
 
 /** How to print the results of a command. */
 export interface AnswerSettings
@@ -53,13 +53,13 @@ export function answerSettings(
       `--with-measures ${twice}: a parameter of the algorithm already has the column ${twice}; use --format json`,
     );
   }
-  if (measures.length > 0) refuseSeveralParts(plans);
+  if (measures.length > 0) rejectDifferingComponents(plans);
   return {
     format,
     explain,
     jobs,
     saveLatency,
-    baseline: baselineOf(plans, baseline),
+    baseline: resolveBaseline(plans, baseline),
     isBaselineNamed: baseline !== undefined,
     measures,
   };
@@ -69,7 +69,7 @@ export function answerSettings(
  * Rejects simulations that use different components of the same graph. Measures are printed per graph name, so they
  * would be ambiguous.
  */
-function refuseSeveralParts(plans: readonly SimulationPlan[]): void {
+function rejectDifferingComponents(plans: readonly SimulationPlan[]): void {
   const graphs = plans.flatMap((plan) => plan.graphs);
   for (const [name, same] of Map.groupBy(graphs, ({ source }) => source.name)) {
     if (new Set(same.map(({ connection, words }) => connection && words.join())).size === 1)
@@ -86,7 +86,7 @@ function refuseSeveralParts(plans: readonly SimulationPlan[]): void {
  * @param storage contains the traces of live runs, from which their predictions are simulated
  */
 export async function printAnswer(
-  simulations: readonly PlayedSimulation[],
+  simulations: readonly CompletedSimulation[],
   settings: AnswerSettings,
   storage: Storage,
   signal?: AbortSignal,
@@ -98,7 +98,7 @@ export async function printAnswer(
     : null;
   const plans = simulations.map(({ plan }) => plan);
   const measured = await measureGraphs(plans, measures, { jobs, notice });
-  const valuesOn = (graph: string) => valuesOf(measured, graph);
+  const valuesOn = (graph: string) => getMeasureValues(measured, graph);
   if (format !== 'table') {
     for (const [graph, found] of measured.findings) {
       const errors = errorsText(found);
@@ -107,13 +107,13 @@ export async function printAnswer(
   }
   if (format === 'csv') {
     process.stdout.write(
-      forReader(runsCsvOf(simulations, { columns: measures, cellsOn: valuesOn })),
+      forReader(formatExportCsv(simulations, { columns: measures, cellsOn: valuesOn })),
     );
     return;
   }
   const { rounds = [], time = [] } = Object.groupBy(simulations, ({ plan }) => kindOf(plan).name);
   const rows = summaryRows(rounds, baseline);
-  const timed = time.flatMap(samplesPlayed);
+  const timed = time.flatMap(buildCompletedSamples);
   if (format === 'json') {
     const names = simulations.map(({ plan: { name, id, folder, seed } }) => ({
       name,
@@ -123,7 +123,7 @@ export async function printAnswer(
     }));
     const all = [...rows, ...(timed.length > 0 ? timedRows(timed, baseline) : [])];
     const described = all.map((row) => ({ ...row, ...valuesOn(row.graph) }));
-    console.log(jsonOf({ simulations: names, baseline, rows: described, ...live?.json }));
+    console.log(formatResultJson({ simulations: names, baseline, rows: described, ...live?.json }));
     return;
   }
   // Live runs have separate tables that show everything except speed-ups, so include them here only if a baseline was
@@ -143,12 +143,12 @@ export async function printAnswer(
 }
 
 /** Maximum number of simulations that a message names. */
-export const MOST_NAMED = 6;
+export const MAX_NAMED = 6;
 
 /** Prints where the results of simulations are. */
 export function printResults(storage: Storage, plans: readonly SimulationPlan[]): void {
   const place = storage.describe();
   const folders = plans.map(({ folder }) => `${place}/${folder}`);
-  const isFew = folders.length <= MOST_NAMED;
+  const isFew = folders.length <= MAX_NAMED;
   console.error(`Results: ${isFew ? folders.join(', ') : `${folders.length} folders in ${place}`}`);
 }

@@ -30,8 +30,8 @@ function study(folder: string, fields: string) {
   return played(folder, 'study', file);
 }
 
-const namesOf = (folders: readonly string[]) => folders.map((one) => one.slice(7, -9)).sort();
-const idsOf = (folders: readonly string[]) => folders.map((one) => one.slice(-8)).sort();
+const namesOf = (folders: readonly string[]) => folders.map((folder) => folder.slice(7, -9)).sort();
+const idsOf = (folders: readonly string[]) => folders.map((folder) => folder.slice(-8)).sort();
 
 const SAME: readonly [flags: string, fields: string, names: string][] = [
   [

@@ -1,24 +1,24 @@
 import { readFile, realpath } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
-import { graphsOf } from '../../../analysis/results/index.ts';
+import { loadManifestGraphs } from '../../../analysis/results/index.ts';
 import { inputError } from '../../../base/errors/index.ts';
 import { pickReading } from '../../../graph/formats/index.ts';
 import {
   drawMeasurement,
   type Manifest,
   parseManifest,
-  planOfManifest,
-  readLines,
-  refuseOtherRules,
-  refuseUnnamedCode,
+  planFromManifest,
+  rejectNewerRules,
+  rejectUnavailableCode,
   type SimulationPlan,
+  summarizeReadGraphs,
   withMeasurement,
 } from '../../../simulation/plan/index.ts';
 import { createDirectoryStorage } from '../../../simulation/storage/index.ts';
-import { openNamedCode } from '../flags/named-code.ts';
+import { openCustomCode } from '../flags/named-code.ts';
 import { type RunFlags, simulationFlags } from '../flags/run-flags.ts';
 import { notice, printRead } from '../terminal/print.ts';
-import { refuseLive } from './live.ts';
+import { checkLivePlans } from './live.ts';
 
 /** A simulation to repeat. Unless it is live, its results will be byte-identical to the original results. */
 export interface Repetition {
@@ -32,7 +32,7 @@ export interface Repetition {
  *
  * @throws GossipError `input` that names the input that has changed since the manifest was written
  */
-export async function repetitionOf(
+export async function loadRepetition(
   file: string,
   paths: readonly string[],
   flags: RunFlags,
@@ -43,26 +43,27 @@ export async function repetitionOf(
       `${other} cannot be combined with --from: the manifest defines the whole simulation`,
     );
   }
-  const manifest = parseManifest(await bytesOf(file), file);
-  refuseOtherRules(manifest, file);
-  const strategies = openNamedCode(flags);
-  refuseUnnamedCode(manifest, strategies, dirname(file));
+  const manifest = parseManifest(await readManifestFile(file), file);
+  rejectNewerRules(manifest, file);
+  const strategies = openCustomCode(flags);
+  rejectUnavailableCode(manifest, strategies, dirname(file));
   const place = dirname(resolve(file));
   const results = createDirectoryStorage(dirname(place));
-  const graphs = await graphsOf(results, basename(place), manifest, {
+  const graphs = await loadManifestGraphs(results, basename(place), manifest, {
     paths,
     reading: pickReading(flags),
     notice,
-    onRead: (read) => printRead(readLines(read)),
+    onRead: (read) => printRead(summarizeReadGraphs(read)),
   });
-  const isGiven = (path: string) => paths.some((one) => resolve(path).startsWith(resolve(one)));
+  const isGiven = (path: string) =>
+    paths.some((givenPath) => resolve(path).startsWith(resolve(givenPath)));
   if (paths.length > 0 && !graphs.some((graph) => isGiven(graph.file))) {
     throw inputError(
       `${paths.join(', ')}: contains none of the graphs of ${file}; omit this argument to use the graphs stored with the results`,
     );
   }
-  const plan = await planOfManifest(manifest, file, graphs, strategies);
-  refuseLive([plan], flags);
+  const plan = await planFromManifest(manifest, file, graphs, strategies);
+  checkLivePlans([plan], flags);
   return { plan, manifest };
 }
 
@@ -71,18 +72,18 @@ export async function repetitionOf(
  * existing measurement continues only in the manifest's folder, which is the default. In any other location a new
  * measurement starts, because two measurements must not share an id.
  */
-export async function measurementFrom(
+export async function resolveMeasurement(
   file: string,
   plan: SimulationPlan,
   given: string | undefined,
 ): Promise<{ plan: SimulationPlan; results: string | undefined; isNew: boolean }> {
   const results = given ?? join(file, '..', '..');
-  const own = await realpath(join(results, plan.folder)).catch(() => null);
-  if (own === (await realpath(dirname(file)))) return { plan, results, isNew: false };
+  const targetFolder = await realpath(join(results, plan.folder)).catch(() => null);
+  if (targetFolder === (await realpath(dirname(file)))) return { plan, results, isNew: false };
   return { plan: withMeasurement(plan, drawMeasurement()), results: given, isNew: true };
 }
 
-async function bytesOf(file: string): Promise<Uint8Array> {
+async function readManifestFile(file: string): Promise<Uint8Array> {
   if (file.startsWith('s3://')) {
     throw inputError(
       `--from reads a file, not ${file}: copy the simulation into a folder with gossip results export and gossip results import`,

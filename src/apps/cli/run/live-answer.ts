@@ -1,6 +1,6 @@
 /** The output of `gossip run` and `gossip compare` for live runs. */
 import { writeFile } from 'node:fs/promises';
-import { samplesPlayed } from '../../../analysis/compare/index.ts';
+import { buildCompletedSamples } from '../../../analysis/compare/index.ts';
 import {
   type LiveSample,
   type LiveSummary,
@@ -10,8 +10,8 @@ import {
   liveSummary,
   withPredictions,
 } from '../../../analysis/live/index.ts';
-import type { PlayedSimulation } from '../../../simulation/index.ts';
-import { type Storage, writeWhole } from '../../../simulation/storage/index.ts';
+import type { CompletedSimulation } from '../../../simulation/index.ts';
+import { type Storage, writeAtomically } from '../../../simulation/storage/index.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { notice } from '../terminal/print.ts';
 
@@ -21,15 +21,17 @@ import { notice } from '../terminal/print.ts';
  */
 export async function predictLive(
   storage: Storage,
-  simulations: readonly PlayedSimulation[],
+  simulations: readonly CompletedSimulation[],
   { format, jobs, saveLatency }: Pick<RunFlags, 'format' | 'jobs' | 'saveLatency'>,
   signal?: AbortSignal,
 ) {
   const samples: LiveSample[] = [];
-  for (const { plan, manifest, rows } of simulations.filter((one) => one.plan.spec.live)) {
+  for (const { plan, manifest, rows } of simulations.filter(
+    (simulation) => simulation.plan.spec.live,
+  )) {
     const measured = { folder: plan.folder, manifest, rows, plan: format === 'csv' ? null : plan };
     const runs = await withPredictions(storage, measured, { jobs, signal, notice });
-    samples.push(...samplesPlayed({ plan, manifest, rows: runs }));
+    samples.push(...buildCompletedSamples({ plan, manifest, rows: runs }));
   }
   const summary = liveSummary(samples);
   await writeLatency(saveLatency, samples);
@@ -55,6 +57,6 @@ export async function writeLatency(
 ): Promise<void> {
   if (file === undefined || samples.length === 0) return;
   const text = latencyTable(samples, notice);
-  await writeWhole(file, (path) => writeFile(path, text));
+  await writeAtomically(file, (path) => writeFile(path, text));
   console.error(`Latencies: ${file}`);
 }

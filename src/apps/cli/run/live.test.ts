@@ -9,15 +9,17 @@ import { drawMeasurement, withMeasurement } from '../../../simulation/plan/index
 import { createDirectoryStorage } from '../../../simulation/storage/index.ts';
 import { simulate } from '../../library/index.ts';
 import { gossip, graphYaml, inFolder, simulationYaml } from '../command.fixture.ts';
-import { processesOf } from '../run.ts';
+import { resolveProcessSettings } from '../run.ts';
 import { createProgressBar } from '../terminal/progress-bar.ts';
-import { askedFor } from './asked.ts';
 import { openCountdown } from './live.ts';
+import { planFromFlags } from './plan-from-flags.ts';
 
 const LIVE = ['--live', '--on', 'processes'];
 
 async function plansOf(flags: object, ...paths: string[]) {
-  return (await askedFor(paths, { jobs: 1, format: 'table', ...flags })).map(({ plan }) => plan);
+  return (await planFromFlags(paths, { jobs: 1, format: 'table', ...flags })).map(
+    ({ plan }) => plan,
+  );
 }
 
 /** Plans a Simulation with these lines on a path of three nodes. */
@@ -122,7 +124,7 @@ test('the bar shows the time that is known to be left', async () => {
 test('live runs have at least two processes by default, and flags decide otherwise', async () => {
   const plans = await plansOf({ nodes: 1000, live: true });
   const processesWith = (flags: object) =>
-    processesOf(plans, { on: 'processes', ...flags }, () => {}).processes;
+    resolveProcessSettings(plans, { on: 'processes', ...flags }, () => {}).processes;
   assert.ok(processesWith({}) >= 2 && processesWith({}) <= 100);
   assert.is(processesWith({ processes: 1 }), 1);
   assert.is(processesWith({ nodesPerHost: 250 }), null);

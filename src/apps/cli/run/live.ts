@@ -3,18 +3,25 @@ import { accessSync, constants, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { inputError } from '../../../base/errors/index.ts';
 import {
-  liveSizesOf,
+  computeLiveSizes,
   liveTimeText,
   realTimeText,
-  refuseLongTraces,
-  totalOf,
+  rejectLongTraces,
+  sumLiveRuns,
 } from '../../../simulation/estimate/live.ts';
-import { type SimulationPlan, sizeOfPart, wholeOf } from '../../../simulation/plan/index.ts';
-import { blockOfKey, checkFolderOf, type Storage } from '../../../simulation/storage/index.ts';
+import { partOfAllRuns, type SimulationPlan, sizeOfPart } from '../../../simulation/plan/index.ts';
+import {
+  checkParentFolder,
+  parseBlockKey,
+  type Storage,
+} from '../../../simulation/storage/index.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 
 /** Throws GossipError `input` if live plans cannot run with these flags, regardless of where their hosts are. */
-export function refuseLive(plans: readonly SimulationPlan[], { trace, overlay }: RunFlags): void {
+export function checkLivePlans(
+  plans: readonly SimulationPlan[],
+  { trace, overlay }: RunFlags,
+): void {
   if (!plans.some(({ spec }) => spec.live)) return;
   if (trace !== undefined) {
     throw inputError(
@@ -26,7 +33,7 @@ export function refuseLive(plans: readonly SimulationPlan[], { trace, overlay }:
       '--overlay cannot be combined with --live: remove --live and --on to get the overlay of a simulated run. Live runs record what each node believes about its peers in result files that end in _trace.csv.gz',
     );
   }
-  refuseLongTraces(plans);
+  rejectLongTraces(plans);
 }
 
 /** Checks, before any run starts, that the file of --save-latency can be written. Throws GossipError `input`. */
@@ -36,7 +43,7 @@ export function checkSaveLatency(file: string | undefined, hasLiveRuns: boolean)
     throw inputError(
       '--save-latency requires live runs, which measure the latencies: use gossip run --live --on processes, or remove the flag',
     );
-  checkFolderOf(file);
+  checkParentFolder(file);
   try {
     accessSync(`${dirname(file)}/.`, constants.W_OK);
     if (!/(^|\/)$/.test(file) && !statSync(file, { throwIfNoEntry: false })?.isDirectory()) return;
@@ -72,24 +79,25 @@ export async function openCountdown(
   const live = plans.filter(({ spec }) => spec.live);
   const missing = new Map<SimulationPlan, number>();
   for (const plan of live) {
-    let runs = sizeOfPart(wholeOf(plan));
+    let runs = sizeOfPart(partOfAllRuns(plan));
     // In a timed simulation, each block holds exactly one run.
-    for await (const key of storage.list(`${plan.folder}/`)) if (blockOfKey(key) !== null) runs--;
+    for await (const key of storage.list(`${plan.folder}/`))
+      if (parseBlockKey(key) !== null) runs--;
     missing.set(plan, runs);
   }
-  const runsOf = (plan: SimulationPlan) => missing.get(plan)!;
-  const next = () => live.find((plan) => runsOf(plan) > 0);
+  const remainingRuns = (plan: SimulationPlan) => missing.get(plan)!;
+  const next = () => live.find((plan) => remainingRuns(plan) > 0);
   return {
-    sentence: liveTimeText(live, runsOf),
+    sentence: liveTimeText(live, remainingRuns),
     step() {
       const plan = next();
-      if (plan !== undefined) missing.set(plan, runsOf(plan) - 1);
+      if (plan !== undefined) missing.set(plan, remainingRuns(plan) - 1);
     },
     left(share) {
       if (live.length < plans.length) return undefined;
-      const [plan, total] = [next(), totalOf(live, runsOf)];
+      const [plan, total] = [next(), sumLiveRuns(live, remainingRuns)];
       const passed =
-        plan === undefined ? 0 : Math.min(1, Math.max(0, share)) * liveSizesOf(plan).seconds;
+        plan === undefined ? 0 : Math.min(1, Math.max(0, share)) * computeLiveSizes(plan).seconds;
       return realTimeText({ ...total, seconds: total.seconds - passed });
     },
   };

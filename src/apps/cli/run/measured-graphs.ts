@@ -1,7 +1,7 @@
 import {
   type Answer,
   type Cell,
-  type ColumnOf,
+  type ColumnSpec,
   createAnswer,
   createTable,
 } from '../../../analysis/answer/answer.ts';
@@ -13,7 +13,7 @@ import {
   type MeasureName,
   measureGraph,
 } from '../../../graph/measures/index.ts';
-import { withAllEdges } from '../../../simulation/plan/graphs/of-nodes.ts';
+import { withAllEdges } from '../../../simulation/plan/graphs/nodes-graph.ts';
 import type { SimulationPlan } from '../../../simulation/plan/index.ts';
 
 /** The measures of a command's graphs. */
@@ -41,7 +41,7 @@ export async function measureGraphs(
   );
   for (const [name, [first, ...others]] of Map.groupBy(graphs, ({ name }) => name)) {
     // Several different graphs can share a name only if --nodes generated them.
-    if (others.some((other) => kindOf(other) !== kindOf(first))) {
+    if (others.some((other) => computeGraphIdentity(other) !== computeGraphIdentity(first))) {
       notice(
         `${name} is not measured, because the name refers to several graphs: use gossip results --with-measures to measure the graph of each run`,
       );
@@ -56,7 +56,7 @@ export async function measureGraphs(
   return { measures, findings: measured };
 }
 
-function kindOf({ graphType, properties, origin }: GraphSource): string {
+function computeGraphIdentity({ graphType, properties, origin }: GraphSource): string {
   return graphType === 'random-regular' ? JSON.stringify([properties, origin?.seed]) : graphType;
 }
 
@@ -64,7 +64,7 @@ function kindOf({ graphType, properties, origin }: GraphSource): string {
  * Returns the measured values of a graph, keyed by measure name. A value is null if the measure is undefined for the
  * graph, or if the name refers to several graphs.
  */
-export function valuesOf(
+export function getMeasureValues(
   { measures, findings }: MeasuredGraphs,
   graph: string,
 ): Record<string, number | null> {
@@ -74,10 +74,10 @@ export function valuesOf(
 
 /** Returns the measures as a table with a row for each graph. */
 export function measuresAnswer({ measures, findings }: MeasuredGraphs): Answer {
-  const columns: ColumnOf<string>[] = [
+  const columns: ColumnSpec<string>[] = [
     { id: 'graph', label: 'graph', type: 'name', priority: 1, cell: (graph) => textCell(graph) },
     ...measures.map(
-      (name): ColumnOf<string> => ({
+      (name): ColumnSpec<string> => ({
         id: name,
         label: name,
         type: 'number',

@@ -8,17 +8,17 @@ import {
 } from '../../../cluster/kubernetes/api/index.ts';
 import { LATE_FIX } from '../../../cluster/kubernetes/operator/runner-messages.ts';
 import {
+  confirmLeaveRunning,
   deleteCommand,
-  type Ended,
+  type EndedSimulation,
   fetchResults,
   follow,
-  isLeftRunning,
   type StoredInCluster,
   type Submitted,
   submit,
 } from '../../../cluster/kubernetes/submit/index.ts';
 import { liveTimeText } from '../../../simulation/estimate/index.ts';
-import { countRuns, type PlayedSimulation } from '../../../simulation/index.ts';
+import { type CompletedSimulation, countRuns } from '../../../simulation/index.ts';
 import {
   endsCutOff,
   type Manifest,
@@ -35,8 +35,8 @@ import { codeFolders } from '../flags/code-folders.ts';
 import { DEFAULT_RESULTS } from '../flags/flags.ts';
 import {
   deploymentFlags,
-  deploymentOf,
   type KubernetesFlags,
+  resolveDeployment,
 } from '../flags/on-kubernetes-flags.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
 import { exitCodeOf, onSignals } from '../terminal/interruption.ts';
@@ -52,15 +52,15 @@ const FIELD_MANAGER = 'gossip-run';
  *
  * @param print prints the results; defaults to the output of `gossip run`
  */
-export async function playOnKubernetes(
-  asked: readonly PlannedSimulation[],
+export async function runOnKubernetes(
+  requested: readonly PlannedSimulation[],
   flags: RunFlags & KubernetesFlags,
   print: typeof printAnswer = printAnswer,
 ): Promise<number> {
   const deployment = deploymentFlags(flags);
-  for (const one of asked) deploymentOf(one, flags);
+  for (const simulation of requested) resolveDeployment(simulation, flags);
   const answer = answerSettings(
-    asked.map(({ plan }) => plan),
+    requested.map(({ plan }) => plan),
     flags,
   );
   const connection = await connectKubernetes(process.env, flags.context);
@@ -72,15 +72,15 @@ export async function playOnKubernetes(
   const folders = codeFolders(flags);
   // Log in first, because the progress bar would overwrite any login prompts.
   await connection.withAccess(async () => {});
-  const progress = await createProgress(countRuns(asked.map(({ plan }) => plan)));
+  const progress = await createProgress(countRuns(requested.map(({ plan }) => plan)));
   const notice = (text: string) => progress.say(`gossip: ${text}`);
-  for (const warning of new Set(asked.flatMap(({ plan }) => plan.warnings))) notice(warning);
-  const time = liveTimeText(asked.map(({ plan }) => plan));
+  for (const warning of new Set(requested.flatMap(({ plan }) => plan.warnings))) notice(warning);
+  const time = liveTimeText(requested.map(({ plan }) => plan));
   if (time !== null) notice(time);
   const interruption = onSignals();
   const { signal } = interruption;
-  const begun: Submitted[] = [];
-  const ended: Ended[] = [];
+  const submitted: Submitted[] = [];
+  const ended: EndedSimulation[] = [];
   try {
     // Open the storage now, so that problems with it are reported before anything runs.
     const storage = await openStorageToWrite(flags.results ?? DEFAULT_RESULTS, process.env, {
@@ -88,17 +88,17 @@ export async function playOnKubernetes(
       signal,
     });
     const beginning = { cluster, namespace, deployment, ...folders, signal, notice };
-    await submit(asked, beginning, begun);
-    await follow(begun, cluster, namespace, { progress, signal, ended });
+    await submit(requested, beginning, submitted);
+    await follow(submitted, cluster, namespace, { progress, signal, ended });
     // Keep the order of the command line, not the order of completion.
-    const complete = begun.flatMap(({ name }) =>
-      ended.filter((one) => one.name === name && one.problem === null),
+    const complete = submitted.flatMap(({ name }) =>
+      ended.filter((result) => result.name === name && result.problem === null),
     );
     if (complete.length > 0) {
       const fetching = { connection, cluster, namespace, signal, notice };
-      await fetchResults(complete.map(sourceOf), storage, fetching);
-      const finished: PlayedSimulation[] = [];
-      for (const one of complete) finished.push(await readFinished(one, storage));
+      await fetchResults(complete.map(toStoredInCluster), storage, fetching);
+      const finished: CompletedSimulation[] = [];
+      for (const result of complete) finished.push(await readFinished(result, storage));
       progress.stop();
       interruption.stop();
       await print(finished, answer, storage);
@@ -116,7 +116,7 @@ export async function playOnKubernetes(
     if (!signal.aborted) throw error;
     // Cancel the shutdown deadline that the signal started, because the user may be prompted next.
     interruption.stop();
-    await interrupted(begun, ended, cluster, namespace, signal.reason === 'SIGINT');
+    await handleInterruption(submitted, ended, cluster, namespace, signal.reason === 'SIGINT');
     return exitCodeOf(signal);
   } finally {
     interruption.stop();
@@ -125,13 +125,13 @@ export async function playOnKubernetes(
 }
 
 /** Returns 0 if all simulations completed, 1 if any failed, and 2 if the only problems are invalid input. */
-function exitCode(ended: readonly Ended[]): number {
+function exitCode(ended: readonly EndedSimulation[]): number {
   const codes = ended.flatMap(({ problem }) => (problem === null ? [] : [problem.code]));
   if (codes.length === 0) return 0;
   return codes.includes('failed') ? 1 : 2;
 }
 
-function sourceOf({ name, uid, deployment, status }: Ended): StoredInCluster {
+function toStoredInCluster({ name, uid, deployment, status }: EndedSimulation): StoredInCluster {
   const { results, runner } = status;
   if (results !== undefined) return { name, uid, results, runner, pod: deployment.pod };
   throw new GossipError('failed', `${name} is complete, but its status does not name its results`);
@@ -139,9 +139,9 @@ function sourceOf({ name, uid, deployment, status }: Ended): StoredInCluster {
 
 /** Reads a simulation whose results were downloaded, in the same form as one that ran on this machine. */
 async function readFinished(
-  { asked, name, status }: Ended,
+  { asked, name, status }: EndedSimulation,
   storage: Storage,
-): Promise<PlayedSimulation> {
+): Promise<CompletedSimulation> {
   const seeded = withSeed(asked.plan, status.seed ?? asked.plan.seed);
   const plan = status.measurement ? withMeasurement(seeded, status.measurement) : seeded;
   const folder = (status.results ?? '').replace(/^.*\//, '');
@@ -168,19 +168,21 @@ async function readFinished(
 /**
  * Handles an interruption: leaves unfinished simulations running, or deletes them if the user chooses to.
  *
- * @param byHand whether Ctrl-C was pressed, which means that there is a user to prompt
+ * @param isCtrlC whether Ctrl-C was pressed, which means that there is a user to prompt
  */
-async function interrupted(
-  begun: readonly Submitted[],
-  ended: readonly Ended[],
+async function handleInterruption(
+  submitted: readonly Submitted[],
+  ended: readonly EndedSimulation[],
   cluster: Cluster,
   namespace: string,
-  byHand: boolean,
+  isCtrlC: boolean,
 ): Promise<void> {
-  const names = begun.map(({ name }) => name).filter((name) => !ended.some((e) => e.name === name));
+  const names = submitted
+    .map(({ name }) => name)
+    .filter((name) => !ended.some((e) => e.name === name));
   if (names.length === 0) {
     console.error(
-      begun.length === 0
+      submitted.length === 0
         ? 'gossip: interrupted'
         : 'gossip: interrupted; run the same command again to download the results',
     );
@@ -188,14 +190,14 @@ async function interrupted(
   }
   const [verb, object] = names.length > 1 ? ['continue', 'them'] : ['continues', 'it'];
   const question = `gossip: leave ${names.join(', ')} running in the cluster?`;
-  if (!byHand || (await isLeftRunning(question))) {
+  if (!isCtrlC || (await confirmLeaveRunning(question))) {
     console.error(
       `gossip: ${names.join(', ')} ${verb} in the namespace ${namespace}: run the same command again to follow ${object} and download the results, or delete ${object} with ${deleteCommand(cluster, namespace, 'simulation', ...names)}`,
     );
     return;
   }
   for (const name of names) {
-    const { uid } = begun.find((one) => one.name === name)!;
+    const { uid } = submitted.find((simulation) => simulation.name === name)!;
     await cluster.delete(SIMULATION, { name, namespace, uid });
   }
   console.error(

@@ -4,12 +4,12 @@ import { extname } from 'node:path';
 import { stringify } from 'yaml';
 import { inputError, quoted } from '../../../base/errors/index.ts';
 import type { TimedRun } from '../../../engine/events/measurements.ts';
-import { graphResourceOf } from '../../../graph/formats/resource/graph-resource-of.ts';
+import { toGraphResource } from '../../../graph/formats/resource/to-graph-resource.ts';
 import { degreeOf, type Graph, graphFromEdges, labelOf, numberOf } from '../../../graph/index.ts';
-import { manyText } from '../../../simulation/estimate/words.ts';
+import { formatCountWithNoun } from '../../../simulation/estimate/format.ts';
 import type { SimulationPlan } from '../../../simulation/plan/index.ts';
-import { setupOf } from '../../../simulation/run/interruptible-setup.ts';
-import { playInTime } from '../../../simulation/run/players/play-run.ts';
+import { executeTimedRun } from '../../../simulation/run/executors/execute-run.ts';
+import { createInterruptibleSetup } from '../../../simulation/run/interruptible-setup.ts';
 import type { RunOptions } from '../../../simulation/run/run-options.ts';
 import { fileError, firstRunText, type Output, openOutput } from './trace.ts';
 
@@ -31,7 +31,7 @@ const FORMATS = new Map(
 );
 
 /** Matches a label that can be written unquoted in a whitespace-separated list. */
-const WORD = /^[\p{L}\p{N}_.@/-]+$/u;
+const PLAIN_LABEL = /^[\p{L}\p{N}_.@/-]+$/u;
 
 /**
  * Simulates the first run of the first simulation with partial views, and writes its overlay. Reports which run that is
@@ -52,34 +52,34 @@ export async function writeOverlay(
     );
   }
   const { graph } = plan.graphs[0].source;
-  const format = formatOf(file, graph);
-  const { host } = await setupOf(plan, { history: 'none' }, 0, 0, options, false);
+  const format = inferOverlayFormat(file, graph);
+  const { host } = await createInterruptibleSetup(plan, { history: 'none' }, 0, 0, options, false);
   const descriptor = openOutput(OVERLAY, file);
   try {
     let viewOf: TimedRun['viewOf'] = () => null;
-    await playInTime(host, 1, { signal: options.signal, onEnd: (run) => ({ viewOf } = run) });
-    const { overlay, oneSided } = overlayOf(graph, viewOf);
+    await executeTimedRun(host, 1, { signal: options.signal, onEnd: (run) => ({ viewOf } = run) });
+    const { overlay, oneSided } = buildOverlay(graph, viewOf);
     const run = firstRunText(plan);
     try {
-      writeFileSync(descriptor, `${OVERLAY.beginning}${run}\n${textOf(overlay, format)}`);
+      writeFileSync(descriptor, `${OVERLAY.beginning}${run}\n${serializeOverlay(overlay, format)}`);
     } catch (error) {
       throw fileError(OVERLAY, file, error);
     }
-    const alone = nodesOf(overlay).filter((node) => degreeOf(overlay, node) === 0).length;
-    const lacking = format === 'edgelist' ? alone : 0;
+    const isolated = listNodes(overlay).filter((node) => degreeOf(overlay, node) === 0).length;
+    const omitted = format === 'edgelist' ? isolated : 0;
     const remarks = [
       [oneSided, `Edges that are in the view of only one endpoint: ${oneSided}`],
       [
         graph.nodeCount - overlay.nodeCount,
-        `Omitted because they are down: ${manyText(graph.nodeCount - overlay.nodeCount, 'node')}`,
+        `Omitted because they are down: ${formatCountWithNoun(graph.nodeCount - overlay.nodeCount, 'node')}`,
       ],
-      [alone - lacking, `Without a neighbor: ${manyText(alone, 'node')}`],
+      [isolated - omitted, `Without a neighbor: ${formatCountWithNoun(isolated, 'node')}`],
       [
-        lacking,
-        `Omitted because they have no neighbor: ${manyText(alone, 'node')} (.adjlist and .yaml files keep such nodes)`,
+        omitted,
+        `Omitted because they have no neighbor: ${formatCountWithNoun(isolated, 'node')} (.adjlist and .yaml files keep such nodes)`,
       ],
     ].flatMap(([count, remark]) => (count === 0 ? [] : [remark]));
-    const size = `${manyText(overlay.nodeCount - lacking, 'node')} and ${manyText(overlay.edgeCount, 'edge')}`;
+    const size = `${formatCountWithNoun(overlay.nodeCount - omitted, 'node')} and ${formatCountWithNoun(overlay.edgeCount, 'edge')}`;
     options.notice(
       [`${file} has the overlay at the end of ${run}: ${size}`, ...remarks].join('. '),
     );
@@ -88,24 +88,25 @@ export async function writeOverlay(
   }
 }
 
-function formatOf(file: string, { labels }: Graph): string {
+function inferOverlayFormat(file: string, { labels }: Graph): string {
   const format = FORMATS.get(extname(file).toLowerCase());
   if (format === undefined) {
     throw inputError(`--overlay ${file}: it must end in one of ${[...FORMATS.keys()].join(', ')}`);
   }
-  const odd = format === 'yaml' ? undefined : labels?.find((label) => !WORD.test(label));
-  if (odd === undefined) return format;
+  const unsupportedLabel =
+    format === 'yaml' ? undefined : labels?.find((label) => !PLAIN_LABEL.test(label));
+  if (unsupportedLabel === undefined) return format;
   throw inputError(
-    `--overlay ${file}: an edge list or adjacency list cannot represent the node name ${quoted(odd)}; use a file that ends in .yaml`,
+    `--overlay ${file}: an edge list or adjacency list cannot represent the node name ${quoted(unsupportedLabel)}; use a file that ends in .yaml`,
   );
 }
 
-const nodesOf = ({ nodeCount }: Graph) => Array.from({ length: nodeCount }, (_, node) => node);
+const listNodes = ({ nodeCount }: Graph) => Array.from({ length: nodeCount }, (_, node) => node);
 
 /** Builds the graph of the running nodes. Two nodes are connected if at least one of them has the other in its view. */
-function overlayOf(graph: Graph, viewOf: TimedRun['viewOf']) {
-  const views = nodesOf(graph).map(viewOf);
-  const up = nodesOf(graph).filter((node) => views[node] !== null);
+function buildOverlay(graph: Graph, viewOf: TimedRun['viewOf']) {
+  const views = listNodes(graph).map(viewOf);
+  const up = listNodes(graph).filter((node) => views[node] !== null);
   const places = new Map(up.map((node, place) => [node, place]));
   const links = up.flatMap((node) =>
     views[node]!.filter((peer) => places.has(peer)).map((peer) => [node, peer]),
@@ -123,16 +124,16 @@ function overlayOf(graph: Graph, viewOf: TimedRun['viewOf']) {
  * Serializes a graph. The writers of `gossip generate` are not used, because they would replace the labels with
  * numbers.
  */
-function textOf(graph: Graph, format: string): string {
+function serializeOverlay(graph: Graph, format: string): string {
   if (format === 'yaml') {
-    const resource = graphResourceOf({
+    const resource = toGraphResource({
       ...{ graph, name: 'overlay', file: '', labels: {}, properties: {}, warnings: [] },
       ...{ graphType: 'undefined', valueList: null, adjacencyText: null },
     });
     return stringify(resource, { lineWidth: 0 });
   }
   const { offsets, neighbors } = graph;
-  const lines = nodesOf(graph).flatMap((node) => {
+  const lines = listNodes(graph).flatMap((node) => {
     const later = neighbors
       .subarray(offsets[node], offsets[node + 1])
       .filter((peer) => peer > node);

@@ -16,10 +16,11 @@ import {
 } from '../../../simulation/plan/index.ts';
 import { ADDED_PARAMETERS } from '../../../simulation/plan/rules.ts';
 import { manifestKey, type Storage } from '../../../simulation/storage/index.ts';
-import { MOST_NAMED } from './answer.ts';
+import { MAX_NAMED } from './answer.ts';
 
 /** A simulation to resume. */
-export type Asked = Pick<PlannedSimulation, 'plan' | 'drawn'> & Partial<PlannedSimulation>;
+export type SimulationRequest = Pick<PlannedSimulation, 'plan' | 'drawn'> &
+  Partial<PlannedSimulation>;
 
 /**
  * The randomly drawn values that a stored simulation was started with. `measurement` is present only if the command
@@ -33,7 +34,7 @@ interface Start {
 }
 
 /** Checks whether a simulation is live and its Simulation resource does not specify a measurement id. */
-export function isNewMeasurement({ plan, simulation }: Asked): boolean {
+export function isNewMeasurement({ plan, simulation }: SimulationRequest): boolean {
   return plan.spec.live === true && simulation?.spec.measurement === undefined;
 }
 
@@ -46,16 +47,16 @@ export function isNewMeasurement({ plan, simulation }: Asked): boolean {
  * @throws GossipError `input` if none of the simulations was started, or if there are several seeds
  */
 export async function resumePlans(
-  asked: readonly Asked[],
+  requests: readonly SimulationRequest[],
   storage: Storage,
   notice: (text: string) => void,
 ): Promise<SimulationPlan[]> {
-  const hasMembership = asked.some(({ plan }) => plan.timedKind?.views);
+  const hasMembership = requests.some(({ plan }) => plan.timedKind?.views);
   const stored = await Promise.all(
-    asked.map((simulation) => startsOf(simulation, storage, hasMembership)),
+    requests.map((simulation) => findStarts(simulation, storage, hasMembership)),
   );
   // Simulations start in order, so a measurement that lacks the first simulation belongs to another command.
-  const latest = stored[asked.findIndex(isNewMeasurement)]?.starts
+  const latest = stored[requests.findIndex(isNewMeasurement)]?.starts
     .map(({ measurement }) => measurement)
     .sort()
     .at(-1);
@@ -66,19 +67,19 @@ export async function resumePlans(
     others,
   }));
   if (begun.every(({ seeds }) => seeds.length === 0))
-    throw createNotFoundError(asked, begun, storage);
-  const drawn = begun.filter(({ seeds }, i) => asked[i].drawn && seeds.length > 0);
+    throw createNotFoundError(requests, begun, storage);
+  const drawn = begun.filter(({ seeds }, i) => requests[i].drawn && seeds.length > 0);
   const [common, ...more] = drawn
     .map(({ seeds }) => seeds)
     .reduce((some, others) => some.filter((seed) => others.includes(seed)), drawn[0]?.seeds ?? []);
   if (drawn.length > 0 && (common === undefined || more.length > 0)) {
     const all = [...new Set(drawn.flatMap(({ seeds }) => seeds))].sort((a, b) => a - b);
-    const names = namesOf(asked.filter(({ drawn }) => drawn));
+    const names = formatNames(requests.filter(({ drawn }) => drawn));
     throw inputError(
       `--resume: ${names} in ${storage.describe()} started with different seeds (${all.join(', ')}); choose one with --seed`,
     );
   }
-  const plans = asked.map((simulation) =>
+  const plans = requests.map((simulation) =>
     planWith(simulation, { seed: common, measurement: latest }),
   );
   const starts = plans.map((plan, index) =>
@@ -90,7 +91,7 @@ export async function resumePlans(
     (start) => start?.earlier?.timedKind?.isBroadcast && !hasWindow(start.earlier.spec.streams),
   );
   return plans.map((plan, index) => {
-    const given = asked[index].simulation?.spec ?? plan.spec;
+    const given = requests[index].simulation?.spec ?? plan.spec;
     const resumed =
       starts[index] === undefined && lacksWindow
         ? planWithoutWindow(plan, given, plan.rules)
@@ -119,23 +120,26 @@ function describeEarlier(earlier: SimulationPlan, current: SimulationPlan): stri
 }
 
 /** Returns the plan with its randomly drawn seed and measurement id replaced by the given values. */
-function planWith(asked: Asked, { seed, measurement }: Partial<Start>): SimulationPlan {
-  const plan = asked.drawn && seed !== undefined ? withSeed(asked.plan, seed) : asked.plan;
-  return isNewMeasurement(asked) && measurement ? withMeasurement(plan, measurement) : plan;
+function planWith(
+  request: SimulationRequest,
+  { seed, measurement }: Partial<Start>,
+): SimulationPlan {
+  const plan = request.drawn && seed !== undefined ? withSeed(request.plan, seed) : request.plan;
+  return isNewMeasurement(request) && measurement ? withMeasurement(plan, measurement) : plan;
 }
 
 /** Finds the stored starts of a simulation, and counts the other stored simulations that have the same name. */
-async function startsOf(
-  asked: Asked,
+async function findStarts(
+  request: SimulationRequest,
   storage: Storage,
   hasMembership: boolean,
 ): Promise<{ starts: Start[]; others: number }> {
-  const { name } = asked.plan;
-  const given = asked.simulation?.spec ?? asked.plan.spec;
+  const { name } = request.plan;
+  const given = request.simulation?.spec ?? request.plan.spec;
   const defaulted = {
-    items: given.items === asked.shared?.items,
+    items: given.items === request.shared?.items,
     duration: given.duration === undefined,
-    ...defaultedStreams(asked.plan, given),
+    ...defaultedStreams(request.plan, given),
     hasMembership,
   };
   const starts: Start[] = [];
@@ -145,11 +149,11 @@ async function startsOf(
     const bytes = await storage.get(manifestKey(folder));
     // A folder without a manifest is left over from a command that was killed before it stored any results.
     if (bytes === null) continue;
-    const manifest = manifestIn(bytes, folder);
+    const manifest = tryParseManifest(bytes, folder);
     const { measurement = '' } = manifest?.spec ?? {};
-    const isDrawn = isNewMeasurement(asked) && isDrawnMeasurement(measurement);
+    const isDrawn = isNewMeasurement(request) && isDrawnMeasurement(measurement);
     const start = manifest && { seed: manifest.seed, ...(isDrawn && { measurement }) };
-    const plan = start && planWith(asked, start);
+    const plan = start && planWith(request, start);
     const recorded = plan && findEarlierPlan(plan, manifest, defaulted);
     if (plan?.folder === folder) starts.push(start!);
     else if (recorded?.folder === folder) starts.push({ ...start!, earlier: recorded });
@@ -160,7 +164,7 @@ async function startsOf(
 }
 
 /** Parses the manifest of a folder. Returns null if this version cannot read it. */
-function manifestIn(bytes: Uint8Array, folder: string): Manifest | null {
+function tryParseManifest(bytes: Uint8Array, folder: string): Manifest | null {
   try {
     return parseManifest(bytes, folder);
   } catch {
@@ -168,18 +172,18 @@ function manifestIn(bytes: Uint8Array, folder: string): Manifest | null {
   }
 }
 
-function namesOf(asked: readonly Asked[]): string {
-  const names = asked.slice(0, MOST_NAMED).map(({ plan }) => plan.name);
-  const more = asked.length - names.length;
+function formatNames(requests: readonly SimulationRequest[]): string {
+  const names = requests.slice(0, MAX_NAMED).map(({ plan }) => plan.name);
+  const more = requests.length - names.length;
   return `${names.join(', ')}${more > 0 ? ` and ${more} more` : ''}`;
 }
 
 function createNotFoundError(
-  asked: readonly Asked[],
+  requests: readonly SimulationRequest[],
   begun: readonly { others: number }[],
   storage: Storage,
 ): Error {
-  const names = namesOf(asked);
+  const names = formatNames(requests);
   const others = begun.reduce((sum, { others }) => sum + others, 0);
   const hint =
     others === 0

@@ -7,10 +7,10 @@ import { parametersText } from '../../../analysis/compare/index.ts';
 import { inputError } from '../../../base/errors/index.ts';
 import type { TracedMessage } from '../../../engine/events/measurements.ts';
 import { type Graph, numberOf } from '../../../graph/index.ts';
-import { manyText } from '../../../simulation/estimate/words.ts';
+import { formatCountWithNoun } from '../../../simulation/estimate/format.ts';
 import type { SimulationPlan } from '../../../simulation/plan/index.ts';
-import { setupOf } from '../../../simulation/run/interruptible-setup.ts';
-import { playInTime } from '../../../simulation/run/players/play-run.ts';
+import { executeTimedRun } from '../../../simulation/run/executors/execute-run.ts';
+import { createInterruptibleSetup } from '../../../simulation/run/interruptible-setup.ts';
 import type { RunOptions } from '../../../simulation/run/run-options.ts';
 
 /** A kind of file that a flag writes for a single run. `beginning` is the text that every such file starts with. */
@@ -18,7 +18,7 @@ export type Output = Readonly<Record<'flag' | 'noun' | 'beginning', string>>;
 
 const TRACE: Output = { flag: '--trace', noun: 'a trace', beginning: '{"sent_ms":' };
 /** Buffered lines are flushed once they reach this many characters. */
-const PIECE = 2 ** 16;
+const FLUSH_THRESHOLD = 2 ** 16;
 
 /**
  * Simulates the first run of the first timed simulation, writes its trace, and reports which run that is. Nothing is
@@ -38,7 +38,7 @@ export async function traceFirstRun(
       '--trace writes the messages of a timed run: add --latency, or use --history for the values of each round',
     );
   }
-  const { host } = await setupOf(plan, { history: 'none' }, 0, 0, options, false);
+  const { host } = await createInterruptibleSetup(plan, { history: 'none' }, 0, 0, options, false);
   const { graph } = plan.graphs[0].source;
   const descriptor = openOutput(TRACE, file);
   let text = '';
@@ -58,18 +58,20 @@ export async function traceFirstRun(
   };
   const onMessage = (message: TracedMessage) => {
     count++;
-    text += lineOf(message, graph);
-    if (text.length >= PIECE) flush();
+    text += formatTraceLine(message, graph);
+    if (text.length >= FLUSH_THRESHOLD) flush();
   };
   try {
     const signal = AbortSignal.any([options.signal, failed.signal]);
-    await playInTime(host, 1, { signal, onMessage });
+    await executeTimedRun(host, 1, { signal, onMessage });
   } finally {
     flush();
     closeSync(descriptor);
   }
   failed.signal.throwIfAborted();
-  options.notice(`${file} has the ${manyText(count, 'message')} of ${firstRunText(plan)}`);
+  options.notice(
+    `${file} has the ${formatCountWithNoun(count, 'message')} of ${firstRunText(plan)}`,
+  );
 }
 
 /** Describes the first run of a simulation, for messages. */
@@ -78,7 +80,7 @@ export function firstRunText({ folder, graphs, executions }: SimulationPlan): st
   return `run 1 of ${folder} on ${graphs[0].source.name}${execution}`;
 }
 
-function lineOf(traced: TracedMessage, graph: Graph): string {
+function formatTraceLine(traced: TracedMessage, graph: Graph): string {
   const { sent, left, arrives, from, to, kind, bytes, transport, message } = traced;
   const nameOf = (node: number) => graph.labels?.[node] ?? numberOf(graph, node);
   const times = { sent_ms: sent, left_ms: left, arrives_ms: arrives };
@@ -90,11 +92,11 @@ function lineOf(traced: TracedMessage, graph: Graph): string {
     bytes,
     transport,
   });
-  return `${head.slice(0, -1)},"message":${JSON.stringify(message ?? null, withLists)}}\n`;
+  return `${head.slice(0, -1)},"message":${JSON.stringify(message ?? null, replaceTypedArrays)}}\n`;
 }
 
 /** Converts typed arrays to plain arrays, because JSON.stringify would serialize them as objects. */
-function withLists(_key: string, value: unknown): unknown {
+function replaceTypedArrays(_key: string, value: unknown): unknown {
   return ArrayBuffer.isView(value) ? Array.from(value as Uint8Array) : value;
 }
 
@@ -106,14 +108,15 @@ export function openOutput(output: Output, file: string): number {
   const { flag, noun, beginning } = output;
   try {
     const found = statSync(file, { throwIfNoEntry: false });
-    if (!found?.isFile() || found.size === 0 || begins(file, beginning)) return openSync(file, 'w');
+    if (!found?.isFile() || found.size === 0 || fileStartsWith(file, beginning))
+      return openSync(file, 'w');
   } catch (error) {
     throw fileError(output, file, error);
   }
   throw inputError(`${flag} ${file}: this file exists and is not ${noun}; choose another file`);
 }
 
-function begins(file: string, beginning: string): boolean {
+function fileStartsWith(file: string, beginning: string): boolean {
   const first = Buffer.alloc(beginning.length);
   const descriptor = openSync(file, 'r');
   readSync(descriptor, first);

@@ -2,13 +2,13 @@ import { writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { GossipError } from '../../../base/errors/index.ts';
 import { createLogTail, type Log } from '../../../cluster/http/index.ts';
-import type { PlayedAssignment, ProgressTracker } from '../../../cluster/index.ts';
-import type { RunnerEnding } from '../../../cluster/kubernetes/operator/runner-messages.ts';
+import type { AssignmentResult, ProgressTracker } from '../../../cluster/index.ts';
+import type { TerminationMessage } from '../../../cluster/kubernetes/operator/runner-messages.ts';
 import { logsFolder, openStorage } from '../../../simulation/storage/index.ts';
 import { exitCodeOf } from '../terminal/interruption.ts';
 
 /** Maximum size of a stored log, in bytes. Only the end of a longer log is stored. */
-const MOST_LOG = 2 ** 20;
+const MAX_LOG_BYTES = 2 ** 20;
 
 /**
  * Reports the result of a runner pod in its log and its termination message. `finished`, `interrupted` and `failed`
@@ -16,7 +16,7 @@ const MOST_LOG = 2 ** 20;
  */
 export interface PodReport {
   readonly log: Log;
-  finished(played: PlayedAssignment): number;
+  finished(result: AssignmentResult): number;
   /** Reports that the pod was stopped by a process signal. `signal` comes from `onSignals`. */
   interrupted(signal: AbortSignal): number;
   failed(error: Error): number;
@@ -26,19 +26,19 @@ export interface PodReport {
 
 /** Creates a report that includes the number of finished runs from `progress`. */
 export function createPodReport(progress: ProgressTracker): PodReport {
-  const { log, text } = createLogTail(MOST_LOG);
+  const { log, text } = createLogTail(MAX_LOG_BYTES);
   return {
     log,
-    finished(played) {
-      log('finished', { ...played });
-      leaveMessage(played);
+    finished(result) {
+      log('finished', { ...result });
+      writeTerminationMessage(result);
       return 0;
     },
     interrupted(signal) {
       const { runsDone, runs } = progress.now();
       const error = `stopped by ${signal.reason}: ${runsDone} of ${runs} runs are finished and stored`;
       log(error);
-      leaveMessage({ error, code: 'failed' });
+      writeTerminationMessage({ error, code: 'failed' });
       return exitCodeOf(signal);
     },
     failed(error) {
@@ -48,7 +48,7 @@ export function createPodReport(progress: ProgressTracker): PodReport {
       const code = isKnown ? error.code : 'failed';
       log(message, { code, runsDone, runs, ...(!isKnown && { stack }) });
       const reason = (isKnown && error.reason) || undefined;
-      leaveMessage({ error: message, code, reason });
+      writeTerminationMessage({ error: message, code, reason });
       return code === 'input' ? 2 : 1;
     },
     async storeLog(results) {
@@ -63,12 +63,13 @@ export function createPodReport(progress: ProgressTracker): PodReport {
 }
 
 /** Maximum size of a termination message on Kubernetes, in bytes. */
-const MOST_BYTES = 4096;
+const MAX_TERMINATION_MESSAGE_BYTES = 4096;
 
 /** Formats a termination message as JSON, truncating a long error to fit the size limit of Kubernetes. */
-export function terminationMessage(termination: RunnerEnding): string {
+export function terminationMessage(termination: TerminationMessage): string {
   const text = JSON.stringify(termination);
-  if (Buffer.byteLength(text) <= MOST_BYTES || !('error' in termination)) return text;
+  if (Buffer.byteLength(text) <= MAX_TERMINATION_MESSAGE_BYTES || !('error' in termination))
+    return text;
   const { error, ...rest } = termination;
   // Characters vary in their encoded size in JSON, so shorten the error repeatedly until it fits.
   const shorter = error.slice(0, Math.floor(0.9 * error.length)).toWellFormed();
@@ -76,7 +77,7 @@ export function terminationMessage(termination: RunnerEnding): string {
 }
 
 /** Writes the termination message to the file that GOSSIP_TERMINATION_LOG names, if it is set. */
-function leaveMessage(termination: RunnerEnding): void {
+function writeTerminationMessage(termination: TerminationMessage): void {
   const file = process.env.GOSSIP_TERMINATION_LOG;
   if (file === undefined || file === '') return;
   try {
@@ -87,7 +88,7 @@ function leaveMessage(termination: RunnerEnding): void {
 }
 
 /** Timeout for storing the log, in milliseconds. A pod has little time to exit, and the storage may be unreachable. */
-const PATIENCE = 5000;
+const STORE_LOG_TIMEOUT_MS = 5000;
 
 /**
  * Stores the log of this pod beside the results, where it remains after the pod is deleted. Replaces an earlier log of
@@ -97,8 +98,8 @@ const PATIENCE = 5000;
  * @throws the errors of openStorage and Storage.put, and a TimeoutError
  */
 async function storeLog(results: string, folder: string, text: string): Promise<void> {
-  const signal = AbortSignal.timeout(PATIENCE);
-  const late = new Promise<never>((_, reject) => {
+  const signal = AbortSignal.timeout(STORE_LOG_TIMEOUT_MS);
+  const timeout = new Promise<never>((_, reject) => {
     signal.addEventListener('abort', () => reject(signal.reason));
   });
   const pod = process.env.GOSSIP_POD || hostname();
@@ -107,5 +108,5 @@ async function storeLog(results: string, folder: string, text: string): Promise<
     const storage = await openStorage(results, process.env, { signal });
     await storage.put(key, text, { contentType: 'text/plain' });
   };
-  await Promise.race([store(), late]);
+  await Promise.race([store(), timeout]);
 }

@@ -2,7 +2,7 @@ import { planWithoutWindow } from '../../../simulation/plan/earlier-plan.ts';
 import { LATEST_RULES } from '../../../simulation/plan/rules.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
 import { runsCsvKey } from '../../../simulation/storage/layout.ts';
-import { begunStudy, studyId, studyKey } from './manifest.ts';
+import { readStudyManifest, studyId, studyKey } from './manifest.ts';
 import type { PlannedStudy } from './simulations.ts';
 
 /**
@@ -15,7 +15,7 @@ export async function findEarlierStudy(
   storage: Storage,
 ): Promise<PlannedStudy | null> {
   const readManifest = (simulations: PlannedStudy['simulations']) =>
-    begunStudy(storage, studyKey({ study: study.name, id: studyId(study, simulations) }));
+    readStudyManifest(storage, studyKey({ study: study.name, id: studyId(study, simulations) }));
   if (!current.some(({ plan }) => plan.timedKind) || (await readManifest(current))) return null;
   for (let rules = LATEST_RULES; rules >= 1; rules--) {
     const simulations = current.map((planned) => ({

@@ -1,13 +1,13 @@
 import {
   bytesText,
   countText,
-  manyText,
+  formatCountWithNoun,
   type Needs,
   secondsText,
 } from '../../../simulation/estimate/index.ts';
-import { needsOfEach, roomOf, waysOf } from '../plan/needs.ts';
+import { estimateEach, resolveCapacity, resolvePlacements } from '../plan/needs.ts';
 import { plainTable } from '../terminal/table.ts';
-import type { StudyFlags } from './play.ts';
+import type { StudyFlags } from './run-study.ts';
 import type { PlannedStudy } from './simulations.ts';
 
 const BAD_INPUT = 2;
@@ -18,18 +18,18 @@ export async function estimateStudy(
   flags: StudyFlags,
 ): Promise<number> {
   const { until, history } = study.spec;
-  const { limits } = await roomOf(flags);
+  const { limits } = await resolveCapacity(flags);
   const all: { readonly name: string; readonly needs: Needs }[] = [];
-  const planned = waysOf(simulations, flags);
-  for await (const { plan, needs } of needsOfEach(planned, { ...flags, history }, limits)) {
+  const planned = resolvePlacements(simulations, flags);
+  for await (const { plan, needs } of estimateEach(planned, { ...flags, history }, limits)) {
     all.push({ name: plan.name, needs });
   }
   const problems = [...new Set(all.flatMap(({ needs }) => needs.problems))];
-  const runs = sumOf(all, ({ runs }) => runs);
-  const bytes = sumOf(all, ({ results }) => results.bytes);
+  const runs = sumBy(all, ({ runs }) => runs);
+  const bytes = sumBy(all, ({ results }) => results.bytes);
   // Count the startup time only once, because all simulations run in the same invocation.
   const starting = Math.max(...all.map(({ needs }) => needs.time.starting));
-  const seconds = starting + sumOf(all, ({ time }) => time.total - time.starting);
+  const seconds = starting + sumBy(all, ({ time }) => time.total - time.starting);
   if (flags.format === 'json') {
     const nodes = simulations[0].plan.graphs.map(({ source }) => source.graph.nodeCount);
     const total = {
@@ -41,12 +41,12 @@ export async function estimateStudy(
     );
   } else {
     const rows = all.map(({ name, needs }) =>
-      lineOf(name, needs.runs, needs.results.bytes, needs.time.total - needs.time.starting),
+      formatRow(name, needs.runs, needs.results.bytes, needs.time.total - needs.time.starting),
     );
     const head = ['simulation', 'runs', 'results', 'time'];
-    const lines = [...rows, lineOf('all', runs, bytes, seconds)];
+    const lines = [...rows, formatRow('all', runs, bytes, seconds)];
     console.log(plainTable(head, lines, ['left', 'right', 'right', 'right']));
-    const graphs = manyText(simulations[0].plan.graphs.length, 'graph');
+    const graphs = formatCountWithNoun(simulations[0].plan.graphs.length, 'graph');
     const isGuessed = all.some(
       ({ needs: { events } }) => events && (events.tried === 0 || events.unfinished > 0),
     );
@@ -54,7 +54,7 @@ export async function estimateStudy(
       ? ' For timed simulations whose pilot runs would take too long, the estimate is a rough guess.'
       : '';
     console.log(
-      `\n${study.name}: ${manyText(runs, 'run')} on ${graphs}, estimated from a few pilot runs.${guessed} No results were stored.`,
+      `\n${study.name}: ${formatCountWithNoun(runs, 'run')} on ${graphs}, estimated from a few pilot runs.${guessed} No results were stored.`,
     );
     if (until !== undefined) {
       console.log(
@@ -66,10 +66,10 @@ export async function estimateStudy(
   return problems.length === 0 ? 0 : BAD_INPUT;
 }
 
-function lineOf(name: string, runs: number, bytes: number, seconds: number): string[] {
+function formatRow(name: string, runs: number, bytes: number, seconds: number): string[] {
   return [name, countText(runs), bytesText(bytes), secondsText(seconds)];
 }
 
-function sumOf(all: readonly { readonly needs: Needs }[], numberOf: (needs: Needs) => number) {
-  return all.reduce((sum, { needs }) => sum + numberOf(needs), 0);
+function sumBy(all: readonly { readonly needs: Needs }[], select: (needs: Needs) => number) {
+  return all.reduce((sum, { needs }) => sum + select(needs), 0);
 }

@@ -1,11 +1,16 @@
 import { dirname, isAbsolute, join } from 'node:path';
 import { collectErrors, type GossipError, inputError } from '../../../base/errors/index.ts';
-import { type Locate, namingFields, pickReading, placeOf } from '../../../graph/formats/index.ts';
-import { familyNamed } from '../../../graph/generators/index.ts';
+import {
+  type Locate,
+  locateField,
+  pickReading,
+  withFieldNameHints,
+} from '../../../graph/formats/index.ts';
+import { getFamily } from '../../../graph/generators/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import { readNodeData } from '../../../graph/node-data/index.ts';
-import { readResources, refuseDoubles } from '../../../simulation/plan/index.ts';
-import { askedGraphs, makeGraphs, refuseName } from '../generate/graphs.ts';
+import { readResources, rejectDuplicateNames } from '../../../simulation/plan/index.ts';
+import { createGraphRequests, makeGraphs, validateGraphName } from '../generate/graphs.ts';
 import { type GivenParameters, parameterFlags } from '../generate/parameters.ts';
 import { notice } from '../terminal/print.ts';
 import type { GeneratedGraphs, Study, StudyGraphs } from './spec.ts';
@@ -15,7 +20,7 @@ import type { GeneratedGraphs, Study, StudyGraphs } from './spec.ts';
  *
  * @param errors receives an error for each graph that cannot be loaded; such graphs are omitted from the result
  */
-export async function graphsOfStudy(
+export async function loadStudyGraphs(
   { file, spec }: Study,
   locate: Locate,
   errors: GossipError[],
@@ -25,16 +30,16 @@ export async function graphsOfStudy(
   async function attempt(path: readonly (string | number)[], make: () => unknown) {
     const found: GossipError[] = [];
     await collectErrors(found, make);
-    const place = placeOf(file, path, locate);
+    const place = locateField(file, path, locate);
     for (const { message } of found) errors.push(inputError(message, { place }));
   }
-  for (const [index, { generate, ...one }] of spec.graphs.entries()) {
+  for (const [index, { generate, ...entry }] of spec.graphs.entries()) {
     await attempt(['graphs', index, ...(generate ? ['generate'] : [])], async () =>
-      all.push(...(await (generate ? made(generate) : read(one, dirname(file))))),
+      all.push(...(await (generate ? generateGraphs(generate) : read(entry, dirname(file))))),
     );
   }
   await attempt(['graphs'], () => {
-    refuseDoubles(all);
+    rejectDuplicateNames(all);
     if (spec.graphs.length > 0 && all.length === 0 && errors.length === before)
       throw inputError('these files contain no graph');
   });
@@ -46,7 +51,7 @@ async function read(
   { file = '', communities, values, ...fields }: StudyGraphs,
   folder: string,
 ): Promise<readonly GraphSource[]> {
-  const { graphs, simulations, warnings } = await namingFields(() =>
+  const { graphs, simulations, warnings } = await withFieldNameHints(() =>
     readResources([pathFrom(folder, file)], pickReading(fields)),
   );
   for (const warning of warnings) notice(warning);
@@ -74,10 +79,13 @@ export function pathFrom(folder: string, path: string): string {
   return isAbsolute(path) ? path : join(folder, path);
 }
 
-async function made({ family, ...asked }: GeneratedGraphs): Promise<readonly GraphSource[]> {
-  const { seed, count, near, connect, name, values, ...parameters } = asked;
-  refuseName('name', name);
-  const flags = parameterFlags(familyNamed(family)).map((flag) => ({
+async function generateGraphs({
+  family,
+  ...request
+}: GeneratedGraphs): Promise<readonly GraphSource[]> {
+  const { seed, count, near, connect, name, values, ...parameters } = request;
+  validateGraphName('name', name);
+  const flags = parameterFlags(getFamily(family)).map((flag) => ({
     ...flag,
     written: flag.name,
   }));
@@ -85,13 +93,13 @@ async function made({ family, ...asked }: GeneratedGraphs): Promise<readonly Gra
   const wrong = given.find(([field]) => !flags.some((flag) => flag.name === field));
   if (wrong !== undefined) {
     throw inputError(
-      `${family} has no parameter ${wrong[0]}; choose from ${flags.map((one) => one.name).join(', ')}`,
+      `${family} has no parameter ${wrong[0]}; choose from ${flags.map((parameter) => parameter.name).join(', ')}`,
     );
   }
   const texts: GivenParameters = Object.fromEntries(
     given.map(([field, value]) => [field, String(value)]),
   );
-  const chosen = await askedGraphs(family, flags, texts, {
+  const chosen = await createGraphRequests(family, flags, texts, {
     count: `${count}`,
     near,
     seed,

@@ -2,7 +2,7 @@ import { writeFile } from 'node:fs/promises';
 import { basename, dirname, relative } from 'node:path';
 import { createInterface } from 'node:readline/promises';
 import { inputError, shellPath } from '../../../base/errors/index.ts';
-import type { Person } from '../generate/parameters.ts';
+import type { PromptStreams } from '../generate/parameters.ts';
 
 /** The interactive prompts. An empty answer selects the default. */
 const QUESTIONS = {
@@ -16,11 +16,11 @@ const DEFAULT_ALGORITHMS = 'default, default_complex_memory, betweenness_weighte
 /**
  * Writes a new study file.
  *
- * @param person the streams for prompting the user, or null to use all defaults
+ * @param streams the streams for prompting the user, or null to use all defaults
  * @throws GossipError `input` if the file already exists
  */
-export async function initStudy(file: string, person: Person | null): Promise<void> {
-  const text = studyText(file, person === null ? null : await ask(person));
+export async function initStudy(file: string, streams: PromptStreams | null): Promise<void> {
+  const text = studyText(file, streams === null ? null : await ask(streams));
   try {
     await writeFile(file, text, { flag: 'wx' });
   } catch (error) {
@@ -36,8 +36,8 @@ export function studyCommandLine(file: string): string {
   return `gossip study ${shellPath(file === 'init' ? './init' : file)}`;
 }
 
-async function ask(person: Person): Promise<Answers> {
-  const terminal = createInterface(person);
+async function ask(streams: PromptStreams): Promise<Answers> {
+  const terminal = createInterface(streams);
   const answers: Record<string, string> = {};
   try {
     for (const [name, question] of Object.entries(QUESTIONS)) {
@@ -50,7 +50,7 @@ async function ask(person: Person): Promise<Answers> {
 }
 
 function studyText(file: string, answers: Answers | null): string {
-  const paths = itemsOf(answers?.graphs ?? '').map((path) => relative(dirname(file), path));
+  const paths = splitList(answers?.graphs ?? '').map((path) => relative(dirname(file), path));
   const graphs =
     paths.length > 0
       ? paths.map((path) => `  - ${quoted(path)}`)
@@ -58,7 +58,7 @@ function studyText(file: string, answers: Answers | null): string {
           '  # Or the path of an edge list, GEXF, GraphML …, relative to this file.',
           '  - generate: {family: holme-kim, nodeCount: 500, newEdges: 2, triangleProbability: 0.5}',
         ];
-  const algorithms = itemsOf(answers?.algorithms || DEFAULT_ALGORITHMS);
+  const algorithms = splitList(answers?.algorithms || DEFAULT_ALGORITHMS);
   const exactness = answers?.exactness ?? '';
   return `# Run this study with ${studyCommandLine(basename(file))}. Run it again to continue after an interruption.
 # The fields are those of a Simulation. They take lists such as [a, b] and ranges such as 1..3,
@@ -93,7 +93,7 @@ until: {ratioCI: ${quoted(exactness)}, atLeast: 30, atMost: 2000}`
 `;
 }
 
-function itemsOf(list: string): string[] {
+function splitList(list: string): string[] {
   return list
     .split(',')
     .map((item) => item.trim())

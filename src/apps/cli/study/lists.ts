@@ -2,16 +2,16 @@
 
 import { z } from 'zod';
 import { isList } from '../../../base/schema/index.ts';
-import { AMOUNTS, roundsOf } from '../../../model/faults/fault-spec.ts';
-import { combinationsOf, countCombinations } from '../../../simulation/plan/combinations.ts';
-import { MOST_VALUES, rangeOf } from '../flags/flags.ts';
+import { AMOUNTS, findRoundsSchema } from '../../../model/faults/fault-spec.ts';
+import { cartesianProduct, countCombinations } from '../../../simulation/plan/combinations.ts';
+import { expandRange, MAX_VALUES } from '../flags/flags.ts';
 
 type Values<T> = z.ZodType<readonly T[], unknown>;
 
-const TOO_MANY = `it has more than ${MOST_VALUES} values: use fewer`;
+const TOO_MANY = `it has more than ${MAX_VALUES} values: use fewer`;
 
 /** Returns the schema of a field that takes one item or a list of items. Each item may expand to several values. */
-function eachOf<T>(
+function listSchema<T>(
   item: Values<T>,
   isSingle = (value: unknown) => !Array.isArray(value),
 ): Values<T> {
@@ -19,15 +19,15 @@ function eachOf<T>(
     const items = isSingle(value) ? [value] : (value as unknown[]);
     if (items.length === 0) context.addIssue('the list is empty: add at least one item');
     const all: T[] = [];
-    for (const [index, one] of items.entries()) {
-      all.push(...(parseAt(item, one, isSingle(value) ? [] : [index], context) ?? []));
-      if (Math.max(all.length, index + 1) <= MOST_VALUES) continue;
+    for (const [index, element] of items.entries()) {
+      all.push(...(parseAt(item, element, isSingle(value) ? [] : [index], context) ?? []));
+      if (Math.max(all.length, index + 1) <= MAX_VALUES) continue;
       context.addIssue(TOO_MANY);
       break;
     }
     return all;
   });
-  return withFieldsOf(item, schema);
+  return withKnownFields(item, schema);
 }
 
 /** Parses a nested value, and adds its issues to the enclosing value's `context`, under `path`. */
@@ -47,7 +47,7 @@ export function parseAt<T>(
 }
 
 /** Makes `schema` unwrap to `known`, so that errors about unknown fields can list the fields of `known`. */
-export function withFieldsOf<S extends z.ZodType>(known: z.ZodType, schema: S): S {
+export function withKnownFields<S extends z.ZodType>(known: z.ZodType, schema: S): S {
   return Object.assign(schema, { unwrap: () => known });
 }
 
@@ -57,10 +57,10 @@ export function withFieldsOf<S extends z.ZodType>(known: z.ZodType, schema: S): 
  * @param shorthand the field to set if an item is a plain string instead of a map
  */
 export function oneOrMore<T>(item: z.ZodType<T>, shorthand?: string): Values<T> {
-  const whole = (one: unknown) =>
-    typeof one === 'string' && shorthand !== undefined ? { [shorthand]: one } : one;
-  const listed = z.preprocess(whole, item).transform((one) => [one]);
-  return eachOf(withFieldsOf(item, listed));
+  const expandShorthand = (value: unknown) =>
+    typeof value === 'string' && shorthand !== undefined ? { [shorthand]: value } : value;
+  const listed = z.preprocess(expandShorthand, item).transform((value) => [value]);
+  return listSchema(withKnownFields(item, listed));
 }
 
 /**
@@ -69,52 +69,55 @@ export function oneOrMore<T>(item: z.ZodType<T>, shorthand?: string): Values<T> 
  *
  * @param mayBeZero whether to accept 0 even if `schema` rejects it
  */
-export function variedOf<T>(schema: z.ZodType<T>, mayBeZero = false): Values<T> {
+export function sweepSchema<T>(schema: z.ZodType<T>, mayBeZero = false): Values<T> {
   if (schema instanceof z.ZodOptional || schema instanceof z.ZodDefault)
-    return variedOf(schema.unwrap() as z.ZodType<T>, mayBeZero).optional() as Values<T>;
-  if (schema instanceof z.ZodObject) return eachOf(variedMap(schema)) as Values<T>;
-  const rounds = roundsOf(schema);
+    return sweepSchema(schema.unwrap() as z.ZodType<T>, mayBeZero).optional() as Values<T>;
+  if (schema instanceof z.ZodObject) return listSchema(sweepMapSchema(schema)) as Values<T>;
+  const rounds = findRoundsSchema(schema);
   const isNumber = (rounds ?? schema) instanceof z.ZodNumber;
   const item = z.unknown().transform((value, context): T[] => {
-    const range = (isNumber ? rangeOf(value) : null) ?? [value];
+    const range = (isNumber ? expandRange(value) : null) ?? [value];
     const values = typeof range === 'string' ? [] : range;
     const wrong = values
-      .map((one) => (one === 0 && isNumber && mayBeZero ? undefined : schema.safeParse(one).error))
+      .map((candidate) =>
+        candidate === 0 && isNumber && mayBeZero ? undefined : schema.safeParse(candidate).error,
+      )
       .find((error) => error !== undefined);
     if (typeof range === 'string') context.addIssue(range);
     const isDuration = typeof value === 'string' && /^[\d.]+ ?\p{L}+$/u.test(value);
     // For a duration or for round 0, keep the message of the full schema, which explains how to write a duration and
     // the start of a run.
     const form = isDuration || (value === 0 && rounds?.isInt) ? schema : (rounds ?? schema);
-    if (wrong !== undefined) context.addIssue(formOf(form, value) ?? wrong.issues[0].message);
+    if (wrong !== undefined)
+      context.addIssue(describeExpectedForm(form, value) ?? wrong.issues[0].message);
     return values as T[];
   });
   // If a single value of the setting is itself a list, only a list of lists counts as several values.
   return isList(schema)
-    ? eachOf(item, (value) => !Array.isArray(value) || !value.some(Array.isArray))
-    : eachOf(item);
+    ? listSchema(item, (value) => !Array.isArray(value) || !value.some(Array.isArray))
+    : listSchema(item);
 }
 
-function variedMap({ shape }: z.ZodObject): Values<unknown> {
+function sweepMapSchema({ shape }: z.ZodObject): Values<unknown> {
   const fields = Object.entries(shape).map(([name, field]) => [
     name,
-    variedOf(field, AMOUNTS.includes(name)),
+    sweepSchema(field, AMOUNTS.includes(name)),
   ]);
   const form = `it must be a map such as {${fields[0][0]}: …}, with the fields ${Object.keys(shape).join(', ')}`;
   const map = z.strictObject(Object.fromEntries(fields) as Record<string, Values<unknown>>, form);
   const combined = map.transform((lists, context) => {
-    if (countCombinations(lists) <= MOST_VALUES) return combinationsOf(lists);
+    if (countCombinations(lists) <= MAX_VALUES) return cartesianProduct(lists);
     context.addIssue(TOO_MANY);
     return [];
   });
-  return withFieldsOf(map, combined);
+  return withKnownFields(map, combined);
 }
 
 /**
  * Returns an error message that explains how to write the values of a schema, or null if the schema's message already
  * does.
  */
-function formOf(schema: z.ZodType, value: unknown): string | null {
+function describeExpectedForm(schema: z.ZodType, value: unknown): string | null {
   const asList =
     typeof value === 'string' && /^[^,]{1,40}(,[^,]{1,40}){1,9}$/.test(value)
       ? `; write a list as [${value.split(/ *, */).join(', ')}]`
@@ -123,14 +126,14 @@ function formOf(schema: z.ZodType, value: unknown): string | null {
   if (schema instanceof z.ZodBoolean) return `it must be true or false${asList}`;
   if (schema instanceof z.ZodString && typeof value !== 'string') return 'it must be a name';
   if (!(schema instanceof z.ZodNumber)) return null;
-  const { minValue: least, maxValue: most, isInt } = schema;
-  const has = (bound: number | null) => schema.safeParse(bound).success;
-  const isBounded = most! < Number.MAX_SAFE_INTEGER;
+  const { minValue: min, maxValue: max, isInt } = schema;
+  const accepts = (bound: number | null) => schema.safeParse(bound).success;
+  const isBounded = max! < Number.MAX_SAFE_INTEGER;
   const bounds = [
-    `${has(least) ? (isBounded ? 'from' : 'of at least') : 'above'} ${least}`,
+    `${accepts(min) ? (isBounded ? 'from' : 'of at least') : 'above'} ${min}`,
     ...(isBounded
       ? [
-          `${has(least) ? (has(most) ? 'to' : 'to below') : has(most) ? 'and at most' : 'and below'} ${most}`,
+          `${accepts(min) ? (accepts(max) ? 'to' : 'to below') : accepts(max) ? 'and at most' : 'and below'} ${max}`,
         ]
       : []),
   ];

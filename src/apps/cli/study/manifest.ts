@@ -6,7 +6,7 @@ import { inputError } from '../../../base/errors/index.ts';
 import type { PlannedSimulation } from '../../../simulation/plan/index.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
 import type { RunFlags } from '../flags/run-flags.ts';
-import { type Repetition, repetitionOf } from '../run/from-manifest.ts';
+import { loadRepetition, type Repetition } from '../run/from-manifest.ts';
 import type { Study } from './spec.ts';
 import { MEASURE_NAMES } from './spec.ts';
 
@@ -31,24 +31,24 @@ const studyManifest = z.strictObject({
 });
 export type StudyManifest = Readonly<z.output<typeof studyManifest>>;
 
-const ENDING = '.study.json';
-const LARGEST = 2 ** 25;
+const STUDY_SUFFIX = '.study.json';
+const MAX_MANIFEST_BYTES = 2 ** 25;
 
 /** Returns whether a file is the manifest of a study, by its name. */
 export function isStudyManifest(file: string): boolean {
-  return file.endsWith(ENDING);
+  return file.endsWith(STUDY_SUFFIX);
 }
 
 /** Returns the key of a study's manifest in its results. */
 export function studyKey({ study, id }: Pick<StudyManifest, 'study' | 'id'>): string {
-  return `${study}-${id}${ENDING}`;
+  return `${study}-${id}${STUDY_SUFFIX}`;
 }
 
-/** Returns the id of a study. `most` must be its simulations as planned with the maximum number of repetitions. */
-export function studyId({ spec }: Study, most: readonly PlannedSimulation[]): string {
+/** Returns the id of a study. `simulations` must be its simulations as planned with the maximum number of repetitions. */
+export function studyId({ spec }: Study, simulations: readonly PlannedSimulation[]): string {
   const content = [
     ...[spec.until ?? null, spec.baseline ?? null, spec.measures ?? null],
-    most.map(({ plan }) => plan.folder),
+    simulations.map(({ plan }) => plan.folder),
   ];
   return createHash('sha256').update(JSON.stringify(content)).digest('hex').slice(0, 8);
 }
@@ -58,19 +58,22 @@ export function studyId({ spec }: Study, most: readonly PlannedSimulation[]): st
  *
  * @throws GossipError `input` if the object is not a valid manifest
  */
-export async function begunStudy(storage: Storage, key: string): Promise<StudyManifest | null> {
+export async function readStudyManifest(
+  storage: Storage,
+  key: string,
+): Promise<StudyManifest | null> {
   const bytes = await storage.get(key);
   return bytes && parse(bytes, `${storage.describe()}/${key}`);
 }
 
 /** Stores the manifest of a study. */
-export async function keepStudy(storage: Storage, manifest: StudyManifest): Promise<void> {
+export async function writeStudyManifest(storage: Storage, manifest: StudyManifest): Promise<void> {
   const text = JSON.stringify(manifest, null, 2);
   await storage.put(studyKey(manifest), text, { contentType: 'application/json' });
 }
 
 /** Reads the manifest of a study and the manifests of its simulations from the same folder, in order to repeat them. */
-export async function repetitionOfStudy(
+export async function loadStudyRepetition(
   file: string,
   { jobs, strategies, protocols }: Pick<RunFlags, 'jobs' | 'strategies' | 'protocols'>,
 ): Promise<{ readonly manifest: StudyManifest; readonly simulations: readonly Repetition[] }> {
@@ -80,8 +83,10 @@ export async function repetitionOfStudy(
   const manifest = parse(bytes, file);
   const simulations: Repetition[] = [];
   for (const folder of manifest.simulations) {
-    const one = join(dirname(file), folder, 'manifest.json');
-    simulations.push(await repetitionOf(one, [], { jobs, strategies, protocols, format: 'table' }));
+    const manifestFile = join(dirname(file), folder, 'manifest.json');
+    simulations.push(
+      await loadRepetition(manifestFile, [], { jobs, strategies, protocols, format: 'table' }),
+    );
   }
   return { manifest, simulations };
 }
@@ -89,7 +94,7 @@ export async function repetitionOfStudy(
 function parse(bytes: Uint8Array, place: string): StudyManifest {
   let json: unknown = null;
   try {
-    if (bytes.length <= LARGEST) json = JSON.parse(new TextDecoder().decode(bytes));
+    if (bytes.length <= MAX_MANIFEST_BYTES) json = JSON.parse(new TextDecoder().decode(bytes));
   } catch {
     // Invalid JSON is reported below, like any other invalid manifest.
   }

@@ -1,10 +1,10 @@
 import {
-  baselineOf,
+  buildCompletedSamples,
   type ComparedGraph,
   type Comparison,
   compare,
-  partsOf,
-  samplesPlayed,
+  resolveBaseline,
+  splitByKind,
 } from '../../../analysis/compare/index.ts';
 import {
   ratioInterval,
@@ -12,12 +12,16 @@ import {
   studentQuantile,
   type TwoMeans,
 } from '../../../base/statistics/index.ts';
-import { type Measurer, type PlayedSimulation, playRows } from '../../../simulation/index.ts';
+import {
+  type CompletedSimulation,
+  type Measurer,
+  simulateRows,
+} from '../../../simulation/index.ts';
 import type { SimulationPlan } from '../../../simulation/plan/index.ts';
 import { OUTCOME } from '../../../simulation/record/outcomes.ts';
 import type { Accuracy } from './spec.ts';
 
-interface Deciding {
+interface RepetitionSearchOptions {
   readonly baseline: string | undefined;
   readonly jobs: number;
   readonly measurer: Measurer;
@@ -29,35 +33,42 @@ interface Deciding {
  * requests. The number depends only on the plans. The trial runs are simulated in memory, which gives the same outcomes
  * as any other deployment, and are not stored. This way, the size of each simulation is known before it starts.
  */
-export async function enoughRepetitions(
+export async function findRepetitionCount(
   plans: readonly SimulationPlan[],
   until: Accuracy,
-  { baseline, ...options }: Deciding,
+  { baseline, ...options }: RepetitionSearchOptions,
 ): Promise<number> {
-  const compared = baselineOf(plans, baseline);
+  const compared = resolveBaseline(plans, baseline);
   options.notice(
     `determining the number of repetitions, from ${until.atLeast} to ${until.atMost}; no results are stored yet`,
   );
-  let played: readonly PlayedSimulation[] = [];
+  let completed: readonly CompletedSimulation[] = [];
   for (let count = 0, next: number | null = until.atLeast; ; ) {
-    const more = await playRows(plans, { first: count + 1, end: next + 1 }, options);
-    played = more.map((one, i) => ({ ...one, rows: [...(played[i]?.rows ?? []), ...one.rows] }));
+    const more = await simulateRows(plans, { first: count + 1, end: next + 1 }, options);
+    completed = more.map((simulation, i) => ({
+      ...simulation,
+      rows: [...(completed[i]?.rows ?? []), ...simulation.rows],
+    }));
     count = next;
-    const known = exactness(
-      compare(played.flatMap(samplesPlayed), { baseline: compared }),
+    const achieved = computeAccuracy(
+      compare(completed.flatMap(buildCompletedSamples), { baseline: compared }),
       until.confidence,
     );
-    next = nextRepetitions(count, known, until);
+    next = nextRepetitions(count, achieved, until);
     if (next === null) return count;
   }
 }
 
 /** Returns a sentence that reports the accuracy that was reached. */
-export function untilText(until: Accuracy, repetitions: number, comparison: Comparison): string {
+export function describeAccuracy(
+  until: Accuracy,
+  repetitions: number,
+  comparison: Comparison,
+): string {
   const confidence = `with ${percent(until.confidence)} confidence`;
   const others = tablesIn(comparison).flatMap(({ rows }) => rows.filter((row) => !row.isBaseline));
   const compared = others.filter(({ contrast }) => contrast !== null).length;
-  const plain = new Set(tablesIn(comparison).flatMap((table) => plainOutcome(table) ?? []));
+  const plain = new Set(tablesIn(comparison).flatMap((table) => nonTimeOutcome(table) ?? []));
   if (compared === 0 && plain.size === 0) {
     const alone = 'nothing is compared under the same conditions';
     const { rankedBy } = comparison.graphs[0];
@@ -68,30 +79,30 @@ export function untilText(until: Accuracy, repetitions: number, comparison: Comp
     const why = others.length === 0 ? alone : (disputed?.objection?.problem ?? lacking);
     return `${repetitions} repetitions: there are no speed-ups, because ${why}`;
   }
-  const known = exactness(comparison, until.confidence);
+  const achieved = computeAccuracy(comparison, until.confidence);
   const isComplete = compared === others.length;
   const what = (speedUps: string) =>
     [...(compared > 0 ? [speedUps] : []), ...[...plain].map((name) => `values of ${name}`)].join(
       ' and ',
     );
-  if (known <= until.ratioCI) {
+  if (achieved <= until.ratioCI) {
     const which = what(isComplete ? 'speed-ups' : 'speed-ups that exist');
-    return `${repetitions} repetitions: all ${which} are accurate to ±${percent(known)} or better, ${confidence}`;
+    return `${repetitions} repetitions: all ${which} are accurate to ±${percent(achieved)} or better, ${confidence}`;
   }
-  if (known === Infinity && plain.has('false_deaths'))
+  if (achieved === Infinity && plain.has('false_deaths'))
     return `${repetitions} repetitions, the maximum (atMost): no events were observed, so the rate has only an upper bound; a longer duration lowers that bound`;
-  return `${repetitions} repetitions, the maximum (atMost): ${what('speed-ups')} are accurate only to ±${percent(known)} instead of ±${percent(until.ratioCI)}, ${confidence}`;
+  return `${repetitions} repetitions, the maximum (atMost): ${what('speed-ups')} are accurate only to ±${percent(achieved)} instead of ±${percent(until.ratioCI)}, ${confidence}`;
 }
 
 function tablesIn(comparison: Comparison): Comparison['graphs'] {
-  return partsOf(comparison).flatMap(({ graphs }) => graphs);
+  return splitByKind(comparison).flatMap(({ graphs }) => graphs);
 }
 
 /**
  * Returns the outcome that a table is ranked by if that outcome is not a time, in which case the table has no
  * speed-ups. Returns null otherwise.
  */
-function plainOutcome({ main }: ComparedGraph) {
+function nonTimeOutcome({ main }: ComparedGraph) {
   return main && OUTCOME[main.ranked].dimension !== 'time' ? main.ranked : null;
 }
 
@@ -105,30 +116,30 @@ function percent(share: number): string {
  * 0 if no run differs from another. Ignores algorithms whose runs did not converge. For a table without speed-ups, uses
  * the intervals of the outcome values instead.
  */
-export function exactness(comparison: Comparison, confidence: number): number {
-  const halves = tablesIn(comparison).flatMap(({ rows, comparisons }) =>
+export function computeAccuracy(comparison: Comparison, confidence: number): number {
+  const halfWidths = tablesIn(comparison).flatMap(({ rows, comparisons }) =>
     rows.flatMap(({ contrast }) =>
       contrast?.means ? halfWidth(contrast.means, (1 - confidence) / comparisons) : [],
     ),
   );
   return Math.max(
     0,
-    ...halves,
-    ...tablesIn(comparison).flatMap((one) => plainHalves(one, confidence)),
+    ...halfWidths,
+    ...tablesIn(comparison).flatMap((table) => outcomeHalfWidths(table, confidence)),
   );
 }
 
-function plainHalves(table: ComparedGraph, confidence: number): number[] {
-  const name = plainOutcome(table);
+function outcomeHalfWidths(table: ComparedGraph, confidence: number): number[] {
+  const name = nonTimeOutcome(table);
   if (name === null) return [];
   return table.rows.map(({ outcomes, runs }) => {
     const { mean, interval } = outcomes![name]!;
     if (mean === null || interval === null || interval.high === interval.low) return 0;
     // Rows have 95 % intervals, so rescale them to the requested confidence.
-    const [asked, given] = [confidence, 0.95].map((one) =>
-      studentQuantile((1 + one) / 2, runs - 1),
+    const [requested, given] = [confidence, 0.95].map((level) =>
+      studentQuantile((1 + level) / 2, runs - 1),
     );
-    return (((interval.high - interval.low) / 2 / mean) * asked) / given;
+    return (((interval.high - interval.low) / 2 / mean) * requested) / given;
   });
 }
 
@@ -144,9 +155,9 @@ function halfWidth(means: TwoMeans, level: number): number {
  * interval is inversely proportional to the square root of the number of runs. An estimate from few runs can be far
  * off, so the number at most doubles in each step.
  */
-export function nextRepetitions(count: number, known: number, until: Accuracy): number | null {
-  if (known <= until.ratioCI || count >= until.atMost) return null;
-  const needed = Math.ceil(count * (known / until.ratioCI) ** 2);
+export function nextRepetitions(count: number, achieved: number, until: Accuracy): number | null {
+  if (achieved <= until.ratioCI || count >= until.atMost) return null;
+  const needed = Math.ceil(count * (achieved / until.ratioCI) ** 2);
   const next = Math.max(Math.ceil(1.1 * count), Math.min(needed, 2 * count));
   return Math.min(next, until.atMost);
 }

@@ -1,32 +1,32 @@
 import { dirname } from 'node:path';
-import { baselineOf } from '../../../analysis/compare/index.ts';
+import { resolveBaseline } from '../../../analysis/compare/index.ts';
 import {
   collectErrors,
   type GossipError,
   inputError,
   joinErrors,
 } from '../../../base/errors/index.ts';
-import { placeOf } from '../../../graph/formats/index.ts';
+import { locateField } from '../../../graph/formats/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import { readNodeTables } from '../../../graph/node-data/read-node-table.ts';
 import { namesWhere } from '../../../model/settings.ts';
 import type { Strategies } from '../../../model/strategies/index.ts';
-import { LISTED, planCombinations } from '../../../simulation/plan/combinations.ts';
+import { LISTABLE_SETTINGS, planCombinations } from '../../../simulation/plan/combinations.ts';
 import {
   type Overrides,
   type PlannedSimulation,
   type Planning,
   plainSimulation,
-  readLines,
+  summarizeReadGraphs,
 } from '../../../simulation/plan/index.ts';
 import { readLatencyTables } from '../../../simulation/plan/latency/read-table.ts';
-import { parameterNames } from '../../../simulation/plan/model/executions-of.ts';
+import { parameterNames } from '../../../simulation/plan/model/executions.ts';
 import { checkAnswerable, checkQuestion, type QuestionFlags } from '../compare/question.ts';
 import { listFlag } from '../flags/flags.ts';
 import { fileContext, notice, printRead } from '../terminal/print.ts';
-import { graphsOfStudy, pathFrom } from './graphs.ts';
+import { loadStudyGraphs, pathFrom } from './graphs.ts';
 import {
-  meantField,
+  guessIntendedField,
   parseStudy,
   readStudy,
   type Study,
@@ -65,13 +65,14 @@ export async function planStudy(file: string, strategies: Strategies): Promise<P
         ? { ...fields, graphs: 'none' }
         : fields;
     const study = await collectErrors(found, () => parseStudy({ ...read, fields: given }));
-    if (study) graphs ??= await graphsOfStudy(study, read.locate, errors);
+    if (study) graphs ??= await loadStudyGraphs(study, read.locate, errors);
     const planning =
-      study && (await collectErrors(found, () => simulationsOf(study, graphs!, strategies, found)));
+      study &&
+      (await collectErrors(found, () => planStudySimulations(study, graphs!, strategies, found)));
     if (study && planning && errors.length + found.length === 0) {
       const { planned: simulations, warnings } = planning;
       printRead(
-        readLines(
+        summarizeReadGraphs(
           graphs!,
           simulations.map(({ plan }) => plan),
         ),
@@ -79,31 +80,31 @@ export async function planStudy(file: string, strategies: Strategies): Promise<P
       for (const warning of warnings) notice(warning);
       return { study, simulations };
     }
-    const placed = found.map((error) => (study ? inStudy(error, read) : error));
+    const placed = found.map((error) => (study ? locateError(error, read) : error));
     // Removing a field can cause follow-up errors that the file itself does not have. Skip them.
-    const isCaused = ({ words, field }: GossipError) =>
+    const isFollowUp = ({ words, field }: GossipError) =>
       removed.some((name) => `${field} ${words}`.includes(name));
-    for (const error of placed) if (!study || !isCaused(error)) errors.push(error);
+    for (const error of placed) if (!study || !isFollowUp(error)) errors.push(error);
     const named = placed.flatMap(({ field }) => [field, field?.split(/[.[]/)[0]]);
     const wrong = Object.keys(fields).filter((name) => named.includes(name));
     if (graphs === undefined && (fields.graphs ?? fields.nodes ?? fields.nodeTable) === undefined)
       wrong.push('graphs');
     if (wrong.length === 0) break;
     for (const name of wrong) delete fields[name];
-    removed.push(...wrong.map(meantField));
+    removed.push(...wrong.map(guessIntendedField));
     if (wrong.includes('graphs')) graphs = [];
   }
-  if (graphs?.length) printRead(readLines(graphs, []));
+  if (graphs?.length) printRead(summarizeReadGraphs(graphs, []));
   const lineOf = ({ place }: GossipError) => (place?.file === file && place.line) || Infinity;
   throw joinErrors(errors.toSorted((a, b) => lineOf(a) - lineOf(b) || 0));
 }
 
 /** Attaches to a planning error the location of the study field that causes it. */
-function inStudy(error: GossipError, { file, fields, locate }: StudyFile): GossipError {
+function locateError(error: GossipError, { file, fields, locate }: StudyFile): GossipError {
   const { place, words, message } = error;
   const path = error.field?.replace(/^spec\./, '') ?? '';
-  const own = words.startsWith(`${path}: `) ? words.slice(path.length + 2) : words;
-  const text = place === null || place.file === file ? own : message;
+  const unprefixed = words.startsWith(`${path}: `) ? words.slice(path.length + 2) : words;
+  const text = place === null || place.file === file ? unprefixed : message;
   const keys = [...path.matchAll(/\[(\d+)\]|[^.[]+/g)].map(([key, index]) =>
     index ? +index : key,
   );
@@ -111,19 +112,19 @@ function inStudy(error: GossipError, { file, fields, locate }: StudyFile): Gossi
     const isListed = Array.isArray(fields[keys[0]]);
     // A single value is treated as a list of one item, so drop the list index from the path.
     const known = isListed || typeof keys[1] !== 'number' ? keys : keys.toSpliced(1, 1);
-    return inputError(text, { place: placeOf(file, known, locate) });
+    return inputError(text, { place: locateField(file, known, locate) });
   }
   // The field is not in the file, so the cause is a default value or a parameter of one algorithm.
   const named = text.match(/\w+/g)?.find((word) => Object.hasOwn(fields, word));
   const other = /^(parameters|factor|favor|prior|weighting)/.test(path) ? 'algorithm' : named;
   if (path === '' || other === undefined) return inputError(text, { place: file });
   return inputError(other === named ? text : `${path}: ${text}`, {
-    place: placeOf(file, [other], locate),
+    place: locateField(file, [other], locate),
   });
 }
 
 /** Plans the simulations of a study, and adds their problems to `errors`. */
-async function simulationsOf(
+async function planStudySimulations(
   { name, file, spec }: Study,
   graphs: readonly GraphSource[],
   strategies: Strategies,
@@ -142,17 +143,17 @@ async function simulationsOf(
       errors.push(inputError(`${message.replace(/^--\w+ /, '')}${hint}`, { field }));
   }
   for (const [index, { algorithm }] of spec.algorithm.entries())
-    for (const one of algorithm)
-      await check(`algorithm[${index}]`, one, (it) => strategies.load(it));
-  for (const [index, one] of spec.protocol?.entries() ?? [])
-    await check(`protocol[${index}]`, one, (it) => strategies.protocols.load(it));
+    for (const algorithmName of algorithm)
+      await check(`algorithm[${index}]`, algorithmName, (it) => strategies.load(it));
+  for (const [index, protocolName] of spec.protocol?.entries() ?? [])
+    await check(`protocol[${index}]`, protocolName, (it) => strategies.protocols.load(it));
   /** Checks each field of the question separately, so that all problems are found. */
   async function checkEach(test: (question: QuestionFlags) => void) {
     for (const field of ['outcome', 'by', 'minimize'] as const)
       if (spec[field] !== undefined) await check(field, spec[field], (it) => test({ [field]: it }));
     for (const field of ['panels', 'require'] as const) {
-      for (const [index, one] of spec[field]?.entries() ?? [])
-        await check(`${field}[${index}]`, one, (it) => test({ [field]: [it] }));
+      for (const [index, item] of spec[field]?.entries() ?? [])
+        await check(`${field}[${index}]`, item, (it) => test({ [field]: [it] }));
     }
   }
   // In a timed simulation, the available outcomes depend on the protocols, so the question is checked only after
@@ -165,7 +166,7 @@ async function simulationsOf(
     errors.push(inputError(words, { field: 'baseline' }));
   }
   if (errors.length > 0) return undefined;
-  const groups = await groupsOf(spec, strategies, errors);
+  const groups = await groupAlgorithms(spec, strategies, errors);
   if (graphs.length === 0 && (spec.nodes ?? spec.nodeTable) === undefined) return undefined;
   const { ends: until, seed = DEFAULT_SEED } = spec;
   const files = fileContext((path) => pathFrom(dirname(file), path));
@@ -174,7 +175,11 @@ async function simulationsOf(
     strategies,
     tables: await readLatencyTables(spec.latency, spec, files),
     nodeTables: await readNodeTables(spec.nodeTable, files),
-    values: { ...Object.fromEntries(LISTED.map((field) => [field, spec[field]])), until, seed },
+    values: {
+      ...Object.fromEntries(LISTABLE_SETTINGS.map((field) => [field, spec[field]])),
+      until,
+      seed,
+    },
     groups,
   });
   const different = new Map(planning.problems.map(({ error }) => [error.message, error]));
@@ -182,7 +187,7 @@ async function simulationsOf(
   const plans = planning.planned.map(({ plan }) => plan);
   if (errors.length === 0) await checkEach((question) => checkAnswerable(plans, question));
   if (errors.length === 0 && spec.baseline !== undefined)
-    await check('baseline', spec.baseline, (it) => baselineOf(plans, it));
+    await check('baseline', spec.baseline, (it) => resolveBaseline(plans, it));
   return planning;
 }
 
@@ -197,13 +202,15 @@ type WithParameters = Pick<StudySpec, (typeof FIELDS)[number] | 'parameters'>;
  *
  * @param errors receives an error for each study-wide parameter that no algorithm accepts
  */
-async function groupsOf(
+async function groupAlgorithms(
   spec: StudySpec,
   strategies: Strategies,
   errors: GossipError[],
 ): Promise<readonly Overrides[]> {
   const given: Given = { ...spec, repetitions: spec.repetitions ?? spec.until?.atMost };
-  const singles = namesWhere(({ whyOne }) => whyOne).filter((name) => given[name] !== undefined);
+  const singles = namesWhere(({ singleValueReason }) => singleValueReason).filter(
+    (name) => given[name] !== undefined,
+  );
   const common = Object.fromEntries(singles.map((name) => [name, given[name]]));
   const used = new Set<string>();
   async function usedBy(algorithms: readonly string[], values: Given): Promise<Given> {
@@ -219,25 +226,29 @@ async function groupsOf(
     for (const [name] of entries) used.add(name);
     return Object.fromEntries(entries);
   }
-  const isPlain = (one: WithParameters) =>
-    Object.keys({ ...fieldsOf(one), ...one.parameters }).length === 0;
+  const isPlain = (entry: WithParameters) =>
+    Object.keys({ ...pickParameterFields(entry), ...entry.parameters }).length === 0;
   const plain = spec.algorithm.filter(isPlain).flatMap(({ algorithm }) => algorithm);
   const groups: Overrides[] = [];
   for (const { algorithms, own } of [
     ...(plain.length > 0 ? [{ algorithms: plain, own: { parameters: {} } }] : []),
     ...spec.algorithm
-      .filter((one) => !isPlain(one))
-      .map((own) => ({ algorithms: own.algorithm, own })),
+      .filter((entry) => !isPlain(entry))
+      .map((entry) => ({ algorithms: entry.algorithm, own: entry })),
   ]) {
     groups.push({
       algorithms,
-      fields: { ...common, ...(await usedBy(algorithms, fieldsOf(spec))), ...fieldsOf(own) },
+      fields: {
+        ...common,
+        ...(await usedBy(algorithms, pickParameterFields(spec))),
+        ...pickParameterFields(own),
+      },
       parameters: { ...(await usedBy(algorithms, spec.parameters)), ...own.parameters },
       written: (field) => field,
     });
   }
-  const parameters = Object.keys({ ...fieldsOf(spec), ...spec.parameters });
-  for (const name of parameters.filter((one) => !used.has(one))) {
+  const parameters = Object.keys({ ...pickParameterFields(spec), ...spec.parameters });
+  for (const name of parameters.filter((parameter) => !used.has(parameter))) {
     const field = Object.hasOwn(spec.parameters, name) ? `parameters.${name}` : name;
     const owners = spec.protocol === undefined ? 'algorithms' : 'algorithms and protocols';
     errors.push(inputError(`none of the ${owners} has this parameter: remove it`, { field }));
@@ -245,7 +256,7 @@ async function groupsOf(
   return groups;
 }
 
-function fieldsOf(from: WithParameters): Given {
+function pickParameterFields(from: WithParameters): Given {
   const given = FIELDS.filter((field) => from[field] !== undefined);
   return Object.fromEntries(given.map((field) => [field, from[field]]));
 }

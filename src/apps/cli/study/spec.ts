@@ -10,10 +10,10 @@ import {
 import {
   fieldError,
   type Locate,
+  locateField,
   nameFromFile,
   nameProblem,
   pickReading,
-  placeOf,
   readingSpec,
 } from '../../../graph/formats/index.ts';
 import { CONNECT, generateSpec } from '../../../graph/generators/index.ts';
@@ -24,13 +24,13 @@ import {
   SETTINGS,
   type SettingValue,
   simulationSpec,
-  valuesOf,
+  unwrapSchema,
 } from '../../../model/settings.ts';
-import { LISTED } from '../../../simulation/plan/combinations.ts';
+import { LISTABLE_SETTINGS } from '../../../simulation/plan/combinations.ts';
 import { readDocuments } from '../../../simulation/plan/index.ts';
-import { TABLE_FILE } from '../compare/written.ts';
-import { rangeOf } from '../flags/flags.ts';
-import { oneOrMore, parseAt, variedOf, withFieldsOf } from './lists.ts';
+import { TABLE_FILE } from '../compare/output-files.ts';
+import { expandRange } from '../flags/flags.ts';
+import { oneOrMore, parseAt, sweepSchema, withKnownFields } from './lists.ts';
 
 const { shape } = simulationSpec;
 /** The names of all measures of graphs. */
@@ -75,7 +75,7 @@ const graphs = z
     generate: generated.optional(),
   })
   .refine(
-    (one) => (one.file === undefined) !== (one.generate === undefined),
+    (entry) => (entry.file === undefined) !== (entry.generate === undefined),
     'it must have either file or generate',
   )
   .refine(({ file, communities }) => communities === undefined || file !== undefined, {
@@ -86,8 +86,8 @@ const graphs = z
     path: ['values'],
     error: 'it requires file; for generated graphs, set values: true under generate',
   })
-  .superRefine((one, context) => {
-    for (const field of one.file === undefined ? Object.keys(pickReading(one)) : [])
+  .superRefine((entry, context) => {
+    for (const field of entry.file === undefined ? Object.keys(pickReading(entry)) : [])
       context.addIssue({
         code: 'custom',
         path: [field],
@@ -98,18 +98,18 @@ export type StudyGraphs = z.output<typeof graphs>;
 
 /** Returns the schema of a setting that is swept within one simulation. */
 const numbers = ({ schema }: Pick<(typeof SETTINGS)['factor'], 'schema'>) =>
-  variedOf(schema.out.element).optional();
+  sweepSchema(schema.out.element).optional();
 
 /** Fields of a Simulation that are parameters of algorithms. */
 const parameterFields = {
   factor: numbers(SETTINGS.factor),
-  favor: variedOf(shape.favor).optional(),
+  favor: sweepSchema(shape.favor).optional(),
   priorPartnerFactor: numbers(SETTINGS.priorPartnerFactor),
   weightingParamA: numbers(SETTINGS.weightingParamA),
   parameters: shape.parameters.transform((given, context) => {
     const expanded = Object.entries(given).map(([name, value]) => {
-      const values = [value].flat().flatMap((one): (number | string)[] => {
-        const range = rangeOf(one) ?? [one];
+      const values = [value].flat().flatMap((item): (number | string)[] => {
+        const range = expandRange(item) ?? [item];
         if (typeof range !== 'string') return range;
         context.addIssue({ code: 'custom', path: [name], message: range });
         return [];
@@ -134,8 +134,8 @@ const percent = (example: string) =>
  * Minimum number of runs. With fewer runs, the confidence intervals miss the true value too often
  * (e2e/statistics/until.ts).
  */
-const FEWEST = 20;
-const runs = z.int().min(FEWEST, `it must be at least ${FEWEST}`).max(1_000_000);
+const MIN_RUNS = 20;
+const runs = z.int().min(MIN_RUNS, `it must be at least ${MIN_RUNS}`).max(1_000_000);
 /** The accuracy that determines the number of repetitions. */
 const accuracy = z
   .strictObject({
@@ -150,9 +150,9 @@ const accuracy = z
   });
 export type Accuracy = z.output<typeof accuracy>;
 
-const ends = variedOf(untilSpec);
+const ends = sweepSchema(untilSpec);
 /** The field `until` has two purposes: it says when a study has enough runs and, as in a Simulation, when each run ends. */
-const until = withFieldsOf(
+const until = withKnownFields(
   z.object({ ...accuracy.shape, ...untilSpec.shape }),
   z.unknown().transform((value, context) => {
     if (Array.isArray(value)) return { ends: parseAt(ends, value, [], context) };
@@ -174,15 +174,23 @@ const until = withFieldsOf(
 );
 
 const lists = Object.fromEntries(
-  LISTED.map((name) => [name, variedOf(valuesOf(SETTINGS[name])).optional()]),
-) as { [Name in (typeof LISTED)[number]]: z.ZodOptional<z.ZodType<readonly SettingValue<Name>[]>> };
+  LISTABLE_SETTINGS.map((name) => [name, sweepSchema(unwrapSchema(SETTINGS[name])).optional()]),
+) as {
+  [Name in (typeof LISTABLE_SETTINGS)[number]]: z.ZodOptional<
+    z.ZodType<readonly SettingValue<Name>[]>
+  >;
+};
 
 /** Returns the schema of a setting that has the same value in all simulations. */
-function single<Name extends NamesWith<{ whyOne: string }>>(name: Name) {
-  const { whyOne } = SETTINGS[name];
-  const isOne = (value: unknown) => !Array.isArray(value) && rangeOf(value) === null;
-  const values = valuesOf(SETTINGS[name]) as z.ZodType<SettingValue<Name>>;
-  return z.unknown().refine(isOne, `it takes one value: ${whyOne}`).pipe(values).optional();
+function single<Name extends NamesWith<{ singleValueReason: string }>>(name: Name) {
+  const { singleValueReason } = SETTINGS[name];
+  const isOne = (value: unknown) => !Array.isArray(value) && expandRange(value) === null;
+  const values = unwrapSchema(SETTINGS[name]) as z.ZodType<SettingValue<Name>>;
+  return z
+    .unknown()
+    .refine(isOne, `it takes one value: ${singleValueReason}`)
+    .pipe(values)
+    .optional();
 }
 
 /** The fields of a study file: algorithms, graphs and conditions. They have the names of Simulation fields. */
@@ -195,7 +203,7 @@ const studySpec = z
     baseline: text.optional(),
     ...lists,
     until: until.optional(),
-    seed: variedOf(seed).optional(),
+    seed: sweepSchema(seed).optional(),
     repetitions: single('repetitions'),
     regions: single('regions'),
     roundTrip: single('roundTrip'),
@@ -267,7 +275,7 @@ export interface StudyFile {
 /** Reads a study file. Throws GossipError `input` if the file is not a study. */
 export async function readStudy(file: string): Promise<StudyFile> {
   const [{ value, locate }, ...more] = await readDocuments(file);
-  const place = placeOf(file, [], locate);
+  const place = locateField(file, [], locate);
   if (more.length > 0)
     throw inputError('the file has several YAML documents: a study must be the only document', {
       place,
@@ -282,7 +290,7 @@ export async function readStudy(file: string): Promise<StudyFile> {
 }
 
 /** Returns the study field that the user probably meant by a field name. */
-export function meantField(written: string): string {
+export function guessIntendedField(written: string): string {
   if (Object.hasOwn(faultSpec.shape, written)) return 'faults';
   return nearest(written, Object.keys(studySpec.shape)) ?? written;
 }
@@ -299,12 +307,12 @@ export function parseStudy({ file, fields, locate }: StudyFile): Study {
   const { name = nameFromFile(basename(file)) } = data;
   const problem = nameProblem(name);
   if (problem === null) {
-    const field = placeOf(file, ['communities'], locate);
-    const spec = withValues(withPlanted(data, field), placeOf(file, ['start'], locate));
+    const field = locateField(file, ['communities'], locate);
+    const spec = withValues(withPlanted(data, field), locateField(file, ['start'], locate));
     return { name, file, spec };
   }
   throw inputError(`${JSON.stringify(name)} ${problem}`, {
-    place: placeOf(file, ['name'], locate),
+    place: locateField(file, ['name'], locate),
   });
 }
 
@@ -327,7 +335,7 @@ function withHint(error: GossipError): GossipError {
 /** Selects planted communities if a graph has a file with communities, as gossip run --communities FILE does. */
 function withPlanted(spec: StudySpec, place: Place): StudySpec {
   const { graphs, communities = ['planted'] } = spec;
-  if (graphs.every((one) => one.communities === undefined)) return spec;
+  if (graphs.every((entry) => entry.communities === undefined)) return spec;
   if (communities.includes('planted')) return { ...spec, communities };
   throw inputError(
     'a graph has a file with communities, but it is only used with planted: set communities: planted, or remove the file',
@@ -338,7 +346,7 @@ function withPlanted(spec: StudySpec, place: Place): StudySpec {
 /** Defaults `start` to `values` if a graph specifies start values, as gossip run --values does. */
 function withValues(spec: StudySpec, place: Place): StudySpec {
   const { graphs, start = ['values'] } = spec;
-  if (graphs.every((one) => one.values === undefined)) return spec;
+  if (graphs.every((entry) => entry.values === undefined)) return spec;
   if (start.includes('values')) return { ...spec, start };
   throw inputError(
     'a graph has values, but they are only used with start: values; set start: values, or remove the values',

@@ -8,7 +8,7 @@ import {
   warnings,
 } from '../../../analysis/answer/answer.ts';
 import { numberCell, textCell } from '../../../analysis/answer/format.ts';
-import { answersOf, compare } from '../../../analysis/compare/index.ts';
+import { compare, createComparisonAnswers } from '../../../analysis/compare/index.ts';
 import { sampleOf } from '../../../analysis/compare/sample.fixture.ts';
 import { renderAnswers } from './answer.ts';
 
@@ -63,7 +63,7 @@ test('a ranking fits the usual widths of terminals', () => {
       [9, 12, 10, 14, 11].map((rounds) => rounds + at),
     ),
   );
-  const answers = answersOf(compare(samples));
+  const answers = createComparisonAnswers(compare(samples));
   for (const width of [80, 100, 120]) {
     const text = renderAnswers(answers, { width });
     assert.ok(widest(text) <= width, text);

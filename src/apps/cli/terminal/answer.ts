@@ -1,10 +1,10 @@
 /** Renders answers as text for a terminal. */
 import {
   type Answer,
+  buildCaption,
   type Column,
-  captionOf,
   headText,
-  notesOf,
+  listNoteTexts,
   numericColumns,
   selectColumns,
   type Table,
@@ -25,10 +25,10 @@ export function renderAnswers(
   answers: readonly Answer[],
   { width = Number.POSITIVE_INFINITY, explain = false }: TerminalOptions = {},
 ): string {
-  const said = new Set<string>();
+  const printed = new Set<string>();
   const paragraph = (sentences: readonly string[]) =>
     sentences
-      .filter((sentence) => !said.has(sentence) && said.add(sentence))
+      .filter((sentence) => !printed.has(sentence) && printed.add(sentence))
       .flatMap((sentence) => wrap(sentence, width))
       .join('\n');
   let isCut = false;
@@ -38,18 +38,18 @@ export function renderAnswers(
       ({ table }, index) => table.columns.length < answer.tables[index].columns.length,
     );
     return [
-      paragraph([...answer.headline, ...(explain ? notesOf(answer, 'finding') : [])]),
+      paragraph([...answer.headline, ...(explain ? listNoteTexts(answer, 'finding') : [])]),
       ...fitted.map(({ table: { title }, text }) =>
         title === '' ? text : `${wrap(title, width).join('\n')}\n\n${text}`,
       ),
       paragraph([
-        ...notesOf(answer, 'warning'),
+        ...listNoteTexts(answer, 'warning'),
         ...(explain
-          ? captionOf(
+          ? buildCaption(
               answer,
               fitted.map(({ table }) => table),
             )
-          : notesOf(answer, 'context')),
+          : listNoteTexts(answer, 'context')),
       ]),
     ];
   });
@@ -103,9 +103,9 @@ function layOut(table: Table, isNarrow: boolean): string {
   );
   const heads = columns.map((column, index) => {
     if (!isNarrow) return headText(column);
-    const longest = (most: number, row: readonly string[]) =>
-      Math.max(most, ...row[index].split('\n').map(({ length }) => length));
-    const room = cells.reduce(longest, 0);
+    const widest = (max: number, row: readonly string[]) =>
+      Math.max(max, ...row[index].split('\n').map(({ length }) => length));
+    const room = cells.reduce(widest, 0);
     return [column.label, ...(column.hint ? [`(${column.hint})`] : [])]
       .flatMap((text) => wrap(text, Math.max(room, MIN_HEAD_WIDTH)))
       .join('\n');

@@ -1,20 +1,20 @@
 import { constants } from 'node:os';
 
 /** Maximum time for a graceful shutdown, in milliseconds. */
-const DEADLINE = 2000;
+const SHUTDOWN_DEADLINE_MS = 2000;
 /**
  * Signals that arrive within this many milliseconds of the first count as duplicates. The timeout command signals both
  * a process and its group, and under npx a process gets Ctrl-C from both the terminal and npx.
  */
-const ECHO = 300;
+const DUPLICATE_SIGNAL_WINDOW_MS = 300;
 
 /**
  * Returns an AbortSignal that aborts on the first SIGINT or SIGTERM, with the name of the signal as the reason. A
  * second signal or the deadline terminates the process immediately.
  *
- * @param lastWords called before the deadline terminates the process
+ * @param onDeadline called before the deadline terminates the process
  */
-export function onSignals(lastWords = () => console.error('gossip: interrupted')): {
+export function onSignals(onDeadline = () => console.error('gossip: interrupted')): {
   readonly signal: AbortSignal;
   stop(): void;
 } {
@@ -22,17 +22,18 @@ export function onSignals(lastWords = () => console.error('gossip: interrupted')
   const { signal } = controller;
   const names = ['SIGINT', 'SIGTERM'] as const;
   let timer: NodeJS.Timeout | undefined;
-  let heard = 0;
+  let firstSignalAt = 0;
   const listener = (name: NodeJS.Signals) => {
     if (signal.aborted) {
-      if (performance.now() - heard > ECHO) process.exit(exitCodeOf(signal));
+      if (performance.now() - firstSignalAt > DUPLICATE_SIGNAL_WINDOW_MS)
+        process.exit(exitCodeOf(signal));
       return;
     }
-    heard = performance.now();
+    firstSignalAt = performance.now();
     timer = setTimeout(() => {
-      lastWords();
+      onDeadline();
       process.exit(exitCodeOf(signal));
-    }, DEADLINE);
+    }, SHUTDOWN_DEADLINE_MS);
     controller.abort(name);
   };
   for (const name of names) process.on(name, listener);

@@ -1,16 +1,16 @@
 /** The state of a host in a live run, as `gossip inspect` prints it. */
 import type { LiveStatus, WatchResponse } from '../../../base/gen/gossip/v1/host_pb.ts';
-import { MOST_LATENESS } from '../../../engine/events/measurements.ts';
-import { bytesText, countText } from '../../../simulation/estimate/words.ts';
+import { MAX_LATENESS } from '../../../engine/events/measurements.ts';
+import { bytesText, countText } from '../../../simulation/estimate/format.ts';
 
-const LATE = `This host is late: its timer delays exceed ${MOST_LATENESS.p99} ms (p99) or ${MOST_LATENESS.max} ms (max), so the measured times
+const LATE_WARNING = `This host is late: its timer delays exceed ${MAX_LATENESS.p99} ms (p99) or ${MAX_LATENESS.max} ms (max), so the measured times
 reflect the load on the host as well as the protocol. Use more cores or machines, or fewer nodes or items.`;
 
 /**
  * Checks whether to print a watch message from a host. Every round is printed. For a live run, one message per second
  * is printed, plus the final message.
  */
-export function isNews(now: WatchResponse, before: WatchResponse | undefined): boolean {
+export function shouldPrint(now: WatchResponse, before: WatchResponse | undefined): boolean {
   const moment = ({ epoch, repetition, live }: WatchResponse) =>
     live && [epoch, repetition, Math.floor(live.time / 1e6), live.isOver].join();
   return now.live === undefined || before === undefined || moment(now) !== moment(before);
@@ -18,14 +18,16 @@ export function isNews(now: WatchResponse, before: WatchResponse | undefined): b
 
 /** Formats a status as one line. */
 export function liveLine(status: LiveStatus): string {
-  const facts = factsOf(status).map(([name, text]) => `${name} ${text}`);
+  const facts = listMetrics(status).map(([name, text]) => `${name} ${text}`);
   return `${timeText(status)}: ${facts.join(', ')}${status.isLate ? '; LATE' : ''}`;
 }
 
 /** Formats a status with one line per metric. */
 export function liveText(status: LiveStatus): string {
-  const facts = factsOf(status).map(([name, text]) => `${name.padEnd(11)}${text}`);
-  return [`Live ${timeText(status)}`, ...facts, ...(status.isLate ? ['', LATE] : [])].join('\n');
+  const facts = listMetrics(status).map(([name, text]) => `${name.padEnd(11)}${text}`);
+  return [`Live ${timeText(status)}`, ...facts, ...(status.isLate ? ['', LATE_WARNING] : [])].join(
+    '\n',
+  );
 }
 
 function timeText({ repetition, time, warmUp, duration, isOver }: LiveStatus): string {
@@ -35,7 +37,7 @@ function timeText({ repetition, time, warmUp, duration, isOver }: LiveStatus): s
   return `run ${repetition}, ${isOver ? 'ended after ' : ''}${share}`;
 }
 
-function factsOf(status: LiveStatus): [name: string, text: string][] {
+function listMetrics(status: LiveStatus): [name: string, text: string][] {
   const { timers = 0, p99 = 0, max = 0 } = status.lateness ?? {};
   const ms = (time: number) => `${(time / 1000).toFixed(1)} ms`;
   return [

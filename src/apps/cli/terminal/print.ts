@@ -43,7 +43,7 @@ export function forReader(text: string): string | Uint8Array {
 export async function printAll(texts: AsyncIterable<string>): Promise<void> {
   const { gone, print, close } = createPrinter();
   try {
-    for await (const piece of inPieces(texts)) {
+    for await (const piece of inChunks(texts)) {
       if (gone.aborted) return;
       await print(forReader(piece));
     }
@@ -53,14 +53,14 @@ export async function printAll(texts: AsyncIterable<string>): Promise<void> {
 }
 
 /** The approximate length of an output chunk. Writing one line at a time would be slow. */
-const PIECE = 1 << 16;
+const CHUNK_LENGTH = 1 << 16;
 
 /** Joins short strings into larger chunks. */
-export async function* inPieces(texts: AsyncIterable<string>): AsyncGenerator<string> {
+export async function* inChunks(texts: AsyncIterable<string>): AsyncGenerator<string> {
   let piece = '';
   for await (const text of texts) {
     piece += text;
-    if (piece.length < PIECE) continue;
+    if (piece.length < CHUNK_LENGTH) continue;
     yield piece;
     piece = '';
   }
@@ -91,7 +91,7 @@ export function printRead(lines: readonly string[]): void {
   for (const line of lines) console.error(line);
 }
 
-/** Returns the context for reading the tables that flags refer to. `pathOf` resolves the value of a flag to a file path. */
-export function fileContext(pathOf: (text: string) => string): FileContext {
-  return { pathOf, onRead: (line) => printRead([line]), warn: notice };
+/** Returns the context for reading the tables that flags refer to. `resolvePath` resolves the value of a flag to a file path. */
+export function fileContext(resolvePath: (text: string) => string): FileContext {
+  return { pathOf: resolvePath, onRead: (line) => printRead([line]), warn: notice };
 }

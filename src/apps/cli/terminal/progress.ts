@@ -46,24 +46,24 @@ export interface WatchedRuns {
  *
  * @param total the number of runs
  * @param results where the results are stored
- * @param goingOn returns a sentence that tells the user how to continue after an interruption
+ * @param resumeHint returns a sentence that tells the user how to continue after an interruption
  */
 export async function watchRuns(
   total: number,
   results: string,
-  play: (runs: WatchedRuns) => Promise<void>,
-  goingOn: (finished: number) => string = () => '',
+  execute: (runs: WatchedRuns) => Promise<void>,
+  resumeHint: (finished: number) => string = () => '',
 ): Promise<number> {
   const progress = await createProgress(total);
   let finished = 0;
   const stored = () => `${finished} of ${total} runs are finished and stored in ${results}`;
-  const sayInterrupted = () => {
+  const reportInterrupted = () => {
     progress.stop();
-    console.error(`gossip: interrupted; ${stored()}${goingOn(finished)}`);
+    console.error(`gossip: interrupted; ${stored()}${resumeHint(finished)}`);
   };
-  const { signal, stop } = onSignals(sayInterrupted);
+  const { signal, stop } = onSignals(reportInterrupted);
   try {
-    await play({
+    await execute({
       signal,
       notice: (text) => progress.say(`gossip: ${text}`),
       step() {
@@ -79,7 +79,7 @@ export async function watchRuns(
     return 0;
   } catch (error) {
     if (signal.aborted) {
-      sayInterrupted();
+      reportInterrupted();
       return exitCodeOf(signal);
     }
     progress.stop();

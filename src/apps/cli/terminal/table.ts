@@ -15,10 +15,10 @@ export function plainTable(
   const widths: number[] = [];
   for (const row of cells) {
     for (const [at, lines] of row.entries())
-      widths[at] = Math.max(widths[at] ?? 1, ...lines.map(widthOf));
+      widths[at] = Math.max(widths[at] ?? 1, ...lines.map(displayWidth));
   }
   const pad = (text: string, at: number) => {
-    const spaces = ' '.repeat(widths[at] - widthOf(text));
+    const spaces = ' '.repeat(widths[at] - displayWidth(text));
     return colAligns[at] === 'right' ? spaces + text : text + spaces;
   };
   const texts = cells.map((row) =>
@@ -48,10 +48,12 @@ export function boxedTable(
     const cells = row.map((cell, column) => {
       const room = widths[column] - 2;
       const lines = visible(cell).split('\n');
-      return lines.flatMap((line) => (widthOf(line) > room ? wrap(line, room).split('\n') : line));
+      return lines.flatMap((line) =>
+        displayWidth(line) > room ? wrap(line, room).split('\n') : line,
+      );
     });
     const pad = (line: string, column: number) =>
-      ` ${line}${' '.repeat(Math.max(1, widths[column] - 1 - widthOf(line)))}`;
+      ` ${line}${' '.repeat(Math.max(1, widths[column] - 1 - displayWidth(line)))}`;
     return Array.from(
       { length: Math.max(...cells.map((lines) => lines.length)) },
       (_, line) => `│${cells.map((lines, column) => pad(lines[line] ?? '', column)).join('│')}│`,
@@ -66,7 +68,7 @@ export function boxedTable(
  * Returns the display width of a line in a terminal. ASCII takes a fast path, because the emoji regular expression in
  * `stringWidth` is slow to compile.
  */
-function widthOf(line: string): number {
+function displayWidth(line: string): number {
   return /^[ -~]*$/.test(line) ? line.length : stringWidth(line);
 }
 

@@ -1,8 +1,8 @@
 import { createWriteStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
 import { createGzip } from 'node:zlib';
-import { writeWhole } from '../../../simulation/storage/index.ts';
-import { inPieces, printAll } from './print.ts';
+import { writeAtomically } from '../../../simulation/storage/index.ts';
+import { inChunks, printAll } from './print.ts';
 
 /** The flag of all commands that print data or write it to a file. */
 export const OUTPUT_FLAG = ['--output <file>', 'write to this file instead of printing'] as const;
@@ -16,9 +16,9 @@ export async function writeTexts(
   texts: AsyncIterable<string>,
 ): Promise<void> {
   if (output === undefined) return printAll(texts);
-  await writeWhole(output, async (temporary) => {
+  await writeAtomically(output, async (temporary) => {
     const file = createWriteStream(temporary);
-    const pieces = inPieces(texts);
+    const pieces = inChunks(texts);
     await (output.endsWith('.gz') ? pipeline(pieces, createGzip(), file) : pipeline(pieces, file));
   });
 }

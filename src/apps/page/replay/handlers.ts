@@ -6,7 +6,11 @@ import {
   type SimulationService,
 } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import { createCache } from '../../../base/runtime/cache.ts';
-import { explanationOf, FATE_CODES, neighborsOf } from '../../../cluster/host/converters/index.ts';
+import {
+  FATE_CODES,
+  toExplainResponse,
+  toNeighborMessages,
+} from '../../../cluster/host/converters/index.ts';
 import type { Aggregate } from '../../../model/index.ts';
 import { createHistoryEncoder, type HistoryEncoder } from './history-encoder.ts';
 import type { Replay } from './replay.ts';
@@ -57,7 +61,7 @@ export function openReplay(
 }
 
 /** Maximum number of recently used runs to keep open. Users typically switch between only a few runs. */
-const MOST_OPEN = 8;
+const MAX_OPEN_RUNS = 8;
 
 type RunHandlers = Pick<
   ServiceImpl<typeof SimulationService>,
@@ -72,9 +76,9 @@ type RunHandlers = Pick<
  * FailedPrecondition if a call needs a replay but the run cannot be replayed
  */
 export function runHandlers({ open }: { readonly open: OpenRun }): RunHandlers {
-  const opened = createCache<OpenedRun>({ most: MOST_OPEN, weigh: () => 1 });
+  const opened = createCache<OpenedRun>({ most: MAX_OPEN_RUNS, weigh: () => 1 });
   function runAt(place: RunPlace | undefined): Promise<OpenedRun> {
-    const whole = wholePlace(place);
+    const whole = withPlaceDefaults(place);
     const { folder, graph, execution, run } = whole;
     return opened.get(JSON.stringify([folder, graph, execution, run]), () => open(whole));
   }
@@ -82,8 +86,8 @@ export function runHandlers({ open }: { readonly open: OpenRun }): RunHandlers {
     async *readHistory({ place, exact }, { signal }) {
       const run = await runAt(place);
       const { aggregate, tolerance } = run;
-      const lastRound = await lastRoundOf(run, signal);
-      const about = { place: wholePlace(place), aggregate, tolerance, lastRound, exact };
+      const lastRound = await findLastRound(run, signal);
+      const about = { place: withPlaceDefaults(place), aggregate, tolerance, lastRound, exact };
       const simulation = 'problem' in run.replay ? undefined : run.replay.configuration;
       let encoder: HistoryEncoder | null = null;
       let round = 0;
@@ -98,14 +102,14 @@ export function runHandlers({ open }: { readonly open: OpenRun }): RunHandlers {
     async getValues({ place, round }, { signal }) {
       const run = await runAt(place);
       const values = await valuesAfter(run, round, signal);
-      if (values === null) throw await tooLate(run, round, signal);
+      if (values === null) throw await roundOutOfRangeError(run, round, signal);
       return { values: Array.from(values) };
     },
     async getExchanges({ place, round }, { signal }) {
       const run = await runAt(place);
       if (round === 0) throw new ConnectError('rounds are counted from 1', Code.InvalidArgument);
-      const seen = await replayOf(run).exchanges(round, signal);
-      if (seen === null) throw await tooLate(run, round, signal);
+      const seen = await requireReplay(run).exchanges(round, signal);
+      if (seen === null) throw await roundOutOfRangeError(run, round, signal);
       return {
         initiators: Array.from(seen.initiators),
         partners: Array.from(seen.partners),
@@ -125,9 +129,9 @@ export function runHandlers({ open }: { readonly open: OpenRun }): RunHandlers {
           Code.InvalidArgument,
         );
       }
-      const replay = replayOf(run);
+      const replay = requireReplay(run);
       const history = await replay.node(node, round, (other) => names[other], signal);
-      if (history === null) throw await tooLate(run, round, signal);
+      if (history === null) throw await roundOutOfRangeError(run, round, signal);
       const { values, participations, weights, meetings, choice } = history;
       const named = { graph: replay.configuration.graph, names };
       return {
@@ -135,15 +139,15 @@ export function runHandlers({ open }: { readonly open: OpenRun }): RunHandlers {
         name: names[node],
         values: [...values],
         participations,
-        neighbors: neighborsOf(named, node, weights),
+        neighbors: toNeighborMessages(named, node, weights),
         meetings: meetings.map((meeting) => ({ ...meeting, name: names[meeting.node] })),
-        choice: choice === null ? undefined : explanationOf(named, node, choice),
+        choice: choice === null ? undefined : toExplainResponse(named, node, choice),
       };
     },
   };
 }
 
-async function lastRoundOf(run: OpenedRun, signal: AbortSignal): Promise<number> {
+async function findLastRound(run: OpenedRun, signal: AbortSignal): Promise<number> {
   if (run.lastRound !== null) return run.lastRound;
   let round = -1;
   for await (const _ of yielding(run.history(signal), signal)) round++;
@@ -158,13 +162,17 @@ async function valuesAfter(run: OpenedRun, round: number, signal: AbortSignal) {
   return null;
 }
 
-function replayOf({ replay }: OpenedRun): Replay {
+function requireReplay({ replay }: OpenedRun): Replay {
   if (!('problem' in replay)) return replay;
   throw new ConnectError(`this run cannot be replayed: ${replay.problem}`, Code.FailedPrecondition);
 }
 
-async function tooLate(run: OpenedRun, round: number, signal: AbortSignal): Promise<ConnectError> {
-  const last = await lastRoundOf(run, signal);
+async function roundOutOfRangeError(
+  run: OpenedRun,
+  round: number,
+  signal: AbortSignal,
+): Promise<ConnectError> {
+  const last = await findLastRound(run, signal);
   return new ConnectError(
     `round ${round} does not exist: the run ended after round ${last}`,
     Code.OutOfRange,
@@ -176,7 +184,7 @@ async function tooLate(run: OpenedRun, round: number, signal: AbortSignal): Prom
  *
  * @throws ConnectError InvalidArgument if it is missing
  */
-function wholePlace(place: RunPlace | undefined): RunPlace {
+function withPlaceDefaults(place: RunPlace | undefined): RunPlace {
   if (place === undefined) {
     throw new ConnectError('place is missing: specify a run', Code.InvalidArgument);
   }

@@ -5,7 +5,7 @@ import type {
   Round,
 } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import { type Affected, countBytes } from './affected.ts';
-import { type CodeScale, scaleOf, type ValueCodes } from './scale.ts';
+import { type CodeScale, createCodeScale, type ValueCodes } from './scale.ts';
 
 /** Decodes a history that arrives in parts. Its rounds can be read in any order at any time. */
 export interface HistoryDecoder {
@@ -33,36 +33,38 @@ export interface HistoryDecoder {
 /**
  * Creates a decoder.
  *
- * @param most approximate memory limit for the rounds, in bytes. When it is exceeded, every second round is dropped,
+ * @param maxBytes approximate memory limit for the rounds, in bytes. When it is exceeded, every second round is dropped,
  * except for the first and the last.
  */
-export function createHistoryDecoder(most = 2 ** 27): HistoryDecoder {
+export function createHistoryDecoder(maxBytes = 2 ** 27): HistoryDecoder {
   let beginning: HistoryBeginning | null = null;
-  let scale: CodeScale = scaleOf({ levels: [], least: 0, greatest: 0, exact: true });
+  let scale: CodeScale = createCodeScale({ levels: [], least: 0, greatest: 0, exact: true });
   let cache = createRoundCache();
   let latest: ValueCodes = new Uint8Array(0);
 
   function begin(next: HistoryBeginning): void {
     beginning = next;
-    scale = scaleOf(next);
+    scale = createCodeScale(next);
     cache = createRoundCache();
     latest = new Uint8Array(0);
   }
 
-  function take(message: Round): void {
-    if (beginning === null) throw broken('it has no beginning');
+  function addRound(message: Round): void {
+    if (beginning === null) throw invalidHistoryError('it has no beginning');
     const { nodes } = beginning;
     const { round, changed, holding, distinct, spread, affected } = message;
     const before = cache.figures.at(-1);
     if (before !== undefined && round <= before.round) {
-      throw broken(`round ${round} comes after round ${before.round}`);
+      throw invalidHistoryError(`round ${round} comes after round ${before.round}`);
     }
     if (before === undefined && changed.length !== nodes) {
-      throw broken(`its first round has ${changed.length} of ${nodes} nodes`);
+      throw invalidHistoryError(`its first round has ${changed.length} of ${nodes} nodes`);
     }
     const codes = message[scale.kind];
     if (codes.length !== changed.length) {
-      throw broken(`round ${round} changes ${changed.length} nodes to ${codes.length} values`);
+      throw invalidHistoryError(
+        `round ${round} changes ${changed.length} nodes to ${codes.length} values`,
+      );
     }
     if (before === undefined) latest = scale.codes(nodes);
     const changedNodes = new Uint32Array(changed.length);
@@ -70,10 +72,12 @@ export function createHistoryDecoder(most = 2 ** 27): HistoryDecoder {
     for (let i = 0; i < changed.length; i++) {
       node += changed[i];
       if (node >= nodes || (i > 0 && changed[i] === 0)) {
-        throw broken(`round ${round} changes a node that does not exist`);
+        throw invalidHistoryError(`round ${round} changes a node that does not exist`);
       }
       if (scale.kind === 'levels' && codes[i] >= beginning.levels.length) {
-        throw broken(`round ${round} has level ${codes[i]} of ${beginning.levels.length}`);
+        throw invalidHistoryError(
+          `round ${round} has level ${codes[i]} of ${beginning.levels.length}`,
+        );
       }
       changedNodes[i] = node;
       latest[node] = codes[i];
@@ -83,13 +87,13 @@ export function createHistoryDecoder(most = 2 ** 27): HistoryDecoder {
       changedNodes,
       latest,
     );
-    if (cache.bytes > most && cache.figures.length > 2) cache = thinned(cache);
+    if (cache.bytes > maxBytes && cache.figures.length > 2) cache = thinned(cache);
   }
 
   return {
     add(part) {
       if (part.beginning !== undefined) begin(part.beginning);
-      for (const round of part.rounds) take(round);
+      for (const round of part.rounds) addRound(round);
     },
     get beginning() {
       return beginning;
@@ -98,7 +102,7 @@ export function createHistoryDecoder(most = 2 ** 27): HistoryDecoder {
       return cache.figures;
     },
     codes(round) {
-      const index = indexOf(cache, round);
+      const index = findRoundIndex(cache, round);
       return index < 0 ? latest.subarray(0, 0) : cache.codes(index);
     },
     valueOf: (code) => scale.valueOf(code),
@@ -106,7 +110,7 @@ export function createHistoryDecoder(most = 2 ** 27): HistoryDecoder {
 }
 
 /** Returns the index of a round, or of the closest earlier round. Returns -1 if there is neither. */
-function indexOf({ figures }: RoundCache, round: number): number {
+function findRoundIndex({ figures }: RoundCache, round: number): number {
   let low = -1;
   let high = figures.length;
   while (low + 1 < high) {
@@ -117,7 +121,7 @@ function indexOf({ figures }: RoundCache, round: number): number {
   return low;
 }
 
-function broken(what: string): GossipError {
+function invalidHistoryError(what: string): GossipError {
   return new GossipError('failed', `invalid run history: ${what}`);
 }
 
@@ -156,7 +160,7 @@ interface CachedRound {
 }
 
 /** Approximate size of a round without its arrays, in bytes. */
-const OVERHEAD = 300;
+const ROUND_OVERHEAD_BYTES = 300;
 
 /**
  * Creates an empty store. It keeps only the changes of each round, plus a full snapshot whenever the number of changes
@@ -183,13 +187,17 @@ function createRoundCache(): RoundCache {
       const isWhole = cached.length === 0 || changes >= codes.length;
       if (isWhole) changes = 0;
       const nodes = isWhole ? null : changed;
-      const own = codes.slice(0, nodes?.length);
+      const storedCodes = codes.slice(0, nodes?.length);
       nodes?.forEach((node, i) => {
-        own[i] = codes[node];
+        storedCodes[i] = codes[node];
       });
-      cached.push({ nodes, codes: own });
+      cached.push({ nodes, codes: storedCodes });
       figures.push(round);
-      bytes += own.byteLength + (nodes?.byteLength ?? 0) + countBytes(round.affected) + OVERHEAD;
+      bytes +=
+        storedCodes.byteLength +
+        (nodes?.byteLength ?? 0) +
+        countBytes(round.affected) +
+        ROUND_OVERHEAD_BYTES;
     },
     codes(index) {
       let whole = index;

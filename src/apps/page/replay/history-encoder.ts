@@ -12,14 +12,14 @@ import { mix } from '../../../base/random/index.ts';
 import { AGGREGATE_CODES } from '../../../cluster/host/converters/index.ts';
 import {
   type Aggregate as AggregateName,
+  computeProgress,
   createFaults,
   type FaultsConfiguration,
   finalValue,
-  progressOf,
   spread,
 } from '../../../model/index.ts';
 import { countBytes, listAffected } from './affected.ts';
-import { scaleOf, type ValueCodes } from './scale.ts';
+import { createCodeScale, type ValueCodes } from './scale.ts';
 
 /** The run to encode. */
 export interface EncodedRun {
@@ -63,9 +63,9 @@ const PART_BYTES = 65_536;
 export function createHistoryEncoder(run: EncodedRun): HistoryEncoder {
   const { aggregate, tolerance, start } = run;
   const nodes = start.length;
-  let beginning: HistoryBeginning | null = beginningOf(run);
-  const scale = scaleOf(beginning);
-  const counted =
+  let beginning: HistoryBeginning | null = createBeginning(run);
+  const scale = createCodeScale(beginning);
+  const countDistinct =
     scale.kind === 'levels' ? distinctCodes(beginning.levels.length) : distinctNumbers(nodes);
   const { final } = beginning;
   const ends = { values: start, final, allowed: tolerance * spread(start) };
@@ -96,15 +96,15 @@ export function createHistoryEncoder(run: EncodedRun): HistoryEncoder {
     const message = create(RoundSchema, {
       round,
       changed,
-      holding: progressOf(aggregate, values, ends).holding,
-      distinct: counted(scale.kind === 'levels' ? codes : values),
+      holding: computeProgress(aggregate, values, ends).holding,
+      distinct: countDistinct(scale.kind === 'levels' ? codes : values),
       spread: spread(values),
       affected: faults && round > 0 ? listAffected(faults.ofRound(round), nodes) : undefined,
     });
     if (scale.kind === 'steps') message.steps = Uint8Array.from(written);
     else message[scale.kind] = written;
     rounds.push(message);
-    bytes += 32 + changed.length * BYTES[scale.kind] + countBytes(message.affected);
+    bytes += 32 + changed.length * BYTES_PER_CHANGE[scale.kind] + countBytes(message.affected);
   }
 
   function flush(): HistoryPart | null {
@@ -126,9 +126,9 @@ export function createHistoryEncoder(run: EncodedRun): HistoryEncoder {
 }
 
 /** Approximate encoded size of one change, including its node index, in bytes. */
-const BYTES = { levels: 3, steps: 2, values: 9 };
+const BYTES_PER_CHANGE = { levels: 3, steps: 2, values: 9 };
 
-function beginningOf(run: EncodedRun): HistoryBeginning {
+function createBeginning(run: EncodedRun): HistoryBeginning {
   const { place, aggregate, start, lastRound, exact = false } = run;
   const isMean = aggregate === 'mean';
   return create(HistoryBeginningSchema, {
@@ -150,13 +150,13 @@ type CountDistinct = (values: ArrayLike<number>) => number;
 /** Creates a counter of distinct codes below `range`. It does one lookup per node in a small table. */
 function distinctCodes(range: number): CountDistinct {
   const seen = new Uint32Array(range);
-  let time = 0;
+  let generation = 0;
   return (codes) => {
-    time++;
+    generation++;
     let distinct = 0;
     for (let node = 0; node < codes.length; node++) {
-      if (seen[codes[node]] === time) continue;
-      seen[codes[node]] = time;
+      if (seen[codes[node]] === generation) continue;
+      seen[codes[node]] = generation;
       distinct++;
     }
     return distinct;
@@ -169,23 +169,24 @@ function distinctCodes(range: number): CountDistinct {
  * entries count as free. Unlike a new Set per round, this allocates nothing.
  */
 function distinctNumbers(count: number): CountDistinct {
-  const places = 2 ** Math.ceil(Math.log2(Math.max(1, 2 * count)));
-  const held = new Float64Array(places);
-  const times = new Uint32Array(places);
+  const slotCount = 2 ** Math.ceil(Math.log2(Math.max(1, 2 * count)));
+  const slotValues = new Float64Array(slotCount);
+  const generations = new Uint32Array(slotCount);
   const number = new Float64Array(1);
   const words = new Uint32Array(number.buffer);
-  let time = 0;
+  let generation = 0;
   return (values) => {
-    time++;
+    generation++;
     let distinct = 0;
     for (let node = 0; node < values.length; node++) {
       // Adding 0 turns -0 into 0.
       number[0] = values[node] + 0;
-      let place = mix(words[0] ^ mix(words[1])) & (places - 1);
-      while (times[place] === time && held[place] !== number[0]) place = (place + 1) & (places - 1);
-      if (times[place] === time) continue;
-      times[place] = time;
-      held[place] = number[0];
+      let place = mix(words[0] ^ mix(words[1])) & (slotCount - 1);
+      while (generations[place] === generation && slotValues[place] !== number[0])
+        place = (place + 1) & (slotCount - 1);
+      if (generations[place] === generation) continue;
+      generations[place] = generation;
+      slotValues[place] = number[0];
       distinct++;
     }
     return distinct;

@@ -6,7 +6,7 @@ import { GossipError } from '../../../base/errors/errors.ts';
 import { type HistoryPart, HistoryPartSchema } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import { AGGREGATES } from '../../../model/index.ts';
 import { finalValue, spread } from '../../../model/node/aggregate.ts';
-import { progressOf } from '../../../model/node/progress.ts';
+import { computeProgress } from '../../../model/node/progress.ts';
 import { createHistoryDecoder } from './history-decoder.ts';
 import { createHistoryEncoder, type EncodedRun } from './history-encoder.ts';
 
@@ -73,7 +73,7 @@ test('decodes the encoded codes, values and figures in any order', () => {
       const ends = { values: start, final, allowed: tolerance * spread(start) };
       for (const figures of decoder.rounds) {
         const values = rounds.get(figures.round)!;
-        assert.is(figures.holding, progressOf(aggregate, values, ends).holding);
+        assert.is(figures.holding, computeProgress(aggregate, values, ends).holding);
         assert.is(figures.distinct, new Set(values).size);
         assert.is(figures.spread, spread(values));
       }

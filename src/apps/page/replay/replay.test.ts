@@ -5,7 +5,7 @@ import { createHost } from '../../../engine/host.ts';
 import { createSteps } from '../../../engine/rounds/steps.ts';
 import { ring } from '../../../graph/generators/index.ts';
 import { BASE, configurations } from '../../../model/configuration.fixture.ts';
-import { playRun } from '../../../simulation/run/players/play-run.ts';
+import { executeRun } from '../../../simulation/run/executors/execute-run.ts';
 import { createReplay, type NodeHistory, type Replay, type ReplaySettings } from './replay.ts';
 
 const nameOf = (node: number) => `node ${node}`;
@@ -17,7 +17,7 @@ async function valuesOfRun({ host, maxRounds }: ReplaySettings, repetition: numb
   const { aggregate } = host;
   const rounds: Float64Array[] = [];
   const onRound = (_: number, values: Float64Array) => void rounds.push(values.slice());
-  await playRun(player, { maxRounds, aggregate }, repetition, undefined, onRound);
+  await executeRun(player, { maxRounds, aggregate }, repetition, undefined, onRound);
   return rounds;
 }
 

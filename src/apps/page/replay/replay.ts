@@ -52,8 +52,8 @@ export function createReplay({ host, maxRounds }: ReplaySettings, repetition: nu
    * Checks whether the run ends after this many rounds. A run has at least one round, even if all start values are
    * equal.
    */
-  const endsAfter = (played: number, progress: Progress) =>
-    played > 0 && (isOver(progress) || played >= maxRounds);
+  const endsAfter = (completedRounds: number, progress: Progress) =>
+    completedRounds > 0 && (isOver(progress) || completedRounds >= maxRounds);
 
   function begin(node: number | null): Steps {
     steps ??= createSteps(host);
@@ -69,20 +69,21 @@ export function createReplay({ host, maxRounds }: ReplaySettings, repetition: nu
    * before that round.
    */
   async function reach(target: number, node: number | null, signal?: AbortSignal) {
-    const isHere = steps !== null && round <= target && (node === null || recorder?.node === node);
-    const playing = isHere ? steps! : begin(node ?? recorder?.node ?? null);
+    const canContinue =
+      steps !== null && round <= target && (node === null || recorder?.node === node);
+    const activeSteps = canContinue ? steps! : begin(node ?? recorder?.node ?? null);
     const yieldIfDue = createYield(signal);
     for (await yieldIfDue(); round < target && !hasEnded; await yieldIfDue()) {
-      const progress = playing.play(round + 1);
+      const progress = activeSteps.play(round + 1);
       round++;
       recorder?.record(round);
       hasEnded = endsAfter(round, progress);
     }
-    return round === target ? playing : null;
+    return round === target ? activeSteps : null;
   }
 
   /** Serializes calls, since each call moves the shared run to another round. */
-  function inTurn<T>(work: () => Promise<T>): Promise<T> {
+  function serialize<T>(work: () => Promise<T>): Promise<T> {
     const done = last.then(work);
     last = done.catch(() => {});
     return done;
@@ -91,32 +92,32 @@ export function createReplay({ host, maxRounds }: ReplaySettings, repetition: nu
   return {
     configuration: host,
     async *history(signal) {
-      const own = createHost();
+      const historyHost = createHost();
       const yieldIfDue = createYield(signal);
-      await own.configure(host);
-      let progress = await own.reset(repetition);
-      for (let played = 0; ; progress = await own.play(++played)) {
+      await historyHost.configure(host);
+      let progress = await historyHost.reset(repetition);
+      for (let completedRounds = 0; ; progress = await historyHost.play(++completedRounds)) {
         await yieldIfDue();
-        yield await own.values();
-        if (endsAfter(played, progress)) return;
+        yield await historyHost.values();
+        if (endsAfter(completedRounds, progress)) return;
       }
     },
     values: (target, signal) =>
-      inTurn(async () => (await reach(target, null, signal))?.values.slice() ?? null),
+      serialize(async () => (await reach(target, null, signal))?.values.slice() ?? null),
     exchanges: (target, signal) =>
-      inTurn(async () => {
+      serialize(async () => {
         const seen = (await reach(target, null, signal))?.exchanges();
-        return seen === undefined ? null : copyOf(seen);
+        return seen === undefined ? null : copyExchanges(seen);
       }),
     node: (node, target, nameOf, signal) =>
-      inTurn(async () =>
+      serialize(async () =>
         (await reach(target, node, signal)) === null ? null : recorder!.history(nameOf),
       ),
   };
 }
 
 /** Copies the exchanges, since the next round overwrites them. */
-function copyOf(seen: RoundExchanges): RoundExchanges {
+function copyExchanges(seen: RoundExchanges): RoundExchanges {
   return {
     initiators: seen.initiators.slice(),
     partners: seen.partners.slice(),

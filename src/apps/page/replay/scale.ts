@@ -17,7 +17,7 @@ export interface CodeScale {
 const LAST_STEP = 255;
 
 /** Creates the scale of a history from its HistoryBeginning. */
-export function scaleOf(
+export function createCodeScale(
   beginning: Pick<HistoryBeginning, 'levels' | 'least' | 'greatest' | 'exact'>,
 ): CodeScale {
   if (beginning.levels.length > 0) return levelScale(beginning.levels);
@@ -41,17 +41,17 @@ function levelScale(levels: readonly number[]): CodeScale {
   };
 }
 
-function stepScale(least: number, greatest: number): CodeScale {
+function stepScale(min: number, max: number): CodeScale {
   // Halving the values avoids an overflow when they are very large.
-  const half = greatest / 2 - least / 2;
+  const half = max / 2 - min / 2;
   return {
     kind: 'steps',
     codes: (count) => new Uint8Array(count),
     codeOf(value) {
-      const share = half > 0 ? (value / 2 - least / 2) / half : 0;
+      const share = half > 0 ? (value / 2 - min / 2) / half : 0;
       return Math.round(Math.min(1, Math.max(0, share)) * LAST_STEP);
     },
-    valueOf: (code) => least + half * (code / LAST_STEP) + half * (code / LAST_STEP),
+    valueOf: (code) => min + half * (code / LAST_STEP) + half * (code / LAST_STEP),
   };
 }
 

@@ -1,5 +1,5 @@
 /** Maximum time to block the event loop, in milliseconds. This is almost two browser frames. */
-const LONGEST_BLOCK = 30;
+const MAX_BLOCK_MS = 30;
 
 /**
  * Creates a function that long computations should await regularly. It yields to the event loop if the loop has been
@@ -10,7 +10,7 @@ const LONGEST_BLOCK = 30;
 export function createYield(signal?: AbortSignal): () => Promise<void> {
   let last = performance.now();
   return async () => {
-    if (performance.now() - last > LONGEST_BLOCK) {
+    if (performance.now() - last > MAX_BLOCK_MS) {
       await new Promise((resolve) => setTimeout(resolve, 0));
       last = performance.now();
     }

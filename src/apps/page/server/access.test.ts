@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import type { Refusal } from '../../../cluster/http/gate/message.ts';
+import type { Rejection } from '../../../cluster/http/gate/message.ts';
 import type { HttpRequest } from '../../../cluster/http/handler.ts';
 import { isLoopback } from '../../../cluster/transport/address.ts';
 import { type AccessSettings, createAccess } from './access.ts';
@@ -149,7 +149,7 @@ test('recognizes loopback addresses', () => {
 
 test('errors quote headers only in a short and safe form', () => {
   const headers = { host: `"\n\u001b${'x'.repeat(10_000)}` };
-  const { message } = access().judge({ headers, socket: {} } as HttpRequest, '/') as Refusal;
+  const { message } = access().judge({ headers, socket: {} } as HttpRequest, '/') as Rejection;
   assert.ok(message.length < 500);
   assert.is(message, message.replace(/\p{Cc}/gu, ''));
 });

@@ -1,9 +1,9 @@
 import {
   createNameCheck,
   type GateRules,
+  hasToken,
   isLocal,
   type NameSettings,
-  showsToken,
 } from '../../../cluster/http/index.ts';
 import { TOKEN_HEADER } from '../../../cluster/transport/token.ts';
 
@@ -23,9 +23,9 @@ export interface Access extends GateRules {
 const START = '/gossip.v1.SimulationService/StartSimulations';
 const PREVIEW = '/gossip.v1.SimulationService/PreviewGraph';
 /** The methods that change state or parse files uploaded by the caller. */
-const STARTING = [START, PREVIEW, '/gossip.v1.SimulationService/CancelSimulation'];
+const PRIVILEGED_METHODS = [START, PREVIEW, '/gossip.v1.SimulationService/CancelSimulation'];
 /** Maximum size of a request that starts simulations, in bytes. It contains the user's files. */
-export const LARGEST_START = 64 * 2 ** 20;
+export const MAX_START_REQUEST_BYTES = 64 * 2 ** 20;
 
 /**
  * Creates the access rules. On the loopback address, all callers may start simulations. On other addresses, the server
@@ -34,29 +34,29 @@ export const LARGEST_START = 64 * 2 ** 20;
 export function createAccess(settings: AccessSettings): Access {
   const { token } = settings;
   const local = isLocal(settings);
-  const misnamed = createNameCheck(settings);
+  const checkName = createNameCheck(settings);
   return {
     mayStart: local || token !== null,
     needsToken: token !== null,
-    judge(asked, path) {
-      const message = misnamed(asked, path);
+    judge(request, path) {
+      const message = checkName(request, path);
       if (message !== null) return { code: 'permission_denied', message };
       if (token === null) {
-        if (local || !STARTING.includes(path)) return 'unauthenticated';
+        if (local || !PRIVILEGED_METHODS.includes(path)) return 'unauthenticated';
         return {
           code: 'permission_denied',
           message:
             'this server is read-only; gossip serve --allow-start lets callers with a token start simulations',
         };
       }
-      if (showsToken(asked, token)) return 'authenticated';
-      if (!STARTING.includes(path)) return 'unauthenticated';
+      if (hasToken(request, token)) return 'authenticated';
+      if (!PRIVILEGED_METHODS.includes(path)) return 'unauthenticated';
       return {
         code: 'unauthenticated',
         message: `starting and canceling simulations require the token of this server: send it in the header ${TOKEN_HEADER}`,
       };
     },
     methods: { [START]: 'large message', [PREVIEW]: 'large message' },
-    largest: LARGEST_START,
+    largest: MAX_START_REQUEST_BYTES,
   };
 }

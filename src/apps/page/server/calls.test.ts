@@ -16,7 +16,7 @@ import { serveOnePort } from '../../../cluster/http/one-port.ts';
 import { within } from '../../../cluster/transport/within.fixture.ts';
 import { type CallCounter, createCalls } from './calls.ts';
 import type { Handlers } from './simulation-service.ts';
-import { allOf } from './stored/rows.ts';
+import { collectAll } from './stored/rows.ts';
 
 /** Creates a client of these handlers with createCalls, and collects the log. */
 function served(handlers: Handlers) {
@@ -57,7 +57,7 @@ test('reports invalid requests in detail, but hides internal errors', async () =
       },
     });
     assert.is(await told(client.getSimulation({})), expected);
-    assert.is(await told(allOf(client.readHistory({}))), expected);
+    assert.is(await told(collectAll(client.readHistory({}))), expected);
     const problems = expected.startsWith('Internal') ? 1 : 0;
     assert.is(logged.length, problems, 'at most one line a second');
     if (problems > 0) assert.match(`${logged[0]}`, inside);
@@ -89,9 +89,11 @@ test('counts calls by code, and open streams', () => {
     await client.getServer({});
     await client.getServer({});
     await told(client.getSimulation({}));
-    await allOf(client.readHistory({}));
+    await collectAll(client.readHistory({}));
     const leaving = [new AbortController(), new AbortController()];
-    const streams = leaving.map(({ signal }) => told(allOf(client.watchServer({}, { signal }))));
+    const streams = leaving.map(({ signal }) =>
+      told(collectAll(client.watchServer({}, { signal }))),
+    );
     while (calls.streams < 2) await sleep(1);
     for (const left of [1, 0]) {
       leaving[left].abort();

@@ -1,10 +1,10 @@
 import { Code, ConnectError, type Interceptor } from '@connectrpc/connect';
 import { GossipError } from '../../../base/errors/index.ts';
-import { atMostOneASecond, type Log } from '../../../cluster/http/index.ts';
+import { type Log, throttleLog } from '../../../cluster/http/index.ts';
 import type { Metric } from '../../../cluster/telemetry/metrics.ts';
 
 /** Statistics of calls since the server started. */
-interface CallFigures {
+interface CallStats {
   /** The number of completed calls by method and code, such as "ListRuns ok". Includes closed streams. */
   readonly ended: ReadonlyMap<string, number>;
   /** The number of open streams. */
@@ -12,7 +12,7 @@ interface CallFigures {
 }
 
 /** Counts calls, and converts errors to ConnectError. */
-export interface CallCounter extends CallFigures {
+export interface CallCounter extends CallStats {
   readonly interceptor: Interceptor;
 }
 
@@ -23,7 +23,7 @@ export interface CallCounter extends CallFigures {
  */
 export function createCalls(log: Log): CallCounter {
   const ended = new Map<string, number>();
-  const logged = atMostOneASecond(log);
+  const logged = throttleLog(log);
   let streams = 0;
 
   function count(method: string, code: string): void {
@@ -40,7 +40,7 @@ export function createCalls(log: Log): CallCounter {
     return answer;
   }
 
-  async function* followed<T>(method: string, messages: AsyncIterable<T>, signal: AbortSignal) {
+  async function* trackStream<T>(method: string, messages: AsyncIterable<T>, signal: AbortSignal) {
     streams++;
     try {
       yield* messages;
@@ -62,7 +62,7 @@ export function createCalls(log: Log): CallCounter {
       try {
         const response = await next(request);
         if (response.stream) {
-          return { ...response, message: followed(method.name, response.message, signal) };
+          return { ...response, message: trackStream(method.name, response.message, signal) };
         }
         count(method.name, 'ok');
         return response;
@@ -87,14 +87,14 @@ function callerError(error: unknown, signal: AbortSignal): ConnectError {
 }
 
 /** The sources of a server's metrics. */
-interface ServerFigures {
-  readonly calls: CallFigures;
+interface ServerMetricSources {
+  readonly calls: CallStats;
   /** Returns the number of simulations started on this server, by state. */
   readonly jobs: () => Readonly<Record<string, number>>;
 }
 
 /** Returns the metrics of a server. */
-export function serverMetrics({ calls, jobs }: ServerFigures): Metric[] {
+export function serverMetrics({ calls, jobs }: ServerMetricSources): Metric[] {
   return [
     {
       name: 'gossip_server_calls_total',

@@ -24,7 +24,7 @@ export interface HostNodes {
 /** Callbacks for the events of a followed host. */
 export interface HostEvents {
   /** Called with the host's nodes, initially and after each change. */
-  onHeld(held: HostNodes): void;
+  onHeld(hostNodes: HostNodes): void;
   /** Called for each round. */
   onRound(round: WatchResponse): void;
   /** Called with the reason why the host cannot be followed, and with null when it can be followed again. */
@@ -34,12 +34,12 @@ export interface HostEvents {
 /** The environment variable with the hosts' token. GOSSIP_TOKEN is the token for starting simulations. */
 const TOKEN_VARIABLE = 'GOSSIP_HOSTS_TOKEN';
 /** Maximum number of nodes in a graph that is drawn. */
-const MOST_NODES = 20_000;
+const MAX_NODES = 20_000;
 /** Interval at which the host is polled for its nodes, in milliseconds. Polling also detects lost hosts. */
-const LOOK = 2000;
+const POLL_INTERVAL_MS = 2000;
 /** The initial and the maximum backoff between connection attempts, in milliseconds. */
-const FIRST_PAUSE = 250;
-const LONGEST_PAUSE = 5000;
+const INITIAL_BACKOFF_MS = 250;
+const MAX_BACKOFF_MS = 5000;
 
 /** Follows the host at "host:port" over one connection at a time, until the signal aborts. */
 export async function followHost(
@@ -48,9 +48,9 @@ export async function followHost(
   events: HostEvents,
   signal: AbortSignal,
 ): Promise<void> {
-  let pause = FIRST_PAUSE;
+  let pause = INITIAL_BACKOFF_MS;
   const answered = () => {
-    pause = FIRST_PAUSE;
+    pause = INITIAL_BACKOFF_MS;
     events.onProblem(null);
   };
   while (!signal.aborted) {
@@ -60,7 +60,7 @@ export async function followHost(
       if (!signal.aborted) events.onProblem((error as Error).message);
     }
     await sleep(pause, undefined, { signal }).catch(() => {});
-    pause = Math.min(2 * pause, LONGEST_PAUSE);
+    pause = Math.min(2 * pause, MAX_BACKOFF_MS);
   }
 }
 
@@ -74,53 +74,58 @@ async function connect(
   const inspector = createInspector(address, identity, TOKEN_VARIABLE);
   const ending = new AbortController();
   const ended = AbortSignal.any([signal, ending.signal]);
-  let held: HostNodes | null = null;
-  let looking: Promise<void> | null = null;
+  let hostNodes: HostNodes | null = null;
+  let pendingPoll: Promise<void> | null = null;
 
-  async function look(): Promise<void> {
+  async function poll(): Promise<void> {
     const { epoch, nodeCount, aggregate } = await inspector.describe();
-    if (nodeCount > MOST_NODES) {
+    if (nodeCount > MAX_NODES) {
       throw inputError(
-        `the host at ${address} has a graph of ${nodeCount} nodes: at most ${MOST_NODES} can be drawn`,
+        `the host at ${address} has a graph of ${nodeCount} nodes: at most ${MAX_NODES} can be drawn`,
       );
     }
     answered();
-    if (held !== null && held.epoch === epoch && (epoch === 0n || held.nodes.length > 0)) return;
+    if (
+      hostNodes !== null &&
+      hostNodes.epoch === epoch &&
+      (epoch === 0n || hostNodes.nodes.length > 0)
+    )
+      return;
     const inspected = await inspector.inspect();
     // If the epochs differ, the host was just reconfigured, and the next poll returns the new nodes.
     if (inspected.epoch !== epoch || ended.aborted) return;
-    held = { epoch, nodeCount, aggregate, nodes: inspected.nodes, isLive: !!inspected.live };
-    onHeld(held);
+    hostNodes = { epoch, nodeCount, aggregate, nodes: inspected.nodes, isLive: !!inspected.live };
+    onHeld(hostNodes);
   }
 
-  function lookOnce(): Promise<void> {
-    looking ??= look().finally(() => {
-      looking = null;
+  function pollOnce(): Promise<void> {
+    pendingPoll ??= poll().finally(() => {
+      pendingPoll = null;
     });
-    return looking;
+    return pendingPoll;
   }
 
-  async function keepLooking(): Promise<never> {
+  async function keepPolling(): Promise<never> {
     for (;;) {
-      await sleep(LOOK, undefined, { signal: ended });
-      await lookOnce();
+      await sleep(POLL_INTERVAL_MS, undefined, { signal: ended });
+      await pollOnce();
     }
   }
 
   async function watch(fail: (error: unknown) => void): Promise<never> {
     for await (const round of inspector.watch(ended)) {
       // Do not await the poll, because unread rounds would block its response.
-      if (round.epoch !== held?.epoch || held.nodes.length === 0) lookOnce().catch(fail);
+      if (round.epoch !== hostNodes?.epoch || hostNodes.nodes.length === 0) pollOnce().catch(fail);
       onRound(round);
     }
     throw new GossipError('failed', `the host at ${address} has stopped`);
   }
 
   try {
-    await lookOnce();
+    await pollOnce();
     return await new Promise<never>((_, reject) => {
       watch(reject).catch(reject);
-      keepLooking().catch(reject);
+      keepPolling().catch(reject);
     });
   } finally {
     ending.abort();

@@ -7,7 +7,7 @@ import {
 } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import { contentHash, wordsOfHash } from '../../../graph/content-hash.ts';
 import { type Graph, graphFromEdges } from '../../../graph/index.ts';
-import { edgesOf } from '../replay/edges.ts';
+import { listEdgeEndpoints } from '../replay/edges.ts';
 import type { WorkOnGraph } from './stored/graph-analyzer.ts';
 
 /** A graph whose nodes are distributed over several hosts. */
@@ -22,7 +22,7 @@ export interface HostsGraph {
  *
  * @throws GossipError `input` if a node is on none of the hosts, `failed` if the hosts contradict each other
  */
-export function graphOfHosts(
+export function buildHostsGraph(
   hosts: readonly { readonly nodes: readonly InspectedNode[] }[],
   nodeCount: number,
 ): HostsGraph {
@@ -30,10 +30,10 @@ export function graphOfHosts(
   const sources: number[] = [];
   const targets: number[] = [];
   for (const { node, name, neighbors } of hosts.flatMap(({ nodes }) => nodes)) {
-    if (node >= nodeCount) throw doNotFit();
+    if (node >= nodeCount) throw inconsistentHostsError();
     names[node] = name;
     for (const neighbor of neighbors) {
-      if (neighbor.node >= nodeCount) throw doNotFit();
+      if (neighbor.node >= nodeCount) throw inconsistentHostsError();
       // The neighbor lists this edge too.
       if (neighbor.node <= node) continue;
       sources.push(node);
@@ -50,7 +50,7 @@ export function graphOfHosts(
   return { graph, names: names as string[] };
 }
 
-function doNotFit(): GossipError {
+function inconsistentHostsError(): GossipError {
   return new GossipError('failed', 'the hosts report nodes that are not in their graph');
 }
 
@@ -64,7 +64,7 @@ export function drawHosts(work: WorkOnGraph): (held: HostsGraph) => Promise<Grap
       work({ ...about, wanted: 'community' }),
     ]);
     return create(GraphPictureSchema, {
-      ...edgesOf(graph),
+      ...listEdgeEndpoints(graph),
       names: names.map((name) => name.toWellFormed()),
       x: Array.from(layout!.x),
       y: Array.from(layout!.y),

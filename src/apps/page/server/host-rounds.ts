@@ -15,9 +15,9 @@ export interface RoundJoiner {
 }
 
 /** Maximum number of values to buffer for incomplete rounds. */
-const MOST_WAITING = 1 << 20;
+const MAX_PENDING_VALUES = 1 << 20;
 /** A run counts as finished if it has no new rounds for this many milliseconds. */
-const QUIET = 1000;
+const IDLE_TIMEOUT_MS = 1000;
 
 /**
  * Creates a joiner for a graph of `nodeCount` nodes. The joiner returns rounds in order, and skips rounds that a host
@@ -26,20 +26,20 @@ const QUIET = 1000;
  */
 export function createRoundJoiner(nodeCount: number, now = () => performance.now()): RoundJoiner {
   const waiting = new Map<string, { values: Float64Array; missing: number }>();
-  const most = Math.max(16, Math.floor(MOST_WAITING / Math.max(1, nodeCount)));
+  const maxPendingRounds = Math.max(16, Math.floor(MAX_PENDING_VALUES / Math.max(1, nodeCount)));
   let shown = { repetition: 0, round: 0, at: 0, agree: true };
   /** The latest run that has started. */
   let newest = 0;
   /** Whether several runs are in progress at the same time. */
-  let sideBySide = false;
+  let hasConcurrentRuns = false;
 
   function isNext({ repetition, round }: WholeRound): boolean {
     const begins = repetition > newest;
     newest = Math.max(newest, repetition);
     if (repetition === shown.repetition) return round > shown.round;
-    sideBySide ||= repetition < shown.repetition;
-    if (!sideBySide) return true;
-    return (begins && shown.agree) || now() - shown.at > QUIET;
+    hasConcurrentRuns ||= repetition < shown.repetition;
+    if (!hasConcurrentRuns) return true;
+    return (begins && shown.agree) || now() - shown.at > IDLE_TIMEOUT_MS;
   }
 
   return {
@@ -49,7 +49,7 @@ export function createRoundJoiner(nodeCount: number, now = () => performance.now
       if (whole === undefined) {
         whole = { values: new Float64Array(nodeCount).fill(Number.NaN), missing: nodeCount };
         waiting.set(key, whole);
-        if (waiting.size > most) waiting.delete(waiting.keys().next().value!);
+        if (waiting.size > maxPendingRounds) waiting.delete(waiting.keys().next().value!);
       }
       const { values } = whole;
       for (const { node, value } of nodes) {

@@ -8,7 +8,7 @@ import {
   type WatchHostsResponseSchema,
 } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { Identity } from '../../../cluster/host/client/index.ts';
-import { AGGREGATE_CODES, wordOf } from '../../../cluster/host/converters/index.ts';
+import { AGGREGATE_CODES, findEnumName } from '../../../cluster/host/converters/index.ts';
 import { slowReader } from '../../../cluster/http/connect/index.ts';
 import { createHistoryEncoder, type HistoryEncoder } from '../replay/index.ts';
 import { drawHosts } from './host-graph.ts';
@@ -19,7 +19,7 @@ import { createWatchedHosts, type HostsEvent } from './watched-hosts.ts';
 type Message = MessageInitShape<typeof WatchHostsResponseSchema>;
 
 /** Maximum number of rounds buffered for a slow watcher. Older ones are dropped. */
-const MOST_WAITING = 64;
+const MAX_BUFFERED_ROUNDS = 64;
 /** The default tolerance of simulations. It is used because hosts do not know the tolerance of their simulation. */
 const TOLERANCE = 0.001;
 
@@ -57,7 +57,7 @@ export function hosts({
 
 /** Drops the oldest round if too many events are queued. Graphs and problems are never dropped. */
 function dropRound(waiting: HostsEvent[]): void {
-  if (waiting.length <= MOST_WAITING) return;
+  if (waiting.length <= MAX_BUFFERED_ROUNDS) return;
   const oldest = waiting.findIndex((event) => 'round' in event);
   if (oldest >= 0) waiting.splice(oldest, 1);
 }
@@ -72,7 +72,7 @@ function createWriter(): (event: HostsEvent) => Message {
     // Use the first received round as the start values. Except for the aggregate mean, later rounds contain no new
     // values.
     const encoder = createHistoryEncoder({
-      aggregate: wordOf(AGGREGATE_CODES, aggregate) ?? 'mean',
+      aggregate: findEnumName(AGGREGATE_CODES, aggregate) ?? 'mean',
       tolerance: TOLERANCE,
       start: values,
       place: create(RunPlaceSchema, { run: repetition }),
@@ -81,7 +81,7 @@ function createWriter(): (event: HostsEvent) => Message {
     return encoder;
   }
 
-  function partOf(whole: WholeRound): HistoryPart | undefined {
+  function encodeRound(whole: WholeRound): HistoryPart | undefined {
     const encoder = run?.repetition === whole.repetition ? run.encoder : begin(whole);
     return encoder.add(whole.round, whole.values) ?? encoder.flush() ?? undefined;
   }
@@ -96,6 +96,6 @@ function createWriter(): (event: HostsEvent) => Message {
       run = null;
       return { problems, graph: event.picture };
     }
-    return { problems, part: partOf(event.round) };
+    return { problems, part: encodeRound(event.round) };
   };
 }

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { GossipError } from '../../../base/errors/index.ts';
-import { ownFile } from '../../../base/runtime/index.ts';
+import { resolveProgramFile } from '../../../base/runtime/index.ts';
 
 const DIST = 'src/apps/page/web/dist/';
 /** The module name is in a variable so that the bundler leaves Vite out. The bundle already contains the built web UI. */
@@ -13,7 +13,7 @@ const BUILDER = 'vite';
  * @throws GossipError if the web UI cannot be built
  */
 export function pageFolder(notice: (text: string) => void): Promise<URL> {
-  return folderWith('index.html', 'src/apps/page/web/vite.config.ts', notice);
+  return ensureBuilt('index.html', 'src/apps/page/web/vite.config.ts', notice);
 }
 
 /**
@@ -23,7 +23,7 @@ export function pageFolder(notice: (text: string) => void): Promise<URL> {
  * @throws GossipError if these files cannot be built
  */
 export function offlineFolder(notice: (text: string) => void): Promise<URL> {
-  return folderWith('offline.js', 'src/apps/page/web/offline/vite.config.ts', notice);
+  return ensureBuilt('offline.js', 'src/apps/page/web/offline/vite.config.ts', notice);
 }
 
 /**
@@ -33,18 +33,18 @@ export function offlineFolder(notice: (text: string) => void): Promise<URL> {
  * @throws GossipError if these files cannot be built
  */
 export function playgroundFolder(notice: (text: string) => void): Promise<URL> {
-  return folderWith('playground.js', 'src/apps/page/web/playground/vite.config.ts', notice);
+  return ensureBuilt('playground.js', 'src/apps/page/web/playground/vite.config.ts', notice);
 }
 
 /** Returns the build output folder. If `file` is missing there, first runs Vite with the configuration file `sources`. */
-async function folderWith(
+async function ensureBuilt(
   file: string,
   sources: string,
   notice: (text: string) => void,
 ): Promise<URL> {
-  const folder = ownFile(DIST);
+  const folder = resolveProgramFile(DIST);
   if (existsSync(new URL(file, folder))) return folder;
-  const configFile = fileURLToPath(ownFile(sources));
+  const configFile = fileURLToPath(resolveProgramFile(sources));
   if (!existsSync(configFile)) {
     throw new GossipError(
       'failed',

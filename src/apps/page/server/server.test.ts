@@ -19,7 +19,7 @@ import { VERSION } from '../../../base/runtime/index.ts';
 import { ask } from './page.fixture.ts';
 import { withServer } from './server.fixture.ts';
 import { HEADERS } from './server.ts';
-import { allOf } from './stored/rows.ts';
+import { collectAll } from './stored/rows.ts';
 
 const CALL = '/gossip.v1.SimulationService/GetServer';
 const JSON_TYPE = { 'Content-Type': 'application/json' };
@@ -195,7 +195,7 @@ test('starts a simulation, follows it, and reads its stored results', () =>
     const [{ folder, finished }] = stored;
     assert.equal([stored.length, folder, finished], [1, jobs[0].folder, runs]);
     const place = { folder, graph: name, run: 1 };
-    const parts = await allOf(client.readHistory({ place }));
+    const parts = await collectAll(client.readHistory({ place }));
     const { lastRound } = parts[0].part!.beginning!;
     assert.is(parts.flatMap(({ part }) => part!.rounds).at(-1)!.round, lastRound);
     const { values } = await client.getValues({ place, round: lastRound });

@@ -5,7 +5,7 @@ import type { Identity } from '../../../cluster/host/client/index.ts';
 import { openProtocols, openStrategies } from '../../../simulation/plugins/index.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
 import { runHandlers } from '../replay/index.ts';
-import { type Access, LARGEST_START } from './access.ts';
+import { type Access, MAX_START_REQUEST_BYTES } from './access.ts';
 import { hosts } from './hosts.ts';
 import { createJobs, examples, type JobsOptions, jobHandlers } from './jobs/index.ts';
 import { openStoredReader } from './stored/index.ts';
@@ -42,10 +42,10 @@ export function openSimulations(
 ): Simulations {
   const { storage, limits, hosts: addresses, identity, notice } = options;
   const strategies = openStrategies(options.strategies, openProtocols(options.protocols));
-  const graphOf = (folder: string, graph: string) => reading.graphOf(folder, graph);
-  const jobs = createJobs({ ...options, graphOf });
+  const loadGraph = (folder: string, graph: string) => reader.graphOf(folder, graph);
+  const jobs = createJobs({ ...options, graphOf: loadGraph });
   const { graphs, ended } = jobs;
-  const reading = openStoredReader({ storage, strategies, graphs, ended, signal, notice });
+  const reader = openStoredReader({ storage, strategies, graphs, ended, signal, notice });
   const getServer = () => ({
     version: VERSION.gossip,
     storage: storage.describe(),
@@ -60,10 +60,10 @@ export function openSimulations(
   return {
     handlers: {
       getServer,
-      ...reading.handlers,
-      ...runHandlers({ open: reading.openRun }),
-      ...jobHandlers(jobs, reading.liveRuns),
-      previewGraph: async (request) => reading.preview(await jobs.read(request)),
+      ...reader.handlers,
+      ...runHandlers({ open: reader.openRun }),
+      ...jobHandlers(jobs, reader.liveRuns),
+      previewGraph: async (request) => reader.preview(await jobs.read(request)),
       ...hosts({ addresses, identity, signal }),
     },
     jobStates() {
@@ -92,7 +92,7 @@ export function simulationService(
 ): void {
   router.service(SimulationService, handlers, options);
   const { startSimulations, previewGraph } = handlers;
-  const large = { ...options, readMaxBytes: LARGEST_START };
+  const large = { ...options, readMaxBytes: MAX_START_REQUEST_BYTES };
   // Register the two methods that accept uploads again, with a higher size limit. The later registration wins.
   if (startSimulations !== undefined)
     router.rpc(SimulationService.method.startSimulations, startSimulations, large);

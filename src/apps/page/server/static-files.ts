@@ -55,15 +55,15 @@ export async function readStaticFiles(folder: URL): Promise<StaticFiles> {
     has: (path) => files.has(path),
     async answer(path, request, response) {
       const { headers, content } = files.get(path)!;
-      const asked = request.headers;
+      const requestHeaders = request.headers;
       if (request.method !== 'GET' && request.method !== 'HEAD') {
         response.writeHead(405, { Allow: 'GET, HEAD' });
         response.end();
-      } else if (asked['if-none-match']?.split(/,\s*/).includes(headers.ETag)) {
+      } else if (requestHeaders['if-none-match']?.split(/,\s*/).includes(headers.ETag)) {
         response.writeHead(304, headers);
         response.end();
       } else {
-        const encoding = encodingFor(`${asked['accept-encoding'] ?? ''}`);
+        const encoding = encodingFor(`${requestHeaders['accept-encoding'] ?? ''}`);
         const { bytes, name } = await content(encoding);
         if (name !== null) response.setHeader('Content-Encoding', name);
         response.writeHead(200, { ...headers, 'Content-Length': bytes.length });
@@ -97,7 +97,7 @@ type Encoded = (
 ) => Promise<{ readonly bytes: Buffer; readonly name: Encoding | null }>;
 
 /** Files smaller than this are not compressed, in bytes. */
-const LEAST = 1024;
+const MIN_COMPRESS_BYTES = 1024;
 
 /**
  * The compression function for each encoding. At these quality levels a script compresses in milliseconds; the highest
@@ -125,12 +125,13 @@ export function encodingFor(accepted: string): Encoding | null {
 /**
  * Returns a function that compresses `bytes` on the first request for each encoding and caches the result.
  *
- * @param gains whether the content benefits from compression, as text does
+ * @param isCompressible whether the content benefits from compression, as text does
  */
-function encodable(bytes: Buffer, gains: boolean): Encoded {
+function encodable(bytes: Buffer, isCompressible: boolean): Encoded {
   const compressed = new Map<Encoding, Promise<Buffer>>();
   return async (encoding) => {
-    if (encoding === null || !gains || bytes.length < LEAST) return { bytes, name: null };
+    if (encoding === null || !isCompressible || bytes.length < MIN_COMPRESS_BYTES)
+      return { bytes, name: null };
     if (!compressed.has(encoding)) compressed.set(encoding, COMPRESS[encoding](bytes));
     return { bytes: await compressed.get(encoding)!, name: encoding };
   };

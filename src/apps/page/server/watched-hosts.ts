@@ -3,7 +3,7 @@ import type { Aggregate, WatchResponse } from '../../../base/gen/gossip/v1/host_
 import type { GraphPicture } from '../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { Identity } from '../../../cluster/host/client/index.ts';
 import { followHost, type HostNodes } from './follow-host.ts';
-import { graphOfHosts, type HostsGraph } from './host-graph.ts';
+import { buildHostsGraph, type HostsGraph } from './host-graph.ts';
 import { createRoundJoiner, type RoundJoiner, type WholeRound } from './host-rounds.ts';
 
 /** An event for watchers. A watcher first receives the current state, and then each change. */
@@ -36,7 +36,7 @@ export interface WatchedHostsOptions {
  * The maximum number of rounds per host that are buffered while the graph's layout is computed. It matches the size of
  * a host's own buffer.
  */
-const MOST_EARLY = 16;
+const MAX_EARLY_ROUNDS = 16;
 
 /** Creates the shared state of all watchers. */
 export function createWatchedHosts(options: WatchedHostsOptions): WatchedHosts {
@@ -64,13 +64,13 @@ function followAll(
   { addresses, identity, draw }: WatchedHostsOptions,
   emit: (event: HostsEvent) => void,
 ) {
-  const ending = new AbortController();
-  const held = new Map<string, HostNodes>();
+  const controller = new AbortController();
+  const nodesByHost = new Map<string, HostNodes>();
   const unreachable = new Map<string, string>();
   let problems: readonly string[] = [];
-  let simulation = simulationOf(0n);
+  let simulation = createSimulationState(0n);
 
-  function simulationOf(epoch: bigint) {
+  function createSimulationState(epoch: bigint) {
     return {
       epoch,
       drawn: null as Extract<HostsEvent, { picture: unknown }> | null,
@@ -88,24 +88,26 @@ function followAll(
    * hosts may have restarted since.
    */
   function newestEpoch(): bigint {
-    const present = [...held].filter(([address]) => !unreachable.has(address));
+    const present = [...nodesByHost].filter(([address]) => !unreachable.has(address));
     return present.reduce((newest, [, { epoch }]) => (epoch > newest ? epoch : newest), 0n);
   }
 
-  function problemOf(address: string): string | null {
-    const holds = held.get(address);
+  function findHostProblem(address: string): string | null {
+    const hostNodes = nodesByHost.get(address);
     if (unreachable.has(address)) return unreachable.get(address)!;
-    if (holds === undefined) return null;
-    if (holds.isLive)
+    if (hostNodes === undefined) return null;
+    if (hostNodes.isLive)
       return `the host at ${address} is in a live run, but this view shows only round-based runs: serve its runner's results folder, or use gossip inspect ${address} --watch`;
-    if (holds.nodes.length === 0) return `the host at ${address} is waiting for a runner`;
-    if (holds.epoch === simulation.epoch) return null;
+    if (hostNodes.nodes.length === 0) return `the host at ${address} is waiting for a runner`;
+    if (hostNodes.epoch === simulation.epoch) return null;
     return `the host at ${address} has nodes of another simulation`;
   }
 
   function emitProblems(): void {
-    const reported = addresses.every((address) => held.has(address) || unreachable.has(address));
-    const now = addresses.map(problemOf).filter((problem) => problem !== null);
+    const reported = addresses.every(
+      (address) => nodesByHost.has(address) || unreachable.has(address),
+    );
+    const now = addresses.map(findHostProblem).filter((problem) => problem !== null);
     // Report missing nodes only after every host has responded or failed, because a remaining host may hold them.
     if (reported && simulation.incomplete !== null) now.push(simulation.incomplete);
     if (now.join('\n') === problems.join('\n')) return;
@@ -122,16 +124,16 @@ function followAll(
 
   async function drawGraph(): Promise<void> {
     const of = simulation;
-    const holders = [...held.values()].filter(({ epoch }) => epoch === of.epoch);
+    const holders = [...nodesByHost.values()].filter(({ epoch }) => epoch === of.epoch);
     const { nodeCount = 0, aggregate } = holders[0] ?? {};
     if (of.isDrawing || of.drawn !== null) return;
     if (nodeCount === 0 || holders.every(({ nodes }) => nodes.length === 0)) return;
     try {
-      const graph = graphOfHosts(holders, nodeCount);
+      const graph = buildHostsGraph(holders, nodeCount);
       of.incomplete = null;
       of.isDrawing = true;
       const picture = await draw(graph);
-      if (of !== simulation || ending.signal.aborted) return;
+      if (of !== simulation || controller.signal.aborted) return;
       of.drawn = { picture, aggregate: aggregate! };
       of.joiner = createRoundJoiner(nodeCount);
       emit(of.drawn);
@@ -154,18 +156,19 @@ function followAll(
       address,
       identity,
       {
-        onHeld(holds) {
+        onHeld(hostNodes) {
           // A host that reconnects after an outage may hold different nodes under the same epoch, so start over.
-          const isBack = (held.get(address)?.nodes.length ?? 0) > 0;
-          held.set(address, holds);
+          const hasReconnected = (nodesByHost.get(address)?.nodes.length ?? 0) > 0;
+          nodesByHost.set(address, hostNodes);
           const epoch = newestEpoch();
-          if (isBack || epoch !== simulation.epoch) simulation = simulationOf(epoch);
+          if (hasReconnected || epoch !== simulation.epoch)
+            simulation = createSimulationState(epoch);
           void drawGraph();
           emitProblems();
         },
         onRound(round) {
           if (round.epoch === simulation.epoch && simulation.joiner !== null) join(round);
-          else early.set(address, [...(early.get(address) ?? []), round].slice(-MOST_EARLY));
+          else early.set(address, [...(early.get(address) ?? []), round].slice(-MAX_EARLY_ROUNDS));
         },
         onProblem(text) {
           if (text === null) unreachable.delete(address);
@@ -173,7 +176,7 @@ function followAll(
           emitProblems();
         },
       },
-      ending.signal,
+      controller.signal,
     );
   }
 
@@ -186,6 +189,6 @@ function followAll(
         ...(last === null ? [] : [{ round: last }]),
       ];
     },
-    end: () => ending.abort(),
+    end: () => controller.abort(),
   };
 }

@@ -21,13 +21,13 @@ import { showTitle } from './title.ts';
 
 /** Each view's code is loaded when the view is first shown. */
 const VIEWS: Readonly<Record<Exclude<ViewName, 'ask'>, PageView>> = {
-  simulations: part(() => import('./views/simulations/index.tsx')),
-  run: part(() => import('./views/run/index.tsx')),
-  time: part(() => import('./views/time/index.tsx')),
-  compare: part(() => import('./views/compare/index.tsx')),
-  trend: part(() => import('./views/trend/index.tsx')),
-  start: part(() => import('./views/start/index.tsx')),
-  hosts: part(() => import('./views/hosts/index.tsx')),
+  simulations: lazyView(() => import('./views/simulations/index.tsx')),
+  run: lazyView(() => import('./views/run/index.tsx')),
+  time: lazyView(() => import('./views/time/index.tsx')),
+  compare: lazyView(() => import('./views/compare/index.tsx')),
+  trend: lazyView(() => import('./views/trend/index.tsx')),
+  start: lazyView(() => import('./views/start/index.tsx')),
+  hosts: lazyView(() => import('./views/hosts/index.tsx')),
 };
 
 const TITLES: Readonly<Record<ViewName, string>> = {
@@ -49,7 +49,7 @@ interface AppProps {
 
 /** The root component. */
 export function App({ client, loadQuestions }: AppProps) {
-  const questions = useMemo(() => loadQuestions && part(loadQuestions), [loadQuestions]);
+  const questions = useMemo(() => loadQuestions && lazyView(loadQuestions), [loadQuestions]);
   const connection = useMemo(() => createConnection(client), [client]);
   useEffect(() => connection.start(), [connection]);
   return (
@@ -72,7 +72,7 @@ function Page({ questions }: { questions: PageView | undefined }) {
   const Shown = view === 'ask' ? questions! : VIEWS[view];
   return (
     <ServerProvider value={server}>
-      <button type="button" class="skip" onClick={skip}>
+      <button type="button" class="skip" onClick={skipToContent}>
         Skip to content
       </button>
       <Header view={view} onHelp={() => setHelpOpen(true)} />
@@ -94,11 +94,11 @@ function Page({ questions }: { questions: PageView | undefined }) {
  * Moves the focus to the main content. A plain link to #main would leave the view, because routing uses the URL
  * fragment.
  */
-function skip(): void {
+function skipToContent(): void {
   document.getElementById('main')?.focus();
 }
 
-function part(load: () => Promise<{ default: PageView }>): PageView {
+function lazyView(load: () => Promise<{ default: PageView }>): PageView {
   return lazy(() =>
     load().catch((cause) => {
       throw new PartMissing('part of this page could not be loaded', { cause });
@@ -151,14 +151,14 @@ function useHeadingFocus(view: string): void {
     if (before.current === view) return;
     before.current = view;
     scrollTo(0, 0);
-    return whenThere('main h1', (heading) => {
+    return waitForElement('main h1', (heading) => {
       heading.tabIndex = -1;
       heading.focus({ preventScroll: true });
     });
   }, [view]);
 }
 
-function whenThere(selector: string, found: (element: HTMLElement) => void): () => void {
+function waitForElement(selector: string, found: (element: HTMLElement) => void): () => void {
   const look = () => {
     const element = document.querySelector<HTMLElement>(selector);
     if (element === null) return;

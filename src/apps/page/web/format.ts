@@ -6,8 +6,8 @@ export function count(value: number | bigint): string {
 }
 
 /** Formats a count with its noun: "1 run", "2 runs". */
-export function counted(value: number, thing: string): string {
-  return `${count(value)} ${thing}${value === 1 ? '' : 's'}`;
+export function counted(value: number, noun: string): string {
+  return `${count(value)} ${noun}${value === 1 ? '' : 's'}`;
 }
 
 /** Formats a number, such as a mean, with a fixed number of decimals. */

@@ -28,7 +28,7 @@ export function useKeyHelp(group: KeyGroup): void {
  * Returns whether a key press is meant for a form field, a dialog or the browser rather than for the web UI's
  * shortcuts.
  */
-export function isTaken(event: KeyboardEvent): boolean {
+export function isHandledElsewhere(event: KeyboardEvent): boolean {
   if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey) return true;
   const { target } = event;
   if (!(target instanceof Element)) return false;

@@ -29,8 +29,8 @@ export function placeLink(
 ): string {
   const query = new URLSearchParams();
   for (const [name, value] of Object.entries(params)) {
-    for (const one of Array.isArray(value) ? value : [value]) {
-      if (one !== null && one !== undefined && one !== '') query.append(name, `${one}`);
+    for (const item of Array.isArray(value) ? value : [value]) {
+      if (item !== null && item !== undefined && item !== '') query.append(name, `${item}`);
     }
   }
   const text = query.toString();
@@ -79,23 +79,23 @@ export function linkWith(
 }
 
 /** The debounce delay for URL updates, in milliseconds. Browsers allow only about 100 updates in 30 seconds. */
-const URL_DELAY = 350;
+const URL_DELAY_MS = 350;
 
 /**
  * Replaces the URL after a delay, unless the user has left the view by then. Returns a function that cancels the
  * update.
  *
- * @param linkOf builds the new link from the URL parameters that are current when the delay ends
+ * @param buildLink builds the new link from the URL parameters that are current when the delay ends
  */
 export function replaceAfterPause(
   view: ViewName,
-  linkOf: (params: URLSearchParams) => string,
+  buildLink: (params: URLSearchParams) => string,
 ): () => void {
   const timer = setTimeout(() => {
     // Preact cleans up effects after the next paint, so the timer of a view can fire after the view is gone.
     const place = parsePlace(location.hash);
-    if (place.view === view) goTo(linkOf(place.params), { replace: true });
-  }, URL_DELAY);
+    if (place.view === view) goTo(buildLink(place.params), { replace: true });
+  }, URL_DELAY_MS);
   return () => clearTimeout(timer);
 }
 
@@ -105,16 +105,16 @@ export function replaceAfterPause(
  * value follows.
  *
  * @param inUrl the value that the URL currently contains
- * @param changesOf converts a value to URL parameters for `linkWith`. Equal values must yield equal parameters.
+ * @param toParams converts a value to URL parameters for `linkWith`. Equal values must yield equal parameters.
  */
 export function useInUrl<T>(
   view: ViewName,
   inUrl: T,
-  changesOf: (value: T) => Readonly<Record<string, Change>>,
+  toParams: (value: T) => Readonly<Record<string, Change>>,
 ): [T, (value: T) => void] {
-  const textOf = (one: T) => JSON.stringify(changesOf(one));
+  const serialize = (state: T) => JSON.stringify(toParams(state));
   const [value, setValue] = useState(inUrl);
-  const text = textOf(inUrl);
+  const text = serialize(inUrl);
   const written = useRef(text);
   useEffect(() => {
     if (text === written.current) return;
@@ -122,16 +122,16 @@ export function useInUrl<T>(
     setValue(inUrl);
   }, [text]);
   useEffect(() => {
-    const changed = textOf(value);
+    const changed = serialize(value);
     if (changed === written.current) return;
     // Build the link from the latest parameters, because other components may change theirs during the delay.
     return replaceAfterPause(view, (params) => {
       written.current = changed;
-      return linkWith(view, params, changesOf(value));
+      return linkWith(view, params, toParams(value));
     });
   }, [value]);
   const change = useCallback((next: T) => {
-    setValue((now) => (textOf(now) === textOf(next) ? now : next));
+    setValue((now) => (serialize(now) === serialize(next) ? now : next));
   }, []);
   return [value, change];
 }

@@ -1,12 +1,12 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import {
-  contrastsOf,
+  createContrastingTitles,
+  createTitles,
   fieldTexts,
-  inWords,
+  humanizeText,
   nameText,
   type Titled,
-  titlesOf,
   titleText,
   withParameters,
 } from './simulation-titles.ts';
@@ -18,10 +18,10 @@ function inRounds(fields = {}, more: Partial<Titled> = {}): Titled {
   return { algorithm: 'default', seed: 1n, fields: { ...ROUNDS, ...fields }, ...more };
 }
 const inTime = (fields = {}): Titled => ({ algorithm: 'default', fields: { ...TIME, ...fields } });
-const texts = (...all: Titled[]) => titlesOf(all).map((title) => titleText(title));
+const texts = (...all: Titled[]) => createTitles(all).map((title) => titleText(title));
 
 test('a simulation alone names its faults and unusual settings', () => {
-  const [title] = titlesOf([
+  const [title] = createTitles([
     inRounds({ faults: 'loss 0.07', protocol: 'push', fan_out: '2' }, { faults: ['7 % loss'] }),
   ]);
   assert.is(titleText(title, 'karate'), 'Default strategy on karate · push · 7 % loss · fan-out 2');
@@ -48,14 +48,14 @@ test('rows of a comparison omit what all share, and name usual values', () => {
     inRounds({ protocol: 'push', faults: 'loss 0.1' }, { faults: ['10 % loss'] }),
   ];
   assert.equal(
-    contrastsOf(rows).map(({ details }) => details),
+    createContrastingTitles(rows).map(({ details }) => details),
     [['no faults'], ['10 % loss']],
   );
 });
 
 test('seeds, names and folders are the last resort, and long seeds are cut', () => {
   const seeded = (seed: bigint, more = {}) => inRounds({}, { seed, ...more });
-  const details = (...all: Titled[]) => titlesOf(all).map((title) => title.details.join());
+  const details = (...all: Titled[]) => createTitles(all).map((title) => title.details.join());
   assert.equal(details(seeded(7n), seeded(4821937465019283n)), ['seed 7', 'seed 4821…']);
   assert.equal(details(seeded(4821937465019283n), seeded(4821037465019283n)), [
     'seed 48219…',
@@ -92,7 +92,7 @@ test('names keep their words, also those of custom strategies', () => {
 
 test('sentences get names for people, but commands keep theirs', () => {
   assert.is(
-    inWords(
+    humanizeText(
       'default_memory wins with seed 4821937465019283; try --outcome max_load --seed 12345678',
     ),
     'default with memory wins with seed 4821…; try --outcome max_load --seed 12345678',

@@ -26,7 +26,7 @@ const NONE = '-';
  * The settings that a title mentions whenever they differ from their default, mapped to that default. They appear in
  * titles in this order.
  */
-const NAMED = new Map(
+const NOTABLE_SETTINGS = new Map(
   [
     'protocol',
     'preset',
@@ -51,7 +51,7 @@ const NAMED = new Map(
  * Matches fields that are mostly derived from other fields. A title mentions them only if it would otherwise be
  * identical to another title.
  */
-const MINOR =
+const MINOR_FIELDS =
   /^(graph .*|redraw|tolerance|max_rounds|measure_decimals|betweenness_sample|warm_up_ms|max_duration_ms|stream_timeout_ms|measurement)$/;
 
 /**
@@ -59,18 +59,18 @@ const MINOR =
  * and any field in which the simulations differ. Different graphs also make titles distinct, but the graph's name is
  * added later by `titleText`.
  */
-export function titlesOf(all: readonly Titled[]): Title[] {
-  return titles(all, (name, value) =>
-    NAMED.has(name) ? value !== NAMED.get(name) && value !== NONE : undefined,
+export function createTitles(all: readonly Titled[]): Title[] {
+  return buildTitles(all, (name, value) =>
+    NOTABLE_SETTINGS.has(name) ? value !== NOTABLE_SETTINGS.get(name) && value !== NONE : undefined,
   );
 }
 
 /**
- * Like `titlesOf`, but for the rows of one comparison. These titles omit settings that all rows share, and spell out
+ * Like `createTitles`, but for the rows of one comparison. These titles omit settings that all rows share, and spell out
  * default values where the rows differ, such as "no faults".
  */
-export function contrastsOf(all: readonly Titled[]): Title[] {
-  return titles(all, () => undefined);
+export function createContrastingTitles(all: readonly Titled[]): Title[] {
+  return buildTitles(all, () => undefined);
 }
 
 /** Joins the parts of a title: "Default with memory on karate · 10 % loss". */
@@ -81,47 +81,52 @@ export function titleText({ subject, details }: Title, graph = ''): string {
 /**
  * Builds a distinct title for each simulation.
  *
- * @param isSaid returns whether a title mentions a field's value, or undefined to mention it only if the simulations
+ * @param shouldMention returns whether a title mentions a field's value, or undefined to mention it only if the simulations
  * differ in that field
  */
-function titles(
+function buildTitles(
   all: readonly Titled[],
-  isSaid: (name: string, value: string) => boolean | undefined,
+  shouldMention: (name: string, value: string) => boolean | undefined,
 ): Title[] {
   const names = [
-    ...new Set([...NAMED.keys(), ...all.flatMap(({ fields }) => Object.keys(fields))]),
+    ...new Set([...NOTABLE_SETTINGS.keys(), ...all.flatMap(({ fields }) => Object.keys(fields))]),
   ];
-  const main = names.filter((name) => !MINOR.test(name));
+  const main = names.filter((name) => !MINOR_FIELDS.test(name));
   const differing = new Set(main.filter((name) => differs(all, name)));
-  const kin = Map.groupBy(all, subjectOf);
-  const own = new Map([...kin].map(([subject, some]) => [subject, differingIn(some, main)]));
-  const drafts = all.map((one) => {
-    const subject = subjectOf(one);
-    const said = main.filter((name) => {
-      const value = valueIn(one, name);
-      if (name === 'protocol' && isTimedProtocol(one)) return false;
-      if (value === NONE && !NAMED.has(name)) return false;
-      const apart = own.get(subject)!;
-      return isSaid(name, value) ?? apart.get(name) ?? differing.has(name);
+  const siblings = Map.groupBy(all, formatSubject);
+  const differencesBySubject = new Map(
+    [...siblings].map(([subject, some]) => [subject, findDifferingFields(some, main)]),
+  );
+  const drafts = all.map((simulation) => {
+    const subject = formatSubject(simulation);
+    const mentioned = main.filter((name) => {
+      const value = valueIn(simulation, name);
+      if (name === 'protocol' && isTimedProtocol(simulation)) return false;
+      if (value === NONE && !NOTABLE_SETTINGS.has(name)) return false;
+      const apart = differencesBySubject.get(subject)!;
+      return shouldMention(name, value) ?? apart.get(name) ?? differing.has(name);
     });
-    const textsOf = (name: string) =>
-      name === 'faults' && one.faults?.length ? one.faults : fieldTexts(name, valueIn(one, name));
-    return { one, subject, details: said.flatMap(textsOf) };
+    const describeField = (name: string) =>
+      name === 'faults' && simulation.faults?.length
+        ? simulation.faults
+        : fieldTexts(name, valueIn(simulation, name));
+    return { one: simulation, subject, details: mentioned.flatMap(describeField) };
   });
   const seeds = seedTexts(all.map(({ seed }) => seed));
-  const lastResorts: ((one: Titled) => string)[] = [
+  const tieBreakers: ((simulation: Titled) => string)[] = [
     ...names
-      .filter((name) => MINOR.test(name))
-      .map((name) => (one: Titled) => fieldTexts(name, valueIn(one, name)).join()),
+      .filter((name) => MINOR_FIELDS.test(name))
+      .map((name) => (simulation: Titled) => fieldTexts(name, valueIn(simulation, name)).join()),
     ({ seed }) => seeds.get(seed)!,
     ({ name }) => name ?? '',
     ({ folder }) => folder ?? '',
   ];
-  for (const textOf of lastResorts) {
-    const alike = Map.groupBy(drafts, (draft) => titleText(draft, `${draft.one.graphs}`));
-    for (const group of alike.values()) {
-      if (new Set(group.map(({ one }) => textOf(one))).size === 1) continue;
-      for (const { one, details } of group) if (textOf(one) !== '') details.push(textOf(one));
+  for (const tieBreaker of tieBreakers) {
+    const byTitle = Map.groupBy(drafts, (draft) => titleText(draft, `${draft.one.graphs}`));
+    for (const group of byTitle.values()) {
+      if (new Set(group.map(({ one }) => tieBreaker(one))).size === 1) continue;
+      for (const { one, details } of group)
+        if (tieBreaker(one) !== '') details.push(tieBreaker(one));
     }
   }
   return drafts.map(({ subject, details }) => ({ subject, details }));
@@ -132,8 +137,8 @@ function titles(
  * count as a difference for that reason alone.
  */
 function differs(all: readonly Titled[], name: string): boolean {
-  const values = new Set(all.map((one) => valueIn(one, name)));
-  if (!NAMED.has(name)) values.delete(NONE);
+  const values = new Set(all.map((simulation) => valueIn(simulation, name)));
+  if (!NOTABLE_SETTINGS.has(name)) values.delete(NONE);
   return values.size > 1;
 }
 
@@ -142,23 +147,30 @@ function differs(all: readonly Titled[], name: string): boolean {
  * it. Titles omit a field that is determined by another field: for example, `dLow` follows from `d`, and all parameters
  * follow from a preset.
  */
-function differingIn(kin: readonly Titled[], names: readonly string[]): Map<string, boolean> {
-  const ways = (...some: string[]) =>
-    new Set(kin.map((one) => some.map((name) => valueIn(one, name)).join('\n'))).size;
-  const apart = names.filter((name) => ways(name) > 1);
+function findDifferingFields(
+  siblings: readonly Titled[],
+  names: readonly string[],
+): Map<string, boolean> {
+  const countDistinct = (...some: string[]) =>
+    new Set(siblings.map((simulation) => some.map((name) => valueIn(simulation, name)).join('\n')))
+      .size;
+  const apart = names.filter((name) => countDistinct(name) > 1);
   return new Map(
     apart.map((name) => {
-      const isParameter = !NAMED.has(name) && !WORDS.has(name) && !name.includes('_');
+      const isParameter =
+        !NOTABLE_SETTINGS.has(name) && !FIELD_FORMATTERS.has(name) && !name.includes('_');
       const causes = isParameter ? ['preset', name.replace(/[A-Z].*/, '')] : [];
       if (name === 'source') causes.push('start');
-      const follows = causes.some((cause) => cause !== name && ways(cause) === ways(cause, name));
+      const follows = causes.some(
+        (cause) => cause !== name && countDistinct(cause) === countDistinct(cause, name),
+      );
       return [name, !follows];
     }),
   );
 }
 
 function valueIn({ fields }: Titled, name: string): string {
-  return Object.hasOwn(fields, name) ? fields[name] : (NAMED.get(name) ?? NONE);
+  return Object.hasOwn(fields, name) ? fields[name] : (NOTABLE_SETTINGS.get(name) ?? NONE);
 }
 
 /**
@@ -170,9 +182,9 @@ function isTimedProtocol({ fields }: Titled): boolean {
 }
 
 /** Returns the subject of a title: the timed protocol, the strategy, or both. */
-export function subjectOf(one: Titled): string {
-  const strategy = one.algorithm === 'default' ? [] : [nameText(one.algorithm)];
-  const protocol = isTimedProtocol(one) ? [nameText(one.fields.protocol)] : [];
+export function formatSubject(simulation: Titled): string {
+  const strategy = simulation.algorithm === 'default' ? [] : [nameText(simulation.algorithm)];
+  const protocol = isTimedProtocol(simulation) ? [nameText(simulation.fields.protocol)] : [];
   const text = [...protocol, ...strategy].join(', ') || 'default strategy';
   // Capitalize the first letter, except in a mixed-case name such as "eDonkey".
   return text.replace(/^[a-z](?![a-z]*[A-Z])/, (first) => first.toUpperCase());
@@ -192,7 +204,7 @@ export function nameText(name: string): string {
  * Rewrites command-line output for display: formats snake_case names as words, and shortens long seeds. Flag values are
  * left unchanged, because users must type them exactly.
  */
-export function inWords(text: string): string {
+export function humanizeText(text: string): string {
   return text
     .replaceAll(/(?<![\w/=-]|--[\w-]+ )[a-z]\w*_\w+/gi, nameText)
     .replaceAll(/(?<!-)\bseed (\d+)/g, (_, seed) => [...seedTexts([BigInt(seed)]).values()][0]);
@@ -202,12 +214,14 @@ export function inWords(text: string): string {
  * Returns a copy of a simulation whose fields hold the parameters of one execution, such as "factor=2 favor=inside",
  * rather than the values of all executions.
  */
-export function withParameters<T extends Titled>(one: T, parameters = ''): T {
-  const own = [...parameters.matchAll(/([^\s=]+)=(.*?)(?= [^\s=]+=|$)/g)].map(([, name, value]) => [
-    `parameter_${name}` in one.fields ? `parameter_${name}` : name,
-    value,
-  ]);
-  return { ...one, fields: { ...one.fields, ...Object.fromEntries(own) } };
+export function withParameters<T extends Titled>(simulation: T, parameters = ''): T {
+  const overrides = [...parameters.matchAll(/([^\s=]+)=(.*?)(?= [^\s=]+=|$)/g)].map(
+    ([, name, value]) => [
+      `parameter_${name}` in simulation.fields ? `parameter_${name}` : name,
+      value,
+    ],
+  );
+  return { ...simulation, fields: { ...simulation.fields, ...Object.fromEntries(overrides) } };
 }
 
 /**
@@ -236,7 +250,7 @@ const STARTS = new Map([
 ]);
 
 /** Formatters for the fields whose raw names and values are not self-explanatory. */
-const WORDS = new Map<string, (value: string) => string>(
+const FIELD_FORMATTERS = new Map<string, (value: string) => string>(
   Object.entries({
     protocol: nameText,
     preset: (value) => `${nameText(value)} preset`,
@@ -264,7 +278,7 @@ const WORDS = new Map<string, (value: string) => string>(
 );
 
 /** The text that describes the absence of a setting. */
-const WITHOUT = new Map([
+const ABSENT_TEXTS = new Map([
   ['faults', 'no faults'],
   ['interest', 'interest never lost'],
   ['upload_mbit', 'unlimited upload'],
@@ -282,8 +296,8 @@ const UNITS = new Map([
  * `Simulation.faults`.
  */
 export function fieldTexts(name: string, value: string): string[] {
-  if (value === NONE) return WITHOUT.has(name) ? [WITHOUT.get(name)!] : [];
-  if (WORDS.has(name)) return [WORDS.get(name)!(value)];
+  if (value === NONE) return ABSENT_TEXTS.has(name) ? [ABSENT_TEXTS.get(name)!] : [];
+  if (FIELD_FORMATTERS.has(name)) return [FIELD_FORMATTERS.get(name)!(value)];
   if (name.startsWith('graph ')) return [`${name} ${value}`];
   const unit = UNITS.get(name.split('_').at(-1)!);
   if (unit !== undefined && name.includes('_')) return [`${fieldName(name)} ${value} ${unit}`];

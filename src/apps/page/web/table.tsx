@@ -39,7 +39,7 @@ export function Heads({
   );
 }
 
-const ROWS = 25;
+const ROWS_PER_CHUNK = 25;
 /** Estimated height of a row that has not been rendered yet, in pixels. */
 const ROW_HEIGHT = 37;
 /** Rows within this distance of the visible area are rendered too. */
@@ -58,18 +58,23 @@ export function VirtualRows<T>({
   /** The index of a row that is always rendered. */
   pinned?: number;
   /** Renders a row; `index` counts from 0. */
-  row: (one: T, index: number) => ComponentChildren;
+  row: (item: T, index: number) => ComponentChildren;
 }) {
-  const chunks = Array.from({ length: Math.ceil(rows.length / ROWS) }, (_, index) => index * ROWS);
+  const chunks = Array.from(
+    { length: Math.ceil(rows.length / ROWS_PER_CHUNK) },
+    (_, index) => index * ROWS_PER_CHUNK,
+  );
   return (
     <>
       {chunks.map((first) => (
         <Chunk
           key={first}
-          count={Math.min(ROWS, rows.length - first)}
+          count={Math.min(ROWS_PER_CHUNK, rows.length - first)}
           columns={columns}
-          isPinned={first === 0 || (pinned >= first && pinned < first + ROWS)}
-          draw={() => rows.slice(first, first + ROWS).map((one, index) => row(one, first + index))}
+          isPinned={first === 0 || (pinned >= first && pinned < first + ROWS_PER_CHUNK)}
+          draw={() =>
+            rows.slice(first, first + ROWS_PER_CHUNK).map((item, index) => row(item, first + index))
+          }
         />
       ))}
     </>

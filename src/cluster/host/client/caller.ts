@@ -23,7 +23,7 @@ import { parseAddress } from '../../transport/address.ts';
 /** Error fields for a stream that the server closed without an error. */
 const ENDED = { code: status.UNAVAILABLE, details: '', metadata: new Metadata() };
 /** Maximum message size in bytes: large enough for a graph with a million edges. */
-const LARGEST_MESSAGE = 256 * 2 ** 20;
+const MAX_MESSAGE_BYTES = 256 * 2 ** 20;
 
 /**
  * Calls a unary method of a service. The request is a message or its encoded bytes. `deadline` is a timeout in
@@ -61,7 +61,7 @@ export interface Caller {
 /** Settings of a caller. */
 export interface CallerSettings {
   /** Describes the called host in error messages, such as "the host at 10.0.0.7:50051". */
-  readonly whom: string;
+  readonly peerDescription: string;
   readonly metadata?: Readonly<Record<string, string>>;
   /** The default timeout of a call, in milliseconds. */
   readonly deadline: number;
@@ -71,9 +71,9 @@ export interface CallerSettings {
 
 /** Creates a caller for the services at "host:port". */
 export function createCaller(address: string, settings: CallerSettings): Caller {
-  const client = new Client(address, channelOf(settings.credentials), {
-    'grpc.max_receive_message_length': LARGEST_MESSAGE,
-    'grpc.max_send_message_length': LARGEST_MESSAGE,
+  const client = new Client(address, createChannelCredentials(settings.credentials), {
+    'grpc.max_receive_message_length': MAX_MESSAGE_BYTES,
+    'grpc.max_send_message_length': MAX_MESSAGE_BYTES,
     // Ignore proxy environment variables: they are meant for remote servers, not for simulation hosts.
     'grpc.enable_http_proxy': 0,
     // With a shared pool, a new caller would inherit the backoff of an earlier caller whose connection was refused.
@@ -84,7 +84,7 @@ export function createCaller(address: string, settings: CallerSettings): Caller 
   for (const [key, value] of Object.entries(settings.metadata ?? {})) metadata.set(key, value);
   const calls = new Set<{ cancel(): void }>();
 
-  function wayTo<M extends DescMethod>(method: M) {
+  function createMethodDefinition<M extends DescMethod>(method: M) {
     const input: DescMessage = method.input;
     return {
       path: `/${method.parent.typeName}/${method.name}`,
@@ -99,7 +99,7 @@ export function createCaller(address: string, settings: CallerSettings): Caller 
 
   return {
     unary<M extends DescMethod>(method: M): Unary<M> {
-      const { path, input, serialize, deserialize } = wayTo(method);
+      const { path, input, serialize, deserialize } = createMethodDefinition(method);
       return (request, deadline = settings.deadline) =>
         new Promise((resolve, reject) => {
           const call = client.makeUnaryRequest(
@@ -114,20 +114,20 @@ export function createCaller(address: string, settings: CallerSettings): Caller 
             (error: ServiceError | null, response) => {
               calls.delete(call);
               if (error === null) resolve(response!);
-              else reject(failure(settings.whom, method.name, error));
+              else reject(createCallError(settings.peerDescription, method.name, error));
             },
           );
           calls.add(call);
         });
     },
     stream(method, { onAnswer, onEnd }) {
-      const { path, input, serialize, deserialize } = wayTo(method);
+      const { path, input, serialize, deserialize } = createMethodDefinition(method);
       const call = client.makeBidiStreamRequest(path, serialize, deserialize, metadata);
       calls.add(call);
       let canceled = false;
       const end = (error: ServiceError) => {
         if (!calls.delete(call) || canceled) return;
-        onEnd(failure(settings.whom, method.name, error));
+        onEnd(createCallError(settings.peerDescription, method.name, error));
       };
       call.on('data', onAnswer);
       call.on('error', end);
@@ -149,19 +149,19 @@ export function createCaller(address: string, settings: CallerSettings): Caller 
   };
 }
 
-function channelOf(shown?: Required<Credentials>): ChannelCredentials {
-  if (shown === undefined) return credentials.createInsecure();
-  const { ca, key, cert } = shown;
+function createChannelCredentials(tls?: Required<Credentials>): ChannelCredentials {
+  if (tls === undefined) return credentials.createInsecure();
+  const { ca, key, cert } = tls;
   return credentials.createSsl(Buffer.from(ca), Buffer.from(key), Buffer.from(cert));
 }
 
-function failure(whom: string, call: string, error: ServiceError): GossipError {
-  const said = decoded(error.details || error.message);
-  return new GossipError('failed', `${whom} did not answer ${call}: ${said}`, { cause: error });
+function createCallError(whom: string, call: string, error: ServiceError): GossipError {
+  const details = decodeErrorMessage(error.details || error.message);
+  return new GossipError('failed', `${whom} did not answer ${call}: ${details}`, { cause: error });
 }
 
 /** Percent-decodes a server's error message. Some servers escape more characters than the gRPC client decodes. */
-export function decoded(message: string): string {
+export function decodeErrorMessage(message: string): string {
   try {
     return decodeURIComponent(message);
   } catch {

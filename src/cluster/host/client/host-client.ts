@@ -7,7 +7,7 @@ import { TOKEN_HEADER } from '../../transport/token.ts';
 import { createCaller, type Stream, type StreamEvents, type Unary } from './caller.ts';
 
 type Methods = typeof HostService.method;
-type Played = MessageShape<Methods['play']['output']>;
+type PlayResult = MessageShape<Methods['play']['output']>;
 
 /** The credentials that a caller presents to hosts. */
 export interface Identity {
@@ -28,7 +28,7 @@ export interface HostClient {
    * Runs rounds. Each concurrent run (`lane`) may have only one pending request. `deadline` is a timeout in
    * milliseconds.
    */
-  play(request: MessageInitShape<Methods['play']['input']>, deadline?: number): Promise<Played>;
+  play(request: MessageInitShape<Methods['play']['input']>, deadline?: number): Promise<PlayResult>;
   /** Opens the stream of one live run. */
   playLive(events: StreamEvents<Methods['playLive']>): Stream<Methods['playLive']>;
   readonly stop: Unary<Methods['stop']>;
@@ -36,8 +36,8 @@ export interface HostClient {
   close(): void;
 }
 
-interface Waiting {
-  readonly resolve: (played: Played) => void;
+interface PendingRequest {
+  readonly resolve: (result: PlayResult) => void;
   readonly reject: (error: Error) => void;
   readonly timer: ReturnType<typeof setTimeout>;
 }
@@ -48,20 +48,20 @@ export function createHostClient(
   { token, credentials }: Identity,
   deadline: number,
 ): HostClient {
-  const whom = `the host at ${address}`;
+  const peerDescription = `the host at ${address}`;
   const { unary, stream, close } = createCaller(address, {
-    whom,
+    peerDescription,
     metadata: token === '' ? {} : { [TOKEN_HEADER]: token },
     deadline,
     credentials,
   });
   const { describe, configure, playEach, playLive, stop } = HostService.method;
   /** The pending request of each concurrent run. */
-  const waiting = new Map<number, Waiting>();
-  let plays: Stream<Methods['playEach']> | null = null;
+  const waiting = new Map<number, PendingRequest>();
+  let playStream: Stream<Methods['playEach']> | null = null;
 
   function fail(error: Error): void {
-    plays = null;
+    playStream = null;
     for (const { reject, timer } of waiting.values()) {
       clearTimeout(timer);
       reject(error);
@@ -86,21 +86,26 @@ export function createHostClient(
     check: unary(Health.method.check),
     describe: unary(describe),
     configure: unary(configure),
-    play: (play, patience = deadline) =>
+    play: (request, timeoutMs = deadline) =>
       new Promise((resolve, reject) => {
-        plays ??= open();
+        playStream ??= open();
         const timer = setTimeout(() => {
-          plays?.cancel();
-          fail(new GossipError('failed', `${whom} did not answer Play within ${patience} ms`));
-        }, patience);
-        waiting.set((play as PlayRequest).lane ?? 0, { resolve, reject, timer });
-        plays.write({ play });
+          playStream?.cancel();
+          fail(
+            new GossipError(
+              'failed',
+              `${peerDescription} did not answer Play within ${timeoutMs} ms`,
+            ),
+          );
+        }, timeoutMs);
+        waiting.set((request as PlayRequest).lane ?? 0, { resolve, reject, timer });
+        playStream.write({ play: request });
       }),
     playLive: (events) => stream(playLive, events),
     stop: unary(stop),
     close() {
-      plays?.cancel();
-      fail(new GossipError('failed', `the connection to ${whom} is closed`));
+      playStream?.cancel();
+      fail(new GossipError('failed', `the connection to ${peerDescription} is closed`));
       close();
     },
   };

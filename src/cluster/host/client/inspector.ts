@@ -31,7 +31,7 @@ export interface Inspector {
 }
 
 /** The timeout of a call, in milliseconds. */
-const DEADLINE = 20_000;
+const TIMEOUT_MS = 20_000;
 
 /**
  * Creates an inspector for the host at "host:port". It uses connect-node, which delivers streams completely on both
@@ -50,20 +50,21 @@ export function createInspector(
   const sessionManager = new Http2SessionManager(baseUrl, {}, tls);
   const client = createClient(HostService, createGrpcTransport({ baseUrl, sessionManager }));
   const headers: Record<string, string> = token === '' ? {} : { [TOKEN_HEADER]: token };
-  const options = { headers, timeoutMs: DEADLINE };
+  const options = { headers, timeoutMs: TIMEOUT_MS };
   const closed = new AbortController();
   let mismatch: Promise<string | null> | undefined;
 
   async function fail(reason: unknown): Promise<never> {
     const error = ConnectError.from(reason);
-    const refusal = refusalOf(address, variable, error);
-    if (refusal !== null) throw refusal;
+    const rejection = toInputError(address, variable, error);
+    if (rejection !== null) throw rejection;
     if (!closed.signal.aborted) mismatch ??= findTlsMismatch(address, credentials, closed.signal);
-    const said = (await mismatch) ?? `the host at ${address} does not answer: ${error.rawMessage}`;
-    throw new GossipError('failed', said, { cause: error });
+    const message =
+      (await mismatch) ?? `the host at ${address} does not answer: ${error.rawMessage}`;
+    throw new GossipError('failed', message, { cause: error });
   }
 
-  async function named<T>(call: Promise<T>): Promise<T> {
+  async function withErrorHandling<T>(call: Promise<T>): Promise<T> {
     const answer = await call.catch(fail);
     // The host has answered, so later failures cannot be caused by a TLS mismatch.
     mismatch = Promise.resolve(null);
@@ -71,9 +72,9 @@ export function createInspector(
   }
 
   return {
-    describe: () => named(client.describe({}, options)),
-    inspect: () => named(client.inspect({}, options)),
-    explain: (node) => named(client.explain({ node }, options)),
+    describe: () => withErrorHandling(client.describe({}, options)),
+    inspect: () => withErrorHandling(client.inspect({}, options)),
+    explain: (node) => withErrorHandling(client.explain({ node }, options)),
     async *watch(signal) {
       try {
         yield* client.watch({}, { headers, signal });
@@ -103,15 +104,15 @@ const UNRESOLVED = ['ENOTFOUND', 'EAI_AGAIN'];
  * Converts an error that the user can fix, such as a missing token or a wrong address, to an `input` error. Returns
  * null for any other error, which means that the host did not answer.
  */
-function refusalOf(address: string, variable: string, error: ConnectError): GossipError | null {
+function toInputError(address: string, variable: string, error: ConnectError): GossipError | null {
   const cause = { cause: error };
-  const said = error.rawMessage;
+  const message = error.rawMessage;
   switch (error.code) {
     case Code.Unauthenticated:
       return inputError(`the host at ${address} requires its token: set ${variable}`, cause);
     case Code.PermissionDenied:
     case Code.InvalidArgument:
-      return inputError(`the host at ${address} rejected the request: ${said}`, cause);
+      return inputError(`the host at ${address} rejected the request: ${message}`, cause);
     case Code.Unimplemented:
       return inputError(
         `${address} is not a host that can be inspected: use the --port of a \`gossip node\` that a runner configures`,

@@ -1,7 +1,13 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { Aggregate, DurationKind, Memory, Schedule } from '../../../base/gen/gossip/v1/host_pb.ts';
-import { AGGREGATE_CODES, DURATION_CODES, MEMORY_CODES, SCHEDULE_CODES, wordOf } from './enums.ts';
+import {
+  AGGREGATE_CODES,
+  DURATION_CODES,
+  findEnumName,
+  MEMORY_CODES,
+  SCHEDULE_CODES,
+} from './enums.ts';
 
 for (const [name, codes, all] of [
   ['aggregates', AGGREGATE_CODES, Aggregate],
@@ -12,12 +18,12 @@ for (const [name, codes, all] of [
   test(`${name}: each code except the unspecified one has a word that maps back to it`, () => {
     const known: Readonly<Record<string, number>> = codes;
     for (const code of Object.values(all)) {
-      const word = wordOf(known, code);
+      const word = findEnumName(known, code);
       if (code === 0) assert.is(word, undefined);
       else assert.is(known[word!], code);
     }
     assert.is(Object.keys(known).length, Object.keys(all).length - 1);
-    assert.is(wordOf(known, 1000), undefined);
+    assert.is(findEnumName(known, 1000), undefined);
   });
 }
 

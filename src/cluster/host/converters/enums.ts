@@ -8,7 +8,7 @@ import {
 import type {
   Aggregate as AggregateName,
   Duration,
-  Fate as FateName,
+  DeliveryResult as FateName,
   MemoryKind,
   Schedule as ScheduleName,
 } from '../../../model/index.ts';
@@ -52,9 +52,9 @@ export const DURATION_CODES = {
 } as const satisfies Record<Duration['kind'], DurationKind>;
 
 /** Returns the name that `codes` maps to an enum value, or undefined if there is none, as for `UNSPECIFIED`. */
-export function wordOf<Word extends string>(
+export function findEnumName<Word extends string>(
   codes: Readonly<Record<Word, number>>,
   code: number,
 ): Word | undefined {
-  return (Object.keys(codes) as Word[]).find((word) => codes[word] === code);
+  return (Object.keys(codes) as Word[]).find((name) => codes[name] === code);
 }

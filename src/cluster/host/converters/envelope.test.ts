@@ -2,7 +2,7 @@ import { deepStrictEqual } from 'node:assert';
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { LARGEST_LIVE_MESSAGE } from '../../../model/time/settings.ts';
+import { MAX_LIVE_MESSAGE_BYTES } from '../../../model/time/settings.ts';
 import { TransportError } from '../../transport/transport.ts';
 import { decodeEnvelope, encodeEnvelope } from './envelope.ts';
 
@@ -56,9 +56,9 @@ test('a cut envelope is garbage, and a changed one is read or is garbage', () =>
 });
 
 test('the largest message fits, and one more byte is refused with the limit', () => {
-  const message = 'a'.repeat(LARGEST_LIVE_MESSAGE - 24);
+  const message = 'a'.repeat(MAX_LIVE_MESSAGE_BYTES - 24);
   const bytes = encodeEnvelope(1, { ...HEAD, message });
-  assert.is(bytes.length, LARGEST_LIVE_MESSAGE);
+  assert.is(bytes.length, MAX_LIVE_MESSAGE_BYTES);
   assert.ok(decodeEnvelope(1, bytes)!.message === message);
   const larger = { ...HEAD, message: `é${message.slice(1)}` };
   assert.throws(() => encodeEnvelope(1, larger), /takes 16777217 bytes .* at most 16777216/);

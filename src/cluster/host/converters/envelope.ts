@@ -3,11 +3,11 @@
  * run; see the field `message` in proto/gossip/v1/peer.proto.
  */
 import type { Envelope } from '../../../engine/live/hosted-run.ts';
-import { LARGEST_LIVE_MESSAGE } from '../../../model/time/settings.ts';
+import { MAX_LIVE_MESSAGE_BYTES } from '../../../model/time/settings.ts';
 import { garbage } from '../../transport/transport.ts';
-import { parsePlainData, plainDataText } from './plain-data.ts';
+import { parsePlainData, stringifyPlainData } from './plain-data.ts';
 
-const HEAD = 22;
+const HEADER_BYTES = 22;
 
 let scratch = Buffer.alloc(4096);
 
@@ -16,24 +16,25 @@ let scratch = Buffer.alloc(4096);
  * too large.
  */
 export function encodeEnvelope(id: number, { from, to, left, message }: Envelope): Uint8Array {
-  const text = plainDataText(message);
+  const text = stringifyPlainData(message);
   // A UTF-16 code unit takes up to 3 bytes in UTF-8.
-  if (HEAD + 3 * text.length > scratch.length) {
-    const length = HEAD + Buffer.byteLength(text);
-    if (length > LARGEST_LIVE_MESSAGE) {
+  if (HEADER_BYTES + 3 * text.length > scratch.length) {
+    const length = HEADER_BYTES + Buffer.byteLength(text);
+    if (length > MAX_LIVE_MESSAGE_BYTES) {
       throw new Error(
-        `a message takes ${length} bytes as JSON, but a live run allows at most ${LARGEST_LIVE_MESSAGE}`,
+        `a message takes ${length} bytes as JSON, but a live run allows at most ${MAX_LIVE_MESSAGE_BYTES}`,
       );
     }
-    if (length > scratch.length) scratch = Buffer.alloc(Math.min(2 * length, LARGEST_LIVE_MESSAGE));
+    if (length > scratch.length)
+      scratch = Buffer.alloc(Math.min(2 * length, MAX_LIVE_MESSAGE_BYTES));
   }
-  const length = scratch.write(text, HEAD);
+  const length = scratch.write(text, HEADER_BYTES);
   scratch.writeUInt32LE(id, 0);
   scratch.writeUInt32LE(from, 4);
   scratch.writeUInt32LE(to, 8);
   scratch.writeUIntLE(left, 12, 6);
   scratch.writeUInt32LE(length, 18);
-  return new Uint8Array(scratch.buffer, scratch.byteOffset, HEAD + length);
+  return new Uint8Array(scratch.buffer, scratch.byteOffset, HEADER_BYTES + length);
 }
 
 /**
@@ -45,11 +46,11 @@ export function decodeEnvelope(id: number | undefined, bytes: Uint8Array): Envel
   const buffer = Buffer.isBuffer(bytes)
     ? bytes
     : Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
-  const end = buffer.length < HEAD ? Infinity : HEAD + buffer.readUInt32LE(18);
+  const end = buffer.length < HEADER_BYTES ? Infinity : HEADER_BYTES + buffer.readUInt32LE(18);
   if (end > buffer.length) throw garbage('a message is shorter than its declared length');
   if (buffer.readUInt32LE(0) !== id) return null;
   try {
-    const message = parsePlainData(buffer.toString('utf8', HEAD, end));
+    const message = parsePlainData(buffer.toString('utf8', HEADER_BYTES, end));
     const left = buffer.readUIntLE(12, 6);
     return { from: buffer.readUInt32LE(4), to: buffer.readUInt32LE(8), left, message };
   } catch {

@@ -1,8 +1,13 @@
 export {
   AGGREGATE_CODES,
   FATE_CODES,
+  findEnumName,
   MEMORY_CODES,
   SCHEDULE_CODES,
-  wordOf,
 } from './enums.ts';
-export { exchangeOf, explanationOf, nameOf, neighborsOf } from './node-messages.ts';
+export {
+  nameOf,
+  toExchangeMessage,
+  toExplainResponse,
+  toNeighborMessages,
+} from './node-messages.ts';

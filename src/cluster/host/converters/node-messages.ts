@@ -21,7 +21,7 @@ export function nameOf({ names }: NamedGraph, node: number): string {
 }
 
 /** Returns the neighbors of a node with their weights. */
-export function neighborsOf(
+export function toNeighborMessages(
   named: NamedGraph,
   node: number,
   weights: Float64Array,
@@ -38,7 +38,7 @@ export function neighborsOf(
  *
  * @param initiated the last exchange that the node initiated
  */
-export function exchangeOf(
+export function toExchangeMessage(
   named: NamedGraph,
   { round, turn, other, before, after, fate }: LastExchange,
   initiated: LastExchange | null,
@@ -57,7 +57,7 @@ export function exchangeOf(
 }
 
 /** Builds the `Explain` response, which shows how a node picked its partner. */
-export function explanationOf(
+export function toExplainResponse(
   named: NamedGraph,
   node: number,
   pick: ExplainedPick,
@@ -65,8 +65,8 @@ export function explanationOf(
   return {
     node,
     name: nameOf(named, node),
-    exchange: exchangeOf(named, pick.exchange, pick.exchange),
-    neighbors: neighborsOf(named, node, pick.weights),
+    exchange: toExchangeMessage(named, pick.exchange, pick.exchange),
+    neighbors: toNeighborMessages(named, node, pick.weights),
     draws: [...pick.draws],
     derivation: pick.derivation,
   };

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { copyMessage } from '../../../model/time/copy-message.ts';
-import { parsePlainData, plainDataText } from './plain-data.ts';
+import { parsePlainData, stringifyPlainData } from './plain-data.ts';
 
 const texts = fc.oneof(
   fc.string({ unit: 'binary' }),
@@ -22,12 +22,12 @@ const { data } = fc.letrec((tie) => ({
   ),
 }));
 
-const again = (value: unknown) => parsePlainData(plainDataText(value));
+const again = (value: unknown) => parsePlainData(stringifyPlainData(value));
 const nested = (depth: number): unknown => (depth === 0 ? Number.NaN : [nested(depth - 1)]);
 
 test('a receiver gets what it would get in the event engine', () => {
   const property = fc.property(data, (message) => {
-    const sent = Buffer.from(plainDataText(copyMessage(message)));
+    const sent = Buffer.from(stringifyPlainData(copyMessage(message)));
     deepStrictEqual(parsePlainData(sent.toString()), message);
   });
   fc.assert(property, { seed: 1, numRuns: 1000 });
@@ -45,11 +45,11 @@ test('keeps each kind of typed array, also a part of a buffer', () => {
 });
 
 test('data that JSON has is written as JSON', () => {
-  assert.is(plainDataText({ a: [1.5, 'b', null, true] }), '{"a":[1.5,"b",null,true]}');
+  assert.is(stringifyPlainData({ a: [1.5, 'b', null, true] }), '{"a":[1.5,"b",null,true]}');
 });
 
 test('refuses what is no plain data', () => {
-  assert.throws(() => plainDataText({ a: Symbol('a') }), /contains a symbol/);
+  assert.throws(() => stringifyPlainData({ a: Symbol('a') }), /contains a symbol/);
   for (const text of ['Function:', 'constructor:', 'Float64Array:AA==', 'bigint:x', '']) {
     assert.throws(() => parsePlainData(JSON.stringify(`\0${text}`)));
   }

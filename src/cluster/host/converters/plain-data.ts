@@ -5,7 +5,7 @@
 
 const MARK = '\0';
 /** The maximum nesting depth that the parser accepts. The engine limits messages to 32 levels. */
-const DEEPEST = 64;
+const MAX_DEPTH = 64;
 const ARRAYS = new Map(
   [
     ...[Int8Array, Uint8Array, Uint8ClampedArray, Int16Array, Uint16Array, Int32Array, Uint32Array],
@@ -16,14 +16,14 @@ const ARRAYS = new Map(
 );
 
 /** Serializes plain data: numbers, strings, booleans, null, arrays, typed arrays and plain objects. */
-export function plainDataText(data: unknown): string {
+export function stringifyPlainData(data: unknown): string {
   // Avoid the replacer where possible, because it makes JSON.stringify several times slower.
   return isJson(data) ? JSON.stringify(data) : JSON.stringify(data, replace);
 }
 
-/** Parses a string produced by `plainDataText`. Throws if it is invalid. */
+/** Parses a string produced by `stringifyPlainData`. Throws if it is invalid. */
 export function parsePlainData(text: string): unknown {
-  if (text.length > DEEPEST) refuseDeep(text);
+  if (text.length > MAX_DEPTH) checkDepth(text);
   return text.includes('"\\u0000') ? revive(JSON.parse(text)) : JSON.parse(text);
 }
 
@@ -31,14 +31,14 @@ export function parsePlainData(text: string): unknown {
  * Throws if the JSON is nested too deeply. This runs before parsing, because parsing a long run of opening brackets
  * would take hundreds of megabytes.
  */
-function refuseDeep(text: string): void {
+function checkDepth(text: string): void {
   for (let at = 0, depth = 0, isQuoted = false; at < text.length; at++) {
-    const sign = text[at];
-    if (sign === '"') isQuoted = !isQuoted;
-    else if (isQuoted) at += +(sign === '\\');
-    else if (sign === ']' || sign === '}') depth--;
-    else if ((sign === '[' || sign === '{') && ++depth > DEEPEST) {
-      throw new Error(`plain data must not be nested more than ${DEEPEST} levels deep`);
+    const char = text[at];
+    if (char === '"') isQuoted = !isQuoted;
+    else if (isQuoted) at += +(char === '\\');
+    else if (char === ']' || char === '}') depth--;
+    else if ((char === '[' || char === '{') && ++depth > MAX_DEPTH) {
+      throw new Error(`plain data must not be nested more than ${MAX_DEPTH} levels deep`);
     }
   }
 }

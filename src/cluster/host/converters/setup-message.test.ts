@@ -10,13 +10,13 @@ import flood from '../../../model/protocols/builtin/flood.ts';
 import { loadSetup, toSetup } from '../../../model/setup.ts';
 import { openCode } from '../../../simulation/plugins/index.ts';
 import { liveFlood } from '../server/live.fixture.ts';
-import { configureRequest, setupOfRequest } from './setup-message.ts';
+import { configureRequest, parseSetupFromRequest } from './setup-message.ts';
 
 const graph = graphFromEdges(9, Uint32Array.of(0), Uint32Array.of(1));
 const graphWords = [1, 2, 3, 4];
 const GOOD = configureRequest({ ...BASE, graph, graphWords }, 1, '');
 const parse = (fields: object) =>
-  setupOfRequest(create(ConfigureRequestSchema, { ...GOOD, ...fields }));
+  parseSetupFromRequest(create(ConfigureRequestSchema, { ...GOOD, ...fields }));
 
 test('hosts read the setup that the runner has sent', () => {
   const forShards = ({ start, redraw, tolerance, until, endsCutOff, weights, ...setup }) =>
@@ -27,7 +27,7 @@ test('hosts read the setup that the runner has sent', () => {
       const configuration = { ...drawn, graphWords };
       const request = create(ConfigureRequestSchema, configureRequest(configuration, 1, ''));
       const bytes = toBinary(ConfigureRequestSchema, request);
-      const read = setupOfRequest(fromBinary(ConfigureRequestSchema, bytes));
+      const read = parseSetupFromRequest(fromBinary(ConfigureRequestSchema, bytes));
       assert.equal(forShards(read), forShards(toSetup(configuration)));
     }),
     { seed: 1 },

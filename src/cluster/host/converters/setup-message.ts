@@ -1,5 +1,5 @@
 /** Converts a setup to and from the fields of a Configure request. The setup schema validates what a host receives. */
-import { inputError, wordsOf } from '../../../base/errors/index.ts';
+import { inputError, splitCamelCase } from '../../../base/errors/index.ts';
 import type * as proto from '../../../base/gen/gossip/v1/host_pb.ts';
 import { type Graph, numberOf } from '../../../graph/index.ts';
 import type {
@@ -11,8 +11,14 @@ import type {
   Selection,
 } from '../../../model/index.ts';
 import { parseSetup, type Setup, toSetup } from '../../../model/setup.ts';
-import { AGGREGATE_CODES, DURATION_CODES, MEMORY_CODES, SCHEDULE_CODES, wordOf } from './enums.ts';
-import { parsePlainData, plainDataText } from './plain-data.ts';
+import {
+  AGGREGATE_CODES,
+  DURATION_CODES,
+  findEnumName,
+  MEMORY_CODES,
+  SCHEDULE_CODES,
+} from './enums.ts';
+import { parsePlainData, stringifyPlainData } from './plain-data.ts';
 
 /**
  * Returns the part of a Configure request that is the same for all hosts. Each host's nodes and the addresses of its
@@ -63,10 +69,10 @@ export function configureRequest(configuration: HostConfiguration, epoch: number
     aggregate: AGGREGATE_CODES[aggregate],
     schedule: SCHEDULE_CODES[schedule],
     rates: Array.from(rates ?? []),
-    behavior: behavior && behaviorMessage(behavior),
+    behavior: behavior && toBehaviorMessage(behavior),
     ...(time === undefined
-      ? { faults: faults && faultsMessage(faults) }
-      : { live: plainDataText({ time, start: listed(), redraw, tolerance, faults }) }),
+      ? { faults: faults && toFaultsMessage(faults) }
+      : { live: stringifyPlainData({ time, start: listed(), redraw, tolerance, faults }) }),
   };
 }
 
@@ -75,29 +81,29 @@ export function configureRequest(configuration: HostConfiguration, epoch: number
  *
  * @throws GossipError `input`, naming the invalid field
  */
-export function setupOfRequest(request: proto.ConfigureRequest): Setup {
+export function parseSetupFromRequest(request: proto.ConfigureRequest): Setup {
   const { graphWords, priorPartnerFactor, rates, behavior, faults } = request;
   if (graphWords.length !== 4) throw inputError('graph_words must be four words');
   const given = {
     graph: parseGraph(request.graph),
     graphWords,
     seed: Number(request.seed),
-    weights: numbersOf(request.weights),
-    memory: wordOf(MEMORY_CODES, request.memory),
+    weights: toFloat64ArrayOrNull(request.weights),
+    memory: findEnumName(MEMORY_CODES, request.memory),
     priorPartnerFactor,
-    aggregate: wordOf(AGGREGATE_CODES, request.aggregate),
-    schedule: wordOf(SCHEDULE_CODES, request.schedule),
+    aggregate: findEnumName(AGGREGATE_CODES, request.aggregate),
+    schedule: findEnumName(SCHEDULE_CODES, request.schedule),
     // Placeholders: shards do not read these three fields.
     ...{ start: { kind: 'numbers' }, redraw: 'graph', tolerance: 0 },
-    ...(rates.length > 0 && { rates: numbersOf(rates) }),
-    ...(behavior !== undefined && { behavior: behaviorOf(behavior) }),
-    ...(faults !== undefined && { faults: faultsOf(faults) }),
-    ...(request.live !== '' && liveOf(request.live)),
+    ...(rates.length > 0 && { rates: toFloat64ArrayOrNull(rates) }),
+    ...(behavior !== undefined && { behavior: fromBehaviorMessage(behavior) }),
+    ...(faults !== undefined && { faults: fromFaultsMessage(faults) }),
+    ...(request.live !== '' && parseLiveSettings(request.live)),
   };
-  return parseSetup(given, fieldOf);
+  return parseSetup(given, toRequestField);
 }
 
-function liveOf(text: string): object {
+function parseLiveSettings(text: string): object {
   try {
     const { time, start, redraw, tolerance, faults } = Object(parsePlainData(text));
     if (time.isLive) return { time, start, redraw, tolerance, ...(faults && { faults }) };
@@ -108,21 +114,21 @@ function liveOf(text: string): object {
 }
 
 /** Maps the path of a setup field to the name of the corresponding request field, for error messages. */
-function fieldOf(path: readonly PropertyKey[]): string {
+function toRequestField(path: readonly PropertyKey[]): string {
   const field = path.filter((name) => typeof name === 'string').join('.');
   if (path[0] === 'faults') return field.replace(/\.(rounds|mean|minimum)$/, '.scale');
   // Paths under `learning` contain user-defined names of measures and attributes, so they are not converted to snake
   // case.
   return path[1] === 'learning'
     ? field.replace('strategy.name', 'strategy').replace('.edgeAttributes', '.edge_attributes')
-    : wordsOf(field.replace('protocol.name', 'protocol'), '_');
+    : splitCamelCase(field.replace('protocol.name', 'protocol'), '_');
 }
 
-function numbersOf(values: readonly number[]): Float64Array | null {
+function toFloat64ArrayOrNull(values: readonly number[]): Float64Array | null {
   return values.length === 0 ? null : Float64Array.from(values);
 }
 
-function behaviorMessage({ protocol, fanOut, interest, learning, ...others }: BehaviorOrigin) {
+function toBehaviorMessage({ protocol, fanOut, interest, learning, ...others }: BehaviorOrigin) {
   return {
     protocol: protocol.name,
     protocolSha256: protocol.sha256 ?? '',
@@ -131,12 +137,12 @@ function behaviorMessage({ protocol, fanOut, interest, learning, ...others }: Be
       interest === null
         ? undefined
         : { blind: interest.after === 'blind', coin: interest.by === 'coin', k: interest.k },
-    learning: learning && learningMessage(learning),
+    learning: learning && toLearningMessage(learning),
     settings: JSON.stringify(others),
   };
 }
 
-function behaviorOf({
+function fromBehaviorMessage({
   protocol,
   protocolSha256,
   fanOut,
@@ -146,30 +152,30 @@ function behaviorOf({
 }: proto.Behavior): object {
   const { blind, coin, k } = interest ?? {};
   return {
-    ...settingsOf(settings),
+    ...parseBehaviorSettings(settings),
     protocol: { name: protocol, file: null, sha256: protocolSha256 || null },
     fanOut,
     interest: interest && { after: blind ? 'blind' : 'feedback', by: coin ? 'coin' : 'counter', k },
-    ...(learning !== undefined && { learning: learningOf(learning) }),
+    ...(learning !== undefined && { learning: fromLearningMessage(learning) }),
   };
 }
 
 /** Maximum length of `Behavior.settings`. */
-const LONGEST_SETTINGS = 10_000;
+const MAX_SETTINGS_LENGTH = 10_000;
 
-function settingsOf(json: string): object {
+function parseBehaviorSettings(json: string): object {
   try {
-    const settings = json.length > LONGEST_SETTINGS ? null : JSON.parse(json || '{}');
+    const settings = json.length > MAX_SETTINGS_LENGTH ? null : JSON.parse(json || '{}');
     if (settings instanceof Object) return settings;
   } catch {
     // Fall through to the error below.
   }
   throw inputError(
-    `behavior.settings must be a JSON object of at most ${LONGEST_SETTINGS} characters`,
+    `behavior.settings must be a JSON object of at most ${MAX_SETTINGS_LENGTH} characters`,
   );
 }
 
-function learningMessage({
+function toLearningMessage({
   strategy,
   parameters,
   measures,
@@ -194,17 +200,17 @@ function learningMessage({
   };
 }
 
-function learningOf(learning: proto.Learning): LearningOrigin {
-  const arrayOf = ({ values }: proto.Numbers) => Float64Array.from(values);
+function fromLearningMessage(learning: proto.Learning): LearningOrigin {
+  const toArray = ({ values }: proto.Numbers) => Float64Array.from(values);
   return {
     strategy: { name: learning.strategy, file: null, sha256: learning.strategySha256 || null },
     parameters: mapValues(learning.parameters, ({ value }) => value.value ?? 0),
-    measures: mapValues(learning.measures, arrayOf),
-    attributes: mapValues(learning.attributes, arrayOf),
+    measures: mapValues(learning.measures, toArray),
+    attributes: mapValues(learning.attributes, toArray),
     ...(Object.keys(learning.edgeAttributes).length > 0 && {
-      edgeAttributes: mapValues(learning.edgeAttributes, arrayOf),
+      edgeAttributes: mapValues(learning.edgeAttributes, toArray),
     }),
-    numbers: numbersOf(learning.numbers),
+    numbers: toFloat64ArrayOrNull(learning.numbers),
   };
 }
 
@@ -215,50 +221,55 @@ function mapValues<From, To>(
   return Object.fromEntries(Object.entries(map).map(([name, value]) => [name, convert(value)]));
 }
 
-function faultsMessage({ loss, outages, partitions }: FaultSettings) {
+function toFaultsMessage({ loss, outages, partitions }: FaultSettings) {
   return {
     loss,
     outages: outages.map(({ nodes, first, down, up, forgets }) => ({
-      nodes: selectionMessage(nodes),
-      first: durationMessage(first),
-      down: durationMessage(down),
-      up: durationMessage(up),
+      nodes: toSelectionMessage(nodes),
+      first: toDurationMessage(first),
+      down: toDurationMessage(down),
+      up: toDurationMessage(up),
       forgets,
     })),
     partitions: partitions.map(({ nodes, from, until, isOneWay }) => ({
-      ...{ nodes: selectionMessage(nodes), from, until },
+      ...{ nodes: toSelectionMessage(nodes), from, until },
       oneWay: isOneWay,
     })),
   };
 }
 
-function faultsOf({ loss, outages, partitions }: proto.Faults): object {
+function fromFaultsMessage({ loss, outages, partitions }: proto.Faults): object {
   return {
     loss,
     outages: outages.map(({ nodes, first, down, up, forgets }) => ({
-      nodes: selectionOf(nodes, 'faults.outages.nodes'),
-      ...{ first: durationOf(first), down: durationOf(down), up: durationOf(up), forgets },
+      nodes: fromSelectionMessage(nodes, 'faults.outages.nodes'),
+      ...{
+        first: fromDurationMessage(first),
+        down: fromDurationMessage(down),
+        up: fromDurationMessage(up),
+        forgets,
+      },
     })),
     partitions: partitions.map(({ nodes, from, until, oneWay }) => ({
-      ...{ nodes: selectionOf(nodes, 'faults.partitions.nodes'), from, until },
+      ...{ nodes: fromSelectionMessage(nodes, 'faults.partitions.nodes'), from, until },
       isOneWay: oneWay,
     })),
   };
 }
 
-function selectionMessage(selection: Selection) {
+function toSelectionMessage(selection: Selection) {
   return selection.kind === 'random'
     ? { random: selection.count }
     : { nodes: [...selection.nodes] };
 }
 
-function selectionOf(selection: proto.Selection | undefined, field: string): Selection {
+function fromSelectionMessage(selection: proto.Selection | undefined, field: string): Selection {
   const { nodes, random } = selection ?? { nodes: [], random: 0 };
   if (random > 0 && nodes.length > 0) throw inputError(`${field} must be either listed or random`);
   return nodes.length > 0 ? { kind: 'nodes', nodes } : { kind: 'random', count: random };
 }
 
-function durationMessage(duration: Duration) {
+function toDurationMessage(duration: Duration) {
   const kind = DURATION_CODES[duration.kind];
   switch (duration.kind) {
     case 'fixed':
@@ -272,9 +283,9 @@ function durationMessage(duration: Duration) {
   }
 }
 
-function durationOf(duration: proto.Duration | undefined): object {
+function fromDurationMessage(duration: proto.Duration | undefined): object {
   const { kind: code, scale, shape } = duration ?? { kind: 0, scale: 0, shape: 0 };
-  const kind = wordOf(DURATION_CODES, code);
+  const kind = findEnumName(DURATION_CODES, code);
   if (kind === 'fixed') return { kind, rounds: scale };
   if (kind === 'exponential') return { kind, mean: scale };
   return kind === 'weibull' ? { kind, shape, scale } : { kind, shape, minimum: scale };

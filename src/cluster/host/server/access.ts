@@ -1,22 +1,17 @@
 import { getHeapStatistics } from 'node:v8';
-import {
-  createNameCheck,
-  type GateRules,
-  type NameSettings,
-  showsToken,
-} from '../../http/index.ts';
+import { createNameCheck, type GateRules, hasToken, type NameSettings } from '../../http/index.ts';
 import { TOKEN_HEADER } from '../../transport/token.ts';
 
 const SERVICE = '/gossip.v1.HostService/';
 /** The upper limit of a request in bytes: large enough for a weighted graph with a million edges. */
-const LARGEST = 256 * 2 ** 20;
+const MAX_REQUEST_BYTES = 256 * 2 ** 20;
 /** How many times larger a graph can be in memory than in a message. */
-const UNPACKED = 8;
+const EXPANSION_FACTOR = 8;
 
 /** The maximum size of a Configure request in bytes, limited so that the decoded request fits in the heap. */
-export const LARGEST_CONFIGURE = Math.min(
-  LARGEST,
-  Math.floor(getHeapStatistics().heap_size_limit / UNPACKED),
+export const MAX_CONFIGURE_BYTES = Math.min(
+  MAX_REQUEST_BYTES,
+  Math.floor(getHeapStatistics().heap_size_limit / EXPANSION_FACTOR),
 );
 
 /** The settings that determine who owns a host, and may therefore control it. */
@@ -33,13 +28,13 @@ export interface HostOwner extends NameSettings {
 /** Returns the access rules of a host: only its owner may control it, others may only check its health. */
 export function hostRules(owner: HostOwner): GateRules {
   const { token, certified } = owner;
-  const misnamed = createNameCheck(owner);
+  const findNameProblem = createNameCheck(owner);
   return {
     certified,
     judge(request, path) {
-      const message = misnamed(request, path);
+      const message = findNameProblem(request, path);
       if (message !== null) return { code: 'permission_denied', message };
-      if (token !== '' && showsToken(request, token)) return 'authenticated';
+      if (token !== '' && hasToken(request, token)) return 'authenticated';
       if (token === '' || !path.startsWith(SERVICE))
         return certified ? 'authenticated' : 'unauthenticated';
       return {
@@ -54,6 +49,6 @@ export function hostRules(owner: HostOwner): GateRules {
       [`${SERVICE}PlayEach`]: 'stream',
       [`${SERVICE}PlayLive`]: 'stream',
     },
-    largest: LARGEST_CONFIGURE,
+    largest: MAX_CONFIGURE_BYTES,
   };
 }

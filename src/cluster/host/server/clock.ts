@@ -16,9 +16,9 @@ const TRIPS = 11;
  * The pause between round trips, in milliseconds. It lets both hosts go idle, as they usually are when a message
  * arrives.
  */
-const PAUSE = 3;
+const PAUSE_MS = 3;
 /** The timeout of a probe, in milliseconds. It is long because a probe may be queued behind the last messages of a run. */
-const DEADLINE = 20_000;
+const TIMEOUT_MS = 20_000;
 
 /**
  * Measures the round-trip time and clock offset to a peer. As in NTP (RFC 5905), the offset is taken from the shortest
@@ -35,9 +35,9 @@ export async function probe(
   const request = { ...name, value: 0, pickOnly: false };
   const trips: { time: number; offset: number }[] = [];
   for (let trip = 0; trip <= TRIPS; trip++) {
-    await sleep(PAUSE);
+    await sleep(PAUSE_MS);
     const sent = clock();
-    const { value } = await exchange(transport, peer, request, { deadline: DEADLINE });
+    const { value } = await exchange(transport, peer, request, { deadline: TIMEOUT_MS });
     const time = clock() - sent;
     if (trip > 0) trips.push({ time, offset: value - (sent + time / 2) });
   }

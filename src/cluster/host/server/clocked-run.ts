@@ -4,8 +4,8 @@ import { GossipError, inputError } from '../../../base/errors/index.ts';
 import type * as proto from '../../../base/gen/gossip/v1/host_pb.ts';
 import type { NodeRange } from '../../../engine/index.ts';
 import { createHostedRun, type HostedCounts } from '../../../engine/live/hosted-run.ts';
-import { isLate, type Lateness, onHosts, WIDTH } from '../../../engine/live/trace.ts';
-import { MOST_LIVE_HOSTS } from '../../../model/time/settings.ts';
+import { isLate, type Lateness, WIDTH, withMeasuredLatencies } from '../../../engine/live/trace.ts';
+import { MAX_LIVE_HOSTS } from '../../../model/time/settings.ts';
 import type { TcpTransport } from '../../transport/tcp.ts';
 import { garbage, type MessageHandler, type TransportError } from '../../transport/transport.ts';
 import { decodeEnvelope, encodeEnvelope } from '../converters/envelope.ts';
@@ -39,13 +39,15 @@ export interface ClockedRun {
 }
 
 /** The maximum wall-clock duration of a rehearsal, in microseconds. Longer runs are sped up to fit. */
-const REHEARSAL = 200_000;
+const MAX_REHEARSAL_US = 200_000;
 
 /**
  * Returns the address and node range of each process in a configuration, ordered by node. Throws GossipError `input` if
  * a process's nodes are not contiguous, or if there are too many processes.
  */
-export function processesOf({ peers }: Configured): (NodeRange & { readonly address: string })[] {
+export function listHostProcesses({
+  peers,
+}: Configured): (NodeRange & { readonly address: string })[] {
   const sorted = peers.toSorted((a, b) => a.first - b.first);
   const groups = [...Map.groupBy(sorted, ({ address }) => address)];
   const processes = groups.map(([address, all]) => ({
@@ -56,8 +58,8 @@ export function processesOf({ peers }: Configured): (NodeRange & { readonly addr
   if (processes.some(({ first }, index) => first !== (processes[index - 1]?.end ?? 0))) {
     throw inputError('peers: in a live run, the nodes of each process must be contiguous');
   }
-  if (processes.length <= MOST_LIVE_HOSTS) return processes;
-  throw inputError(`peers: a live run can have at most ${MOST_LIVE_HOSTS} processes`);
+  if (processes.length <= MAX_LIVE_HOSTS) return processes;
+  throw inputError(`peers: a live run can have at most ${MAX_LIVE_HOSTS} processes`);
 }
 
 /**
@@ -73,15 +75,15 @@ export function createClockedRun(
   const { id, repetition, latencies } = preparation;
   const { graph, ranges } = configuration;
   const { warmUp, duration } = configuration.time!;
-  const processes = processesOf(configuration);
+  const processes = listHostProcesses(configuration);
   const count = processes.length;
   const nodes = processes.find(({ first }) => ranges.some((range) => range.first === first));
   if (nodes === undefined) throw inputError('nodes must be the node ranges of one process');
   if (latencies.length !== count ** 2) throw inputError(`latencies must be ${count ** 2} numbers`);
-  const measured = onHosts(
+  const measured = withMeasuredLatencies(
     configuration,
-    processes.map((one, row) => ({
-      ...one,
+    processes.map((hostProcess, row) => ({
+      ...hostProcess,
       latencies: latencies.slice(row * count, (row + 1) * count),
     })),
   );
@@ -92,7 +94,7 @@ export function createClockedRun(
   let [timerAt, isWoken] = [Infinity, false];
   let onEnd = () => {};
 
-  const speed = repetition === 0 ? Math.max(1, (warmUp + duration) / REHEARSAL) : 1;
+  const speed = repetition === 0 ? Math.max(1, (warmUp + duration) / MAX_REHEARSAL_US) : 1;
   const now = () => Math.floor((clock() - begin) * speed);
   const hosted = createHostedRun(measured, repetition, {
     ...{ nodes, clock: now },

@@ -13,8 +13,8 @@ import {
   TransportError,
 } from '../../transport/index.ts';
 import type { Configured } from './configuration.ts';
-import { exchangedOf, linkToPeers, readInto } from './peers.ts';
-import { createPlayedRounds, type HostRound, joinRound } from './rounds.ts';
+import { linkToPeers, readInto, toExchangePayload } from './peers.ts';
+import { createRoundHistory, type HostRound, joinRound } from './rounds.ts';
 import { createTrafficMeter, type RunTraffic } from './run-traffic.ts';
 
 /** Completed rounds, with the network traffic that they caused. */
@@ -54,9 +54,9 @@ export interface ConcurrentRunSettings {
   readonly onBegin: () => void;
 }
 
-const MOST_ROUNDS = 1024;
+const MAX_ROUNDS = 1024;
 /** The maximum number of exchange requests that may wait for a run to begin. */
-const MOST_EARLY = 100_000;
+const MAX_EARLY_EXCHANGES = 100_000;
 
 /**
  * Creates a concurrent run that has not begun.
@@ -66,7 +66,7 @@ const MOST_EARLY = 100_000;
 export function createConcurrentRun(index: number, settings: ConcurrentRunSettings): ConcurrentRun {
   const { configured, transport, onBegin } = settings;
   const { graph } = configured;
-  const played = createPlayedRounds(configured);
+  const completed = createRoundHistory(configured);
   const filter = createDuplicateFilter();
   filter.begin(Number(configured.epoch), graph.nodeCount);
   let repetition = 0;
@@ -111,7 +111,7 @@ export function createConcurrentRun(index: number, settings: ConcurrentRunSettin
     end('stale', 'a new run has begun');
     repetition = request.repetition;
     const start = Float64Array.from(request.start);
-    played.begin(start);
+    completed.begin(start);
     shards.reset(repetition, start);
     onBegin();
     const begun = early;
@@ -124,7 +124,7 @@ export function createConcurrentRun(index: number, settings: ConcurrentRunSettin
       return refused('unknown-node', `lane ${first.lane} does not exist on this host`);
     }
     if (first.repetition > repetition) {
-      if (early.length >= MOST_EARLY)
+      if (early.length >= MAX_EARLY_EXCHANGES)
         return refused('overloaded', 'too many exchanges are waiting for a run to begin');
       return new Promise((resolve) => early.push((refusal) => resolve(refusal ?? apply(first))));
     }
@@ -135,7 +135,7 @@ export function createConcurrentRun(index: number, settings: ConcurrentRunSettin
     if (shard === undefined && !first.pickOnly) {
       return refused('unknown-node', `node ${first.partner} is not on this host`);
     }
-    const problem = problemOf(first, shards, played.last?.round ?? 0);
+    const problem = findExchangeProblem(first, shards, completed.last?.round ?? 0);
     if (problem !== null) return refused('unknown-node', problem);
     if (shard === undefined || first.pickOnly) {
       shards.hear(first);
@@ -144,7 +144,7 @@ export function createConcurrentRun(index: number, settings: ConcurrentRunSettin
     const request = readInto(shards.createMessage(), first);
     if (request instanceof TransportError) return request;
     shards.hear(first);
-    return answerInTime(waiting, (reply) => shard.receive(first, request, reply));
+    return answerInTurn(waiting, (reply) => shard.receive(first, request, reply));
   }
 
   return {
@@ -153,14 +153,14 @@ export function createConcurrentRun(index: number, settings: ConcurrentRunSettin
       return repetition;
     },
     get last() {
-      return played.last;
+      return completed.last;
     },
     begin,
     async play(request) {
       const { firstRound, rounds } = request;
-      if (rounds < 1 || rounds > MOST_ROUNDS) throw inputError(`rounds must be 1..${MOST_ROUNDS}`);
+      if (rounds < 1 || rounds > MAX_ROUNDS) throw inputError(`rounds must be 1..${MAX_ROUNDS}`);
       if (firstRound === 1 && request.start.length > 0) begin(request);
-      const next = (played.last?.round ?? 0) + 1;
+      const next = (completed.last?.round ?? 0) + 1;
       if (repetition === 0 || request.repetition !== repetition) {
         throw inputError(`repetition ${request.repetition} has not begun: call Reset first`);
       }
@@ -187,10 +187,10 @@ export function createConcurrentRun(index: number, settings: ConcurrentRunSettin
           parts.map((rounds) => rounds[round]),
         ),
       );
-      played.add(joined);
+      completed.add(joined);
       return { rounds: joined, traffic };
     },
-    history: played.valuesOf,
+    history: completed.valuesOf,
     answer: (request) => filter.answer(request, apply),
     abandon(reason, message) {
       end(reason, message);
@@ -204,7 +204,7 @@ export function createConcurrentRun(index: number, settings: ConcurrentRunSettin
  * Returns the reply to a request, either immediately or, as a promise, once the exchange's turn comes. A pending reply
  * is registered in `waiting`, so that it can be rejected if the run is aborted.
  */
-function answerInTime(
+function answerInTurn(
   waiting: Set<(result: ExchangeResult) => void>,
   receive: (reply: (reply: Message) => void) => void,
 ): ExchangeResult | Promise<ExchangeResult> {
@@ -212,7 +212,7 @@ function answerInTime(
   let answered: ExchangeReply | null = null;
   let resolve: ((result: ExchangeResult) => void) | null = null;
   receive((reply) => {
-    answered = exchangedOf(reply);
+    answered = toExchangePayload(reply);
     resolve?.(answered);
   });
   if (answered !== null) return answered;
@@ -226,12 +226,12 @@ function answerInTime(
 }
 
 /** Returns why an exchange does not belong to this run, or null if it does. `last` is the last completed round. */
-function problemOf(
+function findExchangeProblem(
   { round, turn, initiator, partner }: ExchangeRequest,
   shards: Shards,
   last: number,
 ): string | null {
-  if (round < 1 || round > last + MOST_ROUNDS)
+  if (round < 1 || round > last + MAX_ROUNDS)
     return `round ${round} is out of range: the last completed round is ${last}`;
   if (shards.isPlanned(round, turn, initiator, partner)) return null;
   return `node ${initiator} does not pick ${partner} in turn ${turn} of round ${round}`;

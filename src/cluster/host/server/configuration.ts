@@ -4,7 +4,7 @@ import type { NodeRange } from '../../../engine/index.ts';
 import type { HostConfiguration } from '../../../model/index.ts';
 import type { Setup } from '../../../model/setup.ts';
 import { parseAddress } from '../../transport/address.ts';
-import { setupOfRequest } from '../converters/setup-message.ts';
+import { parseSetupFromRequest } from '../converters/setup-message.ts';
 
 /** The part of a Configure request that assigns nodes to hosts. */
 interface Placement {
@@ -23,12 +23,12 @@ interface Placement {
 /** A validated Configure request whose custom code has been loaded. */
 export interface Configured extends HostConfiguration, Placement {}
 
-const MOST_RUNS_AT_ONCE = 64;
+const MAX_RUNS_AT_ONCE = 64;
 /**
  * How far an epoch may be ahead of this host's clock, in milliseconds. An epoch further in the future would lock out
  * runners that use the current time as their epoch.
  */
-const DAY = 86_400_000;
+const MAX_EPOCH_LEAD_MS = 86_400_000;
 
 /**
  * Parses and validates a Configure request.
@@ -38,20 +38,20 @@ const DAY = 86_400_000;
 export function parseConfiguration(request: proto.ConfigureRequest): Setup & Placement {
   const { epoch } = request;
   if (epoch < 1n) throw inputError('epoch must be 1 or greater');
-  if (epoch > Date.now() + DAY) {
+  if (epoch > Date.now() + MAX_EPOCH_LEAD_MS) {
     throw inputError(
       `epoch ${epoch} is more than a day ahead of this host's clock: use the current time, in milliseconds since 1970`,
     );
   }
-  const setup = setupOfRequest(request);
+  const setup = parseSetupFromRequest(request);
   const { graph, schedule, aggregate, memory, behavior } = setup;
   if (request.names.length > 0 && request.names.length !== graph.nodeCount) {
     throw inputError(
       `names has ${request.names.length} entries, but the graph has ${graph.nodeCount} nodes`,
     );
   }
-  if (request.runsAtOnce > MOST_RUNS_AT_ONCE) {
-    throw inputError(`runs_at_once must be 0..${MOST_RUNS_AT_ONCE}`);
+  if (request.runsAtOnce > MAX_RUNS_AT_ONCE) {
+    throw inputError(`runs_at_once must be 0..${MAX_RUNS_AT_ONCE}`);
   }
   if (schedule === 'synchronous' && aggregate === 'mean' && memory !== 'none') {
     throw inputError(
@@ -73,7 +73,7 @@ export function parseConfiguration(request: proto.ConfigureRequest): Setup & Pla
     parseAddress(address);
     return { ...parseRange(nodes, 'peers.nodes', graph.nodeCount), address };
   });
-  refuseGaps(peers, graph.nodeCount);
+  checkCoverage(peers, graph.nodeCount);
   for (const { first, end } of ranges) {
     if (!peers.some((peer) => peer.first === first && peer.end === end)) {
       throw inputError(`nodes ${first}..${end - 1} are not the range of a peer`);
@@ -103,7 +103,7 @@ function parseRange(
   throw inputError(`${field}: ${first}..${end} is not a range of the graph's ${nodeCount} nodes`);
 }
 
-function refuseGaps(peers: readonly NodeRange[], nodeCount: number): void {
+function checkCoverage(peers: readonly NodeRange[], nodeCount: number): void {
   const ordered = [...peers].sort((a, b) => a.first - b.first);
   let next = 0;
   for (const { first, end } of ordered) {

@@ -10,11 +10,11 @@ import {
   type PlayResponseSchema,
   type WatchResponseSchema,
 } from '../../../base/gen/gossip/v1/host_pb.ts';
-import { LONGEST_DELAY } from '../../../base/runtime/longest-delay.ts';
+import { MAX_TIMER_DELAY_MS } from '../../../base/runtime/max-timer-delay.ts';
 import { COUNTERS } from '../../../model/node/counters.ts';
 import { slowReader } from '../../http/connect/index.ts';
 import { AGGREGATE_CODES } from '../converters/index.ts';
-import { LARGEST_CONFIGURE } from './access.ts';
+import { MAX_CONFIGURE_BYTES } from './access.ts';
 import type { RoundsWithTraffic } from './concurrent-run.ts';
 import type { LiveHost } from './live-host.ts';
 import type { HostRound } from './rounds.ts';
@@ -32,9 +32,9 @@ export interface HostProcess {
   readonly stop: (deadline: number) => void;
 }
 
-const STOP_DEADLINE = 5000;
+const STOP_TIMEOUT_MS = 5000;
 /** The maximum number of updates that are buffered for a slow watcher. Older updates are dropped. */
-const MOST_WAITING = 16;
+const MAX_BUFFERED_UPDATES = 16;
 
 /** Registers gossip.v1.HostService for the nodes of this process. Access control is done earlier, by the gate. */
 export function hostService(
@@ -78,11 +78,11 @@ export function hostService(
       host.reset(request);
       return {};
     }),
-    play: withConnectErrors(async (request) => playedOf(await host.play(request))),
+    play: withConnectErrors(async (request) => toPlayResponse(await host.play(request))),
     async *playEach(requests) {
       const answer = async ({ play = create(PlayRequestSchema) }: PlayEachRequest) => ({
         lane: play.lane,
-        played: playedOf(await host.play(play)),
+        played: toPlayResponse(await host.play(play)),
       });
       try {
         yield* answerEach(requests, answer);
@@ -97,7 +97,9 @@ export function hostService(
         throw asConnectError(error);
       }
     },
-    values: withConnectErrors(() => ({ nodes: host.last === null ? [] : nodesOf(host.last) })),
+    values: withConnectErrors(() => ({
+      nodes: host.last === null ? [] : toNodeMessages(host.last),
+    })),
     history: withConnectErrors(({ node }) => {
       const values = host.history(node);
       return {
@@ -112,20 +114,20 @@ export function hostService(
     explain: withConnectErrors(({ node }) => host.explain(node)),
     async *watch(_, context) {
       const ended = AbortSignal.any([context.signal, process.stopping]);
-      for await (const news of newsOf(host, live, ended)) yield news();
+      for await (const createUpdate of watchUpdates(host, live, ended)) yield createUpdate();
       // Throw if the call was canceled, because a stream that ends without an error tells the client that the host has
       // stopped.
       context.signal.throwIfAborted();
     },
     stop: withConnectErrors(({ deadlineMilliseconds }) => {
-      process.stop(Math.min(deadlineMilliseconds || STOP_DEADLINE, LONGEST_DELAY));
+      process.stop(Math.min(deadlineMilliseconds || STOP_TIMEOUT_MS, MAX_TIMER_DELAY_MS));
       return {};
     }),
   };
   router.service(HostService, handlers);
   // Register these methods again with a higher size limit, because their requests contain one or more numbers per node.
   // The last registration of a method wins.
-  const large = { readMaxBytes: LARGEST_CONFIGURE };
+  const large = { readMaxBytes: MAX_CONFIGURE_BYTES };
   const { configure, reset, playEach } = HostService.method;
   router.rpc(configure, handlers.configure, large);
   router.rpc(reset, handlers.reset, large);
@@ -135,7 +137,7 @@ export function hostService(
 /** The counters that have no dedicated field in a round's message, and are sent by name in `counts`. */
 const BY_NAME = COUNTERS.filter((name) => !(name in PlayedRoundSchema.field));
 
-function playedOf({
+function toPlayResponse({
   rounds,
   traffic,
 }: RoundsWithTraffic): MessageInitShape<typeof PlayResponseSchema> {
@@ -163,15 +165,15 @@ function playedOf({
   };
 }
 
-function nodesOf({
+function toNodeMessages({
   ranges,
   values,
   participations,
 }: Pick<HostRound, 'ranges' | 'values' | 'participations'>) {
-  const numbers = ranges.flatMap(({ first, end }) =>
+  const indices = ranges.flatMap(({ first, end }) =>
     Array.from({ length: end - first }, (_, index) => first + index),
   );
-  return numbers.map((node, index) => ({
+  return indices.map((node, index) => ({
     node,
     value: values[index],
     participations: participations[index],
@@ -179,20 +181,24 @@ function nodesOf({
 }
 
 /** Builds an update for watchers lazily, so that dropped updates are never built. */
-type News = () => MessageInitShape<typeof WatchResponseSchema>;
+type LazyUpdate = () => MessageInitShape<typeof WatchResponseSchema>;
 
 /**
  * Yields the latest round or live status, and then each new one until the signal is aborted. If the reader is slow,
  * older updates are dropped.
  */
-function newsOf(host: SimulationHost, live: LiveHost, signal: AbortSignal): AsyncGenerator<News> {
-  return slowReader<News>(
-    (tell) => {
-      const onRound = ({ epoch, repetition, round, ...played }: HostRound) =>
-        tell(() => ({ epoch, repetition, round, nodes: nodesOf(played) }));
+function watchUpdates(
+  host: SimulationHost,
+  live: LiveHost,
+  signal: AbortSignal,
+): AsyncGenerator<LazyUpdate> {
+  return slowReader<LazyUpdate>(
+    (emit) => {
+      const onRound = ({ epoch, repetition, round, ...state }: HostRound) =>
+        emit(() => ({ epoch, repetition, round, nodes: toNodeMessages(state) }));
       function onStatus(): void {
         const [epoch, status] = [host.configured?.epoch, live.status()];
-        if (status) tell(() => ({ epoch, repetition: status.repetition, live: status }));
+        if (status) emit(() => ({ epoch, repetition: status.repetition, live: status }));
       }
       if (host.last !== null) onRound(host.last);
       onStatus();
@@ -202,7 +208,7 @@ function newsOf(host: SimulationHost, live: LiveHost, signal: AbortSignal): Asyn
       };
     },
     (waiting) => {
-      if (waiting.length > MOST_WAITING) waiting.shift();
+      if (waiting.length > MAX_BUFFERED_UPDATES) waiting.shift();
     },
     signal,
   );

@@ -9,7 +9,7 @@ import {
 import { type ConfigureRequestSchema, HostService } from '../../../base/gen/gossip/v1/host_pb.ts';
 import { createHost } from '../../../engine/index.ts';
 import { type Graph, graphFromEdges } from '../../../graph/index.ts';
-import { beginningOf, type HostConfiguration } from '../../../model/index.ts';
+import { computeRunStart, type HostConfiguration } from '../../../model/index.ts';
 import { TOKEN_HEADER } from '../../transport/token.ts';
 import { AGGREGATE_CODES, MEMORY_CODES, SCHEDULE_CODES } from '../converters/index.ts';
 import { type HostOptions, type ServedHost, serveHost } from './serve-host.ts';
@@ -47,7 +47,7 @@ export function settings(given: Partial<HostConfiguration> = {}): HostConfigurat
 
 /** For tests: returns the start values of all nodes. */
 export function startOf(of: HostConfiguration): number[] {
-  return [...beginningOf(of, 1).values];
+  return [...computeRunStart(of, 1).values];
 }
 
 /** For tests: plays rounds on one host in memory and returns all values by round. */

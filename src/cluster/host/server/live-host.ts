@@ -15,7 +15,12 @@ import {
 } from '../../transport/transport.ts';
 import { decodeEnvelope } from '../converters/envelope.ts';
 import { clock, probe } from './clock.ts';
-import { type ClockedRun, createClockedRun, type LiveStatus, processesOf } from './clocked-run.ts';
+import {
+  type ClockedRun,
+  createClockedRun,
+  type LiveStatus,
+  listHostProcesses,
+} from './clocked-run.ts';
 import type { Configured } from './configuration.ts';
 
 type Answer = MessageInitShape<typeof proto.PlayLiveResponseSchema>;
@@ -42,19 +47,19 @@ export interface LiveHost {
 }
 
 /** The time between two reports to the runner, in milliseconds. */
-const REPORT = 100;
-const WRONG_STEP =
+const REPORT_INTERVAL_MS = 100;
+const INVALID_STEP_MESSAGE =
   "step must be probe, or a single prepare followed by a single start, with a start time within a minute of this host's clock";
 
 /**
  * Creates the part of a host that executes live runs.
  *
- * @param patience how long the runner may leave recorded facts unread before the run fails, in milliseconds
+ * @param timeoutMs how long the runner may leave recorded facts unread before the run fails, in milliseconds
  */
 export function createLiveHost(
   tcp: TcpTransport,
   configured: () => Configured | null,
-  patience = 60_000,
+  timeoutMs = 60_000,
 ): LiveHost {
   const watchers = new Set<() => void>();
   /** The run in progress. For earlier runs, only the last status and the totals are kept. */
@@ -85,9 +90,9 @@ export function createLiveHost(
     throw inputError(`this host is not configured for live runs in epoch ${epoch}`);
   }
 
-  async function linksOf(configuration: Configured) {
+  async function measureLinks(configuration: Configured) {
     const epoch = Number(configuration.epoch);
-    const links = processesOf(configuration).map(({ address }) => probe(tcp, address, epoch));
+    const links = listHostProcesses(configuration).map(({ address }) => probe(tcp, address, epoch));
     try {
       return { links: await Promise.all(links) };
     } catch (cause) {
@@ -100,11 +105,11 @@ export function createLiveHost(
 
   async function* report(run: ClockedRun): AsyncGenerator<Answer> {
     for (let isOver = false; !isOver; ) {
-      isOver = await run.wait(REPORT);
+      isOver = await run.wait(REPORT_INTERVAL_MS);
       if (!isOver) for (const watcher of watchers) watcher();
       for (const value of run.take(isOver)) {
-        const unread = `the runner has read no facts for ${patience / 1000} s`;
-        const timer = setTimeout(() => run.stop(new GossipError('failed', unread)), patience);
+        const unread = `the runner has read no facts for ${timeoutMs / 1000} s`;
+        const timer = setTimeout(() => run.stop(new GossipError('failed', unread)), timeoutMs);
         timer.unref();
         try {
           yield { answer: { case: 'facts', value } };
@@ -130,7 +135,7 @@ export function createLiveHost(
           next.catch(stop);
           const configuration = configuredFor(epoch);
           if (step.case === 'probe') {
-            yield { answer: { case: 'links', value: await linksOf(configuration) } };
+            yield { answer: { case: 'links', value: await measureLinks(configuration) } };
           } else if (step.case === 'prepare' && run === undefined) {
             run = createClockedRun(tcp, configuration, step.value, onStop);
             latest?.stop(new GossipError('failed', 'another run has replaced this one'));
@@ -139,7 +144,7 @@ export function createLiveHost(
           } else if (step.case === 'start' && run?.start(step.value)) {
             next.then(stop, stop);
             yield* report(run);
-          } else throw inputError(WRONG_STEP);
+          } else throw inputError(INVALID_STEP_MESSAGE);
         }
       } finally {
         stop();

@@ -52,10 +52,10 @@ const GAUGES: readonly (readonly [string, string, (status: LiveStatus) => number
  * run.
  */
 export function hostMetrics(transport: Pick<Transport, 'traffic'>, live: LiveHost): Metric[] {
-  const gauges = GAUGES.map(([name, help, of]): Metric => {
+  const gauges = GAUGES.map(([name, help, getValue]): Metric => {
     const read = () => {
       const status = live.status();
-      return status === undefined ? 0 : of(status);
+      return status === undefined ? 0 : getValue(status);
     };
     return { name: `gossip_live_${name}`, type: 'gauge', help, read };
   });

@@ -28,11 +28,11 @@ export interface CurrentRun {
 }
 
 /** The timeout of one attempt, in milliseconds. It is long because an exchange may have to wait for the partner's turn. */
-const EXCHANGE_DEADLINE = 20_000;
+const EXCHANGE_TIMEOUT_MS = 20_000;
 
 /** Creates a link that sends each exchange to the host of the partner node. */
 export function linkToPeers(transport: Transport, to: Configured, current: CurrentRun): Link {
-  const peerOf = addresses(to);
+  const peerOf = createAddressLookup(to);
 
   function send(
     peer: string,
@@ -42,19 +42,19 @@ export function linkToPeers(transport: Transport, to: Configured, current: Curre
     const sentIn = current.run();
     const onResult = (result: ExchangeResult) => {
       if (current.run() !== sentIn) return;
-      if (result instanceof TransportError) current.fail(unsettled(request, result));
+      if (result instanceof TransportError) current.fail(createExchangeError(request, result));
       else done(result);
     };
     transport.send(
       peer,
       request,
       onResult,
-      EXCHANGE_DEADLINE,
+      EXCHANGE_TIMEOUT_MS,
       current.meter().costOf(request.round),
     );
   }
 
-  const nameOf = (meeting: Meeting) => ({
+  const identifyExchange = (meeting: Meeting) => ({
     ...meeting,
     epoch: Number(to.epoch),
     lane: current.lane,
@@ -64,21 +64,25 @@ export function linkToPeers(transport: Transport, to: Configured, current: Curre
   return {
     exchange(meeting, message, onReply) {
       const sentAt = performance.now();
-      const request = { ...nameOf(meeting), ...exchangedOf(message), pickOnly: false };
+      const request = {
+        ...identifyExchange(meeting),
+        ...toExchangePayload(message),
+        pickOnly: false,
+      };
       send(peerOf(meeting.partner), request, (answer) => {
         current.meter().onReply(sentAt);
         const reply = readInto(current.createMessage(), answer);
-        if (reply instanceof TransportError) current.fail(unsettled(request, reply));
+        if (reply instanceof TransportError) current.fail(createExchangeError(request, reply));
         else onReply(reply);
       });
     },
-    announce(meeting, isAsked, onTold) {
-      const told = peersToTell(to, meeting, isAsked);
-      let left = told.length;
-      if (left === 0) queueMicrotask(onTold);
-      for (const peer of told) {
-        send(peer, { ...nameOf(meeting), value: 0, pickOnly: true }, () => {
-          if (--left === 0) onTold();
+    announce(meeting, isRequestSent, onAnnounced) {
+      const recipients = findPeersToNotify(to, meeting, isRequestSent);
+      let remaining = recipients.length;
+      if (remaining === 0) queueMicrotask(onAnnounced);
+      for (const peer of recipients) {
+        send(peer, { ...identifyExchange(meeting), value: 0, pickOnly: true }, () => {
+          if (--remaining === 0) onAnnounced();
         });
       }
     },
@@ -86,7 +90,7 @@ export function linkToPeers(transport: Transport, to: Configured, current: Curre
 }
 
 /** Creates the error for an exchange that has failed permanently, which fails the run. */
-function unsettled(
+function createExchangeError(
   { initiator, partner, round }: ExchangeRequest,
   error: TransportError,
 ): GossipError {
@@ -98,7 +102,7 @@ function unsettled(
 }
 
 /** Returns a function that looks up the address of the host of a node. */
-function addresses({ peers, graph }: Configured): (node: number) => string {
+function createAddressLookup({ peers, graph }: Configured): (node: number) => string {
   const holder = new Uint32Array(graph.nodeCount);
   for (const [index, { first, end }] of peers.entries()) holder.fill(index, first, end);
   return (node) => peers[holder[node]].address;
@@ -109,24 +113,24 @@ function addresses({ peers, graph }: Configured): (node: number) => string {
  * partner's host is omitted if the exchange request itself informs it, which is the case unless the request is lost or
  * both nodes are on the same host.
  */
-function peersToTell(
+function findPeersToNotify(
   { peers, graph }: Configured,
   { initiator, partner }: Meeting,
-  isAsked: boolean,
+  isRequestSent: boolean,
 ): string[] {
-  const holderOf = (node: number) => peers.find(({ first, end }) => node >= first && node < end)!;
+  const hostOf = (node: number) => peers.find(({ first, end }) => node >= first && node < end)!;
   const { offsets, neighbors } = graph;
-  const told = new Set<string>();
+  const recipients = new Set<string>();
   for (const neighbor of neighbors.subarray(offsets[initiator], offsets[initiator + 1])) {
-    told.add(holderOf(neighbor).address);
+    recipients.add(hostOf(neighbor).address);
   }
-  const isInformed = isAsked && holderOf(partner) !== holderOf(initiator);
-  if (isInformed) told.delete(holderOf(partner).address);
-  return [...told];
+  const isInformed = isRequestSent && hostOf(partner) !== hostOf(initiator);
+  if (isInformed) recipients.delete(hostOf(partner).address);
+  return [...recipients];
 }
 
 /** Converts a node's message to the numbers and flags that hosts send each other. */
-export function exchangedOf({ numbers, flags }: Message): ExchangeReply {
+export function toExchangePayload({ numbers, flags }: Message): ExchangeReply {
   const [value = 0, ...further] = numbers;
   return { value, ...(further.length > 0 && { further }), ...(flags !== 0 && { flags }) };
 }

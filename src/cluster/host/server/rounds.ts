@@ -1,9 +1,9 @@
 import type { NodeRange, ShardRound } from '../../../engine/index.ts';
-import { addParts, type PlayedPart } from '../../../model/index.ts';
+import { mergeRoundActivity, type PartialRoundActivity } from '../../../model/index.ts';
 import type { Configured } from './configuration.ts';
 
 /** A round of a run, combined over all hosts of one process. */
-export interface HostRound extends PlayedPart {
+export interface HostRound extends PartialRoundActivity {
   readonly epoch: bigint;
   readonly ranges: readonly NodeRange[];
   readonly repetition: number;
@@ -39,7 +39,7 @@ export function joinRound(
     ranges,
     repetition,
     round,
-    ...addParts(parts),
+    ...mergeRoundActivity(parts),
     values,
     participations,
     held: joined('held'),
@@ -48,7 +48,7 @@ export function joinRound(
 }
 
 /** Returns the position of a node in the values of a round, or -1 if no range contains it. */
-export function indexOf(node: number, ranges: readonly NodeRange[]): number {
+export function findValueIndex(node: number, ranges: readonly NodeRange[]): number {
   let before = 0;
   for (const { first, end } of ranges) {
     if (node >= first && node < end) return before + node - first;
@@ -58,12 +58,12 @@ export function indexOf(node: number, ranges: readonly NodeRange[]): number {
 }
 
 /** Maximum number of rounds whose values are kept. */
-const MOST_HISTORY = 10_000;
+const MAX_HISTORY_ROUNDS = 10_000;
 /** The maximum total number of values to keep, across all nodes and concurrent runs. */
-const MOST_VALUES = 200 * MOST_HISTORY;
+const MAX_VALUES = 200 * MAX_HISTORY_ROUNDS;
 
 /** The most recent rounds of a run. */
-interface PlayedRounds {
+interface RoundHistory {
   /** The last round; null before the first. */
   readonly last: HostRound | null;
   /** Discards all rounds and begins a run with these start values of all nodes of the graph. */
@@ -78,7 +78,7 @@ interface PlayedRounds {
 }
 
 /** Creates an empty round history. */
-export function createPlayedRounds({ ranges, runsAtOnce }: Configured): PlayedRounds {
+export function createRoundHistory({ ranges, runsAtOnce }: Configured): RoundHistory {
   let rounds: HostRound[] = [];
   let start: Float64Array = new Float64Array(0);
   return {
@@ -89,13 +89,13 @@ export function createPlayedRounds({ ranges, runsAtOnce }: Configured): PlayedRo
       rounds = [];
       start = values;
     },
-    add(further) {
-      rounds.push(...further);
-      const most = MOST_VALUES / runsAtOnce / Math.max(1, rounds[0].values.length);
-      rounds = rounds.slice(-Math.max(1, Math.min(MOST_HISTORY, Math.floor(most))));
+    add(newRounds) {
+      rounds.push(...newRounds);
+      const maxRounds = MAX_VALUES / runsAtOnce / Math.max(1, rounds[0].values.length);
+      rounds = rounds.slice(-Math.max(1, Math.min(MAX_HISTORY_ROUNDS, Math.floor(maxRounds))));
     },
     valuesOf(node) {
-      const at = indexOf(node, ranges);
+      const at = findValueIndex(node, ranges);
       const values = rounds.map((round) => round.values[at]);
       if ((rounds[0]?.round ?? 1) === 1) values.unshift(start[node]);
       return Float64Array.from(values);

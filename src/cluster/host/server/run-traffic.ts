@@ -1,4 +1,8 @@
-import { countIn, createHistogram, type Histogram } from '../../../base/statistics/index.ts';
+import {
+  createHistogram,
+  type Histogram,
+  recordInHistogram,
+} from '../../../base/statistics/index.ts';
 import type { ExchangeCost } from '../../transport/index.ts';
 
 /**
@@ -28,6 +32,6 @@ export function createTrafficMeter(firstRound: number, rounds: number): TrafficM
     costs,
     latencies,
     costOf: (round) => costs[round - firstRound],
-    onReply: (sentAt) => countIn(latencies, (performance.now() - sentAt) * 1000),
+    onReply: (sentAt) => recordInHistogram(latencies, (performance.now() - sentAt) * 1000),
   };
 }

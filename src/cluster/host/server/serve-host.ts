@@ -1,8 +1,14 @@
 import type { Socket } from 'node:net';
 import type { NodeCode } from '../../../model/setup.ts';
-import { createGate, firstHealth, type Log, type OnePort, serveOnePort } from '../../http/index.ts';
+import {
+  createGate,
+  type Log,
+  type OnePort,
+  serveOnePort,
+  withEarlyHealthCheck,
+} from '../../http/index.ts';
 import type { Credentials } from '../../tls/credentials.ts';
-import { addressOf, listenForPeers } from '../../transport/listening.ts';
+import { listenForPeers, reachableAddress } from '../../transport/listening.ts';
 import { hostRules } from './access.ts';
 import type { OpenedHost } from './handler.ts';
 
@@ -46,7 +52,7 @@ export interface ServedHost {
 export async function serveHost(options: HostOptions): Promise<ServedHost> {
   const { host: address, token, credentials, code, version, allowOrigins, log } = options;
   const peers = await listenForPeers({ host: address, port: options.peerPort });
-  const peerAddress = addressOf(peers);
+  const peerAddress = reachableAddress(peers);
   const peerPort = Number(peerAddress.slice(peerAddress.lastIndexOf(':') + 1));
   const stopping = new AbortController();
   const stopped = Promise.withResolvers<void>();
@@ -102,7 +108,7 @@ export async function serveHost(options: HostOptions): Promise<ServedHost> {
         : undefined;
     const gate = createGate(
       { ...rules, cors },
-      firstHealth(load, () => !stopping.signal.aborted),
+      withEarlyHealthCheck(load, () => !stopping.signal.aborted),
     );
     const listening = { host: address, port: options.port };
     web = await serveOnePort(async () => gate, listening, '--port', credentials);

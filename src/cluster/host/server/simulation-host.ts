@@ -18,14 +18,19 @@ import {
   refused,
   type Transport,
 } from '../../transport/index.ts';
-import { exchangeOf, explanationOf, nameOf, neighborsOf } from '../converters/index.ts';
+import {
+  nameOf,
+  toExchangeMessage,
+  toExplainResponse,
+  toNeighborMessages,
+} from '../converters/index.ts';
 import {
   type ConcurrentRun,
   createConcurrentRun,
   type RoundsWithTraffic,
 } from './concurrent-run.ts';
 import { type Configured, parseConfiguration } from './configuration.ts';
-import { type HostRound, indexOf } from './rounds.ts';
+import { findValueIndex, type HostRound } from './rounds.ts';
 
 /** The nodes in one process, which acts as one or more hosts of a simulation and is controlled by the runner. */
 export interface SimulationHost {
@@ -77,7 +82,7 @@ export function createSimulationHost(
   /** The most recently started run. */
   let latest: ConcurrentRun | null = null;
 
-  function runOf({ epoch, lane }: Pick<PlayRequest, 'epoch' | 'lane'>): ConcurrentRun {
+  function requireRun({ epoch, lane }: Pick<PlayRequest, 'epoch' | 'lane'>): ConcurrentRun {
     if (configured === null) throw inputError('this host is not configured');
     if (epoch !== configured.epoch) {
       throw inputError(`epoch ${epoch} is not the configured epoch, ${configured.epoch}`);
@@ -90,8 +95,8 @@ export function createSimulationHost(
   }
 
   /** Returns the latest run, for inspecting a node. Throws if the node is on another host. */
-  function runWith(node: number): ConcurrentRun {
-    if (indexOf(node, configured?.ranges ?? []) < 0) {
+  function requireLatestRun(node: number): ConcurrentRun {
+    if (findValueIndex(node, configured?.ranges ?? []) < 0) {
       throw inputError(`node ${node} is not on this host`);
     }
     if (configured!.time)
@@ -128,20 +133,20 @@ export function createSimulationHost(
         }),
       );
     },
-    reset: (request) => runOf(request).begin(request),
+    reset: (request) => requireRun(request).begin(request),
     async play(request) {
-      const played = await runOf(request).play(request);
-      for (const round of played.rounds) for (const watcher of watchers) watcher(round);
-      return played;
+      const result = await requireRun(request).play(request);
+      for (const round of result.rounds) for (const watcher of watchers) watcher(round);
+      return result;
     },
-    history: (node) => runWith(node).history(node),
+    history: (node) => requireLatestRun(node).history(node),
     inspect: () => ({
       epoch: configured?.epoch ?? 0n,
       repetition: latest?.repetition ?? 0,
       round: latest?.last?.round ?? 0,
       nodes: configured === null || latest === null ? [] : inspectNodes(configured, latest.shards),
     }),
-    explain: (node) => explainNode(configured!, runWith(node).shards, node),
+    explain: (node) => explainNode(configured!, requireLatestRun(node).shards, node),
     watch(onRound) {
       watchers.add(onRound);
       return () => watchers.delete(onRound);
@@ -173,8 +178,8 @@ function inspectNodes(
         name: nameOf(configured, node),
         value,
         participations,
-        neighbors: neighborsOf(configured, node, shards.weightsOf(node)),
-        lastExchange: last === null ? undefined : exchangeOf(configured, last, initiated),
+        neighbors: toNeighborMessages(configured, node, shards.weightsOf(node)),
+        lastExchange: last === null ? undefined : toExchangeMessage(configured, last, initiated),
       });
     }
   }
@@ -195,5 +200,5 @@ function explainNode(
   if (pick === null) {
     throw inputError(`node ${nameOf(configured, node)} has not initiated an exchange in this run`);
   }
-  return explanationOf(configured, node, pick);
+  return toExplainResponse(configured, node, pick);
 }

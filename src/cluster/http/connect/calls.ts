@@ -2,19 +2,19 @@ import { type ConnectRouterOptions, createConnectRouter } from '@connectrpc/conn
 import type { UniversalHandler, UniversalServerRequest } from '@connectrpc/connect/protocol';
 import * as connect from '@connectrpc/connect/protocol-connect';
 import * as grpc from '@connectrpc/connect/protocol-grpc';
-import { LONGEST_DELAY } from '../../../base/runtime/longest-delay.ts';
-import { SMALL } from '../gate/message.ts';
+import { MAX_TIMER_DELAY_MS } from '../../../base/runtime/max-timer-delay.ts';
+import { MAX_SMALL_MESSAGE_BYTES } from '../gate/message.ts';
 import type { Site } from '../pages.ts';
 
 /**
- * Returns the handlers of a site's RPC methods, by path. Requests are limited to `SMALL` bytes, unless a method sets
+ * Returns the handlers of a site's RPC methods, by path. Requests are limited to `MAX_SMALL_MESSAGE_BYTES` bytes, unless a method sets
  * its own limit.
  */
-export function callsOf(
+export function createRpcHandlers(
   routes: Site['routes'],
   options: ConnectRouterOptions,
 ): Map<string, UniversalHandler> {
-  const router = createConnectRouter({ readMaxBytes: SMALL, ...options });
+  const router = createConnectRouter({ readMaxBytes: MAX_SMALL_MESSAGE_BYTES, ...options });
   routes(router);
   return new Map(
     router.handlers.map((handler) => {
@@ -32,7 +32,7 @@ function withoutLongDeadline(request: UniversalServerRequest): UniversalServerRe
   // gRPC-web uses the same header as gRPC.
   for (const { headerTimeout, parseTimeout } of [grpc, connect]) {
     const { timeoutMs = 0 } = parseTimeout(request.header.get(headerTimeout), Infinity);
-    if (timeoutMs <= LONGEST_DELAY) continue;
+    if (timeoutMs <= MAX_TIMER_DELAY_MS) continue;
     // Copy the headers, because those of a fetch request are immutable.
     request = { ...request, header: new Headers(request.header) };
     request.header.delete(headerTimeout);

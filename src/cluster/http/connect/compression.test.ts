@@ -1,7 +1,7 @@
 import { Code, type ConnectError } from '@connectrpc/connect';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { SMALL } from '../gate/message.ts';
+import { MAX_SMALL_MESSAGE_BYTES } from '../gate/message.ts';
 import { createCompressions } from './compression.ts';
 
 const MAX_BYTES = 2 ** 21;
@@ -14,7 +14,7 @@ const statusOf = (result: Promise<unknown>) =>
 
 for (const { name, compress, decompress } of createCompressions()) {
   test(`${name}: decompresses messages up to the limit, and no larger ones`, async () => {
-    for (const size of [10, SMALL, SMALL + 1, MAX_BYTES]) {
+    for (const size of [10, MAX_SMALL_MESSAGE_BYTES, MAX_SMALL_MESSAGE_BYTES + 1, MAX_BYTES]) {
       const message = createMessage(size);
       const bytes = await compress(message);
       assert.is(await statusOf(decompress(bytes, size - 1)), 'ResourceExhausted');

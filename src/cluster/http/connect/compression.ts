@@ -8,7 +8,7 @@ import { brotliDecompress, gunzip } from 'node:zlib';
 import { Code, ConnectError } from '@connectrpc/connect';
 import type { Compression } from '@connectrpc/connect/protocol';
 import { compressionBrotli, compressionGzip } from '@connectrpc/connect-node';
-import { NO_ROOM, SMALL } from '../gate/message.ts';
+import { MAX_SMALL_MESSAGE_BYTES, TOO_MANY_LARGE_MESSAGES } from '../gate/message.ts';
 
 /**
  * The compression ratio that is always allowed. Without a limit, tiny requests could create garbage faster than it is
@@ -41,7 +41,7 @@ export function createCompressions(): Compression[] {
         throw error;
       if (performance.now() - lastExcess < EXCESS_INTERVAL_MS)
         throw new ConnectError(
-          `${NO_ROOM.message}, or send it uncompressed`,
+          `${TOO_MANY_LARGE_MESSAGES.message}, or send it uncompressed`,
           Code.ResourceExhausted,
         );
       lastExcess = performance.now();
@@ -51,7 +51,7 @@ export function createCompressions(): Compression[] {
 
   function enqueue(codec: typeof gunzip, bytes: Uint8Array, maxBytes: number) {
     if (queuedBytes + bytes.length > maxBytes)
-      throw new ConnectError(NO_ROOM.message, Code.ResourceExhausted);
+      throw new ConnectError(TOO_MANY_LARGE_MESSAGES.message, Code.ResourceExhausted);
     queuedBytes += bytes.length;
     const release = () => {
       queuedBytes -= bytes.length;
@@ -64,10 +64,13 @@ export function createCompressions(): Compression[] {
   const withQueue = (compression: Compression, codec: typeof gunzip): Compression => ({
     ...compression,
     decompress: (bytes, maxBytes) =>
-      compression.decompress(bytes, Math.min(SMALL, maxBytes)).catch((error: ConnectError) => {
-        if (maxBytes <= SMALL || error.code !== Code.ResourceExhausted) throw error;
-        return enqueue(codec, bytes, maxBytes);
-      }),
+      compression
+        .decompress(bytes, Math.min(MAX_SMALL_MESSAGE_BYTES, maxBytes))
+        .catch((error: ConnectError) => {
+          if (maxBytes <= MAX_SMALL_MESSAGE_BYTES || error.code !== Code.ResourceExhausted)
+            throw error;
+          return enqueue(codec, bytes, maxBytes);
+        }),
   });
   return [withQueue(compressionGzip, gunzip), withQueue(compressionBrotli, brotliDecompress)];
 }

@@ -3,7 +3,7 @@ import { TOKEN_HEADER } from '../../transport/token.ts';
 import type { Cors } from '../gate/gate.ts';
 
 /** How long a browser may cache the response to a preflight request, in seconds. */
-const MAXIMUM_AGE = 7200;
+const MAX_AGE_SECONDS = 7200;
 /** The headers that an instrumented web page adds to its calls (W3C Trace Context and Baggage). */
 const TRACE_HEADERS = ['traceparent', 'tracestate', 'baggage'];
 const PREFLIGHT_HEADERS = {
@@ -11,7 +11,7 @@ const PREFLIGHT_HEADERS = {
   'Access-Control-Allow-Headers': [...cors.allowedHeaders, TOKEN_HEADER, ...TRACE_HEADERS].join(
     ', ',
   ),
-  'Access-Control-Max-Age': String(MAXIMUM_AGE),
+  'Access-Control-Max-Age': String(MAX_AGE_SECONDS),
 };
 
 /** Returns CORS rules that allow web pages from these origins, and no others, to call a server and read its responses. */

@@ -1,9 +1,9 @@
 import { createFetchHandler } from '@connectrpc/connect/protocol';
 import { GATE_LIMITS } from '../gate/gate.ts';
-import { SMALL } from '../gate/message.ts';
-import { failure } from '../handler.ts';
+import { MAX_SMALL_MESSAGE_BYTES } from '../gate/message.ts';
+import { handleRequestError } from '../handler.ts';
 import { page, type Site } from '../pages.ts';
-import { callsOf } from './calls.ts';
+import { createRpcHandlers } from './calls.ts';
 import { createCors } from './cors.ts';
 import { NOT_FOUND } from './node-handler.ts';
 
@@ -13,19 +13,19 @@ export interface FetchSite extends Site {
   readonly allowOrigins: readonly string[];
 }
 
-const LATE = 'the message took too long to arrive, or too many calls are waiting\n';
+const UNAVAILABLE_MESSAGE = 'the message took too long to arrive, or too many calls are waiting\n';
 
 /**
  * Returns the site as a fetch handler, for `deno serve` and edge runtimes. These runtimes cannot send trailers, so the
  * handler supports gRPC-web and Connect, but not gRPC.
  *
- * @param patience how long a message may take to arrive, in milliseconds
+ * @param timeoutMs how long a message may take to arrive, in milliseconds
  */
 export function fetchHandler(
   { routes, pages, allowOrigins }: FetchSite,
-  patience = GATE_LIMITS.patience,
+  timeoutMs = GATE_LIMITS.patience,
 ) {
-  const calls = callsOf(routes, { grpc: false });
+  const calls = createRpcHandlers(routes, { grpc: false });
   const cors = createCors(allowOrigins);
 
   let waiting = 0;
@@ -33,30 +33,32 @@ export function fetchHandler(
   /** Answers a call, unless its message does not arrive before the timeout or too many calls are waiting. */
   async function answerCall(call: (request: Request) => Promise<Response>, request: Request) {
     if (request.body === null) return call(request);
-    if (waiting >= GATE_LIMITS.unauthenticated) return new Response(LATE, { status: 503 });
+    if (waiting >= GATE_LIMITS.unauthenticated)
+      return new Response(UNAVAILABLE_MESSAGE, { status: 503 });
     const reader = request.body.getReader();
     let isLate = false;
     const timer = setTimeout(() => {
       isLate = true;
       void reader.cancel();
-    }, patience);
+    }, timeoutMs);
     waiting++;
     const body = await readMessage(reader).finally(() => {
       waiting--;
       clearTimeout(timer);
     });
-    if (isLate) return new Response(LATE, { status: 503 });
+    if (isLate) return new Response(UNAVAILABLE_MESSAGE, { status: 503 });
     return call(new Request(request, { body }));
   }
 
-  const pageOf = (path: string) => page(path, pages).catch((error) => failure(path, error));
+  const renderPage = (path: string) =>
+    page(path, pages).catch((error) => handleRequestError(path, error));
 
   async function answer(request: Request): Promise<Response> {
     const { pathname } = new URL(request.url);
     const call = calls.get(pathname);
     if (call !== undefined) return answerCall(createFetchHandler(call), request);
     const isRead = request.method === 'GET' || request.method === 'HEAD';
-    const { status, type, body } = (isRead && (await pageOf(pathname))) || NOT_FOUND;
+    const { status, type, body } = (isRead && (await renderPage(pathname))) || NOT_FOUND;
     return new Response(request.method === 'HEAD' ? null : body, {
       status,
       headers: { 'Content-Type': type },
@@ -79,7 +81,7 @@ export function fetchHandler(
 async function readMessage(reader: ReadableStreamDefaultReader<Uint8Array>): Promise<Blob> {
   const pieces: Uint8Array<ArrayBuffer>[] = [];
   let size = 0;
-  while (size <= 2 * SMALL) {
+  while (size <= 2 * MAX_SMALL_MESSAGE_BYTES) {
     const { done, value } = await reader.read();
     if (done) return new Blob(pieces);
     pieces.push(new Uint8Array(value));

@@ -12,9 +12,9 @@ import {
   universalResponseToNodeResponse,
 } from '@connectrpc/connect-node';
 import type { AdmittedHandler } from '../gate/gate.ts';
-import { HEAD, refuse, SMALL } from '../gate/message.ts';
+import { FRAME_PREFIX_BYTES, MAX_SMALL_MESSAGE_BYTES, rejectRequest } from '../gate/message.ts';
 import { page, type Site, textPage } from '../pages.ts';
-import { callsOf } from './calls.ts';
+import { createRpcHandlers } from './calls.ts';
 import { createCompressions } from './compression.ts';
 
 /** Returns the site as a handler for Node's HTTP servers, for use behind a gate. It supports gRPC, gRPC-web and Connect. */
@@ -22,10 +22,10 @@ export function nodeHandler(
   { routes, pages }: Site,
   options?: Pick<ConnectRouterOptions, 'compressMinBytes'>,
 ): AdmittedHandler {
-  const calls = callsOf(routes, {
+  const calls = createRpcHandlers(routes, {
     ...options,
     acceptCompression: createCompressions(),
-    interceptors: [refuseMalformed],
+    interceptors: [rejectMalformed],
   });
 
   return async (request, response, message) => {
@@ -41,11 +41,11 @@ export function nodeHandler(
     if (call !== undefined) {
       if (
         message !== null &&
-        message.length <= SMALL &&
+        message.length <= MAX_SMALL_MESSAGE_BYTES &&
         isMalformed(call.method, headers, message)
       ) {
-        const said = `the message is not a valid ${call.method.input.typeName}`;
-        return refuse(request, response, { code: 'invalid_argument', message: said });
+        const problem = `the message is not a valid ${call.method.input.typeName}`;
+        return rejectRequest(request, response, { code: 'invalid_argument', message: problem });
       }
       const universal = universalRequestFromNodeRequest(request, response, undefined, undefined);
       const body = message === null ? universal.body : createAsyncIterable([message]);
@@ -70,7 +70,7 @@ export const NOT_FOUND = textPage('not found\n', 404);
 /** The content types in which protobuf messages are framed with a five-byte prefix. */
 const FRAMED = /^application\/(grpc|grpc-web|connect)(\+proto)?$/;
 /** The flag of an uncompressed frame. */
-const PLAIN = 0;
+const UNCOMPRESSED_FLAG = 0;
 
 /**
  * Returns whether the bytes are not a valid input message for a method. Compressed messages are not checked. Without
@@ -81,10 +81,11 @@ function isMalformed(
   { 'content-type': type = '', 'content-encoding': encoding = 'identity' }: IncomingHttpHeaders,
   bytes: Buffer,
 ): boolean {
-  const isFramed = FRAMED.test(type) && bytes.length >= HEAD && bytes[0] === PLAIN;
+  const isFramed =
+    FRAMED.test(type) && bytes.length >= FRAME_PREFIX_BYTES && bytes[0] === UNCOMPRESSED_FLAG;
   if (!isFramed && !(type === 'application/proto' && encoding === 'identity')) return false;
   try {
-    fromBinary(input, isFramed ? bytes.subarray(HEAD) : bytes);
+    fromBinary(input, isFramed ? bytes.subarray(FRAME_PREFIX_BYTES) : bytes);
     return false;
   } catch {
     return true;
@@ -92,7 +93,7 @@ function isMalformed(
 }
 
 /** Reports malformed messages in a stream as InvalidArgument rather than Internal. */
-const refuseMalformed: Interceptor = (next) => (request) =>
+const rejectMalformed: Interceptor = (next) => (request) =>
   next(request.stream ? { ...request, message: wellFormed(request.message) } : request);
 
 async function* wellFormed<T>(messages: AsyncIterable<T>): AsyncGenerator<T> {

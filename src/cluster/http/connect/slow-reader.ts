@@ -6,14 +6,14 @@
  * @param shorten trims the queue by removing updates that the reader can afford to miss
  */
 export async function* slowReader<T>(
-  subscribe: (tell: (news: T) => void) => () => void,
+  subscribe: (emit: (update: T) => void) => () => void,
   shorten: (waiting: T[]) => void,
   signal: AbortSignal,
 ): AsyncGenerator<T> {
   const waiting: T[] = [];
   let wake = () => {};
-  const end = subscribe((news) => {
-    waiting.push(news);
+  const unsubscribe = subscribe((update) => {
+    waiting.push(update);
     shorten(waiting);
     wake();
   });
@@ -29,7 +29,7 @@ export async function* slowReader<T>(
       }
     }
   } finally {
-    end();
+    unsubscribe();
     signal.removeEventListener('abort', abort);
   }
 }

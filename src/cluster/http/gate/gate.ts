@@ -1,15 +1,15 @@
 import type { TLSSocket } from 'node:tls';
-import { showedRole } from '../../tls/credentials.ts';
-import { isToken, TOKEN_HEADER } from '../../transport/token.ts';
+import { hasPeerRole } from '../../tls/credentials.ts';
+import { TOKEN_HEADER, tokensMatch } from '../../transport/token.ts';
 import type { HttpHandler, HttpRequest } from '../handler.ts';
 import {
   type CallMessage,
-  firstBytes,
-  largeMessages,
-  type Refusal,
+  createLargeMessageReader,
+  MAX_SMALL_MESSAGE_BYTES,
+  type Rejection,
   readMessage,
-  refuse,
-  SMALL,
+  rejectRequest,
+  waitForFirstBytes,
 } from './message.ts';
 
 /** Handles a request that the gate has admitted. See `CallMessage` for `message`. */
@@ -38,7 +38,7 @@ export interface GateRules {
   readonly judge: (
     request: HttpRequest,
     path: string,
-  ) => 'authenticated' | 'unauthenticated' | Refusal;
+  ) => 'authenticated' | 'unauthenticated' | Rejection;
   /**
    * The methods that take a large message or a stream, by path. All other methods take a single message of at most 64
    * KiB.
@@ -58,7 +58,7 @@ interface GateLimits {
 
 /** The default limits of servers. */
 export const GATE_LIMITS: GateLimits = { unauthenticated: 2048, patience: 10_000 };
-const NOTHING = Buffer.alloc(0);
+const EMPTY_BODY = Buffer.alloc(0);
 /** The reflection methods, which all servers have. */
 const REFLECTION: Methods = {
   '/grpc.reflection.v1.ServerReflection/ServerReflectionInfo': 'stream',
@@ -73,26 +73,27 @@ const REFLECTION: Methods = {
 export function createGate(
   rules: GateRules,
   answer: AdmittedHandler,
-  { unauthenticated: most, patience } = GATE_LIMITS,
+  { unauthenticated: maxCalls, patience } = GATE_LIMITS,
 ): HttpHandler {
-  const { certified = false, largest = SMALL } = rules;
+  const { certified = false, largest = MAX_SMALL_MESSAGE_BYTES } = rules;
   const methods: Methods = { ...REFLECTION, ...rules.methods };
-  const calls = limitUnauthenticatedCalls(most);
-  const readLarge = largeMessages(largest, patience);
+  const calls = limitUnauthenticatedCalls(maxCalls);
+  const readLarge = createLargeMessageReader(largest, patience);
 
   function judge(request: HttpRequest, path: string): ReturnType<GateRules['judge']> {
-    const isKnown = !certified || showedRole(request.socket as TLSSocket, 'runner');
-    if (!isKnown && path !== '/healthz') return uncertified(request.socket as TLSSocket);
-    const who = rules.judge(request, path);
-    return !isKnown && who === 'authenticated' ? 'unauthenticated' : who;
+    const isKnown = !certified || hasPeerRole(request.socket as TLSSocket, 'runner');
+    if (!isKnown && path !== '/healthz')
+      return createCertificateRejection(request.socket as TLSSocket);
+    const verdict = rules.judge(request, path);
+    return !isKnown && verdict === 'authenticated' ? 'unauthenticated' : verdict;
   }
 
-  function read(request: HttpRequest, path: string, over: Promise<void>) {
-    if (request.method !== 'POST') return NOTHING;
-    if (methods[path] === 'stream') return firstBytes(request, patience);
+  function read(request: HttpRequest, path: string, closed: Promise<void>) {
+    if (request.method !== 'POST') return EMPTY_BODY;
+    if (methods[path] === 'stream') return waitForFirstBytes(request, patience);
     return methods[path] === 'large message'
-      ? readLarge(request, over)
-      : readMessage(request, { largest: SMALL, patience });
+      ? readLarge(request, closed)
+      : readMessage(request, { largest: MAX_SMALL_MESSAGE_BYTES, patience });
   }
 
   return async (request, response) => {
@@ -102,18 +103,18 @@ export function createGate(
       response.setHeader(name, value);
     // Do not authenticate preflights: browsers send them without credentials, and the response is the same for all
     // paths.
-    const who = cors?.isPreflight ? 'unauthenticated' : judge(request, path);
+    const verdict = cors?.isPreflight ? 'unauthenticated' : judge(request, path);
     const endConnection = () => {
       if ('stream' in response) response.stream.session?.destroy();
       else response.destroy();
     };
     // A rejected caller may keep sending, so its call counts toward the limit until it ends.
     const call =
-      who === 'authenticated'
+      verdict === 'authenticated'
         ? null
         : calls.enter(request.socket.remoteAddress ?? '', endConnection);
     let isOver = false;
-    const over = new Promise<void>((resolve) => {
+    const closed = new Promise<void>((resolve) => {
       response.on('close', () => {
         isOver = true;
         call?.leave();
@@ -124,16 +125,16 @@ export function createGate(
       response.writeHead(204);
       return void response.end();
     }
-    const message = typeof who === 'string' ? await read(request, path, over) : who;
+    const message = typeof verdict === 'string' ? await read(request, path, closed) : verdict;
     if (isOver) return;
-    if (message !== null && 'code' in message) return refuse(request, response, message);
+    if (message !== null && 'code' in message) return rejectRequest(request, response, message);
     call?.received();
     await answer(request, response, message);
   };
 }
 
 /** Returns the rejection for a caller that has no valid runner certificate. */
-function uncertified({ authorized }: TLSSocket): Refusal {
+function createCertificateRejection({ authorized }: TLSSocket): Rejection {
   const problem = authorized
     ? 'the presented certificate has another role; use runner.pem and runner-key.pem'
     : "the certificate must be currently valid, and issued by the authority in the server's --tls-ca";
@@ -144,9 +145,9 @@ function uncertified({ authorized }: TLSSocket): Refusal {
 }
 
 /** Returns whether a request carries this token. */
-export function showsToken({ headers }: HttpRequest, token: string): boolean {
-  const shown = headers[TOKEN_HEADER];
-  return shown !== undefined && isToken(token, `${shown}`);
+export function hasToken({ headers }: HttpRequest, token: string): boolean {
+  const presented = headers[TOKEN_HEADER];
+  return presented !== undefined && tokensMatch(token, `${presented}`);
 }
 
 /** An open call from an unauthenticated caller. */
@@ -175,11 +176,11 @@ interface Call {
 }
 
 /**
- * Limits the open calls to `most`. At the limit, a call is evicted from an address that has at least its fair share:
+ * Limits the open calls to `maxCalls`. At the limit, a call is evicted from an address that has at least its fair share:
  * that address's oldest call that is still waiting for its message, or else its oldest call. A call that sends its
  * message promptly is therefore answered, no matter how many other calls are silent.
  */
-function limitUnauthenticatedCalls(most: number): UnauthenticatedCalls {
+function limitUnauthenticatedCalls(maxCalls: number): UnauthenticatedCalls {
   const byAddress = new Map<string, Set<Call>>();
   let count = 0;
 
@@ -190,7 +191,7 @@ function limitUnauthenticatedCalls(most: number): UnauthenticatedCalls {
     if (calls.size === 0) byAddress.delete(address);
   }
 
-  function giveUpOne(): void {
+  function evictOne(): void {
     const share = count / byAddress.size;
     const [address, calls] = byAddress.entries().find(([, { size }]) => size >= share)!;
     const call = calls.values().find(({ waits }) => waits) ?? calls.values().next().value!;
@@ -200,7 +201,7 @@ function limitUnauthenticatedCalls(most: number): UnauthenticatedCalls {
 
   return {
     enter(address, drop) {
-      if (count === most) giveUpOne();
+      if (count === maxCalls) evictOne();
       const call = { drop, waits: true };
       byAddress.set(address, (byAddress.get(address) ?? new Set<Call>()).add(call));
       count++;

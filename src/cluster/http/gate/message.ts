@@ -7,9 +7,9 @@ export type CallMessage = Buffer | null;
  * The maximum size of a small message, in bytes. A large message must arrive at a rate of this many bytes per read
  * timeout.
  */
-export const SMALL = 1 << 16;
+export const MAX_SMALL_MESSAGE_BYTES = 1 << 16;
 /** Length of the prefix of a message in gRPC and gRPC-web, in bytes. */
-export const HEAD = 5;
+export const FRAME_PREFIX_BYTES = 5;
 
 /** Limits for the message of a call. */
 interface MessageLimits {
@@ -19,9 +19,12 @@ interface MessageLimits {
   readonly patience: number;
 }
 
-const LATE: Refusal = { code: 'deadline_exceeded', message: 'the message took too long to arrive' };
+const READ_TIMED_OUT: Rejection = {
+  code: 'deadline_exceeded',
+  message: 'the message took too long to arrive',
+};
 /** The rejection of a large message that would exceed the total limit for the large messages in progress. */
-export const NO_ROOM: Refusal = {
+export const TOO_MANY_LARGE_MESSAGES: Rejection = {
   code: 'resource_exhausted',
   message: 'the server is processing too many large messages: try again later',
 };
@@ -29,35 +32,36 @@ export const NO_ROOM: Refusal = {
 /**
  * Reads the single message of a call, or returns a rejection. Never settles if the caller disconnects.
  *
- * @param take reserves capacity for a number of bytes, and returns whether there was enough
+ * @param reserve reserves capacity for a number of bytes, and returns whether there was enough
  */
 export function readMessage(
   request: HttpRequest,
   { largest, patience }: MessageLimits,
-  take: (bytes: number) => boolean = () => true,
-): Promise<Buffer | Refusal> {
-  const tooLarge: Refusal = {
+  reserve: (bytes: number) => boolean = () => true,
+): Promise<Buffer | Rejection> {
+  const tooLarge: Rejection = {
     code: 'resource_exhausted',
     message: `the message is larger than ${largest} bytes`,
   };
   return new Promise((resolve) => {
     const pieces: Uint8Array[] = [];
     let size = 0;
-    const timer = setTimeout(() => end(LATE), patience);
-    const end = (result: Buffer | Refusal) => {
+    const timer = setTimeout(() => end(READ_TIMED_OUT), patience);
+    const end = (result: Buffer | Rejection) => {
       clearTimeout(timer);
       request.off('data', read);
       resolve(result);
     };
     const read = (piece: Uint8Array) => {
-      const parts = Math.floor(size / SMALL);
+      const parts = Math.floor(size / MAX_SMALL_MESSAGE_BYTES);
       size += piece.length;
-      if (size > largest + HEAD) return end(tooLarge);
-      if (!take(piece.length)) return end(NO_ROOM);
+      if (size > largest + FRAME_PREFIX_BYTES) return end(tooLarge);
+      if (!reserve(piece.length)) return end(TOO_MANY_LARGE_MESSAGES);
       pieces.push(piece);
-      if (Math.floor(size / SMALL) > parts) timer.refresh();
+      if (Math.floor(size / MAX_SMALL_MESSAGE_BYTES) > parts) timer.refresh();
     };
-    if (Number(request.headers['content-length']) > largest + HEAD) return end(tooLarge);
+    if (Number(request.headers['content-length']) > largest + FRAME_PREFIX_BYTES)
+      return end(tooLarge);
     request.on('close', () => clearTimeout(timer));
     // HTTP/2 also emits `end` for an aborted request.
     request.on('end', () => !request.aborted && end(Buffer.concat(pieces)));
@@ -66,26 +70,30 @@ export function readMessage(
 }
 
 /**
- * Returns a function that reads large messages. `most` is the limit in bytes both for each message and for all messages
+ * Returns a function that reads large messages. `maxBytes` is the limit in bytes both for each message and for all messages
  * in progress together. A message is passed on only after the previous call has ended, because decompression can expand
  * it a thousandfold.
  */
-export function largeMessages(most: number, patience: number) {
-  let taken = 0;
+export function createLargeMessageReader(maxBytes: number, timeoutMs: number) {
+  let totalReserved = 0;
   let last = Promise.resolve();
-  return async (request: HttpRequest, over: Promise<void>): Promise<Buffer | Refusal> => {
-    let own = 0;
-    void over.then(() => {
-      taken -= own;
+  return async (request: HttpRequest, closed: Promise<void>): Promise<Buffer | Rejection> => {
+    let reserved = 0;
+    void closed.then(() => {
+      totalReserved -= reserved;
     });
-    const message = await readMessage(request, { largest: most, patience }, (bytes) => {
-      if (taken + bytes > most) return false;
-      taken += bytes;
-      own += bytes;
-      return true;
-    });
+    const message = await readMessage(
+      request,
+      { largest: maxBytes, patience: timeoutMs },
+      (bytes) => {
+        if (totalReserved + bytes > maxBytes) return false;
+        totalReserved += bytes;
+        reserved += bytes;
+        return true;
+      },
+    );
     const before = last;
-    last = before.then(() => over);
+    last = before.then(() => closed);
     await before;
     return message;
   };
@@ -95,9 +103,12 @@ export function largeMessages(most: number, patience: number) {
  * Waits for the first bytes of a streaming call, without consuming them. Returns a rejection if none arrive before the
  * timeout.
  */
-export function firstBytes(request: HttpRequest, patience: number): Promise<Refusal | null> {
+export function waitForFirstBytes(
+  request: HttpRequest,
+  timeoutMs: number,
+): Promise<Rejection | null> {
   return new Promise((resolve) => {
-    const timer = setTimeout(resolve, patience, LATE);
+    const timer = setTimeout(resolve, timeoutMs, READ_TIMED_OUT);
     request.on('close', () => clearTimeout(timer));
     request.once('readable', () => {
       clearTimeout(timer);
@@ -107,7 +118,7 @@ export function firstBytes(request: HttpRequest, patience: number): Promise<Refu
 }
 
 /** The reason why a request is rejected: a gRPC code and a message. */
-export interface Refusal {
+export interface Rejection {
   readonly code: keyof typeof CODES;
   readonly message: string;
 }
@@ -128,8 +139,8 @@ const END_OF_STREAM = 2;
  * Sends a rejection in the protocol of the request. Connect could do this too, but loading and running it for
  * unauthenticated callers would be too expensive.
  */
-export function refuse(
-  ...[request, response, { code, message }]: [...Parameters<HttpHandler>, Refusal]
+export function rejectRequest(
+  ...[request, response, { code, message }]: [...Parameters<HttpHandler>, Rejection]
 ): void {
   if (response.headersSent) return void response.destroy();
   const [grpcStatus, httpStatus] = CODES[code];

@@ -14,9 +14,9 @@ export interface NameSettings {
 }
 
 /** The paths used by monitoring clients that know only a server's address, such as the kubelet and Prometheus. */
-const FIGURES = ['/healthz', '/metrics'];
+const MONITORING_PATHS = ['/healthz', '/metrics'];
 /** The maximum number of characters from a request that an error message quotes. */
-const MOST_SAID = 200;
+const MAX_QUOTED_LENGTH = 200;
 
 /**
  * Returns whether a server is reachable only from this machine, assuming that no undeclared proxy forwards requests to
@@ -50,7 +50,7 @@ export function createNameCheck(
     `${hostname}:${host.slice(hostname.length + 1) || (protocol === 'https:' ? 443 : 80)}`,
   ]);
 
-  function ownHosts(port: number): string[] {
+  function listAllowedHosts(port: number): string[] {
     const names = ['localhost', '127.0.0.1', '[::1]'];
     if (isLoopback(host))
       names.unshift(host.includes(':') ? `[${host.replace(/[[\]]/g, '')}]` : host);
@@ -59,32 +59,32 @@ export function createNameCheck(
     return [...publicHosts, ...here, ...(port === 80 || port === 443 ? names : [])];
   }
 
-  function isOwn(name: string): boolean {
+  function isAllowedHost(name: string): boolean {
     if (port === undefined) return isLoopback(name.replace(/:\d+$/, ''));
-    return ownHosts(port()).includes(name);
+    return listAllowedHosts(port()).includes(name);
   }
 
   return ({ headers, socket }, path) => {
-    if (!local && FIGURES.includes(path)) return null;
+    if (!local && MONITORING_PATHS.includes(path)) return null;
     const { ':authority': authority, origin } = headers;
     // An HTTP/2 request can have both an :authority and a Host header.
-    const named = [authority, headers.host].flatMap((name) =>
+    const requestedHosts = [authority, headers.host].flatMap((name) =>
       name ? `${name}`.toLowerCase() : [],
     );
     if (knowsItsNames) {
-      const strange = named.find((name) => !isOwn(name));
-      if (strange !== undefined || named.length === 0) {
-        const own = port === undefined ? host : ownHosts(port())[0];
+      const unknownHost = requestedHosts.find((name) => !isAllowedHost(name));
+      if (unknownHost !== undefined || requestedHosts.length === 0) {
+        const expectedHost = port === undefined ? host : listAllowedHosts(port())[0];
         // Only the server of the web UI has the flag --public-url.
         const hint = settings.publicUrls
           ? " (--public-url adds another name, such as a proxy's)"
           : '';
-        return `this server is not ${quoted(strange)}: use ${own}${hint}`;
+        return `this server is not ${quoted(unknownHost)}: use ${expectedHost}${hint}`;
       }
     }
     if (origin === undefined || origins.includes(origin)) return null;
     const schemes = 'encrypted' in socket ? ['https'] : local ? ['http'] : ['http', 'https'];
-    if (named.some((name) => schemes.some((scheme) => origin === `${scheme}://${name}`)))
+    if (requestedHosts.some((name) => schemes.some((scheme) => origin === `${scheme}://${name}`)))
       return null;
     // Only hosts have the flag --allow-origin, and they do not serve a web UI.
     const allowed = settings.allowOrigins
@@ -95,5 +95,5 @@ export function createNameCheck(
 }
 
 function quoted(text = ''): string {
-  return JSON.stringify(text.slice(0, MOST_SAID));
+  return JSON.stringify(text.slice(0, MAX_QUOTED_LENGTH));
 }

@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { json, status, withApiServer } from './api-server.fixture.ts';
-import { machinesOf, quotasIn } from './capacity.ts';
+import { listMachines, listQuotas } from './capacity.ts';
 import { KubernetesError } from './kubernetes-error.ts';
 
 const listed = (items: readonly object[]) => json({ metadata: { resourceVersion: '1' }, items });
@@ -16,7 +16,7 @@ test('lists the quotas of a namespace', async () => {
   await withApiServer(
     () => listed(items),
     async (cluster, asked) => {
-      assert.equal(await quotasIn(cluster, 'team'), [
+      assert.equal(await listQuotas(cluster, 'team'), [
         { name: 'small', hard: { pods: '50' }, scoped: false },
         { name: 'best-effort', hard: { pods: '5' }, scoped: true },
         { name: 'urgent', hard: { pods: '5' }, scoped: true },
@@ -35,13 +35,13 @@ test('lists machines, and returns null if this is forbidden or there are none', 
   await withApiServer(
     () => answers.shift() ?? status(401, 'Unauthorized'),
     async (cluster) => {
-      assert.equal(await machinesOf(cluster), [
+      assert.equal(await listMachines(cluster), [
         { labels: { a: 'b' }, taints, allocatable },
         { labels: {}, taints: [], allocatable: {} },
       ]);
-      assert.is(await machinesOf(cluster), null);
-      assert.is(await machinesOf(cluster), null);
-      const error = await machinesOf(cluster).catch((error) => error);
+      assert.is(await listMachines(cluster), null);
+      assert.is(await listMachines(cluster), null);
+      const error = await listMachines(cluster).catch((error) => error);
       assert.instance(error, KubernetesError, 'what else goes wrong is told');
     },
   );

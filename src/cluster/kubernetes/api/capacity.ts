@@ -8,7 +8,7 @@ const FORBIDDEN = 403;
  * Lists the ResourceQuotas of a namespace, with their limits (`hard`) and whether they apply only to a subset of pods
  * (`scoped`).
  */
-export async function quotasIn(cluster: Cluster, namespace: string, options?: RequestOptions) {
+export async function listQuotas(cluster: Cluster, namespace: string, options?: RequestOptions) {
   const { items } = await cluster.list(RESOURCE_QUOTA, namespace, options);
   return items.map(({ metadata, spec = {} }) => ({
     name: metadata?.name ?? '',
@@ -22,7 +22,7 @@ export async function quotasIn(cluster: Cluster, namespace: string, options?: Re
  * capacity is unknown: either listing is forbidden, or there are no machines yet, in which case an autoscaler will add
  * them for the pods.
  */
-export async function machinesOf(cluster: Cluster, options?: RequestOptions) {
+export async function listMachines(cluster: Cluster, options?: RequestOptions) {
   try {
     const { items } = await cluster.list(CLUSTER_NODE, null, options);
     if (items.length === 0) return null;

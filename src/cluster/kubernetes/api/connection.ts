@@ -2,10 +2,10 @@ import { createPrivateKey, X509Certificate } from 'node:crypto';
 import http, { type Agent, type ClientRequest, type IncomingMessage } from 'node:http';
 import https from 'node:https';
 import { inputError } from '../../../base/errors/index.ts';
-import { type ApiCredentials, credentialsOf } from './credentials.ts';
+import { type ApiCredentials, createCredentialSource } from './credentials.ts';
 import { type Environment, loadKubeConfig } from './kube-config.ts';
 import { KubernetesError } from './kubernetes-error.ts';
-import { askProxy, createAgent, proxyOf } from './proxy.ts';
+import { createAgent, resolveProxy, startProxyRequest } from './proxy.ts';
 
 /** A request to the API server. */
 export interface ApiRequest {
@@ -58,8 +58,8 @@ export async function connectKubernetes(
 ): Promise<ApiConnection> {
   const chosen = loadKubeConfig(environment, context);
   const { server } = chosen.cluster;
-  const proxy = proxyOf(chosen.cluster, environment);
-  const credentials = credentialsOf(chosen, environment);
+  const proxy = resolveProxy(chosen.cluster, environment);
+  const credentials = createCredentialSource(chosen, environment);
   let closing = new AbortController();
   let pool: { readonly key: string; readonly agent: Promise<Agent> } | null = null;
 
@@ -84,8 +84,8 @@ export async function connectKubernetes(
       try {
         return await use(await accessWith(first));
       } catch (error) {
-        const isRefused = error instanceof KubernetesError && error.status === 401;
-        if (!isRefused || !first.renew()) throw error;
+        const isUnauthorized = error instanceof KubernetesError && error.status === 401;
+        if (!isUnauthorized || !first.renew()) throw error;
         return use(await accessWith(await credentials.get(signal)));
       }
     },
@@ -100,7 +100,11 @@ export async function connectKubernetes(
       const started =
         isSecure || proxy === null || proxy.isSocks
           ? (isSecure ? https : http).request(url, { method, headers, agent })
-          : askProxy(proxy, { method, path: url.href, headers: { ...headers, Host: url.host } });
+          : startProxyRequest(proxy, {
+              method,
+              path: url.href,
+              headers: { ...headers, Host: url.host },
+            });
       // Flush the headers separately if they contain non-ASCII bytes. Over TLS, Deno double-encodes those bytes when it
       // writes the headers together with the body.
       if (/[\x80-\xff]/.test(Object.values(access.headers).join()))
@@ -141,9 +145,9 @@ function checkCertificate({ cert, key }: ApiCredentials['tls'], server: string):
 }
 
 /** Maximum size of a response, in bytes. */
-const MOST_BYTES = 2 ** 28;
+const MAX_RESPONSE_BYTES = 2 ** 28;
 /** The maximum length of a line, such as one event of a watch, in characters. */
-const LONGEST_LINE = 2 ** 26;
+const MAX_LINE_LENGTH = 2 ** 26;
 
 /** Resolves when the response begins. The signal aborts the request and the response at any time. */
 function responseTo(request: ClientRequest, signal: AbortSignal): Promise<IncomingMessage> {
@@ -165,12 +169,13 @@ function responseTo(request: ClientRequest, signal: AbortSignal): Promise<Incomi
 }
 
 /** Reads the whole response body as a string. */
-export async function textOf(response: IncomingMessage): Promise<string> {
+export async function readResponseText(response: IncomingMessage): Promise<string> {
   const chunks: Buffer[] = [];
   let size = 0;
   for await (const chunk of response) {
     size += chunk.length;
-    if (size > MOST_BYTES) throw new Error(`a response has more than ${MOST_BYTES} bytes`);
+    if (size > MAX_RESPONSE_BYTES)
+      throw new Error(`a response has more than ${MAX_RESPONSE_BYTES} bytes`);
     chunks.push(chunk);
   }
   return Buffer.concat(chunks).toString('utf8');
@@ -181,25 +186,26 @@ export async function textOf(response: IncomingMessage): Promise<string> {
  *
  * @param unfinished whether to yield a final line that has no trailing newline
  */
-export async function* linesOf(
+export async function* readResponseLines(
   response: IncomingMessage,
   { unfinished }: { readonly unfinished: boolean },
 ): AsyncGenerator<string> {
   const decoder = new TextDecoder();
-  let begun: string[] = [];
+  let partialLine: string[] = [];
   let length = 0;
   for await (const chunk of response) {
     const [first, ...more] = decoder.decode(chunk, { stream: true }).split('\n');
-    begun.push(first);
+    partialLine.push(first);
     length += first.length;
-    if (length > LONGEST_LINE) throw new Error(`a line has more than ${LONGEST_LINE} characters`);
+    if (length > MAX_LINE_LENGTH)
+      throw new Error(`a line has more than ${MAX_LINE_LENGTH} characters`);
     for (const next of more) {
-      yield begun.join('');
-      begun = [next];
+      yield partialLine.join('');
+      partialLine = [next];
       length = next.length;
     }
   }
-  if (unfinished && length > 0) yield begun.join('');
+  if (unfinished && length > 0) yield partialLine.join('');
 }
 
 /** An abort signal that fires on a timeout or when an outer signal is aborted. */
@@ -214,16 +220,16 @@ export interface Deadline {
 /** Creates a signal that aborts with a TimeoutError after `milliseconds`, or when `outer` is aborted. */
 export function createDeadline(milliseconds: number, outer?: AbortSignal): Deadline {
   const controller = new AbortController();
-  const late = () => controller.abort(new DOMException('no answer in time', 'TimeoutError'));
+  const onTimeout = () => controller.abort(new DOMException('no answer in time', 'TimeoutError'));
   const abort = () => controller.abort(outer?.reason);
-  let timer = setTimeout(late, milliseconds);
+  let timer = setTimeout(onTimeout, milliseconds);
   if (outer?.aborted) abort();
   outer?.addEventListener('abort', abort);
   return {
     signal: controller.signal,
     restart(milliseconds) {
       clearTimeout(timer);
-      timer = setTimeout(late, milliseconds);
+      timer = setTimeout(onTimeout, milliseconds);
     },
     end() {
       clearTimeout(timer);

@@ -36,11 +36,11 @@ interface CredentialSource {
  * Creates the credential source for a kubeconfig context, using the same precedence as kubectl. No file is read and no
  * plugin is run until `get` is called.
  */
-export function credentialsOf(
+export function createCredentialSource(
   { cluster, user }: KubeContext,
   environment: Environment,
 ): CredentialSource {
-  const wrong = (why: string) =>
+  const credentialsError = (why: string) =>
     inputError(`cannot get credentials for ${cluster.server}: ${visibleLine(why)}`);
   const fileOrData = (file?: string, data?: string) =>
     file ? readFileSync(file) : data ? Buffer.from(data, 'base64') : undefined;
@@ -54,7 +54,7 @@ export function credentialsOf(
     provider ??= await openProvider(user['auth-provider']!);
     const credential = await askProvider(provider);
     if (credential.token || credential.certificate || hasCertificate) return credential;
-    throw wrong(
+    throw credentialsError(
       `the auth-provider ${user['auth-provider']?.name} has no valid token; log in again, let a kubectl command refresh it, or use an exec plugin`,
     );
   });
@@ -75,27 +75,35 @@ export function credentialsOf(
     } catch (error) {
       if (token === undefined) throw error;
     }
-    if (token === undefined) throw wrong(`the tokenFile ${tokenFile} is empty`);
+    if (token === undefined) throw credentialsError(`the tokenFile ${tokenFile} is empty`);
     return token;
   }
 
   async function get(signal?: AbortSignal): Promise<ApiCredentials> {
-    const own = username
+    const staticAuthorization = username
       ? `Basic ${Buffer.from(`${username}:${password}`).toString('base64')}`
       : bearer(currentToken());
-    const issued = usesIssuer && own === undefined ? await issuer.get(signal) : undefined;
+    const issued =
+      usesIssuer && staticAuthorization === undefined ? await issuer.get(signal) : undefined;
     const headers: Record<string, string[]> = {};
-    const all = { Authorization: own ?? bearer(issued?.token), ...impersonation(user) };
+    const all = {
+      Authorization: staticAuthorization ?? bearer(issued?.token),
+      ...impersonation(user),
+    };
     for (const [name, given] of Object.entries(all)) {
       const values = [given ?? []].flat().map((value) => value.trim());
       if (values.some((value) => /\p{Cc}/u.test(value)))
-        throw wrong(`the value for the header ${name} has a line break or a control character`);
+        throw credentialsError(
+          `the value for the header ${name} has a line break or a control character`,
+        );
       // Pass the UTF-8 bytes as Latin-1, because Node sends each character as one byte and the server expects UTF-8.
       if (values.length > 0) headers[name] = values.map((v) => Buffer.from(v).toString('latin1'));
     }
     const hasKey = user['client-key'] ?? user['client-key-data'] ?? issued?.certificate;
     if (hasCertificate && !hasKey && !exec && headers.Authorization === undefined)
-      throw wrong('the user has a client certificate but no key; add client-key to the kubeconfig');
+      throw credentialsError(
+        'the user has a client certificate but no key; add client-key to the kubeconfig',
+      );
     return {
       headers,
       tls: {
@@ -107,7 +115,7 @@ export function credentialsOf(
         servername: cluster['tls-server-name'],
       },
       renew() {
-        if (!exec || own !== undefined) return false;
+        if (!exec || staticAuthorization !== undefined) return false;
         usesIssuer = true;
         issuer.forget(issued);
         return true;
@@ -122,7 +130,7 @@ export function credentialsOf(
         signal?.throwIfAborted();
         if (error instanceof GossipError) throw error;
         // Keep only the first line, which names the unreadable file or states the auth-provider's error.
-        throw wrong(String(error.message).trim().split('\n', 1)[0]);
+        throw credentialsError(String(error.message).trim().split('\n', 1)[0]);
       }),
   };
 }
@@ -180,8 +188,8 @@ function createIssuer(issue: (signal: AbortSignal) => Promise<IssuedCredential>)
       );
     },
     stop: () => call?.stop.abort(),
-    forget(refused?: IssuedCredential) {
-      if (cached === refused) cached = undefined;
+    forget(rejected?: IssuedCredential) {
+      if (cached === rejected) cached = undefined;
     },
   };
 }

@@ -14,7 +14,7 @@ import { execute } from './exec.ts';
 import { runPlugin } from './exec-plugin.ts';
 import { CONFIG_MAP } from './kinds.ts';
 import { loadKubeConfig } from './kube-config.ts';
-import { refusal } from './kubernetes-error.ts';
+import { createResponseError } from './kubernetes-error.ts';
 import { startMockCluster, useCluster } from './mock-cluster.fixture.ts';
 import { openCluster } from './open-cluster.ts';
 
@@ -139,7 +139,7 @@ test('a user with a certificate gets a token from the plugin once the server has
   const connection = await connectKubernetes(prepare(mock, { user }));
   const headers = await connection.withAccess(async ({ headers }) => {
     if (headers.Authorization) return headers;
-    throw refusal({ verb: 'get', resource: 'pods', server: mock.server }, 401, {});
+    throw createResponseError({ verb: 'get', resource: 'pods', server: mock.server }, 401, {});
   });
   assert.equal(headers, { Authorization: ['Bearer from-file'] });
 });

@@ -32,13 +32,13 @@ interface ExecPlugin {
  * How long a plugin may run, in milliseconds. This must leave the user time to log in with a browser or a second
  * device.
  */
-const LONGEST_LOGIN = 600_000;
+const LOGIN_TIMEOUT_MS = 600_000;
 /** How long a plugin may take to exit after SIGTERM, in milliseconds. */
-const GRACE = 1000;
+const KILL_GRACE_MS = 1000;
 /** Maximum length of a plugin's output, in characters. */
-const LONGEST_OUTPUT = 2 ** 20;
+const MAX_OUTPUT_LENGTH = 2 ** 20;
 /** The number of characters that are kept from the end of the plugin's standard error. */
-const MOST_SAID = 1000;
+const MAX_STDERR_LENGTH = 1000;
 const GROUP = 'client.authentication.k8s.io';
 const SIGNALS = ['SIGINT', 'SIGTERM'] as const;
 
@@ -56,13 +56,13 @@ const outputSchema = z.object({
  * access to the terminal if its interactiveMode allows that. The plugin has always exited by the time the promise
  * settles.
  *
- * @param longest how long the plugin may run, in milliseconds
+ * @param timeoutMs how long the plugin may run, in milliseconds
  * @throws GossipError `input` if the plugin issues no credential; or the signal's reason
  */
 export async function runPlugin(
   plugin: ExecPlugin,
   signal: AbortSignal,
-  longest = LONGEST_LOGIN,
+  timeoutMs = LOGIN_TIMEOUT_MS,
 ): Promise<IssuedCredential> {
   signal.throwIfAborted();
   const { command, args, apiVersion = `${GROUP}/v1beta1`, installHint } = plugin.exec;
@@ -97,18 +97,21 @@ export async function runPlugin(
   }
 
   const stopping = new AbortController();
-  const late = failed(`did not finish within ${longest / 1000} s`, 'log in, and try again');
-  const timer = setTimeout(() => stopping.abort(late), longest);
+  const timeoutError = failed(
+    `did not finish within ${timeoutMs / 1000} s`,
+    'log in, and try again',
+  );
+  const timer = setTimeout(() => stopping.abort(timeoutError), timeoutMs);
   let output = '';
-  let said = '';
+  let stderrTail = '';
   child.stdout!.setEncoding('utf8').on('data', (text) => {
     output += text;
-    if (output.length > LONGEST_OUTPUT)
-      stopping.abort(failed(`printed more than ${LONGEST_OUTPUT} characters`));
+    if (output.length > MAX_OUTPUT_LENGTH)
+      stopping.abort(failed(`printed more than ${MAX_OUTPUT_LENGTH} characters`));
   });
   child.stderr?.setEncoding('utf8').on('data', (text) => {
     process.stderr.write(text);
-    said = (said + text).slice(-MOST_SAID);
+    stderrTail = (stderrTail + text).slice(-MAX_STDERR_LENGTH);
   });
   await supervise(child, AbortSignal.any([signal, stopping.signal])).finally(() =>
     clearTimeout(timer),
@@ -116,9 +119,9 @@ export async function runPlugin(
   if (child.exitCode !== 0) {
     const how = child.signalCode ?? `exit code ${child.exitCode}`;
     const lacks = mode === 'Always' && !interactive ? ' without the terminal that it needs' : '';
-    throw failed(`failed with ${how}${lacks}`, said.trim().split('\n').at(-1));
+    throw failed(`failed with ${how}${lacks}`, stderrTail.trim().split('\n').at(-1));
   }
-  const credential = credentialIn(output);
+  const credential = parseCredential(output);
   if (credential !== null) return credential;
   throw failed('printed no ExecCredential with a token, or with a certificate and its key');
 }
@@ -148,7 +151,7 @@ async function supervise(child: ChildProcess, signal: AbortSignal): Promise<void
   const stop = () => {
     child.kill();
     child.stdout!.destroy();
-    timer ??= setTimeout(kill, GRACE);
+    timer ??= setTimeout(kill, KILL_GRACE_MS);
   };
   // Intercept SIGINT and SIGTERM if nothing else handles them. They would otherwise terminate this process immediately
   // and orphan the child.
@@ -182,7 +185,7 @@ async function supervise(child: ChildProcess, signal: AbortSignal): Promise<void
  * Parses a plugin's output, or returns null if it is invalid. Errors must never quote the output, because it contains
  * secrets.
  */
-function credentialIn(output: string): IssuedCredential | null {
+function parseCredential(output: string): IssuedCredential | null {
   try {
     const { status } = outputSchema.parse(JSON.parse(output));
     const { token, clientCertificateData: cert, clientKeyData: key, expirationTimestamp } = status;

@@ -3,8 +3,8 @@ import { Writable } from 'node:stream';
 import type { V1Status } from '@kubernetes/client-node';
 import { GossipError } from '../../../base/errors/index.ts';
 import type { ApiAccess, ApiConnection } from './connection.ts';
-import { failure } from './kubernetes-error.ts';
-import { refusalIn } from './request.ts';
+import { createConnectionError } from './kubernetes-error.ts';
+import { readResponseError } from './request.ts';
 
 /** A container of a pod. */
 interface Container {
@@ -14,11 +14,11 @@ interface Container {
 }
 
 /** How long a command may go without producing output, in milliseconds. */
-const LONGEST_SILENCE = 300_000;
+const IDLE_TIMEOUT_MS = 300_000;
 /** How long the server may take to accept the WebSocket, in milliseconds. */
-const HANDSHAKE = 30_000;
+const HANDSHAKE_TIMEOUT_MS = 30_000;
 /** Number of characters that are kept from the end of the command's standard error. */
-const MOST_SAID = 4000;
+const MAX_STDERR_LENGTH = 4000;
 
 /**
  * Runs a command in a container, like `kubectl exec`, and writes its output to `stdout`, which is closed at the end.
@@ -38,10 +38,10 @@ export async function execute(
   const { promise: ended, resolve, reject } = Promise.withResolvers<V1Status>();
   // The promise is awaited below. Until then, a rejection must not count as unhandled.
   ended.catch(() => {});
-  let said = '';
+  let stderrTail = '';
   const stderr = new Writable({
     write(chunk, _, done) {
-      said = (said + chunk).slice(-MOST_SAID);
+      stderrTail = (stderrTail + chunk).slice(-MAX_STDERR_LENGTH);
       done();
     },
   });
@@ -65,10 +65,10 @@ export async function execute(
     );
     kubeConfig.applyToHTTPSOptions = async (options) => {
       Object.assign(options, access, {
-        handshakeTimeout: HANDSHAKE,
+        handshakeTimeout: HANDSHAKE_TIMEOUT_MS,
         finishRequest(request: ClientRequest, socket: NodeJS.EventEmitter) {
           socket.once('unexpected-response', (_, response: IncomingMessage) =>
-            refusalIn(response, subject).then(refused.reject, refused.reject),
+            readResponseError(response, subject).then(refused.reject, refused.reject),
           );
           refused.promise.catch(() => request.destroy());
           request.end();
@@ -79,7 +79,7 @@ export async function execute(
     signal.addEventListener('abort', abort);
     const opened = new Exec(kubeConfig)
       .exec(namespace, pod, container, [...command], stdout, stderr, null, false, resolve)
-      .catch((event) => Promise.reject(failure(subject, event.error ?? event)));
+      .catch((event) => Promise.reject(createConnectionError(subject, event.error ?? event)));
     return Promise.race([opened, refused.promise]).finally(() =>
       signal.removeEventListener('abort', abort),
     );
@@ -97,7 +97,7 @@ export async function execute(
         `the connection to the pod "${pod}" in the namespace ${namespace} ${why}`,
       ),
     );
-  const silence = setTimeout(() => lost('timed out without output'), LONGEST_SILENCE);
+  const silence = setTimeout(() => lost('timed out without output'), IDLE_TIMEOUT_MS);
   const abort = () => reject(signal.reason);
   signal.addEventListener('abort', abort);
   if (signal.aborted) abort();
@@ -112,7 +112,8 @@ export async function execute(
   socket.on('close', () => lost('ended before the command did'));
   try {
     const status = await ended;
-    if (status.status !== 'Success') throw failed(command, said.trim() || status.message || '');
+    if (status.status !== 'Success')
+      throw failed(command, stderrTail.trim() || status.message || '');
     await written;
   } finally {
     signal.removeEventListener('abort', abort);
@@ -122,9 +123,9 @@ export async function execute(
   }
 }
 
-function failed(command: readonly string[], said: string): GossipError {
+function failed(command: readonly string[], output: string): GossipError {
   // The output is shown to users, so control characters must not reach their terminal.
   // biome-ignore lint/suspicious/noControlCharactersInRegex: control characters are exactly what is being removed.
-  const words = said.replace(/[\x00-\x1f\x7f-\x9f]+/g, ' ');
-  return new GossipError('failed', `${command.join(' ')}, in the cluster: ${words}`);
+  const sanitized = output.replace(/[\x00-\x1f\x7f-\x9f]+/g, ' ');
+  return new GossipError('failed', `${command.join(' ')}, in the cluster: ${sanitized}`);
 }

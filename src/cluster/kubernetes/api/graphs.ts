@@ -15,7 +15,7 @@ export interface Graphs {
 }
 
 /** How long to keep retrying while the API server is unavailable, in milliseconds. An upgrade can take this long. */
-const PATIENCE = 120_000;
+const RETRY_TIMEOUT_MS = 120_000;
 
 /**
  * Connects to the cluster in KUBECONFIG, or to the cluster that this pod runs in. Throws GossipError `input` if no
@@ -23,7 +23,10 @@ const PATIENCE = 120_000;
  */
 export async function openGraphs(): Promise<Graphs> {
   const connection = await connectKubernetes();
-  const cluster = openCluster(connection, { fieldManager: 'gossip-runner', patience: PATIENCE });
+  const cluster = openCluster(connection, {
+    fieldManager: 'gossip-runner',
+    patience: RETRY_TIMEOUT_MS,
+  });
   const closed = new AbortController();
   return {
     async read(namespace, name, outer) {

@@ -1,4 +1,4 @@
-export { machinesOf, quotasIn } from './capacity.ts';
+export { listMachines, listQuotas } from './capacity.ts';
 export type { Cluster, ExactKey, ObjectKey, RequestCount } from './cluster.ts';
 export { type ApiConnection, connectKubernetes } from './connection.ts';
 export { execute } from './exec.ts';
@@ -34,4 +34,4 @@ export {
 } from './kinds.ts';
 export { KubernetesError } from './kubernetes-error.ts';
 export { openCluster } from './open-cluster.ts';
-export { keyOf, watchAll } from './watch.ts';
+export { getObjectKey, watchAll } from './watch.ts';

@@ -72,26 +72,28 @@ export interface RawGraph extends KubernetesObject {
   readonly spec?: unknown;
 }
 
-export const CONFIG_MAP = kindOf<ConfigMap>('v1', 'ConfigMap', 'configmaps');
-export const EVENT = kindOf<Event>('v1', 'Event', 'events');
-export const POD = kindOf<Pod>('v1', 'Pod', 'pods');
-export const RESOURCE_QUOTA = kindOf<ResourceQuota>('v1', 'ResourceQuota', 'resourcequotas');
-export const SECRET = kindOf<Secret>('v1', 'Secret', 'secrets');
-export const SERVICE = kindOf<Service>('v1', 'Service', 'services');
-export const NAMESPACE = kindOf<Namespace>('v1', 'Namespace', 'namespaces', { namespaced: false });
-export const CLUSTER_NODE = kindOf<ClusterNode>('v1', 'Node', 'nodes', { namespaced: false });
-export const DEPLOYMENT = kindOf<Deployment>('apps/v1', 'Deployment', 'deployments');
-export const JOB = kindOf<Job>('batch/v1', 'Job', 'jobs');
-export const LEASE = kindOf<Lease>('coordination.k8s.io/v1', 'Lease', 'leases');
-export const NETWORK_POLICY = kindOf<NetworkPolicy>(
+export const CONFIG_MAP = defineKind<ConfigMap>('v1', 'ConfigMap', 'configmaps');
+export const EVENT = defineKind<Event>('v1', 'Event', 'events');
+export const POD = defineKind<Pod>('v1', 'Pod', 'pods');
+export const RESOURCE_QUOTA = defineKind<ResourceQuota>('v1', 'ResourceQuota', 'resourcequotas');
+export const SECRET = defineKind<Secret>('v1', 'Secret', 'secrets');
+export const SERVICE = defineKind<Service>('v1', 'Service', 'services');
+export const NAMESPACE = defineKind<Namespace>('v1', 'Namespace', 'namespaces', {
+  namespaced: false,
+});
+export const CLUSTER_NODE = defineKind<ClusterNode>('v1', 'Node', 'nodes', { namespaced: false });
+export const DEPLOYMENT = defineKind<Deployment>('apps/v1', 'Deployment', 'deployments');
+export const JOB = defineKind<Job>('batch/v1', 'Job', 'jobs');
+export const LEASE = defineKind<Lease>('coordination.k8s.io/v1', 'Lease', 'leases');
+export const NETWORK_POLICY = defineKind<NetworkPolicy>(
   'networking.k8s.io/v1',
   'NetworkPolicy',
   'networkpolicies',
 );
-export const GRAPH = kindOf<RawGraph>('gossip.io/v1', 'Graph', 'graphs');
-export const SIMULATION = kindOf<RawSimulation>('gossip.io/v1', 'Simulation', 'simulations');
+export const GRAPH = defineKind<RawGraph>('gossip.io/v1', 'Graph', 'graphs');
+export const SIMULATION = defineKind<RawSimulation>('gossip.io/v1', 'Simulation', 'simulations');
 
-function kindOf<T extends KubernetesObject>(
+function defineKind<T extends KubernetesObject>(
   apiVersion: string,
   kind: string,
   plural: string,

@@ -13,8 +13,8 @@ export type Environment = Readonly<Record<string, string | undefined>>;
 /** The folder with the token, the certificate authority and the namespace of a pod's service account. */
 const SERVICE_ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount';
 /** Maximum size of a kubeconfig, in bytes. */
-const LARGEST = 2 ** 22;
-const WHAT_WOULD_BE_RIGHT = 'set KUBECONFIG to the kubeconfig file of a cluster';
+const MAX_FILE_BYTES = 2 ** 22;
+const KUBECONFIG_HINT = 'set KUBECONFIG to the kubeconfig file of a cluster';
 
 const scalar = z.union([z.string(), z.number(), z.boolean()], 'must be text').transform(String);
 const list = <T extends z.ZodType>(item: T) => z.array(item, 'must be a list').nullish();
@@ -59,7 +59,7 @@ const userSchema = (folder: string) =>
     'as-user-extra': z.record(z.string(), list(scalar), 'must be a mapping').nullish(),
     'auth-provider': mapping({ name: text, config: z.unknown().optional() }).nullish(),
     exec: mapping({
-      command: scalar.transform((command) => commandIn(folder, command)),
+      command: scalar.transform((command) => resolveCommand(folder, command)),
       args: list(scalar),
       env: list(mapping({ name: scalar, value: text })),
       apiVersion: text,
@@ -97,37 +97,37 @@ export function loadKubeConfig(
   context?: string,
   account = SERVICE_ACCOUNT,
 ): KubeContext {
-  const { paths, source } = pathsOf(environment);
-  if (paths.length === 0) return contextOfPod(environment, account);
+  const { paths, source } = findConfigPaths(environment);
+  if (paths.length === 0) return loadInClusterContext(environment, account);
   const files = paths.map((path) => ({ path, content: read(path, source) }));
-  const wrong = (why: string) => inputError(`the kubeconfig (${source}) ${why}`);
+  const configError = (why: string) => inputError(`the kubeconfig (${source}) ${why}`);
   if (files.every(({ content }) => content === null))
-    throw wrong(`is empty: ${paths.join(', ')}; ${WHAT_WOULD_BE_RIGHT}`);
+    throw configError(`is empty: ${paths.join(', ')}; ${KUBECONFIG_HINT}`);
 
   const current = files.map(({ content }) => text.safeParse(content?.['current-context']).data);
   const name = context ?? current.find(Boolean);
   if (name === undefined)
-    throw wrong('has no current-context; choose one with kubectl config use-context');
+    throw configError('has no current-context; choose one with kubectl config use-context');
   const chosen = find(files, 'context', name, contextSchema);
   if (chosen === null) {
-    const names = new Set(entriesOf(files, 'context').map(({ name }) => visibleLine(name)));
+    const names = new Set(listEntries(files, 'context').map(({ name }) => visibleLine(name)));
     const others = names.size > 0 ? `only ${[...names].join(', ')}` : 'nor any other';
     const why = context === undefined ? 'which its current-context names' : others;
-    throw wrong(`has no context ${inQuotes(name)}, ${why}`);
+    throw configError(`has no context ${inQuotes(name)}, ${why}`);
   }
   const clusterName = inQuotes(chosen.cluster ?? '');
   const cluster = find(files, 'cluster', chosen.cluster, clusterSchema);
   if (cluster === null)
-    throw wrong(`has no cluster ${clusterName}, which its context ${inQuotes(name)} names`);
+    throw configError(`has no cluster ${clusterName}, which its context ${inQuotes(name)} names`);
   const server = cluster.server?.replace(/\/+$/, '') ?? '';
   if (!/^https?:\/\//.test(server) || !URL.canParse(server))
-    throw wrong(
+    throw configError(
       `uses the cluster ${clusterName}, which has no valid address such as https://host:port`,
     );
   const user: KubeContext['user'] = find(files, 'user', chosen.user, userSchema) ?? {};
   const extras = Object.keys(user['as-user-extra'] ?? {});
   if (!user.as && (user['as-uid'] || user['as-groups']?.length || extras.length > 0))
-    throw wrong(
+    throw configError(
       `has as-uid, as-groups or as-user-extra for the user ${inQuotes(chosen.user!)}, but no user to impersonate; add the field "as"`,
     );
   return { cluster: { ...cluster, server }, user, namespace: chosen.namespace ?? 'default' };
@@ -143,26 +143,26 @@ const inQuotes = (name: string) => `"${visibleLine(name)}"`;
  * Returns the kubeconfig files to read: those in KUBECONFIG, or else ~/.kube/config. Like kubectl, it skips missing
  * files in KUBECONFIG as long as at least one exists.
  */
-function pathsOf(environment: Environment): { paths: string[]; source: string } {
+function findConfigPaths(environment: Environment): { paths: string[]; source: string } {
   const source = 'KUBECONFIG';
   const named = (environment.KUBECONFIG ?? '').split(delimiter).filter((file) => file !== '');
   if (named.length > 0) {
-    const there = named.filter((file) => existsSync(file));
-    if (there.length > 0) return { paths: there, source };
+    const existing = named.filter((file) => existsSync(file));
+    if (existing.length > 0) return { paths: existing, source };
     throw inputError(
-      `${source} names ${named.join(', ')}, which does not exist; ${WHAT_WOULD_BE_RIGHT}`,
+      `${source} names ${named.join(', ')}, which does not exist; ${KUBECONFIG_HINT}`,
     );
   }
-  const usual = join(environment.HOME || homedir(), '.kube', 'config');
-  return { paths: existsSync(usual) ? [usual] : [], source: '~/.kube/config' };
+  const defaultPath = join(environment.HOME || homedir(), '.kube', 'config');
+  return { paths: existsSync(defaultPath) ? [defaultPath] : [], source: '~/.kube/config' };
 }
 
-function contextOfPod(environment: Environment, account: string): KubeContext {
+function loadInClusterContext(environment: Environment, account: string): KubeContext {
   const { KUBERNETES_SERVICE_HOST: host, KUBERNETES_SERVICE_PORT: port = '443' } = environment;
   const tokenFile = join(account, 'token');
   if (!host || !existsSync(tokenFile))
     throw inputError(
-      `no cluster is configured: KUBECONFIG is not set, there is no ~/.kube/config, and this process does not run in a pod; ${WHAT_WOULD_BE_RIGHT}`,
+      `no cluster is configured: KUBECONFIG is not set, there is no ~/.kube/config, and this process does not run in a pod; ${KUBECONFIG_HINT}`,
     );
   const scheme = ['80', '8080', '8001'].includes(port) ? 'http' : 'https';
   const server = `${scheme}://${isIPv6(host) ? `[${host}]` : host}:${port}`;
@@ -176,10 +176,11 @@ function contextOfPod(environment: Environment, account: string): KubeContext {
 
 /** Reads the first YAML document of a file. */
 function read(path: string, source: string): ConfigFile['content'] {
-  const wrong = (why: string): GossipError =>
-    inputError(`cannot read the kubeconfig ${path} (${source}): ${why}; ${WHAT_WOULD_BE_RIGHT}`);
+  const configError = (why: string): GossipError =>
+    inputError(`cannot read the kubeconfig ${path} (${source}): ${why}; ${KUBECONFIG_HINT}`);
   try {
-    if (statSync(path).size > LARGEST) throw wrong(`it has more than ${LARGEST} bytes`);
+    if (statSync(path).size > MAX_FILE_BYTES)
+      throw configError(`it has more than ${MAX_FILE_BYTES} bytes`);
     const lineCounter = new LineCounter();
     const options = { lineCounter, merge: true, uniqueKeys: false, logLevel: 'error' } as const;
     const [document] = parseAllDocuments(decode(readFileSync(path)), options);
@@ -187,10 +188,10 @@ function read(path: string, source: string): ConfigFile['content'] {
     if (error === undefined) return document?.toJS({ maxAliasCount: 10_000 }) ?? null;
     // Report only the error code. The parser's message quotes the file, which may contain a private key.
     const problem = error.code.toLowerCase().replaceAll('_', ' ');
-    throw wrong(`line ${lineCounter.linePos(error.pos[0]).line}: invalid YAML (${problem})`);
+    throw configError(`line ${lineCounter.linePos(error.pos[0]).line}: invalid YAML (${problem})`);
   } catch (error) {
     if (error instanceof GossipError) throw error;
-    throw wrong((error as { code?: string }).code ?? 'it is not a kubeconfig');
+    throw configError((error as { code?: string }).code ?? 'it is not a kubeconfig');
   }
 }
 
@@ -205,7 +206,7 @@ function decode(bytes: Buffer): string {
 
 type EntryKind = 'cluster' | 'user' | 'context';
 
-function entriesOf(files: readonly ConfigFile[], kind: EntryKind) {
+function listEntries(files: readonly ConfigFile[], kind: EntryKind) {
   return files.flatMap(({ path, content }) => {
     const entries = content?.[`${kind}s`];
     return (Array.isArray(entries) ? entries : [])
@@ -224,7 +225,7 @@ function find<T>(
   name: string | undefined,
   schemaIn: (folder: string) => z.ZodType<T>,
 ): T | null {
-  const entry = entriesOf(files, kind).find((entry) => entry.name === name);
+  const entry = listEntries(files, kind).find((entry) => entry.name === name);
   if (entry === undefined) return null;
   const result = schemaIn(dirname(entry.path)).safeParse(entry.fields);
   if (result.success) return result.data;
@@ -238,7 +239,7 @@ function find<T>(
  * Resolves a command that contains a slash against the kubeconfig's folder. Falls back to the working directory if the
  * command exists only there.
  */
-function commandIn(folder: string, command: string): string {
+function resolveCommand(folder: string, command: string): string {
   if (basename(command) === command) return command;
   const beside = resolve(folder, command);
   return existsSync(beside) || !existsSync(command) ? beside : resolve(command);

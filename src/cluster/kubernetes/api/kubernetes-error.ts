@@ -3,8 +3,8 @@ import { type ErrorCode, GossipError } from '../../../base/errors/index.ts';
 /** HTTP statuses of temporary problems. */
 const TEMPORARY = [408, 429, 500, 502, 503, 504];
 /** The server's message for an invalid manifest, which it sends with status 500. */
-const WRONG_MANIFEST = /failed to create typed patch object/;
-const LONGEST_MESSAGE = 2000;
+const INVALID_MANIFEST = /failed to create typed patch object/;
+const MAX_MESSAGE_LENGTH = 2000;
 
 /** Describes a request, for use in error messages. */
 export interface RequestSubject {
@@ -60,7 +60,7 @@ export interface ApiStatus {
  *
  * @param retryAfter the Retry-After header, in seconds
  */
-export function refusal(
+export function createResponseError(
   subject: RequestSubject,
   status: number,
   { reason = '', message = '', details }: ApiStatus,
@@ -70,106 +70,113 @@ export function refusal(
   const seconds = /^\d{1,6}$/.test(retryAfter ?? '')
     ? Number(retryAfter)
     : (details?.retryAfterSeconds ?? 0);
-  const said = printable(message) || `status ${status}`;
-  const wrong = [400, 422].includes(status) || WRONG_MANIFEST.test(said);
-  const isTemporary = TEMPORARY.includes(status) && !wrong;
-  const because = (code: ErrorCode, why: string) =>
-    new KubernetesError(code, `${cannot(subject)}: ${why}`, {
+  const serverMessage = printable(message) || `status ${status}`;
+  const isInvalid = [400, 422].includes(status) || INVALID_MANIFEST.test(serverMessage);
+  const isTemporary = TEMPORARY.includes(status) && !isInvalid;
+  const createError = (code: ErrorCode, why: string) =>
+    new KubernetesError(code, `${describeFailedAction(subject)}: ${why}`, {
       status,
       reason,
       retryAfter: isTemporary ? seconds * 1000 : null,
     });
-  if (wrong) return because('input', said);
+  if (isInvalid) return createError('input', serverMessage);
   if (isTemporary)
-    return because('failed', `${server} is temporarily unavailable (status ${status}): ${said}`);
+    return createError(
+      'failed',
+      `${server} is temporarily unavailable (status ${status}): ${serverMessage}`,
+    );
   switch (status) {
     case 401:
-      return because(
+      return createError(
         'input',
-        `${server} does not accept the credentials (401 Unauthorized${/^(Unauthorized|status 401)$/.test(said) ? '' : `: ${said}`}); they may have expired, or belong to another cluster`,
+        `${server} does not accept the credentials (401 Unauthorized${/^(Unauthorized|status 401)$/.test(serverMessage) ? '' : `: ${serverMessage}`}); they may have expired, or belong to another cluster`,
       );
     case 403: {
       // Quotas, Pod Security and other admission checks also use this status, with an explanation.
-      const who = /User "([^"]*)" cannot /.exec(said)?.[1];
-      if (who === undefined || said.includes('cannot impersonate'))
-        return because('input', `${server} forbids it: ${said}`);
-      return because(
+      const who = /User "([^"]*)" cannot /.exec(serverMessage)?.[1];
+      if (who === undefined || serverMessage.includes('cannot impersonate'))
+        return createError('input', `${server} forbids it: ${serverMessage}`);
+      return createError(
         'input',
         `${who} is not allowed to do this (403 Forbidden); a Role must allow the verb${verb.includes(' ') ? 's' : ''} ${verb} on ${resource}`,
       );
     }
     case 404:
-      return because(
+      return createError(
         'input',
-        /^namespaces .*not found/.test(said)
+        /^namespaces .*not found/.test(serverMessage)
           ? 'there is no such namespace; create it first'
-          : `${server} does not have it (404 Not Found): ${said}; if the kind is not installed, install it`,
+          : `${server} does not have it (404 Not Found): ${serverMessage}; if the kind is not installed, install it`,
       );
   }
-  return because('failed', `${server} says: ${said} (status ${status})`);
+  return createError('failed', `${server} says: ${serverMessage} (status ${status})`);
 }
 
 /** Converts the error of a request that got no response from the API server, such as a network, TLS or proxy error. */
-export function failure(subject: RequestSubject, error: unknown): KubernetesError {
+export function createConnectionError(subject: RequestSubject, error: unknown): KubernetesError {
   if (error instanceof KubernetesError) return error;
   const { server, proxy } = subject;
   const { name, code, message, proxyStatus } = error as NodeJS.ErrnoException & {
     proxyStatus?: number;
   };
   const reason = name === 'TimeoutError' ? 'ETIMEDOUT' : String(code ?? '');
-  const said = printable(String(message).split('\n', 1)[0]);
-  const because = (code: ErrorCode, why: string, retryAfter: number | null) =>
-    new KubernetesError(code, `${cannot(subject)}: ${why}`, { status: 0, reason, retryAfter });
+  const detail = printable(String(message).split('\n', 1)[0]);
+  const createError = (code: ErrorCode, why: string, retryAfter: number | null) =>
+    new KubernetesError(code, `${describeFailedAction(subject)}: ${why}`, {
+      status: 0,
+      reason,
+      retryAfter,
+    });
   if (proxyStatus !== undefined) {
-    const why = `the proxy ${proxy} answers ${said} for ${server}`;
+    const why = `the proxy ${proxy} answers ${detail} for ${server}`;
     return TEMPORARY.includes(proxyStatus)
-      ? because('failed', why, 0)
-      : because('input', why, null);
+      ? createError('failed', why, 0)
+      : createError('input', why, null);
   }
   const whose = proxy?.startsWith('https:') ? `${server} or of the proxy ${proxy}` : server;
   if (reason === 'ERR_TLS_CERT_ALTNAME_INVALID')
-    return because(
+    return createError(
       'input',
-      `the certificate of ${whose} is for another name (${said}); in the cluster's entry in KUBECONFIG, set server or tls-server-name to a name in the certificate`,
+      `the certificate of ${whose} is for another name (${detail}); in the cluster's entry in KUBECONFIG, set server or tls-server-name to a name in the certificate`,
       null,
     );
   // Also match the message, because some certificate error codes do not contain "CERT", such as
   // UNABLE_TO_VERIFY_LEAF_SIGNATURE.
-  if (/certificate|CERT_|_CERT|ERR_TLS/i.test(`${reason} ${said}`))
-    return because(
+  if (/certificate|CERT_|_CERT|ERR_TLS/i.test(`${reason} ${detail}`))
+    return createError(
       'input',
-      `the certificate of ${whose} is not trusted (${reason || said}); in the cluster's entry in KUBECONFIG, set certificate-authority to the cluster's CA certificate`,
+      `the certificate of ${whose} is not trusted (${reason || detail}); in the cluster's entry in KUBECONFIG, set certificate-authority to the cluster's CA certificate`,
       null,
     );
   if (proxy !== undefined)
-    return because(
+    return createError(
       'failed',
-      `${server} does not answer through the proxy ${proxy}: ${reason || said}; check that both are running, or, if the proxy comes from an environment variable, add the server to NO_PROXY`,
+      `${server} does not answer through the proxy ${proxy}: ${reason || detail}; check that both are running, or, if the proxy comes from an environment variable, add the server to NO_PROXY`,
       0,
     );
   if (/SSL|EPROTO/.test(reason))
-    return because(
+    return createError(
       'input',
       `${server} does not speak TLS (${reason}); should its URL start with http://?`,
       null,
     );
-  return because(
+  return createError(
     'failed',
-    `${server} does not answer (${reason || said}); KUBECONFIG must name a cluster that is running and can be reached from here`,
+    `${server} does not answer (${reason || detail}); KUBECONFIG must name a cluster that is running and can be reached from here`,
     0,
   );
 }
 
 /** Returns the error for a response that is not from an API server. */
-export function notKubernetes(subject: RequestSubject): KubernetesError {
+export function createNotKubernetesError(subject: RequestSubject): KubernetesError {
   return new KubernetesError(
     'input',
-    `${cannot(subject)}: ${subject.server} is not a Kubernetes API server; KUBECONFIG must name one`,
+    `${describeFailedAction(subject)}: ${subject.server} is not a Kubernetes API server; KUBECONFIG must name one`,
     { status: 200, reason: '', retryAfter: null },
   );
 }
 
-function cannot({ task, verb, resource, name, namespace }: RequestSubject): string {
+function describeFailedAction({ task, verb, resource, name, namespace }: RequestSubject): string {
   if (task !== undefined) return `cannot ${task}`;
   const what = name === undefined ? resource : `${resource} "${name}"`;
   return `cannot ${verb} ${what}${namespace === undefined ? '' : ` in the namespace "${namespace}"`}`;
@@ -180,5 +187,5 @@ function printable(text: string): string {
   return text
     .replace(/\p{Cc}+/gu, ' ')
     .trim()
-    .slice(0, LONGEST_MESSAGE);
+    .slice(0, MAX_MESSAGE_LENGTH);
 }

@@ -8,8 +8,8 @@ import type {
 } from './cluster.ts';
 import type { ApiConnection } from './connection.ts';
 import { type Kind, type KubernetesObject, POD } from './kinds.ts';
-import { type ApiStatus, KubernetesError, refusal } from './kubernetes-error.ts';
-import { type ApiAction, createSender, requestOf, selectionQuery } from './request.ts';
+import { type ApiStatus, createResponseError, KubernetesError } from './kubernetes-error.ts';
+import { type ApiAction, createApiRequest, createSender, selectionQuery } from './request.ts';
 
 export interface OpenOptions {
   /** The field manager for server-side apply. It is also sent as the user agent. */
@@ -18,8 +18,8 @@ export interface OpenOptions {
   readonly patience?: number;
 }
 
-const PATIENCE = 30_000;
-const PAGE = 500;
+const DEFAULT_RETRY_TIMEOUT_MS = 30_000;
+const PAGE_SIZE = 500;
 const APPLY = { 'Content-Type': 'application/apply-patch+yaml' };
 const MERGE = { 'Content-Type': 'application/merge-patch+json' };
 const METADATA = {
@@ -29,7 +29,7 @@ const METADATA = {
 /** Creates a client on top of a connection. Does not send any request yet. */
 export function openCluster(connection: ApiConnection, options: OpenOptions): Cluster {
   const { server, namespace } = connection;
-  const { fieldManager, patience = PATIENCE } = options;
+  const { fieldManager, patience = DEFAULT_RETRY_TIMEOUT_MS } = options;
   const sender = createSender(connection, patience);
   // By default, the server drops unknown fields silently. With `Strict` they are errors.
   const strictly = { fieldManager, fieldValidation: 'Strict' };
@@ -38,7 +38,7 @@ export function openCluster(connection: ApiConnection, options: OpenOptions): Cl
     kind: Kind<T>,
     action: ApiAction,
     options?: RequestOptions,
-  ) => sender.send(requestOf(kind, action, fieldManager), options) as Promise<T>;
+  ) => sender.send(createApiRequest(kind, action, fieldManager), options) as Promise<T>;
 
   /** Reads all pages of a list. Starts over once if the continue token expires in the meantime (410). */
   async function list<T extends KubernetesObject>(
@@ -48,13 +48,13 @@ export function openCluster(connection: ApiConnection, options: OpenOptions): Cl
     headers?: Readonly<Record<string, string>>,
   ): Promise<Listed<T>> {
     const key = { namespace: namespace ?? undefined };
-    const query = { ...selectionQuery(selection), limit: selection.limit ?? PAGE };
+    const query = { ...selectionQuery(selection), limit: selection.limit ?? PAGE_SIZE };
     const page = (next?: string) => {
       const action = { verb: 'list', key, headers } as const;
       const sent = send(kind, { ...action, query: { ...query, continue: next } }, selection);
       return sent as Promise<Page<T>>;
     };
-    for (let again = false; ; again = true) {
+    for (let isRetry = false; ; isRetry = true) {
       try {
         const all: T[] = [];
         for (let next: string | undefined; ; ) {
@@ -65,7 +65,7 @@ export function openCluster(connection: ApiConnection, options: OpenOptions): Cl
             return { items: all, resourceVersion: metadata?.resourceVersion ?? '' };
         }
       } catch (error) {
-        if (again || !(error instanceof KubernetesError) || error.status !== 410) throw error;
+        if (isRetry || !(error instanceof KubernetesError) || error.status !== 410) throw error;
       }
     }
   }
@@ -74,13 +74,13 @@ export function openCluster(connection: ApiConnection, options: OpenOptions): Cl
     server,
     namespace,
     requests: sender.requests,
-    get: (kind, key, options) => send(kind, { verb: 'get', key }, options).catch(nullAt(404)),
+    get: (kind, key, options) => send(kind, { verb: 'get', key }, options).catch(nullOn(404)),
     list: (kind, namespace, selection = {}) => list(kind, namespace, selection),
     listMetadata: (kind, namespace, selection = {}) => list(kind, namespace, selection, METADATA),
     create(kind, object, options) {
       const body = complete(kind, object);
       const action = { verb: 'create', key: keyIn(object), query: strictly } as const;
-      return send(kind, { ...action, body }, options).catch(nullAt('AlreadyExists'));
+      return send(kind, { ...action, body }, options).catch(nullOn('AlreadyExists'));
     },
     apply(kind, object, options) {
       const query = { ...strictly, force: true };
@@ -91,18 +91,18 @@ export function openCluster(connection: ApiConnection, options: OpenOptions): Cl
       const { uid, resourceVersion } = key;
       const body = { ...fields, metadata: { ...fields.metadata, uid, resourceVersion } };
       const action = { verb: 'patch', key, query: strictly, body } as const;
-      return send(kind, { ...action, headers: MERGE }, options).catch(nullAt(404, 409));
+      return send(kind, { ...action, headers: MERGE }, options).catch(nullOn(404, 409));
     },
     patchStatus(kind, key, status, options) {
       const body = complete(kind, { metadata: key, status });
       const query = { fieldManager, force: true };
       const action = { verb: 'patch', key, subresource: 'status', query } as const;
-      return send(kind, { ...action, headers: APPLY, body }, options).catch(nullAt(404, 409));
+      return send(kind, { ...action, headers: APPLY, body }, options).catch(nullOn(404, 409));
     },
     update(kind, object, options) {
       const action = { verb: 'update', key: keyIn(object), query: strictly } as const;
       return send(kind, { ...action, body: complete(kind, object) }, options).catch(
-        nullAt(404, 409),
+        nullOn(404, 409),
       );
     },
     async delete(kind, key, { propagation = 'Background', gracePeriodSeconds, ...options } = {}) {
@@ -111,7 +111,7 @@ export function openCluster(connection: ApiConnection, options: OpenOptions): Cl
       const body = { propagationPolicy: propagation, gracePeriodSeconds, preconditions };
       const action = { verb: 'delete', key, body } as const;
       const absent = uid === undefined && resourceVersion === undefined ? [404] : [404, 409];
-      return (await send(kind, action, options).catch(nullAt(...absent))) !== null;
+      return (await send(kind, action, options).catch(nullOn(...absent))) !== null;
     },
     async *watch(kind, namespace, { labels, fields, resourceVersion, seconds, signal }) {
       const key = { namespace: namespace ?? undefined };
@@ -122,11 +122,11 @@ export function openCluster(connection: ApiConnection, options: OpenOptions): Cl
         allowWatchBookmarks: true,
         timeoutSeconds: seconds,
       };
-      const request = requestOf(kind, { verb: 'watch', key, query }, fieldManager);
+      const request = createApiRequest(kind, { verb: 'watch', key, query }, fieldManager);
       for await (const line of sender.stream(request, seconds, signal)) {
         const { type, object } = line as WatchEvent | { type: 'ERROR'; object: ApiStatus };
         if (type === 'ERROR')
-          throw refusal({ ...request.subject, server }, object.code ?? 0, object);
+          throw createResponseError({ ...request.subject, server }, object.code ?? 0, object);
         yield { type, object: slim(object, kind) };
       }
     },
@@ -134,7 +134,7 @@ export function openCluster(connection: ApiConnection, options: OpenOptions): Cl
       const query = { container, follow, sinceTime, timestamps: true };
       const headers = { Accept: '*/*' };
       const action = { verb: 'get', key, subresource: 'log', query } as const;
-      return sender.lines(requestOf(POD, { ...action, headers }, fieldManager), signal);
+      return sender.lines(createApiRequest(POD, { ...action, headers }, fieldManager), signal);
     },
     close: connection.close,
   };
@@ -165,7 +165,7 @@ function keyIn({ metadata, kind = 'object' }: KubernetesObject): ObjectKey {
 }
 
 /** Returns a handler for `catch` that converts errors with one of these statuses or reasons to null. */
-function nullAt(...expected: (number | string)[]): (error: unknown) => null {
+function nullOn(...expected: (number | string)[]): (error: unknown) => null {
   return (error) => {
     if (!(error instanceof KubernetesError)) throw error;
     if (expected.includes(error.status) || expected.includes(error.reason)) return null;

@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { proxyOf } from './proxy.ts';
+import { resolveProxy } from './proxy.ts';
 
 const PROXY = 'http://proxy.test:3128';
 
@@ -38,15 +38,21 @@ const RULES: [string, string, boolean][] = [
 test('NO_PROXY and no_proxy follow the rules of Go', () => {
   for (const [exempt, host, isProxied] of RULES)
     for (const name of ['NO_PROXY', 'no_proxy']) {
-      const proxy = proxyOf({ server: `https://${host}` }, { HTTPS_PROXY: PROXY, [name]: exempt });
+      const proxy = resolveProxy(
+        { server: `https://${host}` },
+        { HTTPS_PROXY: PROXY, [name]: exempt },
+      );
       assert.is(proxy !== null, isProxied, `${name}=${exempt} for ${host}`);
     }
 });
 
 test('each scheme has its own variable', () => {
-  assert.is(proxyOf({ server: 'https://api.test' }, { HTTP_PROXY: PROXY, ALL_PROXY: PROXY }), null);
-  assert.is(proxyOf({ server: 'http://api.test' }, { HTTPS_PROXY: PROXY }), null);
-  const lower = proxyOf({ server: 'http://api.test' }, { HTTP_PROXY: '', http_proxy: PROXY });
+  assert.is(
+    resolveProxy({ server: 'https://api.test' }, { HTTP_PROXY: PROXY, ALL_PROXY: PROXY }),
+    null,
+  );
+  assert.is(resolveProxy({ server: 'http://api.test' }, { HTTPS_PROXY: PROXY }), null);
+  const lower = resolveProxy({ server: 'http://api.test' }, { HTTP_PROXY: '', http_proxy: PROXY });
   assert.is(lower?.name, `${PROXY} (http_proxy)`);
 });
 

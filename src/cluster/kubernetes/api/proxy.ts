@@ -25,7 +25,7 @@ const LOOPBACK = ['127.0.0.0/8', '::1'];
  *
  * @throws GossipError `input` if the proxy's address is invalid
  */
-export function proxyOf(
+export function resolveProxy(
   cluster: KubeContext['cluster'],
   environment: Environment,
 ): ApiProxy | null {
@@ -35,7 +35,8 @@ export function proxyOf(
   const variable = [upper, upper.toLowerCase()].find((name) => environment[name]);
   if (variable === undefined || server.hostname === 'localhost') return null;
   const exempt = (environment.NO_PROXY || environment.no_proxy || '').toLowerCase().split(',');
-  if ([...LOOPBACK, ...exempt].some((entry) => covers(entry.trim(), server))) return null;
+  if ([...LOOPBACK, ...exempt].some((entry) => matchesNoProxyEntry(entry.trim(), server)))
+    return null;
   const address = environment[variable]!;
   return parseProxy(address.includes('://') ? address : `http://${address}`, variable);
 }
@@ -60,7 +61,7 @@ const portOf = (url: URL) => url.port || (url.protocol === 'https:' ? '443' : '8
  * Returns whether a NO_PROXY entry matches a server. An entry is `*`, a CIDR range, or an address or domain with an
  * optional port.
  */
-function covers(entry: string, server: URL): boolean {
+function matchesNoProxyEntry(entry: string, server: URL): boolean {
   if (entry === '*') return true;
   const host = withoutBrackets(server.hostname);
   const [, named = entry, port] = /^(\[.*\]|[^:]*):(\d+)$/.exec(entry) ?? [];
@@ -100,7 +101,7 @@ export async function createAgent(
   const path = `${server.hostname}:${portOf(server)}`;
   agent.createConnection = (connection, callback) => {
     const done = callback as (error: Error | null, socket?: Duplex) => void;
-    const request = askProxy(proxy, { method: 'CONNECT', path, headers: { Host: path } });
+    const request = startProxyRequest(proxy, { method: 'CONNECT', path, headers: { Host: path } });
     const abort = () => request.destroy(closed.reason);
     closed.addEventListener('abort', abort);
     request.once('close', () => closed.removeEventListener('abort', abort));
@@ -122,7 +123,7 @@ export async function createAgent(
 }
 
 /** Starts a request to the HTTP proxy itself, authenticated with the user name and password in the proxy's URL. */
-export function askProxy(
+export function startProxyRequest(
   { url }: ApiProxy,
   { headers, ...options }: { method: string; path: string; headers: OutgoingHttpHeaders },
 ): ClientRequest {

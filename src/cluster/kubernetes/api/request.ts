@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http';
 import { GossipError, inputError } from '../../../base/errors/index.ts';
 import { retry } from '../../../base/runtime/index.ts';
-import { LONGEST_DELAY } from '../../../base/runtime/longest-delay.ts';
+import { MAX_TIMER_DELAY_MS } from '../../../base/runtime/max-timer-delay.ts';
 import type { ExactKey, ListOptions, ObjectKey, RequestCount, RequestOptions } from './cluster.ts';
 import {
   type ApiAccess,
@@ -9,17 +9,17 @@ import {
   type ApiRequest,
   createDeadline,
   type Deadline,
-  linesOf,
-  textOf,
+  readResponseLines,
+  readResponseText,
 } from './connection.ts';
 import type { Kind } from './kinds.ts';
 import {
   type ApiStatus,
-  failure,
+  createConnectionError,
+  createNotKubernetesError,
+  createResponseError,
   KubernetesError,
-  notKubernetes,
   type RequestSubject,
-  refusal,
 } from './kubernetes-error.ts';
 
 /** The HTTP method for each RBAC verb. */
@@ -56,7 +56,11 @@ export interface DescribedRequest extends ApiRequest {
 }
 
 /** Returns the request for an action. */
-export function requestOf(kind: Kind, action: ApiAction, userAgent: string): DescribedRequest {
+export function createApiRequest(
+  kind: Kind,
+  action: ApiAction,
+  userAgent: string,
+): DescribedRequest {
   const { verb, key, subresource, query = {}, headers, body } = action;
   const { name, namespace } = key;
   const path =
@@ -75,7 +79,7 @@ export function requestOf(kind: Kind, action: ApiAction, userAgent: string): Des
     body: body && JSON.stringify(body),
     subject: {
       verb,
-      resource: resourceOf(kind, subresource),
+      resource: formatResourceName(kind, subresource),
       name,
       namespace: kind.namespaced ? namespace : undefined,
     },
@@ -84,12 +88,12 @@ export function requestOf(kind: Kind, action: ApiAction, userAgent: string): Des
 }
 
 /** The default timeout of one attempt, in milliseconds. */
-const DEADLINE = 30_000;
-const FIRST_PAUSE = 100;
+const ATTEMPT_TIMEOUT_MS = 30_000;
+const INITIAL_BACKOFF_MS = 100;
 /** The maximum backoff between attempts, in milliseconds. It also caps the delays that the server requests. */
-const LONGEST_PAUSE = 10_000;
+const MAX_BACKOFF_MS = 10_000;
 /** How much longer than requested a stream may last, in milliseconds. */
-const GRACE = 10_000;
+const STREAM_GRACE_MS = 10_000;
 
 /** Sends requests with timeouts and retries, and counts them. Failures are thrown as KubernetesError. */
 export interface Sender {
@@ -108,9 +112,9 @@ export interface Sender {
 /**
  * Creates a Sender.
  *
- * @param patience how long to keep retrying after the first failure, in milliseconds, unless a request overrides it
+ * @param retryTimeoutMs how long to keep retrying after the first failure, in milliseconds, unless a request overrides it
  */
-export function createSender(connection: ApiConnection, patience: number): Sender {
+export function createSender(connection: ApiConnection, retryTimeoutMs: number): Sender {
   const { server, proxy } = connection;
   const counts = new Map<string, RequestCount>();
   const requests: RequestCount[] = [];
@@ -138,11 +142,11 @@ export function createSender(connection: ApiConnection, patience: number): Sende
       const response = await connection.send(request, access, deadline.signal);
       status = response.statusCode ?? 0;
       if (status >= 200 && status < 300) return await read(response);
-      throw await refusalIn(response, about(request));
+      throw await readResponseError(response, describeRequest(request));
     } catch (error) {
       if (error instanceof GossipError) throw error;
       status = 0;
-      throw failure(about(request), error);
+      throw createConnectionError(describeRequest(request), error);
     } finally {
       count(request, status);
     }
@@ -157,7 +161,7 @@ export function createSender(connection: ApiConnection, patience: number): Sende
     let deadline: Deadline | undefined;
     try {
       const response = await connection.withAccess(async (access) => {
-        deadline = createDeadline(DEADLINE, signal);
+        deadline = createDeadline(ATTEMPT_TIMEOUT_MS, signal);
         return attempt(request, access, deadline, async (response) => response).catch((error) => {
           deadline?.end();
           throw error;
@@ -165,23 +169,29 @@ export function createSender(connection: ApiConnection, patience: number): Sende
       }, signal);
       deadline?.restart(lasting);
       try {
-        yield* linesOf(response, how);
+        yield* readResponseLines(response, how);
       } finally {
         response.destroy();
       }
     } catch (error) {
       signal?.throwIfAborted();
-      throw error instanceof GossipError ? error : failure(about(request), error);
+      throw error instanceof GossipError
+        ? error
+        : createConnectionError(describeRequest(request), error);
     } finally {
       deadline?.end();
     }
   }
 
-  const about = ({ subject }: DescribedRequest): RequestSubject => ({ ...subject, server, proxy });
+  const describeRequest = ({ subject }: DescribedRequest): RequestSubject => ({
+    ...subject,
+    server,
+    proxy,
+  });
 
   function object(text: string, request: DescribedRequest): object {
-    const value = parsed(text);
-    if (value === null) throw notKubernetes(about(request));
+    const value = parseJsonObject(text);
+    if (value === null) throw createNotKubernetesError(describeRequest(request));
     return value;
   }
 
@@ -191,10 +201,10 @@ export function createSender(connection: ApiConnection, patience: number): Sende
       const { signal } = options;
       // Start the timeout only once credentials are available, so that time spent logging in does not count.
       const once = async (access: ApiAccess) => {
-        const deadline = createDeadline(options.deadline ?? DEADLINE, signal);
+        const deadline = createDeadline(options.deadline ?? ATTEMPT_TIMEOUT_MS, signal);
         try {
           return await attempt(request, access, deadline, async (response) =>
-            object(await textOf(response), request),
+            object(await readResponseText(response), request),
           );
         } finally {
           deadline.end();
@@ -202,9 +212,9 @@ export function createSender(connection: ApiConnection, patience: number): Sende
       };
       return retry(() => connection.withAccess(once, signal), {
         delayOf: (error) => (error instanceof KubernetesError ? error.retryAfter : null),
-        patience: options.patience ?? patience,
-        firstPause: FIRST_PAUSE,
-        longestPause: LONGEST_PAUSE,
+        patience: options.patience ?? retryTimeoutMs,
+        initialBackoffMs: INITIAL_BACKOFF_MS,
+        maxBackoffMs: MAX_BACKOFF_MS,
         onRetry() {},
         signal,
       }).catch((error) => {
@@ -213,25 +223,31 @@ export function createSender(connection: ApiConnection, patience: number): Sende
       });
     },
     async *stream(request, seconds, signal) {
-      const how = { lasting: seconds * 1000 + GRACE, unfinished: false };
+      const how = { lasting: seconds * 1000 + STREAM_GRACE_MS, unfinished: false };
       for await (const line of read(request, how, signal)) yield object(line, request);
     },
-    lines: (request, signal) => read(request, { lasting: LONGEST_DELAY, unfinished: true }, signal),
+    lines: (request, signal) =>
+      read(request, { lasting: MAX_TIMER_DELAY_MS, unfinished: true }, signal),
   };
 }
 
 /** Reads an unsuccessful response, and converts it to an error. */
-export async function refusalIn(
+export async function readResponseError(
   response: IncomingMessage,
   subject: RequestSubject,
 ): Promise<KubernetesError> {
-  const text = await textOf(response);
-  const said: ApiStatus = parsed(text) ?? { message: text };
-  return refusal(subject, response.statusCode ?? 0, said, response.headers['retry-after']);
+  const text = await readResponseText(response);
+  const apiStatus: ApiStatus = parseJsonObject(text) ?? { message: text };
+  return createResponseError(
+    subject,
+    response.statusCode ?? 0,
+    apiStatus,
+    response.headers['retry-after'],
+  );
 }
 
 /** Parses a JSON object. Returns null for any other input. */
-function parsed(text: string): object | null {
+function parseJsonObject(text: string): object | null {
   try {
     const value: unknown = JSON.parse(text);
     return typeof value === 'object' ? value : null;
@@ -241,7 +257,7 @@ function parsed(text: string): object | null {
 }
 
 /** Returns the name of a kind in RBAC and messages: `pods`, `jobs.batch`, `simulations.gossip.io/status`. */
-export function resourceOf({ apiVersion, plural }: Kind, subresource?: string): string {
+export function formatResourceName({ apiVersion, plural }: Kind, subresource?: string): string {
   const [group, version] = apiVersion.split('/');
   const resource = version === undefined ? plural : `${plural}.${group}`;
   return subresource === undefined ? resource : `${resource}/${subresource}`;

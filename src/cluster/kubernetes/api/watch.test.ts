@@ -19,8 +19,8 @@ import { type WatchAllOptions, type WatchTiming, watchAll } from './watch.ts';
 const QUICK: WatchTiming = {
   stream: 3_600_000,
   resync: 3_600_000,
-  firstPause: 2,
-  longestPause: 20,
+  initialBackoffMs: 2,
+  maxBackoffMs: 20,
 };
 
 /** Returns an object in the namespace ns with this uid and version. */
@@ -273,7 +273,7 @@ timedTest('cache and reported changes match the server, however streams end', as
         if (object === null) assert.ok(told.delete(key), 'only what was there goes');
         else told.set(key, object.metadata?.resourceVersion);
       };
-      const timing = { ...QUICK, firstPause: 1, longestPause: 2 };
+      const timing = { ...QUICK, initialBackoffMs: 1, maxBackoffMs: 2 };
       await whileWatching(cluster, { onChange, timing }, async (objects) => {
         for (let change = 0; change < 400 || server.ends() <= 10; change++) {
           server.change();

@@ -4,7 +4,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cluster, ListOptions } from './cluster.ts';
 import type { Kind, KubernetesObject } from './kinds.ts';
 import { KubernetesError } from './kubernetes-error.ts';
-import { resourceOf } from './request.ts';
+import { formatResourceName } from './request.ts';
 
 /** Timing of a watch, in milliseconds. */
 export interface WatchTiming {
@@ -12,9 +12,9 @@ export interface WatchTiming {
   readonly stream: number;
   /** The interval at which all objects are listed again, even if no event appears to have been missed. */
   readonly resync: number;
-  /** The backoff after the first failure. It doubles with each failure, up to `longestPause`. */
-  readonly firstPause: number;
-  readonly longestPause: number;
+  /** The backoff after the first failure. It doubles with each failure, up to `maxBackoffMs`. */
+  readonly initialBackoffMs: number;
+  readonly maxBackoffMs: number;
 }
 
 export interface WatchAllOptions<T> {
@@ -35,8 +35,8 @@ export interface WatchAllOptions<T> {
 const TIMING: WatchTiming = {
   stream: 150_000,
   resync: 600_000,
-  firstPause: 200,
-  longestPause: 10_000,
+  initialBackoffMs: 200,
+  maxBackoffMs: 10_000,
 };
 
 /** The watched objects. */
@@ -50,7 +50,7 @@ interface WatchedObjects<T> {
 }
 
 /** Returns the key of an object in caches and queues: `namespace/name`. */
-export function keyOf({ metadata }: KubernetesObject): string {
+export function getObjectKey({ metadata }: KubernetesObject): string {
   return `${metadata?.namespace ?? ''}/${metadata?.name}`;
 }
 
@@ -65,11 +65,11 @@ export function watchAll<T extends KubernetesObject>(
 ): WatchedObjects<T> {
   const timing = { ...TIMING, ...options.timing };
   const objects = new Map<string, T>();
-  let away = false;
+  let isFailing = false;
 
   function set(object: T): void {
-    objects.set(keyOf(object), object);
-    onChange(keyOf(object), object);
+    objects.set(getObjectKey(object), object);
+    onChange(getObjectKey(object), object);
   }
 
   function remove(key: string): void {
@@ -80,16 +80,17 @@ export function watchAll<T extends KubernetesObject>(
    * Lists the objects of one namespace, or of all namespaces, and updates the cache. Returns the resource version from
    * which to watch.
    */
-  async function list(namespace: string | null, tellAll: boolean): Promise<string> {
+  async function list(namespace: string | null, notifyAll: boolean): Promise<string> {
     // Disable the client's retries, because the watch loop retries on its own.
     const selection = { labels, signal, patience: 0 };
     const { items, resourceVersion } = await cluster.list(kind, namespace, selection);
-    const there = new Set(items.map(keyOf));
+    const listedKeys = new Set(items.map(getObjectKey));
     for (const key of [...objects.keys()])
-      if ((namespace === null || key.startsWith(`${namespace}/`)) && !there.has(key)) remove(key);
+      if ((namespace === null || key.startsWith(`${namespace}/`)) && !listedKeys.has(key))
+        remove(key);
     for (const item of items) {
-      const before = objects.get(keyOf(item))?.metadata?.resourceVersion;
-      if (tellAll || item.metadata?.resourceVersion !== before) set(item);
+      const before = objects.get(getObjectKey(item))?.metadata?.resourceVersion;
+      if (notifyAll || item.metadata?.resourceVersion !== before) set(item);
     }
     return resourceVersion;
   }
@@ -103,7 +104,7 @@ export function watchAll<T extends KubernetesObject>(
       const watch = { labels, resourceVersion, seconds, signal };
       for await (const { type, object } of cluster.watch(kind, namespace, watch)) {
         resourceVersion = object.metadata?.resourceVersion ?? resourceVersion;
-        if (type === 'DELETED') remove(keyOf(object));
+        if (type === 'DELETED') remove(getObjectKey(object));
         else if (type !== 'BOOKMARK') set(object as T);
       }
       if (performance.now() >= due) return true;
@@ -111,33 +112,33 @@ export function watchAll<T extends KubernetesObject>(
     }
   }
 
-  async function keep(namespace: string | null, listed: () => void): Promise<void> {
+  async function listAndWatch(namespace: string | null, listed: () => void): Promise<void> {
     let resync = false;
-    let pause = timing.firstPause;
+    let backoff = timing.initialBackoffMs;
     while (!signal.aborted) {
       const begin = performance.now();
       try {
         const version = await list(namespace, resync);
         listed();
-        if (away) notice(`the watch of ${resourceOf(kind)} has recovered`);
-        away = false;
+        if (isFailing) notice(`the watch of ${formatResourceName(kind)} has recovered`);
+        isFailing = false;
         resync = await follow(namespace, version);
       } catch (error) {
         resync = false;
         if (signal.aborted) return;
-        const forgotten = error instanceof KubernetesError && error.status === 410;
-        if (!away && !forgotten) notice(`${(error as Error).message}; trying again …`);
-        away ||= !forgotten;
+        const isExpired = error instanceof KubernetesError && error.status === 410;
+        if (!isFailing && !isExpired) notice(`${(error as Error).message}; trying again …`);
+        isFailing ||= !isExpired;
       }
-      if (performance.now() - begin > timing.longestPause) pause = timing.firstPause;
-      if (!resync) await sleep(jittered(pause), undefined, { signal }).catch(() => {});
-      pause = Math.min(2 * pause, timing.longestPause);
+      if (performance.now() - begin > timing.maxBackoffMs) backoff = timing.initialBackoffMs;
+      if (!resync) await sleep(jittered(backoff), undefined, { signal }).catch(() => {});
+      backoff = Math.min(2 * backoff, timing.maxBackoffMs);
     }
   }
 
   const first = (namespaces ?? [null]).map((namespace) => {
     const { promise, resolve } = Promise.withResolvers<void>();
-    return { listed: promise, ended: keep(namespace, resolve) };
+    return { listed: promise, ended: listAndWatch(namespace, resolve) };
   });
   const { promise: aborted, reject } = Promise.withResolvers<never>();
   if (signal.aborted) reject(signal.reason);

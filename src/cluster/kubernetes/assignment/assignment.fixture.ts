@@ -9,7 +9,7 @@ import { readResources } from '../../../simulation/plan/resources.ts';
 import { openStrategies } from '../../../simulation/plugins/index.ts';
 import { createDirectoryStorage } from '../../../simulation/storage/index.ts';
 import type { AssignmentDependencies } from './dependencies.ts';
-import { type PlayedAssignment, playAssignment } from './play-assignment.ts';
+import { type AssignmentResult, executeAssignment } from './execute-assignment.ts';
 import { createProgressTracker } from './progress.ts';
 
 /** The namespace of all assignments in these tests. */
@@ -147,10 +147,10 @@ export async function work(
   workers: number,
   worker: number,
   more?: Partial<AssignmentDependencies>,
-): Promise<PlayedAssignment> {
+): Promise<AssignmentResult> {
   const play = { on: 'memory', workers } as const;
   const assignment = { ...(await accepted()), play };
-  return playAssignment(assignment, dependencies(folder, { worker, ...more }));
+  return executeAssignment(assignment, dependencies(folder, { worker, ...more }));
 }
 
 /** For tests: compares files. On a difference, it shows only the paths. */

@@ -18,7 +18,7 @@ import {
 import { type TestCluster, withCluster } from './cluster-hosts.fixture.ts';
 import { type ClusterHosts, openClusterHosts } from './cluster-hosts.ts';
 import { hostNames } from './dns.ts';
-import { playAssignment } from './play-assignment.ts';
+import { executeAssignment } from './execute-assignment.ts';
 import { createProgressTracker } from './progress.ts';
 
 const PARTS = '0 1\n2 3\n3 4\n4 5\n5 2\n6 7\n';
@@ -219,7 +219,7 @@ async function playGraph(
     if (progress.now().phase !== phases.at(-1)) phases.push(progress.now().phase);
     if (changes.runsDone !== undefined) void onRun(changes.runsDone);
   };
-  const played = await playAssignment(
+  const played = await executeAssignment(
     { ...(await accepted(more)), play },
     dependencies(folder, {
       lookup: cluster.lookup,
@@ -300,7 +300,7 @@ timedTest(
           { ...hosts, ...names },
           { on: 'memory', workers: 1 },
         ]) {
-          await playAssignment(
+          await executeAssignment(
             { ...(await accepted()), graphs: [{ name: 'g', sha256: null }], play },
             dependencies(`${folder}/${play.on}`, {
               readGraph: async () => graph,
@@ -344,7 +344,7 @@ timedTest('missing hosts stop the assignment, even while graphs are measured', (
       };
       const { lookup, port } = cluster;
       const { code, message } = await failure(
-        playAssignment(
+        executeAssignment(
           { ...(await accepted()), play },
           dependencies(folder, { lookup, hostPort: port }),
         ),

@@ -3,7 +3,7 @@ import pMap from 'p-map';
 import { GossipError } from '../../../base/errors/index.ts';
 import { HealthCheckResponse_ServingStatus as Status } from '../../../base/gen/grpc/health/v1/health_pb.ts';
 import { createHostClient, type HostClient, type Identity } from '../../host/client/index.ts';
-import { remoteOf } from '../../processes/addresses.ts';
+import { toRemoteProcess } from '../../processes/addresses.ts';
 import type { Processes } from '../../processes/processes.ts';
 import type { RemoteProcess } from '../../processes/remote-process.ts';
 import { formatAddress } from '../../transport/address.ts';
@@ -28,20 +28,20 @@ export interface ClusterHosts extends Identity {
 }
 
 /** The number of hosts to wait for concurrently. Hosts start in index order. */
-const AT_ONCE = 16;
-const FIRST_PAUSE = 100;
+const CONCURRENCY = 16;
+const INITIAL_BACKOFF_MS = 100;
 /** Maximum pause between two attempts to reach a host, in milliseconds. */
-const LONGEST_PAUSE = 1000;
-const ADDRESS_LIFETIME = 5000;
+const MAX_BACKOFF_MS = 1000;
+const ADDRESS_LIFETIME_MS = 5000;
 /** The timeout for calls to an idle host, in milliseconds. */
-const SHORT_DEADLINE = 10_000;
+const IDLE_CALL_TIMEOUT_MS = 10_000;
 /**
  * The timeout for other calls, in milliseconds. It is long enough for a batch of rounds from many runs on a busy
  * machine.
  */
-const CALL_DEADLINE = 600_000;
+const CALL_TIMEOUT_MS = 600_000;
 /** The maximum number of hosts that an error message lists. */
-const MOST_NAMED = 5;
+const MAX_NAMED = 5;
 
 /**
  * Waits until all hosts answer. Each name is looked up until it resolves, and is looked up again only if its address
@@ -56,29 +56,29 @@ export async function openClusterHosts(
 ): Promise<Processes> {
   const { names, deadline, onReady } = hosts;
   const end = performance.now() + deadline;
-  const found: (Found | undefined)[] = new Array(names.length);
+  const found: (ConnectedHost | undefined)[] = new Array(names.length);
   const ended = new AbortController();
   const either = AbortSignal.any([signal, ended.signal]);
   const close = () => found.forEach((host) => void host?.client.close());
   const ready = () => onReady(found.filter((host) => host !== undefined).length);
   ready();
   try {
-    for (let wanted = [...names.keys()]; wanted.length > 0; ) {
-      const late: (Late | undefined)[] = [];
+    for (let pending = [...names.keys()]; pending.length > 0; ) {
+      const unreachable: (UnreachableHost | undefined)[] = [];
       const reach = async (index: number) => {
         const before = found[index];
         found[index] = undefined;
         if (before !== undefined) {
           before.client.close();
-          await pauseFor(LONGEST_PAUSE, either);
+          await pauseFor(MAX_BACKOFF_MS, either);
         }
-        const host = await find(names[index], hosts, end, either);
-        if ('reason' in host) late[index] = { name: shortName(names[index]), ...host };
+        const host = await waitForHost(names[index], hosts, end, either);
+        if ('reason' in host) unreachable[index] = { name: shortName(names[index]), ...host };
         else found[index] = host;
         ready();
       };
-      await pMap(wanted, reach, { concurrency: AT_ONCE });
-      refuseLate(late, names.length);
+      await pMap(pending, reach, { concurrency: CONCURRENCY });
+      throwIfUnreachable(unreachable, names.length);
       const silent = new Set<number>();
       // Call Describe only once all hosts are running, because loading the code for that call takes a host longer than
       // starting up.
@@ -86,11 +86,11 @@ export async function openClusterHosts(
         const reason = await describe(found[index]!);
         if (reason === null) return;
         silent.add(index);
-        late[index] = { name: shortName(names[index]), reason };
+        unreachable[index] = { name: shortName(names[index]), reason };
       };
-      await pMap(wanted, ask, { concurrency: AT_ONCE });
-      if (performance.now() + LONGEST_PAUSE > end) refuseLate(late, names.length);
-      wanted = [...silent.union(new Set(sharingAnAddress(found)))];
+      await pMap(pending, ask, { concurrency: CONCURRENCY });
+      if (performance.now() + MAX_BACKOFF_MS > end) throwIfUnreachable(unreachable, names.length);
+      pending = [...silent.union(new Set(findHostsSharingAddress(found)))];
     }
     return {
       remotes: found.map((host) => host!.remote!),
@@ -105,12 +105,12 @@ export async function openClusterHosts(
   }
 }
 
-interface Late {
+interface UnreachableHost {
   readonly name: string;
   readonly reason: string;
 }
 
-interface Found {
+interface ConnectedHost {
   /** The host's IP address. */
   readonly address: string;
   readonly client: HostClient;
@@ -122,16 +122,16 @@ interface Found {
  * Waits for the host with the given DNS name. Returns the reason for the failure if the host does not answer before
  * `end`, a `performance.now()` timestamp.
  */
-async function find(
+async function waitForHost(
   name: string,
   hosts: ClusterHosts,
   end: number,
   signal: AbortSignal,
-): Promise<Found | Pick<Late, 'reason'>> {
-  const { port, lookup, addressLifetime = ADDRESS_LIFETIME } = hosts;
+): Promise<ConnectedHost | Pick<UnreachableHost, 'reason'>> {
+  const { port, lookup, addressLifetime = ADDRESS_LIFETIME_MS } = hosts;
   let address: string | null = null;
   let expires = 0;
-  for (let pause = FIRST_PAUSE; ; pause = Math.min(2 * pause, LONGEST_PAUSE)) {
+  for (let pause = INITIAL_BACKOFF_MS; ; pause = Math.min(2 * pause, MAX_BACKOFF_MS)) {
     signal.throwIfAborted();
     let reason: string;
     try {
@@ -163,11 +163,11 @@ async function connectTo(
   identity: Identity,
   signal: AbortSignal,
 ): Promise<HostClient> {
-  const client = createHostClient(address, identity, CALL_DEADLINE);
+  const client = createHostClient(address, identity, CALL_TIMEOUT_MS);
   const close = () => client.close();
   signal.addEventListener('abort', close);
   try {
-    const { status } = await client.check({}, SHORT_DEADLINE);
+    const { status } = await client.check({}, IDLE_CALL_TIMEOUT_MS);
     if (status !== Status.SERVING) throw new Error(`the host at ${client.address} is stopping`);
     return client;
   } catch (error) {
@@ -183,11 +183,11 @@ async function connectTo(
  *
  * @throws GossipError `failed` if the host runs a different version
  */
-async function describe(host: Found): Promise<string | null> {
+async function describe(host: ConnectedHost): Promise<string | null> {
   const { client } = host;
-  const described = await client.describe({}, SHORT_DEADLINE).catch((error: Error) => error);
+  const described = await client.describe({}, IDLE_CALL_TIMEOUT_MS).catch((error: Error) => error);
   if (described instanceof Error) return described.message;
-  host.remote = remoteOf(client, described);
+  host.remote = toRemoteProcess(client, described);
   return null;
 }
 
@@ -195,7 +195,7 @@ async function describe(host: Found): Promise<string | null> {
  * Returns the indices of the hosts that share an address with another host. This happens when a name still resolves to
  * the address of a deleted pod, and another pod has since been given that address.
  */
-function sharingAnAddress(found: readonly (Found | undefined)[]): number[] {
+function findHostsSharingAddress(found: readonly (ConnectedHost | undefined)[]): number[] {
   const byAddress = Map.groupBy(found.keys(), (index) => found[index]?.address);
   return [...byAddress.values()].filter(({ length }) => length > 1).flat();
 }
@@ -205,14 +205,14 @@ function shortName(name: string): string {
   return name.split('.', 1)[0];
 }
 
-function refuseLate(all: readonly (Late | undefined)[], count: number): void {
-  const late = all.filter((host) => host !== undefined);
-  if (late.length === 0) return;
-  const names = late.slice(0, MOST_NAMED).map(({ name }) => name);
-  const more = late.length > MOST_NAMED ? ` and ${late.length - MOST_NAMED} more` : '';
-  const [{ name, reason }] = late;
+function throwIfUnreachable(all: readonly (UnreachableHost | undefined)[], count: number): void {
+  const unreachable = all.filter((host) => host !== undefined);
+  if (unreachable.length === 0) return;
+  const names = unreachable.slice(0, MAX_NAMED).map(({ name }) => name);
+  const more = unreachable.length > MAX_NAMED ? ` and ${unreachable.length - MAX_NAMED} more` : '';
+  const [{ name, reason }] = unreachable;
   throw new GossipError(
     'failed',
-    `${late.length} of ${count} hosts did not answer: ${names.join(', ')}${more} (${name}: ${reason})`,
+    `${unreachable.length} of ${count} hosts did not answer: ${names.join(', ')}${more} (${name}: ${reason})`,
   );
 }

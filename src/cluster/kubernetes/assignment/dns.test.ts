@@ -1,9 +1,9 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { clusterDomain, hostNames } from './dns.ts';
+import { hostNames, parseClusterDomain } from './dns.ts';
 
 test("reads the cluster's domain after svc. in the search line", () => {
-  const of = (...lines: string[]) => clusterDomain(lines.join('\n'));
+  const of = (...lines: string[]) => parseClusterDomain(lines.join('\n'));
   const usual = 'search sim.svc.cluster.local svc.cluster.local cluster.local example.org';
   assert.is(of(usual, 'nameserver 10.96.0.10', 'options ndots:5'), 'cluster.local');
   assert.is(

@@ -2,21 +2,21 @@ import { Resolver } from 'node:dns/promises';
 import { readFile } from 'node:fs/promises';
 
 /** The cluster domain to assume if resolv.conf does not name one. */
-const USUAL_DOMAIN = 'cluster.local';
+const DEFAULT_DOMAIN = 'cluster.local';
 
 /**
  * Extracts the cluster's DNS domain from a pod's /etc/resolv.conf, whose search line lists `<namespace>.svc.<domain>`,
  * `svc.<domain>` and `<domain>`.
  */
-export function clusterDomain(resolvConf: string): string {
+export function parseClusterDomain(resolvConf: string): string {
   const lines = resolvConf.split(/\r?\n/).map((line) => line.trim().split(/\s+/));
   // Only the last search line has an effect.
   const [, ...searched] = lines.findLast(([keyword]) => keyword === 'search') ?? [];
-  const ofServices = searched
+  const serviceDomains = searched
     .filter((entry) => entry.startsWith('svc.'))
     // Prefer the shortest match: a namespace named "svc" adds the entry svc.svc.cluster.local.
     .sort((a, b) => a.length - b.length);
-  return ofServices[0]?.slice('svc.'.length).replace(/\.$/, '') || USUAL_DOMAIN;
+  return serviceDomains[0]?.slice('svc.'.length).replace(/\.$/, '') || DEFAULT_DOMAIN;
 }
 
 /** Identifies the host pods by their Job, headless Service and namespace. */
@@ -59,5 +59,5 @@ export function createLookup(): (name: string) => Promise<string> {
 
 /** Reads the domain of the cluster in which this pod runs. */
 export async function readClusterDomain(): Promise<string> {
-  return clusterDomain(await readFile('/etc/resolv.conf', 'utf8').catch(() => ''));
+  return parseClusterDomain(await readFile('/etc/resolv.conf', 'utf8').catch(() => ''));
 }

@@ -4,17 +4,17 @@ import { sourceHash } from '../../../graph/content-hash.ts';
 import { readGraphChunks } from '../../../graph/formats/graph-chunks.ts';
 import {
   graphFromObject,
-  namingFields,
   parseGraphResource,
   type UnlistedGraph,
   unlistedGraph,
+  withFieldNameHints,
 } from '../../../graph/formats/index.ts';
-import { chunksOf } from '../../../graph/formats/read-chunks.ts';
+import { readChunksFromBytes } from '../../../graph/formats/read-chunks.ts';
 import { type GraphSource, useAttributes } from '../../../graph/index.ts';
 import { BUILTIN_STRATEGIES } from '../../../model/strategies/builtin-strategies.ts';
 import { parseAlgorithmName } from '../../../model/strategies/index.ts';
 import { namedAttributes } from '../../../simulation/plan/graphs/node-attributes.ts';
-import { type Assignment, playedGraph } from '../../../simulation/plan/index.ts';
+import { type Assignment, prepareSimulatedGraph } from '../../../simulation/plan/index.ts';
 import { latencyAttributes } from '../../../simulation/plan/latency/latency.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';
 
@@ -22,7 +22,7 @@ import type { Storage } from '../../../simulation/storage/index.ts';
 export type ReadGraph = (namespace: string, name: string) => Promise<unknown>;
 
 /** Maximum number of graphs to read concurrently. */
-const AT_ONCE = 8;
+const READ_CONCURRENCY = 8;
 
 /**
  * Reads the graphs of an assignment, in the order in which it lists them. Graphs with `spec.source.object` are read
@@ -42,29 +42,29 @@ export async function readAssignedGraphs(
     usedAttributes: namedAttributes(spec, strategy).map(({ name }) => name),
     usedEdgeAttributes: strategy.edgeAttributes,
   };
-  const hashOf = (played: GraphSource) =>
-    sourceHash(useAttributes(played, used, latencyAttributes(spec, played)));
+  const computeHash = (graphSource: GraphSource) =>
+    sourceHash(useAttributes(graphSource, used, latencyAttributes(spec, graphSource)));
   const read = async ({ name, sha256 }: Assignment['graphs'][number]): Promise<GraphSource> => {
     const place = `Graph ${namespace}/${name}`;
     const resource = await readGraph(namespace, name);
-    const nowhere = () => undefined;
-    const unlisted = unlistedGraph(resource, place, nowhere);
+    const noLocation = () => undefined;
+    const unlisted = unlistedGraph(resource, place, noLocation);
     const source =
       unlisted?.object == null
-        ? parseGraphResource(resource, place, nowhere)
+        ? parseGraphResource(resource, place, noLocation)
         : graphFromObject(unlisted, await readObject(unlisted.object, unlisted, storage));
-    const isPlayedWith = (connect: typeof spec.connect) =>
-      hashOf(playedGraph(source, { ...spec, connect }).source) === sha256;
+    const matchesHash = (connect: typeof spec.connect) =>
+      computeHash(prepareSimulatedGraph(source, { ...spec, connect }).source) === sha256;
     // `sha256` is null for graphs that the operator has not read. Also try `connect: none`, because a membership
     // protocol runs on all connected components.
-    if (sha256 !== null && !isPlayedWith('none') && !isPlayedWith(spec.connect)) {
+    if (sha256 !== null && !matchesHash('none') && !matchesHash(spec.connect)) {
       throw inputError(
         `${place} was edited after the Simulation was accepted: its SHA-256 differs. Undo the edit or create a new Simulation, so that runs on two graphs are not mixed`,
       );
     }
     return source;
   };
-  return pMap(graphs, read, { concurrency: AT_ONCE });
+  return pMap(graphs, read, { concurrency: READ_CONCURRENCY });
 }
 
 /** Reads a graph from a storage object. The format is inferred from the object's extension, as for a file. */
@@ -80,7 +80,9 @@ async function readObject(
   const name = `${place}/graph${/\.[^./]+(\.gz)?$/i.exec(object)?.[0] ?? ''}`;
   const named = (text: string) => text.replaceAll(name, place);
   try {
-    const source = await namingFields(() => readGraphChunks(name, chunksOf(name, bytes), reading));
+    const source = await withFieldNameHints(() =>
+      readGraphChunks(name, readChunksFromBytes(name, bytes), reading),
+    );
     return { ...source, warnings: source.warnings.map(named) };
   } catch (error) {
     if (!(error instanceof GossipError)) throw error;

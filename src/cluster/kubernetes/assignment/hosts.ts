@@ -3,7 +3,7 @@ import {
   processesFor,
   type SimulationPlan,
 } from '../../../simulation/plan/index.ts';
-import type { ProcessSettings } from '../../processes/process-player.ts';
+import type { ProcessSettings } from '../../processes/process-executor.ts';
 import type { Processes } from '../../processes/processes.ts';
 import type { AssignmentDependencies } from './dependencies.ts';
 import { hostNames } from './dns.ts';
@@ -14,7 +14,7 @@ const RETRIES = 10;
  * How long a host may go without responding, in milliseconds. The timeout is long because many hosts may share a busy
  * machine. A dead host is still detected immediately, because its connections close.
  */
-const SIGN_OF_LIFE = 120_000;
+const LIVENESS_TIMEOUT_MS = 120_000;
 
 /**
  * Starts waiting for an assignment's hosts to become ready. Returns null if the assignment has no hosts. After a host
@@ -36,12 +36,12 @@ export function waitForHosts(
   const deadline = startDeadlineSeconds * 1000;
   const onReady = (hostsReady: number) => progress.update({ hostsReady, hosts: count });
   const ended = new AbortController();
-  const either = AbortSignal.any([signal, ended.signal]);
+  const combinedSignal = AbortSignal.any([signal, ended.signal]);
   const open = () => {
     const begin = performance.now();
     // Imported lazily, because in-memory runs do not need the host client.
     const opened = import('./cluster-hosts.ts').then(({ openClusterHosts }) =>
-      openClusterHosts({ ...identity, names, port, deadline, lookup, onReady }, either),
+      openClusterHosts({ ...identity, names, port, deadline, lookup, onReady }, combinedSignal),
     );
     // Handle the outcome here, because the executor may not be awaiting `opened` yet.
     opened.then(
@@ -49,7 +49,7 @@ export function waitForHosts(
         const seconds = (performance.now() - begin) / 1000;
         notice(`all ${count} hosts are ready after ${seconds.toFixed(1)} s`);
       },
-      (error) => either.aborted || fail(error),
+      (error) => combinedSignal.aborted || fail(error),
     );
     return opened;
   };
@@ -61,7 +61,13 @@ export function waitForHosts(
     return opened;
   };
   return {
-    settings: { ...sharing, retries: RETRIES, notice, start, signOfLife: SIGN_OF_LIFE },
+    settings: {
+      ...sharing,
+      retries: RETRIES,
+      notice,
+      start,
+      livenessTimeoutMs: LIVENESS_TIMEOUT_MS,
+    },
     async end() {
       ended.abort(new Error('the executor is closed'));
       await first?.then(

@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { parse } from 'yaml';
 import { graphYaml, inFolder } from '../../../apps/cli/command.fixture.ts';
 import { GossipError } from '../../../base/errors/errors.ts';
-import { shareOf } from '../../../simulation/plan/part.ts';
+import { partOfWorker } from '../../../simulation/plan/part.ts';
 import { planOn } from '../../../simulation/plan/plan.ts';
 import { createMeasurer } from '../../../simulation/run/measures.ts';
 import { runSimulations } from '../../../simulation/run/run.ts';
@@ -16,8 +16,8 @@ import {
   playedAtOnce,
   work,
 } from './assignment.fixture.ts';
+import { executeAssignment } from './execute-assignment.ts';
 import { readAssignedGraphs } from './graphs.ts';
-import { playAssignment } from './play-assignment.ts';
 import { createProgressTracker } from './progress.ts';
 
 const EXPECTED = await playedAtOnce();
@@ -114,7 +114,7 @@ test('workers write the same blocks, whichever of them plays a run', async () =>
       const worked = Array.from({ length: workers }, (_, worker) => {
         const storage = worker === 1 ? struckAfter(20, directory, strike) : directory;
         const more = { ...PATIENCE, worker, storage, readGraph };
-        return playAssignment({ ...assignment, play }, dependencies(folder, more)).catch(
+        return executeAssignment({ ...assignment, play }, dependencies(folder, more)).catch(
           (error) => error.message,
         );
       });
@@ -148,7 +148,7 @@ test('shares runs with a worker of an earlier version, which only plays its own 
       },
       measurer: createMeasurer({ jobs: 1, exact: true, sample: null, signal, notice }),
       onRun() {},
-      partOf: () => shareOf(plan, 1, 3),
+      partOf: () => partOfWorker(plan, 1, 3),
     });
     await Promise.all([earlier, ...[0, 2].map((worker) => work(folder, 3, worker, PATIENCE))]);
     assertSame(comparable(folder), EXPECTED);

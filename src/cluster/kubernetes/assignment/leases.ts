@@ -24,18 +24,18 @@ import { GossipError } from '../../../base/errors/index.ts';
 import {
   alignPart,
   type Part,
+  partOfAllRuns,
+  partOfWorker,
   type SimulationPlan,
-  shareOf,
   sizeOfPart,
-  wholeOf,
 } from '../../../simulation/plan/index.ts';
-import { rowFormOf } from '../../../simulation/record/describe-runs.ts';
+import { resolveRowForm } from '../../../simulation/record/describe-runs.ts';
 import { runPlaceAt } from '../../../simulation/record/recorded-execution.ts';
 import { readStoredRows } from '../../../simulation/record/recorder.ts';
 import {
   leaseKey,
-  leaseOfKey,
   leasesPrefix,
+  parseLeaseKey,
   runsCsvKey,
   type Storage,
 } from '../../../simulation/storage/index.ts';
@@ -71,24 +71,24 @@ export interface Leases {
 }
 
 /** Minimum number of stretches, in total and per worker. Short stretches let all workers finish at about the same time. */
-const STRETCHES = 128;
-const STRETCHES_OF_EACH = 8;
+const MIN_STRETCHES = 128;
+const MIN_STRETCHES_PER_WORKER = 8;
 /**
  * Another worker's lease expires after this fraction of the time that this worker has been running. A stretch normally
  * takes far less time.
  */
-const PATIENCE = 1 / 8;
+const LEASE_TIMEOUT_FRACTION = 1 / 8;
 /** The interval between checks for finished stretches, as a fraction of `patience`. */
-const CHECK_PAUSE = 1 / 20;
-const AT_ONCE = 16;
+const CHECK_INTERVAL_FRACTION = 1 / 20;
+const STORAGE_CONCURRENCY = 16;
 
 /** Creates the leases of a worker. */
 export function createLeases(options: LeaseOptions): Leases {
   const { plan, storage, worker, workers, signal, onFound } = options;
   const { folder } = plan;
-  const each = Math.max(STRETCHES_OF_EACH, Math.ceil(STRETCHES / workers));
+  const stretchesPerWorker = Math.max(MIN_STRETCHES_PER_WORKER, Math.ceil(MIN_STRETCHES / workers));
   /** The index of an extra, final stretch, which represents reading all rows and writing the objects derived from them. */
-  const last = each * workers;
+  const last = stretchesPerWorker * workers;
   const holder = randomUUID().slice(0, 8);
   const begin = performance.now();
   /** When this worker first saw each lease of another worker, by lease key. */
@@ -112,11 +112,11 @@ export function createLeases(options: LeaseOptions): Leases {
    * Maps each stretch that another worker has leased to the time when its newest lease was first seen. Returns null if
    * the simulation is complete.
    */
-  async function held(): Promise<Map<number, number> | null> {
+  async function listHeldStretches(): Promise<Map<number, number> | null> {
     const since = new Map<number, number>();
     let present = 0;
     for await (const key of storage.list(leasesPrefix(folder))) {
-      const lease = leaseOfKey(key);
+      const lease = parseLeaseKey(key);
       if (mine.has(key)) present++;
       if (lease === null || lease.workers !== workers || lease.worker === worker) continue;
       const time = firstSeen.get(key) ?? performance.now();
@@ -132,52 +132,54 @@ export function createLeases(options: LeaseOptions): Leases {
   }
 
   /** Whether a lease that was first seen at `since` has expired. */
-  function isLate(since: number): boolean {
+  function isExpired(since: number): boolean {
     const now = performance.now();
-    return now - since > Math.max(options.patience, (now - begin) * PATIENCE);
+    return now - since > Math.max(options.patience, (now - begin) * LEASE_TIMEOUT_FRACTION);
   }
 
   return {
     async *parts(size) {
       // A complete simulation has no runs left to execute. It may still have leases if all workers were stopped; `end`
       // deletes those leases.
-      if (await isComplete()) return yield wholeOf(plan);
-      const partOf = (stretch: number) => alignPart(plan, shareOf(plan, stretch, last), size);
-      const isOwn = (stretch: number) => Math.floor(stretch / each) === worker;
+      if (await isComplete()) return yield partOfAllRuns(plan);
+      const rangeOf = (stretch: number) => alignPart(plan, partOfWorker(plan, stretch, last), size);
+      const isAssignedHere = (stretch: number) =>
+        Math.floor(stretch / stretchesPerWorker) === worker;
       const left = new Set<number>();
-      for (let i = 0; i < last; i++) if (sizeOfPart(partOf(i)) > 0) left.add(i);
+      for (let i = 0; i < last; i++) if (sizeOfPart(rangeOf(i)) > 0) left.add(i);
       const found: Part[] = [];
 
       /** Checks which remaining stretches other workers have finished. Returns whether it found any. */
-      async function find(): Promise<boolean> {
+      async function findFinished(): Promise<boolean> {
         const before = found.length;
         const check = async (stretch: number) => {
-          const part = partOf(stretch);
+          const part = rangeOf(stretch);
           const run = runPlaceAt(plan, part.end - 1);
-          if ((await readStoredRows(storage, run, size, rowFormOf(plan))).length === 0) return;
+          if ((await readStoredRows(storage, run, size, resolveRowForm(plan))).length === 0) return;
           left.delete(stretch);
           found.push(part);
           onFound(part);
         };
-        await pMap([...left], check, { concurrency: AT_ONCE });
+        await pMap([...left], check, { concurrency: STORAGE_CONCURRENCY });
         return found.length > before;
       }
 
       for (;;) {
-        const since = await held();
-        if (since === null) return onFound(wholeOf(plan));
-        let next = [...left].find((stretch) => isOwn(stretch) && !since.has(stretch));
+        const since = await listHeldStretches();
+        if (since === null) return onFound(partOfAllRuns(plan));
+        let next = [...left].find((stretch) => isAssignedHere(stretch) && !since.has(stretch));
         if (next === undefined) {
           // Other workers may have finished stretches in the meantime.
-          if (await find()) continue;
+          if (await findFinished()) continue;
           const open = left.size > 0 ? [...left] : [last];
           const unheld = open.filter((stretch) => !since.has(stretch));
-          const free = unheld.length > 0 ? unheld : open.filter((one) => isLate(since.get(one)!));
+          const free =
+            unheld.length > 0 ? unheld : open.filter((stretch) => isExpired(since.get(stretch)!));
           // Offset the choice by worker index, so that workers that choose at the same time pick different stretches.
           next = free[Math.floor(((worker + 0.5) / workers) * free.length)];
         }
         if (next === undefined) {
-          await sleep(options.patience * CHECK_PAUSE, null, { signal }).catch(() => {});
+          await sleep(options.patience * CHECK_INTERVAL_FRACTION, null, { signal }).catch(() => {});
           signal.throwIfAborted();
           continue;
         }
@@ -185,7 +187,7 @@ export function createLeases(options: LeaseOptions): Leases {
         await take(next);
         if (next === last) return yield* found;
         left.delete(next);
-        yield partOf(next);
+        yield rangeOf(next);
       }
     },
 
@@ -199,7 +201,7 @@ export function createLeases(options: LeaseOptions): Leases {
       }
       // Delete this worker's leases last: as long as they exist, no other worker starts to check all stretches.
       for (const keys of [others, mine]) {
-        await pMap(keys, (key) => storage.remove(key), { concurrency: AT_ONCE });
+        await pMap(keys, (key) => storage.remove(key), { concurrency: STORAGE_CONCURRENCY });
       }
     },
   };

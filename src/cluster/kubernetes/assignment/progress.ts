@@ -1,4 +1,4 @@
-import { overlapOf, type Part } from '../../../simulation/plan/index.ts';
+import { intersectParts, type Part } from '../../../simulation/plan/index.ts';
 import type { Metric } from '../../telemetry/metrics.ts';
 
 /** The phases of a runner: measuring graphs, waiting for its hosts, and executing runs. */
@@ -6,7 +6,7 @@ const PHASES = ['measuring', 'waiting', 'playing'] as const;
 type Phase = (typeof PHASES)[number];
 
 /** A problem that prevents a runner from using its storage. */
-export interface StorageTrouble {
+export interface StorageProblem {
   readonly message: string;
   /** The machine-readable reason of the underlying error. */
   readonly reason: string | null;
@@ -27,7 +27,7 @@ export interface RunnerProgress {
   /** The simulation's folder in the results storage, or null until it is known. */
   readonly folder: string | null;
   /** Absent if the storage works or has not been used yet. */
-  readonly trouble?: StorageTrouble | undefined;
+  readonly trouble?: StorageProblem | undefined;
 }
 
 /** Tracks a runner's progress. */
@@ -83,7 +83,7 @@ export interface FinishedRuns {
 }
 
 /** Creates a counter for `runs` runs, all initially unfinished. `share` is the range assigned to this worker. */
-export function countFinishedRuns(runs: number, share: Part): FinishedRuns {
+export function createFinishedRunCounter(runs: number, share: Part): FinishedRuns {
   const isFinished = new Uint8Array(runs);
   let all = 0;
   let ofShare = 0;
@@ -95,7 +95,7 @@ export function countFinishedRuns(runs: number, share: Part): FinishedRuns {
   return {
     add(part) {
       all += count(part);
-      ofShare += count(overlapOf(part, share));
+      ofShare += count(intersectParts(part, share));
       isFinished.fill(1, part.first, part.end);
     },
     now: () => ({ all, ofShare }),

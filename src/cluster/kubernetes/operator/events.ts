@@ -47,13 +47,13 @@ interface Recorded {
  * Maximum length of a message, in bytes. The API's limit is slightly higher, which leaves room for the "…" that ends a
  * truncated message.
  */
-const LONGEST_MESSAGE = 1000;
-const LONGEST_NAME = 200;
+const MAX_MESSAGE_BYTES = 1000;
+const MAX_NAME_LENGTH = 200;
 /** Maximum number of queued Events, and maximum number of Events that are remembered in order to count repeats. */
-const MOST_WAITING = 200;
-const MOST_REMEMBERED = 1000;
+const MAX_WAITING = 200;
+const MAX_REMEMBERED = 1000;
 /** How long to retry the request for one Event, in milliseconds. */
-const PATIENCE = 10_000;
+const RETRY_TIMEOUT_MS = 10_000;
 
 /** Creates a recorder that writes Events one at a time. */
 export function createRecorder(options: EventRecorderOptions): EventRecorder {
@@ -61,22 +61,22 @@ export function createRecorder(options: EventRecorderOptions): EventRecorder {
   const { pause = 100, repeatPause = 10_000 } = options;
   // Hashed into Event names to make them unique to this process, which does not know the counts that an earlier process
   // wrote.
-  const begun = `${instance} ${Date.now()} ${Math.random()}`;
+  const processId = `${instance} ${Date.now()} ${Math.random()}`;
   const remembered = new Map<string, Recorded>();
   const waiting = new Set<string>();
   let writing: Promise<void> | null = null;
-  let hurry = false;
+  let isFlushing = false;
 
   function record(object: KubernetesObject, { type, reason, message }: NewEvent): void {
     const { name: about = '', namespace = 'default', uid } = object.metadata ?? {};
-    const text = cut(message);
+    const text = truncate(message);
     const hash = createHash('sha256').update(
-      JSON.stringify([begun, object.kind, namespace, about, uid, type, reason, text]),
+      JSON.stringify([processId, object.kind, namespace, about, uid, type, reason, text]),
     );
-    const name = `${about.slice(0, LONGEST_NAME)}.${hash.digest('hex').slice(0, 16)}`;
+    const name = `${about.slice(0, MAX_NAME_LENGTH)}.${hash.digest('hex').slice(0, 16)}`;
     const now = new Date().toISOString().replace(/\.\d+/, '');
     const before = remembered.get(name);
-    if (before === undefined && waiting.size >= MOST_WAITING) return;
+    if (before === undefined && waiting.size >= MAX_WAITING) return;
     const { apiVersion, kind } = object;
     const event: Event = {
       metadata: { name, namespace },
@@ -95,7 +95,7 @@ export function createRecorder(options: EventRecorderOptions): EventRecorder {
     remembered.delete(name);
     remembered.set(name, { event, written: before?.written ?? -Infinity });
     for (const oldest of remembered.keys()) {
-      if (remembered.size <= MOST_REMEMBERED) break;
+      if (remembered.size <= MAX_REMEMBERED) break;
       if (!waiting.has(oldest)) remembered.delete(oldest);
     }
     waiting.add(name);
@@ -111,19 +111,20 @@ export function createRecorder(options: EventRecorderOptions): EventRecorder {
   async function write(): Promise<void> {
     // Yield first, so that repeats recorded in the same tick are counted before the write.
     await null;
-    for (; waiting.size > 0; await sleep(hurry ? 0 : pause)) {
+    for (; waiting.size > 0; await sleep(isFlushing ? 0 : pause)) {
       const now = performance.now();
-      const isDue = (name: string) => hurry || remembered.get(name)!.written + repeatPause <= now;
+      const isDue = (name: string) =>
+        isFlushing || remembered.get(name)!.written + repeatPause <= now;
       const name = waiting.values().find(isDue);
       if (name === undefined) continue;
       waiting.delete(name);
       const recorded = remembered.get(name)!;
       recorded.written = now;
       try {
-        await cluster.apply(EVENT, recorded.event, { patience: hurry ? 0 : PATIENCE });
+        await cluster.apply(EVENT, recorded.event, { patience: isFlushing ? 0 : RETRY_TIMEOUT_MS });
       } catch (error) {
         notice(`cannot record an Event: ${(error as Error).message}`);
-        if (hurry) waiting.clear();
+        if (isFlushing) waiting.clear();
       }
     }
   }
@@ -131,20 +132,20 @@ export function createRecorder(options: EventRecorderOptions): EventRecorder {
   return {
     record,
     async flush() {
-      hurry = true;
+      isFlushing = true;
       await writing;
-      hurry = false;
+      isFlushing = false;
     },
   };
 }
 
 /** Truncates a string to the maximum length of an Event's message. */
-function cut(text: string): string {
+function truncate(text: string): string {
   const bytes = Buffer.from(text);
-  if (bytes.length <= LONGEST_MESSAGE) return text;
+  if (bytes.length <= MAX_MESSAGE_BYTES) return text;
   // A multibyte character that was split decodes to U+FFFD, so remove it.
   return `${bytes
-    .subarray(0, LONGEST_MESSAGE)
+    .subarray(0, MAX_MESSAGE_BYTES)
     .toString()
     .replace(/\uFFFD$/, '')} …`;
 }

@@ -7,8 +7,8 @@
  * Service and NetworkPolicy.
  */
 export { readGraphs } from './accept/read-graphs.ts';
-export { graphOf } from './jobs.ts';
-export { JOB_INDEX, JOB_NAME, LABELS, MANAGER, namesOf } from './names.ts';
+export { graphIndexOf } from './jobs.ts';
+export { createObjectNames, JOB_INDEX, JOB_NAME, LABELS, MANAGER } from './names.ts';
 export { runOperator } from './operator.ts';
 export type { ParsedSimulation } from './simulation.ts';
 export { parseRawSimulation } from './simulation.ts';

@@ -1,5 +1,11 @@
-import { type Job, type KubernetesObject, keyOf, SIMULATION } from '../api/index.ts';
-import { LABELS, namesOf, queueOf, SEED_ANNOTATION, START_ANNOTATION } from './names.ts';
+import { getObjectKey, type Job, type KubernetesObject, SIMULATION } from '../api/index.ts';
+import {
+  createObjectNames,
+  findQueueName,
+  LABELS,
+  SEED_ANNOTATION,
+  START_ANNOTATION,
+} from './names.ts';
 import { hasHosts, type ParsedSimulation } from './simulation.ts';
 import type { SimulationStatus } from './status.ts';
 
@@ -10,12 +16,12 @@ export function isDeleting({ metadata }: Job): boolean {
 
 /** Whether a Job's work is done. Pods that are no longer needed may still exist. */
 export function isComplete(job: Job): boolean {
-  return holds(job, 'Complete') || holds(job, 'SuccessCriteriaMet');
+  return hasCondition(job, 'Complete') || hasCondition(job, 'SuccessCriteriaMet');
 }
 
 /** Whether a Job has failed and its pods are gone. */
 export function isFailed(job: Job): boolean {
-  return holds(job, 'Failed');
+  return hasCondition(job, 'Failed');
 }
 
 /** Whether a Job is complete or has failed. */
@@ -30,31 +36,32 @@ export function isReleased(job: Job): boolean {
 
 /** Whether a Job has failed or is about to be marked as failed. Unlike with `isFailed`, its pods may still exist. */
 export function isFailing(job: Job): boolean {
-  return isFailed(job) || holds(job, 'FailureTarget');
+  return isFailed(job) || hasCondition(job, 'FailureTarget');
 }
 
 /** Whether a Job was ever suspended: it is in a Kueue queue, or it has a Suspended condition, true or false. */
 export function wasSuspended({ metadata, status }: Job): boolean {
-  const isTold = status?.conditions?.some(({ type }) => type === 'Suspended') === true;
-  return isTold || queueOf(metadata?.labels) !== null;
+  const hasSuspendedCondition =
+    status?.conditions?.some(({ type }) => type === 'Suspended') === true;
+  return hasSuspendedCondition || findQueueName(metadata?.labels) !== null;
 }
 
 /**
  * Returns the time from which a Job could have pods, in ISO 8601: when it was created or last resumed. Returns
  * undefined if the Job is suspended or has only just been resumed.
  */
-export function startOf(job: Job | undefined): string | undefined {
-  if (job === undefined || holds(job, 'Suspended')) return undefined;
+export function startTimeOf(job: Job | undefined): string | undefined {
+  if (job === undefined || hasCondition(job, 'Suspended')) return undefined;
   return wasSuspended(job) ? job.status?.startTime : job.metadata?.creationTimestamp;
 }
 
 /** Returns the number of a Job's ready pods. */
-export function readyOf(job: Job | undefined): number {
+export function readyPodCount(job: Job | undefined): number {
   return job?.status?.ready ?? 0;
 }
 
 /** Whether a Job has started but has no pods: they were deleted and are not replaced yet. */
-export function hasLostAll(job: Job): boolean {
+export function hasLostAllPods(job: Job): boolean {
   return job.spec?.suspend !== true && hasFewerThan(job, 1);
 }
 
@@ -69,19 +76,19 @@ function hasFewerThan({ status }: Job, pods: number): boolean {
 }
 
 /** Returns the indexes of the graphs whose Jobs exist and are not being deleted. */
-export function graphsOf(jobs: readonly Job[]): number[] {
-  const graphs = new Set(jobs.filter((job) => !isDeleting(job)).map(graphOf));
+export function listGraphIndexes(jobs: readonly Job[]): number[] {
+  const graphs = new Set(jobs.filter((job) => !isDeleting(job)).map(graphIndexOf));
   return [...graphs].sort((a, b) => a - b);
 }
 
 /** Returns the index of the graph that a Job or pod belongs to. */
-export function graphOf({ metadata }: KubernetesObject): number {
+export function graphIndexOf({ metadata }: KubernetesObject): number {
   const text = metadata?.labels?.[LABELS.graph] ?? '';
   return /^\d{1,5}$/.test(text) ? Number(text) : 0;
 }
 
 /** Reads a Simulation's seed and start time from the annotations of its Jobs, in order to restore a lost status. */
-export function beginningOf(jobs: readonly Job[]): { seed?: number; startTime?: string } {
+export function readStartAnnotations(jobs: readonly Job[]): { seed?: number; startTime?: string } {
   for (const { metadata } of jobs) {
     const { [SEED_ANNOTATION]: seed = '', [START_ANNOTATION]: startTime = '' } =
       metadata?.annotations ?? {};
@@ -91,14 +98,18 @@ export function beginningOf(jobs: readonly Job[]): { seed?: number; startTime?: 
   return {};
 }
 
-function holds({ status }: Job, type: string): boolean {
-  return status?.conditions?.some((one) => one.type === type && one.status === 'True') === true;
+function hasCondition({ status }: Job, type: string): boolean {
+  return (
+    status?.conditions?.some(
+      (condition) => condition.type === type && condition.status === 'True',
+    ) === true
+  );
 }
 
 /** Returns the key of the Simulation that owns a Job. */
-export function ownerOf({ metadata = {} }: Job): string | undefined {
+export function findOwnerKey({ metadata = {} }: Job): string | undefined {
   const owner = metadata.ownerReferences?.find(({ kind }) => kind === SIMULATION.kind);
-  return owner && keyOf({ metadata: { namespace: metadata.namespace, name: owner.name } });
+  return owner && getObjectKey({ metadata: { namespace: metadata.namespace, name: owner.name } });
 }
 
 /** Whether a Simulation owns a Job. An earlier Simulation of the same name does not count. */
@@ -122,14 +133,14 @@ export function currentJobs(simulation: ParsedSimulation, jobs: readonly Job[]):
   const { done, total } = simulation.status.graphs ?? { done: 0, total: 1 };
   const hosted = hasHosts(simulation);
   const graph = hosted ? Math.min(done, total - 1) : 0;
-  const names = namesOf(simulation, graph);
+  const names = createObjectNames(simulation, graph);
   const named = (name: string) => jobs.find(({ metadata }) => metadata?.name === name);
   const hosts = named(names.hosts);
   return { graph, hosts, player: hosted ? named(names.runner) : hosts };
 }
 
 /** Returns the image and the storage Secret that a runner or worker Job uses. Returns undefined for any other Job. */
-export function runnerOf(job: Job | undefined): SimulationStatus['runner'] {
+export function readRunnerSettings(job: Job | undefined): SimulationStatus['runner'] {
   const { containers = [], imagePullSecrets } = job?.spec?.template?.spec ?? {};
   const { image, imagePullPolicy, envFrom } =
     containers.find(({ envFrom }) => envFrom?.length) ?? {};

@@ -4,11 +4,11 @@ import { parseAssignment } from '../../../simulation/plan/index.ts';
 import { GRAPH } from '../api/kinds.ts';
 import { clusterFixture } from './cluster.fixture.ts';
 import { acceptance, over, simulation, world } from './decide/decide.fixture.ts';
-import { whyOf } from './decide/next-status.ts';
+import { readStateReason } from './decide/next-status.ts';
 import { lookUp } from './look-up.ts';
-import { blueprintOf } from './objects/create.ts';
+import { createBlueprint } from './objects/create.ts';
 import { hostsJob } from './objects/hosts-job.ts';
-import { assignmentOf } from './objects/secret.ts';
+import { buildAssignment } from './objects/secret.ts';
 import type { Observation } from './observation.ts';
 import { type ParsedSimulation, parseRawSimulation } from './simulation.ts';
 import type { AcceptedStatus } from './status.ts';
@@ -51,13 +51,13 @@ async function begin(one: ParsedSimulation) {
   all.reconcile({ acceptance: await judge(one) });
   all.reconcile();
   const status = all.get().status as AcceptedStatus;
-  return { all, status, blueprint: blueprintOf(all.get(), status, 0, SETTINGS)! };
+  return { all, status, blueprint: createBlueprint(all.get(), status, 0, SETTINGS)! };
 }
 
 test('a resource has one measurement, and another one once it is created again', async () => {
   const onGraph = { nodes: undefined, graphSelector: { matchLabels: { name: 'g' } } };
   const { status, blueprint } = await begin(live(onGraph));
-  const { spec } = parseAssignment(JSON.stringify(assignmentOf(blueprint)), 'a test');
+  const { spec } = parseAssignment(JSON.stringify(buildAssignment(blueprint)), 'a test');
   assert.is(status.measurement, '20261123-060708-0f8fad5b');
   assert.is(spec.measurement, status.measurement);
   assert.equal((await begin(live(onGraph))).status.results, status.results);
@@ -87,7 +87,7 @@ test('each node has a pod, up to 100 pods', async () => {
     const { status, blueprint } = await begin(live(fields));
     const { completions, template } = hostsJob(blueprint).spec!;
     const { requests, limits } = template.spec!.containers[0].resources!;
-    const { play } = assignmentOf(blueprint);
+    const { play } = buildAssignment(blueprint);
     assert.equal([status.hosts?.total, completions], [pods, pods]);
     assert.equal(play.on === 'hosts' && [play.hosts, play.nodesPerHost], [pods, nodesPerHost]);
     assert.equal([requests?.cpu, limits?.cpu], [cpu, undefined]);
@@ -123,7 +123,7 @@ test('late runs show in the status and in a warning, with what to change', async
     const { event } = all.reconcile({ ending: { folder: 'a-1', runs: 5, late } });
     const { status } = all.get();
     assert.equal([status.state, status.lateRuns, status.progress], ['Complete', late, progress]);
-    assert.equal([event?.type, event?.message], [type, whyOf(status).message]);
+    assert.equal([event?.type, event?.message], [type, readStateReason(status).message]);
     assert.is(/2 runs were late.*requests\.cpu/.test(event!.message), late > 0);
   }
 });

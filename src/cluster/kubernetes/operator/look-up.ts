@@ -1,14 +1,14 @@
 import { GossipError } from '../../../base/errors/index.ts';
-import { type Job, KubernetesError, machinesOf, quotasIn } from '../api/index.ts';
-import { type Acceptance, accept, refusal } from './accept/accept.ts';
+import { type Job, KubernetesError, listMachines, listQuotas } from '../api/index.ts';
+import { type Acceptance, accept, toRejection } from './accept/accept.ts';
 import { readGraphs } from './accept/read-graphs.ts';
-import { endingOf, explainJob } from './diagnose/explain.ts';
+import { explainJob, readTerminationMessage } from './diagnose/explain.ts';
 import { findObstacle } from './diagnose/obstacle.ts';
-import { unscheduledOf } from './diagnose/unscheduled.ts';
+import { checkUnscheduled } from './diagnose/unscheduled.ts';
 import { currentJobs } from './jobs.ts';
 import type { Lookup, Observation } from './observation.ts';
 import type { OperatorContext } from './settings.ts';
-import { measurementOf } from './simulation.ts';
+import { resolveMeasurement } from './simulation.ts';
 
 /** Fetches from the cluster the information that a decision has requested. */
 export async function lookUp(
@@ -18,21 +18,23 @@ export async function lookUp(
 ): Promise<Observation['lookups']> {
   const { cluster, signal } = context;
   const { hosts, player } = currentJobs(observed.simulation, observed.jobs);
-  const explained = async (job: Job | undefined) =>
+  const explainIfPresent = async (job: Job | undefined) =>
     job === undefined ? 'the Job was deleted' : explainJob(cluster, job, signal);
   switch (lookup) {
     case 'acceptance':
       return { acceptance: await acceptance(observed, context) };
     case 'ending':
-      return { ending: player === undefined ? null : await endingOf(cluster, player, signal) };
+      return {
+        ending: player === undefined ? null : await readTerminationMessage(cluster, player, signal),
+      };
     case 'crash':
-      return { crash: await explained(player) };
+      return { crash: await explainIfPresent(player) };
     case 'obstacle':
       return { obstacle: await findObstacle(cluster, [player, hosts], signal) };
     case 'missing':
-      return { missing: await explained(hosts) };
+      return { missing: await explainIfPresent(hosts) };
     case 'unscheduled':
-      return { unscheduled: await unscheduledOf(cluster, hosts ?? {}, signal) };
+      return { unscheduled: await checkUnscheduled(cluster, hosts ?? {}, signal) };
   }
 }
 
@@ -49,17 +51,17 @@ async function acceptance(
     const selected = requested.spec.nodes
       ? { graphs: [], unlisted: [] }
       : await readGraphs(cluster, namespace, matchLabels, signal);
-    const quotas = await quotasIn(cluster, namespace, { signal });
+    const quotas = await listQuotas(cluster, namespace, { signal });
     // Skip the capacity check for a Simulation that already has pods, so that it is not rejected because machines were
     // removed.
     const checksMachines = !settings.autoscaled && jobs.length === 0;
-    const machines = checksMachines ? await machinesOf(cluster, { signal }) : null;
+    const machines = checksMachines ? await listMachines(cluster, { signal }) : null;
     const limits = { hosts: settings.mostHosts, quotas, cluster: machines ?? undefined };
-    const spec = { ...requested.spec, ...measurementOf(simulation) };
+    const spec = { ...requested.spec, ...resolveMeasurement(simulation) };
     return await accept({ name, namespace, ...requested, spec, selected, limits });
   } catch (error) {
     if (error instanceof KubernetesError || !(error instanceof GossipError)) throw error;
     // An error that has no reason of its own is about a Graph.
-    return refusal(error, 'InvalidGraph');
+    return toRejection(error, 'InvalidGraph');
   }
 }

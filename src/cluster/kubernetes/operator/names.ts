@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 
 /** Maximum length of a label value, a Service name, and a pod's hostname (`<job name>-<index>`). */
-const LONGEST_LABEL = 63;
+const MAX_LABEL_LENGTH = 63;
 /** Length of "-" and an index up to 99999. */
-const INDEX = 6;
-const HASH = 8;
+const INDEX_SUFFIX_LENGTH = 6;
+const HASH_LENGTH = 8;
 
 /** The labels of all objects that the operator creates for Simulations. */
 export const LABELS = {
@@ -29,7 +29,7 @@ export const MANAGER = 'gossip-operator';
  * Setting this annotation to "true" lets the operator run a Simulation that was created before the operator was
  * installed.
  */
-export const PLAY_ANNOTATION = 'gossip.io/play';
+export const ALLOW_RUN_ANNOTATION = 'gossip.io/play';
 
 /**
  * The annotation that records when the operator last requested a Job's pods. Changing it makes Kubernetes immediately
@@ -54,15 +54,15 @@ interface ObjectNames {
  * if necessary, with a hash of its UID, so the objects of a new Simulation never collide with those of a deleted
  * Simulation.
  */
-export function namesOf(
+export function createObjectNames(
   { name, uid }: { readonly name: string; readonly uid: string },
   graph: number,
 ): ObjectNames {
-  const hash = createHash('sha256').update(uid).digest('hex').slice(0, HASH);
+  const hash = createHash('sha256').update(uid).digest('hex').slice(0, HASH_LENGTH);
   const end = `-${hash}-g${graph}`;
   // The name of a Service must begin with a letter and cannot have dots.
   const plain = name.replaceAll('.', '-').replace(/^(?=[0-9])/, 's');
-  const room = LONGEST_LABEL - INDEX - '-runner'.length - end.length;
+  const room = MAX_LABEL_LENGTH - INDEX_SUFFIX_LENGTH - '-runner'.length - end.length;
   const hosts = `${plain.slice(0, room).replace(/-+$/, '')}${end}`;
   return { hosts, runner: `${hosts}-runner`, secret: `gossip-${uid}-g${graph}` };
 }
@@ -79,7 +79,7 @@ export function kueueLabels(labels: Labels = {}): Labels {
 }
 
 /** Returns the name of the LocalQueue in an object's labels, or null if there is none. */
-export function queueOf(labels: Labels = {}): string | null {
+export function findQueueName(labels: Labels = {}): string | null {
   return labels[QUEUE] || null;
 }
 
@@ -96,7 +96,7 @@ export const START_ANNOTATION = 'gossip.io/start-time';
 
 /** Converts a Simulation's name to a label value. A name that is too long is truncated and suffixed with a hash. */
 export function simulationLabel(name: string): string {
-  if (name.length <= LONGEST_LABEL) return name;
-  const hash = createHash('sha256').update(name).digest('hex').slice(0, HASH);
-  return `${name.slice(0, LONGEST_LABEL - HASH - 1).replace(/[.-]+$/, '')}-${hash}`;
+  if (name.length <= MAX_LABEL_LENGTH) return name;
+  const hash = createHash('sha256').update(name).digest('hex').slice(0, HASH_LENGTH);
+  return `${name.slice(0, MAX_LABEL_LENGTH - HASH_LENGTH - 1).replace(/[.-]+$/, '')}-${hash}`;
 }

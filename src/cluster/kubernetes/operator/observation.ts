@@ -3,7 +3,7 @@ import type { Acceptance } from './accept/accept.ts';
 import type { Obstacle } from './diagnose/obstacle.ts';
 import type { Unscheduled } from './diagnose/unscheduled.ts';
 import type { NewEvent } from './events.ts';
-import type { PlayProgress, RunnerEnding } from './runner-messages.ts';
+import type { JobProgress, TerminationMessage } from './runner-messages.ts';
 import type { OperatorSettings } from './settings.ts';
 import type { ParsedSimulation } from './simulation.ts';
 import type { SimulationStatus } from './status.ts';
@@ -20,7 +20,7 @@ export interface Observation
   /** All other Simulations. */
   readonly others: readonly ParsedSimulation[];
   /** The latest progress reported by the Simulation's runner or workers, or null if there is none. */
-  readonly progress: PlayProgress | null;
+  readonly progress: JobProgress | null;
   readonly now: Date;
   /** The seed to use if the spec has none. */
   readonly drawnSeed: number;
@@ -34,7 +34,7 @@ export interface Observation
     /** Whether hosts are waiting to be scheduled. */
     readonly unscheduled?: Unscheduled;
     /** The termination message of the runner or the workers, or null if there is none. */
-    readonly ending?: RunnerEnding | null;
+    readonly ending?: TerminationMessage | null;
     /** Why the runner or worker pods failed, if they left no termination message. */
     readonly crash?: string;
     /** Why the API server rejected an object. */

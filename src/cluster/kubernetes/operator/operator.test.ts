@@ -5,7 +5,7 @@ import { withCollector } from '../../telemetry/collector.fixture.ts';
 import { DEPLOYMENT, JOB, LEASE } from '../api/index.ts';
 import { GRAPH, SIMULATION } from '../api/kinds.ts';
 import { type ClusterFixture, clusterFixture } from './cluster.fixture.ts';
-import { namesOf } from './names.ts';
+import { createObjectNames } from './names.ts';
 import { runOperator } from './operator.ts';
 import { parseRawSimulation } from './simulation.ts';
 
@@ -79,7 +79,7 @@ test('gives pods the image of its Deployment, and keeps them when it stops and r
   installed(cluster, '2026-11-23T05:00:00Z');
   const controller = new AbortController();
   const operated = operate(cluster, controller.signal);
-  const { hosts, runner } = namesOf({ name: 'a', uid: 'u' }, 0);
+  const { hosts, runner } = createObjectNames({ name: 'a', uid: 'u' }, 0);
   await until(() => cluster.names(JOB).length === 2);
   assert.is(cluster.find(LEASE, 'gossip-operator').spec?.holderIdentity, 'me');
   controller.abort();
@@ -107,7 +107,7 @@ test('records a Simulation as a trace with its UID if the environment enables tr
     spans.map(({ service, name, traceId }) => [service, name, traceId]),
     ['accepting', 'queued'].map((name) => ['gossip-operator', name, uid.replaceAll('-', '')]),
   );
-  const { hosts, runner } = namesOf({ name: 'a', uid }, 0);
+  const { hosts, runner } = createObjectNames({ name: 'a', uid }, 0);
   const told = (name: string) =>
     cluster
       .find(JOB, name)

@@ -61,8 +61,8 @@ export async function runOperator(options: OperatorOptions): Promise<void> {
     const dependencies = { ...options, settings, recorder, reconciled: metrics.reconciled, trace };
     await campaign(
       { cluster, namespace: installation.namespace, name: MANAGER, identity, notice, signal },
-      async (leads) => {
-        leader = lead(dependencies, leads);
+      async (leaderSignal) => {
+        leader = lead(dependencies, leaderSignal);
         await leader.ended;
         leader = null;
       },

@@ -1,7 +1,12 @@
 import { KubernetesError, type RawSimulation, SIMULATION } from '../api/index.ts';
 import { decide } from './decide/decide.ts';
 import { lookUp } from './look-up.ts';
-import { blueprintOf, createObjects, removeObjects, widen } from './objects/create.ts';
+import {
+  createBlueprint,
+  createObjects,
+  removeObjects,
+  updateParallelism,
+} from './objects/create.ts';
 import type { Decision, Observation } from './observation.ts';
 import type { OperatorContext } from './settings.ts';
 import { parseRawSimulation } from './simulation.ts';
@@ -17,7 +22,7 @@ export interface Reconciled {
 /** The decision to reconcile again soon, because the Simulation has changed meanwhile. */
 const STALE: Decision = { status: null, removals: [], again: 500 };
 /** Status codes with which the API server permanently rejects an object. */
-const REFUSALS = [400, 403, 422];
+const REJECTION_STATUS_CODES = [400, 403, 422];
 
 /**
  * Reconciles a Simulation once: makes a decision, performing any lookups that it requests, and then carries out the
@@ -25,13 +30,13 @@ const REFUSALS = [400, 403, 422];
  *
  * @param resourceVersion the observed version of the Simulation; if the Simulation has changed since, nothing is
  * created
- * @param tell called with each Event, after the change that it describes has been made
+ * @param onEvent called with each Event, after the change that it describes has been made
  */
 export async function reconcile(
   observation: Observation,
   resourceVersion: string,
   context: OperatorContext,
-  tell: (event: NonNullable<Decision['event']>) => void,
+  onEvent: (event: NonNullable<Decision['event']>) => void,
 ): Promise<Reconciled> {
   const { cluster, signal } = context;
   const { simulation } = observation;
@@ -51,8 +56,8 @@ export async function reconcile(
     written = await cluster.patchStatus(SIMULATION, key, decision.status, { signal });
     if (written === null) return { written, decision: STALE };
   }
-  if (decision.event !== undefined) tell(decision.event);
-  if (decision.widen !== undefined) await widen(cluster, decision.widen, signal);
+  if (decision.event !== undefined) onEvent(decision.event);
+  if (decision.widen !== undefined) await updateParallelism(cluster, decision.widen, signal);
   if (decision.make === undefined) return { written, decision };
   const after = {
     ...observed,
@@ -61,7 +66,7 @@ export async function reconcile(
   const refusal = await tryToCreate(after, decision.make, context);
   if (refusal === null) return { written, decision };
   const version = written?.metadata?.resourceVersion ?? resourceVersion;
-  const last = await reconcile({ ...after, lookups: { refusal } }, version, context, tell);
+  const last = await reconcile({ ...after, lookups: { refusal } }, version, context, onEvent);
   return { written: last.written ?? written, decision: last.decision };
 }
 
@@ -73,13 +78,14 @@ async function tryToCreate(
 ): Promise<string | null> {
   const { status } = simulation;
   if (!isAccepted(status)) return null;
-  const blueprint = blueprintOf(simulation, status, graph, settings);
+  const blueprint = createBlueprint(simulation, status, graph, settings);
   if (blueprint === null) return null;
   try {
     await createObjects(cluster, blueprint, jobs, signal);
     return null;
   } catch (error) {
-    if (error instanceof KubernetesError && REFUSALS.includes(error.status)) return error.message;
+    if (error instanceof KubernetesError && REJECTION_STATUS_CODES.includes(error.status))
+      return error.message;
     throw error;
   }
 }

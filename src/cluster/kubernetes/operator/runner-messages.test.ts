@@ -1,7 +1,7 @@
 import * as fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { parseEnding, parseProgress } from './runner-messages.ts';
+import { parseProgress, parseTerminationMessage } from './runner-messages.ts';
 
 const progress = {
   phase: 'waiting',
@@ -23,8 +23,11 @@ test('parses the progress of runners', () => {
 });
 
 test('parses the last messages of runners', () => {
-  assert.equal(parseEnding('{"folder":"x-0","runs":3}'), { folder: 'x-0', runs: 3 });
-  assert.equal(parseEnding('{"error":"no","code":"input"}'), { error: 'no', code: 'input' });
+  assert.equal(parseTerminationMessage('{"folder":"x-0","runs":3}'), { folder: 'x-0', runs: 3 });
+  assert.equal(parseTerminationMessage('{"error":"no","code":"input"}'), {
+    error: 'no',
+    code: 'input',
+  });
 });
 
 test('returns null for any other text', () => {
@@ -37,7 +40,7 @@ test('returns null for any other text', () => {
     '{"folder":3,"runs":3}',
   ]) {
     assert.is(parseProgress(text), null, text);
-    assert.is(parseEnding(text), null, text);
+    assert.is(parseTerminationMessage(text), null, text);
   }
   const hostile = [{ runsDone: -1 }, { runs: 0.5 }, { phase: 'x' }, { folder: 'x'.repeat(3000) }];
   for (const fields of hostile) {
@@ -47,7 +50,7 @@ test('returns null for any other text', () => {
   fc.assert(
     fc.property(fc.oneof(fc.string(), fc.json()), (text) => {
       assert.is(parseProgress(text), null);
-      assert.is(parseEnding(text), null);
+      assert.is(parseTerminationMessage(text), null);
     }),
     { seed: 1 },
   );

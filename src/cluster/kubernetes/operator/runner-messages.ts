@@ -1,8 +1,8 @@
 import { z } from 'zod';
 
 const count = z.int().min(0);
-const longest = 2000;
-const words = z.string().max(longest);
+const MAX_TEXT_LENGTH = 2000;
+const boundedString = z.string().max(MAX_TEXT_LENGTH);
 
 const progress = z.object({
   phase: z.enum(['measuring', 'waiting', 'playing']),
@@ -11,18 +11,20 @@ const progress = z.object({
   hosts: count,
   runsDone: count,
   runs: count,
-  folder: words.nullish(),
-  trouble: z.object({ message: words, reason: words.nullish(), since: z.iso.datetime() }).nullish(),
+  folder: boundedString.nullish(),
+  trouble: z
+    .object({ message: boundedString, reason: boundedString.nullish(), since: z.iso.datetime() })
+    .nullish(),
 });
 
 /** A problem that stops a runner: the message, and the machine-readable reason of the error. */
-export interface Trouble {
+export interface RunnerProblem {
   readonly message: string;
   readonly reason?: string | null | undefined;
 }
 
 /** The progress of a runner, or the combined progress of several workers. */
-export interface PlayProgress {
+export interface JobProgress {
   readonly phase: 'measuring' | 'waiting' | 'playing';
   /** Number of finished runs and total number of runs assigned to the reporting pods. */
   readonly runsDone: number;
@@ -32,24 +34,33 @@ export interface PlayProgress {
   /** The folder of the results in the storage; null if it is not known yet. */
   readonly folder: string | null;
   /** Why the storage is unreachable, and since when (ISO 8601). Absent if it is reachable. */
-  readonly trouble?: Trouble & { readonly since: string };
+  readonly trouble?: RunnerProblem & { readonly since: string };
 }
 
 const ending = z.union([
-  z.object({ error: words, code: z.enum(['input', 'failed']), reason: words.optional() }),
-  z.object({ folder: words, runs: count, cutOff: count.optional(), late: count.optional() }),
+  z.object({
+    error: boundedString,
+    code: z.enum(['input', 'failed']),
+    reason: boundedString.optional(),
+  }),
+  z.object({
+    folder: boundedString,
+    runs: count,
+    cutOff: count.optional(),
+    late: count.optional(),
+  }),
 ]);
 
 /** The termination message of a runner or worker: its results, or why it failed. */
-export type RunnerEnding = z.infer<typeof ending>;
+export type TerminationMessage = z.infer<typeof ending>;
 
 /** The suggested fix for late runs, in which overloaded hosts fell behind their clocks. */
 export const LATE_FIX =
   'give the hosts more CPU (spec.pod.resources.requests.cpu, and no limit), fewer nodes each (nodesPerHost) or dedicated machines (spec.pod.nodeSelector), or reduce the traffic';
 
 /** Parses a pod's response from /progress. Returns null if the response is not valid progress. */
-export function parseProgress(text: string): PlayProgress | null {
-  const parsed = progress.safeParse(json(text));
+export function parseProgress(text: string): JobProgress | null {
+  const parsed = progress.safeParse(tryParseJson(text));
   if (!parsed.success) return null;
   const { phase, runsDone, runs, runsKnown, folder = null, trouble } = parsed.data;
   return {
@@ -66,12 +77,12 @@ export function parseProgress(text: string): PlayProgress | null {
  * Parses a pod's termination message. Returns null if the text has another format, such as the last lines of the pod's
  * log.
  */
-export function parseEnding(text: string): RunnerEnding | null {
-  const parsed = ending.safeParse(json(text));
+export function parseTerminationMessage(text: string): TerminationMessage | null {
+  const parsed = ending.safeParse(tryParseJson(text));
   return parsed.success ? parsed.data : null;
 }
 
-function json(text: string): unknown {
+function tryParseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {

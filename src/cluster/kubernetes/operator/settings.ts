@@ -57,8 +57,9 @@ export async function readInstallation(
 ): Promise<Pick<OperatorSettings, InstalledSetting>> {
   const deployment = await cluster.get(DEPLOYMENT, { namespace, name });
   const containers = deployment?.spec?.template.spec?.containers ?? [];
-  const own = containers.find((container) => container.name === 'operator') ?? containers[0];
-  const found = image ?? own?.image;
+  const operatorContainer =
+    containers.find((container) => container.name === 'operator') ?? containers[0];
+  const found = image ?? operatorContainer?.image;
   if (found === undefined) {
     throw inputError(
       `there is no Deployment ${name} in the namespace ${namespace}, from which hosts get their image; set --deployment or --image`,
@@ -66,7 +67,7 @@ export async function readInstallation(
   }
   return {
     image: found,
-    pullPolicy: own?.imagePullPolicy,
+    pullPolicy: operatorContainer?.imagePullPolicy,
     pullSecrets: deployment?.spec?.template.spec?.imagePullSecrets,
     installedAt: deployment?.metadata?.creationTimestamp ?? null,
   };

@@ -15,7 +15,7 @@ test('reads a Simulation of the published system from the API server', () => {
   const annotations = { 'gossip.io/play': 'true' };
   const seen = parseRawSimulation({ metadata: { ...metadata, annotations }, spec });
   assert.equal(
-    [seen.name, seen.namespace, seen.uid, seen.generation, seen.deleting, seen.mayPlay],
+    [seen.name, seen.namespace, seen.uid, seen.generation, seen.deleting, seen.mayRun],
     ['a', 'n', 'u', 2, false, true],
   );
   assert.is(typeof seen.requested === 'object' && seen.requested.spec.algorithm, 'default');

@@ -3,12 +3,12 @@ import { fieldError } from '../../../graph/formats/index.ts';
 import {
   type DeploymentSpec,
   drawMeasurement,
-  partsOf,
   type SimulationSpec,
   simulationResource,
+  splitResourceSpec,
 } from '../../../simulation/plan/index.ts';
 import { type Kind, type RawGraph, type RawSimulation, SIMULATION } from '../api/index.ts';
-import { kueueLabels, PLAY_ANNOTATION } from './names.ts';
+import { ALLOW_RUN_ANNOTATION, kueueLabels } from './names.ts';
 import { onHosts } from './objects/blueprint.ts';
 import { type SimulationStatus, simulationStatus } from './status.ts';
 
@@ -23,7 +23,7 @@ export interface ParsedSimulation {
   /** Whether the Simulation is being deleted. */
   readonly deleting: boolean;
   /** Whether an annotation allows the Simulation to run even though it was created before the operator was installed. */
-  readonly mayPlay: boolean;
+  readonly mayRun: boolean;
   /** The Simulation's Kueue labels, which are copied to its Jobs. */
   readonly kueue: Readonly<Record<string, string>>;
   /** The parsed spec, or a message that explains why it is invalid. */
@@ -48,10 +48,10 @@ export function parseRawSimulation(resource: RawSimulation): ParsedSimulation {
     generation,
     created: metadata.creationTimestamp ?? '',
     deleting: metadata.deletionTimestamp !== undefined,
-    mayPlay: annotations[PLAY_ANNOTATION] === 'true',
+    mayRun: annotations[ALLOW_RUN_ANNOTATION] === 'true',
     kueue: kueueLabels(metadata.labels),
-    requested: requestedOf(resource),
-    status: statusOf(status),
+    requested: parseSpec(resource),
+    status: parseStatus(status),
   };
 }
 
@@ -59,7 +59,7 @@ export function parseRawSimulation(resource: RawSimulation): ParsedSimulation {
  * Returns the valid fields of a status. Invalid fields, which were edited by hand or written by another operator
  * version, are dropped.
  */
-function statusOf(status: unknown): SimulationStatus {
+function parseStatus(status: unknown): SimulationStatus {
   const fields = typeof status === 'object' && status !== null ? status : {};
   const known = Object.entries(simulationStatus.shape).flatMap(([name, schema]) => {
     const { success, data } = schema.safeParse((fields as Record<string, unknown>)[name]);
@@ -68,10 +68,10 @@ function statusOf(status: unknown): SimulationStatus {
   return Object.fromEntries(known);
 }
 
-function requestedOf(resource: RawSimulation): ParsedSimulation['requested'] {
+function parseSpec(resource: RawSimulation): ParsedSimulation['requested'] {
   const value = asInFile(SIMULATION, resource);
   const parsed = simulationResource.safeParse(value);
-  if (parsed.success) return partsOf(parsed.data.spec);
+  if (parsed.success) return splitResourceSpec(parsed.data.spec);
   const error = fieldError(simulationResource, parsed.error, value, '', () => undefined);
   return error instanceof GossipError ? error.message : String(error);
 }
@@ -94,7 +94,9 @@ export function isLive({ requested }: Pick<ParsedSimulation, 'requested'>): bool
  * measurement name is derived from the resource's creation time and UID, so every operator and runner computes the same
  * name, and a recreated resource gets a new name.
  */
-export function measurementOf(simulation: ParsedSimulation): Pick<SimulationSpec, 'measurement'> {
+export function resolveMeasurement(
+  simulation: ParsedSimulation,
+): Pick<SimulationSpec, 'measurement'> {
   const { requested, status, created, uid } = simulation;
   if (typeof requested === 'string' || !requested.spec.live) return {};
   const given = requested.spec.measurement ?? status.measurement;

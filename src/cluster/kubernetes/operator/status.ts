@@ -2,13 +2,13 @@ import { z } from 'zod';
 import { SETTINGS } from '../../../model/settings.ts';
 import { MAXIMUM_SEED } from '../../../simulation/plan/index.ts';
 
-const longestName = 253;
-const longestMessage = 32_768;
-const mostGraphs = 10_000;
-const mostPullSecrets = 1000;
+const MAX_NAME_LENGTH = 253;
+const MAX_MESSAGE_LENGTH = 32_768;
+const MAX_GRAPHS = 10_000;
+const MAX_PULL_SECRETS = 1000;
 const count = z.int().min(0);
 const time = z.iso.datetime({ offset: true });
-const name = z.string().max(longestName);
+const name = z.string().max(MAX_NAME_LENGTH);
 const line = z.string().max(2000);
 const part = {
   done: count.describe('number finished'),
@@ -48,7 +48,7 @@ const condition = z.strictObject({
     .max(1024)
     .regex(/^[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?$/)
     .describe('reason for the status, as one word'),
-  message: z.string().max(longestMessage).describe('explanation for people'),
+  message: z.string().max(MAX_MESSAGE_LENGTH).describe('explanation for people'),
 });
 
 /** The status of a Simulation, as the operator writes it. */
@@ -95,7 +95,7 @@ export const simulationStatus = z.strictObject({
       imagePullPolicy: name.optional().describe('when the image is pulled'),
       imagePullSecrets: z
         .array(z.strictObject({ name: name.optional().describe('name of the Secret') }))
-        .max(mostPullSecrets)
+        .max(MAX_PULL_SECRETS)
         .optional()
         .describe('Secrets to pull the image with')
         .meta({ 'x-kubernetes-list-type': 'atomic' }),
@@ -122,7 +122,7 @@ export const simulationStatus = z.strictObject({
           ),
       }),
     )
-    .max(mostGraphs)
+    .max(MAX_GRAPHS)
     .optional()
     .describe('the graphs in the order in which they are played')
     .meta({ 'x-kubernetes-list-type': 'atomic' }),

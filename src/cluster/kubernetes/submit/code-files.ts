@@ -9,11 +9,11 @@ import type { ConfigMap } from '../api/index.ts';
 export type CodeField = 'strategies' | 'protocols';
 
 /** Extensions of files with custom code and of the modules that they import. */
-const ENDINGS = ['.ts', '.js', '.mjs', '.json'];
+const EXTENSIONS = ['.ts', '.js', '.mjs', '.json'];
 /** Valid keys of a ConfigMap. */
 const KEY = /^[-._a-zA-Z0-9]{1,253}$/;
 /** Maximum size of a ConfigMap, in bytes. */
-const MOST_BYTES = 2 ** 20;
+const MAX_BYTES = 2 ** 20;
 
 /** The contents of the custom code files and the modules they import, by file name. */
 export interface CodeFiles {
@@ -32,7 +32,7 @@ export function readCodeFiles(field: CodeField, directories: readonly string[]):
   for (const directory of directories) {
     for (const name of readdirSync(directory).sort()) {
       const file = join(directory, name);
-      if (!ENDINGS.includes(extname(name)) || !statSync(file).isFile()) continue;
+      if (!EXTENSIONS.includes(extname(name)) || !statSync(file).isFile()) continue;
       if (!KEY.test(name)) {
         throw inputError(
           `${file}: rename the file; on Kubernetes, code file names can contain only letters, digits, "-", "_" and "."`,
@@ -47,9 +47,9 @@ export function readCodeFiles(field: CodeField, directories: readonly string[]):
       bytes += name.length + Buffer.byteLength(data[name]);
     }
   }
-  if (bytes > MOST_BYTES) {
+  if (bytes > MAX_BYTES) {
     throw inputError(
-      `the ${field} in ${directories.join(' and ')} total ${bytes} bytes, but Kubernetes allows at most ${MOST_BYTES}: use a folder with only the required files`,
+      `the ${field} in ${directories.join(' and ')} total ${bytes} bytes, but Kubernetes allows at most ${MAX_BYTES}: use a folder with only the required files`,
     );
   }
   const hash = createHash('sha256').update(JSON.stringify(Object.entries(data).sort()));
@@ -60,17 +60,17 @@ export function readCodeFiles(field: CodeField, directories: readonly string[]):
  * Throws GossipError `input` if custom code imports a file that its ConfigMap would not contain, which would make every
  * pod fail.
  */
-export function refuseUnsentImports(
+export function rejectUnsentImports(
   field: CodeField,
   { file, imports = {} }: Pick<Plugin<unknown>, 'file' | 'imports'>,
 ): void {
   // Absolute paths are allowed, because the image may contain those files.
   const unsent = Object.keys(imports).find(
-    (path) => !path.startsWith('/') && (path.includes('/') || !ENDINGS.includes(extname(path))),
+    (path) => !path.startsWith('/') && (path.includes('/') || !EXTENSIONS.includes(extname(path))),
   );
   if (unsent === undefined) return;
   throw inputError(
-    `--${field}: ${file} imports ${unsent}, but only the ${ENDINGS.join(', ')} files directly in its folder are uploaded to Kubernetes: move the code into such a file, and update the import`,
+    `--${field}: ${file} imports ${unsent}, but only the ${EXTENSIONS.join(', ')} files directly in its folder are uploaded to Kubernetes: move the code into such a file, and update the import`,
   );
 }
 
@@ -80,7 +80,7 @@ export function configMapName(simulation: string, { field, hash }: CodeFiles): s
 }
 
 /** Returns the ConfigMap that holds a Simulation's custom code. The ConfigMap is deleted with the Simulation. */
-export function configMapOf(
+export function buildConfigMap(
   simulation: { readonly name: string; readonly namespace: string; readonly uid: string },
   files: CodeFiles,
 ): ConfigMap {

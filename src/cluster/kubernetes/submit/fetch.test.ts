@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { DEPLOYMENT, JOB, KubernetesError, type Pod } from '../api/index.ts';
 import { clusterFixture } from '../operator/cluster.fixture.ts';
 import { LABELS, MANAGER } from '../operator/names.ts';
-import { fetchPod, templateOf, troubleOf } from './fetch.ts';
+import { describePodProblem, fetchPod, resolvePodTemplate } from './fetch.ts';
 
 const { signal } = new AbortController();
 const SIMULATION = { name: 'sim', uid: 'uid-of-sim' };
@@ -31,7 +31,7 @@ const job = (name: string, uid: string, spec: object) => ({
 
 test('copies the template from a Job of the simulation, or else from the operator', async () => {
   const cluster = clusterFixture();
-  const template = () => templateOf([SIMULATION], cluster, 'n', signal);
+  const template = () => resolvePodTemplate([SIMULATION], cluster, 'n', signal);
   try {
     await template();
     assert.unreachable();
@@ -59,8 +59,16 @@ test('copies the template from a Job of the simulation, or else from the operato
 const RUNNER = { image: 'earlier:1', imagePullSecrets: [{ name: 'pull' }], storageSecret: 'then' };
 
 /** Returns the pod's spec for a simulation whose Jobs are gone, as JSON has it. */
-async function withoutJobs(cluster: Parameters<typeof templateOf>[1], simulation: object = {}) {
-  const template = await templateOf([{ ...SIMULATION, ...simulation }], cluster, 'n', signal);
+async function withoutJobs(
+  cluster: Parameters<typeof resolvePodTemplate>[1],
+  simulation: object = {},
+) {
+  const template = await resolvePodTemplate(
+    [{ ...SIMULATION, ...simulation }],
+    cluster,
+    'n',
+    signal,
+  );
   const { containers, ...pod } = fetchPod('p', 'n', [SIMULATION], template).spec!;
   return JSON.parse(JSON.stringify({ ...pod, ...containers[0] }));
 }
@@ -117,7 +125,7 @@ test("without Jobs, needs no rights in the operator's namespace", async () => {
 });
 
 test('reports why a pod does not run in the words of Kubernetes', () => {
-  const trouble = (status: Pod['status']) => troubleOf({ status });
+  const trouble = (status: Pod['status']) => describePodProblem({ status });
   assert.is(trouble({}), null);
   const waiting = { reason: 'ErrImagePull', message: 'no such image' };
   assert.is(

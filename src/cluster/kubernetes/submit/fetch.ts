@@ -44,8 +44,8 @@ export interface FetchOptions {
 }
 
 /** How long to wait for the download pod to start, in milliseconds. */
-const DEADLINE = 300_000;
-const POLL = 200;
+const POD_START_TIMEOUT_MS = 300_000;
+const POLL_INTERVAL_MS = 200;
 /** Number of download attempts, since connections can break. */
 const ATTEMPTS = 3;
 /** The results come from the user's own cluster, so their size has no limit. */
@@ -63,7 +63,7 @@ export async function fetchResults(
 ): Promise<void> {
   const { cluster, namespace, signal } = options;
   const pod = `gossip-fetch-${randomBytes(4).toString('hex')}`;
-  const template = await templateOf(sources, cluster, namespace, signal);
+  const template = await resolvePodTemplate(sources, cluster, namespace, signal);
   const folder = await mkdtemp(join(tmpdir(), 'gossip-fetch-'));
   try {
     await cluster.create(POD, fetchPod(pod, namespace, sources, template), { signal });
@@ -85,18 +85,18 @@ async function waitUntilRunning(
   name: string,
   { cluster, namespace, signal }: FetchOptions,
 ): Promise<void> {
-  for (const end = performance.now() + DEADLINE; ; ) {
+  for (const end = performance.now() + POD_START_TIMEOUT_MS; ; ) {
     const pod = await cluster.get(POD, { name, namespace }, { signal });
     const { phase = 'Pending' } = pod?.status ?? {};
     if (phase === 'Running') return;
-    const trouble = pod === null ? 'it was deleted' : troubleOf(pod);
+    const problem = pod === null ? 'it was deleted' : describePodProblem(pod);
     if (pod === null || phase !== 'Pending' || performance.now() > end) {
       throw new GossipError(
         'failed',
-        `the pod ${name} in ${namespace}, which downloads the results, did not start: ${trouble ?? `it is ${phase}`}; run the same command to try again`,
+        `the pod ${name} in ${namespace}, which downloads the results, did not start: ${problem ?? `it is ${phase}`}; run the same command to try again`,
       );
     }
-    await sleep(POLL, undefined, { signal }).catch(() => signal.throwIfAborted());
+    await sleep(POLL_INTERVAL_MS, undefined, { signal }).catch(() => signal.throwIfAborted());
   }
 }
 
@@ -127,7 +127,7 @@ const PROGRAM: readonly string[] = ['node', '/gossip/bin/gossip.js'];
  * never deleted.
  */
 const SLEEP = ['node', '-e', 'setTimeout(() => {}, 3_600_000)'];
-const LONGEST_LIFE_SECONDS = 3600;
+const MAX_LIFETIME_SECONDS = 3600;
 /** The default of the operator's --storage-secret. */
 const STORAGE_SECRET = 'gossip-storage';
 
@@ -147,7 +147,7 @@ type Template = Pick<
  *
  * @throws GossipError `input` if none of these sources names an image
  */
-export async function templateOf(
+export async function resolvePodTemplate(
   simulations: readonly Pick<StoredInCluster, 'uid' | 'pod' | 'runner'>[],
   cluster: Cluster,
   namespace: string,
@@ -160,7 +160,8 @@ export async function templateOf(
     const owned = metadata?.ownerReferences?.some(({ uid }) => uids.includes(uid)) ?? false;
     const pod = spec?.template.spec;
     const container = pod?.containers.find(({ envFrom = [] }) => envFrom.length > 0);
-    if (owned && pod !== undefined && container !== undefined) return taken(pod, container);
+    if (owned && pod !== undefined && container !== undefined)
+      return pickTemplateFields(pod, container);
   }
   const [{ pod = {}, runner }] = simulations;
   const operator = await findOperator(cluster, namespace, signal);
@@ -172,7 +173,7 @@ export async function templateOf(
     );
   }
   const { storageSecret } = runner ?? source;
-  return taken(
+  return pickTemplateFields(
     { ...pod, imagePullSecrets: pod.imagePullSecrets ?? source.imagePullSecrets },
     { ...source, envFrom: [{ secretRef: { name: storageSecret } }] },
   );
@@ -196,13 +197,13 @@ async function findOperator(
     });
     const pod = found?.items[0]?.spec?.template.spec;
     if (pod === undefined) continue;
-    const own = pod.containers.find(({ name }) => name === 'operator') ?? pod.containers[0];
-    const words = (own.args ?? []).flatMap((argument) => argument.split('='));
+    const container = pod.containers.find(({ name }) => name === 'operator') ?? pod.containers[0];
+    const words = (container.args ?? []).flatMap((argument) => argument.split('='));
     const flag = (name: string) =>
       words.includes(name) ? words[words.lastIndexOf(name) + 1] : undefined;
     return {
-      image: flag('--image') ?? own.image ?? '',
-      imagePullPolicy: own.imagePullPolicy,
+      image: flag('--image') ?? container.image ?? '',
+      imagePullPolicy: container.imagePullPolicy,
       imagePullSecrets: pod.imagePullSecrets,
       storageSecret: flag('--storage-secret') ?? STORAGE_SECRET,
     };
@@ -210,7 +211,7 @@ async function findOperator(
   return undefined;
 }
 
-function taken(
+function pickTemplateFields(
   { nodeSelector, tolerations, priorityClassName, imagePullSecrets }: Template,
   { image, imagePullPolicy, envFrom }: Template,
 ): Template {
@@ -241,7 +242,7 @@ export function fetchPod(
     },
     spec: {
       restartPolicy: 'Never',
-      activeDeadlineSeconds: LONGEST_LIFE_SECONDS,
+      activeDeadlineSeconds: MAX_LIFETIME_SECONDS,
       enableServiceLinks: false,
       automountServiceAccountToken: false,
       terminationGracePeriodSeconds: 0,
@@ -266,7 +267,7 @@ export function fetchPod(
 }
 
 /** Returns Kubernetes' explanation of why a pod is not running, or null if the pod's status gives none. */
-export function troubleOf({ status = {} }: Pod): string | null {
+export function describePodProblem({ status = {} }: Pod): string | null {
   const states = status.containerStatuses?.map(({ state }) => state) ?? [];
   const container = states
     .map((state) => state?.waiting ?? state?.terminated)
@@ -275,7 +276,7 @@ export function troubleOf({ status = {} }: Pod): string | null {
     ({ status, message }) => status === 'False' && message !== undefined,
   );
   const { reason, message } = [container, condition, status].find(
-    (said) => said?.message !== undefined || said?.reason !== undefined,
+    (candidate) => candidate?.message !== undefined || candidate?.reason !== undefined,
   ) ?? { reason: undefined, message: undefined };
   return [reason, message].filter((part) => part !== undefined).join(': ') || null;
 }

@@ -3,11 +3,17 @@ import { setImmediate } from 'node:timers/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { inFolder } from '../../../apps/cli/command.fixture.ts';
-import { askedFor } from '../../../apps/cli/run/asked.ts';
+import { planFromFlags } from '../../../apps/cli/run/plan-from-flags.ts';
 import { SIMULATION } from '../api/kinds.ts';
 import { type ClusterFixture, clusterFixture } from '../operator/cluster.fixture.ts';
 import type { SimulationStatus } from '../operator/status.ts';
-import { describeChange, type Ended, endOf, follow, runsDone } from './follow.ts';
+import {
+  describeChange,
+  type EndedSimulation,
+  follow,
+  readSimulationEnd,
+  runsDone,
+} from './follow.ts';
 import { type Submitted, submit } from './submit.ts';
 
 const RUNNING = [
@@ -23,7 +29,7 @@ const RUNNING = [
 interface Followed {
   readonly cluster: ClusterFixture;
   readonly begun: readonly Submitted[];
-  readonly ended: Ended[];
+  readonly ended: EndedSimulation[];
   readonly said: string[];
   readonly runs: () => number;
   readonly over: Promise<void>;
@@ -43,12 +49,12 @@ async function following(
     const { signal } = controller;
     const flags = { jobs: 1, format: 'table', repetitions: 2 } as const;
     const algorithm = ['default', 'default_memory'];
-    const all = await askedFor([join(folder, 'path.txt')], { ...flags, algorithm });
+    const all = await planFromFlags([join(folder, 'path.txt')], { ...flags, algorithm });
     const where = { cluster, namespace: 'n', deployment: {}, strategies: [], protocols: [] };
     const begun: Submitted[] = [];
     await submit(all, { ...where, signal, notice() {} }, begun);
     const said: string[] = [];
-    const ended: Ended[] = [];
+    const ended: EndedSimulation[] = [];
     let runs = 0;
     const progress = { step: () => runs++, say: (line: string) => said.push(line), stop() {} };
     const over = follow(begun, cluster, 'n', { progress, signal, ended, silence });
@@ -229,17 +235,23 @@ test('reports the current graph of a series', () => {
 });
 
 test('reports why a Simulation failed, and whether the input was invalid', () => {
-  assert.is(endOf({}), null);
-  assert.is(endOf(status('Running')), null);
-  assert.equal(endOf(status('Complete', 'played')), { problem: null });
-  assert.equal(endOf(status('Refused', 'no Graph is called x')), {
+  assert.is(readSimulationEnd({}), null);
+  assert.is(readSimulationEnd(status('Running')), null);
+  assert.equal(readSimulationEnd(status('Complete', 'played')), { problem: null });
+  assert.equal(readSimulationEnd(status('Refused', 'no Graph is called x')), {
     problem: { code: 'input', message: 'it is refused: no Graph is called x' },
   });
-  assert.equal(endOf(status('Failed', '3 of 4 hosts did not start', {}, 'HostsDidNotStart')), {
-    problem: { code: 'failed', message: 'it failed: 3 of 4 hosts did not start' },
-  });
-  assert.is(endOf(status('Failed', 'edited', {}, 'InvalidInput'))?.problem?.code, 'input');
-  assert.match(endOf({ state: 'Failed' })?.problem?.message ?? '', 'has no details');
+  assert.equal(
+    readSimulationEnd(status('Failed', '3 of 4 hosts did not start', {}, 'HostsDidNotStart')),
+    {
+      problem: { code: 'failed', message: 'it failed: 3 of 4 hosts did not start' },
+    },
+  );
+  assert.is(
+    readSimulationEnd(status('Failed', 'edited', {}, 'InvalidInput'))?.problem?.code,
+    'input',
+  );
+  assert.match(readSimulationEnd({ state: 'Failed' })?.problem?.message ?? '', 'has no details');
 });
 
 test('counts finished runs on all graphs', () => {

@@ -12,7 +12,7 @@ import type { Submitted } from './submit.ts';
  * `longest` until the command fails. A running operator reacts within a second, and a replacement operator takes 15
  * seconds to start.
  */
-const SILENCE = { told: 5000, longest: 30_000 };
+const OPERATOR_TIMEOUTS = { told: 5000, longest: 30_000 };
 
 /** Shows the progress of simulations. */
 interface FollowProgress {
@@ -22,7 +22,7 @@ interface FollowProgress {
 }
 
 /** A finished simulation. */
-export interface Ended extends Submitted, End {
+export interface EndedSimulation extends Submitted, SimulationEnd {
   readonly status: SimulationStatus;
 }
 
@@ -31,30 +31,38 @@ export interface Ended extends Submitted, End {
  * it finishes.
  */
 export async function follow(
-  begun: readonly Submitted[],
+  simulations: readonly Submitted[],
   cluster: Cluster,
   namespace: string,
   {
     progress,
     signal,
     ended,
-    silence = SILENCE,
-  }: { progress: FollowProgress; signal: AbortSignal; ended: Ended[]; silence?: typeof SILENCE },
+    silence = OPERATOR_TIMEOUTS,
+  }: {
+    progress: FollowProgress;
+    signal: AbortSignal;
+    ended: EndedSimulation[];
+    silence?: typeof OPERATOR_TIMEOUTS;
+  },
 ): Promise<void> {
   const { promise: over, resolve, reject } = Promise.withResolvers<void>();
   const stop = new AbortController();
   const states = new Map(
-    begun.map((one) => [one.name, { one, status: {} as SimulationStatus, runs: 0 }]),
+    simulations.map((submitted) => [
+      submitted.name,
+      { one: submitted, status: {} as SimulationStatus, runs: 0 },
+    ]),
   );
-  const say = (name: string, line: string) =>
-    progress.say(`gossip: ${begun.length === 1 ? '' : `${name}: `}${line}`);
+  const report = (name: string, line: string) =>
+    progress.say(`gossip: ${simulations.length === 1 ? '' : `${name}: `}${line}`);
 
-  function end(one: Submitted, status: SimulationStatus, { problem }: End): void {
-    ended.push({ ...one, status, problem });
-    states.delete(one.name);
+  function end(submitted: Submitted, status: SimulationStatus, { problem }: SimulationEnd): void {
+    ended.push({ ...submitted, status, problem });
+    states.delete(submitted.name);
     if (problem !== null) {
       progress.say(
-        `gossip: ${one.name}: ${problem.message} (to run it again, first delete it: ${deleteCommand(cluster, namespace, 'simulation', one.name)})`,
+        `gossip: ${submitted.name}: ${problem.message} (to run it again, first delete it: ${deleteCommand(cluster, namespace, 'simulation', submitted.name)})`,
       );
     }
     if (states.size === 0) resolve();
@@ -75,9 +83,9 @@ export async function follow(
     const done = runsDone(status, countRuns([plan]));
     for (; followed.runs < done; followed.runs++) progress.step();
     const pods = one.deployment.deployment === 'memory' ? 'workers' : 'hosts';
-    for (const line of describeChange(before, status, pods)) say(name, line);
+    for (const line of describeChange(before, status, pods)) report(name, line);
     followed.status = status;
-    const how = endOf(status);
+    const how = readSimulationEnd(status);
     if (how !== null) end(one, status, how);
   }
 
@@ -87,16 +95,16 @@ export async function follow(
     notice: (text) => progress.say(`gossip: ${text}`),
     signal: AbortSignal.any([signal, stop.signal]),
   });
-  const ifSilent = (after: number, tell: (name: string) => void) =>
+  const ifSilent = (after: number, onSilent: (name: string) => void) =>
     setTimeout(() => {
       const silent = [...states.values()].find(({ status }) => status.state === undefined);
-      if (silent !== undefined) tell(silent.one.name);
+      if (silent !== undefined) onSilent(silent.one.name);
     }, after);
   const timers = [
     ifSilent(silence.told, (name) =>
-      say(name, `no operator has processed it yet; ${remedy(namespace)}`),
+      report(name, `no operator has processed it yet; ${remedy(namespace)}`),
     ),
-    ifSilent(silence.longest, (name) => reject(noOperator(name, cluster, namespace))),
+    ifSilent(silence.longest, (name) => reject(noOperatorError(name, cluster, namespace))),
   ];
   const aborted = () => reject(signal.reason);
   signal.addEventListener('abort', aborted);
@@ -117,7 +125,7 @@ export async function follow(
   }
 }
 
-function noOperator(name: string, cluster: Cluster, namespace: string): Error {
+function noOperatorError(name: string, cluster: Cluster, namespace: string): Error {
   return new GossipError(
     'failed',
     `no operator has processed ${name}; ${remedy(namespace)}. Run the same command to follow the Simulation again, or delete it with ${deleteCommand(cluster, namespace, 'simulation', name)}`,
@@ -129,20 +137,20 @@ function remedy(namespace: string): string {
 }
 
 /** Number of progress lines to print while the hosts become ready. */
-const STEPS = 4;
+const READINESS_STEPS = 4;
 
 /** The result of a Simulation. `problem` is null if the Simulation completed. */
-export interface End {
+export interface SimulationEnd {
   readonly problem: { readonly code: ErrorCode; readonly message: string } | null;
 }
 
 /** Returns the result of a Simulation, or null if it is not finished. */
-export function endOf(status: SimulationStatus): End | null {
+export function readSimulationEnd(status: SimulationStatus): SimulationEnd | null {
   const { state } = status;
   if (!isFinal(status)) return null;
   if (state === 'Complete') return { problem: null };
   const refused = state === 'Refused';
-  const { reason, message } = conditionOf(status, refused ? 'Accepted' : 'Failed');
+  const { reason, message } = findCondition(status, refused ? 'Accepted' : 'Failed');
   return {
     problem: {
       code: refused || reason === 'InvalidInput' ? 'input' : 'failed',
@@ -165,17 +173,17 @@ export function describeChange(
   const { state = '' } = now;
   if (state === '' || isFinal(now)) return [];
   const lines: string[] = [];
-  const { reason, message } = conditionOf(now, 'Running');
-  const known = conditionOf(before, 'Running');
+  const { reason, message } = findCondition(now, 'Running');
+  const known = findCondition(before, 'Running');
   const changed =
     state !== before.state ||
     reason !== known.reason ||
     (state === 'Queued' && message !== known.message);
   // Keep the lines in chronological order: "hosts are ready" comes after the line about starting, and before the line
   // about running.
-  const ready = readyOf(before, now, pods);
+  const ready = describeReadiness(before, now, pods);
   if (state === 'Running') lines.push(...ready);
-  if (changed && reason !== NEXT_GRAPH) lines.push(sentence(now, message));
+  if (changed && reason !== NEXT_GRAPH) lines.push(formatStatusLine(now, message));
   if (state === 'Starting') lines.push(...ready);
   return lines;
 }
@@ -185,7 +193,7 @@ export function runsDone({ runs, state }: SimulationStatus, total: number): numb
   return state === 'Complete' ? total : Math.min(total, runs?.done ?? 0);
 }
 
-function sentence({ state, graphs }: SimulationStatus, message: string): string {
+function formatStatusLine({ state, graphs }: SimulationStatus, message: string): string {
   const words = message || state || '';
   if (graphs === undefined || graphs.total < 2 || (state !== 'Running' && state !== 'Starting'))
     return words;
@@ -193,18 +201,22 @@ function sentence({ state, graphs }: SimulationStatus, message: string): string 
 }
 
 /** Returns a progress line each time another quarter of the hosts has become ready, and an empty list otherwise. */
-function readyOf(before: SimulationStatus, now: SimulationStatus, pods: string): string[] {
+function describeReadiness(
+  before: SimulationStatus,
+  now: SimulationStatus,
+  pods: string,
+): string[] {
   if (now.hosts === undefined) return [];
   const { ready, total } = now.hosts;
   const same = before.state === 'Starting' && before.graphs?.done === now.graphs?.done;
   const last = same ? (before.hosts?.ready ?? 0) : 0;
-  const step = (count: number) => Math.floor((STEPS * count) / Math.max(1, total));
+  const step = (count: number) => Math.floor((READINESS_STEPS * count) / Math.max(1, total));
   if (before.state === 'Running' || step(ready) <= step(last)) return [];
   return [`${ready} of ${total} ${pods} are ready`];
 }
 
-function conditionOf({ conditions = [] }: SimulationStatus, type: string) {
-  return conditions.find((one) => one.type === type) ?? { reason: '', message: '' };
+function findCondition({ conditions = [] }: SimulationStatus, type: string) {
+  return conditions.find((condition) => condition.type === type) ?? { reason: '', message: '' };
 }
 
 /**
@@ -213,7 +225,7 @@ function conditionOf({ conditions = [] }: SimulationStatus, type: string) {
  *
  * @param question the prompt, to which "[Y/n]" is appended
  */
-export function isLeftRunning(question: string): Promise<boolean> {
+export function confirmLeaveRunning(question: string): Promise<boolean> {
   if (!process.stdin.isTTY || !process.stderr.isTTY) return Promise.resolve(true);
   // Leave the terminal in its normal mode, so that Ctrl-C still sends a signal that terminates the process.
   const lines = createInterface({ input: process.stdin, terminal: false });

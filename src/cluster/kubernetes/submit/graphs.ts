@@ -7,7 +7,7 @@ import { type Cluster, GRAPH, type RawGraph } from '../api/index.ts';
 import { readGraphs } from '../operator/index.ts';
 import { asInFile } from '../operator/simulation.ts';
 import { deleteCommand } from './kubectl.ts';
-import { clusterGraphOf } from './resources.ts';
+import { toClusterGraph } from './resources.ts';
 
 /** Where to create graphs. */
 interface Destination {
@@ -19,7 +19,7 @@ interface Destination {
 /** Maximum number of attempts to update an object that other clients modify concurrently. */
 const ATTEMPTS = 5;
 /** Memory limit for generating an existing Graph locally in order to compare it, in bytes. */
-const LARGEST = 2 ** 30;
+const MAX_GENERATED_BYTES = 2 ** 30;
 
 /** A graph to create in the cluster. */
 export interface GraphToSubmit {
@@ -70,12 +70,12 @@ export async function findGraph(
   const { name, file } = source;
   const found = await cluster.get(GRAPH, { namespace, name }, { signal });
   if (found === null) {
-    clusterGraphOf(source);
+    toClusterGraph(source);
     return null;
   }
   const place = `the namespace ${namespace} already has a Graph ${name}`;
   const hint = `rename the file or the graph, use another --namespace, or delete the existing one (${deleteCommand(cluster, namespace, 'graph', name)})`;
-  const existing = sourceOf(found);
+  const existing = tryParseGraph(found);
   // Compare only the attributes in use, because the existing Graph may have more attributes than these Simulations
   // need.
   const isSame = (used: UsedAttributes) =>
@@ -85,19 +85,21 @@ export async function findGraph(
     const how = isSame({}) ? ' in its node or edge attributes, or lacks them' : '';
     throw inputError(`${place}, which differs from the graph in ${file}${how}: ${hint}`);
   }
-  const own = found.metadata?.labels ?? {};
+  const existingLabels = found.metadata?.labels ?? {};
   for (const [label, value] of Object.entries(labels)) {
-    if (own[label] === undefined || own[label] === value) continue;
-    throw inputError(`${place}, whose label ${label} is ${own[label]}, not ${value}: ${hint}`);
+    if (existingLabels[label] === undefined || existingLabels[label] === value) continue;
+    throw inputError(
+      `${place}, whose label ${label} is ${existingLabels[label]}, not ${value}: ${hint}`,
+    );
   }
   return found;
 }
 
 /** Parses an existing Graph. Returns null if it is invalid or too large to generate on this machine. */
-function sourceOf(graph: RawGraph): GraphSource | null {
+function tryParseGraph(graph: RawGraph): GraphSource | null {
   try {
     const value = asInFile(GRAPH, graph);
-    return parseGraphResource(value, 'Graph', () => undefined, { bytes: LARGEST });
+    return parseGraphResource(value, 'Graph', () => undefined, { bytes: MAX_GENERATED_BYTES });
   } catch (error) {
     if (error instanceof GossipError) return null;
     throw error;
@@ -109,7 +111,7 @@ function sourceOf(graph: RawGraph): GraphSource | null {
  *
  * @throws GossipError `input` that names the extra Graphs
  */
-export async function refuseFurther(
+export async function rejectExtraGraphs(
   simulation: string,
   matchLabels: Readonly<Record<string, string>>,
   graphs: readonly GraphSource[],
@@ -127,7 +129,7 @@ export async function refuseFurther(
 }
 
 /** Creates a Graph, or adds missing labels to an existing one. */
-export async function makeGraph(
+export async function ensureGraph(
   { source, labels }: GraphToSubmit,
   object: RawGraph | null,
   destination: Destination,
@@ -136,15 +138,15 @@ export async function makeGraph(
   let found = object;
   for (let attempt = 0; attempt < ATTEMPTS; attempt++) {
     if (found === null) {
-      const resource = clusterGraphOf(source);
+      const resource = toClusterGraph(source);
       const all = { ...resource.metadata.labels, ...labels };
       const metadata = { ...resource.metadata, labels: all, namespace };
       if ((await cluster.create(GRAPH, { ...resource, metadata }, { signal })) !== null) return;
     } else {
-      const own = found.metadata?.labels ?? {};
-      const missing = Object.keys(labels).filter((label) => own[label] === undefined);
+      const existingLabels = found.metadata?.labels ?? {};
+      const missing = Object.keys(labels).filter((label) => existingLabels[label] === undefined);
       if (missing.length === 0) return;
-      const metadata = { ...found.metadata, labels: { ...own, ...labels } };
+      const metadata = { ...found.metadata, labels: { ...existingLabels, ...labels } };
       if ((await cluster.update(GRAPH, { ...found, metadata }, { signal })) !== null) return;
     }
     found = await findGraph({ source, labels }, destination);

@@ -7,9 +7,18 @@ import { contentHash, sourceHash } from '../../../graph/content-hash.ts';
 import { parseGraphResource } from '../../../graph/formats/index.ts';
 import { adjacencyText } from '../../../graph/index.ts';
 import type { GraphSource } from '../../../graph/source.ts';
-import { partsOf, simulationResource, simulationSpec } from '../../../simulation/plan/index.ts';
-import { clusterGraphOf, selectorOf, setLabel, simulationResourceOf } from './resources.ts';
-import { differenceOf } from './submit.ts';
+import {
+  simulationResource,
+  simulationSpec,
+  splitResourceSpec,
+} from '../../../simulation/plan/index.ts';
+import {
+  buildSimulationResource,
+  resolveGraphSelector,
+  setLabel,
+  toClusterGraph,
+} from './resources.ts';
+import { findSpecDifference } from './submit.ts';
 
 type Pair = readonly [string | number, string | number];
 
@@ -40,7 +49,7 @@ function throughServer(value: unknown): unknown {
 }
 
 const readBack = (source: GraphSource) =>
-  parseGraphResource(throughServer(clusterGraphOf(source)), 'Graph', () => undefined);
+  parseGraphResource(throughServer(toClusterGraph(source)), 'Graph', () => undefined);
 const text = fc.string({ maxLength: 12 });
 /** Readers reject this name, so it is not tested here. */
 const key = text.filter((name) => name !== '__proto__');
@@ -82,12 +91,12 @@ test('sends only the parameters of a generated graph, unless its origin is wrong
     spec: { generate: { ...asked, seed: 7 } },
   };
   const source = parseGraphResource(resource, 'Graph', () => undefined);
-  assert.equal(clusterGraphOf(source).spec, {
+  assert.equal(toClusterGraph(source).spec, {
     generate: { ...asked, seed: 7, connect: 'edges' },
   });
   assert.is(sourceHash(readBack(source)), sourceHash(source));
   const other = { ...source, origin: { ...source.origin!, seed: 8 } };
-  assert.is(clusterGraphOf(other).spec.generate, undefined);
+  assert.is(toClusterGraph(other).spec.generate, undefined);
   assert.is(sourceHash(readBack(other)), sourceHash(source));
 });
 
@@ -112,11 +121,11 @@ test('keeps the adjacency list of a resource unchanged', () => {
 test('rejects a graph that is too large for a resource, and suggests spec.source', () => {
   const line = 'x'.repeat(900);
   const large = sourceOf(Array.from({ length: 1700 }, (_, i) => [`${line}${i}`, `${line}0`]));
-  assert.throws(() => clusterGraphOf(large), /g\.txt: the graph g \(1700 nodes, .*spec\.source/);
+  assert.throws(() => toClusterGraph(large), /g\.txt: the graph g \(1700 nodes, .*spec\.source/);
   // The number of edges is enough to see this, without creating the resource.
   const edgeCount = 1e9;
   const huge = sourceOf([[0, 1]], { graph: { ...sourceOf([[0, 1]]).graph, edgeCount } });
-  assert.throws(() => clusterGraphOf(huge), /1000000000 edges/);
+  assert.throws(() => toClusterGraph(huge), /1000000000 edges/);
 });
 
 const simulation = (spec: object) => ({
@@ -127,7 +136,7 @@ const simulation = (spec: object) => ({
 const WANTED = { matchLabels: { name: 'g' }, deployment: {}, seed: null };
 
 test('creates a Simulation with the fields of flags and file, but without defaults', () => {
-  const resource = simulationResourceOf(
+  const resource = buildSimulationResource(
     {
       ...simulation({
         algorithm: 'default_memory',
@@ -153,44 +162,44 @@ test('creates a Simulation with the fields of flags and file, but without defaul
       nodesPerHost: 5,
     },
   });
-  const unseeded = simulationResourceOf(simulation({}), WANTED);
+  const unseeded = buildSimulationResource(simulation({}), WANTED);
   assert.equal(unseeded.spec, { graphSelector: { matchLabels: { name: 'g' } } });
 });
 
 test('names the field that the API server would reject', () => {
   const deployment = { deployment: 'memory', nodesPerHost: 2 } as const;
   assert.throws(
-    () => simulationResourceOf(simulation({}), { ...WANTED, deployment }),
+    () => buildSimulationResource(simulation({}), { ...WANTED, deployment }),
     /^sim: spec\.nodesPerHost: it is valid only with deployment: hosts/,
   );
   assert.throws(
-    () => simulationResourceOf({ ...simulation({}), name: 'x'.repeat(64) }, WANTED),
+    () => buildSimulationResource({ ...simulation({}), name: 'x'.repeat(64) }, WANTED),
     /64 characters, .* at most 63: use a shorter --name/,
   );
 });
 
 test('treats Simulations with equivalent specs as equal', () => {
   const there = (spec: object) =>
-    partsOf(
+    splitResourceSpec(
       simulationResource.parse({
         ...{ apiVersion: 'gossip.io/v1', kind: 'Simulation', metadata: { name: 'sim' } },
         spec: { graphSelector: { matchLabels: { name: 'g' } }, ...spec },
       }).spec,
     );
-  const wanted = simulationResourceOf(simulation({ start: 'source', source: 3 }), WANTED);
+  const wanted = buildSimulationResource(simulation({ start: 'source', source: 3 }), WANTED);
   const same = { start: 'source', source: '3', suspend: true, ttlSecondsAfterFinished: 5 };
-  assert.is(differenceOf(there(same), wanted, false), null);
-  assert.is(differenceOf(there({ ...same, seed: 4 }), wanted, true), null);
+  assert.is(findSpecDifference(there(same), wanted, false), null);
+  assert.is(findSpecDifference(there({ ...same, seed: 4 }), wanted, true), null);
   assert.is(
-    differenceOf(there({ ...same, seed: 4 }), wanted, false),
+    findSpecDifference(there({ ...same, seed: 4 }), wanted, false),
     'spec.seed: existing 4, requested nothing',
   );
   assert.is(
-    differenceOf(there({ ...same, repetitions: 2 }), wanted, false),
+    findSpecDifference(there({ ...same, repetitions: 2 }), wanted, false),
     'spec.repetitions: existing 2, requested 1',
   );
   assert.is(
-    differenceOf(there({ ...same, nodesPerHost: 2 }), wanted, false),
+    findSpecDifference(there({ ...same, nodesPerHost: 2 }), wanted, false),
     'spec.nodesPerHost: existing 2, requested nothing',
   );
 });
@@ -198,9 +207,9 @@ test('treats Simulations with equivalent specs as equal', () => {
 test('selects graphs by the labels in the file, or by name, or by a label for the set', () => {
   const graphs = ['b', 'a'].map((name) => sourceOf([[0, 1]], { name }));
   const byLabel = simulation({ graphSelector: { matchLabels: { series: 's' } } });
-  assert.equal(selectorOf(byLabel, graphs), { series: 's' });
-  assert.equal(selectorOf(simulation({}), graphs.slice(1)), { name: 'a' });
-  const [label] = Object.keys(selectorOf(simulation({}), graphs));
+  assert.equal(resolveGraphSelector(byLabel, graphs), { series: 's' });
+  assert.equal(resolveGraphSelector(simulation({}), graphs.slice(1)), { name: 'a' });
+  const [label] = Object.keys(resolveGraphSelector(simulation({}), graphs));
   assert.match(label, /^gossip\.io\/set-[0-9a-f]{8}$/);
   assert.is(setLabel(['a', 'b']), label);
   assert.is.not(setLabel(['a', 'c']), label);
@@ -211,7 +220,7 @@ test('creates the same adjacency list as the results', () => {
     [7, 2],
     [2, 0],
   ]);
-  assert.is(clusterGraphOf(source).spec.adjacencyList?.join(','), adjacencyText(source.graph));
+  assert.is(toClusterGraph(source).spec.adjacencyList?.join(','), adjacencyText(source.graph));
 });
 
 test.run();

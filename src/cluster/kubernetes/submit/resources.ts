@@ -5,9 +5,9 @@ import { sourceHash } from '../../../graph/content-hash.ts';
 import {
   fieldError,
   type GraphResource,
-  generatedResourceOf,
-  graphResourceOf,
   parseGraphResource,
+  toGeneratedResource,
+  toGraphResource,
 } from '../../../graph/formats/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import {
@@ -20,11 +20,11 @@ import type { Metadata, RawSimulation } from '../api/index.ts';
 
 const API_VERSION = 'gossip.io/v1';
 /** Maximum size of a Graph, in bytes. etcd accepts 1.5 MiB, and the API server needs some of that for its own fields. */
-const LARGEST_GRAPH = 1.4 * 2 ** 20;
+const MAX_GRAPH_BYTES = 1.4 * 2 ** 20;
 /** Maximum length of a Simulation's name that the API server accepts. */
-const LONGEST_NAME = 63;
+const MAX_NAME_LENGTH = 63;
 /** Minimum size of a serialized edge, in bytes: a space and a digit. */
-const SMALLEST_EDGE = 2;
+const MIN_EDGE_BYTES = 2;
 
 /**
  * Converts a graph to a Graph resource for the cluster. The resource for a generated graph contains only the
@@ -32,12 +32,12 @@ const SMALLEST_EDGE = 2;
  *
  * @throws GossipError `input` if the graph is too large for a cluster
  */
-export function clusterGraphOf(source: GraphSource): GraphResource {
-  const generated = generatedResourceOf(source);
-  if (generated !== null && isOf(source, generated)) return generated;
-  if (source.graph.edgeCount * SMALLEST_EDGE > LARGEST_GRAPH) throw tooLarge(source);
-  const resource = graphResourceOf(source);
-  if (Buffer.byteLength(JSON.stringify(resource)) > LARGEST_GRAPH) throw tooLarge(source);
+export function toClusterGraph(source: GraphSource): GraphResource {
+  const generated = toGeneratedResource(source);
+  if (generated !== null && reproducesGraph(source, generated)) return generated;
+  if (source.graph.edgeCount * MIN_EDGE_BYTES > MAX_GRAPH_BYTES) throw tooLargeError(source);
+  const resource = toGraphResource(source);
+  if (Buffer.byteLength(JSON.stringify(resource)) > MAX_GRAPH_BYTES) throw tooLargeError(source);
   return resource;
 }
 
@@ -45,12 +45,12 @@ export function clusterGraphOf(source: GraphSource): GraphResource {
  * Whether `resource` generates exactly the graph in `source`. This must be checked because the origin recorded in a
  * file may be wrong.
  */
-function isOf(source: GraphSource, resource: GraphResource): boolean {
+function reproducesGraph(source: GraphSource, resource: GraphResource): boolean {
   const read = parseGraphResource(resource, source.file, () => undefined);
   return sourceHash(read) === sourceHash(source);
 }
 
-function tooLarge({ name, file, graph }: GraphSource): Error {
+function tooLargeError({ name, file, graph }: GraphSource): Error {
   return inputError(
     `${file}: the graph ${name} (${graph.nodeCount} nodes, ${graph.edgeCount} edges) is too large for a Kubernetes resource (1.4 MiB): upload its file to the results storage, then apply a Graph whose spec.source names that object ("object: graphs/${name}.txt.gz", "nodes: ${graph.nodeCount}") and a Simulation that selects it (docs/operate/kubernetes/use.md)`,
   );
@@ -72,7 +72,7 @@ export function setLabel(names: readonly string[]): string {
  * Returns the labels by which a Simulation selects its graphs: its own selector if it has one, otherwise the name of
  * its only graph, or the `setLabel` of its graphs.
  */
-export function selectorOf(
+export function resolveGraphSelector(
   { spec }: SimulationSource,
   graphs: readonly GraphSource[],
 ): Record<string, string> {
@@ -94,13 +94,13 @@ interface ClusterFields {
  * Builds the Simulation resource, omitting fields that have their default value. Throws GossipError `input` if the
  * resource is invalid.
  */
-export function simulationResourceOf(
+export function buildSimulationResource(
   { name, spec, labels }: SimulationSource,
   { matchLabels, deployment, seed }: ClusterFields,
 ): RawSimulation & { readonly spec: object } {
-  if (name.length > LONGEST_NAME) {
+  if (name.length > MAX_NAME_LENGTH) {
     throw inputError(
-      `the name ${name} has ${name.length} characters, but Kubernetes allows at most ${LONGEST_NAME}: use a shorter --name, or vary fewer settings in one command`,
+      `the name ${name} has ${name.length} characters, but Kubernetes allows at most ${MAX_NAME_LENGTH}: use a shorter --name, or vary fewer settings in one command`,
     );
   }
   const graphSelector = { matchLabels: { ...matchLabels } };

@@ -3,10 +3,10 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { graphYaml, inFolder, simulationYaml } from '../../../apps/cli/command.fixture.ts';
 import type { RunFlags } from '../../../apps/cli/flags/run-flags.ts';
-import { askedFor } from '../../../apps/cli/run/asked.ts';
+import { planFromFlags } from '../../../apps/cli/run/plan-from-flags.ts';
 import { sourceHash } from '../../../graph/content-hash.ts';
 import { parseGraphResource } from '../../../graph/formats/index.ts';
-import { partsOf, planOn, simulationResource } from '../../../simulation/plan/index.ts';
+import { planOn, simulationResource, splitResourceSpec } from '../../../simulation/plan/index.ts';
 import { openStrategies } from '../../../simulation/plugins/index.ts';
 import { CONFIG_MAP } from '../api/index.ts';
 import { GRAPH, type RawGraph, SIMULATION } from '../api/kinds.ts';
@@ -62,7 +62,7 @@ async function bring(
 ) {
   const said: string[] = [];
   const paths = files.map((file) => join(folder, file));
-  const all = await askedFor(paths, { ...FLAGS, ...flags });
+  const all = await planFromFlags(paths, { ...FLAGS, ...flags });
   const begun: Submitted[] = [];
   const options = {
     ...{ cluster, namespace: 'n', deployment },
@@ -88,7 +88,7 @@ function field(cluster: ClusterFixture, name: string, field: string): unknown {
 function planInCluster(cluster: ClusterFixture, { name, graphs, seed }) {
   const resource = cluster.find(GRAPH, graphs[0].source.name);
   const graph = parseGraphResource(resource, 'Graph', () => undefined);
-  const { spec } = partsOf(simulationResource.parse(cluster.find(SIMULATION, name)).spec);
+  const { spec } = splitResourceSpec(simulationResource.parse(cluster.find(SIMULATION, name)).spec);
   return planOn({ name, spec, place: 'spec' }, [graph], openStrategies(), seed);
 }
 
@@ -130,7 +130,9 @@ test(
       cluster.find(SIMULATION, 'three-weighted-factor-memory'),
     ];
     assert.ok(simulations);
-    const specs = simulations.map((one) => partsOf(simulationResource.parse(one).spec).spec);
+    const specs = simulations.map(
+      (simulation) => splitResourceSpec(simulationResource.parse(simulation).spec).spec,
+    );
     assert.equal(
       specs.map(({ repetitions }) => repetitions),
       [5, 5],
@@ -201,7 +203,7 @@ test(
   'creates nothing if two simulations have the same name',
   inCluster(async (cluster, folder) => {
     const asked = (repetitions: number) =>
-      askedFor([join(folder, 'ring.txt')], { ...FLAGS, repetitions });
+      planFromFlags([join(folder, 'ring.txt')], { ...FLAGS, repetitions });
     const options = {
       ...{
         cluster,

@@ -1,14 +1,14 @@
 import { isDeepStrictEqual } from 'node:util';
 import { inputError } from '../../../base/errors/index.ts';
 import { deploymentFor } from '../../../simulation/plan/deployment.ts';
-import { withNodes } from '../../../simulation/plan/graphs/of-nodes.ts';
+import { withNodes } from '../../../simulation/plan/graphs/nodes-graph.ts';
 import {
   type DeploymentSpec,
   type PlannedSimulation,
-  partsOf,
   type SimulationPlan,
   type SimulationSpec,
   simulationResource,
+  splitResourceSpec,
 } from '../../../simulation/plan/index.ts';
 import { withStatedMeaning } from '../../../simulation/plan/latency/edges.ts';
 import { openStrategies } from '../../../simulation/plugins/index.ts';
@@ -27,21 +27,21 @@ import {
 } from '../operator/index.ts';
 import { MUTABLE } from '../operator/simulation.ts';
 import {
+  buildConfigMap,
   type CodeField,
   configMapName,
-  configMapOf,
   readCodeFiles,
-  refuseUnsentImports,
+  rejectUnsentImports,
 } from './code-files.ts';
 import {
+  ensureGraph,
   findGraph,
   type GraphToSubmit,
   labeledGraphs,
-  makeGraph,
-  refuseFurther,
+  rejectExtraGraphs,
 } from './graphs.ts';
 import { deleteCommand } from './kubectl.ts';
-import { selectorOf, simulationResourceOf } from './resources.ts';
+import { buildSimulationResource, resolveGraphSelector } from './resources.ts';
 
 /** Where and how to create simulations. */
 export interface SubmitOptions {
@@ -66,10 +66,10 @@ export interface Submitted {
 }
 
 /** How long to retry the first request if the cluster does not respond, in milliseconds. */
-const PATIENCE = 5000;
+const FIRST_REQUEST_TIMEOUT_MS = 5000;
 
 /**
- * Creates simulations and their graphs in the cluster, and appends each simulation to `begun`. An existing Simulation
+ * Creates simulations and their graphs in the cluster, and appends each simulation to `submitted`. An existing Simulation
  * or Graph with the same name is reused if it is identical. No other objects are modified.
  *
  * @throws GossipError if an existing object conflicts; nothing has been created at that point
@@ -77,31 +77,31 @@ const PATIENCE = 5000;
 export async function submit(
   all: readonly PlannedSimulation[],
   options: SubmitOptions,
-  begun: Submitted[],
+  submitted: Submitted[],
 ): Promise<void> {
-  refuseDoubles(all);
-  const existing = await simulationsIn(options);
+  rejectDuplicateNames(all);
+  const existing = await listSimulations(options);
   const seed = commonSeed(all, existing);
-  const wanted = all.map((asked) => {
-    const { simulation, plan, drawn } = asked;
+  const wanted = all.map((planned) => {
+    const { simulation, plan, drawn } = planned;
     // Submit the graphs as they were read, because the cluster orders their nodes itself. With `spec.nodes` there is no
     // graph to submit, because the cluster generates it.
     const graphs = plan.spec.nodes ? [] : plan.graphs.map(({ given }) => given);
-    const matchLabels = selectorOf(simulation, graphs);
-    const deployment = deploymentOf(asked, options);
+    const matchLabels = resolveGraphSelector(simulation, graphs);
+    const deployment = resolveSubmittedDeployment(planned, options);
     const spec = graphs.reduce(
       (stated, graph) => withStatedMeaning(stated, plan.spec, graph),
       simulation.spec,
     );
-    const resource = simulationResourceOf(
+    const resource = buildSimulationResource(
       { ...simulation, spec },
       { matchLabels, deployment, seed: drawn ? seed : null },
     );
     const found = existing.get(plan.name);
-    return { asked, graphs, matchLabels, deployment, resource, found };
+    return { asked: planned, graphs, matchLabels, deployment, resource, found };
   });
   for (const { asked, resource, found } of wanted) {
-    if (found !== undefined) await refuseOther(found, resource, asked, options);
+    if (found !== undefined) await rejectIfDifferent(found, resource, asked, options);
   }
   const missing = wanted.filter(({ found }) => found === undefined);
   const labeled = labeledGraphs(missing);
@@ -109,20 +109,20 @@ export async function submit(
   for (const graph of labeled) checked.push({ graph, object: await findGraph(graph, options) });
   for (const { asked, matchLabels, graphs } of missing) {
     if (Object.keys(asked.simulation.spec.graphSelector.matchLabels).length > 0)
-      await refuseFurther(asked.plan.name, matchLabels, graphs, options);
+      await rejectExtraGraphs(asked.plan.name, matchLabels, graphs, options);
   }
 
-  for (const { graph, object } of checked) await makeGraph(graph, object, options);
+  for (const { graph, object } of checked) await ensureGraph(graph, object, options);
   for (const { asked, deployment, resource, found } of wanted) {
     const { uid } =
       found === undefined
         ? await createSimulation(asked, resource, options)
         : followExisting(found, options);
-    begun.push({ asked, name: asked.plan.name, uid, deployment });
+    submitted.push({ asked, name: asked.plan.name, uid, deployment });
     if (found !== undefined) continue;
     // The pods wait for these ConfigMaps, so they can be created after the Simulation that owns them.
     for (const field of neededCode(asked)) {
-      await makeConfigMap(field, asked.plan.name, uid, options);
+      await createConfigMap(field, asked.plan.name, uid, options);
     }
   }
 }
@@ -131,12 +131,12 @@ export async function submit(
  * Rejects simulations with the same name. A study can list the same algorithm twice with different parameters. The
  * results folders are then distinguished by their ids, but a cluster needs unique names.
  */
-function refuseDoubles(all: readonly PlannedSimulation[]): void {
+function rejectDuplicateNames(all: readonly PlannedSimulation[]): void {
   const names = all.map(({ plan }) => plan.name);
-  const double = names.find((name, index) => names.indexOf(name) !== index);
-  if (double === undefined) return;
+  const duplicate = names.find((name, index) => names.indexOf(name) !== index);
+  if (duplicate === undefined) return;
   throw inputError(
-    `two simulations have the name ${double}, which must be unique in a cluster: list each algorithm once, and give its parameters as lists of values`,
+    `two simulations have the name ${duplicate}, which must be unique in a cluster: list each algorithm once, and give its parameters as lists of values`,
   );
 }
 
@@ -152,36 +152,39 @@ function followExisting(found: RawSimulation, { notice }: SubmitOptions): Parsed
 }
 
 async function createSimulation(
-  asked: PlannedSimulation,
+  planned: PlannedSimulation,
   resource: RawSimulation,
   { cluster, namespace, signal }: SubmitOptions,
 ): Promise<ParsedSimulation> {
-  const { name } = asked.plan;
+  const { name } = planned.plan;
   const metadata = { ...resource.metadata, namespace };
-  const made =
+  const created =
     (await cluster.create(SIMULATION, { ...resource, metadata }, { signal })) ??
     // Another user created it just now, or an earlier attempt succeeded but its response was lost.
     (await cluster.get(SIMULATION, { name, namespace }, { signal }));
-  if (made === null)
+  if (created === null)
     throw inputError(`another user created and deleted ${name} at the same time: try again`);
-  await refuseOther(made, resource, asked, { cluster, namespace });
-  return parseRawSimulation(made);
+  await rejectIfDifferent(created, resource, planned, { cluster, namespace });
+  return parseRawSimulation(created);
 }
 
-async function makeConfigMap(
+async function createConfigMap(
   field: CodeField,
   name: string,
   uid: string,
   { cluster, namespace, signal, ...folders }: SubmitOptions,
 ): Promise<void> {
-  const configMap = configMapOf({ name, namespace, uid }, readCodeFiles(field, folders[field]));
+  const configMap = buildConfigMap({ name, namespace, uid }, readCodeFiles(field, folders[field]));
   await cluster.create(CONFIG_MAP, configMap, { signal });
 }
 
 /** Returns the Simulations of the namespace by name. */
-async function simulationsIn({ cluster, namespace, signal }: SubmitOptions) {
+async function listSimulations({ cluster, namespace, signal }: SubmitOptions) {
   try {
-    const { items } = await cluster.list(SIMULATION, namespace, { signal, patience: PATIENCE });
+    const { items } = await cluster.list(SIMULATION, namespace, {
+      signal,
+      patience: FIRST_REQUEST_TIMEOUT_MS,
+    });
     return new Map(items.map((item) => [item.metadata?.name ?? '', item]));
   } catch (error) {
     if (!(error instanceof KubernetesError) || error.status !== 404) throw error;
@@ -201,7 +204,7 @@ function commonSeed(
   all: readonly PlannedSimulation[],
   existing: ReadonlyMap<string, RawSimulation>,
 ): number | null {
-  const drawn = all.filter((asked) => asked.drawn);
+  const drawn = all.filter((planned) => planned.drawn);
   if (drawn.length < 2) return null;
   for (const { plan } of drawn) {
     const found = existing.get(plan.name);
@@ -213,18 +216,18 @@ function commonSeed(
   return drawn[0].plan.seed;
 }
 
-function deploymentOf(
-  asked: PlannedSimulation,
+function resolveSubmittedDeployment(
+  planned: PlannedSimulation,
   { deployment, ...folders }: SubmitOptions,
 ): DeploymentSpec {
-  const { simulation, plan } = asked;
-  for (const field of neededCode(asked)) {
-    refuseUnsentImports(field, field === 'strategies' ? plan.algorithm : plan.protocol);
+  const { simulation, plan } = planned;
+  for (const field of neededCode(planned)) {
+    rejectUnsentImports(field, field === 'strategies' ? plan.algorithm : plan.protocol);
   }
   return deploymentFor(plan.spec, {
     ...simulation.deployment,
     ...Object.fromEntries(
-      neededCode(asked).map((field) => [
+      neededCode(planned).map((field) => [
         field,
         configMapName(plan.name, readCodeFiles(field, folders[field])),
       ]),
@@ -245,7 +248,7 @@ function neededCode({ simulation, plan }: PlannedSimulation): CodeField[] {
 }
 
 /** Rejects an existing Simulation that differs from the requested one. Throws GossipError `input`. */
-async function refuseOther(
+async function rejectIfDifferent(
   found: RawSimulation,
   wanted: RawSimulation,
   { plan, drawn }: PlannedSimulation,
@@ -254,12 +257,12 @@ async function refuseOther(
   const { requested, name, deleting, status } = parseRawSimulation(found);
   const place = `the namespace ${namespace} already has a Simulation ${name}`;
   if (deleting) throw inputError(`${place}, which is being deleted: try again later`);
-  const ofSpec =
+  const specDifference =
     typeof requested === 'string'
       ? requested
-      : differenceOf(requested, wanted, drawn) &&
-        differenceOf(await asPlanned(requested), wanted, drawn);
-  const difference = ofSpec ?? otherGraph(status.accepted, plan);
+      : findSpecDifference(requested, wanted, drawn) &&
+        findSpecDifference(await asPlanned(requested), wanted, drawn);
+  const difference = specDifference ?? findGraphDifference(status.accepted, plan);
   if (difference === null) return;
   throw inputError(
     `${place}, which differs (${difference}) and cannot be changed: use another --name, or delete the existing one (${deleteCommand(cluster, namespace, 'simulation', name)})`,
@@ -270,12 +273,12 @@ async function refuseOther(
  * Describes the first graph that differs from the version that the operator accepted. Returns null if no graph differs,
  * or if the Simulation has not been accepted yet.
  */
-function otherGraph(accepted: SimulationStatus['accepted'], { graphs }: SimulationPlan) {
+function findGraphDifference(accepted: SimulationStatus['accepted'], { graphs }: SimulationPlan) {
   for (const { name, sha256 } of accepted ?? []) {
-    const own = graphs.find(({ source }) => source.name === name);
+    const local = graphs.find(({ source }) => source.name === name);
     // Also accept the hash without edge attributes, because the operator does not know which edge attributes a custom
     // strategy reads.
-    if (sha256 !== undefined && ![own?.sha256, own?.unweightedSha256].includes(sha256))
+    if (sha256 !== undefined && ![local?.sha256, local?.unweightedSha256].includes(sha256))
       return `its graph ${name} differs`;
   }
   return null;
@@ -302,24 +305,24 @@ function asPlanned(parts: Parts): Promise<Parts> {
  *
  * @param anySeed whether to ignore the seed, because the user did not give one
  */
-export function differenceOf(
+export function findSpecDifference(
   existing: Parts,
   wanted: RawSimulation,
   anySeed: boolean,
 ): string | null {
-  const here = partsOf(simulationResource.parse(wanted).spec);
-  const one: Record<string, unknown> = { ...existing.spec, ...existing.deployment };
-  const other: Record<string, unknown> = { ...here.spec, ...here.deployment };
+  const here = splitResourceSpec(simulationResource.parse(wanted).spec);
+  const existingFields: Record<string, unknown> = { ...existing.spec, ...existing.deployment };
+  const requestedFields: Record<string, unknown> = { ...here.spec, ...here.deployment };
   const ignored = anySeed ? [...MUTABLE, 'seed'] : MUTABLE;
-  const names = new Set([...Object.keys(one), ...Object.keys(other)]);
+  const names = new Set([...Object.keys(existingFields), ...Object.keys(requestedFields)]);
   for (const name of names) {
     if (ignored.includes(name)) continue;
-    const texts = [one[name], other[name]].map((value) =>
+    const values = [existingFields[name], requestedFields[name]].map((value) =>
       // A node id can be a number or a string, so compare ids as strings.
       name === 'source' && value !== undefined ? String(value) : value,
     );
-    if (isDeepStrictEqual(texts[0], texts[1])) continue;
-    const [shown, given] = texts.map((value) =>
+    if (isDeepStrictEqual(values[0], values[1])) continue;
+    const [shown, given] = values.map((value) =>
       value === undefined ? 'nothing' : JSON.stringify(value),
     );
     return `spec.${name}: existing ${shown}, requested ${given}`;

@@ -13,13 +13,13 @@ import { publishedSite } from './site.ts';
  * How long to wait before exiting, so that the response to StopApplication can be sent, in milliseconds. No event
  * signals that it has been sent.
  */
-const FAREWELL = 200;
+const EXIT_DELAY_MS = 200;
 
 const { host, peers } = await hostWithPeers(readNodeEnvironment(process.env), { log: jsonLog });
 
 async function stop(): Promise<void> {
   await Promise.all([host.stop(), peers.close()]);
-  setTimeout(() => process.exit(0), FAREWELL);
+  setTimeout(() => process.exit(0), EXIT_DELAY_MS);
 }
 
 export default { fetch: fetchHandler(publishedSite(host, () => void stop())) };

@@ -5,16 +5,16 @@ import {
   isName,
   nameList,
   numberList,
-  refuse,
+  quoteInput,
+  rejectText,
   required,
-  shown,
 } from '../../../base/schema/index.ts';
 import { wordsOfHash } from '../../../graph/content-hash.ts';
 import type { Measure } from '../../../model/strategies/index.ts';
 
 /** The range of node values, which are int32 in the original Python implementation's protocol. */
-export const LEAST_VALUE = -(2 ** 31);
-export const GREATEST_VALUE = 2 ** 31 - 1;
+export const MIN_VALUE = -(2 ** 31);
+export const MAX_VALUE = 2 ** 31 - 1;
 
 const wholeNumber = Number.isSafeInteger;
 const share = (value: number) => value >= 0 && value <= 1;
@@ -32,7 +32,7 @@ const publishedNodeVariables = z.object({
   HOSTNAME: required('the name of this node, as its neighbors know it')
     .refine(isName, {
       error: (issue) =>
-        `is ${shown(String(issue.input))}: it must be a host name, such as sim-g0-n5`,
+        `is ${quoteInput(String(issue.input))}: it must be a host name, such as sim-g0-n5`,
     })
     .describe('name of the node, which resolves to its address'),
   NEIGHBORS: required('the names of the neighbors by ascending number, separated by commas')
@@ -104,7 +104,7 @@ type PublishedNodeVariables = z.output<typeof publishedNodeVariables>;
  * little-endian words.
  */
 function graphWords(text: string, context: z.RefinementCtx): number[] {
-  if (!/^[0-9a-f]{64}$/i.test(text)) return refuse(context, text, '64 hexadecimal digits');
+  if (!/^[0-9a-f]{64}$/i.test(text)) return rejectText(context, text, '64 hexadecimal digits');
   return wordsOfHash(Buffer.from(text, 'hex'));
 }
 
@@ -121,7 +121,7 @@ const nodeEnvironment = publishedNodeVariables
     algorithm: variables.ALGORITHM,
     repetitions: variables.REPETITIONS,
     start: variables.RANDOM_INITIALIZATION ? ('random' as const) : Number(variables.NODE_VALUE),
-    measures: measuresOf(variables),
+    measures: collectMeasures(variables),
     sweeps: {
       factor: variables.FACTOR,
       priorPartnerFactor: variables.PRIOR_PARTNER_FACTOR,
@@ -130,7 +130,7 @@ const nodeEnvironment = publishedNodeVariables
     favor: variables.FAVOR,
     seed: variables.SEED,
     graphWords: variables.GRAPH_HASH ?? [],
-    index: variables.NODE_INDEX ?? indexOf(variables.HOSTNAME) ?? 0,
+    index: variables.NODE_INDEX ?? parseNodeIndex(variables.HOSTNAME) ?? 0,
     strategyDirectories: variables.STRATEGY_DIR ? [variables.STRATEGY_DIR] : [],
     peerPort: variables.PEER_PORT,
     port: variables.GRPC_PORT,
@@ -176,18 +176,18 @@ function* contradictions(
     yield ['NEIGHBORS', `names the node itself, ${HOSTNAME}: it must name only its neighbors`];
   }
   if (!variables.RANDOM_INITIALIZATION) {
-    const what = `an integer from ${LEAST_VALUE} to ${GREATEST_VALUE}, since RANDOM_INITIALIZATION is False`;
+    const what = `an integer from ${MIN_VALUE} to ${MAX_VALUE}, since RANDOM_INITIALIZATION is False`;
     const value = Number(NODE_VALUE);
     if (NODE_VALUE === undefined) yield ['NODE_VALUE', `is missing: it must be ${what}`];
-    else if (!/^\s*[+-]?\d+\s*$/.test(NODE_VALUE) || value < LEAST_VALUE || value > GREATEST_VALUE)
+    else if (!/^\s*[+-]?\d+\s*$/.test(NODE_VALUE) || value < MIN_VALUE || value > MAX_VALUE)
       yield [
         'NODE_VALUE',
-        `is ${NODE_VALUE === '' ? 'empty' : shown(NODE_VALUE)}: it must be ${what}`,
+        `is ${NODE_VALUE === '' ? 'empty' : quoteInput(NODE_VALUE)}: it must be ${what}`,
       ];
   }
-  const stranger = variables.COMMUNITY_NEIGHBORS?.find((name) => !NEIGHBORS.includes(name));
-  if (stranger !== undefined) {
-    yield ['COMMUNITY_NEIGHBORS', `names ${stranger}: it must name nodes that are in NEIGHBORS`];
+  const nonNeighbor = variables.COMMUNITY_NEIGHBORS?.find((name) => !NEIGHBORS.includes(name));
+  if (nonNeighbor !== undefined) {
+    yield ['COMMUNITY_NEIGHBORS', `names ${nonNeighbor}: it must name nodes that are in NEIGHBORS`];
   }
   for (const variable of Object.values(VARIABLE_OF_MEASURE)) {
     const list = variables[variable as keyof PublishedNodeVariables];
@@ -200,7 +200,7 @@ function* contradictions(
   if (
     variables.SEED !== undefined &&
     variables.NODE_INDEX === undefined &&
-    indexOf(HOSTNAME) === undefined
+    parseNodeIndex(HOSTNAME) === undefined
   ) {
     yield [
       'NODE_INDEX',
@@ -209,7 +209,7 @@ function* contradictions(
   }
 }
 
-function measuresOf(
+function collectMeasures(
   variables: PublishedNodeVariables,
 ): Readonly<Partial<Record<Measure, Float64Array>>> {
   const { NEIGHBORS, COMMUNITY_NEIGHBORS } = variables;
@@ -227,7 +227,7 @@ function measuresOf(
 }
 
 /** Returns the number at the end of `<simulation>-g<graph>-n<number>`. */
-function indexOf(name: string): number | undefined {
+function parseNodeIndex(name: string): number | undefined {
   const number = Number(/-n(\d+)$/.exec(name)?.[1] ?? Number.NaN);
   return number < 2 ** 32 ? number : undefined;
 }

@@ -26,7 +26,7 @@ export interface PublishedHost {
 }
 
 /** Maximum number of queued calls. No runner sends this many at once. */
-const MOST_CALLS = 1000;
+const MAX_CALLS = 1000;
 
 /**
  * Creates a host for a node.
@@ -50,19 +50,19 @@ export function createPublishedHost(
   let calls = 0;
   let last: Promise<void> = Promise.resolve();
 
-  function refuseIfStopping(): void {
+  function throwIfStopping(): void {
     if (stopping.signal.aborted) throw new ConnectError('the node is stopping', Code.Unavailable);
   }
 
   function enqueue(call: () => Promise<void> | void): Promise<void> {
-    refuseIfStopping();
-    if (calls === MOST_CALLS) {
+    throwIfStopping();
+    if (calls === MAX_CALLS) {
       throw new ConnectError(`${calls} calls are already waiting`, Code.ResourceExhausted);
     }
     calls++;
     const done = last
       .then(() => {
-        refuseIfStopping();
+        throwIfStopping();
         return call();
       })
       .finally(() => calls--);

@@ -1,4 +1,4 @@
-import { deriveKey, integer, keyOf, Purpose } from '../../../base/random/index.ts';
+import { deriveKey, deriveStreamKey, integer, Purpose } from '../../../base/random/index.ts';
 import { withDefaultSignals } from '../../../base/runtime/index.ts';
 import {
   createChoice,
@@ -85,16 +85,16 @@ export async function createPublishedNode(
   let execution = 0;
   let repetition = 1;
   let round = 0;
-  let choice = choiceOf(execution);
-  let runKey = keyOf(simulation, Purpose.choice, repetition);
+  let choice = createExecutionChoice(execution);
+  let runKey = deriveStreamKey(simulation, Purpose.choice, repetition);
   let history = [first];
 
   function drawFirst(): number {
-    const { k0, k1 } = keyOf(simulation, Purpose.start);
+    const { k0, k1 } = deriveStreamKey(simulation, Purpose.start);
     return integer(k0, k1, index, RANDOM_START_MAXIMUM + 1);
   }
 
-  function choiceOf(execution: number) {
+  function createExecutionChoice(execution: number) {
     const weights = weigh(execution);
     const factor = executions[execution].priorPartnerFactor;
     const priorPartnerFactor = typeof factor === 'number' ? factor : 1;
@@ -118,13 +118,13 @@ export async function createPublishedNode(
     },
 
     meet(partner, value) {
-      const own = history[history.length - 1];
-      const [result] = exchange('minimum', own, value);
+      const current = history[history.length - 1];
+      const [result] = exchange('minimum', current, value);
       history.push(result);
       if (choice.memory !== null) {
         const slot = slots.get(partner);
         const met = slot === undefined ? [] : [slot];
-        learn(choice.memory, 0, degree, result !== own, met);
+        learn(choice.memory, 0, degree, result !== current, met);
       }
       return result;
     },
@@ -134,13 +134,13 @@ export async function createPublishedNode(
       if (repetition > repetitions && execution + 1 < executions.length) {
         execution++;
         repetition = 1;
-        choice = choiceOf(execution);
+        choice = createExecutionChoice(execution);
       } else {
         if (repetition === repetitions + 1) warn('reset after the last run: playing it again');
         resetChoice(choice);
       }
       round = 0;
-      runKey = keyOf(simulation, Purpose.choice, repetition);
+      runKey = deriveStreamKey(simulation, Purpose.choice, repetition);
       history = [first];
     },
   };

@@ -1,13 +1,13 @@
 import { connect, createServer, type Socket } from 'node:net';
 import {
-  atMostOneASecond,
   type Listening,
   type Log,
   listenOn,
   silentConnections,
+  throttleLog,
 } from '../../http/index.ts';
 import type { Address } from '../../transport/address.ts';
-import { GREATEST_VALUE, LEAST_VALUE } from './environment.ts';
+import { MAX_VALUE, MIN_VALUE } from './environment.ts';
 import type { PublishedNode } from './node.ts';
 
 /*
@@ -46,18 +46,18 @@ export async function listenToPeers(
   deadline: number,
   log: Log,
 ): Promise<PublishedPeer> {
-  const complain = atMostOneASecond(log);
+  const logThrottled = throttleLog(log);
 
   function answer(socket: Socket, bytes: Buffer): void {
     const message = parsePublishedMessage(bytes);
     if (message === null) {
       counters.refused++;
-      complain('a message that is not name:value was refused', { from: socket.remoteAddress });
+      logThrottled('a message that is not name:value was refused', { from: socket.remoteAddress });
       socket.destroy();
       return;
     }
     if (!node.isNeighbor(message.name)) {
-      complain('an exchange with a node that is not in NEIGHBORS', { partner: message.name });
+      logThrottled('an exchange with a node that is not in NEIGHBORS', { partner: message.name });
     }
     const value = node.meet(message.name, message.value);
     counters.answered++;
@@ -120,7 +120,7 @@ export function exchangeWith(
 }
 
 /** Maximum message length that nodes of the original Python implementation read, in bytes. */
-const LONGEST_MESSAGE = 1024;
+const MAX_MESSAGE_BYTES = 1024;
 
 /** The message of a node in an exchange: its name and its value. */
 export interface PublishedMessage {
@@ -138,7 +138,7 @@ const utf8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
 /** Parses a message, ignoring whitespace around the value. Returns null if the message is invalid. */
 export function parsePublishedMessage(bytes: Uint8Array): PublishedMessage | null {
-  if (bytes.length > LONGEST_MESSAGE) return null;
+  if (bytes.length > MAX_MESSAGE_BYTES) return null;
   let text: string;
   try {
     text = utf8.decode(bytes);
@@ -149,9 +149,7 @@ export function parsePublishedMessage(bytes: Uint8Array): PublishedMessage | nul
   if (match === null) return null;
   const value = Number(match[2]);
   // Adding 0 converts -0 to 0.
-  return value >= LEAST_VALUE && value <= GREATEST_VALUE
-    ? { name: match[1], value: value + 0 }
-    : null;
+  return value >= MIN_VALUE && value <= MAX_VALUE ? { name: match[1], value: value + 0 } : null;
 }
 
 /** The number of exchanges since the host started, by outcome. */

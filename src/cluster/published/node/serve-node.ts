@@ -18,7 +18,7 @@ const STOP_DEADLINE = 8000;
  * Minimum time allowed for sending the last responses during shutdown, in milliseconds, even if the deadline has
  * passed.
  */
-const FAREWELL = 200;
+const MIN_DRAIN_MS = 200;
 
 /** Command-line options, which override the environment variables. */
 export interface ServeOptions {
@@ -76,7 +76,7 @@ export async function serveNode(
   async function shutDown(end: number): Promise<void> {
     await Promise.race([host.stop(), sleep(end - performance.now(), undefined, { ref: false })]);
     await peers.close();
-    await web.close(Math.max(end - performance.now(), FAREWELL));
+    await web.close(Math.max(end - performance.now(), MIN_DRAIN_MS));
     log('stopped', { node: environment.name });
   }
 

@@ -1,13 +1,13 @@
 import { GossipError, inputError } from '../../../base/errors/index.ts';
-import { shown } from '../../../base/schema/index.ts';
+import { quoteInput } from '../../../base/schema/index.ts';
 import type { MemoryKind } from '../../../model/index.ts';
 import {
+  createParameterSchema,
   executions,
   type LoadedStrategy,
   type Measure,
   type Parameters,
   type View,
-  zodOfParameter,
 } from '../../../model/strategies/index.ts';
 import { openStrategies } from '../../../simulation/plugins/index.ts';
 import { type NodeEnvironment, VARIABLE_OF_MEASURE } from './environment.ts';
@@ -40,7 +40,7 @@ export async function loadWeights(
   environment: NodeEnvironment,
   warn: (text: string) => void,
 ): Promise<NodeWeights> {
-  const algorithm = await about('ALGORITHM', () =>
+  const algorithm = await withVariablePrefix('ALGORITHM', () =>
     openStrategies(environment.strategyDirectories).load(environment.algorithm),
   );
   const { strategy } = algorithm;
@@ -55,7 +55,7 @@ export async function loadWeights(
     );
   }
   const measures = measuresFor(algorithm, environment);
-  const combinations = combinationsOf(algorithm, environment);
+  const combinations = listParameterCombinations(algorithm, environment);
   if (algorithm.parameters.favor !== undefined && environment.favor === undefined) {
     warn(
       'FAVOR is not set, so factor favors partners inside the community; the published runs favored those outside (FAVOR=outside)',
@@ -67,15 +67,15 @@ export async function loadWeights(
   function weigh(execution: number): Float64Array | null {
     const weights = new Float64Array(degree);
     strategy.weigh(view, combinations[execution], weights);
-    const wrong = weights.findIndex((weight) => !(weight >= 0 && weight < Infinity));
-    if (wrong !== -1) {
+    const invalidIndex = weights.findIndex((weight) => !(weight >= 0 && weight < Infinity));
+    if (invalidIndex !== -1) {
       throw inputError(
-        `ALGORITHM ${algorithm.name} gives the neighbor ${environment.neighbors[wrong]} the weight ${weights[wrong]}: a weight must be finite and not negative (gossip strategies check runs more tests)`,
+        `ALGORITHM ${algorithm.name} gives the neighbor ${environment.neighbors[invalidIndex]} the weight ${weights[invalidIndex]}: a weight must be finite and not negative (gossip strategies check runs more tests)`,
       );
     }
     const [first] = weights;
-    const alike = first > 0 && weights.every((weight) => weight === first);
-    return alike && strategy.measures.length === 0 ? null : weights;
+    const isUniform = first > 0 && weights.every((weight) => weight === first);
+    return isUniform && strategy.measures.length === 0 ? null : weights;
   }
 
   for (const execution of combinations.keys()) weigh(execution);
@@ -102,7 +102,7 @@ function measuresFor(
   return measures as Record<Measure, Float64Array>;
 }
 
-function combinationsOf(
+function listParameterCombinations(
   algorithm: LoadedStrategy,
   { sweeps, favor }: NodeEnvironment,
 ): Parameters[] {
@@ -131,13 +131,13 @@ function check(
   variable: string,
   value: number | string,
 ): void {
-  const result = zodOfParameter(parameters[parameter]).safeParse(value);
+  const result = createParameterSchema(parameters[parameter]).safeParse(value);
   if (result.success) return;
-  const given = typeof value === 'number' ? value : value === '' ? 'empty' : shown(value);
+  const given = typeof value === 'number' ? value : value === '' ? 'empty' : quoteInput(value);
   throw inputError(`${variable} is ${given}: ${result.error.issues[0].message}`);
 }
 
-async function about<T>(variable: string, work: () => Promise<T>): Promise<T> {
+async function withVariablePrefix<T>(variable: string, work: () => Promise<T>): Promise<T> {
   try {
     return await work();
   } catch (error) {

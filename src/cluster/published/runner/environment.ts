@@ -4,9 +4,9 @@ import {
   integerText,
   isName,
   numberList,
-  refuse,
+  quoteInput,
+  rejectText,
   required,
-  shown,
 } from '../../../base/schema/index.ts';
 import { nameProblem, parseGraphResource } from '../../../graph/formats/index.ts';
 import { type Graph, type GraphSource, numberOf } from '../../../graph/index.ts';
@@ -32,19 +32,19 @@ interface PublishedNodeName {
  * Maximum length of a simulation's name. Together with an id of up to 100 characters, the folder name then stays within
  * 255 characters.
  */
-const LONGEST_NAME = 150;
+const MAX_NAME_LENGTH = 150;
 
 const sweep = () => numberList('numbers', () => true).describe('one value, or several to sweep');
 const name = (what: string) =>
   required(what).superRefine((text, context) => {
     const problem = nameProblem(text);
-    if (problem !== null) context.addIssue(`is ${shown(text)}, which ${problem}`);
+    if (problem !== null) context.addIssue(`is ${quoteInput(text)}, which ${problem}`);
   });
-const truth = (what: string) =>
+const booleanVariable = (what: string) =>
   required(what).transform((text, context) =>
     /^(true|false)$/i.test(text)
       ? text.toLowerCase() === 'true'
-      : refuse(context, text, 'True or False'),
+      : rejectText(context, text, 'True or False'),
   );
 const properties = () =>
   z
@@ -58,21 +58,23 @@ const properties = () =>
  */
 const publishedRunnerVariables = z.object({
   SIMULATION: name("the simulation's name")
-    .refine((text) => text.length <= LONGEST_NAME, {
-      error: `is too long: it must be at most ${LONGEST_NAME} characters, because it is part of file names`,
+    .refine((text) => text.length <= MAX_NAME_LENGTH, {
+      error: `is too long: it must be at most ${MAX_NAME_LENGTH} characters, because it is part of file names`,
     })
     .describe('prefix of the names of all objects'),
   SIMULATION_ID: required('the id of the simulation, such as a UUID')
     .regex(/^[A-Za-z0-9][A-Za-z0-9._-]{0,99}$/, {
       error: ({ input }) =>
-        `is ${shown(String(input))}: it must be at most 100 letters, digits, ".", "_" and "-"`,
+        `is ${quoteInput(String(input))}: it must be at most 100 letters, digits, ".", "_" and "-"`,
     })
     .describe('id in the name of the results folder, after SIMULATION'),
-  SERIES_SIMULATION: truth('True or False').describe('whether the graph is one of a series'),
+  SERIES_SIMULATION: booleanVariable('True or False').describe(
+    'whether the graph is one of a series',
+  ),
   GRAPH_NAME: name("the graph's name"),
   ALGORITHM: required("an algorithm's name, such as default").regex(/^[\w.-]{1,100}$/, {
     error: ({ input }) =>
-      `is ${shown(String(input))}: it must be an algorithm's name, such as default`,
+      `is ${quoteInput(String(input))}: it must be an algorithm's name, such as default`,
   }),
   REPETITIONS: required('the number of runs for each combination of parameters').transform(
     integerText(1, 1_000_000),
@@ -117,15 +119,17 @@ function nodeNames(text: string, context: z.RefinementCtx): PublishedNodeName[] 
   const wrong = nodes.indexOf(null);
   if (wrong !== -1) {
     context.addIssue(
-      `has ${shown(text.split(',')[wrong])} at place ${wrong + 1}: it must be names that end in -n and a number, such as sim-g0-n5, each alone, as name:port or as name=host:port`,
+      `has ${quoteInput(text.split(',')[wrong])} at place ${wrong + 1}: it must be names that end in -n and a number, such as sim-g0-n5, each alone, as name:port or as name=host:port`,
     );
     return z.NEVER;
   }
   const named = nodes as PublishedNodeName[];
   const seen = new Set<number>();
-  const double = named.find(({ number }) => seen.size === seen.add(number).size);
-  if (double === undefined) return named;
-  context.addIssue(`has two nodes with the number ${double.number}: it must name each node once`);
+  const duplicate = named.find(({ number }) => seen.size === seen.add(number).size);
+  if (duplicate === undefined) return named;
+  context.addIssue(
+    `has two nodes with the number ${duplicate.number}: it must name each node once`,
+  );
   return z.NEVER;
 }
 
@@ -150,7 +154,7 @@ function communities(
 ): [number, number][] | null {
   if (text === undefined || text === '') return null;
   if (!/^\s*\{\s*("\d{1,15}"\s*:\s*\d{1,15}\s*(,\s*(?=")|(?=\})))*\}\s*$/.test(text)) {
-    return refuse(
+    return rejectText(
       context,
       text,
       'a JSON object of nodes and their communities, as {"0": 1, "2": 1}',
@@ -171,7 +175,7 @@ function jsonObject(text: string, context: z.RefinementCtx): Readonly<Record<str
     );
     if (typeof value === 'object' && value !== null && !Array.isArray(value)) return value;
   } catch {}
-  return refuse(context, text, 'a JSON object, such as {"nodeCount": "20"}');
+  return rejectText(context, text, 'a JSON object, such as {"nodeCount": "20"}');
 }
 
 /** A runner's settings, read from the environment variables of the original Python implementation. */
@@ -210,7 +214,7 @@ export function readPublishedEnvironment(
     graph,
     adjacencyText: data.ADJ_LIST.replace(/,\s*$/, ''),
     nodes: data.NODES,
-    executions: executionsOf(data),
+    executions: listExecutions(data),
   };
 }
 
@@ -244,11 +248,11 @@ function* contradictions(
     Array.from({ length: graph.nodeCount }, (_, node) => numberOf(graph, node)),
   );
   const named = new Set(NODES.map(({ number }) => number));
-  const stranger = NODES.find(({ number }) => !numbers.has(number));
-  if (stranger !== undefined) {
+  const unknownNode = NODES.find(({ number }) => !numbers.has(number));
+  if (unknownNode !== undefined) {
     yield {
       path: ['NODES'],
-      message: `names ${stranger.name}, but ADJ_LIST has no node ${stranger.number}: they must have the same nodes`,
+      message: `names ${unknownNode.name}, but ADJ_LIST has no node ${unknownNode.number}: they must have the same nodes`,
     };
   }
   const missing = [...numbers].find((number) => !named.has(number));
@@ -281,7 +285,7 @@ function* contradictions(
  * Returns all combinations of the given parameters. Only the nodes know which parameters the algorithm uses, so every
  * given parameter is included.
  */
-function executionsOf(variables: PublishedRunnerVariables): Parameters[] {
+function listExecutions(variables: PublishedRunnerVariables): Parameters[] {
   const { FACTOR, PRIOR_PARTNER_FACTOR, WEIGHTING_PARAM_A } = variables;
   const given = Object.entries({
     factor: FACTOR,

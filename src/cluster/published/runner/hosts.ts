@@ -1,8 +1,8 @@
 import { GossipError } from '../../../base/errors/index.ts';
 import { Gossip } from '../../../base/gen/gossip/gossip_pb.ts';
 import type { Host } from '../../../engine/index.ts';
-import { type Beginning, countHolding, progressOf } from '../../../model/index.ts';
-import { NO_COUNTS } from '../../../model/node/counters.ts';
+import { computeProgress, countHolding, type RunStart } from '../../../model/index.ts';
+import { ZERO_COUNTS } from '../../../model/node/counters.ts';
 import { createCaller, type Unary } from '../../host/client/index.ts';
 
 /**
@@ -28,7 +28,7 @@ export function createPublishedHosts(nodes: readonly PublishedClient[]): Publish
   let begun = false;
   let round = 0;
   let values = new Float64Array(nodes.length);
-  let beginning: Beginning = { values, final: 0, allowed: 0 };
+  let beginning: RunStart = { values, final: 0, allowed: 0 };
   let useful = 0;
 
   /** Calls all nodes concurrently. Errors are prefixed with the current round. */
@@ -60,17 +60,17 @@ export function createPublishedHosts(nodes: readonly PublishedClient[]): Publish
       await readValues();
       beginning = {
         values,
-        final: values.reduce((least, value) => Math.min(least, value)),
+        final: values.reduce((min, value) => Math.min(min, value)),
         allowed: 0,
       };
-      return progressOf('minimum', values, beginning);
+      return computeProgress('minimum', values, beginning);
     },
     async play(of) {
       round = of;
       for (const node of nodes) await inRound(() => node.gossip({}));
       await readValues();
       return {
-        ...NO_COUNTS,
+        ...ZERO_COUNTS,
         exchanges: nodes.length,
         messages: 2 * nodes.length,
         arrivals: [],
@@ -135,8 +135,8 @@ export function createPublishedClient(
   address: string,
   deadline: number,
 ): PublishedClient {
-  const whom = `node ${number} (${name} at ${address})`;
-  const { unary, close } = createCaller(address, { whom, deadline });
+  const peerDescription = `node ${number} (${name} at ${address})`;
+  const { unary, close } = createCaller(address, { peerDescription, deadline });
   const { reset, gossip, history, currentValue, stopApplication } = Gossip.method;
   return {
     name,

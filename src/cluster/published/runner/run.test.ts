@@ -11,7 +11,7 @@ import { createDirectoryStorage, type RunRow } from '../../../simulation/storage
 import { timedTest } from '../../transport/within.fixture.ts';
 import { readPublishedEnvironment } from './environment.ts';
 import { type Ring, withRing } from './nodes.fixture.ts';
-import { type PublishedRunOptions, playPublishedNodes } from './run.ts';
+import { type PublishedRunOptions, runPublishedNodes } from './run.ts';
 
 const forever = new Promise<void>(() => {});
 const ENVIRONMENT = {
@@ -44,7 +44,7 @@ async function played(
   let error: unknown = null;
   try {
     const environment = readPublishedEnvironment({ ...ENVIRONMENT, ...variables });
-    const play = playPublishedNodes(environment, {
+    const play = runPublishedNodes(environment, {
       storage: createDirectoryStorage(folder),
       port: 1,
       maxRounds: null,

@@ -6,11 +6,11 @@ import {
   createRecorder,
   createRoundsRecorder,
   type Drawer,
-  playedAlgorithm,
-  playRun,
+  executeRun,
   type RecordedExecution,
+  toConfiguredAlgorithm,
 } from '../../../simulation/index.ts';
-import { leftOut, mostRounds } from '../../../simulation/pictures/limits.ts';
+import { describeSkippedPictures, maxPicturedRounds } from '../../../simulation/pictures/limits.ts';
 import { COMMON_OUTCOMES } from '../../../simulation/record/outcomes.ts';
 import {
   parseRunObject,
@@ -55,7 +55,7 @@ const CALL_DEADLINE = 30_000;
  * @throws GossipError `input` if a name does not resolve; `failed`, naming the node and round, if a call fails; or the
  * signal's reason. In these cases, the nodes keep running.
  */
-export async function playPublishedNodes(
+export async function runPublishedNodes(
   environment: PublishedEnvironment,
   options: PublishedRunOptions,
 ): Promise<RunRow[]> {
@@ -81,10 +81,10 @@ export async function playPublishedNodes(
       maxRounds: maxRounds ?? DEFAULT_MAX_ROUNDS,
       history: 'rounds',
       aggregate: 'minimum',
-      pictureRounds: variables.VISUALIZE ? mostRounds(graph) : 0,
+      pictureRounds: variables.VISUALIZE ? maxPicturedRounds(graph) : 0,
       numbers: Float64Array.from(nodes, ({ number }) => number),
     } as const;
-    const drawer = variables.VISUALIZE ? await drawerOf(environment, options) : null;
+    const drawer = variables.VISUALIZE ? await createPublishedDrawer(environment, options) : null;
     const rows: RunRow[] = [];
     for (const [index, parameters] of executions.entries()) {
       const recorded = recordedPublishedExecution(
@@ -96,21 +96,23 @@ export async function playPublishedNodes(
       const recorder = createRecorder(storage, recorded, drawer);
       for (let repetition = 1; repetition <= variables.REPETITIONS; repetition++) {
         const rounds = createRoundsRecorder(settings);
-        const outcome = await playRun(hosts, settings, repetition, signal, rounds.onRound);
+        const outcome = await executeRun(hosts, settings, repetition, signal, rounds.onRound);
         signal.throwIfAborted();
         const { history, valuesByRound } = rounds.recorded();
         const [row] = await recorder.record(repetition, {
           ...outcome,
           counts: { ...outcome.counts, useful: hosts.useful },
           history,
-          valuesByRound: valuesByRound?.map((values) => byNode(environment, values)) ?? null,
+          valuesByRound: valuesByRound?.map((values) => toNodeOrder(environment, values)) ?? null,
         });
         rows.push(row);
         options.onRun(row);
       }
       await recorder.average(rows.slice(-variables.REPETITIONS));
     }
-    const others = variables.SERIES_SIMULATION ? await rowsOfOthers(environment, storage) : [];
+    const others = variables.SERIES_SIMULATION
+      ? await readOtherGraphRows(environment, storage)
+      : [];
     await storage.put(runsCsvKey(environment.folder), runsCsv([...others, ...rows]), {
       contentType: 'text/csv',
     });
@@ -122,13 +124,13 @@ export async function playPublishedNodes(
   }
 }
 
-async function drawerOf(
+async function createPublishedDrawer(
   environment: PublishedEnvironment,
   { storage, timestamp, signal, notice }: PublishedRunOptions,
 ): Promise<Drawer | null> {
   const { graph, adjacencyText, variables } = environment;
   const { GRAPH_NAME: name, NODE_COMMUNITIES: communities } = variables;
-  const left = leftOut(name, graph);
+  const left = describeSkippedPictures(name, graph);
   if (left !== null) notice(left);
   const known = communities === null ? null : new Map(communities);
   return createDrawer({
@@ -143,7 +145,7 @@ async function drawerOf(
 }
 
 /** Reorders values from turn order to the graph's node order, which can differ. */
-function byNode({ graph, nodes }: PublishedEnvironment, values: Float64Array): Float64Array {
+function toNodeOrder({ graph, nodes }: PublishedEnvironment, values: Float64Array): Float64Array {
   const known = new Map(nodes.map(({ number }, index) => [number, values[index]]));
   return Float64Array.from({ length: graph.nodeCount }, (_, i) => known.get(numberOf(graph, i))!);
 }
@@ -154,7 +156,7 @@ function recordedPublishedExecution(
   parameters: Parameters,
   timestamp: string,
 ): RecordedExecution {
-  const played = playedAlgorithm(variables.ALGORITHM, parameters);
+  const algorithm = toConfiguredAlgorithm(variables.ALGORITHM, parameters);
   return {
     place: {
       simulation: variables.SIMULATION,
@@ -168,11 +170,11 @@ function recordedPublishedExecution(
     hasCurves: true,
     aggregate: 'minimum',
     seed: variables.SEED ?? null,
-    played,
+    played: algorithm,
     outcomes: COMMON_OUTCOMES,
     summarize: () => ({
       timestamp,
-      ...played,
+      ...algorithm,
       adjacencyText,
       graphMetadata: {
         properties: variables.GRAPH_PROPERTIES,
@@ -185,7 +187,7 @@ function recordedPublishedExecution(
 }
 
 /** Reads the runs on other graphs of the series, which other runners have stored in the same folder. */
-async function rowsOfOthers(
+async function readOtherGraphRows(
   { folder, variables }: PublishedEnvironment,
   storage: Storage,
 ): Promise<RunRow[]> {

@@ -1,5 +1,5 @@
 import type { HostConfiguration } from '../../../model/configuration.ts';
-import { beginningOf } from '../../../model/node/progress.ts';
+import { computeRunStart } from '../../../model/node/progress.ts';
 import { RANDOM_START_MAXIMUM } from '../../../model/node/start.ts';
 
 /** The encoded start values of a run. */
@@ -24,7 +24,7 @@ export interface Codes {
 }
 
 /** Ranking more distinct values than this takes more time than the kernel saves. */
-const MOST_RANKS = 2 ** 16;
+const MAX_RANKS = 2 ** 16;
 
 /**
  * Creates the codes for a minimum or maximum aggregate. Returns null if the start values include -0 or are too many to
@@ -33,8 +33,8 @@ const MOST_RANKS = 2 ** 16;
 export function createCodes(configuration: HostConfiguration): Codes | null {
   const { start, aggregate, redraw } = configuration;
   const isDrawn = start.kind === 'random' || start.kind === 'source';
-  const startOf = (repetition: number) => beginningOf(configuration, repetition).values;
-  const first = startOf(1);
+  const getStartValues = (repetition: number) => computeRunStart(configuration, repetition).values;
+  const first = getStartValues(1);
   // Random start values are integers from 0 up, and may differ between repetitions.
   const range = isDrawn
     ? listIntegers(0, start.kind === 'source' ? 1 : RANDOM_START_MAXIMUM)
@@ -43,15 +43,15 @@ export function createCodes(configuration: HostConfiguration): Codes | null {
   if (values === null) return null;
   if (aggregate === 'minimum') values.reverse();
   const ranks = range !== null ? null : new Map(Array.from(values, (value, code) => [value, code]));
-  const begin = (repetition: number) => encode(startOf(repetition), values[0], ranks);
+  const begin = (repetition: number) => encode(getStartValues(repetition), values[0], ranks);
   if (isDrawn && redraw === 'run') return { values, begin };
   const coded = encode(first, values[0], ranks);
   return { values, begin: () => coded };
 }
 
-function listIntegers(least: number, most: number): Float64Array {
-  const integers = new Float64Array(most - least + 1);
-  for (let index = 0; index < integers.length; index++) integers[index] = least + index;
+function listIntegers(min: number, max: number): Float64Array {
+  const integers = new Float64Array(max - min + 1);
+  for (let index = 0; index < integers.length; index++) integers[index] = min + index;
   return integers;
 }
 
@@ -60,23 +60,23 @@ function listIntegers(least: number, most: number): Float64Array {
  * if the range has more integers than there are nodes.
  */
 function findRange(start: Float64Array): Float64Array | null {
-  let least = start[0];
-  let most = least;
+  let min = start[0];
+  let max = min;
   for (let node = 0; node < start.length; node++) {
     const value = start[node];
     if (!Number.isSafeInteger(value) || Object.is(value, -0)) return null;
-    if (value < least) least = value;
-    if (value > most) most = value;
+    if (value < min) min = value;
+    if (value > max) max = value;
   }
-  return most - least < start.length ? listIntegers(least, most) : null;
+  return max - min < start.length ? listIntegers(min, max) : null;
 }
 
 /** Lists the distinct start values in ascending order. Returns null if they include -0 or are too many to rank. */
 function listValues(start: Float64Array): Float64Array | null {
   if (start.some((value) => Object.is(value, -0))) return null;
-  const different = new Set<number>();
-  for (const value of start) if (different.add(value).size > MOST_RANKS) return null;
-  return Float64Array.from(different).sort();
+  const distinct = new Set<number>();
+  for (const value of start) if (distinct.add(value).size > MAX_RANKS) return null;
+  return Float64Array.from(distinct).sort();
 }
 
 /**

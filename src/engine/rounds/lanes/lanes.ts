@@ -1,11 +1,11 @@
-import { deriveKey, type Key, keyOf, Purpose } from '../../../base/random/index.ts';
+import { deriveKey, deriveStreamKey, type Key, Purpose } from '../../../base/random/index.ts';
 import { reverseEdges } from '../../../graph/index.ts';
 import type { HostConfiguration } from '../../../model/configuration.ts';
 import { createChoice } from '../../../model/partners/choice.ts';
 import { largestDegree } from '../../../model/partners/sampling.ts';
 import { type CodedStart, createCodes } from './codes.ts';
 import type { RoundsKernel } from './layout.ts';
-import { BLOCK, layOut, MOST_LANES, measureRecord } from './layout.ts';
+import { BLOCK, layOut, MAX_LANES, measureRecord } from './layout.ts';
 
 /** The lane counts that the kernel supports. */
 export type LaneCount = 1 | 16 | 32;
@@ -48,7 +48,7 @@ export interface Lanes {
  * Above this degree, the JavaScript loops round a product that the kernel computes exactly, so their results could
  * differ.
  */
-const MOST_DEGREE = 2 ** 21;
+const MAX_DEGREE = 2 ** 21;
 
 /**
  * Creates the lanes for a simulation that `chooseLoop` assigns to the `lanes` loop. They use the kernel's memory, so
@@ -64,12 +64,12 @@ export function createLanes(
   wanted: LaneCount,
 ): Lanes | null {
   const codes = createCodes(configuration);
-  if (codes === null || largestDegree(configuration.graph.offsets) > MOST_DEGREE) return null;
+  if (codes === null || largestDegree(configuration.graph.offsets) > MAX_DEGREE) return null;
   const { graph, schedule } = configuration;
   const hasMemory = configuration.memory !== 'none';
   const { nodeCount, offsets } = graph;
   const codeBytes = ([1, 2] as const).find((bytes) => codes.values.length <= 256 ** bytes) ?? 4;
-  const count = hasMemory || codeBytes === 4 ? 1 : Math.min(wanted, MOST_LANES / codeBytes);
+  const count = hasMemory || codeBytes === 4 ? 1 : Math.min(wanted, MAX_LANES / codeBytes);
   const isSynchronous = schedule === 'synchronous';
   const choice = createChoice(graph, configuration, () => reverseEdges(graph));
   const reverse = choice.memory?.reverse;
@@ -79,12 +79,12 @@ export function createLanes(
   const { records, keys } = areas;
   const { begin, draw, pick, exchange, remember, countHolding, findBusiest } = kernel.functions;
   const runs = Array.from({ length: count }, () => ({ key: { k0: 0, k1: 0 } as Key, round: 0 }));
-  const choices = keyOf(configuration, Purpose.choice);
+  const choices = deriveStreamKey(configuration, Purpose.choice);
   const values = new Float64Array(nodeCount);
   let start: CodedStart | null = null;
   // Bit masks with one bit per lane. Runs with the same start values are initialized together, in one pass over the
   // records.
-  let playing = 0;
+  let running = 0;
   let beginning = 0;
   let exchanges = 0;
   for (let node = 0; node < nodeCount; node++) if (offsets[node + 1] > offsets[node]) exchanges++;
@@ -99,7 +99,7 @@ export function createLanes(
     nodeCount,
     exchanges,
     reweigh(other) {
-      if (!isSameButWeights(configuration, other)) return false;
+      if (!differsOnlyInWeights(configuration, other)) return false;
       areas.writeWeights(createChoice(graph, other, () => reverse!));
       return true;
     },
@@ -111,7 +111,7 @@ export function createLanes(
       }
       start = next;
       beginning |= 1 << lane;
-      playing |= 1 << lane;
+      running |= 1 << lane;
       if (hasMemory) areas.weights.set(areas.startWeights);
       areas.finals[lane] = start.final;
       runs[lane] = { key: deriveKey([repetition], choices), round: 0 };
@@ -120,22 +120,22 @@ export function createLanes(
     play() {
       writeStart();
       for (let lane = 0; lane < count; lane++) {
-        if (((playing >> lane) & 1) === 0) continue;
+        if (((running >> lane) & 1) === 0) continue;
         const { k0, k1 } = deriveKey([++runs[lane].round], runs[lane].key);
         keys[lane] = k0;
-        keys[MOST_LANES + lane] = k1;
+        keys[MAX_LANES + lane] = k1;
       }
       areas.useful.fill(0);
       areas.holding.fill(0);
       if (isSynchronous) areas.before.set(records);
       for (let from = 0; from < nodeCount; from += BLOCK / count) {
         const to = Math.min(nodeCount, from + BLOCK / count);
-        draw(from, to, playing);
+        draw(from, to, running);
         if (hasMemory) {
           remember(from, to);
         } else {
-          pick(from, to, playing);
-          exchange(from, to, playing);
+          pick(from, to, running);
+          exchange(from, to, running);
         }
       }
       countHolding();
@@ -156,7 +156,7 @@ export function createLanes(
       return lanes.map((lane) => (exchanges === 0 ? 0 : areas.busiest[lane] + runs[lane].round));
     },
     end(lane) {
-      playing &= ~(1 << lane);
+      running &= ~(1 << lane);
     },
   };
 }
@@ -165,7 +165,7 @@ export function createLanes(
  * Checks whether two configurations are equal in all fields except `weights`, and either both have weights or neither
  * does.
  */
-function isSameButWeights(first: HostConfiguration, second: HostConfiguration): boolean {
+function differsOnlyInWeights(first: HostConfiguration, second: HostConfiguration): boolean {
   const [a, b] = [first, second].map(({ graph, weights, ...rest }): Record<string, unknown> => {
     return { ...graph, ...rest, hasWeights: weights !== null };
   });

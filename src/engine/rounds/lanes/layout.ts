@@ -33,7 +33,7 @@ export function loadRoundsKernel(): RoundsKernel | null {
 /** Size of a vector in bytes. */
 const VECTOR = 16;
 /** With this many lanes and one-byte codes, a node's record fills one cache line. */
-export const MOST_LANES = 2 * VECTOR;
+export const MAX_LANES = 2 * VECTOR;
 /** Number of random draws prepared per block. A block fills a quarter of an L1 cache. */
 export const BLOCK = 2048;
 const ARRAYS = { 1: Uint8Array, 2: Uint16Array, 4: Uint32Array };
@@ -63,9 +63,9 @@ function measureAreas({ offsets, neighbors, tables, memory }: Choice, shape: Sha
   const remembered = memory === null ? 0 : neighbors.length;
   return {
     /** The random keys: `k0` for each lane, then `k1` for each lane. */
-    keys: 8 * MOST_LANES,
+    keys: 8 * MAX_LANES,
     /** Per lane: the code that all nodes hold once the run has converged. */
-    finals: MOST_LANES,
+    finals: MAX_LANES,
     /**
      * Per lane: the number of exchanges that changed a code, the number of nodes with the final code, and the largest
      * number of exchanges that a node received.
@@ -74,7 +74,7 @@ function measureAreas({ offsets, neighbors, tables, memory }: Choice, shape: Sha
     holding: 4 * lanes,
     busiest: 4 * lanes,
     /** Scratch space for moving values between vectors and individual lanes. */
-    scratch: MOST_LANES,
+    scratch: MAX_LANES,
     /** The random words and the partner picks of a block. */
     words: 4 * BLOCK,
     lowWords: memory === null ? 0 : 4 * BLOCK,

@@ -1,4 +1,4 @@
-import type { Fate } from '../../../model/faults/faults.ts';
+import type { DeliveryResult } from '../../../model/faults/faults.ts';
 import { createPicks } from './picks.ts';
 import { createRecords } from './records.ts';
 import { createRounds, type Rounds } from './rounds.ts';
@@ -13,23 +13,23 @@ export function createShard(
   const { choice, behavior, first, last, link, plan } = settings;
   const { offsets, neighbors } = choice;
   const { values, balance } = behavior;
-  const own = last - first;
-  const roundOf = new Uint32Array(own);
+  const nodeCount = last - first;
+  const roundOf = new Uint32Array(nodeCount);
   /** Per node: the last round that it has begun. */
-  const begun = new Uint32Array(own);
-  const telling = new Uint8Array(own);
+  const begun = new Uint32Array(nodeCount);
+  const telling = new Uint8Array(nodeCount);
   const picks = createPicks(settings);
   const records = createRecords(settings, picks, roundOf);
   const arrivals = new Map<string, Arrival>();
-  const { add: wake, run, begin } = createAwake(advance);
+  const { add: wake, run, begin } = createWakeQueue(advance);
   let rounds: Rounds | null = null;
   let lastRound = -1;
 
   const holds = (node: number) => node >= first && node < last;
-  const nameOf = (round: number, turn: number) => `${round} ${turn}`;
+  const toArrivalKey = (round: number, turn: number) => `${round} ${turn}`;
 
   /** Notifies all local nodes that may be waiting for the initiator's pick. */
-  function spread({ round, turn, initiator }: Meeting): void {
+  function notifyNeighbors({ round, turn, initiator }: Meeting): void {
     for (let slot = offsets[initiator]; slot < offsets[initiator + 1]; slot++) {
       if (holds(neighbors[slot])) moves.hear(neighbors[slot], round, turn);
     }
@@ -37,12 +37,12 @@ export function createShard(
 
   function learnPick(meeting: Meeting): void {
     plan(meeting.round).partners[meeting.turn] = meeting.partner;
-    spread(meeting);
+    notifyNeighbors(meeting);
   }
 
-  function fateOf(round: number, turn: number): Fate {
+  function drawFate(round: number, turn: number): DeliveryResult {
     const { faults, initiators, partners } = plan(round);
-    return faults?.fateOf(turn, initiators[turn], partners[turn]) ?? 'delivered';
+    return faults?.drawFate(turn, initiators[turn], partners[turn]) ?? 'delivered';
   }
 
   const moves = createMoves({
@@ -54,19 +54,19 @@ export function createShard(
     enter,
     slotOf: picks.slotOf,
     partnerOf: picks.partnerOf,
-    fateOf,
+    drawFate,
     announce(initiator, round, turn) {
       const meeting = { round, turn, initiator, partner: picks.partnerOf(initiator, round, turn) };
       plan(round).partners[turn] = meeting.partner;
       telling[initiator - first] = 1;
-      const isAsked = fateOf(round, turn) !== 'request lost';
-      link.announce(meeting, isAsked, () =>
+      const isRequestDelivered = drawFate(round, turn) !== 'request lost';
+      link.announce(meeting, isRequestDelivered, () =>
         run(() => {
           telling[initiator - first] = 0;
           wake(initiator);
         }),
       );
-      spread(meeting);
+      notifyNeighbors(meeting);
     },
     send(meeting, request, onReply) {
       link.exchange(meeting, request, (reply) =>
@@ -77,7 +77,7 @@ export function createShard(
       );
     },
     takeArrival(round, turn) {
-      const name = nameOf(round, turn);
+      const name = toArrivalKey(round, turn);
       const arrival = arrivals.get(name);
       if (arrival !== undefined) arrivals.delete(name);
       return arrival;
@@ -122,7 +122,7 @@ export function createShard(
       return new Promise((resolve, reject) => {
         begin(reject);
         const takeCounts = (round: number) => behavior.counters.take(first, round);
-        rounds = createRounds(own, from, to, balance !== null, takeCounts, resolve);
+        rounds = createRounds(nodeCount, from, to, balance !== null, takeCounts, resolve);
         lastRound = to;
         roundOf.fill(from);
         run(() => {
@@ -133,7 +133,7 @@ export function createShard(
     receive(meeting, request, reply) {
       const { round, turn, partner } = meeting;
       run(() => {
-        arrivals.set(nameOf(round, turn), { request, reply });
+        arrivals.set(toArrivalKey(round, turn), { request, reply });
         if (picks.areFixed) moves.hear(partner, round, turn);
         else learnPick(meeting);
       });
@@ -155,20 +155,20 @@ export function createShard(
 }
 
 /** The queue of a shard's nodes that may be able to advance. */
-interface Awake {
+interface WakeQueue {
   add(node: number): void;
   /**
-   * Calls `takeIn` to handle a message, then advances all nodes that were woken. An error thrown by a strategy or
+   * Calls `handleMessage` to handle a message, then advances all nodes that were woken. An error thrown by a strategy or
    * protocol fails the rounds in progress instead of propagating, because the caller may be a socket handler that knows
    * nothing about them.
    */
-  run(takeIn: () => void): void;
+  run(handleMessage: () => void): void;
   /** Sets the callback that receives errors from the upcoming rounds. */
   begin(fail: (error: unknown) => void): void;
 }
 
 /** Creates the queue. `advance` advances a node as far as possible. */
-function createAwake(advance: (node: number) => void): Awake {
+function createWakeQueue(advance: (node: number) => void): WakeQueue {
   const nodes: number[] = [];
   let isRunning = false;
   let fail: (error: unknown) => void = () => {};
@@ -177,9 +177,9 @@ function createAwake(advance: (node: number) => void): Awake {
     begin(onError) {
       fail = onError;
     },
-    run(takeIn) {
+    run(handleMessage) {
       try {
-        takeIn();
+        handleMessage();
         // Replies may arrive while nodes are being advanced. Such a nested call only adds nodes to the queue.
         if (isRunning) return;
         isRunning = true;

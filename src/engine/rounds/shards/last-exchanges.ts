@@ -1,4 +1,4 @@
-import type { Fate } from '../../../model/faults/faults.ts';
+import type { DeliveryResult } from '../../../model/faults/faults.ts';
 
 /** An exchange as seen by one of its two nodes. */
 export interface LastExchange {
@@ -10,7 +10,7 @@ export interface LastExchange {
   /** The node's value before and after the exchange or, in a synchronous round, at the start and end of the round. */
   readonly before: number;
   readonly after: number;
-  readonly fate: Fate;
+  readonly fate: DeliveryResult;
 }
 
 /** The most recent exchange of each node in a run, kept so that users can inspect nodes. */
@@ -22,7 +22,7 @@ export interface LastExchanges {
     other: number,
     before: number,
     after: number,
-    fate: Fate,
+    fate: DeliveryResult,
   ): void;
   /** Returns a node's most recent exchange, or null if it has not had one yet. */
   of(node: number): LastExchange | null;
@@ -35,7 +35,7 @@ export function createLastExchanges(count: number): LastExchanges {
   const others = new Uint32Array(count);
   const befores = new Float64Array(count);
   const afters = new Float64Array(count);
-  const fates = new Array<Fate>(count).fill('delivered');
+  const fates = new Array<DeliveryResult>(count).fill('delivered');
   return {
     note(node, round, turn, other, before, after, fate) {
       rounds[node] = round;

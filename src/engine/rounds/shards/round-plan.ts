@@ -72,7 +72,8 @@ export function planRound(
     }
   }
   const isRequestLost = (exchange: number) =>
-    faults?.fateOf(exchange, plan.initiators[exchange], plan.partners[exchange]) === 'request lost';
+    faults?.drawFate(exchange, plan.initiators[exchange], plan.partners[exchange]) ===
+    'request lost';
   const sorted = sortByNode(nodeCount, count, (exchange, add) => {
     const node = plan.initiators[exchange];
     add(node);
@@ -88,17 +89,17 @@ export function planRound(
 function sortByNode(
   nodeCount: number,
   count: number,
-  concerns: (exchange: number, add: (node: number) => void) => void,
+  forEachInvolvedNode: (exchange: number, add: (node: number) => void) => void,
 ): Pick<RoundPlan, 'begin' | 'exchanges'> {
   const begin = new Uint32Array(nodeCount + 1);
   for (let exchange = 0; exchange < count; exchange++) {
-    concerns(exchange, (node) => void begin[node + 1]++);
+    forEachInvolvedNode(exchange, (node) => void begin[node + 1]++);
   }
   for (let node = 0; node < nodeCount; node++) begin[node + 1] += begin[node];
   const next = begin.slice(0, nodeCount);
   const exchanges = new Uint32Array(begin[nodeCount]);
   for (let exchange = 0; exchange < count; exchange++) {
-    concerns(exchange, (node) => {
+    forEachInvolvedNode(exchange, (node) => {
       exchanges[next[node]++] = exchange;
     });
   }

@@ -21,13 +21,13 @@ export interface Rounds {
 }
 
 /**
- * Creates the result collector for rounds `from` to `to` of a shard with `own` nodes. `onEnd` is called when every node
+ * Creates the result collector for rounds `from` to `to` of a shard with `nodeCount` nodes. `onEnd` is called when every node
  * has finished every round.
  *
  * @param hasBalance whether nodes report their share of the sum (see `Balance`)
  */
 export function createRounds(
-  own: number,
+  nodeCount: number,
   from: number,
   to: number,
   hasBalance: boolean,
@@ -39,12 +39,12 @@ export function createRounds(
     arrivals: [] as number[],
     spreading: 0,
     isStuck: true,
-    values: new Float64Array(own),
-    participations: new Uint32Array(own),
-    held: new Float64Array(hasBalance ? own : 0),
-    missing: new Float64Array(hasBalance ? own : 0),
+    values: new Float64Array(nodeCount),
+    participations: new Uint32Array(nodeCount),
+    held: new Float64Array(hasBalance ? nodeCount : 0),
+    missing: new Float64Array(hasBalance ? nodeCount : 0),
   }));
-  let left = rounds.length * own;
+  let left = rounds.length * nodeCount;
   return {
     arrive(round, place) {
       rounds[round - from].arrivals.push(place);
@@ -59,7 +59,7 @@ export function createRounds(
         ended.held[node] = held;
         ended.missing[node] = missing;
       }
-      if (--left === 0) onEnd(rounds.map((one) => ({ ...one, ...takeCounts(one.round) })));
+      if (--left === 0) onEnd(rounds.map((result) => ({ ...result, ...takeCounts(result.round) })));
     },
   };
 }

@@ -1,4 +1,4 @@
-import type { Fate } from '../../../model/faults/faults.ts';
+import type { DeliveryResult } from '../../../model/faults/faults.ts';
 import type { Behavior } from '../../../model/node/behavior.ts';
 import type { Message } from '../../../model/node/message.ts';
 import type { Choice } from '../../../model/partners/choice.ts';
@@ -39,7 +39,7 @@ export interface Side {
   /** The messages that the node sent and received. `heard` is null if it received nothing. */
   readonly said: Message;
   readonly heard: Message | null;
-  readonly fate: Fate;
+  readonly fate: DeliveryResult;
 }
 
 /** A request from another host, held until the partner is ready for that exchange. */
@@ -64,7 +64,7 @@ export interface ShardNodes extends ShardSettings {
   /** Returns the index in the graph's `neighbors` of the edge from `node` to `neighbor`. */
   slotOf(node: number, neighbor: number): number;
   /** Returns whether an exchange is delivered, loses its request, or loses its reply. Its partner must already be known. */
-  fateOf(round: number, turn: number): Fate;
+  drawFate(round: number, turn: number): DeliveryResult;
   /** Returns the partner for an exchange that a local node initiates, even if the pick has not been announced yet. */
   partnerOf(node: number, round: number, turn: number): number;
   /** Announces the partner that a node picked to its neighbors' hosts, even if the request will be lost. */

@@ -1,5 +1,5 @@
 import type { Message } from '../../../model/node/message.ts';
-import type { PlayedPart } from '../../../model/node/progress.ts';
+import type { PartialRoundActivity } from '../../../model/node/progress.ts';
 import type { LastExchange } from './last-exchanges.ts';
 
 /** Identifies an exchange, or the announcement of one, in messages between hosts. */
@@ -16,16 +16,16 @@ export interface Link {
   exchange(meeting: Meeting, request: Message, onReply: (reply: Message) => void): void;
   /**
    * Announces a pick to the other hosts that hold neighbors of the initiator, for picks that they cannot compute
-   * themselves. `onTold` is called once, when the announcement is complete.
+   * themselves. `onAnnounced` is called once, when the announcement is complete.
    *
-   * @param isAsked whether the partner also receives the request, which already informs its host; false if a simulated
+   * @param isRequestDelivered whether the partner also receives the request, which already informs its host; false if a simulated
    * fault drops the request
    */
-  announce(meeting: Meeting, isAsked: boolean, onTold: () => void): void;
+  announce(meeting: Meeting, isRequestDelivered: boolean, onAnnounced: () => void): void;
 }
 
 /** A shard's share of one round's results. Exchanges and messages are counted by the shard that holds the initiator. */
-export interface ShardRound extends PlayedPart {
+export interface ShardRound extends PartialRoundActivity {
   readonly round: number;
   /** Per local node: its value after the round, and the number of exchanges in which it has taken part so far. */
   readonly values: Float64Array;

@@ -9,11 +9,11 @@ import { PLAIN } from '../../../model/node/settings.ts';
 import { createChoice, resetChoice } from '../../../model/partners/choice.ts';
 import { createOrder } from '../../../model/schedule/turns.ts';
 import { type ExplainedPick, explainPick } from '../explain.ts';
-import { createMovesAtOnce } from './at-once.ts';
 import { createShard } from './create-shard.ts';
-import { createMovesInTurn } from './in-turn.ts';
 import { planRound, type RoundPlan } from './round-plan.ts';
+import { createSequentialMoves } from './sequential-moves.ts';
 import type { Link, Meeting, Shard, ShardRound } from './shard.ts';
+import { createSynchronousMoves } from './synchronous-moves.ts';
 
 /** The nodes first..end - 1. */
 export interface NodeRange {
@@ -60,7 +60,7 @@ export function createShards(configuration: ShardsConfiguration, link: Link): Sh
   const behavior = createBehavior(configuration, choice, createCounters(graph.nodeCount, ranges));
   const { partners, values, picksAreFixed } = behavior;
   const order = createOrder(configuration);
-  const createMoves = schedule === 'synchronous' ? createMovesAtOnce : createMovesInTurn;
+  const createMoves = schedule === 'synchronous' ? createSynchronousMoves : createSequentialMoves;
   const faults = createFaults(configuration);
   const plans = new Map<number, RoundPlan>();
   let shards: Shard[] = [];

@@ -1,10 +1,10 @@
 import { quoted } from '../../../base/errors/index.ts';
 import type { Label } from '../../builder.ts';
-import type { About, Collector } from '../collector.ts';
+import type { Collector, FileMetadata } from '../collector.ts';
 import { isInteger } from '../tables/cells.ts';
 import { type Dialect, filledCount, isEmpty, labelAt, type Row } from '../tables/rows.ts';
 import type { Sample } from '../tables/sample.ts';
-import { refuseBadSplit, separatorName } from '../tables/table.ts';
+import { rejectBadSplit, separatorName } from '../tables/table.ts';
 import { createComments } from './comments.ts';
 
 const AS_EDGES = 'If each line is an edge, use --input-format edgelist';
@@ -41,7 +41,7 @@ async function readNeighbors(
 }
 
 /** Reads an adjacency list, as networkx writes it: each line has a node, then its neighbors. */
-export async function readAdjacencyList(sample: Sample, into: Collector): Promise<About> {
+export async function readAdjacencyList(sample: Sample, into: Collector): Promise<FileMetadata> {
   const { file, lines, reading, warn } = sample;
   // networkx writes labels without quoting, so any quote characters are part of the label.
   const hasQuotes = !/\.adj(list)?(\.gz)?$/i.test(file);
@@ -70,11 +70,11 @@ export async function readAdjacencyList(sample: Sample, into: Collector): Promis
     mayBeArcs: true,
     review({ labels, nodeCount }) {
       // networkx writes one line per node, so a neighbor without a line may be a fragment of a label that was split.
-      const half = labels?.find((label) => !isInteger(label) && !withLine.has(label));
+      const fragment = labels?.find((label) => !isInteger(label) && !withLine.has(label));
       if (reading.inputFormat !== undefined) return;
-      if (half !== undefined)
+      if (fragment !== undefined)
         warn(
-          `${quoted(half)} has no line of its own. If it is part of a label, separate labels with tabs.`,
+          `${quoted(fragment)} has no line of its own. If it is part of a label, separate labels with tabs.`,
         );
       else if (count !== nodeCount || isRepeated)
         warn(`some nodes do not have exactly one line. ${AS_EDGES}.`);
@@ -111,16 +111,18 @@ function findSeparator(sample: Sample, hasQuotes: boolean): string {
   const [found, rival] = closed.length > 0 ? closed : present;
   if (found === undefined) return ' ';
   const { separator, rows, cells } = found;
-  refuseBadSplit(sample, rows, separator);
+  rejectBadSplit(sample, rows, separator);
   // Detect inconsistent use: in "Doe, Ann,Bob", only some of the commas are separators.
   const follows = (next: string) =>
     sample.lines.some((line) => line.match(`[${separator}]${next}`));
-  const isOdd =
+  const isInconsistent =
     separator === ' '
       ? present[0].separator === '\t' && !cells.every(isInteger)
       : follows(' ') && follows('[^ ]');
-  if (rival === undefined && !isOdd && !/[|:]/.test(separator)) return separator;
-  const other = separatorName((rival ?? present.find((one) => one !== found))?.separator ?? ' ');
+  if (rival === undefined && !isInconsistent && !/[|:]/.test(separator)) return separator;
+  const other = separatorName(
+    (rival ?? present.find((candidate) => candidate !== found))?.separator ?? ' ',
+  );
   sample.warn(
     `the first node is ${quoted(cells[0])}. If ${other}s separate labels, use --separator ${other}.`,
   );
@@ -128,7 +130,7 @@ function findSeparator(sample: Sample, hasQuotes: boolean): string {
 }
 
 /** Reads Cytoscape's SIF: each line has a node, a kind of interaction, and the nodes that it interacts with. */
-export async function readSif(sample: Sample, into: Collector): Promise<About> {
+export async function readSif(sample: Sample, into: Collector): Promise<FileMetadata> {
   const { lines, firstLine, reading, givenSeparator, error } = sample;
   // As in Cytoscape, labels may contain spaces if the file is tab-separated.
   const separator = givenSeparator ?? (lines.some((line) => /\S\t/.test(line)) ? '\t' : ' ');

@@ -3,7 +3,7 @@ import { readingFlags } from '../reading.ts';
 import { isFraction, isInteger, isNumber } from '../tables/cells.ts';
 import type { SampleRow } from '../tables/sample.ts';
 import { hasRowNames, type Table } from '../tables/table.ts';
-import { ATTRIBUTE, isHeader, namedEnds } from './names.ts';
+import { ATTRIBUTE, findNamedEndpoints, isHeader } from './names.ts';
 
 /** A table and the meaning of its columns. */
 export interface Layout extends Table {
@@ -40,20 +40,22 @@ export function findLayout(table: Table): Layout {
   const top = hasNames ? { ...rows[0], cells: ['', ...rows[0].cells] } : rows[0];
   const width = top.cells.length;
   const others = rows.slice(1).filter(({ cells }) => cells.length === width || columns);
-  const isAsked = (cells: readonly string[]) =>
+  const hasRequestedName = (cells: readonly string[]) =>
     columns?.some((column) => !isInteger(`${column}`) && cells.includes(`${column}`));
   // SNAP names the columns in a comment: "# FromNodeId ToNodeId".
   const comment = table.split(comments.at(-1)?.text.replace(/^[#%]+ */, '') ?? '', separator);
   const above = comment.slice(comment.length > width && comment[0] === '' ? 1 : 0);
   const isAbove =
-    above.length === width && (isAsked(above) || namedEnds([{ cells: above }, ...rows]));
-  const hasHeader = header ?? (isAsked(top.cells) || (!isAbove && isHeader([top, ...others])));
+    above.length === width &&
+    (hasRequestedName(above) || findNamedEndpoints([{ cells: above }, ...rows]));
+  const hasHeader =
+    header ?? (hasRequestedName(top.cells) || (!isAbove && isHeader([top, ...others])));
   const names = hasHeader ? top.cells : isAbove ? above : null;
   const named = { ...table, names, hasHeader, width, edges: hasHeader ? others : [top, ...others] };
-  const ends = columns?.map((column) => columnOf(named, column, 'columns'));
+  const ends = columns?.map((column) => resolveColumn(named, column, 'columns'));
   return {
     ...named,
-    ends: ends ?? (names === null ? endsByValues(named) : endsByNames(named, names)),
+    ends: ends ?? (names === null ? inferEndsFromValues(named) : inferEndsFromNames(named, names)),
   };
 }
 
@@ -61,7 +63,7 @@ export function findLayout(table: Table): Layout {
  * Returns the index of the column that a flag specifies by name or 1-based number. Throws GossipError `input` if there
  * is no such column.
  */
-export function columnOf(
+export function resolveColumn(
   { names, rows, error }: Pick<Layout, 'names' | 'rows' | 'error'>,
   column: string | number,
   flag: string,
@@ -74,7 +76,7 @@ export function columnOf(
   );
 }
 
-function endsByNames(table: Named, names: readonly string[]): readonly number[] {
+function inferEndsFromNames(table: Named, names: readonly string[]): readonly number[] {
   const { edges, error, warn } = table;
   const all = [...names.keys()];
   const use = (ends: number[]) => `use ${columnFlags(ends, table.hasHeader)}`;
@@ -83,14 +85,15 @@ function endsByNames(table: Named, names: readonly string[]): readonly number[] 
   const isPossible = (column: number) =>
     !ATTRIBUTE.test(names[column]) && !edges.some(({ cells }) => isFraction(cells[column]));
   const possible = names.length === 2 && names[0] !== '' ? all : all.filter(isPossible);
-  const ends = namedEnds([{ cells: names }, ...edges]) ?? possible;
-  const alike = alikeColumns(
+  const ends = findNamedEndpoints([{ cells: names }, ...edges]) ?? possible;
+  const overlapping = findOverlappingColumns(
     edges,
     all.filter((column) => isPossible(column) || /^id$/i.test(names[column])),
   );
   const called = `the columns are called ${quotedList(names)}`;
   if (ends.length !== 2) {
-    const likely = alike.length > 0 ? alike : possible.length > 2 ? possible.slice(0, 2) : [0, 1];
+    const likely =
+      overlapping.length > 0 ? overlapping : possible.length > 2 ? possible.slice(0, 2) : [0, 1];
     throw error(
       `${called}, which does not identify the endpoints of edges. ${ifNodes(likely)}, or specify other columns`,
     );
@@ -99,21 +102,21 @@ function endsByNames(table: Named, names: readonly string[]): readonly number[] 
   // are.
   const stem = /^(.+)1$/.exec(names[ends[0]])?.[1] ?? '\n';
   const chosen = all.filter((column) => names[column].replace(/\d+$/, '') === stem);
-  const isAlike = alike.includes(ends[0]) && alike[0] < ends[0];
-  const person = isAlike ? alike[0] : names.findIndex((name) => name !== '');
+  const hasEarlierNodeColumn = overlapping.includes(ends[0]) && overlapping[0] < ends[0];
+  const person = hasEarlierNodeColumn ? overlapping[0] : names.findIndex((name) => name !== '');
   const isChoice = chosen.length > 2 || /friend|alter|nomin|choice/i.test(stem);
-  if (person < chosen[0] && (isChoice || (isAlike && isPossible(person))))
+  if (person < chosen[0] && (isChoice || (hasEarlierNodeColumn && isPossible(person))))
     throw error(
       `${called}. If each line is a person and the people they named, ${use([person, ...chosen])}. If each line is one edge, ${use(ends)}`,
     );
-  if (alike.length > 0 && alikeColumns(edges, ends).length === 0)
+  if (overlapping.length > 0 && findOverlappingColumns(edges, ends).length === 0)
     warn(
-      `other columns have more values in common than the columns that were read as nodes. ${ifNodes(alike)}.`,
+      `other columns have more values in common than the columns that were read as nodes. ${ifNodes(overlapping)}.`,
     );
   return ends;
 }
 
-function endsByValues({ edges, width, separator, error, warn }: Named): readonly number[] {
+function inferEndsFromValues({ edges, width, separator, error, warn }: Named): readonly number[] {
   if (width === 2) return [0, 1];
   const [a, b, c] = [0, 1, 2].map((column) => edges.map(({ cells }) => cells[column]));
   if (separator === ' ' && b.every((cell) => ARROW.test(cell))) return [0, 2];
@@ -126,20 +129,21 @@ function endsByValues({ edges, width, separator, error, warn }: Named): readonly
   const isIndex = (isText || separator !== ' ') && a.every((cell, at) => cell === `${start + at}`);
   const steps = b.filter((cell, at) => cell === `${start + at + 1}`).length;
   const isNumbered = isIndex && edges.length > 1 && steps <= edges.length / 2;
-  const alike = isNumbered ? [1, 2] : alikeColumns(edges, [...Array(width).keys()]);
-  const isTimed = areTimes(a);
+  const overlapping = isNumbered ? [1, 2] : findOverlappingColumns(edges, [...Array(width).keys()]);
+  const hasTimestamps = areTimes(a);
   // If the first column is a timestamp, one value shared by the next two columns is enough to treat them as nodes.
   const isLinked = b.some((cell) => c.includes(cell)) && b.every((cell, at) => cell !== c[at]);
-  if (isTimed && (alike.length > 0 ? alike.join() === '1,2' : isLinked)) return [1, 2];
-  if (alike.some((column) => column > 1)) {
-    const words = `the nodes may be in columns ${alike.map((column) => column + 1).join(', ')}. If so, use ${columnFlags(alike)}${alike[1] === 1 ? '. If column 1 is a timestamp, use --columns 2,3' : ''}`;
+  if (hasTimestamps && (overlapping.length > 0 ? overlapping.join() === '1,2' : isLinked))
+    return [1, 2];
+  if (overlapping.some((column) => column > 1)) {
+    const words = `the nodes may be in columns ${overlapping.map((column) => column + 1).join(', ')}. If so, use ${columnFlags(overlapping)}${overlapping[1] === 1 ? '. If column 1 is a timestamp, use --columns 2,3' : ''}`;
     // Weights can be mistaken for nodes if there are few lines, or if the first two columns also look like nodes.
     const mayBeWeights =
-      !isText && !isNumbered && isNumber(b[0]) && (edges.length < 5 || alike[0] === 0);
+      !isText && !isNumbered && isNumber(b[0]) && (edges.length < 5 || overlapping[0] === 0);
     if (!mayBeWeights)
       throw error(`${words}. If the nodes are in the first two columns, use --columns 1,2`);
     warn(`the file has no header, so columns 1 and 2 were read, but ${words}.`);
-  } else if (isText || isIndex || isTimed) {
+  } else if (isText || isIndex || hasTimestamps) {
     warn('the file has no header, so columns 1 and 2 were read. --columns selects other columns.');
   }
   return [0, 1];
@@ -150,21 +154,25 @@ function endsByValues({ edges, width, separator, error, warn }: Named): readonly
  * within the same row, whereas weights and categories do match within a row by chance. Only the first 20 columns are
  * checked.
  */
-function alikeColumns(edges: readonly SampleRow[], columns: readonly number[]): number[] {
-  const some = columns.slice(0, 20).map((column) => {
+function findOverlappingColumns(edges: readonly SampleRow[], columns: readonly number[]): number[] {
+  const candidates = columns.slice(0, 20).map((column) => {
     const cells = edges.map((row) => row.cells[column]);
     const values = new Set(cells.some(isFraction) ? [] : cells.filter((cell) => cell !== ''));
     return { column, cells, values };
   });
-  const common = ([x, y]: typeof some): number => {
+  const common = ([x, y]: typeof candidates): number => {
     const size = x.values.intersection(y.values).size;
     const equal = x.cells.filter((cell, row) => cell !== '' && cell === y.cells[row]).length;
     return 3 * size >= x.values.union(y.values).size && equal <= edges.length / 200 ? size : 0;
   };
-  const pairs = some.flatMap((x, at) => some.slice(at + 1).map((y) => [x, y])).filter(common);
-  const [best = []] = pairs.sort((one, other) => common(other) - common(one));
-  const found = new Set(pairs.filter((pair) => pair.some((one) => best.includes(one))).flat());
-  return some.filter((one) => found.has(one)).map(({ column }) => column);
+  const pairs = candidates
+    .flatMap((x, at) => candidates.slice(at + 1).map((y) => [x, y]))
+    .filter(common);
+  const [best = []] = pairs.sort((pair, other) => common(other) - common(pair));
+  const found = new Set(
+    pairs.filter((pair) => pair.some((candidate) => best.includes(candidate))).flat(),
+  );
+  return candidates.filter((candidate) => found.has(candidate)).map(({ column }) => column);
 }
 
 /**

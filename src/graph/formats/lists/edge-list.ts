@@ -1,6 +1,6 @@
 import { quoted } from '../../../base/errors/index.ts';
 import type { Label } from '../../builder.ts';
-import type { About, Collector } from '../collector.ts';
+import type { Collector, FileMetadata } from '../collector.ts';
 import { parseLatency } from '../latency-names.ts';
 import { isInteger, isNumber, MISSING } from '../tables/cells.ts';
 import {
@@ -12,10 +12,10 @@ import {
   type Row,
   textAt,
 } from '../tables/rows.ts';
-import { separatorName, type Table, titleOf } from '../tables/table.ts';
-import { columnFlags, columnOf, findLayout, type Layout } from './columns.ts';
+import { extractTitle, separatorName, type Table } from '../tables/table.ts';
+import { areCounts, checkAbove, mayBeCounts, reviewEdges } from './ambiguities.ts';
+import { columnFlags, findLayout, type Layout, resolveColumn } from './columns.ts';
 import { createComments } from './comments.ts';
-import { areCounts, checkAbove, mayBeCounts, reviewEdges } from './doubts.ts';
 
 /** Matches a key in networkx's edge data, and its value if the value is a number. */
 const DATA_ENTRY = /['"]([^'"]*)['"]\s*:\s*(?:np\.\w+\()?(-?[\d.]+(?:e[-+]?\d+)?)?/g;
@@ -31,7 +31,7 @@ export async function readEdgeList(
   table: Table,
   into: Collector,
   isBipartite: boolean,
-): Promise<About> {
+): Promise<FileMetadata> {
   const layout = findLayout(table);
   const { names, hasHeader, ends, edges, width, separator, reading, warn, error } = layout;
   const isRagged = reading.columns !== undefined;
@@ -86,7 +86,7 @@ export async function readEdgeList(
     /^[#%][^\s#%]/.test(text) && table.split(text.slice(1), separator).length === width;
   const marked = names === null && !areIntegers ? table.comments.find(isMarked) : undefined;
   const firstLine = marked?.line ?? table.firstLine;
-  const refusesTabs = separator === ' ' && !areIntegers && table.givenSeparator === undefined;
+  const rejectsTabs = separator === ' ' && !areIntegers && table.givenSeparator === undefined;
   // Hold back the first row: whether it contains the node and edge counts is known only at the end of the file.
   const isHeld = mayBeCounts(layout);
   let held: Row | undefined;
@@ -94,7 +94,7 @@ export async function readEdgeList(
     if (row.line === firstLine && isHeld) held = structuredClone(row);
     if (row.line === firstLine && (hasHeader || isHeld)) return;
     if (row.mayHaveComment) comments.strip(row);
-    if (refusesTabs && hasTab(row))
+    if (rejectsTabs && hasTab(row))
       throw error(
         'this line has a tab, but the first line is separated by spaces. If both separate cells, use --separator blank',
         row.line,
@@ -115,7 +115,7 @@ export async function readEdgeList(
   const from = table.above.length > 0 ? `, from line ${table.firstLine}` : '';
   return {
     format: `${isBipartite ? 'bipartite ' : ''}edge list, columns ${all.slice(0, -1).join(', ')} and ${all.at(-1)}${from}`,
-    title: titleOf(table),
+    title: extractTitle(table),
     weight,
     mayBeArcs: isDirected === undefined && !isBipartite,
     review: (graph) => reviewEdges(layout, graph),
@@ -148,10 +148,10 @@ function missingTexts({ rows, ends, edges }: Layout): readonly string[] {
   );
   const nodes = [...new Set(bare)].filter((cell) => cell && !MISSING.includes(cell));
   // R quotes all strings, whereas other programs quote only strings that need it.
-  const isOfR = rows.some((row) =>
+  const isWrittenByR = rows.some((row) =>
     ends.some((end) => row.quoted[end] && /^\w+$/.test(row.cells[end])),
   );
-  return nodes.every(isInteger) && (isOfR || nodes.length > 3) ? MISSING : [];
+  return nodes.every(isInteger) && (isWrittenByR || nodes.length > 3) ? MISSING : [];
 }
 
 /**
@@ -160,14 +160,16 @@ function missingTexts({ rows, ends, edges }: Layout): readonly string[] {
  */
 function findNumbers(layout: Layout, into: Collector) {
   const { names, ends, edges, width, konect, hasQuotes, reading } = layout;
-  const nameOf = (column: number) => names?.[column] || `column${column + 1}`;
+  const columnName = (column: number) => names?.[column] || `column${column + 1}`;
   const isNumberOrDuration = (cell = '') => isNumber(cell) || parseLatency(cell) >= 0;
   const hasNumber = (column: number) =>
     edges.some(({ cells }) => isNumberOrDuration(cells[column]));
-  const columns = [...Array(width).keys()].filter((one) => !ends.includes(one) && hasNumber(one));
-  const attributes = columns.map(nameOf);
-  const pointed = columns.flatMap((one) =>
-    edges.map(({ cells }) => cells[one]).filter((cell) => cell?.includes('.')),
+  const columns = [...Array(width).keys()].filter(
+    (column) => !ends.includes(column) && hasNumber(column),
+  );
+  const attributes = columns.map(columnName);
+  const pointed = columns.flatMap((column) =>
+    edges.map(({ cells }) => cells[column]).filter((cell) => cell?.includes('.')),
   );
   if (
     layout.separator === ';' &&
@@ -185,7 +187,9 @@ function findNumbers(layout: Layout, into: Collector) {
   const isThird = names === null && columns[0] === 2 && (konect !== undefined || !isOther);
   const weight = reading.weight ?? (isThird ? 3 : '');
   return {
-    weight: isInteger(`${weight}`) ? nameOf(columnOf(layout, weight, 'weight')) : undefined,
+    weight: isInteger(`${weight}`)
+      ? columnName(resolveColumn(layout, weight, 'weight'))
+      : undefined,
     addNumbers(row: Row): void {
       for (let at = 0; at < columns.length; at++) {
         const value = numberAt(row, columns[at]);
@@ -211,8 +215,8 @@ function findDirection({ names, ends, edges, comments, konect }: Layout) {
     ...comments.map(({ text }) => text.replace(/^[#%]\s*/, '')),
     ...edges.map(({ cells }) => cells[column]),
   ];
-  const says = (pattern: RegExp) => texts.some((text = '') => pattern.test(text));
-  const isDirected = konect === 'asym' || says(/^(directed( (graph|network)\b|$)|-+>$|→$)/i);
-  const isKnown = isDirected || konect !== undefined || says(/^(undirected\b|--$)/i);
+  const mentions = (pattern: RegExp) => texts.some((text = '') => pattern.test(text));
+  const isDirected = konect === 'asym' || mentions(/^(directed( (graph|network)\b|$)|-+>$|→$)/i);
+  const isKnown = isDirected || konect !== undefined || mentions(/^(undirected\b|--$)/i);
   return { type, isDirected: isKnown ? isDirected : undefined };
 }

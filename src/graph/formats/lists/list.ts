@@ -1,16 +1,16 @@
 import { shellWord } from '../../../base/errors/index.ts';
-import type { About, Collector } from '../collector.ts';
+import type { Collector, FileMetadata } from '../collector.ts';
 import { readDimacs } from '../numbered/dimacs.ts';
 import { isMetis, readMetis } from '../numbered/metis.ts';
 import type { InputFormat } from '../reading.ts';
 import { isFraction, isNumber } from '../tables/cells.ts';
 import { EDGE_DATA, MISPLACED_QUOTE } from '../tables/rows.ts';
 import { openSample, type Sample } from '../tables/sample.ts';
-import { findTable, refuseBadSplit, type Table } from '../tables/table.ts';
+import { findTable, rejectBadSplit, type Table } from '../tables/table.ts';
 import { readAdjacencyList, readSif } from './adjacency-list.ts';
 import { readEdgeList } from './edge-list.ts';
 import { isMatrix, readEdgeIndex, readMatrix } from './matrix.ts';
-import { namedEnds } from './names.ts';
+import { findNamedEndpoints } from './names.ts';
 
 /**
  * Reads a graph from a text file with rows of cells. The format is inferred from the first lines, unless the user
@@ -24,23 +24,26 @@ export async function readList(
   chunks: AsyncGenerator<Uint8Array>,
   into: Collector,
   named?: InputFormat,
-): Promise<About> {
+): Promise<FileMetadata> {
   const sample = await openSample(chunks, into);
-  const format = into.reading.inputFormat ?? formatOfLines(sample, named);
+  const format = into.reading.inputFormat ?? detectFormatFromLines(sample, named);
   if (format === 'metis') return readMetis(sample, into);
   if (format === 'dimacs') return readDimacs(sample, into);
   if (format === 'sif') return readSif(sample, into);
   if (format === 'adjlist') return readAdjacencyList(sample, into);
-  const table = findTable(sample, (rows) => namedEnds(rows) !== null);
+  const table = findTable(sample, (rows) => findNamedEndpoints(rows) !== null);
   if (format === 'edge-index') return readEdgeIndex(table, into);
   if (format === 'matrix' || (format === undefined && isMatrix(table)))
     return readMatrix(table, into);
-  if (into.reading.columns === undefined) refuseOtherTable(table, format === undefined);
+  if (into.reading.columns === undefined) rejectOtherTable(table, format === undefined);
   return readEdgeList(table, into, format === 'bipartite');
 }
 
 /** Returns the format if it can be recognized before the lines are split into cells. */
-function formatOfLines(sample: Sample, named: InputFormat | undefined): InputFormat | undefined {
+function detectFormatFromLines(
+  sample: Sample,
+  named: InputFormat | undefined,
+): InputFormat | undefined {
   const { lines, konect, reading } = sample;
   if (konect === 'bip') return 'bipartite';
   if (reading.columns !== undefined) return 'edgelist';
@@ -73,13 +76,13 @@ function formatOfLines(sample: Sample, named: InputFormat | undefined): InputFor
 }
 
 /** Rejects a table that could be parsed as an edge list but would produce the wrong graph. */
-function refuseOtherTable(table: Table, isGuess: boolean): void {
-  const { rows, separator, rival, lines, reading, error } = table;
+function rejectOtherTable(table: Table, isGuess: boolean): void {
+  const { rows, separator, alternativeSeparator, lines, reading, error } = table;
   const all = rows.map(({ cells }) => cells);
   const [first] = all;
   if (first.length === 0) throw error(MISPLACED_QUOTE);
-  refuseBadSplit(table, rows, separator);
-  if (separator === ';' && rival === ',' && namedEnds(rows) === null)
+  rejectBadSplit(table, rows, separator);
+  if (separator === ';' && alternativeSeparator === ',' && findNamedEndpoints(rows) === null)
     throw error(
       'semicolons or commas may separate the cells: use --separator semicolon or --separator comma',
     );
@@ -93,10 +96,10 @@ function refuseOtherTable(table: Table, isGuess: boolean): void {
   const isOnce = (cell: string) => all.filter((cells) => cells.includes(cell)).length === 1;
   const header = rows
     .slice(0, 10)
-    .find((row) => namedEnds([row])?.every((end) => isOnce(row.cells[end])));
+    .find((row) => findNamedEndpoints([row])?.every((end) => isOnce(row.cells[end])));
   if (
     header !== undefined &&
-    namedEnds(rows) === null &&
+    findNamedEndpoints(rows) === null &&
     reading.header === undefined &&
     table.hasQuotes
   )

@@ -1,11 +1,11 @@
 import { quoted } from '../../../base/errors/index.ts';
 import type { Label } from '../../builder.ts';
-import type { About, Collector } from '../collector.ts';
+import type { Collector, FileMetadata } from '../collector.ts';
 import { checkLabel } from '../label.ts';
 import { isNumber } from '../tables/cells.ts';
 import { filledCount, isEmpty, labelAt, numberAt, SURE_COMMENT, textAt } from '../tables/rows.ts';
 import type { Table } from '../tables/table.ts';
-import { namedEnds } from './names.ts';
+import { findNamedEndpoints } from './names.ts';
 
 const NO_ENTRY = /^(NA|NaN|-|)$/i;
 const isEntry = (cell: string): boolean => isNumber(cell) || NO_ENTRY.test(cell);
@@ -14,7 +14,7 @@ const isEntry = (cell: string): boolean => isNumber(cell) || NO_ENTRY.test(cell)
  * Splits the sampled rows of a table into column names, row names and entries. A list of names is empty if the matrix
  * has no such names.
  */
-function matrixOf({ rows, reading }: Table) {
+function splitMatrix({ rows, reading }: Table) {
   const isPadded = rows.every(({ cells }) => cells.at(-1) === '' && cells.length > rows.length);
   const all = rows.map(({ cells }) => (isPadded ? cells.slice(0, -1) : cells));
   const [first, second = first] = all;
@@ -40,7 +40,7 @@ function matrixOf({ rows, reading }: Table) {
  * different kind of matrix.
  */
 export function isMatrix(table: Table): boolean {
-  const { columns, rows, size, offset, entries } = matrixOf(table);
+  const { columns, rows, size, offset, entries } = splitMatrix(table);
   const { length } = entries;
   // If rows and columns share names, the table is a matrix, even if a cell is invalid or a row has totals.
   const named = new Set(columns.some(isEntry) ? [] : columns).intersection(new Set(rows));
@@ -54,7 +54,7 @@ export function isMatrix(table: Table): boolean {
     !isSquare &&
     length > 1 &&
     (offset === 0 || columns.length > 0) &&
-    (length > 2 || !namedEnds(table.rows))
+    (length > 2 || !findNamedEndpoints(table.rows))
   ) {
     throw table.error(
       `this is a matrix of 0 and 1, but an adjacency matrix has as many rows as columns (${size}). If rows and columns are two kinds of nodes, write one line for each 1, with its row and its column`,
@@ -67,7 +67,7 @@ export function isMatrix(table: Table): boolean {
   const isLabeled = rows.length > 0 && rows.every((name, at) => name === columns[at]);
   if (areBits || isLabeled || (isWide && (isSymmetric || isHollow))) return true;
   if (
-    namedEnds(table.rows) !== null ||
+    findNamedEndpoints(table.rows) !== null ||
     !(size > 4 || isHollow || (isSymmetric && entries[0][0] === entries[1][1]))
   )
     return false;
@@ -77,9 +77,9 @@ export function isMatrix(table: Table): boolean {
 }
 
 /** Reads an adjacency matrix. Each nonzero entry is an arc with that weight. Unnamed nodes are numbered 0, 1, 2 … */
-export async function readMatrix(table: Table, into: Collector): Promise<About> {
+export async function readMatrix(table: Table, into: Collector): Promise<FileMetadata> {
   const { file, firstLine, error } = table;
-  const { columns, rows, size, offset } = matrixOf(table);
+  const { columns, rows, size, offset } = splitMatrix(table);
   // R writes X1 for a column named 1, and replaces spaces with periods.
   const plain = (name = '') => name.replace(/^[XV](?=\d)|\W/g, '');
   const isInOrder =
@@ -121,7 +121,7 @@ export async function readMatrix(table: Table, into: Collector): Promise<About> 
 }
 
 /** Reads two rows with a column for each edge, such as the edge_index of PyTorch Geometric. */
-export async function readEdgeIndex(table: Table, into: Collector): Promise<About> {
+export async function readEdgeIndex(table: Table, into: Collector): Promise<FileMetadata> {
   const rows: Label[][] = [];
   const form = 'an edge index must have two rows with the same number of nodes';
   const firstLine = table.firstLine + Number(table.reading.header ?? false);

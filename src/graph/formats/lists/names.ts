@@ -27,17 +27,19 @@ const SECOND: Readonly<Record<string, string>> = { 1: '2', a: 'b', A: 'B' };
  * Finds the two columns whose names in the first row identify them as edge endpoints. Returns their indices in file
  * order, or null if there is no such pair.
  */
-export function namedEnds([{ cells: names }, ...rows]: Rows): number[] | null {
+export function findNamedEndpoints([{ cells: names }, ...rows]: Rows): number[] | null {
   for (const patterns of KNOWN_ENDS) {
     const ends = patterns.map((pattern) => names.findIndex((name) => pattern.test(name)));
     if (!ends.includes(-1)) return ends.sort((a, b) => a - b);
   }
-  const formOf = (name: string) => name.replace(/\d+(?=\D*$)|(?<=[ _-]|node|id)[a-z]$/i, '#');
+  const toNamePattern = (name: string) =>
+    name.replace(/\d+(?=\D*$)|(?<=[ _-]|node|id)[a-z]$/i, '#');
   const pairs = names.flatMap((name, a) => {
     if (rows.length === 0 || name.length > 100 || !FIRST_OF_TWO.test(name)) return [];
     const b = names.indexOf(name.replace(FIRST_OF_TWO, (mark) => SECOND[mark]));
     // The first row may be data instead of a header, because nodes can have names such as "node1", "node2", "node3".
-    const isNoEnd = (cell = '') => formOf(cell.slice(0, 101)) === formOf(name) || isFraction(cell);
+    const isNoEnd = (cell = '') =>
+      toNamePattern(cell.slice(0, 101)) === toNamePattern(name) || isFraction(cell);
     if (b < 0 || rows.some(({ cells }) => isNoEnd(cells[a]) || isNoEnd(cells[b]))) return [];
     return [a < b ? [a, b] : [b, a]];
   });
@@ -54,7 +56,7 @@ export function namedEnds([{ cells: names }, ...rows]: Rows): number[] | null {
  * name above other values.
  */
 export function isHeader(all: Rows): boolean {
-  if (namedEnds(all) !== null) return true;
+  if (findNamedEndpoints(all) !== null) return true;
   const [{ cells: first }, ...rows] = all;
   const isAbove = (column: number, test: (cell: string) => boolean) =>
     rows.length > 0 && rows.every(({ cells }) => test(cells[column] ?? ''));

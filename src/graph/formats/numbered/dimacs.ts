@@ -1,16 +1,16 @@
-import type { About, Collector } from '../collector.ts';
+import type { Collector, FileMetadata } from '../collector.ts';
 import { numberAt, textAt } from '../tables/rows.ts';
 import type { Sample } from '../tables/sample.ts';
-import { addNodes, integerAt, refuseCount } from './nodes.ts';
+import { addNodes, integerAt, throwCountMismatch } from './nodes.ts';
 
 /**
  * Reads the format of the DIMACS and PACE challenges: "p edge NODES EDGES", then edges ("e 1 2" or "1 2") or arcs ("a 1
  * 2"), each with an optional weight. Lines that begin with "c" are comments, and lines that begin with "n" describe
  * nodes.
  */
-export async function readDimacs(sample: Sample, into: Collector): Promise<About> {
+export async function readDimacs(sample: Sample, into: Collector): Promise<FileMetadata> {
   let nodes = 0;
-  let announced = 0;
+  let declared = 0;
   let count = 0;
   await sample.forEachRow(
     { separator: ' ', hasQuotes: false, firstLine: sample.firstLine },
@@ -24,7 +24,7 @@ export async function readDimacs(sample: Sample, into: Collector): Promise<About
             row.line,
           );
         nodes = integerAt(row, 2, 1);
-        announced = integerAt(row, 3, 0);
+        declared = integerAt(row, 3, 0);
         return;
       }
       const first = kind === 'e' || kind === 'a' ? 1 : 0;
@@ -34,8 +34,8 @@ export async function readDimacs(sample: Sample, into: Collector): Promise<About
     },
   );
   // Some files count each edge twice, and some list each edge in both directions.
-  if (![count, 2 * count, count / 2].includes(announced))
-    refuseCount(into, 'edges', announced, count);
+  if (![count, 2 * count, count / 2].includes(declared))
+    throwCountMismatch(into, 'edges', declared, count);
   addNodes(into, nodes, count);
   return { format: 'DIMACS' };
 }

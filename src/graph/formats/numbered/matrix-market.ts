@@ -1,8 +1,8 @@
 import { excerpt } from '../../../base/errors/index.ts';
-import type { About, Collector } from '../collector.ts';
+import type { Collector, FileMetadata } from '../collector.ts';
 import { numberAt, textAt } from '../tables/rows.ts';
 import { openSample } from '../tables/sample.ts';
-import { addNodes, integerAt, refuseCount } from './nodes.ts';
+import { addNodes, integerAt, throwCountMismatch } from './nodes.ts';
 
 const BANNER =
   /^%+\s*matrixmarket\s+matrix\s+coordinate\s+(?:pattern|real|double|integer)\s+(general|symmetric)\b/i;
@@ -14,7 +14,7 @@ const BANNER =
 export async function readMatrixMarket(
   chunks: AsyncGenerator<Uint8Array>,
   into: Collector,
-): Promise<About> {
+): Promise<FileMetadata> {
   const sample = await openSample(chunks, into);
   const banner = sample.comments[0] ?? { text: sample.lines[0], line: sample.firstLine };
   const symmetry = BANNER.exec(banner.text)?.[1].toLowerCase();
@@ -24,13 +24,13 @@ export async function readMatrixMarket(
       banner.line,
     );
   }
-  let [rows, columns, announced, count, zeros] = [0, 0, 0, 0, 0];
+  let [rows, columns, declared, count, zeros] = [0, 0, 0, 0, 0];
   await sample.forEachRow(
     { separator: ' ', hasQuotes: false, firstLine: sample.firstLine },
     (row) => {
       if (row.count === 0 || (row.mayHaveComment && textAt(row, 0).startsWith('%'))) return;
       if (rows === 0) {
-        [rows, columns, announced] = [0, 1, 2].map((cell) => integerAt(row, cell, 1));
+        [rows, columns, declared] = [0, 1, 2].map((cell) => integerAt(row, cell, 1));
         return;
       }
       const from = integerAt(row, 0, 1, rows);
@@ -43,7 +43,7 @@ export async function readMatrixMarket(
       if (row.count > 2) into.edgeAttribute('weight', value);
     },
   );
-  if (count !== announced) refuseCount(into, 'entries', announced, count);
+  if (count !== declared) throwCountMismatch(into, 'entries', declared, count);
   addNodes(into, rows, count, rows === columns ? undefined : 'a');
   if (rows !== columns) addNodes(into, columns, count, 'b');
   if (zeros > 0) into.warn(`${zeros} of the matrix entries are 0, and were read as no edge.`);

@@ -1,7 +1,7 @@
-import type { About, Collector } from '../collector.ts';
+import type { Collector, FileMetadata } from '../collector.ts';
 import { numberAt, textAt } from '../tables/rows.ts';
 import type { Sample } from '../tables/sample.ts';
-import { integerAt, refuseCount } from './nodes.ts';
+import { integerAt, throwCountMismatch } from './nodes.ts';
 
 /** The header line of a METIS file, which also determines where the neighbors are in the remaining lines. */
 interface Header {
@@ -13,7 +13,7 @@ interface Header {
   readonly step: 1 | 2;
 }
 
-function headerOf(line: string): Header | null {
+function parseHeader(line: string): Header | null {
   const found = /^\s*(\d{1,10})\s+(\d{1,10})(?:\s+([01]{1,3})(?:\s+(\d{1,3}))?)?\s*$/.exec(line);
   if (found === null) return null;
   const [, nodes, edges, format = '', weights = '1'] = found;
@@ -29,7 +29,7 @@ function headerOf(line: string): Header | null {
  * @param isNamed whether the file extension indicates METIS. If so, lines of different lengths are sufficient evidence
  */
 export function isMetis(sample: Sample, isNamed: boolean): boolean {
-  const header = headerOf(sample.lines[0]);
+  const header = parseHeader(sample.lines[0]);
   if (header === null) return false;
   const [first, ...rows] = sample.rowsBy(' ');
   const isRagged = rows.some(({ cells }) => cells.length !== rows[0].cells.length);
@@ -58,8 +58,8 @@ export function isMetis(sample: Sample, isNamed: boolean): boolean {
 }
 
 /** Reads the format of METIS and of the 10th DIMACS challenge: "nodes edges", then the neighbors of each node. */
-export async function readMetis(sample: Sample, into: Collector): Promise<About> {
-  const header = headerOf(sample.lines[0]);
+export async function readMetis(sample: Sample, into: Collector): Promise<FileMetadata> {
+  const header = parseHeader(sample.lines[0]);
   if (header === null)
     throw sample.error('a METIS file must begin with the node and edge counts, such as "34 78"');
   const { nodes, edges, offset, step } = header;
@@ -87,9 +87,9 @@ export async function readMetis(sample: Sample, into: Collector): Promise<About>
       }
     },
   );
-  if (count !== 2 * edges) refuseCount(into, 'edges', edges, count / 2);
+  if (count !== 2 * edges) throwCountMismatch(into, 'edges', edges, count / 2);
   // Editors remove trailing blank lines, so allow up to 1,000 nodes without a line.
-  if (nodes - node > 1000) refuseCount(into, 'nodes', nodes, node);
+  if (nodes - node > 1000) throwCountMismatch(into, 'nodes', nodes, node);
   while (node < nodes) into.node(++node);
   return { format: 'METIS', mayBeArcs: true };
 }

@@ -6,18 +6,18 @@ import { isEmpty, labelAt, type Row, textAt } from '../tables/rows.ts';
 /**
  * Returns the integer in a cell.
  *
- * @throws GossipError `input` if the cell is not an integer from `least` to `most`
+ * @throws GossipError `input` if the cell is not an integer from `min` to `max`
  */
 export function integerAt(
   row: Row,
   cell: number,
-  least: number,
-  most = Number.MAX_SAFE_INTEGER,
+  min: number,
+  max = Number.MAX_SAFE_INTEGER,
 ): number {
   const value = isEmpty(row, cell) ? '' : labelAt(row, cell);
-  if (typeof value === 'number' && value >= least && value <= most) return value;
+  if (typeof value === 'number' && value >= min && value <= max) return value;
   throw inputError(
-    `found ${JSON.stringify(excerpt(textAt(row, cell)))} instead of an integer from ${least}${most === Number.MAX_SAFE_INTEGER ? '' : ` to ${most}`}`,
+    `found ${JSON.stringify(excerpt(textAt(row, cell)))} instead of an integer from ${min}${max === Number.MAX_SAFE_INTEGER ? '' : ` to ${max}`}`,
     { place: { file: row.file, line: row.line } },
   );
 }
@@ -37,14 +37,14 @@ export function addNodes(into: Collector, nodes: number, edges: number, prefix?:
 }
 
 /** Throws the error for a file whose declared count of nodes, edges or entries differs from the actual count. */
-export function refuseCount(
+export function throwCountMismatch(
   { file }: Collector,
   what: string,
-  announced: number,
+  declared: number,
   found: number,
 ): never {
   throw inputError(
-    `the file declares ${announced} ${what}, but has ${found}; it may be incomplete`,
+    `the file declares ${declared} ${what}, but has ${found}; it may be incomplete`,
     { place: file },
   );
 }

@@ -1,8 +1,8 @@
 import { excerpt, inputError } from '../../../base/errors/index.ts';
-import { createGraphBuilder, integerOf } from '../../builder.ts';
+import { createGraphBuilder, parseIntegerLabel } from '../../builder.ts';
 import type { Graph } from '../../graph.ts';
-import { droppedDetails } from '../direction.ts';
-import { type Locate, placeOf } from '../field-error.ts';
+import { describeDroppedEdges } from '../direction.ts';
+import { type Locate, locateField } from '../field-error.ts';
 
 const form = 'each line is a node and its neighbors, such as "4 2 6,"';
 
@@ -24,13 +24,13 @@ export function parseAdjacency(
   locate: Locate,
 ): { graph: Graph; details: string[] } {
   const fail = (index: number, reason: string): Error => {
-    const place = placeOf(file, ['spec', 'adjacencyList', index], locate);
+    const place = locateField(file, ['spec', 'adjacencyList', index], locate);
     // The index is hard to find in a long list, so the message also quotes the line.
     const line = `${place.field} ${JSON.stringify(excerpt(lines[index]))}`;
     return inputError(reason, { place: { ...place, field: line }, field: place.field });
   };
   if (lines.length === 0) {
-    const place = placeOf(file, ['spec', 'adjacencyList'], locate);
+    const place = locateField(file, ['spec', 'adjacencyList'], locate);
     throw inputError(`the graph ${name} has no nodes: add a line for each node; ${form}`, {
       place,
     });
@@ -39,7 +39,7 @@ export function parseAdjacency(
   const rows = lines.map((line, index) => {
     const row: number[] = [];
     for (const word of withoutComma(line).trim().split(/\s+/)) {
-      const node = integerOf(word);
+      const node = parseIntegerLabel(word);
       if (node >= 0) row.push(node);
       else if (word === '') throw fail(index, `the line is empty; ${form}`);
       else {
@@ -62,5 +62,5 @@ export function parseAdjacency(
     }
   });
   const built = builder.build();
-  return { graph: built.graph, details: droppedDetails(built) };
+  return { graph: built.graph, details: describeDroppedEdges(built) };
 }

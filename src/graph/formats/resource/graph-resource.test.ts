@@ -5,7 +5,7 @@ import { parse } from 'yaml';
 import { adjacencyText } from '../../adjacency-text.ts';
 import { sourceHash } from '../../content-hash.ts';
 import { graphFromObject, parseGraphResource, unlistedGraph } from './graph-resource.ts';
-import { graphResourceOf } from './graph-resource-of.ts';
+import { toGraphResource } from './to-graph-resource.ts';
 
 const resource = (spec: object, metadata: object = {}, more: object = {}) => ({
   apiVersion: 'gossip.io/v1',
@@ -180,7 +180,7 @@ test('generates the same graph as the one in its list', () => {
   assert.equal([source.name, source.graphType, source.graph.edgeCount], ['g', 'ring', 5]);
   assert.equal(source.properties, { nodeCount: 5 });
   assert.equal(source.origin?.seed, 3);
-  const listed = parseGraphResource(graphResourceOf(source), 'h.yaml', () => undefined);
+  const listed = parseGraphResource(toGraphResource(source), 'h.yaml', () => undefined);
   assert.is(sourceHash(listed), sourceHash(source));
   assert.is(unlistedGraph({ ...resource({}), spec }, 'g.yaml', () => undefined)?.nodes, 5);
 });

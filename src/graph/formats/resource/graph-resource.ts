@@ -1,27 +1,31 @@
 import { z } from 'zod';
 import { inputError } from '../../../base/errors/index.ts';
-import { byName, mapOf, UNCOMPILED, withRules } from '../../../base/schema/index.ts';
-import { generateSpec, MOST_EDGES } from '../../generators/index.ts';
+import { byName, createMapSchema, UNCOMPILED, withRules } from '../../../base/schema/index.ts';
+import { generateSpec, MAX_EDGES } from '../../generators/index.ts';
 import { type GraphSource, RESOURCE_FORMAT } from '../../source.ts';
-import { fieldError, type Locate, placeOf } from '../field-error.ts';
+import { fieldError, type Locate, locateField } from '../field-error.ts';
 import { withLabels } from '../label.ts';
 import { nameProblem } from '../name.ts';
 import { type AttributeTexts, withAttributeTexts } from '../numeric-attributes.ts';
 import { pickReading, readingSpec } from '../reading-spec.ts';
 import { parseAdjacency, withoutComma } from './adjacency-lines.ts';
-import { makeAsked, type Room, sizeOfAsked } from './asked-graph.ts';
 import { originSpec } from './origin.ts';
+import {
+  estimateRequestedSize,
+  generateRequestedGraph,
+  type MemoryBudget,
+} from './requested-graph.ts';
 
-const mostLines = 10_000_000;
-const mostNodes = 1_000_000_000;
-const mostEntries = 1000;
-const longestKey = 1000;
-const longestLabel = 1000;
-const longestText = 10_000;
-const longestList = 1 << 28;
-const longestObject = 512;
+const MAX_LINES = 10_000_000;
+const MAX_NODES = 1_000_000_000;
+const MAX_ENTRIES = 1000;
+const MAX_KEY_LENGTH = 1000;
+const MAX_LABEL_LENGTH = 1000;
+const MAX_TEXT_LENGTH = 10_000;
+const MAX_LIST_LENGTH = 1 << 28;
+const MAX_OBJECT_KEY_LENGTH = 512;
 
-const text = z.string().max(longestText);
+const text = z.string().max(MAX_TEXT_LENGTH);
 /** One segment of an object key. It cannot begin with a dot, which rules out "..". */
 const segment = '[A-Za-z0-9_-][A-Za-z0-9._-]*';
 const objectKey = `^${segment}(/${segment})*$`;
@@ -32,23 +36,23 @@ export const graphResource = z.strictObject({
   kind: z.literal('Graph'),
   metadata: z.looseObject({
     name: z.string(),
-    labels: mapOf(longestText, text, mostEntries).nullish(),
+    labels: createMapSchema(MAX_TEXT_LENGTH, text, MAX_ENTRIES).nullish(),
   }),
   spec: withRules(
     z.strictObject({
       adjacencyList: z
-        .array(z.string().max(longestList))
-        .max(mostLines)
+        .array(z.string().max(MAX_LIST_LENGTH))
+        .max(MAX_LINES)
         .optional()
         .describe('one line per node: its id and its neighbors, such as "4 2 6,"'),
       nodeLabels: z
-        .array(z.string().max(longestLabel))
-        .max(mostLines)
+        .array(z.string().max(MAX_LABEL_LENGTH))
+        .max(MAX_LINES)
         .optional()
         .describe('labels of the nodes 0, 1, 2 … in the adjacencyList'),
       source: z
         .strictObject({
-          object: withRules(z.string().max(longestObject), [
+          object: withRules(z.string().max(MAX_OBJECT_KEY_LENGTH), [
             {
               message:
                 'the key must consist of letters, digits, "-", "_", "." and "/", and no part may begin with "."',
@@ -56,7 +60,7 @@ export const graphResource = z.strictObject({
               cel: `self.matches(${JSON.stringify(objectKey)})`,
             },
           ]).describe('key in the results storage, such as graphs/big.txt.gz'),
-          nodes: z.int().min(1).max(mostNodes).describe('number of nodes'),
+          nodes: z.int().min(1).max(MAX_NODES).describe('number of nodes'),
           ...readingSpec.shape,
         })
         .optional()
@@ -67,26 +71,30 @@ export const graphResource = z.strictObject({
       graphType: text.optional().describe('how the graph was made'),
       valueList: z
         .string()
-        .max(longestList)
+        .max(MAX_LIST_LENGTH)
         .optional()
         .describe('start values in ascending order of node id, such as 51,14,98'),
       communities: z
         .string()
-        .max(longestList)
+        .max(MAX_LIST_LENGTH)
         .optional()
         .describe('the community of each node, in ascending order of node id, such as 0,0,1'),
-      nodeAttributes: mapOf(longestKey, z.string().max(longestList), mostEntries)
+      nodeAttributes: createMapSchema(MAX_KEY_LENGTH, z.string().max(MAX_LIST_LENGTH), MAX_ENTRIES)
         .optional()
         .describe(
           'numeric node attributes that strategies and clock.rate can refer to: each is a list in ascending order of node id, such as 0.5,1,0.25',
         ),
-      edgeAttributes: mapOf(longestKey, z.string().max(longestList), mostEntries)
+      edgeAttributes: createMapSchema(MAX_KEY_LENGTH, z.string().max(MAX_LIST_LENGTH), MAX_ENTRIES)
         .optional()
         .describe(
           'numeric edge attributes that strategies can refer to, such as weight: each is a list with one number per edge, sorted by the smaller node of the edge and then by its larger one',
         ),
       origin: originSpec.optional().describe('how gossip generate made the graph'),
-      graphProperties: mapOf(longestKey, z.union([text, z.number(), z.boolean()]), mostEntries)
+      graphProperties: createMapSchema(
+        MAX_KEY_LENGTH,
+        z.union([text, z.number(), z.boolean()]),
+        MAX_ENTRIES,
+      )
         .optional()
         .describe('additional properties to include in results'),
     }),
@@ -94,7 +102,7 @@ export const graphResource = z.strictObject({
       {
         message: 'a graph must have exactly one of adjacencyList, source and generate',
         holds: ({ adjacencyList, source, generate }) =>
-          [adjacencyList, source, generate].filter((one) => one !== undefined).length === 1,
+          [adjacencyList, source, generate].filter((field) => field !== undefined).length === 1,
         cel: '[has(self.adjacencyList), has(self.source), has(self.generate)].filter(one, one).size() == 1',
       },
       ...(['graphType', 'graphProperties', 'origin'] as const).map((field) => ({
@@ -141,21 +149,24 @@ export function parseGraphResource(
   value: unknown,
   file: string,
   locate: Locate,
-  room: Room = { bytes: Infinity },
+  budget: MemoryBudget = { bytes: Infinity },
 ): GraphSource {
   const { described, spec } = parse(value, file, locate);
-  const { adjacencyList, generate: asked } = spec;
-  if (asked !== undefined) {
-    return withAttributeTexts(makeAsked(asked, described, locate, room), spec);
+  const { adjacencyList, generate: generateFields } = spec;
+  if (generateFields !== undefined) {
+    return withAttributeTexts(
+      generateRequestedGraph(generateFields, described, locate, budget),
+      spec,
+    );
   }
   if (adjacencyList === undefined) {
     throw inputError(
       "this resource refers to an object in the results storage, which only gossip on a cluster can read; use the graph's file instead",
-      { place: placeOf(file, ['spec', 'source'], locate) },
+      { place: locateField(file, ['spec', 'source'], locate) },
     );
   }
   const { graph: numbered, details } = parseAdjacency(adjacencyList, described.name, file, locate);
-  const place = placeOf(file, ['spec', 'nodeLabels'], locate);
+  const place = locateField(file, ['spec', 'nodeLabels'], locate);
   const graph = withLabels(numbered, spec.nodeLabels, place);
   const adjacencyText = adjacencyList.map(withoutComma).join(',');
   const read = { format: RESOURCE_FORMAT, details };
@@ -189,8 +200,8 @@ export function unlistedGraph(value: unknown, file: string, locate: Locate): Unl
     };
   }
   if (spec.generate === undefined) return null;
-  const { nodes, edges } = sizeOfAsked(spec.generate, file, locate);
-  return { ...described, nodes, edges: Math.round(Math.min(edges, MOST_EDGES)), object: null };
+  const { nodes, edges } = estimateRequestedSize(spec.generate, file, locate);
+  return { ...described, nodes, edges: Math.round(Math.min(edges, MAX_EDGES)), object: null };
 }
 
 /**
@@ -233,7 +244,7 @@ function parse(value: unknown, file: string, locate: Locate) {
   const { metadata, spec } = parsed.data;
   const problem = nameProblem(metadata.name);
   if (problem !== null) {
-    const place = placeOf(file, ['metadata', 'name'], locate);
+    const place = locateField(file, ['metadata', 'name'], locate);
     throw inputError(`${JSON.stringify(metadata.name)} ${problem}`, { place });
   }
   const described = {

@@ -1,16 +1,16 @@
 import { z } from 'zod';
-import { mapOf } from '../../../base/schema/index.ts';
+import { createMapSchema } from '../../../base/schema/index.ts';
 
-const LONGEST = 10_000;
-const MOST_PARAMETERS = 100;
+const MAX_STRING_LENGTH = 10_000;
+const MAX_PARAMETERS = 100;
 
 /** The schema of an Origin in resources and manifests. */
 export const originSpec = z.strictObject({
-  family: z.string().max(LONGEST).describe('family of the graph'),
-  parameters: mapOf(
-    LONGEST,
-    z.union([z.string().max(LONGEST), z.number(), z.boolean()]),
-    MOST_PARAMETERS,
+  family: z.string().max(MAX_STRING_LENGTH).describe('family of the graph'),
+  parameters: createMapSchema(
+    MAX_STRING_LENGTH,
+    z.union([z.string().max(MAX_STRING_LENGTH), z.number(), z.boolean()]),
+    MAX_PARAMETERS,
   ).describe('parameters of the family'),
   seed: z.int().min(0).max(Number.MAX_SAFE_INTEGER).describe('seed for all random choices'),
   connect: z
@@ -23,7 +23,7 @@ export const originSpec = z.strictObject({
     .describe('version of the generators; a different version may produce a different graph'),
   near: z
     .strictObject({
-      measure: z.string().max(LONGEST).describe('name of the measure'),
+      measure: z.string().max(MAX_STRING_LENGTH).describe('name of the measure'),
       value: z.number().describe('target value of the measure'),
       sha256: z
         .string()

@@ -43,7 +43,7 @@ export const SUMMARY =
   /^((grand )?total|sum|average|avg|mean|median|min|max)\.?([ _](rtt|latency|delay|ping))?( ?\(?ms\)?)?:?$/i;
 
 /** Returns the error message for a table that mixes decimal points and decimal commas. */
-export function mixedMarks(withPoint: string, withComma: string): string {
+export function mixedDecimalMarksMessage(withPoint: string, withComma: string): string {
   return `${quoted(withPoint)} has a point, but ${quoted(withComma)} has a decimal comma: write all numbers with the same decimal mark, and without thousands separators`;
 }
 
@@ -51,6 +51,6 @@ export function mixedMarks(withPoint: string, withComma: string): string {
  * Returns the warning for a point that may be a thousands separator. It applies to semicolon-separated tables, which
  * usually come from locales with decimal commas.
  */
-export function doubtfulPoint(text: string): string {
+export function ambiguousPointWarning(text: string): string {
   return `the point in ${text} is read as a decimal point; if it separates thousands, remove it`;
 }

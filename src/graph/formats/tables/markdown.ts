@@ -10,7 +10,7 @@ const LINE_END = /\r\n|\r|\n/;
  * Checks for the delimiter row below a header, such as "| --- | :-: |". A row of single hyphens does not count, because
  * those are missing values.
  */
-function isRule(line: string): boolean {
+function isDelimiterRow(line: string): boolean {
   return /^[-+|:\s]+$/.test(line) && /[|+]/.test(line) && /--|:-|-:/.test(line);
 }
 
@@ -29,7 +29,7 @@ export function fromMarkdown(
 ): AsyncGenerator<string> | null {
   const first = start.includes('|') ? start.split(LINE_END) : [];
   const isBelowHeader = (text: string, index: number) =>
-    isRule(text) && first[index - 1]?.includes('|');
+    isDelimiterRow(text) && first[index - 1]?.includes('|');
   // Line numbers are 1-based, so the 0-based index of the delimiter row is the line number of the header.
   const headerLine = first.findIndex(isBelowHeader);
   if (headerLine < 0) return null;
@@ -41,7 +41,7 @@ export function fromMarkdown(
     if (line < headerLine) return `# ${text}`;
     if (line === headerLine + 1) return '';
     hasEnded ||= !text.includes('|');
-    if (!isRule(text)) return hasEnded ? '' : splitRow(text).join('\t');
+    if (!isDelimiterRow(text)) return hasEnded ? '' : splitRow(text).join('\t');
     if (!hasEnded || !text.includes('|')) return '';
     throw inputError(
       `a second table begins here, after the table at line ${headerLine}: keep only one`,

@@ -1,6 +1,6 @@
 import { inputError } from '../../../base/errors/index.ts';
 import type { Label } from '../../builder.ts';
-import { grown } from '../../edge-list.ts';
+import { growArray } from '../../edge-list.ts';
 import { parseDecimal } from '../decimal.ts';
 import { checkLabel } from '../label.ts';
 
@@ -56,7 +56,7 @@ const BRACE = 123;
 const OTHER = -1;
 const QUOTED = -2;
 /** Maximum number of characters in a row whose quote is still open at the end of a block. */
-const LONGEST_OPEN = 1 << 20;
+const MAX_OPEN_ROW_LENGTH = 1 << 20;
 
 /**
  * Creates a function that splits blocks of whole lines into rows, trimming whitespace around cells. This one scanner
@@ -70,7 +70,7 @@ export function createScanner(
   { separator, hasQuotes, firstLine }: Dialect,
   onRow: (row: Row) => void,
 ): (block: string | null) => void {
-  const between = separator.charCodeAt(0);
+  const separatorCode = separator.charCodeAt(0);
   const cells = new Int32Array(96);
   const row: Row = {
     file,
@@ -85,18 +85,19 @@ export function createScanner(
   let line = 1;
   let open = '';
   return (block) => {
-    if (open.length > (block === null ? 0 : LONGEST_OPEN)) throw quoteError(row);
+    if (open.length > (block === null ? 0 : MAX_OPEN_ROW_LENGTH)) throw quoteError(row);
     if (block === null) return;
     // Ensure that the text ends with a line break, so that no loop has to check for the end of the text.
     const text = open + block + (isLineEnd(block.charCodeAt(block.length - 1)) ? '' : '\n');
-    const codes = codesOf(text, row.codes);
+    const codes = toCharCodes(text, row.codes);
     Object.assign(row, { text, codes });
     row.mayHaveComment = text.includes('#') || text.includes('%');
     open = '';
     for (let at = 0; at < text.length; line++) {
       row.line = line;
       row.count = row.breaks = 0;
-      const end = line < firstLine ? lineEnd(codes, at) : scanRow(row, at, between, hasQuotes);
+      const end =
+        line < firstLine ? lineEnd(codes, at) : scanRow(row, at, separatorCode, hasQuotes);
       if (end < 0) {
         open = text.slice(at);
         return;
@@ -109,7 +110,7 @@ export function createScanner(
 }
 
 /** Returns the character codes of a string followed by a 0. Reuses the array `used` if it is long enough. */
-function codesOf(text: string, used: Uint8Array): Uint8Array {
+function toCharCodes(text: string, used: Uint8Array): Uint8Array {
   const codes = used.length > text.length ? used : new Uint8Array(text.length + 4096);
   // For ASCII text, the UTF-8 bytes are already the character codes. Other text needs the slower loop.
   if (new TextEncoder().encodeInto(text, codes.subarray(0, text.length)).read < text.length)
@@ -118,7 +119,7 @@ function codesOf(text: string, used: Uint8Array): Uint8Array {
 }
 
 /** Splits the row that begins at `at`. Returns the position of its end, or -1 if a quote is not closed in this block. */
-function scanRow(row: Row, at: number, between: number, hasQuotes: boolean): number {
+function scanRow(row: Row, at: number, separatorCode: number, hasQuotes: boolean): number {
   const { codes } = row;
   for (; ; at++) {
     // Most cells are small integers, so parse them while scanning. Up to 9 digits fit in 32 bits, and "007" stays a
@@ -130,11 +131,12 @@ function scanRow(row: Row, at: number, between: number, hasQuotes: boolean): num
       value = (10 * value + code - ZERO) | 0;
     if (at - start > 9 || (at - start > 1 && codes[start] === ZERO)) value = OTHER;
     if (at > start || (code > PERCENT && code !== BRACE)) {
-      for (; code > SPACE && code !== between; code = codes[++at]) value = OTHER;
+      for (; code > SPACE && code !== separatorCode; code = codes[++at]) value = OTHER;
     }
-    const isEnd = code === between || isLineEnd(code) || (code === TAB && between === SPACE);
+    const isEnd =
+      code === separatorCode || isLineEnd(code) || (code === TAB && separatorCode === SPACE);
     if (at > start && isEnd) addCell(row, start, at, value);
-    else at = scanCell(row, start, between, hasQuotes);
+    else at = scanCell(row, start, separatorCode, hasQuotes);
     if (at < 0 || isLineEnd(codes[at])) return at;
   }
 }
@@ -143,11 +145,11 @@ function scanRow(row: Row, at: number, between: number, hasQuotes: boolean): num
  * The slow path for a cell that is empty or contains whitespace, quotes or a comment. Returns the position of the
  * separator or line break after the cell, or -1 if a quote is not closed.
  */
-function scanCell(row: Row, at: number, between: number, hasQuotes: boolean): number {
+function scanCell(row: Row, at: number, separatorCode: number, hasQuotes: boolean): number {
   const { text, codes } = row;
-  const byBlanks = between === SPACE;
+  const byBlanks = separatorCode === SPACE;
   const begin = at;
-  while (isPadding(codes[at], between)) at++;
+  while (isPadding(codes[at], separatorCode)) at++;
   if (isLineEnd(codes[at]) && (byBlanks || row.count === 0)) return at;
   // The cell may be simple once its leading whitespace is skipped, so let `scanRow` try again.
   if (at > begin) return at - 1;
@@ -158,20 +160,21 @@ function scanCell(row: Row, at: number, between: number, hasQuotes: boolean): nu
     if (at < 0) return -1;
     addCell(row, start + 1, at, QUOTED);
     row.breaks += lineEndsIn(codes, start, at++);
-    if (!byBlanks) while (isPadding(codes[at], between)) at++;
-    if (codes[at] === between || isLineEnd(codes[at]) || isPadding(codes[at], between)) return at;
+    if (!byBlanks) while (isPadding(codes[at], separatorCode)) at++;
+    if (codes[at] === separatorCode || isLineEnd(codes[at]) || isPadding(codes[at], separatorCode))
+      return at;
     throw quoteError(row);
   }
   if (isRestOfLine(row, at, byBlanks)) at = lineEnd(codes, at);
   else
     while (
-      codes[at] !== between &&
+      codes[at] !== separatorCode &&
       !isLineEnd(codes[at]) &&
       !(byBlanks && isPadding(codes[at], SPACE))
     )
       at++;
   let end = at;
-  while (end > start && isPadding(codes[end - 1], between)) end--;
+  while (end > start && isPadding(codes[end - 1], separatorCode)) end--;
   addCell(row, start, end, OTHER);
   return at;
 }
@@ -195,10 +198,10 @@ function quoteError({ file, line }: Row): Error {
   return inputError(MISPLACED_QUOTE, { place: { file, line } });
 }
 
-function isPadding(code: number, between: number): boolean {
+function isPadding(code: number, separatorCode: number): boolean {
   return (
     code <= SPACE &&
-    (code === SPACE || code === 11 || code === 12 || (code === TAB && between !== TAB))
+    (code === SPACE || code === 11 || code === 12 || (code === TAB && separatorCode !== TAB))
   );
 }
 
@@ -221,7 +224,7 @@ function lineEndsIn(codes: Uint8Array, start: number, end: number): number {
 
 function addCell(row: Row, start: number, end: number, value: number): void {
   const at = 3 * row.count++;
-  if (at === row.cells.length) row.cells = grown(row.cells, 2 * at);
+  if (at === row.cells.length) row.cells = growArray(row.cells, 2 * at);
   row.cells[at] = start;
   row.cells[at + 1] = end;
   row.cells[at + 2] = value;
@@ -252,7 +255,7 @@ export function textAt(row: Row, cell: number): string {
 }
 
 /** Returns the text of each cell in a row. */
-export function textsOf(row: Row): string[] {
+export function getCellTexts(row: Row): string[] {
   const texts: string[] = [];
   for (let cell = 0; cell < row.count; cell++) texts.push(textAt(row, cell));
   return texts;

@@ -3,7 +3,14 @@ import type { Collector } from '../collector.ts';
 import { SEPARATORS } from '../reading.ts';
 import { peek, textBlocks } from '../text.ts';
 import { fromMarkdown } from './markdown.ts';
-import { createScanner, type Dialect, isQuoted, type Row, SURE_COMMENT, textsOf } from './rows.ts';
+import {
+  createScanner,
+  type Dialect,
+  getCellTexts,
+  isQuoted,
+  type Row,
+  SURE_COMMENT,
+} from './rows.ts';
 
 /** A row from the sample at the beginning of a file. */
 export interface SampleRow {
@@ -42,8 +49,8 @@ export interface Sample extends Pick<Collector, 'file' | 'reading' | 'warn'> {
   error(words: string, line?: number): GossipError;
 }
 
-const MOST_CHARACTERS = 1 << 18;
-const MOST_LINES = 1000;
+const MAX_CHARACTERS = 1 << 18;
+const MAX_LINES = 1000;
 
 /**
  * Samples the beginning of a file: up to 1,000 lines after the leading comments, within the first 256 KiB.
@@ -56,15 +63,15 @@ export async function openSample(
   { file, reading, warn }: Pick<Collector, 'file' | 'reading' | 'warn'>,
   empty = 'the graph is empty: it has no nodes and no edges',
 ): Promise<Sample> {
-  const plain = await peek(textBlocks(chunks, { file, warn }), MOST_CHARACTERS);
+  const plain = await peek(textBlocks(chunks, { file, warn }), MAX_CHARACTERS);
   const markdown = reading.separator
     ? null
     : fromMarkdown(file, plain.first.join(''), plain.stream);
-  const { first, isAll, stream } = markdown ? await peek(markdown, MOST_CHARACTERS) : plain;
+  const { first, isAll, stream } = markdown ? await peek(markdown, MAX_CHARACTERS) : plain;
   const text = first.join('');
   // End the sample at a line break, so that it does not depend on the chunk size.
-  const rest = isAll ? -1 : text.slice(MOST_CHARACTERS).search(/[\r\n]/);
-  const all = text.slice(0, rest < 0 ? undefined : MOST_CHARACTERS + rest).split(/\r\n|\r|\n/);
+  const rest = isAll ? -1 : text.slice(MAX_CHARACTERS).search(/[\r\n]/);
+  const all = text.slice(0, rest < 0 ? undefined : MAX_CHARACTERS + rest).split(/\r\n|\r|\n/);
   const declared = /^"?sep=(.)"?[,;\t]*$/i.exec(all[0])?.[1];
   const skipped = reading.skipLines ?? (declared === undefined ? 0 : 1);
   const isBlank = (line: string) => !/[^\s,;]/.test(line);
@@ -79,17 +86,17 @@ export async function openSample(
     throw inputError(
       isAll
         ? empty
-        : `the first ${MOST_CHARACTERS >> 10} KiB are only comments and skipped lines: remove them`,
+        : `the first ${MAX_CHARACTERS >> 10} KiB are only comments and skipped lines: remove them`,
       { place: file },
     );
   }
-  const body = all.slice(start, start + MOST_LINES);
-  const isWhole = isAll && all.slice(start + MOST_LINES).every(isBlank);
+  const body = all.slice(start, start + MAX_LINES);
+  const isWhole = isAll && all.slice(start + MAX_LINES).every(isBlank);
 
   function scan(lines: readonly string[], separator: string, hasQuotes = true): SampleRow[] {
     const rows: SampleRow[] = [];
     const push = createScanner(file, { separator, hasQuotes, firstLine: 1 }, (row) => {
-      const cells = textsOf(row);
+      const cells = getCellTexts(row);
       const quoted = cells.map((_, cell) => isQuoted(row, cell));
       if (!quoted[0] && comment.test(cells[0] ?? '')) return;
       const cut = cells.findIndex((cell, at) => !quoted[at] && /(^|\s)[#%](\s|$)/.test(cell));

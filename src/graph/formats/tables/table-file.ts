@@ -2,11 +2,11 @@
  * Reads the tables that accompany a graph: latencies, node tables, communities and start values. They are parsed the
  * same way as edge lists, so each kind of table only has to interpret its columns.
  */
-import { chunksOf, readChunks } from '../read-chunks.ts';
+import { readChunks, readChunksFromBytes } from '../read-chunks.ts';
 import { joinBytes } from '../read-text.ts';
 import { isZip, peek } from '../text.ts';
 import type { Columns } from './cells.ts';
-import { filledCount, isQuoted, type Row, SURE_COMMENT, textAt, textsOf } from './rows.ts';
+import { filledCount, getCellTexts, isQuoted, type Row, SURE_COMMENT, textAt } from './rows.ts';
 import { openSample } from './sample.ts';
 import { findTable, type HeaderTest, separatorName, type Table } from './table.ts';
 
@@ -51,7 +51,7 @@ export async function withTableFile<Result>(
     const { first, stream } = await peek(chunks, 4);
     const isSheet = isZip(joinBytes(first));
     const bytes = isSheet
-      ? chunksOf(file, await (await import('./xlsx.ts')).sheetAsCsv(file, stream))
+      ? readChunksFromBytes(file, await (await import('./xlsx.ts')).sheetAsCsv(file, stream))
       : stream;
     // Do not treat "#ann" as a comment, because it may be a name.
     const reading = { comments: false, ...(isSheet && { separator: 'comma' }) };
@@ -109,7 +109,7 @@ export async function readColumns(table: Table, { form }: TableKind): Promise<Co
   await forEachFilledRow(table, rows[0], (row) => {
     if (lines.push(row.line) > MAX_ROWS)
       throw table.error(`the table has more than ${MAX_ROWS} rows`, row.line);
-    for (const [column, cell] of textsOf(row).entries()) columns[column].push(cell);
+    for (const [column, cell] of getCellTexts(row).entries()) columns[column].push(cell);
   });
   return { file, columns, lines, separator };
 }

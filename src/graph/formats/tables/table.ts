@@ -10,7 +10,7 @@ export interface Table extends Sample, Dialect {
   /** The rows above the table: a title, or the node and edge counts. */
   readonly above: readonly SampleRow[];
   /** An alternative separator that would also fit. */
-  readonly rival?: string;
+  readonly alternativeSeparator?: string;
 }
 
 /**
@@ -19,11 +19,13 @@ export interface Table extends Sample, Dialect {
  */
 export type HeaderTest = (rows: Rows) => boolean;
 
-const MOST_ABOVE = 10;
+const MAX_ABOVE = 10;
 
 /** Returns the name of a separator as accepted by --separator. */
 export function separatorName(separator: string): string {
-  return Object.entries(SEPARATORS).find(([, one]) => one === separator)?.[0] ?? separator;
+  return (
+    Object.entries(SEPARATORS).find(([, character]) => character === separator)?.[0] ?? separator
+  );
 }
 
 /**
@@ -36,7 +38,7 @@ export function findTable(sample: Sample, isHeader: HeaderTest): Table {
   const beforeData = lines[0].slice(0, Math.max(0, lines[0].search(EDGE_DATA)));
   // networkx writes labels without quoting, so any quote characters are part of the label.
   const hasQuotes = !/[\s,;]./.test(beforeData);
-  const tableOf = (separator: string): Table => {
+  const buildTable = (separator: string): Table => {
     const all = sample.rowsBy(separator, hasQuotes);
     if (all.length === 0) all.push({ cells: [], quoted: [], line: sample.firstLine });
     const isEdge = reading.columns !== undefined && all[0].cells.every(isNumber);
@@ -45,28 +47,31 @@ export function findTable(sample: Sample, isHeader: HeaderTest): Table {
     const error: Sample['error'] = (words, line = rows[0].line) => sample.error(words, line);
     return { ...sample, separator, hasQuotes, above: all, rows, firstLine: rows[0].line, error };
   };
-  if (sample.givenSeparator !== undefined) return tableOf(sample.givenSeparator);
+  if (sample.givenSeparator !== undefined) return buildTable(sample.givenSeparator);
   // networkx also writes the separator before the edge data. In "a; b {}", the semicolon is therefore part of a label.
-  if (!hasQuotes) return tableOf(/([,;]).*\1 $/.exec(beforeData)?.[1] ?? beforeData.at(-1)!);
+  if (!hasQuotes) return buildTable(/([,;]).*\1 $/.exec(beforeData)?.[1] ?? beforeData.at(-1)!);
   // KONECT mixes tabs and spaces.
-  if (sample.konect !== undefined && !lines[0].includes(',')) return tableOf(' ');
+  if (sample.konect !== undefined && !lines[0].includes(',')) return buildTable(' ');
 
   const present = Object.values(SEPARATORS)
-    .filter((one) => lines.slice(0, MOST_ABOVE).some((line) => line.includes(one)))
-    .filter((one) => one !== ',' || !lines.some(hasDecimalComma))
-    .filter((one) => one !== '|' || !lines.every((line) => /^[^\s|]*\|\S+ +[^\s|]*\|/.test(line)))
-    .map(tableOf)
+    .filter((separator) => lines.slice(0, MAX_ABOVE).some((line) => line.includes(separator)))
+    .filter((separator) => separator !== ',' || !lines.some(hasDecimalComma))
+    .filter(
+      (separator) =>
+        separator !== '|' || !lines.every((line) => /^[^\s|]*\|\S+ +[^\s|]*\|/.test(line)),
+    )
+    .map(buildTable)
     .filter(({ rows }) => rows[0].cells.length > 1);
   const even = present.filter(({ rows }) => hasRowNames(rows) || isEven(rows));
   const whole = even.filter(({ rows }) => !rows.some(cutsBrackets));
   const plain = whole.filter(({ above, rows }) => above.length === 0 || isHeader(rows));
   const [found, other] = [plain, whole, even].find(({ length }) => length > 0) ?? [present[0]];
-  const rival = other?.separator ?? (found?.separator === '|' ? ' ' : undefined);
-  return { ...(found ?? tableOf(' ')), rival };
+  const alternativeSeparator = other?.separator ?? (found?.separator === '|' ? ' ' : undefined);
+  return { ...(found ?? buildTable(' ')), alternativeSeparator };
 }
 
 /** Returns the comments and the rows above a table, one per line. */
-export function titleOf({ comments, above }: Table): string {
+export function extractTitle({ comments, above }: Table): string {
   return [
     ...comments.map(({ text }) => text),
     ...above.map(({ cells }) => cells.join(' ').trim()),
@@ -83,7 +88,7 @@ function countAbove(rows: readonly SampleRow[], isHeader: HeaderTest, hasHeader 
   const width = rows[rows.length >> 1].cells.length;
   const isShorter = (count: number, than: number) =>
     rows.slice(0, count).every((row) => filled(row) < than || row.cells.length !== width);
-  const starts = [...rows.keys()].slice(0, MOST_ABOVE);
+  const starts = [...rows.keys()].slice(0, MAX_ABOVE);
   const fits = (at: number) => rows[at].cells.length === width || hasRowNames(rows.slice(at));
   const header = starts.find((at) => fits(at) && isHeader(rows.slice(at)));
   if (header !== undefined) return isShorter(header, filled(rows[header])) ? header : 0;
@@ -121,7 +126,7 @@ function hasDecimalComma(line: string): boolean {
 }
 
 /** Rejects rows in which a guessed separator has split a label, or has left two labels in one cell. */
-export function refuseBadSplit(
+export function rejectBadSplit(
   sample: Sample,
   rows: readonly SampleRow[],
   separator: string,

@@ -2,13 +2,13 @@ import { readFileSync } from 'node:fs';
 import { strToU8, unzipSync, zipSync } from 'fflate';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { chunksOf } from '../read-chunks.ts';
+import { readChunksFromBytes } from '../read-chunks.ts';
 import { messageOf } from '../temporary-file.fixture.ts';
 import { sheetAsCsv } from './xlsx.ts';
 
 const book = readFileSync(new URL('../../../../testing/networks/book.xlsx', import.meta.url));
 const read = async (bytes: Uint8Array) =>
-  new TextDecoder().decode(await sheetAsCsv('g.xlsx', chunksOf('g.xlsx', bytes)));
+  new TextDecoder().decode(await sheetAsCsv('g.xlsx', readChunksFromBytes('g.xlsx', bytes)));
 const withRows = (rows: string) =>
   zipSync(
     {

@@ -3,10 +3,10 @@ import { GossipError, inputError } from '../../../base/errors/index.ts';
 import { joinBytes } from '../read-text.ts';
 
 /** The size limit for the file, for the unpacked XML in it, and for the resulting CSV. */
-const MOST_BYTES = 64 << 20;
+const MAX_BYTES = 64 << 20;
 /** Limits the cell count, because read-excel-file fills the whole rectangle from A1 to the last row and column. */
-const MOST_CELLS = 1 << 23;
-const MOST_ROWS = 1 << 20;
+const MAX_CELLS = 1 << 23;
+const MAX_ROWS = 1 << 20;
 /** The archive is inflated in small pieces, because Deflate can expand data by a factor of up to 1,032. */
 const PIECE_BYTES = 1 << 14;
 
@@ -44,16 +44,16 @@ export async function sheetAsCsv(
     );
   }
   let length = 0;
-  const textOf = (cell: unknown): string => {
+  const formatCell = (cell: unknown): string => {
     if (cell === null || typeof cell === 'number') return String(cell ?? '');
     const text = String(cell instanceof Date ? cell.toJSON() : cell);
     // Limit the total length, because any number of cells can refer to the same long shared string.
     length += text.length;
-    if (length > MOST_BYTES) throw sizeError(file);
+    if (length > MAX_BYTES) throw sizeError(file);
     return `"${text.replace(/[\r\n]+/g, ' ').replaceAll('"', '""')}"`;
   };
   const lines = rows.map((row) =>
-    row.every((cell) => cell === null) ? '\n' : `${row.map(textOf).join()}\n`,
+    row.every((cell) => cell === null) ? '\n' : `${row.map(formatCell).join()}\n`,
   );
   return new TextEncoder().encode(lines.join(''));
 }
@@ -76,7 +76,7 @@ async function unpack(
     entry.ondata = (error, piece, isLast) => {
       if (error !== null) throw error;
       unpacked += piece.length;
-      if (unpacked > MOST_BYTES) throw sizeError(file);
+      if (unpacked > MAX_BYTES) throw sizeError(file);
       pieces.push(piece);
       if (isLast) parts.set(entry.name, joinBytes(pieces));
     };
@@ -87,8 +87,8 @@ async function unpack(
     for (let at = 0; at < chunk.length; at += PIECE_BYTES) {
       unzip.push(chunk.subarray(at, at + PIECE_BYTES));
       // Stop reading a large archive in which no workbook has been found.
-      if (packed + at > MOST_BYTES && unpacked === 0) return parts;
-      if (packed + at > MOST_BYTES) throw sizeError(file);
+      if (packed + at > MAX_BYTES && unpacked === 0) return parts;
+      if (packed + at > MAX_BYTES) throw sizeError(file);
     }
     packed += chunk.length;
   }
@@ -115,9 +115,9 @@ function checkExtent(file: string, xml: string): void {
       rows = row;
       columns = Math.max(columns, column);
     }
-    if (row <= MOST_ROWS && rows * columns <= MOST_CELLS) return;
+    if (row <= MAX_ROWS && rows * columns <= MAX_CELLS) return;
     throw inputError(
-      `a sheet extends to row ${row} and column ${columns}, but may span at most ${MOST_CELLS} cells: save the first sheet as CSV`,
+      `a sheet extends to row ${row} and column ${columns}, but may span at most ${MAX_CELLS} cells: save the first sheet as CSV`,
       { place: file },
     );
   });
@@ -126,7 +126,7 @@ function checkExtent(file: string, xml: string): void {
 
 function sizeError(file: string): GossipError {
   return inputError(
-    `a workbook can have at most ${MOST_BYTES >> 20} MiB when it is unpacked: save its first sheet as CSV`,
+    `a workbook can have at most ${MAX_BYTES >> 20} MiB when it is unpacked: save its first sheet as CSV`,
     { place: file },
   );
 }

@@ -7,7 +7,7 @@ export interface XmlFormat {
   /** The display name. */
   readonly name: string;
   /** The name of the root element. */
-  readonly outermost: string;
+  readonly rootElement: string;
   /** Matches the namespace of any version of the format. */
   readonly namespace: RegExp;
   /** The allowed child elements of each element. Elements that are not listed here contain only data. */
@@ -21,9 +21,9 @@ export interface XmlFormat {
 }
 
 /** Receives the elements of an XML graph file. */
-interface XmlPlaces {
+interface GraphElementListener {
   /** Called for each element in a position that the format allows, with the name of its parent. */
-  open(element: XmlElement, around: string): void;
+  open(element: XmlElement, parent: string): void;
   /**
    * Called at the end of an element with its name and text. The name is empty for a misplaced element, and `NodeLabel`
    * for a yEd label.
@@ -31,20 +31,20 @@ interface XmlPlaces {
   close(local: string, text: string): void;
 }
 
-const MOST_MISPLACED = 20;
+const MAX_MISPLACED = 20;
 
 /**
  * Reads an XML graph file, which must have exactly one <graph>. Warns about misplaced elements that may be nodes or
  * edges.
  */
-export async function readXmlPlaces(
+export async function readGraphElements(
   chunks: AsyncIterable<Uint8Array>,
   { file, warn }: Collector,
   format: XmlFormat,
-  listener: XmlPlaces,
+  listener: GraphElementListener,
 ): Promise<void> {
   // The name of each open element; empty for a misplaced element.
-  const places: string[] = [];
+  const openElements: string[] = [];
   const misplaced = new Map<string, number>();
   let namespace = '';
   let graphs = 0;
@@ -57,24 +57,26 @@ export async function readXmlPlaces(
   await readXml(file, chunks, {
     open(element) {
       const { local, name, line } = element;
-      const around = places.at(-1);
-      if (around === undefined) {
-        if (local !== format.outermost) {
+      const parent = openElements.at(-1);
+      if (parent === undefined) {
+        if (local !== format.rootElement) {
           throw inputError(
-            `this is not ${format.name}: the root element must be <${format.outermost}>, not <${name.slice(0, 60)}>`,
+            `this is not ${format.name}: the root element must be <${format.rootElement}>, not <${name.slice(0, 60)}>`,
             { place: { file, line } },
           );
         }
         namespace = element.namespace;
         if (namespace !== '' && !format.namespace.test(namespace))
           warn(`read as ${format.name}, although its namespace is ${quoted(namespace)}.`);
-        places.push(local);
+        openElements.push(local);
         return;
       }
-      const content = format.content[around];
-      const counts = content?.includes(local) && belongs(element);
-      places.push(counts || (local === 'NodeLabel' && places.includes('data')) ? local : '');
-      if (counts && local === 'graph') {
+      const content = format.content[parent];
+      const isAllowed = content?.includes(local) && belongs(element);
+      openElements.push(
+        isAllowed || (local === 'NodeLabel' && openElements.includes('data')) ? local : '',
+      );
+      if (isAllowed && local === 'graph') {
         if (graphs++ > 0) {
           throw inputError(
             'the file has a second <graph>; put each graph in its own file, without nested graphs',
@@ -83,23 +85,23 @@ export async function readXmlPlaces(
         }
         namespace = element.namespace;
       }
-      if (counts && local === 'node') nodes++;
-      if (counts) return listener.open(element, around);
+      if (isAllowed && local === 'node') nodes++;
+      if (isAllowed) return listener.open(element, parent);
       // Children such as colors, spells (GEXF time intervals) and ports only describe their node or edge, and are
       // skipped silently. Other unknown elements may contain nodes or edges.
       const isData =
-        /^(node|edge|key|att.*)$/.test(around) && !/^(graph|nodes?|(hyper)?edges?)$/.test(local);
+        /^(node|edge|key|att.*)$/.test(parent) && !/^(graph|nodes?|(hyper)?edges?)$/.test(local);
       if (content === undefined || isData) return;
-      const where = `<${excerpt(name)}> in <${around}>`;
-      const key = misplaced.has(where) || misplaced.size < MOST_MISPLACED ? where : 'others';
+      const where = `<${excerpt(name)}> in <${parent}>`;
+      const key = misplaced.has(where) || misplaced.size < MAX_MISPLACED ? where : 'others';
       misplaced.set(key, (misplaced.get(key) ?? 0) + 1);
     },
     close: (text, first) =>
-      listener.close(places.at(-1)!, places.pop() === 'NodeLabel' ? first : text),
+      listener.close(openElements.at(-1)!, openElements.pop() === 'NodeLabel' ? first : text),
   });
   if (graphs === 0) {
     throw inputError(
-      `this is not ${format.name}: <${format.outermost}> has no <graph> in its namespace`,
+      `this is not ${format.name}: <${format.rootElement}> has no <graph> in its namespace`,
       { place: file },
     );
   }

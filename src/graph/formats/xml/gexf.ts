@@ -4,7 +4,7 @@ import { readXmlGraph } from './graph.ts';
 
 const format: XmlFormat = {
   name: 'GEXF',
-  outermost: 'gexf',
+  rootElement: 'gexf',
   namespace: /^https?:\/\/(www\.)?(gexf\.net|gephi\.org\/gexf)(\/[^/]*)?$/,
   content: {
     gexf: ['meta', 'graph'],

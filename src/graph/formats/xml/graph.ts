@@ -1,11 +1,11 @@
 import { type GossipError, inputError } from '../../../base/errors/index.ts';
-import type { About, Collector } from '../collector.ts';
+import type { Collector, FileMetadata } from '../collector.ts';
 import { addValue, collectListed, type ListedEdge, type ListedNode } from '../listed-graph.ts';
-import { readXmlPlaces, type XmlFormat } from './format.ts';
+import { readGraphElements, type XmlFormat } from './format.ts';
 import type { XmlElement } from './xml.ts';
 
 /** A <node> or an <edge> whose attribute values are collected in a map. */
-interface Mapped {
+interface WithValues {
   readonly values: Map<string, unknown>;
 }
 
@@ -17,7 +17,7 @@ interface Column {
 }
 
 /** Limits how many default values are filled in, so that a small file cannot allocate unbounded memory. */
-const MOST_DEFAULTS = 1 << 22;
+const MAX_DEFAULTS = 1 << 22;
 
 /**
  * Reads the graph in an XML file. Nodes are named by their ids.
@@ -28,24 +28,24 @@ export async function readXmlGraph(
   chunks: AsyncIterable<Uint8Array>,
   into: Collector,
   format: XmlFormat,
-): Promise<About> {
+): Promise<FileMetadata> {
   const { file } = into;
-  const nodes: (ListedNode & Mapped)[] = [];
-  const edges: (ListedEdge & Mapped)[] = [];
+  const nodes: (ListedNode & WithValues)[] = [];
+  const edges: (ListedEdge & WithValues)[] = [];
   // The attribute declarations, keyed by class and id.
   const columns = new Map<string, Column>();
   let column: Column | undefined;
-  let columnsOf = 'all';
+  let attributeClass = 'all';
   // The open <node> and <edge> elements. `own` is the label or weight given on the element itself, which a declared
   // attribute may override.
-  const open: (Mapped & { local: string; own: string | undefined })[] = [];
+  const open: (WithValues & { local: string; own: string | undefined })[] = [];
   // The name of the attribute whose value is the text of the current element.
-  let begun: string | undefined;
+  let pendingAttribute: string | undefined;
   let directed = false;
   let isWeighted = false;
   let isNested = false;
 
-  function onOpen(element: XmlElement, around: string): void {
+  function onOpen(element: XmlElement, parent: string): void {
     const { local, attributes, line } = element;
     const owner = open.at(-1);
     if (local === 'graph') {
@@ -60,25 +60,31 @@ export async function readXmlGraph(
       isNested ||= owner !== undefined;
       open.push({ local, values, own: local === 'node' ? attributes.label : attributes.weight });
       if (local === 'node')
-        return void nodes.push({ id: attributeOf(file, element, 'id'), values, place });
+        return void nodes.push({ id: requireAttribute(file, element, 'id'), values, place });
       const isArc = isDirected(file, element, format.edgeType, format) ?? directed;
-      const source = attributeOf(file, element, 'source');
-      edges.push({ source, target: attributeOf(file, element, 'target'), isArc, values, place });
+      const source = requireAttribute(file, element, 'source');
+      edges.push({
+        source,
+        target: requireAttribute(file, element, 'target'),
+        isArc,
+        values,
+        place,
+      });
       isWeighted ||= attributes.weight !== undefined;
     } else if (local === 'attributes') {
-      columnsOf = attributes.class;
+      attributeClass = attributes.class;
     } else if (local === 'attribute' || local === 'key') {
       const title = attributes.title || attributes['attr.name'] || attributes.id;
-      column = { of: attributes.for ?? columnsOf, title };
+      column = { of: attributes.for ?? attributeClass, title };
       if (title !== undefined) columns.set(`${column.of} ${attributes.id}`, column);
-    } else if ((local === 'attvalue' || local === 'data') && owner && around !== 'graph') {
+    } else if ((local === 'attvalue' || local === 'data') && owner && parent !== 'graph') {
       // GEXF 1.0 has "id" instead of "for".
       const id = attributes.for ?? attributes.key ?? attributes.id;
       const title = (columns.get(`${owner.local} ${id}`) ?? columns.get(`all ${id}`))?.title ?? id;
-      if (attributes.value === undefined) begun = title;
+      if (attributes.value === undefined) pendingAttribute = title;
       else if (title !== undefined) addValue(owner.values, title, attributes.value);
     } else if (local === 'hyperedge') {
-      throw refuse(
+      throw elementError(
         file,
         element,
         'may join more than two nodes, but an exchange has only two: write an <edge> for each pair',
@@ -92,10 +98,10 @@ export async function readXmlGraph(
     if (owner === undefined) return;
     if (local === 'NodeLabel' && owner.local === 'node') {
       owner.own ||= text.trim();
-      begun = undefined;
+      pendingAttribute = undefined;
     } else if (local === 'data' || local === 'attvalue') {
-      if (begun !== undefined) addValue(owner.values, begun, text);
-      begun = undefined;
+      if (pendingAttribute !== undefined) addValue(owner.values, pendingAttribute, text);
+      pendingAttribute = undefined;
     } else if (local === owner.local) {
       const name = local === 'node' ? 'label' : 'weight';
       if (owner.own && !owner.values.has(name)) owner.values.set(name, owner.own);
@@ -103,24 +109,24 @@ export async function readXmlGraph(
     }
   }
 
-  await readXmlPlaces(chunks, into, format, { open: onOpen, close: onClose });
+  await readGraphElements(chunks, into, format, { open: onOpen, close: onClose });
   if (isNested)
     into.warn('ignored the hierarchy: a parent node is not connected to the nodes nested in it.');
-  const defaults = [...columns.values()].filter((one) => one.default !== undefined);
-  const itemsOf = ({ of }: Column): Mapped[][] => [
+  const defaults = [...columns.values()].filter((declaration) => declaration.default !== undefined);
+  const findTargets = ({ of }: Column): WithValues[][] => [
     of === 'node' || of === 'all' ? nodes : [],
     of === 'edge' || of === 'all' ? edges : [],
   ];
-  if (defaults.flatMap(itemsOf).reduce((sum, { length }) => sum + length, 0) > MOST_DEFAULTS) {
+  if (defaults.flatMap(findTargets).reduce((sum, { length }) => sum + length, 0) > MAX_DEFAULTS) {
     into.warn(
-      `ignored the defaults of attributes: they would fill in more than ${MOST_DEFAULTS} values.`,
+      `ignored the defaults of attributes: they would fill in more than ${MAX_DEFAULTS} values.`,
     );
     defaults.length = 0;
   }
   if (isWeighted) defaults.push({ of: 'edge', title: 'weight', default: '1' });
-  for (const one of defaults) {
-    for (const { values } of itemsOf(one).flat())
-      if (!values.has(one.title)) values.set(one.title, one.default);
+  for (const declaration of defaults) {
+    for (const { values } of findTargets(declaration).flat())
+      if (!values.has(declaration.title)) values.set(declaration.title, declaration.default);
   }
   return { format: collectListed(into, format.name, nodes, edges) };
 }
@@ -135,19 +141,19 @@ function isDirected(
   const value = element.attributes[attribute]?.trim().toLowerCase();
   if (!value) return undefined;
   if (directed.has(value)) return directed.get(value);
-  throw refuse(
+  throw elementError(
     file,
     element,
     `has ${attribute}=${JSON.stringify(value.slice(0, 40))}; use one of ${[...directed.keys()].join(', ')}`,
   );
 }
 
-function attributeOf(file: string, element: XmlElement, attribute: string): string {
+function requireAttribute(file: string, element: XmlElement, attribute: string): string {
   const value = element.attributes[attribute];
   if (value !== undefined) return value;
-  throw refuse(file, element, `has no attribute "${attribute}"`);
+  throw elementError(file, element, `has no attribute "${attribute}"`);
 }
 
-function refuse(file: string, { local, line }: XmlElement, problem: string): GossipError {
+function elementError(file: string, { local, line }: XmlElement, problem: string): GossipError {
   return inputError(`this <${local}> ${problem}`, { place: { file, line } });
 }

@@ -4,7 +4,7 @@ import { readXmlGraph } from './graph.ts';
 
 const format: XmlFormat = {
   name: 'GraphML',
-  outermost: 'graphml',
+  rootElement: 'graphml',
   namespace: /^https?:\/\/graphml\.graphdrawing\.org\//,
   content: {
     graphml: ['desc', 'key', 'data', 'graph'],

@@ -16,19 +16,23 @@ const beginnings: readonly [encoding: string, ...bytes: number[]][] = [
  * @throws GossipError `input` if the text is in another encoding
  */
 export function decodeXml(file: string, bytes: Uint8Array): string {
-  const begun = beginnings.find(([, ...first]) => first.every((byte, i) => bytes[i] === byte))?.[0];
-  const head = new TextDecoder(begun ?? 'windows-1252').decode(bytes.subarray(0, 256));
+  const detected = beginnings.find(([, ...first]) =>
+    first.every((byte, i) => bytes[i] === byte),
+  )?.[0];
+  const head = new TextDecoder(detected ?? 'windows-1252').decode(bytes.subarray(0, 256));
   const declared = /^<\?xml\s[^>]*?\bencoding\s*=\s*["']([^"'>]*)/.exec(head)?.[1];
-  const name = declared ?? begun ?? 'utf-8';
+  const name = declared ?? detected ?? 'utf-8';
 
   const { encoding } = createDecoder(file, name);
-  const agree = begun === 'utf-8' ? encoding === 'utf-8' : isWide(encoding) === isWide(begun ?? '');
-  if (!agree || !fits(encoding, name, bytes)) throw otherEncoding(name, { file });
+  const agree =
+    detected === 'utf-8' ? encoding === 'utf-8' : isWide(encoding) === isWide(detected ?? '');
+  if (!agree || !isPlausibleEncoding(encoding, name, bytes))
+    throw wrongEncodingError(name, { file });
   try {
-    return createDecoder(file, begun ?? encoding).decode(bytes);
+    return createDecoder(file, detected ?? encoding).decode(bytes);
   } catch {
-    const readable = new TextDecoder(begun ?? encoding).decode(bytes).split('\ufffd', 1)[0];
-    throw otherEncoding(name, { file, line: readable.split('\n').length });
+    const readable = new TextDecoder(detected ?? encoding).decode(bytes).split('\ufffd', 1)[0];
+    throw wrongEncodingError(name, { file, line: readable.split('\n').length });
   }
 }
 
@@ -54,7 +58,7 @@ function createDecoder(file: string, name: string): TextDecoder {
  * strict: it treats ASCII and ISO-8859 as their Windows supersets, and decodes UTF-8 in any of these encodings without
  * an error, producing "Ã©" for "é".
  */
-function fits(encoding: string, name: string, bytes: Uint8Array): boolean {
+function isPlausibleEncoding(encoding: string, name: string, bytes: Uint8Array): boolean {
   if (isAscii(bytes)) return true;
   if (/ascii/i.test(name)) return false;
   if (/^(iso-8859|windows)/.test(encoding) && isUtf8(bytes)) return false;
@@ -75,7 +79,7 @@ function isUtf8(bytes: Uint8Array): boolean {
   }
 }
 
-function otherEncoding(name: string, place: Place): GossipError {
+function wrongEncodingError(name: string, place: Place): GossipError {
   return inputError(
     `the text is not ${name.toUpperCase()}: declare the right encoding in the first line (<?xml version="1.0" encoding="…"?>), or save the file as UTF-8`,
     { place },

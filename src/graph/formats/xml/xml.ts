@@ -3,8 +3,8 @@ import { inputError } from '../../../base/errors/index.ts';
 import { joinBytes } from '../read-text.ts';
 import { decodeXml } from './text.ts';
 
-const mostBytes = 32 << 20;
-const deepest = 256;
+const MAX_BYTES = 32 << 20;
+const MAX_DEPTH = 256;
 
 /** The start of an element. */
 export interface XmlElement {
@@ -58,12 +58,12 @@ export async function readXml(
     line = parser.line;
   });
   parser.on('opentag', ({ name, attributes }) => {
-    if (scopes.length > deepest) {
-      throw inputError(`elements are nested more than ${deepest} levels deep`, {
+    if (scopes.length > MAX_DEPTH) {
+      throw inputError(`elements are nested more than ${MAX_DEPTH} levels deep`, {
         place: { file, line },
       });
     }
-    const scope = scopeOf(attributes, scopes[scopes.length - 1]);
+    const scope = extendScope(attributes, scopes[scopes.length - 1]);
     scopes.push(scope);
     if (firstTexts.length > 0) firstTexts[firstTexts.length - 1] ??= text;
     firstTexts.push(undefined);
@@ -92,7 +92,7 @@ export async function readXml(
   parser.write(document).close();
 }
 
-function scopeOf(
+function extendScope(
   attributes: Readonly<Record<string, string>>,
   outer: Record<string, string>,
 ): Record<string, string> {
@@ -110,9 +110,9 @@ async function readBytes(file: string, chunks: AsyncIterable<Uint8Array>): Promi
   let bytes = 0;
   for await (const chunk of chunks) {
     bytes += chunk.length;
-    if (bytes > mostBytes) {
+    if (bytes > MAX_BYTES) {
       throw inputError(
-        `XML files can have at most ${mostBytes >> 20} MiB; convert a larger graph to an edge list`,
+        `XML files can have at most ${MAX_BYTES >> 20} MiB; convert a larger graph to an edge list`,
         { place: file },
       );
     }

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { sequence } from '../../../base/random/index.ts';
 import { createFamily, expectEdges } from '../family.ts';
 import { drawCount, newEdges, requireNodesFor } from '../growth.ts';
-import { nodeCount, realText } from '../parameters.ts';
+import { formatReal, nodeCount } from '../parameters.ts';
 
 /**
  * Preferential attachment (A.-L. Barabási, R. Albert: Emergence of scaling in random networks, Science 286, 1999). The
@@ -33,5 +33,5 @@ export default createFamily({
     }
     return { graph: edges.toGraph(nodeCount) };
   },
-  nameOf: ({ nodeCount, newEdges }) => `barab-n${nodeCount}-e${realText(newEdges)}`,
+  nameOf: ({ nodeCount, newEdges }) => `barab-n${nodeCount}-e${formatReal(newEdges)}`,
 });

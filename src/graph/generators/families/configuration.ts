@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { inputError } from '../../../base/errors/index.ts';
 import { deriveKey, sequence } from '../../../base/random/index.ts';
 import { createFamily } from '../family.ts';
-import { graphOfDegrees, sizeOfDegrees } from '../graph-of-degrees.ts';
+import { estimateSizeFromDegrees, graphFromDegrees } from '../graph-from-degrees.ts';
 import { nodeCount, text } from '../parameters.ts';
 import { type PowerLaw, powerLaw, powerLawDegrees } from '../power-law.ts';
 
@@ -32,8 +32,8 @@ export default createFamily({
     ),
   sizeOf: ({ degrees, nodeCount = 0, averageDegree = 0 }) => {
     const given = degrees?.split(',').map(Number);
-    if (given === undefined) return sizeOfDegrees(nodeCount, nodeCount * averageDegree);
-    return sizeOfDegrees(
+    if (given === undefined) return estimateSizeFromDegrees(nodeCount, nodeCount * averageDegree);
+    return estimateSizeFromDegrees(
       given.length,
       given.reduce((sum, degree) => sum + degree, 0),
     );
@@ -50,7 +50,7 @@ export default createFamily({
           : 'no graph has these degrees: their sum must be even, and each node needs enough other nodes as neighbors',
       );
     }
-    return { graph: graphOfDegrees(degrees, sequence(key), 0.5) };
+    return { graph: graphFromDegrees(degrees, sequence(key), 0.5) };
   },
 });
 

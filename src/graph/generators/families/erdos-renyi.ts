@@ -3,9 +3,9 @@ import { inputError } from '../../../base/errors/index.ts';
 import { type Key, log, unit } from '../../../base/random/index.ts';
 import { createEdgeList, type EdgeList } from '../../edge-list.ts';
 import type { Graph } from '../../graph.ts';
-import { complementOf } from '../complement.ts';
+import { complementGraph } from '../complement.ts';
 import { createFamily, expectEdges } from '../family.ts';
-import { integer, MOST_EDGES, nodeCount, probability } from '../parameters.ts';
+import { integer, MAX_EDGES, nodeCount, probability } from '../parameters.ts';
 
 /** The random graphs of Erdős, Rényi and Gilbert: G(n, p), or G(n, m) if the number of edges is given. */
 export default createFamily({
@@ -14,7 +14,7 @@ export default createFamily({
     .strictObject({
       nodeCount: nodeCount(),
       probability: probability('probability of an edge between two nodes').optional(),
-      numEdges: integer(0, 'number of edges; replaces probability', MOST_EDGES).optional(),
+      numEdges: integer(0, 'number of edges; replaces probability', MAX_EDGES).optional(),
     })
     .refine(
       ({ probability, numEdges }) => (probability === undefined) !== (numEdges === undefined),
@@ -59,7 +59,7 @@ export function joinWithEach(
   { k0, k1 }: Key,
 ): void {
   if (probability === 0) return;
-  const scale = passScale(probability);
+  const scale = computeSkipScale(probability);
   for (let other = first, edge = 0; ; other++, edge++) {
     if (probability < 1) other += Math.floor(log(1 - unit(k0, k1, node, edge)) * scale);
     if (!(other < end)) return;
@@ -71,7 +71,7 @@ export function joinWithEach(
  * Returns the scale for the number of pairs to skip until the next edge: floor(log(1 - u) * scale), where u is uniform
  * in [0, 1).
  */
-export function passScale(probability: number): number {
+export function computeSkipScale(probability: number): number {
   // For small probabilities, 1 - probability would lose digits; below 1e-16 it would lose all of them.
   return 1 / (probability < 1e-5 ? -probability * (1 + probability / 2) : log(1 - probability));
 }
@@ -98,5 +98,5 @@ function drawPairs(nodeCount: number, numEdges: number, { k0, k1 }: Key): Graph 
       missing--;
     }
   }
-  return drawn === numEdges ? graph : complementOf(graph);
+  return drawn === numEdges ? graph : complementGraph(graph);
 }

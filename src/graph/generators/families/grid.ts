@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { inputError } from '../../../base/errors/index.ts';
 import { createEdgeList } from '../../edge-list.ts';
 import { createFamily } from '../family.ts';
-import { integer, MOST_EDGES } from '../parameters.ts';
+import { integer, MAX_EDGES } from '../parameters.ts';
 
 /**
  * A grid of rows and columns. Node r * columns + c is in row r and column c. In a torus, opposite borders are joined.
@@ -19,9 +19,9 @@ export default createFamily({
   make({ rows, columns, torus }) {
     const nodeCount = rows * columns;
     // Each node has an edge to the right and an edge down.
-    if (2 * nodeCount > MOST_EDGES)
+    if (2 * nodeCount > MAX_EDGES)
       throw inputError(
-        `${rows} x ${columns} nodes are too many: the maximum is ${Math.floor(MOST_EDGES / 2)}`,
+        `${rows} x ${columns} nodes are too many: the maximum is ${Math.floor(MAX_EDGES / 2)}`,
       );
     const edges = createEdgeList(2 * nodeCount);
     for (let row = 0; row < rows; row++) {

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { sequence } from '../../../base/random/index.ts';
 import { createFamily, expectEdges } from '../family.ts';
 import { createGrowingNeighbors, drawCount, newEdges, requireNodesFor } from '../growth.ts';
-import { nodeCount, probability, realText } from '../parameters.ts';
+import { formatReal, nodeCount, probability } from '../parameters.ts';
 
 /**
  * Preferential attachment with triangles (P. Holme, B. J. Kim: Growing scale-free networks with tunable clustering,
@@ -52,5 +52,5 @@ export default createFamily({
     return { graph: edges.toGraph(nodeCount) };
   },
   nameOf: ({ nodeCount, newEdges, triangleProbability }) =>
-    `holme-n${nodeCount}-e${realText(newEdges)}-t${realText(triangleProbability)}`,
+    `holme-n${nodeCount}-e${formatReal(newEdges)}-t${formatReal(triangleProbability)}`,
 });

@@ -129,22 +129,22 @@ function cutDisk({ powers, directions }: Disk, radius: number) {
   const rings = Math.ceil(radius);
   const ringOf = Uint8Array.from(powers, (power) => Math.min(rings - 1, Math.floor(log(power))));
   const angleOf = Float64Array.from(powers, (_, node) =>
-    turnOf(directions[2 * node], directions[2 * node + 1]),
+    toPseudoAngle(directions[2 * node], directions[2 * node + 1]),
   );
   const ringStarts = groupBy(nodeCount, rings, (node) => ringOf[node]).starts;
-  const cellOf = (node: number) => {
+  const findCell = (node: number) => {
     const first = ringStarts[ringOf[node]];
     const cells = ringStarts[ringOf[node] + 1] - first;
     return first + (Math.floor(angleOf[node] * cells) % cells);
   };
-  return { ringOf, angleOf, ringStarts, ...groupBy(nodeCount, nodeCount, cellOf) };
+  return { ringOf, angleOf, ringStarts, ...groupBy(nodeCount, nodeCount, findCell) };
 }
 
 /**
  * Maps a direction to a pseudo-angle from 0 to 1, without an arc tangent. Two pseudo-angles differ by less than a
  * quarter of the arc between their directions.
  */
-function turnOf(x: number, y: number): number {
+function toPseudoAngle(x: number, y: number): number {
   if (y >= 0) return (x >= 0 ? y / (x + y) : 1 - x / (y - x)) / 4;
   return (x < 0 ? 2 + y / (x + y) : 3 + x / (x - y)) / 4;
 }

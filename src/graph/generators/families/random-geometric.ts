@@ -40,9 +40,9 @@ function joinNear(edges: EdgeList, points: Float64Array, radius: number): void {
   const nodeCount = points.length / 2;
   // Cells are at least as wide as the radius, and there are at most as many cells as nodes.
   const side = Math.max(1, Math.floor(Math.min(1 / radius, Math.sqrt(nodeCount))));
-  const cellOf = (node: number) =>
+  const findCell = (node: number) =>
     Math.floor(points[2 * node] * side) * side + Math.floor(points[2 * node + 1] * side);
-  const { starts, members } = groupBy(nodeCount, side * side, cellOf);
+  const { starts, members } = groupBy(nodeCount, side * side, findCell);
   for (let node = 0; node < nodeCount; node++) {
     const x = points[2 * node];
     const y = points[2 * node + 1];

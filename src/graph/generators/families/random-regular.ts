@@ -3,7 +3,7 @@ import { inputError } from '../../../base/errors/index.ts';
 import { sequence } from '../../../base/random/index.ts';
 import type { Graph } from '../../graph.ts';
 import { createFamily, requireNodeCount } from '../family.ts';
-import { graphOfDegrees, sizeOfDegrees } from '../graph-of-degrees.ts';
+import { estimateSizeFromDegrees, graphFromDegrees } from '../graph-from-degrees.ts';
 import { integer, nodeCount } from '../parameters.ts';
 
 /**
@@ -26,7 +26,7 @@ export function randomRegular(nodeCount: number, degree: number, draw: () => num
         `${nodeCount - 1}, and nodes * degree must be even`,
     );
   }
-  return graphOfDegrees(new Uint32Array(nodeCount).fill(degree), draw);
+  return graphFromDegrees(new Uint32Array(nodeCount).fill(degree), draw);
 }
 
 export default createFamily({
@@ -35,7 +35,7 @@ export default createFamily({
     nodeCount: nodeCount(),
     degree: integer(0, 'number of neighbors of each node'),
   }),
-  sizeOf: ({ nodeCount, degree }) => sizeOfDegrees(nodeCount, nodeCount * degree),
+  sizeOf: ({ nodeCount, degree }) => estimateSizeFromDegrees(nodeCount, nodeCount * degree),
   make: ({ nodeCount, degree }, key) => ({
     graph: randomRegular(nodeCount, degree, sequence(key)),
   }),

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { graphFromEdges } from '../../csr.ts';
 import type { Graph } from '../../graph.ts';
 import { createFamily, requireNodeCount } from '../family.ts';
-import { MOST_EDGES, nodeCount } from '../parameters.ts';
+import { MAX_EDGES, nodeCount } from '../parameters.ts';
 
 /**
  * Creates the ring (cycle): node i is joined with i - 1 and i + 1, and the last node with the first.
@@ -22,7 +22,7 @@ export function ring(nodeCount: number): Graph {
 
 export default createFamily({
   summary: 'a cycle of nodes, each joined with the next',
-  parameters: z.strictObject({ nodeCount: nodeCount(3, MOST_EDGES) }),
+  parameters: z.strictObject({ nodeCount: nodeCount(3, MAX_EDGES) }),
   sizeOf: ({ nodeCount }) => ({ nodes: nodeCount, edges: nodeCount }),
   make: ({ nodeCount }) => ({ graph: ring(nodeCount) }),
 });

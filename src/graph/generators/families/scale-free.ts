@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { deriveKey, type Key, sequence } from '../../../base/random/index.ts';
 import { createEdgeList, type EdgeList } from '../../edge-list.ts';
 import { createFamily, expectEdges } from '../family.ts';
-import { nodeCount, probability, real, realText } from '../parameters.ts';
+import { formatReal, nodeCount, probability, real } from '../parameters.ts';
 
 /** Added to each node's in-degree when the target of an edge is drawn, so that nodes without incoming edges can be drawn. */
 const DELTA_IN = 0.2;
@@ -48,7 +48,7 @@ export default createFamily({
     return { graph: edges.toGraph(nodeCount) };
   },
   nameOf: ({ nodeCount, alpha, beta, gamma, edgeMultiplier }) =>
-    `scale-n${nodeCount}-a${realText(alpha)}-b${realText(beta)}-g${realText(gamma)}-e${realText(edgeMultiplier)}`,
+    `scale-n${nodeCount}-a${formatReal(alpha)}-b${formatReal(beta)}-g${formatReal(gamma)}-e${formatReal(edgeMultiplier)}`,
 });
 
 /** Grows one directed graph, which may have self-loops and duplicate edges. It begins as a cycle of three nodes. */

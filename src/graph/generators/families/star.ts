@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { graphFromEdges } from '../../csr.ts';
 import type { Graph } from '../../graph.ts';
 import { createFamily, requireNodeCount } from '../family.ts';
-import { MOST_EDGES, nodeCount } from '../parameters.ts';
+import { MAX_EDGES, nodeCount } from '../parameters.ts';
 
 /**
  * Creates the star: node 0 is the center and the only neighbor of every other node. nodeCount includes the center.
@@ -18,7 +18,7 @@ export function star(nodeCount: number): Graph {
 
 export default createFamily({
   summary: 'a center that is joined with all other nodes',
-  parameters: z.strictObject({ nodeCount: nodeCount(2, MOST_EDGES) }),
+  parameters: z.strictObject({ nodeCount: nodeCount(2, MAX_EDGES) }),
   sizeOf: ({ nodeCount }) => ({ nodes: nodeCount, edges: nodeCount - 1 }),
   make: ({ nodeCount }) => ({ graph: star(nodeCount) }),
 });

@@ -7,31 +7,31 @@ import { createFastBrandes } from './brandes.ts';
  * Estimates how many seconds exact betweenness will take on this machine, by timing a few source nodes spread over the
  * graph. Returns 0 if the result is cached.
  *
- * @param anew whether the cache will be bypassed
+ * @param skipCache whether the cache will be bypassed
  */
-export function estimateBetweennessSeconds(graph: Graph, jobs: number, anew = false): number {
+export function estimateBetweennessSeconds(graph: Graph, jobs: number, skipCache = false): number {
   const { nodeCount } = graph;
-  if (nodeCount < 3 || cachedMeasures(graph, { anew }).knowsBetweenness()) return 0;
+  if (nodeCount < 3 || cachedMeasures(graph, { anew: skipCache }).knowsBetweenness()) return 0;
   const sumSources = createFastBrandes(graph.offsets, graph.neighbors);
   // The JavaScript engine compiles the loops during their first run, so the time of the first source is used only if it
   // is at least a second.
-  let seconds = secondsOf(() => sumSources([0]));
+  let seconds = measureSeconds(() => sumSources([0]));
   if (seconds < 1) {
     const probes = Math.min(nodeCount, 8);
     const start = performance.now();
-    let played = 0;
-    while (played < probes && (played < 2 || performance.now() - start < 1000)) {
-      sumSources([Math.floor(((played + 0.5) * nodeCount) / probes)]);
-      played++;
+    let completed = 0;
+    while (completed < probes && (completed < 2 || performance.now() - start < 1000)) {
+      sumSources([Math.floor(((completed + 0.5) * nodeCount) / probes)]);
+      completed++;
     }
-    seconds = (performance.now() - start) / 1000 / played;
+    seconds = (performance.now() - start) / 1000 / completed;
   }
   const threads = isLarge(graph, nodeCount) ? Math.max(1, jobs) : 1;
   return (seconds * nodeCount) / threads;
 }
 
-function secondsOf(play: () => void): number {
+function measureSeconds(run: () => void): number {
   const start = performance.now();
-  play();
+  run();
   return (performance.now() - start) / 1000;
 }

@@ -65,12 +65,12 @@ export async function sumDependencies(
     }
     squares = all;
   };
-  const add = adder(addUp, chunkCount(work), onProgress);
+  const add = createOrderedAdder(addUp, chunkCount(work), onProgress);
   const threads = Math.min(jobs, chunkCount(work));
   if (sumInThreads !== undefined && threads > 1 && isLarge(work, work.sources.length)) {
     await sumInThreads(work, threads, add, signal);
   } else {
-    await sumHere(work, add, signal);
+    await sumInCurrentThread(work, add, signal);
   }
   return { total, chunks: chunkCount(work), squares };
 }
@@ -79,7 +79,7 @@ export async function sumDependencies(
  * Creates a function that accepts the chunks' sums in any order and adds them up in ascending order. It returns true
  * after the last chunk.
  */
-function adder(
+function createOrderedAdder(
   addUp: (sums: Float64Array) => void,
   chunks: number,
   onProgress?: SumOptions['onProgress'],
@@ -97,7 +97,11 @@ function adder(
   };
 }
 
-async function sumHere(work: BetweennessWork, add: Add, signal?: AbortSignal): Promise<void> {
+async function sumInCurrentThread(
+  work: BetweennessWork,
+  add: Add,
+  signal?: AbortSignal,
+): Promise<void> {
   const sumSources = createFastBrandes(work.offsets, work.neighbors);
   for (let chunk = 0; chunk < chunkCount(work); chunk++) {
     add(chunk, sumChunk(sumSources, work, chunk));

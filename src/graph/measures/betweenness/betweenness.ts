@@ -68,7 +68,7 @@ export async function betweenness(
     );
   }
   const scale = nodeCount / sources.length / ((nodeCount - 1) * (nodeCount - 2));
-  const deviation = isExact ? 0 : deviationOfTotal(sums);
+  const deviation = isExact ? 0 : estimateTotalError(sums);
   for (let node = 0; node < nodeCount; node++) scores[node] *= scale;
   if (isExact) return { scores, errorBound: 0, meanError: 0 };
   const errorBound =
@@ -83,7 +83,7 @@ export async function betweenness(
  * variance between chunks. The Student's t quantile is exact if the error lies along a single direction, and
  * conservative if it is spread over many.
  */
-function deviationOfTotal({ total, chunks, squares }: DependencySums): number {
+function estimateTotalError({ total, chunks, squares }: DependencySums): number {
   if (chunks < 2) return Number.POSITIVE_INFINITY;
   const ofMean = total.reduce((sum, value) => sum + value * value, 0) / chunks;
   const variance = Math.max(0, squares - ofMean) * (chunks / (chunks - 1));

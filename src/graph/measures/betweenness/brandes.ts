@@ -64,7 +64,7 @@ export function createBrandes(offsets: Uint32Array, neighbors: Uint32Array): Sum
 }
 
 /** On smaller graphs, loading the kernel takes more time than it saves. */
-const FEWEST_NODES = 100;
+const MIN_KERNEL_NODES = 100;
 /** The value of a node's entry in `marks` before a search. kernel/brandes.ts restores it after each search. */
 const UNREACHED = 4 << 16;
 
@@ -73,7 +73,7 @@ const UNREACHED = 4 << 16;
  * the kernel is not available.
  */
 export function createFastBrandes(offsets: Uint32Array, neighbors: Uint32Array): SumSources {
-  const fast = offsets.length > FEWEST_NODES ? createKernelBrandes(offsets, neighbors) : null;
+  const fast = offsets.length > MIN_KERNEL_NODES ? createKernelBrandes(offsets, neighbors) : null;
   return fast ?? createBrandes(offsets, neighbors);
 }
 

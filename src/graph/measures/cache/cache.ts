@@ -31,7 +31,7 @@ export interface MeasureCacheOptions {
   readonly notable?: number;
 }
 
-const MOST_BYTES = 2 ** 28;
+const MAX_BYTES = 2 ** 28;
 
 /**
  * Provides the node measures that can be slow to compute. Slow results are stored in the folder named by the
@@ -46,7 +46,7 @@ export function cachedMeasures(
   const folder = process.env.GOSSIP_CACHE;
   const cache =
     folder && !anew && nodeCount + neighbors.length > small
-      ? createDiskCache(folder, MOST_BYTES)
+      ? createDiskCache(folder, MAX_BYTES)
       : null;
   let edges: string | undefined;
 
@@ -54,7 +54,7 @@ export function cachedMeasures(
    * Looks up a result by name. The returned `store` caches a new result if at least `notable` ms have passed since the
    * lookup.
    */
-  function look<T>(name: string): { known: T | undefined; store: (computed: T) => T } {
+  function lookUp<T>(name: string): { known: T | undefined; store: (computed: T) => T } {
     if (cache === null) return { known: undefined, store: (computed) => computed };
     // Results are stored by node index, so labels do not matter.
     edges ??= Buffer.from(contentHash({ ...graph, numbers: null, labels: null })).toString('hex');
@@ -72,27 +72,27 @@ export function cachedMeasures(
   }
 
   /** Returns the sample if it is a proper subset of the nodes, and otherwise undefined. */
-  const partOf = (sample?: PivotSample) =>
+  const toPartialSample = (sample?: PivotSample) =>
     sample !== undefined && sample.count < nodeCount ? sample : undefined;
-  const nameOf = (part?: PivotSample) =>
-    part === undefined ? 'exact' : `from ${part.count} ${textOf(part.key)}`;
+  const formatSample = (part?: PivotSample) =>
+    part === undefined ? 'exact' : `from ${part.count} ${formatKey(part.key)}`;
 
   return {
     /** Checks whether exact betweenness is in the cache. */
-    knowsBetweenness: () => look('betweenness exact').known !== undefined,
+    knowsBetweenness: () => lookUp('betweenness exact').known !== undefined,
 
     /** Computes betweenness, exactly unless a sample is given. */
     async betweenness({ sample, ...options }: SumOptions & { sample?: PivotSample }) {
-      const part = partOf(sample);
-      const { known, store } = look<Betweenness>(`betweenness ${nameOf(part)}`);
+      const part = toPartialSample(sample);
+      const { known, store } = lookUp<Betweenness>(`betweenness ${formatSample(part)}`);
       const pivots = part && { count: part.count, draw: sequence(part.key) };
       return known ?? store(await betweenness(graph, { ...options, sample: pivots }, sumInThreads));
     },
 
     /** Computes distances from all nodes or from a sample. */
     distances(sample: PivotSample): Distances {
-      const part = partOf(sample);
-      const { known, store } = look<Distances>(`distances ${nameOf(part)}`);
+      const part = toPartialSample(sample);
+      const { known, store } = lookUp<Distances>(`distances ${formatSample(part)}`);
       if (known !== undefined) return known;
       const sources =
         part === undefined
@@ -103,17 +103,17 @@ export function cachedMeasures(
 
     /** Finds communities, using the random stream of the given key. */
     communities(key: Key): Uint32Array {
-      const { known, store } = look<Uint32Array>(`communities ${textOf(key)}`);
+      const { known, store } = lookUp<Uint32Array>(`communities ${formatKey(key)}`);
       return known ?? store(communities(graph, sequence(key)));
     },
 
     eigenvector(): Scores {
-      const { known, store } = look<Scores>('eigenvector');
+      const { known, store } = lookUp<Scores>('eigenvector');
       return known ?? store(eigenvector(graph));
     },
   };
 }
 
-function textOf({ k0, k1 }: Key): string {
+function formatKey({ k0, k1 }: Key): string {
   return `${k0} ${k1}`;
 }

@@ -4,7 +4,7 @@ import { exactly, type Finding, missing } from '../finding.ts';
 import { createPathCounter, type Network } from './flow.ts';
 
 /** Maximum number of path searches without --exact. This many searches take a few seconds. */
-const MOST_SEARCHES = 3e5;
+const MAX_SEARCHES = 3e5;
 
 /** Computes the node connectivity, if that is fast or exact results were requested. */
 export function findNodeConnectivity(of: Computations): Finding {
@@ -32,8 +32,8 @@ function find(
 ): Finding {
   const { graph, isAsked, isExact } = of;
   if (of.partCount() > 1) return exactly(0);
-  const { degree } = leastDegreeNode(graph);
-  const isQuick = isExact && searches(degree) <= MOST_SEARCHES;
+  const { degree } = findMinDegreeNode(graph);
+  const isQuick = isExact && searches(degree) <= MAX_SEARCHES;
   if (isAsked || isQuick || degree <= 1) return exactly(connectivity(graph));
   return missing(
     'connectivity was not computed, because it is slow on this graph; gossip measure --exact computes it',
@@ -48,27 +48,27 @@ function find(
  */
 export function nodeConnectivity(graph: Graph): number {
   const { nodeCount, offsets, neighbors } = graph;
-  const { node: center, degree } = leastDegreeNode(graph);
-  let least = degree;
-  if (least <= 1) return least;
+  const { node: center, degree } = findMinDegreeNode(graph);
+  let min = degree;
+  if (min <= 1) return min;
   const countPaths = createPathCounter(splitNodes(graph));
   const isNeighbor = new Uint8Array(nodeCount);
-  const part = (from: number, candidates: Iterable<number>) => {
+  const checkPathsFrom = (from: number, candidates: Iterable<number>) => {
     const row = neighbors.subarray(offsets[from], offsets[from + 1]);
     for (const node of row) isNeighbor[node] = 1;
     for (const node of candidates) {
       if (node === from || isNeighbor[node] === 1) continue;
       // The path begins at the exit vertex of `from` and ends at the entry vertex of the other node (see `splitNodes`).
-      least = Math.min(least, countPaths(2 * from + 1, 2 * node, least));
+      min = Math.min(min, countPaths(2 * from + 1, 2 * node, min));
     }
     for (const node of row) isNeighbor[node] = 0;
   };
-  part(center, new Uint32Array(nodeCount).keys());
+  checkPathsFrom(center, new Uint32Array(nodeCount).keys());
   const around = neighbors.subarray(offsets[center], offsets[center + 1]);
   around.forEach((node, index) => {
-    part(node, around.subarray(index + 1));
+    checkPathsFrom(node, around.subarray(index + 1));
   });
-  return least;
+  return min;
 }
 
 /**
@@ -115,8 +115,8 @@ function splitNodes(graph: Graph): Network {
  */
 export function edgeConnectivity(graph: Graph): number {
   const { offsets, neighbors } = graph;
-  let least = leastDegreeNode(graph).degree;
-  if (least <= 1) return least;
+  let min = findMinDegreeNode(graph).degree;
+  if (min <= 1) return min;
   const countPaths = createPathCounter({
     offsets,
     targets: neighbors,
@@ -124,8 +124,8 @@ export function edgeConnectivity(graph: Graph): number {
     capacities: new Uint8Array(neighbors.length).fill(1),
   });
   const [first, ...others] = dominatingSet(graph);
-  for (const node of others) least = Math.min(least, countPaths(first, node, least));
-  return least;
+  for (const node of others) min = Math.min(min, countPaths(first, node, min));
+  return min;
 }
 
 /** Returns a set of nodes such that every other node has a neighbor in it. */
@@ -141,7 +141,7 @@ function dominatingSet({ nodeCount, offsets, neighbors }: Graph): number[] {
 }
 
 /** Returns the first node of minimum degree. That degree is an upper bound for both node and edge connectivity. */
-function leastDegreeNode(graph: Graph): { readonly node: number; readonly degree: number } {
+function findMinDegreeNode(graph: Graph): { readonly node: number; readonly degree: number } {
   let node = 0;
   for (let other = 1; other < graph.nodeCount; other++) {
     if (degreeOf(graph, other) < degreeOf(graph, node)) node = other;

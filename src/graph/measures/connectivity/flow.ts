@@ -10,17 +10,17 @@ export interface Network {
 }
 
 /**
- * Counts how many paths between two nodes fit within the arc capacities at the same time, stopping at `most`. Paths are
+ * Counts how many paths between two nodes fit within the arc capacities at the same time, stopping at `maxPaths`. Paths are
  * added one by one, and a new path may reroute earlier flow (L. R. Ford, D. R. Fulkerson: Maximal flow through a
  * network, 1956).
  */
-export type CountPaths = (source: number, target: number, most: number) => number;
+export type CountPaths = (source: number, target: number, maxPaths: number) => number;
 
 /** Creates a path counter for a network. Its working arrays are reused for all pairs of nodes. */
 export function createPathCounter(network: Network): CountPaths {
   const { targets, twins, capacities } = network;
   const { findPath, arcOf } = createPathSearch(network);
-  return (source, target, most) => {
+  return (source, target, maxPaths) => {
     const used: number[] = [];
     const use = (arc: number) => {
       capacities[arc]--;
@@ -28,7 +28,7 @@ export function createPathCounter(network: Network): CountPaths {
       used.push(arc);
     };
     let paths = 0;
-    while (paths < most) {
+    while (paths < maxPaths) {
       const middle = findPath(source, target);
       if (middle === null) break;
       paths++;
@@ -79,13 +79,13 @@ function createPathSearch({ offsets, targets, twins, capacities }: Network) {
     for (let a = 0, aheadEnd = 1, b = 0, behindEnd = 1; a < aheadEnd && b < behindEnd; ) {
       const isAhead = aheadEnd - a <= behindEnd - b;
       const node = isAhead ? ahead[a++] : behind[b++];
-      const own = isAhead ? fromSource : fromTarget;
+      const currentSearch = isAhead ? fromSource : fromTarget;
       for (let i = offsets[node], end = offsets[node + 1]; i < end; i++) {
         const arc = isAhead ? i : twins[i];
         const next = targets[i];
-        if (capacities[arc] === 0 || seenBy[next] === own) continue;
+        if (capacities[arc] === 0 || seenBy[next] === currentSearch) continue;
         if (seenBy[next] === (isAhead ? fromTarget : fromSource)) return arc;
-        seenBy[next] = own;
+        seenBy[next] = currentSearch;
         arcOf[next] = arc;
         if (isAhead) ahead[aheadEnd++] = next;
         else behind[behindEnd++] = next;

@@ -20,13 +20,13 @@ import {
 } from './frames.ts';
 
 /** How long a pruned link must wait before it can be grafted again, in milliseconds. */
-const BACKOFF = 60_000;
+const BACKOFF_MS = 60_000;
 /**
- * Every `BACKOFF_SWEEP` heartbeats, a node removes the backoffs that expired more than `BACKOFF_SLACK` milliseconds
+ * Every `BACKOFF_SWEEP_HEARTBEATS` heartbeats, a node removes the backoffs that expired more than `BACKOFF_SLACK_MS` milliseconds
  * ago.
  */
-const BACKOFF_SWEEP = 15;
-const BACKOFF_SLACK = 2000;
+const BACKOFF_SWEEP_HEARTBEATS = 15;
+const BACKOFF_SLACK_MS = 2000;
 /**
  * IHAVE lists the items of the last `GOSSIP_WINDOWS` windows, and is sent to at least the fraction `GOSSIP_FACTOR` of
  * the peers outside the mesh.
@@ -253,14 +253,14 @@ function settle(values: Values, given: ReadonlySet<keyof Values>): Values | stri
   if (!given.has('dLow')) dLow = Math.round(0.75 * d);
   if (!given.has('dHigh')) dHigh = Math.min(Math.max(dHigh, Math.ceil(1.5 * d)), 2 * d);
   const half = Math.floor(d / 2);
-  const mostOut = Math.max(0, Math.min(dLow - 1, half));
-  if (!given.has('dOut')) dOut = Math.min(dOut, mostOut, Math.max(0, half - 1));
+  const maxOut = Math.max(0, Math.min(dLow - 1, half));
+  if (!given.has('dOut')) dOut = Math.min(dOut, maxOut, Math.max(0, half - 1));
 
   const fix = 'or omit it to derive it from d';
   if (dLow > d) return `dLow=${dLow} is above d=${d}: use at most ${d}, ${fix}`;
   if (dHigh < d) return `dHigh=${dHigh} is below d=${d}: use at least ${d}, ${fix}`;
-  if (dOut > mostOut) {
-    return `dOut=${dOut} must be below dLow=${dLow} and at most half of d=${d}: use at most ${mostOut}, ${fix}`;
+  if (dOut > maxOut) {
+    return `dOut=${dOut} must be below dLow=${dLow} and at most half of d=${d}: use at most ${maxOut}, ${fix}`;
   }
   return { ...values, dLow, dHigh, dOut };
 }
@@ -405,7 +405,7 @@ function prune(node: Node, peer: number): void {
 
 function backOff({ state, now }: Node, peer: number): void {
   state.mesh.delete(peer);
-  state.backoff.set(peer, now + BACKOFF);
+  state.backoff.set(peer, now + BACKOFF_MS);
 }
 
 function maintainMesh(node: Node): void {
@@ -430,8 +430,8 @@ function maintainMesh(node: Node): void {
 
 function heartbeat(node: Node): void {
   const { backoff, window } = node.state;
-  if ((window + 1) % BACKOFF_SWEEP === 0) {
-    for (const [peer, end] of backoff) if (end + BACKOFF_SLACK < node.now) backoff.delete(peer);
+  if ((window + 1) % BACKOFF_SWEEP_HEARTBEATS === 0) {
+    for (const [peer, end] of backoff) if (end + BACKOFF_SLACK_MS < node.now) backoff.delete(peer);
   }
   maintainMesh(node);
   emitGossip(node);

@@ -103,7 +103,7 @@ const DISCONNECT_BYTES = 4;
  * slot each can livelock: each gives its slot to the node that asks for it, and must then reject the node that accepted
  * its own request.
  */
-const MOST_REPAIRS = 100;
+const MAX_REPAIRS = 100;
 
 const count = (description: string, value: number, minimum: number, maximum = 100) =>
   ({ description, type: 'integer', default: value, minimum, maximum }) as const;
@@ -381,7 +381,7 @@ function onGone(node: Node, peer: number, belief: Belief): void {
  */
 function repair(node: Node, lost?: number): void {
   const { state } = node;
-  if (isFull(node) || ++state.repairs > MOST_REPAIRS) return;
+  if (isFull(node) || ++state.repairs > MAX_REPAIRS) return;
   state.candidates = node.sample(state.passive, Infinity).filter((peer) => peer !== lost);
   if (state.asked === undefined) askNext(node);
 }
@@ -399,8 +399,8 @@ function askNext(node: Node): void {
   } else if (isAlone) join(node, node.contact());
 }
 
-function onOverdue(node: Node, asked: number): void {
-  remove(node.state.passive, asked);
+function onOverdue(node: Node, peer: number): void {
+  remove(node.state.passive, peer);
   askNext(node);
 }
 

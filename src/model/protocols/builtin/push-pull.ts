@@ -1,7 +1,7 @@
-import { tellValues } from './values.ts';
+import { createValueProtocol } from './values.ts';
 
 /**
  * Both nodes send each other their values. Demers et al., "Epidemic algorithms for replicated database maintenance",
  * 1987.
  */
-export default tellValues('both nodes send each other their value', 'both');
+export default createValueProtocol('both nodes send each other their value', 'both');

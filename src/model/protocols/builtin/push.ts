@@ -1,7 +1,7 @@
-import { tellValues } from './values.ts';
+import { createValueProtocol } from './values.ts';
 
 /**
  * The initiator sends its value to the partner. Demers et al., "Epidemic algorithms for replicated database
  * maintenance", 1987.
  */
-export default tellValues('a node sends its value to its partner', 'initiator');
+export default createValueProtocol('a node sends its value to its partner', 'initiator');

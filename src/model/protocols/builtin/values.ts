@@ -4,7 +4,7 @@ import type { Participant, Protocol } from '../protocol.ts';
  * Creates a protocol in which the `speakers` send their current value, and each receiver combines that value with its
  * own.
  */
-export function tellValues(summary: string, speakers: Protocol['speakers']): Protocol {
+export function createValueProtocol(summary: string, speakers: Protocol['speakers']): Protocol {
   return {
     summary,
     speakers,
@@ -17,21 +17,22 @@ export function tellValues(summary: string, speakers: Protocol['speakers']): Pro
       message[0] = node.value;
     },
     hear(node, message) {
-      const heard = message[0];
-      if (node.aggregate === 'minimum') node.value = Math.min(node.value, heard);
-      else if (node.aggregate === 'maximum') node.value = Math.max(node.value, heard);
-      else node.value = speakers === 'both' ? keepSum(node, heard) : halfway(node.value, heard);
+      const received = message[0];
+      if (node.aggregate === 'minimum') node.value = Math.min(node.value, received);
+      else if (node.aggregate === 'maximum') node.value = Math.max(node.value, received);
+      else
+        node.value = speakers === 'both' ? keepSum(node, received) : halfway(node.value, received);
     },
     isNews({ aggregate, value }, message) {
-      const heard = message[0];
-      if (aggregate === 'minimum') return heard < value;
-      return aggregate === 'maximum' ? heard > value : heard !== value;
+      const received = message[0];
+      if (aggregate === 'minimum') return received < value;
+      return aggregate === 'maximum' ? received > value : received !== value;
     },
   };
 }
 
-function halfway(value: number, heard: number): number {
-  return value + (heard - value) / 2;
+function halfway(value: number, received: number): number {
+  return value + (received - value) / 2;
 }
 
 /**
@@ -39,15 +40,15 @@ function halfway(value: number, heard: number): number {
  * exchange moves both values by their difference / (1 + the number of exchanges of the busier node) (Metropolis
  * weights; Xiao, Boyd 2004).
  */
-function keepSum({ value, said, isInitiator, exchanges }: Participant, heard: number): number {
-  const own = said[0];
+function keepSum({ value, said, isInitiator, exchanges }: Participant, received: number): number {
+  const sent = said[0];
   if (exchanges > 0) {
-    const initiators = isInitiator ? own : heard;
-    const step = ((isInitiator ? heard : own) - initiators) / (1 + exchanges);
+    const initiators = isInitiator ? sent : received;
+    const step = ((isInitiator ? received : sent) - initiators) / (1 + exchanges);
     return isInitiator ? value + step : value - step;
   }
-  if (own === heard) return own;
-  if (isInitiator) return halfway(own, heard);
+  if (sent === received) return sent;
+  if (isInitiator) return halfway(sent, received);
   // The partner gets the remainder, so that rounding does not change the sum.
-  return heard + own - halfway(heard, own);
+  return received + sent - halfway(received, sent);
 }

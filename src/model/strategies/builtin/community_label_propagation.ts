@@ -46,15 +46,16 @@ export default {
           if (known[PER_NEIGHBOR * k] === after) known[PER_NEIGHBOR * k + 1] = members;
         }
       }
-      const own = kept[0];
-      let best = own;
-      let most = 0;
+      const current = kept[0];
+      let best = current;
+      let bestCount = 0;
       for (let k = 0; k < degree; k++) {
         const label = known[PER_NEIGHBOR * k];
         const members = known[PER_NEIGHBOR * k + 1];
-        if (members < most) continue;
-        if (members > most || label === own || (best !== own && label > best)) best = label;
-        most = members;
+        if (members < bestCount) continue;
+        if (members > bestCount || label === current || (best !== current && label > best))
+          best = label;
+        bestCount = members;
       }
       kept[0] = best;
     },

@@ -31,16 +31,16 @@ export function connectionText(connection: Connection, nodes: number): string {
  * Returns a note for simulation listings, such as "2 nodes left out". Returns an empty string if the graph was not
  * changed.
  *
- * @param cellOf returns the value of a column in the simulation's rows
+ * @param getCell returns the value of a column in the simulation's rows
  */
-export function connectionNote(cellOf: (column: string) => unknown): string {
-  const [nodes, edges] = [Number(cellOf('left_out_nodes')), Number(cellOf('added_edges'))];
+export function connectionNote(getCell: (column: string) => unknown): string {
+  const [nodes, edges] = [Number(getCell('left_out_nodes')), Number(getCell('added_edges'))];
   if (nodes > 0) return `${nodes} node${nodes === 1 ? '' : 's'} left out`;
   return edges > 0 ? `${edges} edge${edges === 1 ? '' : 's'} added` : '';
 }
 
 /** The maximum number of graphs that a caption describes individually. */
-const MOST_DESCRIBED = 3;
+const MAX_DESCRIBED = 3;
 
 /**
  * Returns the caption sentences about the graphs that were disconnected. `graphs` may contain the same graph several
@@ -58,15 +58,15 @@ export function connectionSentences(
     if (connection === undefined) continue;
     bySentence.set(`Runs on ${graph} used ${connectionText(connection, nodes!)}.`, connection);
   }
-  if (bySentence.size <= MOST_DESCRIBED) return [...bySentence.keys()];
+  if (bySentence.size <= MAX_DESCRIBED) return [...bySentence.keys()];
   const kinds = Map.groupBy(bySentence.values(), ({ played }) => played);
-  return Array.from(kinds, ([played, some]) => {
-    const counts = some.map(({ leftOutNodes, addedEdges }) => leftOutNodes + addedEdges);
+  return Array.from(kinds, ([selection, connections]) => {
+    const counts = connections.map(({ leftOutNodes, addedEdges }) => leftOutNodes + addedEdges);
     const range = [...new Set([Math.min(...counts), Math.max(...counts)])].join(' to ');
     const what =
-      played === 'joined'
+      selection === 'joined'
         ? `all components, joined by random edges (${range} per graph)`
-        : `only the ${played === 'largest' ? 'largest' : "source's"} component (nodes left out: ${range} per graph)`;
-    return `On ${some.length} disconnected graph${some.length === 1 ? '' : 's'}, runs used ${what}.`;
+        : `only the ${selection === 'largest' ? 'largest' : "source's"} component (nodes left out: ${range} per graph)`;
+    return `On ${connections.length} disconnected graph${connections.length === 1 ? '' : 's'}, runs used ${what}.`;
   });
 }

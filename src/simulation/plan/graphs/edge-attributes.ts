@@ -7,8 +7,8 @@ import { firstAbove } from '../../../graph/search.ts';
 import { RESOURCE_FORMAT } from '../../../graph/source.ts';
 import type { SimulationSpec } from '../../../model/settings.ts';
 import type { LoadedStrategy } from '../../../model/strategies/index.ts';
+import type { SimulatedGraph } from './connected-graph.ts';
 import { graphError } from './graph-error.ts';
-import type { PlayedGraph } from './parts.ts';
 
 const FIELD = { field: 'spec.algorithm' };
 
@@ -19,8 +19,8 @@ const FIELD = { field: 'spec.algorithm' };
  * @param warnings collects warnings about the attribute values
  * @throws GossipError `input` if an edge has no numeric value, or if the weights are unusable for `edge_weighted`
  */
-export function edgeAttributesOf(
-  { source, connection }: PlayedGraph,
+export function loadEdgeAttributes(
+  { source, connection }: SimulatedGraph,
   algorithm: LoadedStrategy,
   spec: SimulationSpec,
   warnings: string[],
@@ -29,7 +29,7 @@ export function edgeAttributesOf(
   const entries = (algorithm.strategy.edgeAttributes ?? []).map((name) => {
     const needs = `${algorithm.name} needs the numeric attribute ${quoted(name)} on each edge`;
     if (!listedEdges?.attributes.has(name))
-      throw graphError(file, `${needs}, but ${otherNumbers(source, name)}`, FIELD);
+      throw graphError(file, `${needs}, but ${describeAvailableAttributes(source, name)}`, FIELD);
     if (connection?.addedEdges) {
       throw graphError(
         file,
@@ -60,7 +60,7 @@ export function edgeAttributesOf(
 }
 
 /** Describes which numeric attributes the edges have instead of the wanted attribute, and how to provide that attribute. */
-function otherNumbers(source: GraphSource, wanted: string): string {
+function describeAvailableAttributes(source: GraphSource, wanted: string): string {
   const { name, listedEdges } = source;
   const known = [...(listedEdges?.attributes.keys() ?? [])].slice(0, 10);
   const has = `the edges of the graph ${name} have ${known.length === 0 ? 'no numeric attributes' : `only ${known.map(quoted).join(', ')}`}`;
@@ -121,6 +121,6 @@ function checkWeights(source: GraphSource, weights: Float64Array, spec: Simulati
 /** Describes the edge at a slot, for error messages. */
 export function edgeText({ name, graph }: GraphSource, slot: number): string {
   const from = firstAbove(graph.offsets, slot, 0, graph.nodeCount) - 1;
-  const [one, other] = [from, graph.neighbors[slot]].map((node) => quoted(labelOf(graph, node)));
-  return `the edge between ${one} and ${other} of the graph ${name}`;
+  const [first, other] = [from, graph.neighbors[slot]].map((node) => quoted(labelOf(graph, node)));
+  return `the edge between ${first} and ${other} of the graph ${name}`;
 }

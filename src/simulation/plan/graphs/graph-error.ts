@@ -8,8 +8,8 @@ import { type GossipError, inputError } from '../../../base/errors/index.ts';
  */
 export function graphError(
   file: string,
-  words: string,
+  message: string,
   options: { readonly field?: string; readonly cause?: unknown } = {},
 ): GossipError {
-  return inputError(words, { place: file, reason: 'InvalidGraph', ...options });
+  return inputError(message, { place: file, reason: 'InvalidGraph', ...options });
 }

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { readGraph, simulate } from '../../../apps/library/index.ts';
-import { graphResourceOf } from '../../../graph/formats/index.ts';
+import { toGraphResource } from '../../../graph/formats/index.ts';
 import { openStrategies } from '../../plugins/index.ts';
 import { parseResources, planResources } from '../index.ts';
 
@@ -26,7 +26,10 @@ async function planned(fields: string, ...graphs: Awaited<ReturnType<typeof read
     1e6,
   );
   const { planned, problems } = await planResources({
-    resources: { graphs: graphs.map((one) => ({ ...one, labels: { all: 'yes' } })), simulations },
+    resources: {
+      graphs: graphs.map((graph) => ({ ...graph, labels: { all: 'yes' } })),
+      simulations,
+    },
     strategies: openStrategies(),
   });
   return { ...planned[0], problem: problems[0]?.error.message };
@@ -60,7 +63,7 @@ test('a cluster, whose graph has no names, plans the same simulation', async () 
     'source: ann is the node n0, bob is the node n1',
     'faults.crash.nodes: cid is the node n2',
   ]);
-  const bare = await readGraph(JSON.stringify(graphResourceOf(graph)), 'g.yaml');
+  const bare = await readGraph(JSON.stringify(toGraphResource(graph)), 'g.yaml');
   for (const spec of [simulation.spec, plan.spec]) {
     const resources = { graphs: [bare], simulations: [{ ...simulation, spec }] };
     const again = await planResources({ resources, strategies: openStrategies() });

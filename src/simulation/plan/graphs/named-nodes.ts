@@ -4,14 +4,14 @@ import { excerpt, inputError, type Place } from '../../../base/errors/index.ts';
 import { type GraphSource, labelOf } from '../../../graph/index.ts';
 import type { FaultSpec } from '../../../model/faults/fault-spec.ts';
 import { MAX_SELECTION_LENGTH, parseSelection } from '../../../model/faults/selection.ts';
-import { LONGEST_SOURCE, type SimulationSpec } from '../../../model/settings.ts';
+import { MAX_SOURCE_LENGTH, type SimulationSpec } from '../../../model/settings.ts';
 import type { SimulationSource } from '../simulation.ts';
 import { graphError } from './graph-error.ts';
-import { namesOf, withSelectedLabels } from './selection.ts';
+import { getNameLookup, withSelectedLabels } from './selection.ts';
 import { commonNodeTable } from './with-node-table.ts';
 
 /** The maximum number of nodes listed in a notice. */
-const MOST_SHOWN = 5;
+const MAX_SHOWN = 5;
 
 /**
  * Resolves a node id or name to a node index.
@@ -26,10 +26,10 @@ export function namedNode(
   field: string,
   place?: Place | string,
 ): number {
-  const names = namesOf(source);
+  const names = getNameLookup(source);
   const nodes = names.find(text);
   if (nodes.length === 1) return nodes[0];
-  const problem = `${excerpt(text) || '""'} ${names.problemOf(text)}`;
+  const problem = `${excerpt(text) || '""'} ${names.findProblem(text)}`;
   if (field !== 'source')
     throw inputError(`${field}: ${problem}`, { place, field: `spec.${field}` });
   const keywords =
@@ -55,9 +55,9 @@ export function namedSources(source: GraphSource, spec: SimulationSpec): number[
  */
 export function sourceSelection(source: GraphSource, spec: SimulationSpec): string | undefined {
   const text = String(spec.source);
-  if (spec.start !== 'source' || parseSelection(text) === null || listIn(text) !== null)
+  if (spec.start !== 'source' || parseSelection(text) === null || parseJsonList(text) !== null)
     return undefined;
-  const { split, find } = namesOf(source);
+  const { split, find } = getNameLookup(source);
   return split(text).every((name) => find(name).length > 0) ? undefined : text;
 }
 
@@ -79,14 +79,14 @@ function sourceTexts(source: GraphSource, spec: SimulationSpec): readonly string
   const text = String(spec.source ?? 'random');
   if (spec.start !== 'source' || text === 'random' || text === 'max-degree') return [];
   if (sourceSelection(source, spec) !== undefined) return [];
-  const names = namesOf(source);
+  const names = getNameLookup(source);
   const texts =
-    (text[0] === '[' && names.find(text).length === 0 && listIn(text)) || names.split(text);
+    (text[0] === '[' && names.find(text).length === 0 && parseJsonList(text)) || names.split(text);
   return texts.length === 0 ? [text] : texts;
 }
 
 /** Parses a JSON list, which is how the schema encodes a list of sources. Returns null for any other string. */
-function listIn(text: string): string[] | null {
+function parseJsonList(text: string): string[] | null {
   try {
     const items: unknown[] = JSON.parse(text);
     return items.some((item) => typeof item === 'object') ? null : items.map(String);
@@ -106,12 +106,15 @@ function listIn(text: string): string[] | null {
 export function withNodeLabels({ spec, place }: SimulationSource, graphs: readonly GraphSource[]) {
   const notices: string[] = [];
 
-  function labelsOf(field: string, textsOf: (source: GraphSource) => readonly string[]): string[] {
+  function resolveLabels(
+    field: string,
+    getNames: (source: GraphSource) => readonly string[],
+  ): string[] {
     const all = graphs.map((source) =>
-      textsOf(source).map((text) => labelOf(source.graph, namedNode(source, text, field, place))),
+      getNames(source).map((text) => labelOf(source.graph, namedNode(source, text, field, place))),
     );
     const [labels] = all;
-    const other = all.findIndex((one) => one.join('\n') !== labels.join('\n'));
+    const other = all.findIndex((graphLabels) => graphLabels.join('\n') !== labels.join('\n'));
     if (other >= 0) {
       const [here, there] = [0, other].map(
         (at) => `${excerpt(all[at].join())} in ${graphs[at].name}`,
@@ -121,39 +124,41 @@ export function withNodeLabels({ spec, place }: SimulationSource, graphs: readon
         { place, field: `spec.${field}` },
       );
     }
-    const renamed = textsOf(graphs[0]).flatMap((text, at) =>
+    const renamed = getNames(graphs[0]).flatMap((text, at) =>
       text === labels[at] ? [] : `${excerpt(text)} is the node ${labels[at]}`,
     );
-    const more = renamed.length > MOST_SHOWN ? ' …' : '';
+    const more = renamed.length > MAX_SHOWN ? ' …' : '';
     if (renamed.length > 0)
-      notices.push(`${field}: ${renamed.slice(0, MOST_SHOWN).join(', ')}${more}`);
+      notices.push(`${field}: ${renamed.slice(0, MAX_SHOWN).join(', ')}${more}`);
     return labels;
   }
 
   if (graphs.length === 0) return { spec, notices };
   const nodeTable = commonNodeTable(graphs);
   const labeled = { ...spec, ...(nodeTable && { nodeTable }) };
-  const sources = [...new Set(labelsOf('source', (source) => sourceTexts(source, spec)))].sort();
+  const sources = [
+    ...new Set(resolveLabels('source', (source) => sourceTexts(source, spec))),
+  ].sort();
   if (sources.length > 0 && (sources.length > 1 || sources[0] !== String(spec.source))) {
     // Comma-joined labels could be misread as another label or as a keyword. In that case, use a JSON list.
     const isClear = (graph: GraphSource) =>
       sourceTexts(graph, { ...spec, source: sources.join() }).join('\n') === sources.join('\n');
     labeled.source = graphs.every(isClear) ? sources.join() : JSON.stringify(sources);
-    if (labeled.source.length > LONGEST_SOURCE) {
+    if (labeled.source.length > MAX_SOURCE_LENGTH) {
       throw inputError(
-        `the ids of the sources have more than ${LONGEST_SOURCE} characters together: name fewer nodes`,
+        `the ids of the sources have more than ${MAX_SOURCE_LENGTH} characters together: name fewer nodes`,
         { place, field: 'spec.source' },
       );
     }
   }
   for (const [name, fault] of Object.entries(spec.faults ?? {})) {
     if (typeof fault !== 'object' || fault.nodes === undefined) continue;
-    const nodes = labelsOf(`faults.${name}.nodes`, () => fault.nodes!);
+    const nodes = resolveLabels(`faults.${name}.nodes`, () => fault.nodes!);
     labeled.faults = { ...labeled.faults, [name]: { ...fault, nodes } };
   }
   const join = labeled.faults?.join;
   if (join?.contact !== undefined) {
-    const [contact] = labelsOf('faults.join.contact', () => [join.contact!]);
+    const [contact] = resolveLabels('faults.join.contact', () => [join.contact!]);
     labeled.faults = { ...labeled.faults, join: { ...join, contact } };
   }
   // With the `nodes` setting, the graph's node names are regenerated from the spec, so selections by name can stay as

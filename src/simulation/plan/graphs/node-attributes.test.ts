@@ -3,11 +3,12 @@ import * as assert from 'uvu/assert';
 import { ring } from '../../../graph/generators/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import type { SimulationSpec } from '../../../model/settings.ts';
-import { ratesOf } from './node-attributes.ts';
+import { resolveClockRates } from './node-attributes.ts';
 
 const source = { graph: ring(4), name: 'ring', file: 'ring.yaml' } as GraphSource;
 const spec = { clock: { rate: 'speed' } } as SimulationSpec;
-const read = (...speed: number[]) => ratesOf(source, spec, { speed: Float64Array.from(speed) });
+const read = (...speed: number[]) =>
+  resolveClockRates(source, spec, { speed: Float64Array.from(speed) });
 
 test('an attribute sets the rates of clocks', () => {
   assert.equal(read(0, 0.5, 2, 3997.5), Float64Array.of(0, 0.5, 2, 3997.5));
@@ -23,7 +24,7 @@ test('rejects rates that are negative, all 0, or so large that a round would not
 test('speaks of periods in time', () => {
   const speed = Float64Array.of(1, 5000, 1, 1);
   assert.throws(
-    () => ratesOf(source, { ...spec, period: '200ms' }, { speed }),
+    () => resolveClockRates(source, { ...spec, period: '200ms' }, { speed }),
     /a period has at most 4000 turns: use smaller rates and a shorter period/,
   );
 });

@@ -1,6 +1,6 @@
 import type { GraphSource } from '../../../graph/index.ts';
 import { degreeOf, labelOf } from '../../../graph/index.ts';
-import { mostTicks } from '../../../model/index.ts';
+import { maxTicksPerRound } from '../../../model/index.ts';
 import type { SimulationSpec } from '../../../model/settings.ts';
 import type { Strategy } from '../../../model/strategies/index.ts';
 import { graphError } from './graph-error.ts';
@@ -30,7 +30,7 @@ export function namedAttributes(
  *
  * @throws GossipError `input` if the graph lacks one of the attributes, or a node has no numeric value for it
  */
-export function attributesOf(
+export function loadNodeAttributes(
   { name: graph, file, numericAttributes = new Map() }: GraphSource,
   attributes: readonly NamedAttribute[],
 ): Record<string, Float64Array> {
@@ -63,7 +63,7 @@ export function attributesOf(
  * @param attributes the numeric node attributes that the simulation uses
  * @throws GossipError `input` if a rate is negative, all rates are 0, or their sum is too large
  */
-export function ratesOf(
+export function resolveClockRates(
   { graph, name, file }: GraphSource,
   { clock, period }: SimulationSpec,
   attributes: Readonly<Record<string, Float64Array>>,
@@ -82,14 +82,14 @@ export function ratesOf(
       { field },
     );
   }
-  const most = mostTicks(graph);
+  const maxTurns = maxTicksPerRound(graph);
   const ticks = rates.reduce((sum, rate) => sum + rate, 0);
-  if (ticks > most) {
+  if (ticks > maxTurns) {
     const [span, fix] =
       period === undefined ? ['round', 'more rounds'] : ['period', 'a shorter period'];
     throw graphError(
       file,
-      `${clock.rate} of all nodes of graph ${name} is ${ticks} in total, but a ${span} has at most ${most} turns: use smaller rates and ${fix}`,
+      `${clock.rate} of all nodes of graph ${name} is ${ticks} in total, but a ${span} has at most ${maxTurns} turns: use smaller rates and ${fix}`,
       { field },
     );
   }

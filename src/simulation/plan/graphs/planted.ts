@@ -2,7 +2,7 @@ import type { GraphSource } from '../../../graph/index.ts';
 import {
   type CompletedGraph,
   listAttributes,
-  withAttributes,
+  withCommunityAttribute,
 } from '../../../graph/node-data/attributes.ts';
 import type { SimulationSpec } from '../../../model/settings.ts';
 import { graphError } from './graph-error.ts';
@@ -10,7 +10,7 @@ import { oncePerSource } from './per-source.ts';
 import { nodeTexts } from './start.ts';
 
 const readPlanted = oncePerSource(
-  (source): CompletedGraph => withAttributes(source) ?? { source, notices: [] },
+  (source): CompletedGraph => withCommunityAttribute(source) ?? { source, notices: [] },
 );
 
 /**
@@ -28,29 +28,32 @@ export function withPlanted(source: GraphSource, spec: SimulationSpec): Complete
  *
  * @throws GossipError `input` if the graph has no communities, or not exactly one per node
  */
-export function plantedOf(source: GraphSource, spec: SimulationSpec): Uint32Array | null {
+export function parsePlantedCommunities(
+  source: GraphSource,
+  spec: SimulationSpec,
+): Uint32Array | null {
   const { name, file, graph, communities } = source;
   if (spec.communities !== 'planted') return null;
-  const refuse = (problem: string, field?: string) =>
+  const createError = (problem: string, field?: string) =>
     graphError(file, `communities is planted, but the graph ${name} ${problem}`, { field });
   if (communities === undefined) {
     const other = source.attributes?.size
       ? `name a node attribute (--communities NAME); ${listAttributes(source, false)}`
       : 'write the graph as YAML, GEXF, GraphML, GML or node-link JSON; edge lists, adjacency lists, Pajek and MatrixMarket cannot contain communities';
-    throw refuse(
+    throw createError(
       `has none: give a file with communities (--communities FILE), or ${other}`,
       'spec.communities',
     );
   }
   const texts = nodeTexts(communities);
   if (texts.length !== graph.nodeCount)
-    throw refuse(
+    throw createError(
       `has ${texts.length} community entries for ${graph.nodeCount} nodes: give one per node`,
     );
   // Limit the community numbers, because arrays indexed by community have an entry for every number up to the largest.
   const wrong = texts.find((text) => !/^\d{1,7}$/.test(text));
   if (wrong !== undefined)
-    throw refuse(
+    throw createError(
       `has "${wrong.slice(0, 40)}" among its communities: each must be an integer from 0 to 9999999`,
     );
   return Uint32Array.from(texts, Number);

@@ -6,7 +6,7 @@ import type { SimulationSource } from '../simulation.ts';
 export type LabeledGraph = Pick<GraphSource, 'name' | 'labels'>;
 
 /** Maximum number of graphs named in a message. */
-const MOST_NAMED = 20;
+const MAX_NAMED = 20;
 
 /**
  * Returns the graphs that match the spec's label selector, sorted by name. With an empty selector, returns all graphs
@@ -37,8 +37,8 @@ function noGraph(
   graphs: readonly GraphSource[],
 ): Error {
   const wanted = labels.map(([label, value]) => `${label}: ${value}`).join(', ');
-  const names = graphs.map(({ name }) => name).slice(0, MOST_NAMED);
-  const more = graphs.length > MOST_NAMED ? ' and more' : '';
+  const names = graphs.map(({ name }) => name).slice(0, MAX_NAMED);
+  const more = graphs.length > MAX_NAMED ? ' and more' : '';
   const there =
     names.length === 0
       ? 'no graph was given'

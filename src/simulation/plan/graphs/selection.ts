@@ -10,7 +10,7 @@ import {
   findAttribute,
   listAttributes,
 } from '../../../graph/node-data/attributes.ts';
-import { nodeNamesOf } from '../../../graph/node-names.ts';
+import { createNodeNames } from '../../../graph/node-names.ts';
 import { parseSelection } from '../../../model/faults/selection.ts';
 import { createRegionSearch, regionKey } from '../../../model/time/regions.ts';
 import { REGION } from '../latency/regions.ts';
@@ -26,7 +26,7 @@ export interface Selectable extends GraphSource {
 }
 
 /** Returns a graph's lookup for finding nodes by name. The index is built once per graph. */
-export const namesOf = oncePerSource(nodeNamesOf);
+export const getNameLookup = oncePerSource(createNodeNames);
 
 /**
  * Returns the attribute that a selection reads. Returns undefined if the selection is by name, or if the graph lacks
@@ -47,20 +47,22 @@ export function selectedAttribute(source: GraphSource, selection: string): strin
  * @throws GossipError `input` if no node has the attribute or one of the values, or if the selection is empty
  */
 export function selectNodes(source: Selectable, selection: string, field: string): number[] {
-  const refuse = (problem: string) =>
+  const createError = (problem: string) =>
     inputError(`${field}: ${problem}`, { field: `spec.${field}` });
   const { attribute, values, isNegated } = parseSelection(selection)!;
   const find =
-    attribute === 'name' ? nameSearch(source) : attributeSearch(source, selection, refuse);
+    attribute === 'name' ? nameSearch(source) : attributeSearch(source, selection, createError);
   const isMatched = new Uint8Array(source.graph.nodeCount);
   for (const value of splitValues(values, find.nodes)) {
     const nodes = find.nodes(value);
-    if (nodes.length === 0) throw refuse(find.problem(value));
+    if (nodes.length === 0) throw createError(find.problem(value));
     for (const node of nodes) isMatched[node] = 1;
   }
   const selected = [...isMatched.keys()].filter((node) => (isMatched[node] === 0) === isNegated);
   if (selected.length > 0) return selected;
-  throw refuse(`${selection} selects no node of the graph ${source.name}: exclude fewer values`);
+  throw createError(
+    `${selection} selects no node of the graph ${source.name}: exclude fewer values`,
+  );
 }
 
 /**
@@ -84,14 +86,14 @@ interface Search {
 }
 
 function nameSearch(source: GraphSource): Search {
-  const { find, problemOf } = namesOf(source);
-  return { nodes: find, problem: (name) => `${quoted(name)} ${problemOf(name)}` };
+  const { find, findProblem } = getNameLookup(source);
+  return { nodes: find, problem: (name) => `${quoted(name)} ${findProblem(name)}` };
 }
 
 function attributeSearch(
   source: Selectable,
   selection: string,
-  refuse: (problem: string) => Error,
+  createError: (problem: string) => Error,
 ): Search {
   const { attribute } = parseSelection(selection)!;
   const { placement } = source;
@@ -103,28 +105,28 @@ function attributeSearch(
       : name && attributeTexts(source, name);
   if (!texts) {
     const fix = isRegion ? 'use --latency regions, or add it' : 'add it';
-    throw refuse(
+    throw createError(
       `the nodes have no attribute ${quoted(attribute)}: ${listAttributes(source, false)}. To select by it, ${fix} with --node-table FILE; to select by name, write name=A+B`,
     );
   }
-  const keyOf: (text: string) => unknown = !isRegion
+  const toKey: (text: string) => unknown = !isRegion
     ? storedValue
     : placement
       ? createRegionSearch(placement.names)
       : regionKey;
   const byText = Map.groupBy(texts.keys(), (node) => texts[node]);
-  const byKey = Map.groupBy(byText.keys(), keyOf);
+  const byKey = Map.groupBy(byText.keys(), toKey);
   const known = [...byText.keys()].filter(Boolean);
   return {
     nodes(value) {
-      const alike = byKey.get(keyOf(value)) ?? [];
-      if (isRegion || alike.length < 2) return alike.flatMap((text) => byText.get(text)!);
+      const candidates = byKey.get(toKey(value)) ?? [];
+      if (isRegion || candidates.length < 2) return candidates.flatMap((text) => byText.get(text)!);
       // Values such as the versions 1.1 and 1.10 become the same number in a stored graph, but a node table preserves
       // the original strings.
-      if (alike.includes(value) && source.nodeTable?.columns.includes(name!))
+      if (candidates.includes(value) && source.nodeTable?.columns.includes(name!))
         return byText.get(value)!;
-      throw refuse(
-        `${quoted(value)} may mean ${alike.map(quoted).join(' or ')}: give the nodes their ${attribute} with --node-table FILE, and write the value exactly as in that table`,
+      throw createError(
+        `${quoted(value)} may mean ${candidates.map(quoted).join(' or ')}: give the nodes their ${attribute} with --node-table FILE, and write the value exactly as in that table`,
       );
     },
     problem: (value) =>

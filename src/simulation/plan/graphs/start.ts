@@ -1,7 +1,7 @@
 import { excerpt, inputError } from '../../../base/errors/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
 import { type CompletedGraph, listAttributes } from '../../../graph/node-data/attributes.ts';
-import { GREATEST_VALUE, withValueAttribute } from '../../../graph/node-data/values.ts';
+import { MAX_START_VALUE, withValueAttribute } from '../../../graph/node-data/values.ts';
 import type { Start } from '../../../model/index.ts';
 import type { SimulationSpec } from '../../../model/settings.ts';
 import { graphError } from './graph-error.ts';
@@ -9,7 +9,7 @@ import { namedSources, sourceSelection } from './named-nodes.ts';
 import { oncePerSource } from './per-source.ts';
 import { type Selectable, selectNodes } from './selection.ts';
 
-const valuesOf = oncePerSource((source) => parseValues(source, source.valueList!));
+const parseValuesOnce = oncePerSource((source) => parseValues(source, source.valueList!));
 const readValues = oncePerSource((source): CompletedGraph => {
   const names = [...(source.numericAttributes?.keys() ?? [])];
   const attribute = names.includes('value') ? 'value' : names.find((name) => /^value$/i.test(name));
@@ -27,7 +27,7 @@ export function withStartValues(source: GraphSource, spec: SimulationSpec): Comp
 }
 
 /** Maximum number of characters that start values may take in a manifest: half of the manifest's size limit. */
-const MOST_STORED = 2 ** 25;
+const MAX_STORED_VALUES_LENGTH = 2 ** 25;
 
 /**
  * Returns a graph's start values for the manifest, separated by spaces. Only values that were added to the graph are
@@ -36,7 +36,7 @@ const MOST_STORED = 2 ** 25;
  * @param graphs the number of graphs in the manifest
  */
 export function storedValues({ hasAddedValues, valueList }: GraphSource, graphs: number) {
-  const isStored = hasAddedValues && valueList!.length * graphs <= MOST_STORED;
+  const isStored = hasAddedValues && valueList!.length * graphs <= MAX_STORED_VALUES_LENGTH;
   return isStored ? valueList!.replaceAll(',', ' ') : undefined;
 }
 
@@ -46,7 +46,7 @@ export function storedValues({ hasAddedValues, valueList }: GraphSource, graphs:
  *
  * @throws GossipError `input` if the spec does not match the graph
  */
-export function startOf(source: Selectable, spec: SimulationSpec, warnings: string[]): Start {
+export function resolveStart(source: Selectable, spec: SimulationSpec, warnings: string[]): Start {
   const { graph, valueList, file, name } = source;
   const random = spec.randomInitialization ?? valueList === null;
   const kind = spec.start ?? (random ? 'random' : valueList === null ? 'numbers' : 'values');
@@ -71,7 +71,7 @@ export function startOf(source: Selectable, spec: SimulationSpec, warnings: stri
           field: 'spec.start',
         },
       );
-    return { kind, values: valuesOf(source) };
+    return { kind, values: parseValuesOnce(source) };
   }
   if (kind !== 'source') return { kind };
   const { sources = 1 } = spec;
@@ -126,10 +126,10 @@ function parseValues({ graph, file, name }: GraphSource, valueList: string): Flo
         `spec.valueList of the graph ${name}: value ${index + 1}, "${text.slice(0, 40)}", is not a number`,
       );
     }
-    if (Math.abs(value) > GREATEST_VALUE) {
+    if (Math.abs(value) > MAX_START_VALUE) {
       throw graphError(
         file,
-        `spec.valueList of the graph ${name}: value ${index + 1}, ${text.slice(0, 40)}, is too large: at most ${GREATEST_VALUE}`,
+        `spec.valueList of the graph ${name}: value ${index + 1}, ${text.slice(0, 40)}, is too large: at most ${MAX_START_VALUE}`,
       );
     }
     return value;

@@ -3,7 +3,7 @@
  * simulator.
  */
 import { quoted } from '../../../base/errors/index.ts';
-import { amountOf } from '../../../base/schema/units.ts';
+import { parseAmount } from '../../../base/schema/units.ts';
 import { isNumeric } from '../../../graph/formats/numeric-attributes.ts';
 import { type GraphSource, labelOf } from '../../../graph/index.ts';
 import {
@@ -48,7 +48,7 @@ export function readUploads(source: GraphSource): Float64Array {
   const unit = UNITS[UPLOAD.exec(name)![1]?.toLowerCase()] ?? '';
   return Float64Array.from(texts, (text, node) => {
     if (text === 'unlimited') return MAX_UPLOAD;
-    const rate = amountOf(isNumeric(text) ? `${text}${unit}` : text, 'rate');
+    const rate = parseAmount(isNumeric(text) ? `${text}${unit}` : text, 'rate');
     if (rate !== null && rate >= 1 && rate <= MAX_UPLOAD) return rate;
     const has = text === '' ? `no ${name}` : `the ${name} ${quoted(text)}`;
     throw graphError(

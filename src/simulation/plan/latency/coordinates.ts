@@ -38,25 +38,28 @@ export function distanceLatency(
 ): Latency {
   const { graph, name } = source;
   const [latitudes, longitudes] = COORDINATES.map((coordinate) => readDegrees(source, coordinate));
-  const lacking = [...latitudes.keys()].filter((node) =>
+  const unlocated = [...latitudes.keys()].filter((node) =>
     Number.isNaN(latitudes[node] + longitudes[node]),
   );
   // A node with only one of its two coordinates indicates an error in the data.
-  const half = lacking.find(
+  const partlyLocated = unlocated.find(
     (node) => !(Number.isNaN(latitudes[node]) && Number.isNaN(longitudes[node])),
   );
-  if (hasRealEdges && half === undefined) placeByNeighbors(graph, latitudes, longitudes, lacking);
-  const unplaced = half ?? lacking.find((node) => Number.isNaN(latitudes[node]));
+  if (hasRealEdges && partlyLocated === undefined)
+    placeByNeighbors(graph, latitudes, longitudes, unlocated);
+  const unplaced = partlyLocated ?? unlocated.find((node) => Number.isNaN(latitudes[node]));
   if (unplaced !== undefined) {
     const coordinate = COORDINATES[Number.isNaN(latitudes[unplaced]) ? 0 : 1];
     const why =
-      hasRealEdges && half === undefined ? ', and is not connected to a node with coordinates' : '';
-    throw refuse(source, coordinate, unplaced, `none${why}`);
+      hasRealEdges && partlyLocated === undefined
+        ? ', and is not connected to a node with coordinates'
+        : '';
+    throw createCoordinateError(source, coordinate, unplaced, `none${why}`);
   }
-  if (lacking.length > 0) {
-    const shown = lacking.slice(0, 3).map((node) => quoted(labelOf(graph, node)));
+  if (unlocated.length > 0) {
+    const shown = unlocated.slice(0, 3).map((node) => quoted(labelOf(graph, node)));
     warnings.push(
-      `${name}: ${lacking.length} of its ${graph.nodeCount} nodes ${lacking.length === 1 ? 'has' : 'have'} no coordinates, and ${lacking.length === 1 ? 'is' : 'are'} placed at the center of neighboring nodes: ${shown.join(', ')}${lacking.length > 3 ? ' …' : ''}`,
+      `${name}: ${unlocated.length} of its ${graph.nodeCount} nodes ${unlocated.length === 1 ? 'has' : 'have'} no coordinates, and ${unlocated.length === 1 ? 'is' : 'are'} placed at the center of neighboring nodes: ${shown.join(', ')}${unlocated.length > 3 ? ' …' : ''}`,
     );
   }
   return { kind: 'distance', latitudes, longitudes };
@@ -64,7 +67,7 @@ export function distanceLatency(
 
 type Coordinate = (typeof COORDINATES)[number];
 
-function refuse(
+function createCoordinateError(
   source: GraphSource,
   { what, names, max }: Coordinate,
   node: number,
@@ -91,7 +94,7 @@ function readDegrees(source: GraphSource, coordinate: Coordinate): Float64Array 
   return Float64Array.from(texts, (text, node) => {
     if (text === '' || MISSING.includes(text)) return Number.NaN;
     if (isNumeric(text) && Math.abs(Number(text)) <= coordinate.max) return Number(text);
-    throw refuse(source, coordinate, node, isNumeric(text) ? text : quoted(text));
+    throw createCoordinateError(source, coordinate, node, isNumeric(text) ? text : quoted(text));
   });
 }
 
@@ -104,12 +107,12 @@ function placeByNeighbors(
   { offsets, neighbors }: Graph,
   latitudes: Float64Array,
   longitudes: Float64Array,
-  lacking: readonly number[],
+  unlocated: readonly number[],
 ): void {
   const neighborsOf = (node: number) => [...neighbors.subarray(offsets[node], offsets[node + 1])];
   const isPlaced = (node: number) => !Number.isNaN(latitudes[node]);
 
-  function centerOf(nodes: readonly number[]): number[] {
+  function computeCenter(nodes: readonly number[]): number[] {
     let [x, y, z] = [0, 0, 0];
     for (const node of nodes) {
       const [latitude, longitude] = [latitudes[node] * RADIANS, longitudes[node] * RADIANS];
@@ -123,9 +126,9 @@ function placeByNeighbors(
     );
   }
 
-  let wave = lacking.filter((node) => neighborsOf(node).some(isPlaced));
+  let wave = unlocated.filter((node) => neighborsOf(node).some(isPlaced));
   while (wave.length > 0) {
-    const centers = wave.map((node) => centerOf(neighborsOf(node).filter(isPlaced)));
+    const centers = wave.map((node) => computeCenter(neighborsOf(node).filter(isPlaced)));
     for (const [at, node] of wave.entries()) [latitudes[node], longitudes[node]] = centers[at];
     wave = [...new Set(wave.flatMap(neighborsOf))].filter((node) => !isPlaced(node));
   }

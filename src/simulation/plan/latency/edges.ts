@@ -12,9 +12,9 @@ import {
   unitsInText,
 } from '../../../graph/formats/latency-names.ts';
 import type { GraphSource } from '../../../graph/index.ts';
-import { LATENCY_OF, latenciesByEntry } from '../../../graph/listed-edges.ts';
+import { LATENCY_PREFIX, latenciesByEntry } from '../../../graph/listed-edges.ts';
 import type { SimulationSpec } from '../../../model/settings.ts';
-import { LONGEST_LATENCY } from '../../../model/time/regions.ts';
+import { MAX_LATENCY_MS } from '../../../model/time/regions.ts';
 import type { Latency } from '../../../model/time/settings.ts';
 import { edgeText } from '../graphs/edge-attributes.ts';
 import { graphError } from '../graphs/graph-error.ts';
@@ -22,11 +22,11 @@ import { FIELD, parseForm } from './form.ts';
 import {
   delayRange,
   describeMeaning,
-  doubtOneWay,
   findMeaning,
+  type LatencyMeaning,
   type LatencyReading,
-  type Meaning,
   oneWayFactor,
+  warnIfLikelyRoundTrip,
 } from './meaning.ts';
 
 /**
@@ -36,9 +36,9 @@ import {
 const WEIGHTS = ['weight', 'latency', 'delay', 'ms', 'column3'];
 
 /** Returns the names of a graph's numeric edge attributes, as they appear in its file. */
-function listNumbers({ listedEdges }: GraphSource): string[] {
+function listNumericAttributes({ listedEdges }: GraphSource): string[] {
   const names = Array.from(listedEdges?.attributes.keys() ?? [], (name) =>
-    name.startsWith(LATENCY_OF) ? name.slice(LATENCY_OF.length) : name,
+    name.startsWith(LATENCY_PREFIX) ? name.slice(LATENCY_PREFIX.length) : name,
   );
   return [...new Set(names)];
 }
@@ -51,7 +51,7 @@ const flagFor = (name: string): string => `--latency ${shellWord(`edges:${name}`
  * @throws GossipError `input` if several attributes are candidates
  */
 export function findEdgeAttribute(spec: SimulationSpec, source: GraphSource): string {
-  const names = listNumbers(source);
+  const names = listNumericAttributes(source);
   const named = parseForm(spec).argument ?? WEIGHTS.find((name) => names.includes(name));
   const found = named === undefined ? findLatencyNames(names) : [named];
   if (found.length < 2) return found[0] ?? WEIGHTS[0];
@@ -110,9 +110,9 @@ export function withEdgeMeaning(
 function findEdgeMeaning(
   spec: SimulationSpec,
   source: GraphSource,
-  given: Meaning,
+  given: LatencyMeaning,
   warnings: string[],
-): Meaning {
+): LatencyMeaning {
   const { file, title } = source;
   const attribute = findEdgeAttribute(spec, source);
   const name = findOriginalName(source, attribute);
@@ -165,17 +165,19 @@ export function edgeLatency(
   if (!found)
     throw graphError(
       file,
-      `${needs}, but the edges of the graph ${source.name} have ${adviseOthers(source)}`,
+      `${needs}, but the edges of the graph ${source.name} have ${suggestOtherAttributes(source)}`,
       FIELD,
     );
   const { values, differing } = found;
   const factor = oneWayFactor(spec);
-  const wrong = values.findIndex((value) => !(value >= 0 && value * factor <= LONGEST_LATENCY));
-  if (wrong !== -1) {
-    const has = Number.isNaN(values[wrong]) ? 'none' : values[wrong];
+  const invalidIndex = values.findIndex(
+    (value) => !(value >= 0 && value * factor <= MAX_LATENCY_MS),
+  );
+  if (invalidIndex !== -1) {
+    const has = Number.isNaN(values[invalidIndex]) ? 'none' : values[invalidIndex];
     throw graphError(
       file,
-      `${needs}, but ${edgeText(source, wrong)} has ${has}: give it a number from 0 up to an hour wherever it is listed. If its unit is not ${spec.latencyUnit ?? 'ms'}, use --latency-unit`,
+      `${needs}, but ${edgeText(source, invalidIndex)} has ${has}: give it a number from 0 up to an hour wherever it is listed. If its unit is not ${spec.latencyUnit ?? 'ms'}, use --latency-unit`,
       FIELD,
     );
   }
@@ -186,25 +188,25 @@ export function edgeLatency(
     );
   }
   const original = findOriginalName(source, name);
-  warnings.push(...unusedNumbers(spec, source, original));
+  warnings.push(...warnAboutUnusedAttributes(spec, source, original));
   // The spec omits the defaults (one-way, milliseconds) even if the file states them, so check the file again.
   const { title = '', cellUnits } = source;
   const isOneWay = [original, title].flatMap(roundTripMentions)[0] === false;
   const unit = cellUnits?.get(name)?.unit ?? unitInName(original) ?? unitsInText(title)[0];
-  const meaning: Meaning = {
+  const meaning: LatencyMeaning = {
     roundTrip: spec.roundTrip ?? (isOneWay ? false : undefined),
     latencyUnit: spec.latencyUnit ?? (unit === 'ms' ? unit : undefined),
   };
   const range = delayRange(delays);
   // Weights are not necessarily times, so their magnitude is no evidence of round trips.
-  if (original !== 'weight') warnings.push(...doubtOneWay(file, meaning, range));
+  if (original !== 'weight') warnings.push(...warnIfLikelyRoundTrip(file, meaning, range));
   const summary = `latencies from ${quoted(original)} of each edge, ${describeMeaning(meaning, range)}`;
   return { latency: { kind: 'edges', delays }, summary };
 }
 
 /** Returns the end of an error message: which numeric attributes the edges have instead, and what to do. */
-function adviseOthers(source: GraphSource): string {
-  const names = listNumbers(source);
+function suggestOtherAttributes(source: GraphSource): string {
+  const names = listNumericAttributes(source);
   const [likely] = [...findLatencyNames(names), ...names.filter((name) => !isOtherMeasure(name))];
   const has =
     names.length === 0
@@ -216,13 +218,18 @@ function adviseOthers(source: GraphSource): string {
 }
 
 /** Returns warnings about unused edge attributes that users may expect to have an effect. */
-function unusedNumbers(spec: SimulationSpec, source: GraphSource, used: string): string[] {
+function warnAboutUnusedAttributes(
+  spec: SimulationSpec,
+  source: GraphSource,
+  used: string,
+): string[] {
   const isChosen = parseForm(spec).argument !== undefined;
-  const [rival] = used === 'weight' && !isChosen ? findLatencyNames(listNumbers(source)) : [];
+  const [alternative] =
+    used === 'weight' && !isChosen ? findLatencyNames(listNumericAttributes(source)) : [];
   const hasLoss = source.listedEdges!.attributes.get('packet_loss')?.some((loss) => loss > 0);
   return [
-    rival !== undefined &&
-      `${source.name}: the latencies are the weights of the edges, although the edges also have ${quoted(rival)}; to use that attribute, pass ${flagFor(rival)}`,
+    alternative !== undefined &&
+      `${source.name}: the latencies are the weights of the edges, although the edges also have ${quoted(alternative)}; to use that attribute, pass ${flagFor(alternative)}`,
     hasLoss &&
       `${source.name}: the packet_loss of its edges is not used; --loss sets one loss rate for all links`,
   ].filter((warning) => typeof warning === 'string');

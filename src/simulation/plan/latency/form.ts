@@ -1,5 +1,5 @@
 /** The forms that the setting `latency` can have. */
-import { amountOf } from '../../../base/schema/units.ts';
+import { parseAmount } from '../../../base/schema/units.ts';
 import type { SimulationSpec } from '../../../model/settings.ts';
 
 /** The spec field that latency errors refer to. */
@@ -28,6 +28,6 @@ export function isLatency(latency: string): boolean {
 
 /** Parses `50ms` or `10ms..150ms` into microseconds. Returns null for any other string. */
 export function parseRange(text: string): [low: number, high: number] | null {
-  const [low, high = low, ...more] = text.split('..').map((end) => amountOf(end, 'duration'));
+  const [low, high = low, ...more] = text.split('..').map((end) => parseAmount(end, 'duration'));
   return low === null || high === null || more.length > 0 ? null : [low, high];
 }

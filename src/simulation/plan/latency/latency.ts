@@ -3,9 +3,9 @@
  * attribute of the graph or, for a table, part of the planned spec. Ids and stored results therefore cover all inputs.
  */
 
-import { flagOf, inputError, quoted } from '../../../base/errors/index.ts';
+import { inputError, quoted, toFlag } from '../../../base/errors/index.ts';
 import type { GraphSource } from '../../../graph/index.ts';
-import { LATENCY_OF } from '../../../graph/listed-edges.ts';
+import { LATENCY_PREFIX } from '../../../graph/listed-edges.ts';
 import { findAttribute } from '../../../graph/node-data/attributes.ts';
 import type { UsedAttributes } from '../../../graph/source.ts';
 import type { SimulationSpec } from '../../../model/settings.ts';
@@ -43,7 +43,7 @@ export function withLatency(
   for (const [field, value] of Object.entries(spec.regions ? { latencyColumn } : reading)) {
     if (value === undefined) continue;
     warnings.push(
-      `${field} (${flagOf(field)}) has no effect with ${spec.latency ? `the latency ${spec.latency}` : 'the default latency'}: it applies only to latencies that are read from a file`,
+      `${field} (${toFlag(field)}) has no effect with ${spec.latency ? `the latency ${spec.latency}` : 'the default latency'}: it applies only to latencies that are read from a file`,
     );
   }
   return kind === 'regions' ? withRegions(spec, reading, graphs) : spec;
@@ -53,7 +53,7 @@ export function withLatency(
 export function latencyAttributes(spec: SimulationSpec, source: GraphSource): UsedAttributes {
   const { kind } = parseForm(spec);
   if (kind === 'edges')
-    return { usedEdgeAttributes: [LATENCY_OF + findEdgeAttribute(spec, source)] };
+    return { usedEdgeAttributes: [LATENCY_PREFIX + findEdgeAttribute(spec, source)] };
   const names =
     kind === 'distance'
       ? COORDINATES.map((coordinate) => findAttribute(source, coordinate.names))

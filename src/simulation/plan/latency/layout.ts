@@ -5,8 +5,8 @@ import {
   isOtherMeasure,
   parseLatency,
 } from '../../../graph/formats/latency-names.ts';
-import { columnOf, quotedList } from '../../../graph/formats/lists/columns.ts';
-import { namedEnds } from '../../../graph/formats/lists/names.ts';
+import { quotedList, resolveColumn } from '../../../graph/formats/lists/columns.ts';
+import { findNamedEndpoints } from '../../../graph/formats/lists/names.ts';
 import { isFraction, isInteger, isNumber, SUMMARY } from '../../../graph/formats/tables/cells.ts';
 import type { Rows } from '../../../graph/formats/tables/sample.ts';
 import type { Table } from '../../../graph/formats/tables/table.ts';
@@ -46,7 +46,7 @@ const isEntry = (cell: string): boolean => isValue(cell) || NO_LATENCY.test(cell
 /** Describes latency tables to the generic table reader. */
 export const LATENCY_TABLE: TableKind = {
   form: 'write rows of from,to,ms, or a matrix with the names of the sites in its first row and its first column',
-  isHeader: (rows) => findEnds(rows) !== null || namesRowsBelow(rows),
+  isHeader: (rows) => findEndpointColumns(rows) !== null || namesRowsBelow(rows),
 };
 
 /**
@@ -60,13 +60,13 @@ export function findLayout(table: Table, latencyColumn?: string): PairLayout | M
   const rows = withCorner(table.rows);
   const [{ cells: top }, ...below] = rows;
   const filled = [...top.keys()].filter((column) => rows.some(({ cells }) => cells[column]));
-  const ends = findEnds(rows);
+  const ends = findEndpointColumns(rows);
   const matrix = ends === null ? findMatrix(table, rows, filled) : null;
   if (matrix !== null) return matrix;
-  const ofSites = filled.filter(
+  const siteColumns = filled.filter(
     (column) => !below.every(({ cells }) => isEntry(cells[column] ?? '')),
   );
-  const [from, to] = ends ?? (filled.length === 3 ? filled : ofSites);
+  const [from, to] = ends ?? (filled.length === 3 ? filled : siteColumns);
   const sites = new Set(
     below.flatMap(({ cells }) => [cells[from], cells[to]].map((cell = '') => regionKey(cell))),
   );
@@ -76,14 +76,14 @@ export function findLayout(table: Table, latencyColumn?: string): PairLayout | M
       filled.some((column) => /^[-+.\d]/.test(top[column])) ||
       [from, to].some((end) => sites.has(regionKey(top[end] ?? '')))
     );
-  if (ends === null && filled.length !== 3 && (ofSites.length !== 2 || filled.length < 3))
+  if (ends === null && filled.length !== 3 && (siteColumns.length !== 2 || filled.length < 3))
     throw table.error(`this is not a latency table: ${LATENCY_TABLE.form}`);
   const header = hasHeader ? top : null;
   const others = filled.filter((column) => column !== from && column !== to);
   const latency =
     latencyColumn === undefined
       ? chooseLatency(table, header, below, others)
-      : columnOf({ ...table, names: header }, latencyColumn, 'latency-column');
+      : resolveColumn({ ...table, names: header }, latencyColumn, 'latency-column');
   if (latency === from || latency === to)
     throw table.error(
       `--latency-column: ${quoted(latencyColumn!)} holds the sites: specify the column with the latencies`,
@@ -100,7 +100,7 @@ function withCorner(rows: Rows): Rows {
 }
 
 /** Returns the sender and receiver columns according to the header, or null if the header does not identify them. */
-function findEnds(rows: Rows): readonly number[] | null {
+function findEndpointColumns(rows: Rows): readonly number[] | null {
   if (namesRowsBelow(rows)) return null;
   const [{ cells: names }, ...below] = rows;
   const isSite = (column: number) =>
@@ -109,15 +109,15 @@ function findEnds(rows: Rows): readonly number[] | null {
   const [senders, receivers] = [FROM, TO].map((pattern) =>
     [...names.keys()].filter((column) => pattern.test(names[column]) && isSite(column)),
   );
-  if (senders.length === 0 || receivers.length === 0) return namedEnds(rows);
+  if (senders.length === 0 || receivers.length === 0) return findNamedEndpoints(rows);
   // If a log has both `from_cloud` and `from_region`, the sites are in the columns with more distinct pairs.
   const countPairs = ([from, to]: number[]) =>
     new Set(below.map(({ cells }) => `${cells[from]}\n${cells[to]}`)).size;
-  const restOf = (column: number) => names[column].replace(/^[A-Za-z][a-z]*[ _-]?/, '');
+  const stripFirstWord = (column: number) => names[column].replace(/^[A-Za-z][a-z]*[ _-]?/, '');
   const all = senders.flatMap((from) => receivers.map((to) => [from, to]));
-  const alike = all.filter(([from, to]) => restOf(from) === restOf(to));
-  const pairs = alike.length > 0 ? alike : all.slice(0, 1);
-  return pairs.sort((one, other) => countPairs(other) - countPairs(one))[0];
+  const matchingPairs = all.filter(([from, to]) => stripFirstWord(from) === stripFirstWord(to));
+  const pairs = matchingPairs.length > 0 ? matchingPairs : all.slice(0, 1);
+  return pairs.sort((pair, other) => countPairs(other) - countPairs(pair))[0];
 }
 
 /** Checks whether a name in the first row, excluding the corner cell, is also the first cell of a later row. */
@@ -198,10 +198,10 @@ function findMatrixBelowWords(
     others.length === 2
       ? sending.length === 2 || hasEmptyCorner
       : sending.length > 0 || (hasEmptyCorner && areEntries(below, others));
-  const ofSites = others.filter(
+  const siteColumns = others.filter(
     (column) => sending.includes(column) || !hasOnlyTexts(below, column),
   );
-  return isMatrix ? createMatrix(top, first, ofSites) : null;
+  return isMatrix ? createMatrix(top, first, siteColumns) : null;
 }
 
 /**
@@ -219,16 +219,17 @@ function findMatrixOfNumbers(
   const mayBeHeader =
     header.every(isInteger) && new Set(header).size === header.length && sending.length > 0;
   // A number in the corner cell is a latency, unless the first row and the first column both count up from 0 or 1.
-  const countsAlike =
-    isCounting(header) &&
-    isCounting(rowNames) &&
+  const haveSameNumbering =
+    areConsecutive(header) &&
+    areConsecutive(rowNames) &&
     Number(header[0]) <= 1 &&
     header[0] === rowNames[0];
-  if (mayBeHeader && (!isValue(corner) || countsAlike)) return createMatrix(top, first, others);
-  if (others.length > 2 && isCounting([corner, ...rowNames]) && areSquare(table, rows, others))
+  if (mayBeHeader && (!isValue(corner) || haveSameNumbering))
+    return createMatrix(top, first, others);
+  if (others.length > 2 && areConsecutive([corner, ...rowNames]) && areSquare(table, rows, others))
     return createMatrix(null, first, others);
   const isSquareBelow = table.isWhole && below.length === filled.length;
-  if (filled.length > 3 && isCounting([corner, ...header]) && isSquareBelow)
+  if (filled.length > 3 && areConsecutive([corner, ...header]) && isSquareBelow)
     return createMatrix(top, null, filled);
   if (filled.length === 3 && !isBareMatrixOfThree(rows, filled)) return null;
   // If a matrix has gaps, an empty column may be a site, and dropping it would shift the others.
@@ -237,7 +238,7 @@ function findMatrixOfNumbers(
 }
 
 /** Checks for consecutive integers. */
-function isCounting(cells: readonly string[]): boolean {
+function areConsecutive(cells: readonly string[]): boolean {
   return (
     cells.length > 1 &&
     cells.every((cell, at) => isInteger(cell) && Number(cell) === Number(cells[0]) + at)
@@ -257,9 +258,9 @@ function isBareMatrixOfThree(rows: Rows, columns: readonly number[]): boolean {
   if (rows.length !== 3) return false;
   const cells = rows.map((row) => columns.map((column) => row.cells[column]));
   const ends = cells.flatMap((row) => row.slice(0, 2));
-  const isHollow = cells.every((row, at) => !Number(row[at]));
+  const hasZeroDiagonal = cells.every((row, at) => !Number(row[at]));
   const isSymmetric = cells.every((row, from) => row.every((cell, to) => cell === cells[to][from]));
-  return isHollow || isSymmetric || new Set(ends).size > 3 || !ends.every(isInteger);
+  return hasZeroDiagonal || isSymmetric || new Set(ends).size > 3 || !ends.every(isInteger);
 }
 
 function chooseLatency(
@@ -268,17 +269,17 @@ function chooseLatency(
   below: Rows,
   columns: readonly number[],
 ): number {
-  const nameOf = (column: number) => header?.[column] || `${column + 1}`;
+  const columnName = (column: number) => header?.[column] || `${column + 1}`;
   const numeric = columns.filter((column) =>
     below.some(({ cells }) => isValue(cells[column] ?? '')),
   );
   // Skip the unnamed first column that pandas and R write: it holds row numbers.
   const names = (numeric.length > 0 ? numeric : columns)
     .filter((column) => column > 0 || header?.[0] !== '')
-    .map(nameOf);
+    .map(columnName);
   const likely = findLatencyNames(names);
   const found = likely.length > 0 ? likely : names.filter((name) => !isOtherMeasure(name));
-  if (found.length === 1) return columns.find((column) => nameOf(column) === found[0])!;
+  if (found.length === 1) return columns.find((column) => columnName(column) === found[0])!;
   if (names.length === 0) throw error(`the table has no latencies: ${LATENCY_TABLE.form}`);
   const problem =
     found.length === 0

@@ -15,7 +15,7 @@ export type LatencyReading = Pick<SimulationSpec, 'roundTrip' | 'latencyUnit' | 
  * The unit of latency values and whether they are round trips. A field is undefined if neither the user nor the file
  * specifies it.
  */
-export type Meaning = Pick<LatencyReading, 'roundTrip' | 'latencyUnit'>;
+export type LatencyMeaning = Pick<LatencyReading, 'roundTrip' | 'latencyUnit'>;
 
 /** The parts of a file that may describe its latency values. */
 interface Description {
@@ -34,9 +34,9 @@ interface Description {
  */
 export function findMeaning(
   { file, name, title = '' }: Description,
-  given: Meaning,
+  given: LatencyMeaning,
   warn: (text: string) => void,
-): Meaning {
+): LatencyMeaning {
   const refuse = (problem: string) => inputError(problem, { place: file, field: 'spec.latency' });
   const units = unitsInText(title);
   const latencyUnit = given.latencyUnit ?? unitInName(name);
@@ -45,7 +45,7 @@ export function findMeaning(
       `the title mentions the units ${units.join(' and ')}: specify the unit of the latencies with ${units.map((unit) => `--latency-unit ${unit}`).join(' or ')}`,
     );
   }
-  const text = [name, title].find((one) => roundTripMentions(one).length > 0);
+  const text = [name, title].find((candidate) => roundTripMentions(candidate).length > 0);
   const [roundTrip, other] =
     given.roundTrip === undefined ? roundTripMentions(text ?? '') : [given.roundTrip];
   if (other !== undefined) {
@@ -58,7 +58,7 @@ export function findMeaning(
 }
 
 /** Returns the factor that converts a value to one-way milliseconds. */
-export function oneWayFactor({ roundTrip, latencyUnit = 'ms' }: Meaning): number {
+export function oneWayFactor({ roundTrip, latencyUnit = 'ms' }: LatencyMeaning): number {
   return LATENCY_UNITS[latencyUnit] / (roundTrip ? 2 : 1);
 }
 
@@ -68,7 +68,7 @@ export function oneWayFactor({ roundTrip, latencyUnit = 'ms' }: Meaning): number
  * @param range in microseconds
  */
 export function describeMeaning(
-  { roundTrip, latencyUnit }: Meaning,
+  { roundTrip, latencyUnit }: LatencyMeaning,
   range: readonly [low: number, high: number],
 ): string {
   const unit = latencyUnit === undefined ? 'taken as ms (--latency-unit)' : `in ${latencyUnit}`;
@@ -81,9 +81,9 @@ export function describeMeaning(
 const MAX_PLAUSIBLE_DELAY = 250_000;
 
 /** Returns a warning if latencies look like round trips but are read as one-way by default. */
-export function doubtOneWay(
+export function warnIfLikelyRoundTrip(
   file: string,
-  { roundTrip }: Meaning,
+  { roundTrip }: LatencyMeaning,
   [, high]: readonly number[],
 ): string[] {
   if (roundTrip !== undefined) return [];

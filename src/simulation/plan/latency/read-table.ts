@@ -7,13 +7,13 @@ import { LATENCY_UNITS, parseLatency } from '../../../graph/formats/latency-name
 import { quotedList } from '../../../graph/formats/lists/columns.ts';
 import { isNumeric } from '../../../graph/formats/numeric-attributes.ts';
 import {
-  doubtfulPoint,
-  mixedMarks,
+  ambiguousPointWarning,
+  mixedDecimalMarksMessage,
   SUMMARY,
   THOUSANDS,
 } from '../../../graph/formats/tables/cells.ts';
 import { type Row, textAt } from '../../../graph/formats/tables/rows.ts';
-import { type Table, titleOf } from '../../../graph/formats/tables/table.ts';
+import { extractTitle, type Table } from '../../../graph/formats/tables/table.ts';
 import {
   type FileContext,
   forEachFilledRow,
@@ -22,7 +22,7 @@ import {
 import { SETTINGS } from '../../../model/settings.ts';
 import {
   createRegions,
-  LONGEST_LATENCY,
+  MAX_LATENCY_MS,
   MAX_REGIONS,
   type Regions,
 } from '../../../model/time/regions.ts';
@@ -37,11 +37,11 @@ import {
 import {
   delayRange,
   describeMeaning,
-  doubtOneWay,
   findMeaning,
+  type LatencyMeaning,
   type LatencyReading,
-  type Meaning,
   oneWayFactor,
+  warnIfLikelyRoundTrip,
 } from './meaning.ts';
 import { regionTableName } from './regions.ts';
 import { completeTable, createSamples } from './samples.ts';
@@ -123,7 +123,7 @@ async function readRegions(
     );
   if (layout.kind === 'matrix' && reading.latencyColumn !== undefined)
     table.warn('--latency-column has no effect: this table is a matrix.');
-  for (const doubt of doubtOneWay(file, meaning, range)) warn(doubt);
+  for (const doubt of warnIfLikelyRoundTrip(file, meaning, range)) warn(doubt);
   return regions;
 }
 
@@ -132,13 +132,17 @@ function findTableMeaning(
   layout: PairLayout | MatrixLayout,
   reading: LatencyReading,
   warn: (text: string) => void,
-): Meaning {
+): LatencyMeaning {
   const header = layout.header ?? [];
   const name = header[layout.kind === 'pairs' ? layout.latency : (layout.from ?? -1)] ?? '';
-  const meaning = findMeaning({ file: table.file, name, title: titleOf(table) }, reading, warn);
+  const meaning = findMeaning(
+    { file: table.file, name, title: extractTitle(table) },
+    reading,
+    warn,
+  );
   // Only ping prints an `mdev` statistic, and ping measures round trips.
-  const isOfPing = layout.kind === 'pairs' && header.some((other) => /mdev/i.test(other));
-  return isOfPing ? { ...meaning, roundTrip: meaning.roundTrip ?? true } : meaning;
+  const isPingOutput = layout.kind === 'pairs' && header.some((other) => /mdev/i.test(other));
+  return isPingOutput ? { ...meaning, roundTrip: meaning.roundTrip ?? true } : meaning;
 }
 
 function describeLayout(layout: PairLayout | MatrixLayout): string {
@@ -152,7 +156,7 @@ function describeLayout(layout: PairLayout | MatrixLayout): string {
 type CellReader = ReturnType<typeof createCellReader>;
 
 /** Creates a reader that collects the site names and latencies in a table's cells. */
-function createCellReader(table: Table, meaning: Meaning) {
+function createCellReader(table: Table, meaning: LatencyMeaning) {
   const { separator, error, warn } = table;
   const factor = oneWayFactor(meaning);
   const sites = createSites(table);
@@ -186,17 +190,17 @@ function createCellReader(table: Table, meaning: Meaning) {
       (value % 1 !== 0 || (end - start > 4 && row.text[end - 4] === '.'))
     ) {
       withPoint = textAt(row, cell);
-      if (separator === ';' && THOUSANDS.test(withPoint)) warn(doubtfulPoint(withPoint));
+      if (separator === ';' && THOUSANDS.test(withPoint)) warn(ambiguousPointWarning(withPoint));
     }
     const ms = value * factor;
-    if (!(ms >= 0 && ms <= LONGEST_LATENCY)) {
+    if (!(ms >= 0 && ms <= MAX_LATENCY_MS)) {
       throw error(
         `the latency from ${quoted(sites.nameOf(from))} to ${quoted(sites.nameOf(to))} is ${quoted(textAt(row, cell))}: write a number from 0 up to an hour without thousands separators, such as 42.5. If its unit is not ${meaning.latencyUnit ?? 'ms'}, use --latency-unit`,
         row.line,
       );
     }
     if (withPoint !== '' && withComma !== '') {
-      throw error(mixedMarks(withPoint, withComma), row.line);
+      throw error(mixedDecimalMarksMessage(withPoint, withComma), row.line);
     }
     if (samples.size() === MAX_SAMPLES)
       throw error(

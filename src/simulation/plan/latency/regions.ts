@@ -8,7 +8,7 @@ import { type SimulationSpec, tableName } from '../../../model/settings.ts';
 import {
   createRegionSearch,
   createRegions,
-  LONGEST_LATENCY,
+  MAX_LATENCY_MS,
   MAX_LISTED_REGIONS,
   type Regions,
   regionDelays,
@@ -18,7 +18,7 @@ import {
 import type { RegionLatency } from '../../../model/time/settings.ts';
 import { graphError } from '../graphs/graph-error.ts';
 import { FIELD, parseForm } from './form.ts';
-import { type Meaning, oneWayFactor } from './meaning.ts';
+import { type LatencyMeaning, oneWayFactor } from './meaning.ts';
 
 /** Matches the name of the node attribute that holds each node's region. */
 export const REGION = /^region$/i;
@@ -32,7 +32,7 @@ export const REGION = /^region$/i;
  */
 export function withRegions(
   spec: SimulationSpec,
-  meaning: Meaning,
+  meaning: LatencyMeaning,
   graphs: readonly GraphSource[],
 ): SimulationSpec {
   const { regions: custom, latency } = spec;
@@ -80,10 +80,12 @@ function checkTable(regions: Regions): Float64Array {
     throw refuse(`ms must have ${names.length} rows of ${names.length} numbers, one for each name`);
   if (packed !== undefined) unpacked = { packed, delays: new WeakRef(delays) };
   const find = createRegionSearch(names);
-  const wrong = names.findIndex((name, region) => regionKey(name) === '' || find(name) !== region);
-  if (wrong === -1) return delays;
+  const invalidIndex = names.findIndex(
+    (name, region) => regionKey(name) === '' || find(name) !== region,
+  );
+  if (invalidIndex === -1) return delays;
   throw refuse(
-    `${quoted(names[wrong])} is not a valid, unique name: names must contain letters or digits, and differ in more than case`,
+    `${quoted(names[invalidIndex])} is not a valid, unique name: names must contain letters or digits, and differ in more than case`,
   );
 }
 
@@ -100,14 +102,14 @@ function chooseRegions(table: Regions, list: string | undefined, factor: number)
       FIELD,
     );
   }) ?? [...names.keys()];
-  const twice = chosen.find((region, at) => chosen.indexOf(region) < at);
-  if (twice !== undefined)
-    throw inputError(`latency: ${names[twice]} is named twice: name each region once`, FIELD);
+  const duplicate = chosen.find((region, at) => chosen.indexOf(region) < at);
+  if (duplicate !== undefined)
+    throw inputError(`latency: ${names[duplicate]} is named twice: name each region once`, FIELD);
   const delays = new Float64Array(chosen.length ** 2).map((_, cell) => {
     const [from, to] = [chosen[Math.floor(cell / chosen.length)], chosen[cell % chosen.length]];
     return Math.round(factor * (ms ? 1000 * ms[from][to] : all[from * names.length + to]));
   });
-  if (delays.some((delay) => delay > 1000 * LONGEST_LATENCY))
+  if (delays.some((delay) => delay > 1000 * MAX_LATENCY_MS))
     throw inputError('regions: a latency is longer than an hour: check latencyUnit', {
       field: 'spec.regions',
     });
@@ -156,10 +158,10 @@ function isNamedAfter(source: GraphSource, regions: Regions): boolean {
   const { names } = regions;
   const find = createRegionSearch(names);
   const { texts = [] } = findNames(source, regions) ?? {};
-  return texts.some((text, node) => find(text) !== shareOf(node, texts.length, names.length));
+  return texts.some((text, node) => find(text) !== defaultRegion(node, texts.length, names.length));
 }
 
-function shareOf(node: number, nodeCount: number, regionCount: number): number {
+function defaultRegion(node: number, nodeCount: number, regionCount: number): number {
   return Math.floor((node * regionCount) / nodeCount);
 }
 
@@ -193,7 +195,7 @@ export function regionLatency(
   const find = createRegionSearch(names);
   const isByRegion = REGION.test(placement?.attribute ?? '');
   const regionOf = new Uint32Array(graph.nodeCount).map((_, node) => {
-    if (placement === null) return shareOf(node, graph.nodeCount, names.length);
+    if (placement === null) return defaultRegion(node, graph.nodeCount, names.length);
     const text = placement.texts[node];
     const region = find(text);
     if (region !== undefined) return region;

@@ -1,7 +1,7 @@
 /** Turns the samples of latencies between sites into one delay for each pair. */
 import { quoted } from '../../../base/errors/index.ts';
-import { grown } from '../../../graph/edge-list.ts';
-import { INSIDE_REGION } from '../../../model/time/regions.ts';
+import { growArray } from '../../../graph/edge-list.ts';
+import { INTRA_REGION_LATENCY_MS } from '../../../model/time/regions.ts';
 
 /**
  * Collects one-way latencies in milliseconds between sites. Each endpoint is a spelling index (see `Sites`) from 0 to
@@ -37,21 +37,21 @@ export function createSamples(): Samples {
   return {
     add(from, to, ms) {
       if (size === pairs.length)
-        [pairs, values] = [grown(pairs, 2 * size), grown(values, 2 * size)];
+        [pairs, values] = [growArray(pairs, 2 * size), growArray(values, 2 * size)];
       pairs[size] = (from << 16) | to;
       values[size++] = ms;
     },
     size: () => size,
     medians(siteOf, sites) {
       // A counting sort by pair. `starts` first holds the end of each pair's samples.
-      const cellOf = (sample: number) =>
+      const cellIndex = (sample: number) =>
         siteOf[pairs[sample] >>> 16] * sites + siteOf[pairs[sample] & 0xffff];
       const starts = new Uint32Array(sites ** 2 + 1);
-      for (let sample = 0; sample < size; sample++) starts[cellOf(sample)]++;
+      for (let sample = 0; sample < size; sample++) starts[cellIndex(sample)]++;
       for (let cell = 1; cell < starts.length; cell++) starts[cell] += starts[cell - 1];
       const sorted = new Float64Array(size);
       for (let sample = 0; sample < size; sample++)
-        sorted[--starts[cellOf(sample)]] = values[sample];
+        sorted[--starts[cellIndex(sample)]] = values[sample];
       const ms = new Float64Array(sites ** 2).fill(Number.NaN);
       let [hasRepeats, failures] = [false, 0];
       for (let cell = 0; cell < ms.length; cell++) {
@@ -112,7 +112,7 @@ export function completeTable(
     for (let to = 0; to < count; to++) {
       const found = between(sites[from], sites[to]);
       delays[from * count + to] = Math.round(
-        1000 * (from === to && Number.isNaN(found) ? INSIDE_REGION : found),
+        1000 * (from === to && Number.isNaN(found) ? INTRA_REGION_LATENCY_MS : found),
       );
     }
   }
@@ -139,7 +139,7 @@ function removeMissingZeros(ms: Float64Array, count: number): number {
   // Counts of zero and nonzero values for each row, each column, and the triangles above and below the diagonal.
   const zeros = new Uint32Array(2 * count + 2);
   const others = new Uint32Array(zeros.length);
-  const triangleOf = (from: number, to: number) => 2 * count + (from > to ? 1 : 0);
+  const triangleIndex = (from: number, to: number) => 2 * count + (from > to ? 1 : 0);
   for (let from = 0; from < count; from++) {
     for (let to = 0; to < count; to++) {
       const value = ms[from * count + to];
@@ -147,7 +147,7 @@ function removeMissingZeros(ms: Float64Array, count: number): number {
       const counts = value === 0 ? zeros : others;
       counts[from]++;
       counts[count + to]++;
-      counts[triangleOf(from, to)]++;
+      counts[triangleIndex(from, to)]++;
     }
   }
   // If the table has only zeros, they are intended.
@@ -165,7 +165,7 @@ function removeMissingZeros(ms: Float64Array, count: number): number {
       const isMissing =
         isFilled(from) ||
         isFilled(count + to) ||
-        isFilledTriangle(triangleOf(from, to)) ||
+        isFilledTriangle(triangleIndex(from, to)) ||
         ms[to * count + from] > MAX_ROUNDED_TO_ZERO;
       if (!isMissing) continue;
       ms[from * count + to] = Number.NaN;
@@ -199,11 +199,11 @@ function estimateMissing(
   if (missing === 0) return [];
   const pairs = (count * (count - 1)) / 2;
   const first = delays.findIndex(Number.isNaN);
-  const lacking = (cell: number) =>
+  const createMissingError = (cell: number) =>
     refuse(
       `there is no latency ${pairText(cell)}, and ${missing} of the ${pairs} pairs of sites have none: give one for each pair, in one direction or both, or remove the sites with gaps`,
     );
-  if (missing > MAX_ESTIMATED_SHARE * pairs) throw lacking(first);
+  if (missing > MAX_ESTIMATED_SHARE * pairs) throw createMissingError(first);
   // Estimates must not build on each other.
   const measured = delays.slice();
   for (let from = 0; from < count; from++) {
@@ -214,7 +214,7 @@ function estimateMissing(
         const delay = measured[from * count + relay] + measured[to * count + relay];
         if (delay < best) best = delay;
       }
-      if (best === Infinity) throw lacking(from * count + to);
+      if (best === Infinity) throw createMissingError(from * count + to);
       delays[from * count + to] = delays[to * count + from] = best;
     }
   }

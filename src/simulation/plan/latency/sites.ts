@@ -1,7 +1,7 @@
 /** Resolves the site names in a table, which may spell the same site in several ways. */
 import { quoted } from '../../../base/errors/index.ts';
 import type { Table } from '../../../graph/formats/tables/table.ts';
-import { LONGEST_REGION, MAX_REGIONS, regionKey } from '../../../model/time/regions.ts';
+import { MAX_REGION_NAME_LENGTH, MAX_REGIONS, regionKey } from '../../../model/time/regions.ts';
 import { LATENCY_TABLE } from './layout.ts';
 
 /** Collects the spellings of site names. Each distinct spelling gets an index, starting at 0. */
@@ -46,9 +46,9 @@ export function createSites({ error }: Table): Sites {
     error(`the table has more than ${MAX_REGIONS} sites, which is the limit: remove some`, line);
 
   function checkName(text: string, line: number): string {
-    if (regionKey(text) === '' || text.length > LONGEST_REGION) {
+    if (regionKey(text) === '' || text.length > MAX_REGION_NAME_LENGTH) {
       throw error(
-        `${quoted(text)} is not a valid site name (a name has letters or digits, and at most ${LONGEST_REGION} characters): ${LATENCY_TABLE.form}`,
+        `${quoted(text)} is not a valid site name (a name has letters or digits, and at most ${MAX_REGION_NAME_LENGTH} characters): ${LATENCY_TABLE.form}`,
         line,
       );
     }
@@ -58,13 +58,13 @@ export function createSites({ error }: Table): Sites {
   function register(text: string, line: number): number {
     const name = checkName(text, line);
     const key = regionKey(name);
-    const alike = byKey.get(key) ?? [];
-    byKey.set(key, alike);
+    const variants = byKey.get(key) ?? [];
+    byKey.set(key, variants);
     if (byKey.size > MAX_REGIONS || byText.size === 4 * MAX_REGIONS) throw tooMany(line);
-    const same = alike.find((other) => other.name.toLowerCase() === name.toLowerCase());
+    const same = variants.find((other) => other.name.toLowerCase() === name.toLowerCase());
     if (same !== undefined) return spellings.indexOf(same);
-    const added = { name, alike, isSender: false, isReceiver: false, isDistinct: false };
-    alike.push(added);
+    const added = { name, alike: variants, isSender: false, isReceiver: false, isDistinct: false };
+    variants.push(added);
     return spellings.push(added) - 1;
   }
 

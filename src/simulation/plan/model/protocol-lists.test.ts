@@ -5,14 +5,14 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { inFolder, KARATE } from '../../../apps/cli/command.fixture.ts';
 import { runOptions } from '../../../apps/cli/flags/run-flags.ts';
-import { askedFor } from '../../../apps/cli/run/asked.ts';
+import { planFromFlags } from '../../../apps/cli/run/plan-from-flags.ts';
 import { planStudy } from '../../../apps/cli/study/simulations.ts';
 import { openStrategies } from '../../plugins/index.ts';
 
 async function plans(flags: string, path = KARATE) {
   const command = runOptions(new Command()).exitOverride();
   command.parse(`--seed 1 ${flags}`.split(' '), { from: 'user' });
-  return (await askedFor([path], command.opts())).map(({ plan }) => plan);
+  return (await planFromFlags([path], command.opts())).map(({ plan }) => plan);
 }
 
 const names = async (flags: string) =>

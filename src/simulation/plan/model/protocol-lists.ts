@@ -13,9 +13,9 @@ import {
 import { appliesIn, SETTINGS, type Setting, type SimulationSpec } from '../../../model/settings.ts';
 import type { LoadedStrategy, Strategies } from '../../../model/strategies/index.ts';
 import type { Overrides } from '../overrides.ts';
-import { hasParameter, lackedParameter, type SimulationCode } from './executions-of.ts';
-import { DEFAULT_LATENCY, spreadsUpdate } from './time-of.ts';
-import { defaultsOf, largestOf } from './workload-of.ts';
+import { describeUnknownParameter, hasParameter, type SimulationCode } from './executions.ts';
+import { canStartAtSource, DEFAULT_LATENCY } from './time-settings.ts';
+import { maxDefaults, resolveProtocolDefaults } from './workload.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 type Lists = Readonly<Record<string, readonly unknown[]>>;
@@ -49,7 +49,7 @@ interface Listed {
  * @param specs the specs of the Simulations that the lists and groups override
  * @throws GossipError `input` if a parameter belongs to no protocol and no algorithm
  */
-export async function sharesOfProtocols(
+export async function divideAmongProtocols(
   lists: Lists,
   groups: readonly Overrides[],
   specs: readonly SimulationSpec[],
@@ -57,7 +57,7 @@ export async function sharesOfProtocols(
 ): Promise<ProtocolShare[]> {
   const whole = [{ lists, groups, specFor: (spec: SimulationSpec) => spec }];
   if ((lists.protocol?.length ?? 0) < 2) return whole;
-  const names = groups.flatMap((group) => group.algorithms ?? specs.map((one) => one.algorithm));
+  const names = groups.flatMap((group) => group.algorithms ?? specs.map((spec) => spec.algorithm));
   const protocols: LoadedProtocol[] = [];
   const algorithms = new Map<string, LoadedStrategy>();
   const errors: GossipError[] = [];
@@ -66,28 +66,29 @@ export async function sharesOfProtocols(
     for (const name of ['default', ...names]) algorithms.set(name, await strategies.load(name));
   });
   // Ignore load errors here: planning reports them later, with their location.
-  if (errors.length > 0 || !protocols.some((one) => isTimedProtocol(one.protocol))) return whole;
+  if (errors.length > 0 || !protocols.some((loaded) => isTimedProtocol(loaded.protocol)))
+    return whole;
   const starts = lists.start ?? specs.map(({ start = 'source' }) => start);
   const listed = { protocols, algorithms, hasSource: starts.includes('source') };
-  const all = codesOf(listed, protocols, names);
+  const all = listCodeCombinations(listed, protocols, names);
   for (const { parameters, written } of groups) {
-    const wrong = Object.keys(parameters).find(
-      (name) => !all.some((one) => hasParameter(one, name)),
+    const unknownName = Object.keys(parameters).find(
+      (name) => !all.some((code) => hasParameter(code, name)),
     );
-    if (wrong === undefined) continue;
-    throw inputError(`${written('parameters')}: ${lackedParameter(wrong, all)}`, {
+    if (unknownName === undefined) continue;
+    throw inputError(`${written('parameters')}: ${describeUnknownParameter(unknownName, all)}`, {
       field: 'spec.parameters',
     });
   }
-  const shares = protocols.map((protocol) => shareOf(protocol, listed, lists, groups, specs));
+  const shares = protocols.map((protocol) => createShare(protocol, listed, lists, groups, specs));
   if (!protocols.some(({ protocol }) => isMembership(protocol))) return shares;
-  const each: TimedDefaults[] = [];
+  const allDefaults: TimedDefaults[] = [];
   await collectErrors(errors, async () => {
     for (const [at, share] of shares.entries())
-      each.push(...defaultsIn(share, protocols[at], specs));
+      allDefaults.push(...defaultsIn(share, protocols[at], specs));
   });
   if (errors.length > 0) return shares;
-  const defaults = largestOf(each);
+  const defaults = maxDefaults(allDefaults);
   return shares.map((share) => ({ ...share, defaults }));
 }
 
@@ -103,12 +104,12 @@ function defaultsIn(
     return share.groups.flatMap((group) => {
       const parameters = { ...spec.parameters, ...group.parameters } as typeof spec.parameters;
       const presets = (share.lists.preset ?? [group.fields.preset ?? spec.preset]) as string[];
-      return presets.map((preset) => defaultsOf(loaded, { preset, parameters }));
+      return presets.map((preset) => resolveProtocolDefaults(loaded, { preset, parameters }));
     });
   });
 }
 
-function shareOf(
+function createShare(
   protocol: LoadedProtocol,
   listed: Listed,
   lists: Lists,
@@ -121,52 +122,59 @@ function shareOf(
     !protocols.some((other) => uses(other, field, value, listed));
 
   /** Keeps only the algorithms, settings and parameters that apply to this protocol. */
-  function ownOf(algorithms: readonly string[], fields: object, parameters: object) {
+  function filterForProtocol(algorithms: readonly string[], fields: object, parameters: object) {
     const kept = algorithms.filter((name) => isKept('algorithm', name));
-    const played = kept.length > 0 ? kept : ['default'];
-    const own = codesOf(listed, [protocol], played);
-    const all = codesOf(listed, protocols, algorithms);
-    const isOwn = ([name]: [string, unknown]) =>
-      own.some((one) => hasParameter(one, name)) || !all.some((one) => hasParameter(one, name));
+    const effectiveAlgorithms = kept.length > 0 ? kept : ['default'];
+    const protocolCodes = listCodeCombinations(listed, [protocol], effectiveAlgorithms);
+    const all = listCodeCombinations(listed, protocols, algorithms);
+    const keepsParameter = ([name]: [string, unknown]) =>
+      protocolCodes.some((code) => hasParameter(code, name)) ||
+      !all.some((code) => hasParameter(code, name));
     const settings = Object.entries(fields).filter(([name, value]) =>
-      settingOf(name)?.role === 'parameter' ? isOwn([name, value]) : isKept(name, value),
+      settingOf(name)?.role === 'parameter' ? keepsParameter([name, value]) : isKept(name, value),
     );
     return {
-      algorithms: played,
+      algorithms: effectiveAlgorithms,
       fields: Object.fromEntries(settings),
-      parameters: Object.fromEntries(Object.entries(parameters).filter(isOwn)),
+      parameters: Object.fromEntries(Object.entries(parameters).filter(keepsParameter)),
     };
   }
 
-  const ownGroups = groups.map((group): Overrides => {
-    const named = group.algorithms ?? specs.map((one) => one.algorithm);
-    const { algorithms, ...own } = ownOf(named, group.fields, group.parameters);
-    return { ...group, ...own, ...(group.algorithms && { algorithms }) };
+  const filteredGroups = groups.map((group): Overrides => {
+    const named = group.algorithms ?? specs.map((spec) => spec.algorithm);
+    const { algorithms, ...filtered } = filterForProtocol(named, group.fields, group.parameters);
+    return { ...group, ...filtered, ...(group.algorithms && { algorithms }) };
   });
-  const ownLists = Object.entries({ ...lists, protocol: [protocol.name] })
+  const filteredLists = Object.entries({ ...lists, protocol: [protocol.name] })
     .map(([field, values]) => [field, values.filter((value) => isKept(field, value))] as const)
     .filter(([, values]) => values.length > 0);
   return {
-    lists: Object.fromEntries(ownLists),
+    lists: Object.fromEntries(filteredLists),
     // Deduplicate groups that differed only in settings that this protocol does not use.
-    groups: [...new Map(ownGroups.map((group) => [JSON.stringify(group), group])).values()],
+    groups: [...new Map(filteredGroups.map((group) => [JSON.stringify(group), group])).values()],
     specFor(spec, overriding) {
-      const { algorithms, fields, parameters } = ownOf([spec.algorithm], spec, spec.parameters);
-      const own = { ...fields, algorithm: algorithms[0], parameters } as SimulationSpec;
-      return isTimedProtocol(protocol.protocol) ? own : likeBroadcasts(own, overriding);
+      const { algorithms, fields, parameters } = filterForProtocol(
+        [spec.algorithm],
+        spec,
+        spec.parameters,
+      );
+      const filteredSpec = { ...fields, algorithm: algorithms[0], parameters } as SimulationSpec;
+      return isTimedProtocol(protocol.protocol)
+        ? filteredSpec
+        : withBroadcastDefaults(filteredSpec, overriding);
     },
   };
 }
 
 /** Applies defaults to an exchange protocol so that it does the same work as the broadcast protocols in its list. */
-function likeBroadcasts(spec: SimulationSpec, overriding: Fields): SimulationSpec {
+function withBroadcastDefaults(spec: SimulationSpec, overriding: Fields): SimulationSpec {
   const given = { ...spec, ...overriding };
   const isRandom = (given.source ?? 'random') === 'random';
   return {
     ...spec,
     ...((given.latency ?? given.regions) === undefined &&
       !given.live && { latency: DEFAULT_LATENCY }),
-    ...(spreadsUpdate(given) && { start: 'source', ...(isRandom && { redraw: 'run' }) }),
+    ...(canStartAtSource(given) && { start: 'source', ...(isRandom && { redraw: 'run' }) }),
   };
 }
 
@@ -186,7 +194,7 @@ function uses(
   if (setting && !appliesIn(setting, isBroadcast ? 'broadcasts' : 'exchanges')) return false;
   // Exchange protocols are idle during the warm-up, so every `warmUp` value would give the same runs.
   if (!isBroadcast) return field === 'source' ? listed.hasSource : field !== 'warmUp';
-  if (isMembership(protocol) && isOfGraph(field, value)) return false;
+  if (isMembership(protocol) && changesEdges(field, value)) return false;
   if (field === 'preset') return Object.hasOwn(protocol.presets ?? {}, `${value}`);
   if (field === 'start') return value === 'source';
   if (field !== 'algorithm' || value === 'default') return true;
@@ -197,12 +205,12 @@ function uses(
  * Checks for the settings that change a graph's edges, which a membership protocol can skip. Skipping any other setting
  * would change its workload, so planning rejects those instead.
  */
-function isOfGraph(field: string, value: unknown): boolean {
+function changesEdges(field: string, value: unknown): boolean {
   return field === 'peers' || (field === 'connect' && value === 'edges');
 }
 
 /** Pairs each protocol with the default algorithm and with each listed algorithm that it uses. */
-function codesOf(
+function listCodeCombinations(
   listed: Listed,
   protocols: readonly LoadedProtocol[],
   names: readonly string[],

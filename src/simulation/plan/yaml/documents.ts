@@ -3,9 +3,9 @@ import { type GossipError, inputError } from '../../../base/errors/index.ts';
 import { heapLimit } from '../../../base/runtime/memory.ts';
 
 /** Maximum nesting depth. Gossip's resources have a few levels, and other programs' resources have a few dozen. */
-const MOST_LEVELS = 100;
+const MAX_DEPTH = 100;
 /** Memory used per token while a document is parsed, in bytes. */
-const BYTES_A_TOKEN = 250;
+const BYTES_PER_TOKEN = 250;
 
 /** The only supported directive. Other directives change how scalars are interpreted. */
 const KNOWN_DIRECTIVE = /^%YAML\s+1\.2\s*$/;
@@ -28,16 +28,18 @@ export function* parseDocuments(
   const parser = new Parser(lines.addNewLine);
   const composer = new Composer({ schema: SCHEMA, stringKeys: true, uniqueKeys: false });
 
-  const placeOf = (offset: number) => {
+  const placeAt = (offset: number) => {
     const { line, col } = lines.linePos(offset);
     return { file, line, column: col };
   };
-  let refusal: GossipError | null = null;
+  let firstError: GossipError | null = null;
   const refuse = (offset: number, reason: string) => {
     // Keep the first error, because the library catches errors that are thrown while it parses a scalar and reports
     // them again.
-    refusal ??= inputError(`this is not YAML: ${reason.slice(0, 200)}`, { place: placeOf(offset) });
-    throw refusal;
+    firstError ??= inputError(`this is not YAML: ${reason.slice(0, 200)}`, {
+      place: placeAt(offset),
+    });
+    throw firstError;
   };
   // By default, the library collects all errors. A file can have millions of them, and each takes time.
   Object.assign(composer, {
@@ -47,12 +49,12 @@ export function* parseDocuments(
   });
 
   lines.addNewLine(0);
-  let left = memory / BYTES_A_TOKEN;
+  let left = memory / BYTES_PER_TOKEN;
   for (const word of new Lexer().lex(text)) {
     if (left-- < 0) {
       throw inputError(
         `reading the file needs more than the available ${Math.floor(memory / 2 ** 20)} MiB of memory; write a graph of this size as an edge list`,
-        { place: placeOf(parser.offset) },
+        { place: placeAt(parser.offset) },
       );
     }
     for (const token of parser.next(word)) {
@@ -60,13 +62,13 @@ export function* parseDocuments(
       if (token.type === 'directive' && !KNOWN_DIRECTIVE.test(token.source)) {
         throw inputError(
           `only YAML 1.2 without other directives is supported: remove the line ${token.source.slice(0, 60)}`,
-          { place: placeOf(token.offset) },
+          { place: placeAt(token.offset) },
         );
       }
       yield* composer.next(token);
     }
-    if (parser.stack.length > MOST_LEVELS) {
-      throw inputError('this is nested too deeply', { place: placeOf(parser.offset) });
+    if (parser.stack.length > MAX_DEPTH) {
+      throw inputError('this is nested too deeply', { place: placeAt(parser.offset) });
     }
   }
   yield* composer.compose(parser.end());

@@ -14,9 +14,9 @@ import {
 import { inputError, placeText } from '../../../base/errors/index.ts';
 
 /** Maximum number of values that all aliases of a document can expand to. */
-const MOST_ALIASED = 10_000;
+const MAX_ALIASED_VALUES = 10_000;
 /** Maximum number of duplicate keys that are reported individually. */
-const MOST_TOLD = 10;
+const MAX_REPORTED_DUPLICATES = 10;
 
 /**
  * Checks the nodes of a YAML document in a single linear-time pass, and replaces aliases with copies of their values.
@@ -34,18 +34,18 @@ export function checkNodes(document: Document, file: string, lines: LineCounter)
 
   const lineOf = (node: unknown) => lines.linePos((node as Node).range?.[0] ?? 0).line;
 
-  function checked(node: unknown): unknown {
-    if (isAlias(node)) return original(node);
+  function checkNode(node: unknown): unknown {
+    if (isAlias(node)) return resolveAlias(node);
     const before = nodes++;
     const anchor = (node as Scalar | null)?.anchor;
     if (anchor) anchors.set(anchor, undefined);
     if (isMap(node)) checkMap(node.items);
-    else if (isCollection(node)) node.items = node.items.map(checked);
+    else if (isCollection(node)) node.items = node.items.map(checkNode);
     if (anchor) anchors.set(anchor, { node: node as Node, size: nodes - before });
     return node;
   }
 
-  function original(alias: Alias): Node {
+  function resolveAlias(alias: Alias): Node {
     const place = { file, line: lineOf(alias) };
     const anchor = anchors.get(alias.source);
     if (anchor === undefined) {
@@ -56,9 +56,9 @@ export function checkNodes(document: Document, file: string, lines: LineCounter)
     }
     nodes += anchor.size;
     aliased += anchor.size;
-    if (aliased > MOST_ALIASED) {
+    if (aliased > MAX_ALIASED_VALUES) {
       throw inputError(
-        `aliases (*name) expand to more than ${MOST_ALIASED} values: write the values out`,
+        `aliases (*name) expand to more than ${MAX_ALIASED_VALUES} values: write the values out`,
         { place },
       );
     }
@@ -70,8 +70,8 @@ export function checkNodes(document: Document, file: string, lines: LineCounter)
   function checkMap(pairs: readonly Pair[]): void {
     const known = new Map<string, Pair>();
     for (const pair of pairs) {
-      pair.key = checked(pair.key);
-      pair.value = checked(pair.value);
+      pair.key = checkNode(pair.key);
+      pair.value = checkNode(pair.value);
       const key = String(pair.key);
       const first = known.get(key);
       if (first === undefined) {
@@ -93,10 +93,10 @@ export function checkNodes(document: Document, file: string, lines: LineCounter)
     }
   }
 
-  checked(document.contents);
-  const more = repeated.length - MOST_TOLD;
+  checkNode(document.contents);
+  const more = repeated.length - MAX_REPORTED_DUPLICATES;
   return more > 0
-    ? [...repeated.slice(0, MOST_TOLD), `${file}: ${more} more keys are duplicates`]
+    ? [...repeated.slice(0, MAX_REPORTED_DUPLICATES), `${file}: ${more} more keys are duplicates`]
     : repeated;
 }
 

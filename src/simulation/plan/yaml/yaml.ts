@@ -3,10 +3,10 @@ import { inputError } from '../../../base/errors/index.ts';
 import { type Locate, readText } from '../../../graph/formats/index.ts';
 import { parseDocuments } from './documents.ts';
 import { checkNodes } from './nodes.ts';
-import { keepTexts } from './texts.ts';
+import { restoreStringFields } from './string-fields.ts';
 
 /** Maximum size of a file, in bytes. */
-const LARGEST = 2 ** 28;
+const MAX_FILE_BYTES = 2 ** 28;
 
 /** A non-empty document of a YAML file. */
 export interface YamlDocument {
@@ -26,15 +26,15 @@ export async function readYaml(
   file: string,
   chunks: AsyncIterable<Uint8Array>,
 ): Promise<YamlDocument[]> {
-  const text = await readText(file, chunks, LARGEST);
+  const text = await readText(file, chunks, MAX_FILE_BYTES);
   const lines = new LineCounter();
   const documents: YamlDocument[] = [];
   for (const document of parseDocuments(file, text, lines)) {
     const warnings = checkNodes(document, file, lines);
-    keepTexts(document);
+    restoreStringFields(document);
     const value = document.toJS();
     if (value === null) continue;
-    documents.push({ value, locate: (path) => lineOf(document, path, lines), warnings });
+    documents.push({ value, locate: (path) => findLine(document, path, lines), warnings });
   }
   if (documents.length > 0) return documents;
   throw inputError('the file is empty: it has no Graph and no Simulation', {
@@ -42,7 +42,7 @@ export async function readYaml(
   });
 }
 
-function lineOf(
+function findLine(
   document: Document,
   path: (string | number)[],
   lines: LineCounter,

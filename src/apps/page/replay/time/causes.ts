@@ -13,7 +13,7 @@ import type {
   TimedProtocol,
   TimedValues,
 } from '../../../../model/protocols/timed-protocol.ts';
-import { timerNameOf } from '../../../../model/protocols/timer-name.ts';
+import { describeTimer } from '../../../../model/protocols/timer-name.ts';
 import { createDelay } from '../../../../model/time/latency.ts';
 import type { Recorder } from './recorder.ts';
 
@@ -36,7 +36,7 @@ interface Cause {
  * The envelope of a message. The engine copies messages, so the envelope refers to its cause by id instead of by
  * reference.
  */
-interface Letter {
+interface Envelope {
   readonly kind: unknown;
   readonly cause: number;
   readonly value: unknown;
@@ -55,11 +55,11 @@ export function followCauses(recorder: Recorder): Instrument {
     const { warmUp } = run.time;
     const kinds = protocol.kinds ?? ['item'];
     const delay = createDelay(run.configuration, run.time.network.latency, run.repetition);
-    const onTheirWay = new Map<number, Cause>();
+    const inFlight = new Map<number, Cause>();
     const states: unknown[] = [];
-    let [letters, now] = [0, 0];
+    let [lastCauseId, now] = [0, 0];
     let current: Cause;
-    let own: { -readonly [Name in keyof Node]: Node[Name] };
+    let instrumented: { -readonly [Name in keyof Node]: Node[Name] };
 
     const before = () => (recorder.followsHops(now) ? current : null);
 
@@ -68,10 +68,10 @@ export function followCauses(recorder: Recorder): Instrument {
         const { kind } = Object(value);
         const name = protocol.kinds ? (kind ?? kinds[0]) : kinds[0];
         const message = { to, left: 0, index: -1, isDialed: false };
-        onTheirWay.set(++letters, {
+        inFlight.set(++lastCauseId, {
           ...{ before: before(), begin: now, node: node.id, name, due: 0, message },
         });
-        send(to, { kind, cause: letters, value } satisfies Letter, bytes);
+        send(to, { kind, cause: lastCauseId, value } satisfies Envelope, bytes);
       };
       return {
         ...node,
@@ -80,7 +80,7 @@ export function followCauses(recorder: Recorder): Instrument {
         dial: post(node.dial),
         sendDatagram: post(node.sendDatagram),
         setTimer(wait, value) {
-          const [name, due] = [timerNameOf(protocol, value), now + Math.round(wait * 1000)];
+          const [name, due] = [describeTimer(protocol, value), now + Math.round(wait * 1000)];
           const from = current.message ? current : before();
           const cause: Cause = { before: from, begin: now, node: node.id, name, due };
           node.setTimer(wait, { cause, value });
@@ -90,17 +90,17 @@ export function followCauses(recorder: Recorder): Instrument {
 
     /** Calls a handler. For a call without a message or timer, `cause` is the name of the handler. */
     function handle<Result>(node: Node, cause: Cause | string, handler: (node: Node) => Result) {
-      own ??= nodeFor(node);
-      own.id = node.id;
-      own.now = node.now;
-      own.state = node.state;
+      instrumented ??= nodeFor(node);
+      instrumented.id = node.id;
+      instrumented.now = node.now;
+      instrumented.state = node.state;
       now = Math.round(node.now * 1000);
       current =
         typeof cause === 'string'
           ? { before: null, begin: -Infinity, node: node.id, name: cause, due: -Infinity }
           : cause;
       recorder.beginEdges(now, peersOf);
-      const result = handler(own);
+      const result = handler(instrumented);
       if (cause === 'start') states[node.id] = result;
       recorder.updateEdges(now, node.id, peersOf);
       return result;
@@ -113,9 +113,9 @@ export function followCauses(recorder: Recorder): Instrument {
     }
 
     function onMessage(traced: TracedMessage): void {
-      const { cause: number, value } = traced.message as Letter;
+      const { cause: number, value } = traced.message as Envelope;
       const { from, to, left, arrives } = traced;
-      const cause = onTheirWay.get(number)!;
+      const cause = inFlight.get(number)!;
       const message = cause.message!;
       message.left = warmUp + Math.round(left * 1000);
       message.isDialed = traced.transport === 'dialed';
@@ -123,7 +123,7 @@ export function followCauses(recorder: Recorder): Instrument {
       cause.due = isLost ? message.left + delay(from, to) : warmUp + Math.round(arrives * 1000);
       const kind = kinds.indexOf(traced.kind);
       message.index = recorder.messages.add(from, to, kind, message.left, cause.due, isLost);
-      if (isLost) onTheirWay.delete(number);
+      if (isLost) inFlight.delete(number);
       run.onMessage?.({ ...traced, message: value });
     }
 
@@ -138,36 +138,41 @@ export function followCauses(recorder: Recorder): Instrument {
         const { message, name } = current.message ? current : (current.before ?? current);
         return message && (received.get(`${from} ${node} ${name}`) ?? -1);
       },
-      steps: (since) => stepsOf(current, since, now, run, delay),
+      steps: (since) => traceSteps(current, since, now, run, delay),
     });
 
     const { start, timeout, unreachable, reachable, end } = protocol;
     const wrapped: TimedProtocol = {
       ...protocol,
-      start: start && ((node) => handle(node, 'start', (own) => protocol.start!(own as never))),
-      publish: (node, item) => handle(node, 'publish', (own) => protocol.publish(own, item)),
-      receive(node, from, letter) {
-        const { cause: number, value } = letter as Letter;
-        const cause = onTheirWay.get(number)!;
-        onTheirWay.delete(number);
+      start:
+        start &&
+        ((node) => handle(node, 'start', (instrumented) => protocol.start!(instrumented as never))),
+      publish: (node, item) =>
+        handle(node, 'publish', (instrumented) => protocol.publish(instrumented, item)),
+      receive(node, from, envelope) {
+        const { cause: number, value } = envelope as Envelope;
+        const cause = inFlight.get(number)!;
+        inFlight.delete(number);
         const { index } = cause.message!;
         if (index >= 0) received.set(`${from} ${node.id} ${cause.name}`, index);
         else if (received.size > 0) received.delete(`${from} ${node.id} ${cause.name}`);
-        handle(node, cause, (own) => protocol.receive(own, from, value));
+        handle(node, cause, (instrumented) => protocol.receive(instrumented, from, value));
       },
       timeout:
         timeout &&
         ((node, timer) => {
           const { cause, value } = timer as { cause: Cause; value: unknown };
-          handle(node, cause, (own) => protocol.timeout!(own, value));
+          handle(node, cause, (instrumented) => protocol.timeout!(instrumented, value));
         }),
       unreachable:
         unreachable &&
-        ((node, peer) => handle(node, 'unreachable', (own) => protocol.unreachable!(own, peer))),
+        ((node, peer) =>
+          handle(node, 'unreachable', (instrumented) => protocol.unreachable!(instrumented, peer))),
       reachable:
         reachable &&
-        ((node, peer) => handle(node, 'reachable', (own) => protocol.reachable!(own, peer))),
-      end: end && ((node) => handle(node, 'end', (own) => protocol.end!(own))),
+        ((node, peer) =>
+          handle(node, 'reachable', (instrumented) => protocol.reachable!(instrumented, peer))),
+      end: end && ((node) => handle(node, 'end', (instrumented) => protocol.end!(instrumented))),
     };
     return [
       { ...run, onMessage },
@@ -180,7 +185,7 @@ export function followCauses(recorder: Recorder): Instrument {
  * Breaks the time from `since` to `now` into steps, by following the chain of causes back from the current handler
  * call.
  */
-function stepsOf(
+function traceSteps(
   last: Cause,
   since: number,
   now: number,

@@ -10,7 +10,7 @@ import {
 } from '../../../../base/gen/gossip/v1/recording_pb.ts';
 
 /** Maximum length of a list. An entry takes up to 16 bytes on the wire. */
-const MOST_ENTRIES = 400_000;
+const MAX_ENTRIES = 400_000;
 
 /** Returns the entries of a list up to time `end`. `ms` converts a time to the recording's timeline, in milliseconds. */
 type Until<List> = (end: number, ms: (time: number) => number) => List;
@@ -43,7 +43,7 @@ export function createMessages(begin: number): Messages {
   return {
     add(from, to, kind, left, arrived, isLost) {
       if (arrived < begin) return -1;
-      if (senders.length === MOST_ENTRIES) {
+      if (senders.length === MAX_ENTRIES) {
         cutAt = Math.min(cutAt, left);
         return -1;
       }
@@ -61,11 +61,11 @@ export function createMessages(begin: number): Messages {
       arrivals[index] = time;
     },
     until(end, ms) {
-      const some = upTo(lefts, end);
+      const truncate = upTo(lefts, end);
       return {
-        ...{ senders: some(senders), receivers: some(receivers) },
-        ...{ kinds: some(kinds), fates: some(fates) as MessageFate[] },
-        ...{ left: some(lefts).map(ms), arrived: some(arrivals).map(ms) },
+        ...{ senders: truncate(senders), receivers: truncate(receivers) },
+        ...{ kinds: truncate(kinds), fates: truncate(fates) as MessageFate[] },
+        ...{ left: truncate(lefts).map(ms), arrived: truncate(arrivals).map(ms) },
         cutAt: cutAt < end ? ms(cutAt) : undefined,
       };
     },
@@ -85,7 +85,7 @@ export function createChanges(): Changes {
   let cutAt = Infinity;
   return {
     add(time, node, peer, value) {
-      if (times.length === MOST_ENTRIES) {
+      if (times.length === MAX_ENTRIES) {
         cutAt = Math.min(cutAt, time);
         return false;
       }
@@ -96,10 +96,10 @@ export function createChanges(): Changes {
       return true;
     },
     until(end, ms) {
-      const some = upTo(times, end);
+      const truncate = upTo(times, end);
       return {
-        ...{ times: some(times).map(ms), nodes: some(nodes), peers: some(peers) },
-        ...{ values: some(values), cutAt: cutAt < end ? ms(cutAt) : undefined },
+        ...{ times: truncate(times).map(ms), nodes: truncate(nodes), peers: truncate(peers) },
+        ...{ values: truncate(values), cutAt: cutAt < end ? ms(cutAt) : undefined },
       };
     },
   };
@@ -111,7 +111,7 @@ function upTo(times: readonly number[], end: number): (list: number[]) => number
   return (list) => list.slice(0, length);
 }
 
-type PeersOf = (node: number) => Iterable<number>;
+type PeerLookup = (node: number) => Iterable<number>;
 
 /** Tracks the overlay edges that a protocol reports. */
 export interface Edges {
@@ -119,9 +119,9 @@ export interface Edges {
    * Must be called before each handler. The first call within the recorded period records the initial edges of all
    * nodes.
    */
-  beginEdges(time: number, peersOf: PeersOf): void;
+  beginEdges(time: number, peersOf: PeerLookup): void;
   /** Records how a handler has changed the edges of its node. */
-  updateEdges(time: number, node: number, peersOf: PeersOf): void;
+  updateEdges(time: number, node: number, peersOf: PeerLookup): void;
   readonly changes: Changes;
 }
 
@@ -131,21 +131,21 @@ export function createEdges(nodeCount: number, begin: number): Edges {
   const known: Set<number>[] = [];
   let hasRoom = true;
 
-  function updateEdges(time: number, node: number, peersOf: PeersOf): void {
-    const had = known[node];
-    if (had === undefined || !hasRoom) return;
+  function updateEdges(time: number, node: number, peersOf: PeerLookup): void {
+    const previousPeers = known[node];
+    if (previousPeers === undefined || !hasRoom) return;
     let kept = 0;
-    for (const peer of peersOf(node)) kept += had.has(peer) ? 1 : Infinity;
-    if (kept === had.size) return;
+    for (const peer of peersOf(node)) kept += previousPeers.has(peer) ? 1 : Infinity;
+    if (kept === previousPeers.size) return;
     known[node] = new Set(peersOf(node));
-    for (const peer of had) if (!known[node].has(peer)) changes.add(time, node, peer, 0);
+    for (const peer of previousPeers) if (!known[node].has(peer)) changes.add(time, node, peer, 0);
     for (const peer of known[node]) {
       if (peer >>> 0 !== peer || peer >= nodeCount) {
         throw new Error(
           `drawing.edges contains ${peer}, but must contain only node indices from 0 to ${nodeCount - 1}`,
         );
       }
-      if (!had.has(peer)) hasRoom = changes.add(time, node, peer, 1);
+      if (!previousPeers.has(peer)) hasRoom = changes.add(time, node, peer, 1);
     }
   }
 

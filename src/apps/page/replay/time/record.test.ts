@@ -6,7 +6,7 @@ import { broadcastOf, exchangesOf, playTraced } from '../../../../engine/events/
 import { playOnHosts } from '../../../../engine/live/hosts.fixture.ts';
 import { graphFromEdges } from '../../../../graph/index.ts';
 import { TIMED_PROTOCOLS } from '../../../../model/protocols/timed-protocols.ts';
-import { OUTCOMES_IN_TIME } from '../../../../simulation/record/outcomes.ts';
+import { TIMED_OUTCOME_LIST } from '../../../../simulation/record/outcomes.ts';
 import { NO_GRAPH, simulateWith } from '../../../library/simulate-with.ts';
 import { recordRun, recordTrace } from './record.ts';
 
@@ -111,7 +111,7 @@ test('in any run, steps add up to the times of deliveries, and counts are those 
           ? { start: 'source' }
           : { items: 2, warmUp: '20s', duration: '8s' };
         const { host, row } = await simulated({ nodes: 24, ...options, ...workload });
-        const outcomes = OUTCOMES_IN_TIME.filter(({ name }) => name in row);
+        const outcomes = TIMED_OUTCOME_LIST.filter(({ name }) => name in row);
         const recordings = [];
         for (const item of isExchange ? [1] : [1, 2])
           recordings.push(await recordRun(host, 1, { item, outcomes }));

@@ -14,19 +14,19 @@ import { createTimedRun } from '../../../../engine/events/run.ts';
 import { createJudge } from '../../../../engine/live/judge.ts';
 import {
   FACT,
-  onHosts,
   type Trace,
   type TraceSoFar,
   WIDTH,
+  withMeasuredLatencies,
 } from '../../../../engine/live/trace.ts';
 import type { HostConfiguration } from '../../../../model/index.ts';
 import { isMembership } from '../../../../model/protocols/timed-protocol.ts';
 import { createDelay } from '../../../../model/time/latency.ts';
 import type { RunOutcome } from '../../../../simulation/record/outcomes.ts';
-import { edgesOf } from '../edges.ts';
+import { listEdgeEndpoints } from '../edges.ts';
 import { createYield } from '../yield.ts';
 import { followCauses } from './causes.ts';
-import { createRecorder, itemCountOf, type Recorder } from './recorder.ts';
+import { countItems, createRecorder, type Recorder } from './recorder.ts';
 
 /** What to record of a run. */
 export interface RecordOptions {
@@ -44,8 +44,8 @@ export interface RecordOptions {
 }
 
 /** The number of events to simulate between two checks of the clock, and the maximum total, which takes about a minute. */
-const SLICE = 2048;
-const MOST_EVENTS = 2 ** 25;
+const EVENTS_PER_SLICE = 2048;
+const MAX_EVENTS = 2 ** 25;
 
 /**
  * Simulates a repetition (numbered from 1) of a timed configuration, and returns its recording.
@@ -58,17 +58,21 @@ export async function recordRun(
   repetition: number,
   options: RecordOptions = {},
 ): Promise<Recording> {
-  const recorder = createRecorder(configuration, repetition, itemOf(configuration, options.item));
+  const recorder = createRecorder(
+    configuration,
+    repetition,
+    resolveItem(configuration, options.item),
+  );
   const observer = { meters: recorder.meters, instrument: followCauses(recorder) };
   const run = createTimedRun(configuration, repetition, undefined, observer);
   const yieldIfDue = createYield(options.signal);
-  for (let events = 0; events < MOST_EVENTS; events += SLICE) {
-    const measured = run.advance(SLICE);
-    if (measured !== null) return recordingOf(configuration, recorder, measured, options);
+  for (let events = 0; events < MAX_EVENTS; events += EVENTS_PER_SLICE) {
+    const measured = run.advance(EVENTS_PER_SLICE);
+    if (measured !== null) return finishRecording(configuration, recorder, measured, options);
     await yieldIfDue();
   }
   throw inputError(
-    `the run has more than ${MOST_EVENTS} events, which is the limit for visualization: use fewer nodes or items, or a shorter duration`,
+    `the run has more than ${MAX_EVENTS} events, which is the limit for visualization: use fewer nodes or items, or a shorter duration`,
   );
 }
 
@@ -85,9 +89,13 @@ export async function recordTrace(
   options: RecordOptions = {},
 ): Promise<Recording> {
   // A single item finishes spreading quickly, so by default show the whole run while it is in progress.
-  const item = itemOf(configuration, options.item ?? ('until' in trace ? 0 : undefined));
+  const item = resolveItem(configuration, options.item ?? ('until' in trace ? 0 : undefined));
   const recorder = createRecorder(configuration, repetition, item);
-  const addMessages = followFacts(onHosts(configuration, trace.hosts), repetition, recorder);
+  const addMessages = followFacts(
+    withMeasuredLatencies(configuration, trace.hosts),
+    repetition,
+    recorder,
+  );
   const judge = createJudge(configuration, repetition, 1, recorder);
   const yieldIfDue = createYield(options.signal);
   for (const piece of trace.facts) {
@@ -97,11 +105,15 @@ export async function recordTrace(
   }
   judge.add(0, new Float64Array(0), 'until' in trace ? trace.until : Infinity);
   const reached = 'until' in trace ? trace.until : judge.end(trace);
-  return { ...recordingOf(configuration, recorder, reached, options), edgesName: '', isLive: true };
+  return {
+    ...finishRecording(configuration, recorder, reached, options),
+    edgesName: '',
+    isLive: true,
+  };
 }
 
-function itemOf(configuration: HostConfiguration, wanted: number | undefined): number {
-  const count = itemCountOf(configuration);
+function resolveItem(configuration: HostConfiguration, wanted: number | undefined): number {
+  const count = countItems(configuration);
   const { timedProtocol, faults } = configuration;
   const isAboutViews = isMembership(timedProtocol) && (faults?.outages.length ?? 0) > 0;
   if (wanted === undefined) return count === 0 || isAboutViews ? 0 : 1;
@@ -118,8 +130,8 @@ function itemOf(configuration: HostConfiguration, wanted: number | undefined): n
 function followFacts(configuration: HostConfiguration, repetition: number, recorder: Recorder) {
   const { latency, measured } = configuration.time!.network;
   const { nodeCount } = configuration.graph;
-  const [modeled, real] = [latency, measured!].map((one) =>
-    createDelay(configuration, one, repetition),
+  const [modeled, real] = [latency, measured!].map((model) =>
+    createDelay(configuration, model, repetition),
   );
   /** The messages that have not been matched to a copy yet, keyed by sender and receiver. */
   const open = new Map<number, { index: number; left: number; due: number }[]>();
@@ -128,9 +140,9 @@ function followFacts(configuration: HostConfiguration, repetition: number, recor
     steps: () => [],
     message(node, from, time) {
       const sent = open.get(from * nodeCount + node) ?? [];
-      const away = (at: number) => Math.abs(sent[at].due - time);
+      const distance = (at: number) => Math.abs(sent[at].due - time);
       let nearest = sent.findLastIndex(({ left }) => left < time);
-      while (nearest > 0 && away(nearest - 1) <= away(nearest)) nearest--;
+      while (nearest > 0 && distance(nearest - 1) <= distance(nearest)) nearest--;
       if (nearest === -1) return -1;
       const [{ index }] = sent.splice(nearest, 1);
       recorder.messages.arrive(index, time);
@@ -157,7 +169,7 @@ function followFacts(configuration: HostConfiguration, repetition: number, recor
  *
  * @param reached the measurements of a finished run, or the time up to which a live run in progress is known
  */
-function recordingOf(
+function finishRecording(
   { graph, time, timedProtocol }: HostConfiguration,
   recorder: Recorder,
   reached: TimedMeasurements | number,
@@ -175,7 +187,7 @@ function recordingOf(
   recording.messages!.kindNames = [...kinds];
   recording.network = create(RecordedNetworkSchema, {
     names: Array.from({ length: graph.nodeCount }, (_, node) => names?.[node] ?? `${node}`),
-    ...edgesOf(graph),
+    ...listEdgeEndpoints(graph),
     ...(latency.kind === 'regions' && {
       regions: Array.from(
         { length: latency.count },

@@ -52,13 +52,13 @@ export interface Recorder extends Edges {
 }
 
 /** Returns the number of items that a run has. */
-export function itemCountOf({ time, aggregate }: HostConfiguration): number {
+export function countItems({ time, aggregate }: HostConfiguration): number {
   return time!.workload.kind === 'broadcast' ? time!.workload.items : +(aggregate !== 'mean');
 }
 
 /**
  * Creates the recorder of a repetition (numbered from 1). `item` is the item to follow, as in Recording, and must not
- * exceed the result of `itemCountOf`.
+ * exceed the result of `countItems`.
  */
 export function createRecorder(
   configuration: HostConfiguration,
@@ -90,7 +90,9 @@ export function createRecorder(
       const items = copies.items(now);
       const isSpreading = !isOver && items[item - 1]?.reached !== items[item - 1]?.receivers;
       const wanted =
-        item === 0 || isSpreading ? Infinity : lengthOf(first, copies.hops, copies.duplicates);
+        item === 0 || isSpreading
+          ? Infinity
+          : computeShownDuration(first, copies.hops, copies.duplicates);
       const end = Math.max(first, Math.min(now, first + wanted));
       const joiners = Array.from(faults.goneAt.keys()).filter((node) => !faults.isFounder(node));
       return create(RecordingSchema, {
@@ -99,7 +101,7 @@ export function createRecorder(
         hops: copies.hops.map((hop) => ({ ...hop, time: ms(hop.time) })),
         duplicates: copies.duplicates.map(ms),
         edges: edges.changes.until(end, ms),
-        outages: outagesOf(faults, joiners).until(end, ms),
+        outages: listOutages(faults, joiners).until(end, ms),
         ...(beliefs && {
           beliefs: { hasFullViews: isFull, joiners, changes: beliefs.until(end, ms) },
         }),
@@ -109,16 +111,20 @@ export function createRecorder(
 }
 
 /** How long to show an item that reaches no node, in microseconds. */
-const UNDELIVERED = 1e6;
+const UNDELIVERED_DURATION_US = 1e6;
 
 /**
  * Returns how long to show an item: long enough to include duplicates and the replies to them, but not very late
  * duplicates.
  */
-function lengthOf(begin: number, hops: readonly Hop[], duplicates: readonly number[]): number {
+function computeShownDuration(
+  begin: number,
+  hops: readonly Hop[],
+  duplicates: readonly number[],
+): number {
   const last = (hops.at(-1)?.time ?? begin) - begin;
   const lastCopy = Math.max(last, (duplicates.at(-1) ?? begin) - begin);
-  return last === 0 ? UNDELIVERED : Math.ceil(Math.min(1.6 * last, 1.3 * lastCopy));
+  return last === 0 ? UNDELIVERED_DURATION_US : Math.ceil(Math.min(1.6 * last, 1.3 * lastCopy));
 }
 
 /** Creates meters that record the copies of items that nodes receive. */
@@ -127,7 +133,7 @@ function createCopies(faults: TimedFaults, followed: number, messages: Messages)
   const hops: Hop[] = [];
   const duplicates: number[] = [];
   /** The index in `hops` of each node's hop. */
-  const hopOf = new Map<number, number>();
+  const hopIndexByNode = new Map<number, number>();
   const items: {
     published: number;
     since: number;
@@ -145,7 +151,7 @@ function createCopies(faults: TimedFaults, followed: number, messages: Messages)
     | undefined;
 
   function addHop(hop: Hop): void {
-    hopOf.set(hop.node, hops.length);
+    hopIndexByNode.set(hop.node, hops.length);
     hops.push(hop);
   }
 
@@ -162,13 +168,13 @@ function createCopies(faults: TimedFaults, followed: number, messages: Messages)
     if (followed === 0) return;
     if (!isFirst && goneAt[node] === Infinity) duplicates.push(time);
     if (!isFirst) return;
-    const ofSender = from === null ? undefined : hopOf.get(from);
+    const senderHop = from === null ? undefined : hopIndexByNode.get(from);
     // A node that relays chunks forwards them before it has the whole item. In that case, show the path of the last
     // chunk, starting at the source.
     const isRelayed =
       items[item] !== undefined &&
-      (ofSender === undefined || hops[ofSender].time > (explainer.sentAt?.() ?? Infinity));
-    const before = isRelayed ? undefined : ofSender;
+      (senderHop === undefined || hops[senderHop].time > (explainer.sentAt?.() ?? Infinity));
+    const before = isRelayed ? undefined : senderHop;
     const since = isRelayed ? items[item].since : hops[before ?? -1]?.time;
     const steps = since === undefined ? [] : explainer.steps(since);
     addHop({ node, time, before, steps, counts: finalValue === undefined && counts(node, item) });
@@ -177,7 +183,7 @@ function createCopies(faults: TimedFaults, followed: number, messages: Messages)
   const counts = (node: number, item: number) =>
     goneAt[node] === Infinity && !faults.isCrashed(node, items[item].published);
 
-  const ofItems: typeof createDeliveries = (nodeCount) => {
+  const createRecordingDeliveries: typeof createDeliveries = (nodeCount) => {
     const deliveries = createDeliveries(nodeCount, faults);
     return {
       ...deliveries,
@@ -208,7 +214,7 @@ function createCopies(faults: TimedFaults, followed: number, messages: Messages)
     };
   };
 
-  const ofExchanges: typeof createAgreement = (run, driver, ...rest) => {
+  const createRecordingAgreement: typeof createAgreement = (run, driver, ...rest) => {
     const agreement = createAgreement(run, driver, ...rest);
     if (run.configuration.aggregate === 'mean') return agreement;
     const holds = (node: number) => agreement.hopsFrom(node) > 0;
@@ -220,7 +226,7 @@ function createCopies(faults: TimedFaults, followed: number, messages: Messages)
     finalValue = (end) => {
       const receivers = nodes.filter((node) => goneAt[node] > end && !sources.has(node));
       const reached = receivers.filter(holds);
-      for (const node of followed > 0 ? reached : []) hops[hopOf.get(node)!].counts = true;
+      for (const node of followed > 0 ? reached : []) hops[hopIndexByNode.get(node)!].counts = true;
       const last = reached.reduce((latest, node) => Math.max(latest, since[node]), time);
       return { receivers: receivers.length, reached: reached.length, last: (last - time) / 1000 };
     };
@@ -239,7 +245,10 @@ function createCopies(faults: TimedFaults, followed: number, messages: Messages)
 
   return {
     ...{ hops, duplicates },
-    meters: { createDeliveries: ofItems, createAgreement: ofExchanges },
+    meters: {
+      createDeliveries: createRecordingDeliveries,
+      createAgreement: createRecordingAgreement,
+    },
     explainBy(given: Explainer): void {
       explainer = given;
     },
@@ -290,11 +299,11 @@ function createBeliefs(warmUp: number) {
   return { createViews: recording, until };
 }
 
-function outagesOf(faults: TimedFaults, joiners: readonly number[]) {
+function listOutages(faults: TimedFaults, joiners: readonly number[]) {
   const all = joiners.map((node) => [0, node]);
   faults.forEachChange((node, time) => all.push([time, node]));
   const changes = createChanges();
-  for (const [time, node] of all.sort(([one], [other]) => one - other)) {
+  for (const [time, node] of all.sort(([timeA], [timeB]) => timeA - timeB)) {
     changes.add(time, node, 0, faults.isCrashed(node, time) ? 2 : +faults.isPaused(node, time));
   }
   return changes;

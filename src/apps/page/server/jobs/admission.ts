@@ -5,7 +5,7 @@ import { parseReadingTexts } from '../../../../graph/formats/index.ts';
 import type { GraphSource } from '../../../../graph/index.ts';
 import type { NamedBytes } from '../../../../simulation/plan/index.ts';
 import type { Preparation, PreparedSimulation } from './prepare.ts';
-import { ofRequest, type Problem, problemsOf } from './problems.ts';
+import { type Problem, requestProblem, toProblems } from './problems.ts';
 
 /** The fields of a SourceFile. */
 export type UploadedFile = Pick<SourceFile, 'name' | 'content'> &
@@ -29,7 +29,7 @@ export interface JobLimits {
  * @param waiting the number of simulations that would be queued
  * @throws ConnectError ResourceExhausted that names the exceeded limits
  */
-export function refuseBeyond(
+export function enforceLimits(
   limits: JobLimits,
   simulations: readonly PreparedSimulation[],
   waiting: number,
@@ -38,44 +38,44 @@ export function refuseBeyond(
   for (const { name, graphs, runs } of simulations) {
     for (const { source } of graphs) {
       const { nodeCount } = source.graph;
-      if (isBeyond(nodeCount, limits.nodes))
+      if (exceeds(nodeCount, limits.nodes))
         problems.push(
           `the graph ${source.name} has ${nodeCount} nodes: at most ${limits.nodes} are allowed on this server`,
         );
     }
-    if (isBeyond(runs, limits.runs)) {
+    if (exceeds(runs, limits.runs)) {
       problems.push(
         `${name} has ${runs} runs (graphs × parameter combinations × repetitions): at most ${limits.runs} are allowed on this server`,
       );
     }
   }
-  if (isBeyond(waiting, limits.waiting)) {
+  if (exceeds(waiting, limits.waiting)) {
     problems.push(
       `${waiting} simulations would be queued: at most ${limits.waiting} are allowed on this server; try again later`,
     );
   }
   if (problems.length > 0)
-    throw refusal([...new Set(problems)].map(ofRequest), Code.ResourceExhausted);
+    throw createRequestError([...new Set(problems)].map(requestProblem), Code.ResourceExhausted);
 }
 
-function isBeyond(count: number, limit: number): boolean {
+function exceeds(count: number, limit: number): boolean {
   return limit > 0 && count > limit;
 }
 
-/** Limits for the files of a request; `MOST_BYTES` is their total size. */
-const MOST_FILES = 100;
-const LONGEST_NAME = 255;
-const MOST_BYTES = 32 * 2 ** 20;
+/** Limits for the files of a request; `MAX_BYTES` is their total size. */
+const MAX_FILES = 100;
+const MAX_NAME_LENGTH = 255;
+const MAX_BYTES = 32 * 2 ** 20;
 
 /** Checks the number, size and names of files, before they are read. */
 function fileProblems(files: readonly UploadedFile[]): Problem[] {
-  if (files.length > MOST_FILES)
-    return [ofRequest(`${files.length} files: at most ${MOST_FILES} are accepted at once`)];
+  if (files.length > MAX_FILES)
+    return [requestProblem(`${files.length} files: at most ${MAX_FILES} are accepted at once`)];
   const bytes = files.reduce((sum, { content }) => sum + content.length, 0);
-  if (bytes > MOST_BYTES) {
+  if (bytes > MAX_BYTES) {
     return [
-      ofRequest(
-        `the files total ${Math.ceil(bytes / 2 ** 20)} MiB: at most ${MOST_BYTES / 2 ** 20} MiB are accepted; use gossip run for larger files`,
+      requestProblem(
+        `the files total ${Math.ceil(bytes / 2 ** 20)} MiB: at most ${MAX_BYTES / 2 ** 20} MiB are accepted; use gossip run for larger files`,
       ),
     ];
   }
@@ -83,7 +83,9 @@ function fileProblems(files: readonly UploadedFile[]): Problem[] {
   return files.flatMap(({ name }) => {
     const problem = names.has(name) ? 'another file has the same name' : nameProblem(name);
     names.add(name);
-    return problem === null ? [] : [ofRequest(`${JSON.stringify(name.slice(0, 80))}: ${problem}`)];
+    return problem === null
+      ? []
+      : [requestProblem(`${JSON.stringify(name.slice(0, 80))}: ${problem}`)];
   });
 }
 
@@ -92,7 +94,7 @@ function fileProblems(files: readonly UploadedFile[]): Problem[] {
  * file again.
  */
 function nameProblem(name: string): string | null {
-  if (name.length > LONGEST_NAME) return `the name is longer than ${LONGEST_NAME} characters`;
+  if (name.length > MAX_NAME_LENGTH) return `the name is longer than ${MAX_NAME_LENGTH} characters`;
   if (/[/\\]/.test(name) || /^\.*$/.test(name))
     return 'the name must not be empty or contain a path';
   if (!name.isWellFormed() || /\p{C}/u.test(name)) return 'the name contains control characters';
@@ -100,33 +102,36 @@ function nameProblem(name: string): string | null {
 }
 
 /** Maximum number of stored graphs per request. */
-const MOST_GRAPHS = 16;
+const MAX_GRAPHS = 16;
 
 /** Loads the distinct graphs of stored simulations that a request refers to. Throws ConnectError if a graph is missing. */
 export async function storedGraphs(
   wanted: readonly { readonly folder: string; readonly graph: string }[],
-  graphOf: (folder: string, graph: string) => Promise<GraphSource>,
+  loadGraph: (folder: string, graph: string) => Promise<GraphSource>,
 ): Promise<GraphSource[]> {
   const places = new Map(
     wanted.map((place) => [JSON.stringify([place.folder, place.graph]), place]),
   );
-  if (places.size > MOST_GRAPHS) {
-    throw refusal([
-      ofRequest(`${places.size} stored graphs: at most ${MOST_GRAPHS} are accepted at once`),
+  if (places.size > MAX_GRAPHS) {
+    throw createRequestError([
+      requestProblem(`${places.size} stored graphs: at most ${MAX_GRAPHS} are accepted at once`),
     ]);
   }
   try {
     return await Promise.all(
-      [...places.values()].map(({ folder, graph }) => graphOf(folder, graph)),
+      [...places.values()].map(({ folder, graph }) => loadGraph(folder, graph)),
     );
   } catch (error) {
     if (!(error instanceof GossipError) || error.code !== 'input') throw error;
-    throw refusal(problemsOf(error));
+    throw createRequestError(toProblems(error));
   }
 }
 
 /** Creates the error that rejects a request because of these problems. */
-export function refusal(problems: readonly Problem[], code = Code.InvalidArgument): ConnectError {
+export function createRequestError(
+  problems: readonly Problem[],
+  code = Code.InvalidArgument,
+): ConnectError {
   const details = problems.map((value) => ({ desc: ProblemSchema, value }));
   return new ConnectError(problems.map(asText).join('\n'), code, undefined, details);
 }
@@ -142,7 +147,7 @@ function asText({ file, line, field, text }: Problem): string {
  */
 export function checkedFiles(files: readonly UploadedFile[]): NamedBytes[] {
   const problems = fileProblems(files);
-  if (problems.length > 0) throw refusal(problems);
+  if (problems.length > 0) throw createRequestError(problems);
   try {
     return files.map(({ name, content, reading = {} }) => ({
       name,
@@ -151,12 +156,12 @@ export function checkedFiles(files: readonly UploadedFile[]): NamedBytes[] {
     }));
   } catch (error) {
     if (!(error instanceof GossipError)) throw error;
-    throw refusal(problemsOf(error));
+    throw createRequestError(toProblems(error));
   }
 }
 
 /** Returns the prepared simulations. Throws ConnectError with the problems if there are any. */
 export function accepted(preparation: Preparation): Exclude<Preparation, { problems: unknown }> {
-  if ('problems' in preparation) throw refusal(preparation.problems);
+  if ('problems' in preparation) throw createRequestError(preparation.problems);
   return preparation;
 }

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import { stringify } from 'yaml';
 import type { ExampleSchema } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { ownFile } from '../../../../base/runtime/index.ts';
+import { resolveProgramFile } from '../../../../base/runtime/index.ts';
 import type { NamedBytes } from '../../../../simulation/plan/index.ts';
 
 interface Example {
@@ -75,7 +75,7 @@ export function examples(): MessageInitShape<typeof ExampleSchema>[] {
 export async function exampleFile(name: string): Promise<NamedBytes | null> {
   if (!EXAMPLES.some((example) => example.name === name)) return null;
   const file = `examples/${name}.yaml`;
-  return { name: file, content: await readFile(ownFile(file)) };
+  return { name: file, content: await readFile(resolveProgramFile(file)) };
 }
 
 function simulation(

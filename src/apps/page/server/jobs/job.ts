@@ -9,11 +9,11 @@ import {
 import { startThread } from '../../../../base/runtime/index.ts';
 import type { RunRow } from '../../../../simulation/storage/index.ts';
 import { runMessage } from '../stored/messages.ts';
-import { createLiveRun, NOTHING_READ } from './live-run.ts';
 import { createNotifier, type Notifier } from './notifier.ts';
-import { failureOf, type JobEnding, type JobRequest, type PlayEvent } from './play.ts';
 import type { PreparedGraph, PreparedSimulation } from './prepare.ts';
-import { FOLLOWERS, UNTAKEN } from './rounds-shown.ts';
+import { createRoundBuffer, INITIAL_CURSOR } from './round-buffer.ts';
+import { FOLLOWERS, PENDING_ROUNDS } from './round-sampler.ts';
+import { type JobEvent, type JobRequest, type JobResult, toFailure } from './run-job.ts';
 
 export type JobMessage = MessageInitShape<typeof JobSchema>;
 export type FollowMessage = MessageInitShape<typeof FollowSimulationResponseSchema>;
@@ -24,7 +24,7 @@ export interface ServerJob {
   readonly folder: string;
   readonly graphs: readonly PreparedGraph[];
   /** Resolves with the result when the job ends. */
-  readonly over: Promise<JobEnding>;
+  readonly over: Promise<JobResult>;
   isWaiting(): boolean;
   isOver(): boolean;
   play(): void;
@@ -49,7 +49,7 @@ interface JobEvents {
   notice(text: string): void;
 }
 
-const ENDED: Readonly<Record<JobEnding['state'], JobState>> = {
+const FINAL_STATES: Readonly<Record<JobResult['state'], JobState>> = {
   finished: JobState.FINISHED,
   canceled: JobState.CANCELED,
   failed: JobState.FAILED,
@@ -68,11 +68,11 @@ export function createJob(
   const id = randomUUID();
   const { name, folder, algorithm, graphs, runs } = prepared;
   const notifier = createNotifier();
-  const live = createLiveRun();
+  const roundBuffer = createRoundBuffer();
   const recent = createRecentRuns();
-  const over = Promise.withResolvers<JobEnding>();
+  const over = Promise.withResolvers<JobResult>();
   const counters = new Int32Array(new SharedArrayBuffer(2 * Int32Array.BYTES_PER_ELEMENT));
-  let playing: Playing | null = null;
+  let jobThread: JobThread | null = null;
   let state: JobState = JobState.WAITING;
   let problem = '';
 
@@ -83,25 +83,25 @@ export function createJob(
     onChange();
   }
 
-  function end(ending: JobEnding): void {
-    state = ENDED[ending.state];
+  function end(ending: JobResult): void {
+    state = FINAL_STATES[ending.state];
     problem = ending.problem;
     if (ending.state === 'failed') notice(`${folder}: ${ending.detail || ending.problem}`);
     over.resolve(ending);
     changed();
   }
 
-  function take(event: PlayEvent): void {
+  function handleEvent(event: JobEvent): void {
     switch (event.kind) {
       case 'notice':
         notice(`${folder}: ${event.text}`);
         break;
       case 'run':
-        live.begin({ ...event, place: create(RunPlaceSchema, event.place) });
+        roundBuffer.begin({ ...event, place: create(RunPlaceSchema, event.place) });
         break;
       case 'round':
-        Atomics.sub(counters, UNTAKEN, 1);
-        live.add(event.round, event.values);
+        Atomics.sub(counters, PENDING_ROUNDS, 1);
+        roundBuffer.add(event.round, event.values);
         notifier.notify();
         break;
       case 'measured':
@@ -141,17 +141,17 @@ export function createJob(
     play() {
       state = JobState.MEASURING;
       const { simulation, seed } = prepared;
-      playing = startPlaying({ ...request, simulation, seed, graphs, counters }, take);
-      void playing.ended.then(end);
+      jobThread = startJobThread({ ...request, simulation, seed, graphs, counters }, handleEvent);
+      void jobThread.ended.then(end);
       changed();
     },
     cancel() {
       if (isOver()) return;
-      if (playing !== null) playing.cancel();
+      if (jobThread !== null) jobThread.cancel();
       else end({ state: 'canceled', problem: '', detail: '', cpuSeconds: 0 });
     },
     async *follow(before, signal) {
-      let cursor = NOTHING_READ;
+      let cursor = INITIAL_CURSOR;
       let sent = 0;
       signal.addEventListener('abort', notifier.notify);
       Atomics.add(counters, FOLLOWERS, 1);
@@ -159,11 +159,11 @@ export function createJob(
         while (!signal.aborted) {
           const notified = notifier.next();
           const isLast = isOver();
-          const read = live.read(cursor);
+          const read = roundBuffer.read(cursor);
           cursor = read.cursor;
-          const overSince = recent.since(sent);
+          const newRuns = recent.since(sent);
           sent = recent.count;
-          yield { job: message(before()), runs: overSince, part: read.part ?? undefined };
+          yield { job: message(before()), runs: newRuns, part: read.part ?? undefined };
           if (isLast) return;
           await notified;
         }
@@ -176,25 +176,25 @@ export function createJob(
 }
 
 /** A simulation that runs in a separate thread. */
-interface Playing {
+interface JobThread {
   /** Resolves with the result. Finished runs stay stored after a failure. Never rejects. */
-  readonly ended: Promise<JobEnding>;
+  readonly ended: Promise<JobResult>;
   cancel(): void;
 }
 
 /** How long a canceled thread may take to stop before it is terminated, in milliseconds. */
-const CANCEL_TIMEOUT = 5000;
+const CANCEL_TIMEOUT_MS = 5000;
 
 /** Runs a simulation in a worker thread. `onEvent` receives every message except the final one, which resolves `ended`. */
-function startPlaying(request: JobRequest, onEvent: (event: PlayEvent) => void): Playing {
-  const { promise, resolve } = Promise.withResolvers<JobEnding>();
+function startJobThread(request: JobRequest, onEvent: (event: JobEvent) => void): JobThread {
+  const { promise, resolve } = Promise.withResolvers<JobResult>();
   let timer: NodeJS.Timeout | undefined;
   const thread = startThread('src/apps/page/server/jobs/run-job.worker', request, (error) =>
-    end({ ...failureOf(error), cpuSeconds: 0 }),
+    end({ ...toFailure(error), cpuSeconds: 0 }),
   );
-  let ending: JobEnding | null = null;
+  let ending: JobResult | null = null;
 
-  function end(found: JobEnding): void {
+  function end(found: JobResult): void {
     if (ending !== null) return;
     ending = found;
     clearTimeout(timer);
@@ -202,7 +202,7 @@ function startPlaying(request: JobRequest, onEvent: (event: PlayEvent) => void):
     void thread.terminate().then(() => resolve(found));
   }
 
-  thread.on('message', (event: PlayEvent) => {
+  thread.on('message', (event: JobEvent) => {
     if (event.kind === 'over') end(event);
     else onEvent(event);
   });
@@ -212,7 +212,7 @@ function startPlaying(request: JobRequest, onEvent: (event: PlayEvent) => void):
       thread.postMessage('cancel');
       timer ??= setTimeout(
         () => end({ state: 'canceled', problem: '', detail: '', cpuSeconds: 0 }),
-        CANCEL_TIMEOUT,
+        CANCEL_TIMEOUT_MS,
       );
     },
   };

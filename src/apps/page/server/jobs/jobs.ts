@@ -6,19 +6,19 @@ import type {
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { GraphSource } from '../../../../graph/index.ts';
 import { timestamp } from '../../../../simulation/plan/index.ts';
-import type { FedRun } from '../../../../simulation/record/live-feed.ts';
+import type { RunInProgress } from '../../../../simulation/record/live-feed.ts';
 import {
   accepted,
   checkedFiles,
+  enforceLimits,
   type JobLimits,
-  refuseBeyond,
   storedGraphs,
   type UploadedFile,
 } from './admission.ts';
 import { createJob, type FollowMessage, type JobMessage, type ServerJob } from './job.ts';
 import { createNotifier } from './notifier.ts';
 import type { PreparedSimulation } from './prepare.ts';
-import { createPreparing, type Preparing } from './preparing.ts';
+import { createPreparePool, type PreparePool } from './prepare-pool.ts';
 
 /** The options for starting simulations. */
 export interface JobsOptions {
@@ -74,7 +74,7 @@ export interface Jobs {
   watch(
     signal: AbortSignal,
     findLive?: FindLive,
-  ): AsyncIterable<{ jobs: JobMessage[]; liveRuns: FedRun[] }>;
+  ): AsyncIterable<{ jobs: JobMessage[]; liveRuns: RunInProgress[] }>;
   /**
    * Yields the progress of a job until the job ends or the signal aborts. Throws ConnectError NotFound for an unknown
    * id.
@@ -90,18 +90,18 @@ export interface Jobs {
 }
 
 /** Returns the live runs that are in progress. They are not jobs of this server. Never throws. */
-type FindLive = () => Promise<FedRun[]>;
+type FindLive = () => Promise<RunInProgress[]>;
 
 /** The interval at which the server polls for live runs, in milliseconds. */
-const POLL = 1000;
+const POLL_INTERVAL_MS = 1000;
 /** Number of finished jobs that stay listed. */
-const MOST_OVER = 20;
+const MAX_FINISHED_JOBS = 20;
 /**
  * The maximum size of a run's history, in bytes. A history is held in memory during the run, so it is not recorded if
  * it could exceed this size.
  */
-const LARGEST_HISTORY = 2 ** 28;
-const BYTES_A_VALUE = 17;
+const MAX_HISTORY_BYTES = 2 ** 28;
+const BYTES_PER_VALUE = 17;
 
 /**
  * Creates the queue of simulations. It runs `limits.atOnce` simulations at a time in threads, first come, first served.
@@ -110,7 +110,7 @@ export function createJobs(options: JobsOptions): Jobs {
   const { limits, notice } = options;
   // Leave one core free for serving requests.
   const threads = Math.max(1, availableParallelism() - 1);
-  const preparing = createPreparing();
+  const preparing = createPreparePool();
   const notifier = createNotifier();
   const graphs = new Map<string, GraphSource>();
   let jobs: ServerJob[] = [];
@@ -119,12 +119,12 @@ export function createJobs(options: JobsOptions): Jobs {
 
   const waiting = () => jobs.filter((job) => job.isWaiting());
   const over = () => jobs.filter((job) => job.isOver());
-  const free = () => limits.atOnce - (jobs.length - waiting().length - over().length);
+  const freeSlots = () => limits.atOnce - (jobs.length - waiting().length - over().length);
 
   /** Starts queued jobs while there are free slots, and evicts the oldest finished jobs. */
-  function proceed(): void {
-    if (!stopped) for (const job of waiting().slice(0, Math.max(0, free()))) job.play();
-    const old = over().slice(0, -MOST_OVER);
+  function advanceQueue(): void {
+    if (!stopped) for (const job of waiting().slice(0, Math.max(0, freeSlots()))) job.play();
+    const old = over().slice(0, -MAX_FINISHED_JOBS);
     jobs = jobs.filter((job) => !old.includes(job));
     const known = new Set(jobs.flatMap((job) => job.graphs.map(({ sha256 }) => sha256)));
     for (const sha256 of graphs.keys()) if (!known.has(sha256)) graphs.delete(sha256);
@@ -133,13 +133,13 @@ export function createJobs(options: JobsOptions): Jobs {
   }
 
   /** Returns the unfinished job for the same simulation, if there is one. */
-  function same({ folder }: PreparedSimulation): ServerJob | undefined {
+  function findDuplicate({ folder }: PreparedSimulation): ServerJob | undefined {
     return jobs.find((job) => job.folder === folder && !job.isOver());
   }
 
   function add(prepared: PreparedSimulation): ServerJob {
     const nodes = Math.max(...prepared.graphs.map(({ source }) => source.graph.nodeCount));
-    const isLarge = nodes * prepared.maxRounds * BYTES_A_VALUE > LARGEST_HISTORY;
+    const isLarge = nodes * prepared.maxRounds * BYTES_PER_VALUE > MAX_HISTORY_BYTES;
     const { results, environment, strategies, protocols } = options;
     const job = createJob(
       prepared,
@@ -159,20 +159,20 @@ export function createJobs(options: JobsOptions): Jobs {
     for (const { sha256, source } of prepared.graphs) graphs.set(sha256, source);
     void job.over.then(() => {
       ended++;
-      proceed();
+      advanceQueue();
     });
     return job;
   }
 
   /** Returns the number of jobs ahead of a queued job. */
-  function before(job: ServerJob): number {
-    const playing = limits.atOnce - free();
-    return playing + Math.max(0, waiting().indexOf(job));
+  function countJobsAhead(job: ServerJob): number {
+    const running = limits.atOnce - freeSlots();
+    return running + Math.max(0, waiting().indexOf(job));
   }
 
   function list(): JobMessage[] {
     const current = jobs.filter((job) => !job.isOver());
-    return [...current, ...over()].map((job) => job.message(before(job)));
+    return [...current, ...over()].map((job) => job.message(countJobsAhead(job)));
   }
 
   function find(id: string): ServerJob {
@@ -184,7 +184,7 @@ export function createJobs(options: JobsOptions): Jobs {
     );
   }
 
-  function refuseStopped(): void {
+  function throwIfStopped(): void {
     if (stopped) throw new ConnectError('the server is shutting down', Code.Unavailable);
   }
 
@@ -193,7 +193,7 @@ export function createJobs(options: JobsOptions): Jobs {
     graphs,
     ended: () => ended,
     async start({ files, examples, graphs: stored, onlyCheck }) {
-      refuseStopped();
+      throwIfStopped();
       const prepared = await preparing.prepare({
         files: checkedFiles(files),
         examples,
@@ -203,17 +203,19 @@ export function createJobs(options: JobsOptions): Jobs {
         jobs: threads,
       });
       const { simulations, warnings, read } = accepted(prepared);
-      refuseStopped();
-      const added = simulations.filter((simulation) => same(simulation) === undefined).length;
-      refuseBeyond(limits, simulations, Math.max(0, waiting().length + added - free()));
-      const said = { warnings: [...warnings], read: [...read] };
-      if (onlyCheck) return { jobs: simulations.map(checked), ...said };
-      const started = simulations.map((simulation) => same(simulation) ?? add(simulation));
-      proceed();
-      return { jobs: started.map((job) => job.message(before(job))), ...said };
+      throwIfStopped();
+      const added = simulations.filter(
+        (simulation) => findDuplicate(simulation) === undefined,
+      ).length;
+      enforceLimits(limits, simulations, Math.max(0, waiting().length + added - freeSlots()));
+      const notes = { warnings: [...warnings], read: [...read] };
+      if (onlyCheck) return { jobs: simulations.map(toCheckedJobMessage), ...notes };
+      const started = simulations.map((simulation) => findDuplicate(simulation) ?? add(simulation));
+      advanceQueue();
+      return { jobs: started.map((job) => job.message(countJobsAhead(job))), ...notes };
     },
     async read(request) {
-      refuseStopped();
+      throwIfStopped();
       return readGraph(request, preparing, limits);
     },
     async *watch(signal, findLive = async () => []) {
@@ -232,7 +234,7 @@ export function createJobs(options: JobsOptions): Jobs {
     },
     async *follow(id, signal) {
       const job = find(id);
-      yield* job.follow(() => before(job), signal);
+      yield* job.follow(() => countJobsAhead(job), signal);
     },
     async cancel(id) {
       const job = find(id);
@@ -252,26 +254,32 @@ export function createJobs(options: JobsOptions): Jobs {
 /** Polls for live runs until the returned timer is cleared, and calls `changed` whenever the list of runs changes. */
 function poll(findLive: FindLive, changed: () => void) {
   const live = {
-    runs: [] as FedRun[],
+    runs: [] as RunInProgress[],
     timer: setInterval(async () => {
       const found = await findLive();
       if (JSON.stringify(found) === JSON.stringify(live.runs)) return;
       live.runs = found;
       changed();
-    }, POLL),
+    }, POLL_INTERVAL_MS),
   };
   return live;
 }
 
 /** Returns the `Job` message for a simulation that was validated but not started. */
-function checked({ name, folder, algorithm, graphs, runs }: PreparedSimulation): JobMessage {
+function toCheckedJobMessage({
+  name,
+  folder,
+  algorithm,
+  graphs,
+  runs,
+}: PreparedSimulation): JobMessage {
   return { name, folder, algorithm, graphs: graphs.map(({ source }) => source.name), runs };
 }
 
 /** Implements `Jobs.read`. Prepares a placeholder simulation that selects the graph, and returns that graph. */
 async function readGraph(
   { files, examples, graph }: ReadRequest,
-  preparing: Preparing,
+  preparing: PreparePool,
   limits: JobLimits,
 ): Promise<GraphSource> {
   const resource = {
@@ -290,7 +298,7 @@ async function readGraph(
     jobs: 1,
   });
   const { simulations } = accepted(prepared);
-  refuseBeyond({ ...limits, runs: 0 }, simulations, 0);
+  enforceLimits({ ...limits, runs: 0 }, simulations, 0);
   return simulations.at(-1)!.graphs[0].source;
 }
 

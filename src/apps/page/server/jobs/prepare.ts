@@ -4,18 +4,18 @@ import { announceBetweenness, countRuns } from '../../../../simulation/index.ts'
 import {
   type NamedBytes,
   type PlannedSimulation,
-  type PlayedGraph,
   parseResources,
   planResources,
-  readLines,
-  refuseDoubles,
+  rejectDuplicateNames,
+  type SimulatedGraph,
   type SimulationPlan,
   type SimulationSource,
+  summarizeReadGraphs,
   withoutOrderNotice,
 } from '../../../../simulation/plan/index.ts';
 import { openProtocols, openStrategies } from '../../../../simulation/plugins/index.ts';
 import { exampleFile } from './examples.ts';
-import { ofRequest, type Problem, problemsOf } from './problems.ts';
+import { type Problem, requestProblem, toProblems } from './problems.ts';
 
 /** The input for preparing simulations. */
 export interface PrepareRequest {
@@ -32,7 +32,7 @@ export interface PrepareRequest {
   readonly jobs: number;
 }
 
-export interface PreparedGraph extends PlayedGraph {
+export interface PreparedGraph extends SimulatedGraph {
   /** The hash that identifies the graph in manifests. */
   readonly sha256: string;
 }
@@ -60,7 +60,7 @@ export type Preparation =
   | { readonly problems: readonly Problem[] };
 
 /** The maximum total size of the files after decompression, in bytes. */
-const MOST_UNPACKED = 64 * 2 ** 20;
+const MAX_UNPACKED_BYTES = 64 * 2 ** 20;
 
 /** Reads files and plans their Simulations, like `gossip run`. Returns all problems together. */
 export async function prepare(request: PrepareRequest): Promise<Preparation> {
@@ -68,47 +68,49 @@ export async function prepare(request: PrepareRequest): Promise<Preparation> {
   for (const example of new Set(request.examples)) {
     const file = await exampleFile(example);
     if (file === null)
-      return { problems: [ofRequest(`unknown example ${JSON.stringify(example)}`)] };
+      return { problems: [requestProblem(`unknown example ${JSON.stringify(example)}`)] };
     files.push(file);
   }
   try {
-    const { graphs, simulations, warnings } = await parseResources(files, MOST_UNPACKED);
+    const { graphs, simulations, warnings } = await parseResources(files, MAX_UNPACKED_BYTES);
     const resources = { graphs: [...graphs, ...request.graphs], simulations };
-    refuseDoubles(resources.graphs);
+    rejectDuplicateNames(resources.graphs);
     if (simulations.length === 0)
       throw inputError('these files contain no Simulation, which defines what to run');
     const strategies = openStrategies(request.strategies, openProtocols(request.protocols));
-    const planning = await planResources({ resources, strategies, mostBytes: MOST_UNPACKED });
+    const planning = await planResources({ resources, strategies, maxBytes: MAX_UNPACKED_BYTES });
     const problems = planning.problems.flatMap(({ error, simulation }) =>
-      problemsOf(error, simulation?.place),
+      toProblems(error, simulation?.place),
     );
     const notices = new Set(planning.warnings);
     const uploaded = graphs.filter(({ file }) => request.files.some(({ name }) => name === file));
-    const read = readLines(
+    const read = summarizeReadGraphs(
       uploaded,
       planning.planned.map(({ plan }) => plan),
     );
     const isUploaded = uploaded.length === resources.graphs.length;
     for (const { simulation, plan } of planning.planned) {
-      const error = inTime(plan) ?? longMeasures(plan, request.jobs, (text) => notices.add(text));
-      if (error !== null) problems.push(...problemsOf(error, simulation.place));
+      const error =
+        checkNotTimed(plan) ??
+        checkMeasureDuration(plan, request.jobs, (text) => notices.add(text));
+      if (error !== null) problems.push(...toProblems(error, simulation.place));
       for (const warning of isUploaded ? withoutOrderNotice(plan).warnings : plan.warnings)
         notices.add(warning);
     }
     if (problems.length > 0) return { problems };
     return {
-      simulations: planning.planned.map(preparedOf),
+      simulations: planning.planned.map(toPreparedSimulation),
       warnings: [...warnings, ...notices],
       read,
     };
   } catch (error) {
     if (!(error instanceof GossipError)) throw error;
-    return { problems: problemsOf(error) };
+    return { problems: toProblems(error) };
   }
 }
 
 /** Returns an error if the plan is for a timed simulation, which the web UI cannot start. Otherwise returns null. */
-function inTime({ name, timedKind }: SimulationPlan): GossipError | null {
+function checkNotTimed({ name, timedKind }: SimulationPlan): GossipError | null {
   if (timedKind === undefined) return null;
   return inputError(
     `${name} is a timed simulation, which the web UI can show but not start: start it with gossip run`,
@@ -116,7 +118,7 @@ function inTime({ name, timedKind }: SimulationPlan): GossipError | null {
 }
 
 /** Returns an error if computing betweenness for the plan's graphs would take too long. Otherwise returns null. */
-function longMeasures(
+function checkMeasureDuration(
   { algorithm, graphs }: SimulationPlan,
   jobs: number,
   notice: (text: string) => void,
@@ -135,13 +137,13 @@ function longMeasures(
   return null;
 }
 
-function preparedOf({ simulation, plan }: PlannedSimulation): PreparedSimulation {
+function toPreparedSimulation({ simulation, plan }: PlannedSimulation): PreparedSimulation {
   const { name, folder, algorithm, maxRounds, seed } = plan;
   return {
     simulation,
     seed,
     graphs: plan.graphs.map(({ source, connection, sha256 }) => ({
-      source: shared(source),
+      source: toSharedSource(source),
       connection,
       sha256,
     })),
@@ -153,6 +155,6 @@ function preparedOf({ simulation, plan }: PlannedSimulation): PreparedSimulation
   };
 }
 
-function shared(source: GraphSource): GraphSource {
+function toSharedSource(source: GraphSource): GraphSource {
   return { ...source, graph: shareGraph(source.graph) };
 }

@@ -1,8 +1,8 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { inputError } from '../../../../base/errors/errors.ts';
-import { refusal } from './admission.ts';
-import { problemsOf } from './problems.ts';
+import { createRequestError } from './admission.ts';
+import { toProblems } from './problems.ts';
 
 test('keeps the place of an error', () => {
   const field = 'spec.seed';
@@ -12,7 +12,7 @@ test('keeps the place of an error', () => {
       inputError('empty', { place: 'b.txt' }),
       inputError('too big', { place }),
       inputError('b.txt, line 3: no place', {}),
-    ].flatMap((error) => problemsOf(error, { file: 'sim.yaml', line: 5 })),
+    ].flatMap((error) => toProblems(error, { file: 'sim.yaml', line: 5 })),
     [
       { file: 'b.txt', line: 0, field: '', text: 'empty' },
       { file: 'a.yaml', line: 7, field, text: 'too big' },
@@ -26,7 +26,7 @@ test('assigns fields without a place to the Simulation', () => {
     field: 'spec.source',
     others: [inputError('wrong', { place: { file: 'a.yaml', line: 4, field: 'spec.start' } })],
   });
-  assert.equal(problemsOf(error, { file: 'a.yaml', line: 5 }), [
+  assert.equal(toProblems(error, { file: 'a.yaml', line: 5 }), [
     { file: 'a.yaml', line: 5, field: 'spec.source', text: 'b.txt: source 9 rounds to 0 nodes' },
     { file: 'a.yaml', line: 4, field: 'spec.start', text: 'wrong' },
   ]);
@@ -34,7 +34,7 @@ test('assigns fields without a place to the Simulation', () => {
 
 test('the message of a refusal contains all problems', () => {
   const error = inputError('x', { place: { file: 'b.txt', line: 2 }, others: [inputError('y')] });
-  assert.is(refusal(problemsOf(error)).rawMessage, 'b.txt, line 2: x\ny');
+  assert.is(createRequestError(toProblems(error)).rawMessage, 'b.txt, line 2: x\ny');
 });
 
 test.run();

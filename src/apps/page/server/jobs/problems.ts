@@ -10,12 +10,12 @@ export type Problem = Omit<ProblemMessage, '$typeName' | '$unknown'>;
  * @param simulation the location of the Simulation resource. It is used for errors that name a field but not the
  * field's location.
  */
-export function problemsOf(error: GossipError, simulation: Place | string = ''): Problem[] {
-  const own = typeof simulation === 'string' ? { file: simulation } : simulation;
+export function toProblems(error: GossipError, simulation: Place | string = ''): Problem[] {
+  const simulationPlace = typeof simulation === 'string' ? { file: simulation } : simulation;
   return [error, ...error.others].map(({ place, field, words, message }) => {
     if (field === null || place?.field !== undefined)
       return problem(place ?? { file: '' }, field, words);
-    return problem(own, field, place?.file === own.file ? words : message);
+    return problem(simulationPlace, field, place?.file === simulationPlace.file ? words : message);
   });
 }
 
@@ -24,6 +24,6 @@ function problem({ file, line = 0 }: Place, field: string | null, text: string):
 }
 
 /** Creates a problem that concerns the whole request rather than one file. */
-export function ofRequest(text: string): Problem {
+export function requestProblem(text: string): Problem {
   return { file: '', line: 0, field: '', text };
 }

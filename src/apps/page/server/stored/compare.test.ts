@@ -2,7 +2,7 @@ import { Code } from '@connectrpc/connect';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { conclusionsOf, warningsOf } from '../../../../analysis/compare/answer.fixture.ts';
-import { compare, type Sample, samplesOf } from '../../../../analysis/compare/index.ts';
+import { buildSamples, compare, type Sample } from '../../../../analysis/compare/index.ts';
 import { summaryRows } from '../../../../analysis/compare/summary-rows.ts';
 import { findSimulations, readRows } from '../../../../analysis/results/index.ts';
 import {
@@ -10,7 +10,7 @@ import {
   ownObjects,
   publishedObjects,
 } from '../../../../analysis/results/storage.fixture.ts';
-import { createKnowledge } from '../../../../model/strategies/index.ts';
+import { createKnowledgeLookup } from '../../../../model/strategies/index.ts';
 import { openStrategies } from '../../../../simulation/plugins/index.ts';
 import { inResults, karate, playInto, reader, refused } from './reading.fixture.ts';
 
@@ -80,8 +80,8 @@ test('the answer, ranks and probabilities are those of gossip compare', () =>
       const wanted = { folder: plan.folder, simulations: null, algorithms: null };
       for await (const simulation of findSimulations(storage, wanted, assert.unreachable)) {
         const rows = await Array.fromAsync(readRows(storage, simulation, null));
-        const knows = await createKnowledge(strategies)(algorithm);
-        samples.push(...samplesOf(simulation, knows, rows));
+        const knows = await createKnowledgeLookup(strategies)(algorithm);
+        samples.push(...buildSamples(simulation, knows, rows));
       }
     }
     const comparison = compare(samples);

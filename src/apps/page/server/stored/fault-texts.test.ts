@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { faultSpec } from '../../../../model/faults/fault-spec.ts';
-import { faultTexts } from './fault-texts.ts';
+import { describeFaults } from './fault-texts.ts';
 
 test('faults read as words, and lose nothing', () => {
   for (const [faults, ...texts] of [
@@ -22,7 +22,7 @@ test('faults read as words, and lose nothing', () => {
     [{ crash: { nodes: 3, at: 1 } }, 'crash of node 3 in round 1'],
     [{ join: { count: 2, at: '1s', contact: 'a' } }, 'join of 2 nodes at 1 s contact a'],
   ])
-    assert.equal(faultTexts(faultSpec.parse(faults)), texts);
+    assert.equal(describeFaults(faultSpec.parse(faults)), texts);
 });
 
 test.run();

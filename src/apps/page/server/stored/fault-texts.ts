@@ -45,7 +45,7 @@ const FIELDS: Readonly<Record<string, (value: never) => string>> = {
 };
 
 /** Returns one description for each fault, such as "10 % loss" or "crash of 10 % in round 2". */
-export function faultTexts({ loss, ...others }: FaultSpec = {}): string[] {
+export function describeFaults({ loss, ...others }: FaultSpec = {}): string[] {
   const texts = Object.entries(others).flatMap(([fault, fields]) => {
     const words = Object.entries(fields ?? {})
       .filter(([, value]) => value !== undefined && value !== false)

@@ -3,7 +3,7 @@ import { createCache } from '../../../../base/runtime/cache.ts';
 import { nameProblem } from '../../../../graph/formats/index.ts';
 import { timedKindOf } from '../../../../simulation/plan/index.ts';
 import type { Storage } from '../../../../simulation/storage/index.ts';
-import { impossible, invalid, missing } from './refusals.ts';
+import { failedPrecondition, invalid, missing } from './rpc-errors.ts';
 
 /**
  * Finds a stored simulation by its folder name. Throws ConnectError if the name is invalid, if the simulation does not
@@ -11,17 +11,17 @@ import { impossible, invalid, missing } from './refusals.ts';
  */
 export type FindSimulation = (
   folder: string,
-  played?: 'rounds' | 'time',
+  kind?: 'rounds' | 'time',
 ) => Promise<StoredSimulation>;
 
 /**
  * How long a simulation stays cached, in milliseconds. The requests of one page load then share a single read from
  * storage.
  */
-const AGE = 2000;
-const MOST_CACHED = 8;
+const CACHE_TTL_MS = 2000;
+const MAX_CACHED = 8;
 /** The maximum length of a request field that is quoted in an error message. */
-const LONGEST_SHOWN = 80;
+const MAX_QUOTED_LENGTH = 80;
 
 /**
  * Creates a caching `FindSimulation`.
@@ -29,13 +29,17 @@ const LONGEST_SHOWN = 80;
  * @param ended returns the number of jobs that have ended. A change in this number invalidates the cache.
  */
 export function createFindSimulation(storage: Storage, ended: () => number): FindSimulation {
-  const found = createCache<StoredSimulation>({ most: MOST_CACHED, weigh: () => 1, age: AGE });
-  return async (folder, played = 'rounds') => {
-    refuseFolder(folder);
+  const found = createCache<StoredSimulation>({
+    most: MAX_CACHED,
+    weigh: () => 1,
+    age: CACHE_TTL_MS,
+  });
+  return async (folder, kind = 'rounds') => {
+    checkFolderName(folder);
     const simulation = await found.get(`${ended()} ${folder}`, () => find(storage, folder));
     const isTimed = timedKindOf(simulation.manifest) !== undefined;
-    if (isTimed === (played === 'time')) return simulation;
-    throw impossible(
+    if (isTimed === (kind === 'time')) return simulation;
+    throw failedPrecondition(
       isTimed
         ? `${folder} is a timed simulation, but this request needs a round-based one: watch it from the overview, or use gossip results or gossip compare`
         : `${folder} is a round-based simulation, but this request needs a timed one: open it from the overview`,
@@ -53,7 +57,7 @@ async function find(storage: Storage, folder: string): Promise<StoredSimulation>
     };
     for await (const simulation of findSimulations(storage, wanted, fail)) return simulation;
   }
-  throw missing(`the results contain no simulation ${shown(folder)}`);
+  throw missing(`the results contain no simulation ${quoteField(folder)}`);
 }
 
 async function isListed(storage: Storage, folder: string): Promise<boolean> {
@@ -62,7 +66,7 @@ async function isListed(storage: Storage, folder: string): Promise<boolean> {
 }
 
 /** Throws ConnectError if a name is not a valid folder name. */
-function refuseFolder(folder: string): void {
+function checkFolderName(folder: string): void {
   const isName =
     folder !== '' &&
     folder !== '.' &&
@@ -70,22 +74,27 @@ function refuseFolder(folder: string): void {
     !/[/\\\0]/.test(folder) &&
     folder.isWellFormed();
   if (isName && folder.length <= 255) return;
-  throw invalid(`folder: ${shown(folder)} is invalid. Use a folder that ListSimulations returns`);
+  throw invalid(
+    `folder: ${quoteField(folder)} is invalid. Use a folder that ListSimulations returns`,
+  );
 }
 
 /** Throws ConnectError if a simulation does not have this graph. */
-export function refuseGraph({ folder, graphs, manifest }: StoredSimulation, graph: string): void {
+export function checkGraphExists(
+  { folder, graphs, manifest }: StoredSimulation,
+  graph: string,
+): void {
   const isThere = graphs.includes(graph);
   // Without a manifest, graph names come from storage keys and need no validation. A manifest can contain arbitrary
   // names.
   if (isThere && manifest === null) return;
   const problem = nameProblem(graph);
-  if (problem !== null) throw invalid(`graph: ${shown(graph)} ${problem}`);
+  if (problem !== null) throw invalid(`graph: ${quoteField(graph)} ${problem}`);
   if (!isThere) throw missing(`there is no graph ${graph} in ${folder}`);
 }
 
 /** Truncates and quotes a request field for use in an error message. */
-export function shown(text: string): string {
-  const short = text.length > LONGEST_SHOWN ? `${text.slice(0, LONGEST_SHOWN)}…` : text;
+export function quoteField(text: string): string {
+  const short = text.length > MAX_QUOTED_LENGTH ? `${text.slice(0, MAX_QUOTED_LENGTH)}…` : text;
   return JSON.stringify(short).replace(/[\p{Cc}\p{Cf}]/gu, '\ufffd');
 }

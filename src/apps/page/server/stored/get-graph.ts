@@ -17,36 +17,36 @@ import {
   MEASURES,
   type MeasureName,
 } from '../../../../graph/measures/index.ts';
-import { sampleOf } from '../../../../simulation/plan/index.ts';
-import { edgesOf } from '../../replay/edges.ts';
-import { type FindSimulation, shown } from './find.ts';
+import { findBetweennessSample } from '../../../../simulation/plan/index.ts';
+import { listEdgeEndpoints } from '../../replay/edges.ts';
+import { type FindSimulation, quoteField } from './find.ts';
 import type { GraphAnalyzer } from './graph-analyzer.ts';
 import { wellFormed } from './messages.ts';
-import { invalid } from './refusals.ts';
-import { type GraphOf, namesOf, type StoredGraph, storedGraph } from './stored-graphs.ts';
+import { invalid } from './rpc-errors.ts';
+import { type LoadGraph, listNodeNames, type StoredGraph, storedGraph } from './stored-graphs.ts';
 
 const SCORES = ['betweenness', 'eigenvector', 'hubScore'] as const;
 
 /** Implements SimulationService.getGraph. */
-export function getGraph(find: FindSimulation, graphOf: GraphOf, analyzer: GraphAnalyzer) {
+export function getGraph(find: FindSimulation, loadGraph: LoadGraph, analyzer: GraphAnalyzer) {
   return async (
     request: GetGraphRequest,
   ): Promise<MessageInitShape<typeof GetGraphResponseSchema>> => {
     const simulation = await find(request.folder);
-    const stored = await graphOf(simulation, request.graph);
+    const stored = await loadGraph(simulation, request.graph);
     if (request.withoutLayout) {
-      const names = namesOf(stored);
-      return { graph: { name: request.graph, names, ...edgesOf(stored.source.graph) } };
+      const names = listNodeNames(stored);
+      return { graph: { name: request.graph, names, ...listEdgeEndpoints(stored.source.graph) } };
     }
-    const graph = measuredOf(stored);
-    return { graph: await pictureOf(stored, graph, seedOf(simulation), analyzer) };
+    const graph = toMeasureInput(stored);
+    return { graph: await createGraphPicture(stored, graph, seedOf(simulation), analyzer) };
   };
 }
 
 /** Builds the message for drawing a graph: its edges, node positions, and the communities detected with `seed`. */
-async function pictureOf(
+async function createGraphPicture(
   stored: Pick<StoredGraph, 'source'>,
-  graph: ReturnType<typeof measuredOf>,
+  graph: ReturnType<typeof toMeasureInput>,
   seed: number,
   analyzer: GraphAnalyzer,
 ): Promise<MessageInitShape<typeof GraphPictureSchema>> {
@@ -56,8 +56,8 @@ async function pictureOf(
   ]);
   return {
     name: wellFormed(stored.source.name),
-    names: namesOf(stored),
-    ...edgesOf(stored.source.graph),
+    names: listNodeNames(stored),
+    ...listEdgeEndpoints(stored.source.graph),
     x: Array.from(x),
     y: Array.from(y),
     communities: Array.from(communities),
@@ -65,7 +65,7 @@ async function pictureOf(
 }
 
 /** Implements SimulationService.getMeasure. */
-export function getMeasure(find: FindSimulation, graphOf: GraphOf, analyzer: GraphAnalyzer) {
+export function getMeasure(find: FindSimulation, loadGraph: LoadGraph, analyzer: GraphAnalyzer) {
   return async (
     request: GetMeasureRequest,
   ): Promise<MessageInitShape<typeof GetMeasureResponseSchema>> => {
@@ -73,18 +73,18 @@ export function getMeasure(find: FindSimulation, graphOf: GraphOf, analyzer: Gra
     const score = SCORES.find((name) => name === measure);
     if (score === undefined && measure !== 'degree' && measure !== 'community') {
       throw invalid(
-        `measure: ${shown(measure)} is unknown. Use degree, community, ${SCORES.join(', ')}`,
+        `measure: ${quoteField(measure)} is unknown. Use degree, community, ${SCORES.join(', ')}`,
       );
     }
     const simulation = await find(request.folder);
-    const stored = await graphOf(simulation, request.graph);
+    const stored = await loadGraph(simulation, request.graph);
     if (measure === 'community') {
-      const communities = await analyzer.communities(measuredOf(stored), seedOf(simulation));
+      const communities = await analyzer.communities(toMeasureInput(stored), seedOf(simulation));
       return { values: Array.from(communities) };
     }
-    if (score === undefined) return { values: degreesOf(stored.source.graph) };
-    const sample = simulation.manifest && sampleOf(simulation.manifest);
-    const scores = await analyzer.scores(measuredOf(stored), score, seedOf(simulation), sample);
+    if (score === undefined) return { values: listDegrees(stored.source.graph) };
+    const sample = simulation.manifest && findBetweennessSample(simulation.manifest);
+    const scores = await analyzer.scores(toMeasureInput(stored), score, seedOf(simulation), sample);
     return { values: Array.from(scores) };
   };
 }
@@ -95,18 +95,18 @@ export function seedOf({ seed }: StoredSimulation): number {
 }
 
 /** Returns the fields of a stored graph that are needed to compute measures. */
-export function measuredOf({ source, words }: StoredGraph) {
+export function toMeasureInput({ source, words }: StoredGraph) {
   return { graph: source.graph, name: source.name, words };
 }
 
-function degreesOf(graph: Graph): number[] {
+function listDegrees(graph: Graph): number[] {
   return Array.from({ length: graph.nodeCount }, (_, node) => degreeOf(graph, node));
 }
 
 const MEASURE_NAMES = Object.keys(MEASURES) as MeasureName[];
 
 /** Implements SimulationService.measureGraph. */
-export function measureGraph(find: FindSimulation, graphOf: GraphOf, analyzer: GraphAnalyzer) {
+export function measureGraph(find: FindSimulation, loadGraph: LoadGraph, analyzer: GraphAnalyzer) {
   return async ({
     folder,
     graph,
@@ -114,13 +114,13 @@ export function measureGraph(find: FindSimulation, graphOf: GraphOf, analyzer: G
   }: MeasureGraphRequest): Promise<MessageInitShape<typeof MeasureGraphResponseSchema>> => {
     const unknown = measures.find((name) => !Object.hasOwn(MEASURES, name));
     if (unknown !== undefined) {
-      throw invalid(`measures: ${shown(unknown)} is unknown. Use ${MEASURE_NAMES.join(', ')}`);
+      throw invalid(`measures: ${quoteField(unknown)} is unknown. Use ${MEASURE_NAMES.join(', ')}`);
     }
     const simulation = await find(folder);
-    const stored = await graphOf(simulation, graph);
+    const stored = await loadGraph(simulation, graph);
     const only = MEASURE_NAMES.filter((name) => measures.length === 0 || measures.includes(name));
     const { findings, remarks } = await analyzer.whole(
-      measuredOf(stored),
+      toMeasureInput(stored),
       seedOf(simulation),
       only,
     );
@@ -142,7 +142,7 @@ function measuresMessage({ findings, remarks }: GraphMeasures) {
 }
 
 /** A preview of a graph with more nodes than this has measures but no picture, because the layout would take seconds. */
-const MOST_DRAWN = 2000;
+const MAX_DRAWN_NODES = 2000;
 /** The measures shown in a preview: those that best indicate how fast a value spreads. */
 const PREVIEW_MEASURES: readonly MeasureName[] = [
   'nodeCount',
@@ -163,10 +163,10 @@ export function createPreviewGraph(analyzer: GraphAnalyzer) {
     source: GraphSource,
   ): Promise<MessageInitShape<typeof PreviewGraphResponseSchema>> => {
     const stored = storedGraph(source, sourceHash(source));
-    const graph = measuredOf(stored);
-    const isDrawn = source.graph.nodeCount <= MOST_DRAWN;
+    const graph = toMeasureInput(stored);
+    const isDrawn = source.graph.nodeCount <= MAX_DRAWN_NODES;
     return {
-      graph: isDrawn ? await pictureOf(stored, graph, PREVIEW_SEED, analyzer) : undefined,
+      graph: isDrawn ? await createGraphPicture(stored, graph, PREVIEW_SEED, analyzer) : undefined,
       ...measuresMessage(await analyzer.whole(graph, PREVIEW_SEED, PREVIEW_MEASURES)),
     };
   };

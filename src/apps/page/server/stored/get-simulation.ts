@@ -28,38 +28,38 @@ import {
 } from '../../../../simulation/storage/index.ts';
 import type { FindSimulation } from './find.ts';
 import { simulationMessage, summaryMessage, uint32, wellFormed } from './messages.ts';
-import { type RowsOf, stateOf } from './rows.ts';
-import type { GraphOf } from './stored-graphs.ts';
+import { type LoadRows, simulationCacheKey } from './rows.ts';
+import type { LoadGraph } from './stored-graphs.ts';
 
 type Response = MessageInitShape<typeof GetSimulationResponseSchema>;
 type GraphSummary = MessageInitShape<typeof GraphSummarySchema>;
 type Execution = MessageInitShape<typeof ExecutionSchema>;
 
 /** The maximum number of cached responses. Most responses are a few kilobytes in size. */
-const MOST_CACHED = 32;
+const MAX_CACHED = 32;
 /** How many graphs are read concurrently, because the storage can be slow. */
-const AT_ONCE = 8;
+const READ_CONCURRENCY = 8;
 
 /** Implements SimulationService.getSimulation. */
 export function getSimulation(
   storage: Storage,
   find: FindSimulation,
-  rowsOf: RowsOf,
-  graphOf: GraphOf,
+  loadRows: LoadRows,
+  loadGraph: LoadGraph,
 ) {
-  const answers = createCache<Response>({ most: MOST_CACHED, weigh: () => 1 });
+  const answers = createCache<Response>({ most: MAX_CACHED, weigh: () => 1 });
 
   async function answer(simulation: StoredSimulation): Promise<Response> {
     const { folder, manifest, graphs } = simulation;
     const summaries: ReturnType<typeof summaryMessage>[] = [];
     const executions = new Map(manifestExecutions(simulation));
     const { columns, tidyColumns, cellsOf } = createRunCells(simulation);
-    for await (const { first, runs } of groupsOf(rowsOf(simulation, null))) {
+    for await (const { first, runs } of groupRows(loadRows(simulation, null))) {
       const { graph, execution } = first;
       const summary = summaryMessage(graph, execution, summarize(runs));
       summaries.push({ ...summary, ...cellsOf(first) });
       if (!executions.has(execution)) {
-        executions.set(execution, { execution, parameters: parametersOfRun(first) });
+        executions.set(execution, { execution, parameters: formatRunParameters(first) });
       }
     }
     const text = manifest === null ? null : await storage.get(manifestKey(folder));
@@ -68,8 +68,8 @@ export function getSimulation(
       manifest: text === null ? '' : new TextDecoder().decode(text),
       graphs:
         manifest?.graphs.map(graphSummary) ??
-        (await pMap(graphs, (graph) => publishedSummary(simulation, graph), {
-          concurrency: AT_ONCE,
+        (await pMap(graphs, (graph) => summarizeLegacyGraph(simulation, graph), {
+          concurrency: READ_CONCURRENCY,
         })),
       executions: [...executions.values()].sort((a, b) => a.execution! - b.execution!),
       summaries,
@@ -79,11 +79,11 @@ export function getSimulation(
     };
   }
 
-  async function publishedSummary(
+  async function summarizeLegacyGraph(
     simulation: StoredSimulation,
     name: string,
   ): Promise<GraphSummary> {
-    const found = await graphOf(simulation, name).catch(() => null);
+    const found = await loadGraph(simulation, name).catch(() => null);
     // The results do not always contain the graph.
     if (found === null) return { name: wellFormed(name) };
     const { nodeCount, edgeCount } = found.source.graph;
@@ -92,7 +92,7 @@ export function getSimulation(
 
   return async ({ folder }: GetSimulationRequest): Promise<Response> => {
     const simulation = await find(folder);
-    return answers.get(stateOf(simulation), () => answer(simulation));
+    return answers.get(simulationCacheKey(simulation), () => answer(simulation));
   };
 }
 
@@ -122,7 +122,10 @@ function graphSummary({
 function* manifestExecutions(simulation: StoredSimulation): Generator<[number, Execution]> {
   for (const index of simulation.manifest?.executions.keys() ?? []) {
     const execution = index + 1;
-    yield [execution, { execution, parameters: wellFormed(parametersOf(simulation, execution)!) }];
+    yield [
+      execution,
+      { execution, parameters: wellFormed(formatManifestParameters(simulation, execution)!) },
+    ];
   }
 }
 
@@ -136,7 +139,7 @@ interface Group {
  * Groups sorted rows by graph and execution. Only the current group is held in memory, with only the fields that a
  * summary needs.
  */
-async function* groupsOf(rows: ReturnType<RowsOf>): AsyncGenerator<Group> {
+async function* groupRows(rows: ReturnType<LoadRows>): AsyncGenerator<Group> {
   let group: Group | null = null;
   for await (const row of rows) {
     const { graph, execution } = row;
@@ -159,13 +162,16 @@ type StoredParameters = Pick<
  * Formats the parameters of an execution (numbered from 1) from the manifest. Returns null if there is no manifest or
  * no such execution.
  */
-function parametersOf({ manifest }: StoredSimulation, execution: number): string | null {
+function formatManifestParameters(
+  { manifest }: StoredSimulation,
+  execution: number,
+): string | null {
   const parameters = manifest?.executions[execution - 1];
   return parameters === undefined ? null : parametersText(parameters);
 }
 
 /** Formats the parameters of an execution from the row of one of its runs. */
-function parametersOfRun(row: StoredParameters): string {
+function formatRunParameters(row: StoredParameters): string {
   const { factor, prior_partner_factor, weighting_param_a } = row;
   const named = {
     factor,
@@ -177,25 +183,25 @@ function parametersOfRun(row: StoredParameters): string {
 }
 
 /** The maximum number of points in a curve. A small chart has fewer pixels than this. */
-const MOST_POINTS = 100;
+const MAX_POINTS = 100;
 
 /** Returns GetSimulationResponse.curve, from the first finished run on the first graph. */
 async function firstCurve(storage: Storage, simulation: StoredSimulation): Promise<number[]> {
   const [graph] = simulation.manifest?.graphs ?? [];
   if (graph === undefined || simulation.finished === 0) return [];
   for await (const { holding, spread } of readRecords(storage, simulation, graph.name)) {
-    if (holding !== undefined) return evenlySpaced(holding.map((nodes) => nodes / graph.nodes));
+    if (holding !== undefined) return downsample(holding.map((nodes) => nodes / graph.nodes));
     const [first = 0] = spread ?? [];
-    return evenlySpaced((spread ?? []).map((distance) => (first === 0 ? 1 : 1 - distance / first)));
+    return downsample((spread ?? []).map((distance) => (first === 0 ? 1 : 1 - distance / first)));
   }
   return [];
 }
 
-/** Downsamples a curve to at most `MOST_POINTS` evenly spaced points, including the first and the last. */
-function evenlySpaced(points: readonly number[]): number[] {
-  if (points.length <= MOST_POINTS) return [...points];
-  const step = (points.length - 1) / (MOST_POINTS - 1);
-  return Array.from({ length: MOST_POINTS }, (_, index) => points[Math.round(index * step)]);
+/** Downsamples a curve to at most `MAX_POINTS` evenly spaced points, including the first and the last. */
+function downsample(points: readonly number[]): number[] {
+  if (points.length <= MAX_POINTS) return [...points];
+  const step = (points.length - 1) / (MAX_POINTS - 1);
+  return Array.from({ length: MAX_POINTS }, (_, index) => points[Math.round(index * step)]);
 }
 
 /**
@@ -206,14 +212,14 @@ function createRunCells({ manifest }: StoredSimulation) {
   const description = manifest && describeRuns(manifest);
   const tidy = tidyRuns([manifest]);
   const further = [...tidy.described, ...tidy.appended];
-  const namesOf = (columns: readonly Column[]) => columns.map(({ name }) => name);
+  const columnNames = (columns: readonly Column[]) => columns.map(({ name }) => name);
   // Round-trip the row through CSV, so that numbers are formatted exactly as in the file.
-  const textsOf = (row: DescribedRow, columns: readonly Column[]) => {
-    const [cells] = csvRecords(runsCsvLine(row, [...RUN_COLUMNS, ...namesOf(columns)]));
+  const formatCells = (row: DescribedRow, columns: readonly Column[]) => {
+    const [cells] = csvRecords(runsCsvLine(row, [...RUN_COLUMNS, ...columnNames(columns)]));
     return cells!.map(wellFormed);
   };
   return {
-    columns: [...RUN_COLUMNS, ...namesOf(tidy.described)].map(wellFormed),
+    columns: [...RUN_COLUMNS, ...columnNames(tidy.described)].map(wellFormed),
     tidyColumns: [
       ...RUN_COLUMNS.map((name) => ({ name })),
       ...further.map((column) => ({
@@ -224,8 +230,8 @@ function createRunCells({ manifest }: StoredSimulation) {
     cellsOf(row: PartialRunRow) {
       const { graph, execution } = row;
       return {
-        cells: textsOf({ ...row, ...description?.cellsOf(graph, execution) }, tidy.described),
-        tidyCells: textsOf({ ...tidyRow(row), ...tidy.cellsOf(0, graph, execution) }, further),
+        cells: formatCells({ ...row, ...description?.cellsOf(graph, execution) }, tidy.described),
+        tidyCells: formatCells({ ...tidyRow(row), ...tidy.cellsOf(0, graph, execution) }, further),
       };
     },
   };

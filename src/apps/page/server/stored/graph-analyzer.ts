@@ -5,24 +5,24 @@ import { shareGraph } from '../../../../graph/index.ts';
 import type { GraphMeasures, MeasureName } from '../../../../graph/measures/index.ts';
 import type { Measurer } from '../../../../simulation/index.ts';
 import type { GraphLayout } from '../../../../simulation/pictures/layout.ts';
-import type { GraphWork, GraphWorkDone } from './graph-work.ts';
-import { tooLarge } from './refusals.ts';
+import type { GraphWork, GraphWorkResult } from './graph-work.ts';
+import { tooLarge } from './rpc-errors.ts';
 
 /** A graph to measure. */
-type Measured = Pick<GraphWork, 'graph' | 'name' | 'words'>;
+type MeasureInput = Pick<GraphWork, 'graph' | 'name' | 'words'>;
 
 /** Computes measures and layouts of graphs, and caches them for all callers. */
 export interface GraphAnalyzer {
   /** Returns the positions of nodes, which depend only on the graph. */
-  layout(graph: Measured): Promise<GraphLayout>;
+  layout(graph: MeasureInput): Promise<GraphLayout>;
   /** Returns the community of each node, as detected with `seed`. */
-  communities(graph: Measured, seed: number): Promise<Uint32Array>;
+  communities(graph: MeasureInput, seed: number): Promise<Uint32Array>;
   /**
    * Returns the value of a measure for each node. Throws GossipError `input` if the measure is undefined for the graph
    * or would take too long to compute.
    */
   scores(
-    graph: Measured,
+    graph: MeasureInput,
     measure: 'betweenness' | 'eigenvector' | 'hubScore',
     seed: number,
     sample: number | null,
@@ -31,7 +31,7 @@ export interface GraphAnalyzer {
    * Returns measures of the graph as a whole. For large graphs, the values are estimates. The seed determines community
    * detection and sampling.
    */
-  whole(graph: Measured, seed: number, only: readonly MeasureName[]): Promise<GraphMeasures>;
+  whole(graph: MeasureInput, seed: number, only: readonly MeasureName[]): Promise<GraphMeasures>;
   /**
    * Returns a `Measurer` for simulations. `sample` is the number of pivots for estimating betweenness, or null to
    * compute it exactly.
@@ -40,20 +40,20 @@ export interface GraphAnalyzer {
 }
 
 /** Size of the cache, in bytes. */
-const MOST_CACHED = 64 * 2 ** 20;
+const MAX_CACHE_BYTES = 64 * 2 ** 20;
 /** Matches the names of the whole-graph measures that depend on communities. */
-const OF_COMMUNITIES = /^modularity$|Communit(ies|ySize)$/;
+const NEEDS_COMMUNITIES = /^modularity$|Communit(ies|ySize)$/;
 
 /** Creates an analyzer. `work` computes the results that are not cached. */
 export function createGraphAnalyzer(work: WorkOnGraph): GraphAnalyzer {
-  const known = createCache<GraphWorkDone>({ most: MOST_CACHED, weigh: bytesOf });
+  const known = createCache<GraphWorkResult>({ most: MAX_CACHE_BYTES, weigh: estimateBytes });
 
   function get(
-    { graph, name, words }: Measured,
+    { graph, name, words }: MeasureInput,
     wanted: GraphWork['wanted'],
     seed: number,
     sample: number | null,
-  ): Promise<GraphWorkDone> {
+  ): Promise<GraphWorkResult> {
     const key = JSON.stringify([words, wanted, seed, sample]);
     return known.get(key, () => work({ graph, name, words, wanted, seed, sample }));
   }
@@ -63,15 +63,15 @@ export function createGraphAnalyzer(work: WorkOnGraph): GraphAnalyzer {
     communities: async (graph, seed) => (await get(graph, 'community', seed, null)).communities!,
     async scores(graph, measure, seed, sample) {
       // Only sampled betweenness depends on the seed, so all other scores share one cache entry across seeds.
-      const isDrawn = measure === 'betweenness' && sample !== null;
-      const found = await get(graph, measure, isDrawn ? seed : 0, isDrawn ? sample : null);
+      const isSampled = measure === 'betweenness' && sample !== null;
+      const found = await get(graph, measure, isSampled ? seed : 0, isSampled ? sample : null);
       return found[measure]!;
     },
     async whole({ graph, name, words }, seed, only) {
       const key = JSON.stringify([words, 'measures', seed, only]);
       const done = await known.get(key, async () => {
         // The communities are usually cached already, because drawing the graph needs them too.
-        const communities = only.some((measure) => OF_COMMUNITIES.test(measure))
+        const communities = only.some((measure) => NEEDS_COMMUNITIES.test(measure))
           ? await analyzer.communities({ graph, name, words }, seed)
           : undefined;
         const wanted = 'measures';
@@ -99,16 +99,16 @@ export function createGraphAnalyzer(work: WorkOnGraph): GraphAnalyzer {
 }
 
 /** The estimated size of one whole-graph measure with its remarks, in bytes. */
-const BYTES_A_FINDING = 200;
+const BYTES_PER_FINDING = 200;
 
-function bytesOf({ layout, measures, ...ofNodes }: GraphWorkDone): number {
+function estimateBytes({ layout, measures, ...ofNodes }: GraphWorkResult): number {
   const arrays = [...Object.values(ofNodes), layout?.x, layout?.y];
-  const findings = BYTES_A_FINDING * (measures?.findings.size ?? 0);
+  const findings = BYTES_PER_FINDING * (measures?.findings.size ?? 0);
   return arrays.reduce((sum, array) => sum + (array?.byteLength ?? 0), findings);
 }
 
 /** Runs a computation on a graph in another thread, so that the server stays responsive. */
-export type WorkOnGraph = (work: GraphWork) => Promise<GraphWorkDone>;
+export type WorkOnGraph = (work: GraphWork) => Promise<GraphWorkResult>;
 
 /**
  * `atOnce` is the number of threads and `waiting` is the length of their queue. `small` is the graph size (nodes plus
@@ -122,18 +122,18 @@ const LIMITS = { atOnce: 2, waiting: 32, small: 1200 };
  * rethrows the errors of `doGraphWork`.
  */
 export function createGraphWorker(signal: AbortSignal, limits = LIMITS): WorkOnGraph {
-  const inTurn = pLimit(limits.atOnce);
+  const enqueue = pLimit(limits.atOnce);
   return async (work) => {
     const { graph } = work;
     if (graph.nodeCount + graph.neighbors.length <= limits.small) {
       const { doGraphWork } = await import('./graph-work.ts');
       return doGraphWork({ ...work, graph: { ...graph, labels: null } });
     }
-    if (inTurn.activeCount + inTurn.pendingCount >= limits.atOnce + limits.waiting) {
+    if (enqueue.activeCount + enqueue.pendingCount >= limits.atOnce + limits.waiting) {
       throw tooLarge('too many graphs are being measured; try again in a minute');
     }
-    return inTurn(() =>
-      workInThread<GraphWorkDone>(
+    return enqueue(() =>
+      workInThread<GraphWorkResult>(
         'src/apps/page/server/stored/graph.worker',
         { ...work, graph: { ...shareGraph(graph), labels: null } },
         signal,

@@ -1,5 +1,5 @@
 import { inputError } from '../../../../base/errors/index.ts';
-import { keyOf, Purpose } from '../../../../base/random/index.ts';
+import { deriveStreamKey, Purpose } from '../../../../base/random/index.ts';
 import type { Graph } from '../../../../graph/index.ts';
 import {
   cachedMeasures,
@@ -31,7 +31,7 @@ export interface GraphWork {
 }
 
 /** The result of a `GraphWork`. Only the requested field is set. */
-export type GraphWorkDone = Omit<NodeMeasures, 'decimals'> & {
+export type GraphWorkResult = Omit<NodeMeasures, 'decimals'> & {
   readonly layout?: GraphLayout;
   readonly measures?: GraphMeasures;
 };
@@ -40,38 +40,38 @@ export type GraphWorkDone = Omit<NodeMeasures, 'decimals'> & {
  * The maximum estimated duration of a computation, in seconds. It is limited because a caller is waiting for the
  * response.
  */
-const LONGEST_SECONDS = 120;
+const MAX_SECONDS = 120;
 /**
  * For graphs above this size (nodes plus edge endpoints), distances are estimated from fewer pivots than `gossip
  * measure` uses.
  */
-const LARGE = 200_000;
-const FEW_PIVOTS = 100;
+const LARGE_GRAPH_SIZE = 200_000;
+const LARGE_GRAPH_PIVOTS = 100;
 
 /**
  * Computes a layout or measures. Modules are imported on demand because most work runs in a new thread, where loading
  * all modules would take longer than processing a typical graph.
  *
- * @param longest the maximum estimated duration of computing betweenness, in seconds
+ * @param maxSeconds the maximum estimated duration of computing betweenness, in seconds
  * @throws GossipError `input` if a measure is undefined for the graph or would take too long
  */
 export async function doGraphWork(
   work: GraphWork,
-  longest = LONGEST_SECONDS,
-): Promise<GraphWorkDone> {
+  maxSeconds = MAX_SECONDS,
+): Promise<GraphWorkResult> {
   const { graph, name, words, wanted, seed, sample } = work;
   if (wanted === 'layout') {
-    const key = keyOf({ seed: 0, graphWords: words }, Purpose.community);
+    const key = deriveStreamKey({ seed: 0, graphWords: words }, Purpose.community);
     const { layOut } = await import('../../../../simulation/pictures/layout.ts');
     return { layout: layOut(graph, cachedMeasures(graph).communities(key), true) };
   }
   if (wanted === 'measures') {
-    const isLarge = graph.nodeCount + graph.neighbors.length > LARGE;
+    const isLarge = graph.nodeCount + graph.neighbors.length > LARGE_GRAPH_SIZE;
     const options = { seed, words, communities: work.communities };
-    const estimated = isLarge ? { ...options, sample: FEW_PIVOTS } : options;
+    const estimated = isLarge ? { ...options, sample: LARGE_GRAPH_PIVOTS } : options;
     return { measures: await measureGraph(graph, estimated, work.only) };
   }
-  if (wanted === 'betweenness' && sample === null) await refuseLong(work, longest);
+  if (wanted === 'betweenness' && sample === null) await checkBetweennessDuration(work, maxSeconds);
   const { createMeasurer } = await import('../../../../simulation/run/measures.ts');
   const measurer = createMeasurer({ jobs: 1, exact: true, sample, notice: () => {} });
   const planned = { source: { graph, name }, words, decimals: null, communities: null };
@@ -79,11 +79,14 @@ export async function doGraphWork(
   return measures;
 }
 
-async function refuseLong({ graph, name }: GraphWork, longest: number): Promise<void> {
+async function checkBetweennessDuration(
+  { graph, name }: GraphWork,
+  maxSeconds: number,
+): Promise<void> {
   const seconds = estimateBetweennessSeconds(graph, 1);
-  if (seconds <= longest) return;
-  const { secondsText } = await import('../../../../simulation/estimate/words.ts');
+  if (seconds <= maxSeconds) return;
+  const { secondsText } = await import('../../../../simulation/estimate/format.ts');
   throw inputError(
-    `betweenness of ${name} would take about ${secondsText(seconds)}: the limit is ${secondsText(longest)}`,
+    `betweenness of ${name} would take about ${secondsText(seconds)}: the limit is ${secondsText(maxSeconds)}`,
   );
 }

@@ -7,11 +7,11 @@ import type {
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { GraphSource } from '../../../../graph/index.ts';
 import type { Strategies } from '../../../../model/strategies/index.ts';
-import { createKnowledge } from '../../../../model/strategies/index.ts';
+import { createKnowledgeLookup } from '../../../../model/strategies/index.ts';
 import { createFeedReader, type FeedReader } from '../../../../simulation/record/live-feed.ts';
 import type { Storage } from '../../../../simulation/storage/index.ts';
 import type { OpenRun } from '../../replay/index.ts';
-import { compareSimulations, createEnterContestants } from './compare.ts';
+import { compareSimulations, createCandidateLoader } from './compare.ts';
 import { createFindSimulation } from './find.ts';
 import { createPreviewGraph, getGraph, getMeasure, measureGraph } from './get-graph.ts';
 import { getSimulation } from './get-simulation.ts';
@@ -21,9 +21,9 @@ import { listRuns, listSimulations } from './lists.ts';
 import { createOpenRun } from './open-run.ts';
 import { createPrepareRuns } from './prepared-runs.ts';
 import { getReport } from './report/get-report.ts';
-import { createMeasureEntered, getTrend } from './report/get-trend.ts';
-import { createRowsOf } from './rows.ts';
-import { createGraphOf } from './stored-graphs.ts';
+import { createMeasureCandidate, getTrend } from './report/get-trend.ts';
+import { createRowLoader } from './rows.ts';
+import { createGraphLoader } from './stored-graphs.ts';
 import { getRecording, getTimedSimulation } from './timed.ts';
 
 /** The options for reading stored simulations. */
@@ -77,32 +77,32 @@ export function openStoredReader(options: StoredReaderOptions): StoredReader {
   const { strategies, graphs, ended, signal, notice } = options;
   const storage = readOnly(options.storage);
   const find = createFindSimulation(storage, ended);
-  const rowsOf = createRowsOf(storage);
-  const graphOf = createGraphOf(storage, graphs);
-  const enter = createEnterContestants(find, rowsOf, createKnowledge(strategies));
+  const loadRows = createRowLoader(storage);
+  const loadGraph = createGraphLoader(storage, graphs);
+  const candidateLoader = createCandidateLoader(find, loadRows, createKnowledgeLookup(strategies));
   const analyzer = createGraphAnalyzer(createGraphWorker(signal));
-  const measure = createMeasureEntered(graphOf, analyzer);
+  const measure = createMeasureCandidate(loadGraph, analyzer);
   const feeds = createFeedReader(storage);
   const prepareRuns = createPrepareRuns(strategies, analyzer);
   return {
     handlers: {
       listSimulations: listSimulations(storage, ended),
-      getSimulation: getSimulation(storage, find, rowsOf, graphOf),
-      listRuns: listRuns(find, rowsOf),
-      compareSimulations: compareSimulations(enter),
-      getTrend: getTrend(enter, measure),
-      getReport: getReport(storage, enter, measure, signal),
-      getGraph: getGraph(find, graphOf, analyzer),
-      getMeasure: getMeasure(find, graphOf, analyzer),
-      measureGraph: measureGraph(find, graphOf, analyzer),
+      getSimulation: getSimulation(storage, find, loadRows, loadGraph),
+      listRuns: listRuns(find, loadRows),
+      compareSimulations: compareSimulations(candidateLoader),
+      getTrend: getTrend(candidateLoader, measure),
+      getReport: getReport(storage, candidateLoader, measure, signal),
+      getGraph: getGraph(find, loadGraph, analyzer),
+      getMeasure: getMeasure(find, loadGraph, analyzer),
+      measureGraph: measureGraph(find, loadGraph, analyzer),
       listStrategies: listStrategies(strategies, notice),
-      getTimedSimulation: getTimedSimulation(find, rowsOf),
-      getRecording: getRecording(storage, find, rowsOf, graphOf, prepareRuns, feeds),
+      getTimedSimulation: getTimedSimulation(find, loadRows),
+      getRecording: getRecording(storage, find, loadRows, loadGraph, prepareRuns, feeds),
     },
-    openRun: createOpenRun(storage, find, graphOf, prepareRuns),
+    openRun: createOpenRun(storage, find, loadGraph, prepareRuns),
     liveRuns: feeds.list,
     preview: createPreviewGraph(analyzer),
-    graphOf: async (folder, graph) => (await graphOf(await find(folder), graph)).source,
+    graphOf: async (folder, graph) => (await loadGraph(await find(folder), graph)).source,
   };
 }
 
@@ -111,28 +111,28 @@ export function openStoredReader(options: StoredReaderOptions): StoredReader {
  * and read failures become internal errors.
  */
 function readOnly(storage: Storage): Storage {
-  const refuse = async (key: string) => {
+  const rejectWrite = async (key: string) => {
     throw new GossipError('failed', `${key} cannot be changed: the storage is read-only`);
   };
   return {
-    put: refuse,
-    remove: refuse,
-    get: (key) => storage.get(key).catch(fail),
-    list: (prefix) => failing(storage.list(prefix)),
-    folders: (prefix) => failing(storage.folders(prefix)),
+    put: rejectWrite,
+    remove: rejectWrite,
+    get: (key) => storage.get(key).catch(throwSanitized),
+    list: (prefix) => withSanitizedErrors(storage.list(prefix)),
+    folders: (prefix) => withSanitizedErrors(storage.folders(prefix)),
     describe: () => 'results',
   };
 }
 
-async function* failing(keys: AsyncIterable<string>): AsyncGenerator<string> {
+async function* withSanitizedErrors(keys: AsyncIterable<string>): AsyncGenerator<string> {
   try {
     yield* keys;
   } catch (error) {
-    fail(error);
+    throwSanitized(error);
   }
 }
 
-function fail(error: unknown): never {
+function throwSanitized(error: unknown): never {
   // An invalid key is the caller's mistake, so pass that error through.
   if (error instanceof GossipError && error.code === 'input' && error.cause === undefined) {
     throw error;

@@ -7,7 +7,7 @@ import type {
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { MEMORY_CODES } from '../../../../cluster/host/converters/index.ts';
 import { readingSpec } from '../../../../graph/formats/index.ts';
-import { ONLY_IN_TIME, roundsOf } from '../../../../model/faults/fault-spec.ts';
+import { findRoundsSchema, TIMED_ONLY_FAULTS } from '../../../../model/faults/fault-spec.ts';
 import { appliesIn, namesWhere } from '../../../../model/settings.ts';
 import { describeStrategy, type Strategies } from '../../../../model/strategies/index.ts';
 import { simulationSpec } from '../../../../simulation/plan/index.ts';
@@ -22,7 +22,7 @@ type Choice = MessageInitShape<typeof StrategyChoiceSchema>;
 export function listStrategies(strategies: Strategies, notice: (text: string) => void) {
   let answer: Promise<MessageInitShape<typeof ListStrategiesResponseSchema>> | null = null;
 
-  async function choiceOf(name: string): Promise<Choice | null> {
+  async function loadChoice(name: string): Promise<Choice | null> {
     try {
       const { summary, knows, parameters, memory } = await describeStrategy(strategies, name);
       const schema = { type: 'object', properties: parameters, additionalProperties: false };
@@ -36,7 +36,7 @@ export function listStrategies(strategies: Strategies, notice: (text: string) =>
   }
 
   return () => {
-    answer ??= Promise.all(strategies.names().map(choiceOf)).then((choices) => ({
+    answer ??= Promise.all(strategies.names().map(loadChoice)).then((choices) => ({
       strategies: choices.filter((choice) => choice !== null),
       specSchema: specSchema(),
       readingSchema: JSON.stringify(z.toJSONSchema(readingSpec, { io: 'input' })),
@@ -54,15 +54,18 @@ function specSchema(): string {
     io: 'input',
     // A fault's time can be a round or a duration. The form supports only rounds, so keep only that alternative.
     override({ zodSchema, jsonSchema }) {
-      if (roundsOf(zodSchema) === undefined) return;
+      if (findRoundsSchema(zodSchema) === undefined) return;
       Object.assign(jsonSchema, jsonSchema.anyOf?.[0], { anyOf: undefined });
     },
   });
   for (const name of namesWhere((setting) => !appliesIn(setting, 'rounds'))) {
     Object.assign(schema.properties![name], { 'x-in-time': true });
   }
-  for (const path of ONLY_IN_TIME) {
-    const field = ['faults', ...path].reduce((one, name) => Object(one.properties![name]), schema);
+  for (const path of TIMED_ONLY_FAULTS) {
+    const field = ['faults', ...path].reduce(
+      (parent, name) => Object(parent.properties![name]),
+      schema,
+    );
     Object.assign(field, { 'x-in-time': true });
   }
   return JSON.stringify(schema);

@@ -14,18 +14,18 @@ import {
   type PartialRunRow,
   type Storage,
 } from '../../../../simulation/storage/index.ts';
-import { type FindSimulation, refuseGraph } from './find.ts';
+import { checkGraphExists, type FindSimulation } from './find.ts';
 import { runMessage, simulationMessage, wellFormed } from './messages.ts';
-import { invalid } from './refusals.ts';
-import type { RowsOf } from './rows.ts';
+import type { LoadRows } from './rows.ts';
+import { invalid } from './rpc-errors.ts';
 
 type Page = MessageInitShape<typeof ListSimulationsResponseSchema>;
 
-const USUAL_SIMULATIONS = 200;
-const MOST_SIMULATIONS = 1000;
+const DEFAULT_SIMULATIONS_PER_PAGE = 200;
+const MAX_SIMULATIONS_PER_PAGE = 1000;
 /** How long a page of the list stays cached, in milliseconds. */
-const AGE = 500;
-const MOST_CACHED = 4;
+const CACHE_TTL_MS = 500;
+const MAX_CACHED = 4;
 const ALL = { folder: null, simulations: null, algorithms: null };
 
 /**
@@ -34,10 +34,10 @@ const ALL = { folder: null, simulations: null, algorithms: null };
  * @param ended returns the number of jobs that have ended. A change in this number invalidates the cache.
  */
 export function listSimulations(storage: Storage, ended: () => number) {
-  const pages = createCache<Page>({ most: MOST_CACHED, weigh: () => 1, age: AGE });
+  const pages = createCache<Page>({ most: MAX_CACHED, weigh: () => 1, age: CACHE_TTL_MS });
   return async (request: ListSimulationsRequest): Promise<Page> => {
-    const size = pageSize(request.pageSize, USUAL_SIMULATIONS, MOST_SIMULATIONS);
-    const [after] = placeOfToken(request.pageToken, z.tuple([z.string()])) ?? [null];
+    const size = pageSize(request.pageSize, DEFAULT_SIMULATIONS_PER_PAGE, MAX_SIMULATIONS_PER_PAGE);
+    const [after] = parsePageToken(request.pageToken, z.tuple([z.string()])) ?? [null];
     return pages.get(JSON.stringify([ended(), size, after]), () => pageAfter(storage, after, size));
   };
 }
@@ -69,24 +69,24 @@ async function* foldersAfter(storage: Storage, after: string | null): AsyncGener
   }
 }
 
-const USUAL_RUNS = 1000;
-const MOST_RUNS = 10_000;
+const DEFAULT_RUNS_PER_PAGE = 1000;
+const MAX_RUNS_PER_PAGE = 10_000;
 /** The content of a ListRuns page token: the graph, execution and run number of the last run on the previous page. */
 const PLACE = z.tuple([z.string(), z.int().min(1), z.int().min(1)]);
 
 /** Implements SimulationService.listRuns. */
-export function listRuns(find: FindSimulation, rowsOf: RowsOf) {
+export function listRuns(find: FindSimulation, loadRows: LoadRows) {
   return async (
     request: ListRunsRequest,
   ): Promise<MessageInitShape<typeof ListRunsResponseSchema>> => {
-    const size = pageSize(request.pageSize, USUAL_RUNS, MOST_RUNS);
-    const place = placeOfToken(request.pageToken, PLACE);
+    const size = pageSize(request.pageSize, DEFAULT_RUNS_PER_PAGE, MAX_RUNS_PER_PAGE);
+    const place = parsePageToken(request.pageToken, PLACE);
     const simulation = await find(request.folder);
-    if (request.graph !== '') refuseGraph(simulation, request.graph);
+    if (request.graph !== '') checkGraphExists(simulation, request.graph);
     const isAfter = filterAfter(simulation.graphs, place);
     const runs: ReturnType<typeof runMessage>[] = [];
     let last: PartialRunRow | null = null;
-    for await (const row of rowsOf(simulation, request.graph || null)) {
+    for await (const row of loadRows(simulation, request.graph || null)) {
       if (request.execution !== 0 && row.execution !== request.execution) continue;
       if (!isAfter(row)) continue;
       if (runs.length === size) {
@@ -107,13 +107,13 @@ function filterAfter(graphs: readonly string[], place: z.infer<typeof PLACE> | n
   if (place === null) return () => true;
   const [graph, execution, run] = place;
   const order = new Map(graphs.map((name, index) => [name, index]));
-  const indexOf = (name: string) => order.get(name) ?? -1;
+  const graphIndex = (name: string) => order.get(name) ?? -1;
   return (row: PartialRunRow) =>
-    (indexOf(row.graph) - indexOf(graph) || row.execution - execution || row.run - run) > 0;
+    (graphIndex(row.graph) - graphIndex(graph) || row.execution - execution || row.run - run) > 0;
 }
 
 /** Maximum length of a valid token. */
-const LONGEST_TOKEN = 4000;
+const MAX_TOKEN_LENGTH = 4000;
 
 /** Encodes the position of a page's last item as an opaque token. */
 function pageToken(place: readonly (string | number)[]): string {
@@ -124,16 +124,16 @@ function pageToken(place: readonly (string | number)[]): string {
  * Decodes a page token into the position of the previous page's last item. Returns null for the first page. Throws
  * ConnectError if the token is invalid.
  */
-function placeOfToken<T>(token: string, schema: z.ZodType<T>): T | null {
+function parsePageToken<T>(token: string, schema: z.ZodType<T>): T | null {
   if (token === '') return null;
-  const result = schema.safeParse(token.length > LONGEST_TOKEN ? null : jsonOf(token));
+  const result = schema.safeParse(token.length > MAX_TOKEN_LENGTH ? null : decodeJson(token));
   if (result.success) return result.data;
   throw invalid(
     'page_token: invalid token. Use next_page_token of the previous response; leave it empty for the first page',
   );
 }
 
-function jsonOf(token: string): unknown {
+function decodeJson(token: string): unknown {
   try {
     return JSON.parse(Buffer.from(token, 'base64url').toString());
   } catch {
@@ -141,8 +141,8 @@ function jsonOf(token: string): unknown {
   }
 }
 
-/** Returns the requested page size, or `standard` for 0. Throws ConnectError if it is larger than `most`. */
-function pageSize(asked: number, standard: number, most: number): number {
-  if (asked > most) throw invalid(`page_size: ${asked} is too large. Use 0 to ${most}`);
-  return asked === 0 ? standard : asked;
+/** Returns the requested page size, or `defaultSize` for 0. Throws ConnectError if it is larger than `max`. */
+function pageSize(requested: number, defaultSize: number, max: number): number {
+  if (requested > max) throw invalid(`page_size: ${requested} is too large. Use 0 to ${max}`);
+  return requested === 0 ? defaultSize : requested;
 }

@@ -1,6 +1,10 @@
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import type { RunsSummary } from '../../../../analysis/compare/index.ts';
-import { fieldsOf, type StoredSimulation, textOf } from '../../../../analysis/results/index.ts';
+import {
+  collectFields,
+  formatFieldValues,
+  type StoredSimulation,
+} from '../../../../analysis/results/index.ts';
 import type {
   RunSchema,
   SimulationSchema,
@@ -9,20 +13,20 @@ import type {
 import { AGGREGATE_CODES, SCHEDULE_CODES } from '../../../../cluster/host/converters/index.ts';
 import type { PartialRunRow } from '../../../../simulation/storage/index.ts';
 import { outcomeFields } from '../../run-outcomes.ts';
-import { faultTexts } from './fault-texts.ts';
+import { describeFaults } from './fault-texts.ts';
 
 /**
  * The only aggregate and schedule that the original Python implementation supports. They apply to results without a
  * manifest.
  */
-const PUBLISHED = { aggregate: 'minimum', schedule: 'ascending' };
+const LEGACY_SPEC = { aggregate: 'minimum', schedule: 'ascending' };
 
 /** Converts a stored simulation to its protobuf message. */
 export function simulationMessage(
   simulation: StoredSimulation,
 ): MessageInitShape<typeof SimulationSchema> {
   const { manifest, seed, runs } = simulation;
-  const { aggregate, schedule } = manifest?.spec ?? PUBLISHED;
+  const { aggregate, schedule } = manifest?.spec ?? LEGACY_SPEC;
   return {
     folder: simulation.folder,
     name: wellFormed(simulation.name),
@@ -37,7 +41,7 @@ export function simulationMessage(
     aggregate: AGGREGATE_CODES[aggregate as keyof typeof AGGREGATE_CODES],
     schedule: SCHEDULE_CODES[schedule as keyof typeof SCHEDULE_CODES],
     fields: fieldsMessage(simulation),
-    faults: faultTexts(manifest?.spec.faults),
+    faults: describeFaults(manifest?.spec.faults),
   };
 }
 
@@ -55,9 +59,9 @@ export function fieldsMessage(
     graphs: manifest.graphs.filter(({ name }) => name === only.graph),
     executions: manifest.executions.slice(only.execution - 1, only.execution),
   };
-  const fields = [...fieldsOf({ manifest: { ...manifest, ...part } as typeof manifest })];
+  const fields = [...collectFields({ manifest: { ...manifest, ...part } as typeof manifest })];
   return Object.fromEntries(
-    fields.map(([name, values]) => [wellFormed(name), wellFormed(textOf(values))]),
+    fields.map(([name, values]) => [wellFormed(name), wellFormed(formatFieldValues(values))]),
   );
 }
 

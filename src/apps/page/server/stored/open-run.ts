@@ -1,5 +1,5 @@
 import { Code, ConnectError } from '@connectrpc/connect';
-import { roundsOf, type StoredSimulation } from '../../../../analysis/results/index.ts';
+import { parseRounds, type StoredSimulation } from '../../../../analysis/results/index.ts';
 import { inputError } from '../../../../base/errors/index.ts';
 import type { RunPlace as AskedPlace } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { readRow } from '../../../../simulation/index.ts';
@@ -11,10 +11,10 @@ import {
   type Storage,
 } from '../../../../simulation/storage/index.ts';
 import { createReplay, type OpenedRun, type OpenRun, openReplay } from '../../replay/index.ts';
-import { type FindSimulation, refuseGraph } from './find.ts';
+import { checkGraphExists, type FindSimulation } from './find.ts';
 import type { PrepareRuns } from './prepared-runs.ts';
-import { impossible, missing, tooLarge } from './refusals.ts';
-import { type GraphOf, namesOf, type StoredGraph } from './stored-graphs.ts';
+import { failedPrecondition, missing, tooLarge } from './rpc-errors.ts';
+import { type LoadGraph, listNodeNames, type StoredGraph } from './stored-graphs.ts';
 
 /**
  * Returns a function that opens a stored run. It replays the run from its seed if possible, and otherwise reads the
@@ -23,58 +23,64 @@ import { type GraphOf, namesOf, type StoredGraph } from './stored-graphs.ts';
 export function createOpenRun(
   storage: Storage,
   find: FindSimulation,
-  graphOf: GraphOf,
+  loadGraph: LoadGraph,
   prepareRuns: PrepareRuns,
 ): OpenRun {
-  async function openOwn(simulation: StoredSimulation, asked: AskedPlace): Promise<OpenedRun> {
-    const place = placeOf(simulation, asked);
+  async function openWithManifest(
+    simulation: StoredSimulation,
+    requested: AskedPlace,
+  ): Promise<OpenedRun> {
+    const place = toRunPlace(simulation, requested);
     const row = await readRow(storage, place, runsPerBlockOf(simulation.manifest!));
     if (row === null && !simulation.hasRunsCsv) {
-      throw impossible(`${described(asked)} is not finished yet`);
+      throw failedPrecondition(`${describeRunPlace(requested)} is not finished yet`);
     }
-    const graph = await graphIn(simulation, asked.graph);
+    const graph = await tryLoadGraph(simulation, requested.graph);
     const setup =
-      'problem' in graph ? graph : await prepareRuns(simulation, graph, asked.execution);
+      'problem' in graph ? graph : await prepareRuns(simulation, graph, requested.execution);
     if (!('problem' in setup)) {
-      const replay = createReplay({ host: setup.host, maxRounds: setup.run.maxRounds }, asked.run);
-      return openReplay(replay, namesOf(graph as StoredGraph), row?.num_rounds ?? null);
+      const replay = createReplay(
+        { host: setup.host, maxRounds: setup.run.maxRounds },
+        requested.run,
+      );
+      return openReplay(replay, listNodeNames(graph as StoredGraph), row?.num_rounds ?? null);
     }
     const history = await readStoredHistory(storage, historyKeys(place));
     if (history !== null) return fromHistory(simulation, graph, history, setup.problem);
-    throw impossible(
-      `${described(asked)} cannot be shown: it has no stored history and cannot be replayed: ${setup.problem}`,
+    throw failedPrecondition(
+      `${describeRunPlace(requested)} cannot be shown: it has no stored history and cannot be replayed: ${setup.problem}`,
     );
   }
 
   /** Returns the graph, or the reason why it is unavailable. */
-  async function graphIn(simulation: StoredSimulation, name: string) {
+  async function tryLoadGraph(simulation: StoredSimulation, name: string) {
     try {
-      return await graphOf(simulation, name);
+      return await loadGraph(simulation, name);
     } catch (error) {
       if (ConnectError.from(error).code !== Code.FailedPrecondition) throw error;
       return { problem: ConnectError.from(error).rawMessage };
     }
   }
 
-  async function openPublished(
+  async function openLegacy(
     simulation: StoredSimulation,
-    asked: AskedPlace,
+    requested: AskedPlace,
   ): Promise<OpenedRun> {
-    const history = await readStoredHistory(storage, publishedKeys(simulation, asked));
-    if (history === null) throw missing(`there is no history of ${described(asked)}`);
-    const graph = await graphIn(simulation, asked.graph);
+    const history = await readStoredHistory(storage, legacyHistoryKeys(simulation, requested));
+    if (history === null) throw missing(`there is no history of ${describeRunPlace(requested)}`);
+    const graph = await tryLoadGraph(simulation, requested.graph);
     const problem =
       'it has no manifest: the original Python implementation stores no seed, so the exchanges of its rounds are unknown';
     return fromHistory(simulation, graph, history, problem);
   }
 
-  return async (asked) => {
-    const simulation = await find(asked.folder);
-    refuseGraph(simulation, asked.graph);
-    refuseRun(simulation, asked);
+  return async (requested) => {
+    const simulation = await find(requested.folder);
+    checkGraphExists(simulation, requested.graph);
+    checkRunExists(simulation, requested);
     return simulation.manifest === null
-      ? openPublished(simulation, asked)
-      : openOwn(simulation, asked);
+      ? openLegacy(simulation, requested)
+      : openWithManifest(simulation, requested);
   };
 }
 
@@ -85,9 +91,9 @@ function fromHistory(
   problem: string,
 ): OpenedRun {
   // Even without the graph, the node values of each round can be shown.
-  const names = 'problem' in graph ? numbers.map(String) : namesOf(graph);
+  const names = 'problem' in graph ? numbers.map(String) : listNodeNames(graph);
   if (names.length !== numbers.length) {
-    throw impossible(
+    throw failedPrecondition(
       `the run's history has ${numbers.length} nodes, but its graph has ${names.length}`,
     );
   }
@@ -103,23 +109,26 @@ function fromHistory(
 }
 
 /** Throws ConnectError if the execution or run number is outside the range that the manifest defines. */
-export function refuseRun({ manifest }: StoredSimulation, asked: AskedPlace): void {
-  const { execution, run } = asked;
+export function checkRunExists({ manifest }: StoredSimulation, requested: AskedPlace): void {
+  const { execution, run } = requested;
   const isPlanned =
     manifest === null ||
     (execution <= manifest.executions.length && run <= manifest.spec.repetitions);
   if (isPlanned && execution >= 1 && run >= 1) return;
-  throw missing(`there is no ${described(asked)}`);
+  throw missing(`there is no ${describeRunPlace(requested)}`);
 }
 
 /** Describes a run for use in error messages. */
-export function described({ folder, graph, execution, run }: AskedPlace): string {
+export function describeRunPlace({ folder, graph, execution, run }: AskedPlace): string {
   return `run ${run} of execution ${execution} on ${graph} in ${folder}`;
 }
 
 /** Returns where a run is stored. The simulation must have a manifest. */
-export function placeOf({ folder, name, manifest }: StoredSimulation, asked: AskedPlace): RunPlace {
-  const { graph, execution, run } = asked;
+export function toRunPlace(
+  { folder, name, manifest }: StoredSimulation,
+  requested: AskedPlace,
+): RunPlace {
+  const { graph, execution, run } = requested;
   const executions = manifest!.executions.length;
   const { repetitions } = manifest!.spec;
   return { simulation: name, folder, graph, execution, executions, run, repetitions };
@@ -129,8 +138,8 @@ export function placeOf({ folder, name, manifest }: StoredSimulation, asked: Ask
  * Returns the storage keys under which the original Python implementation may have stored a run's history. It creates a
  * folder per execution or run only if there are several, so execution 1 and run 1 each have two possible paths.
  */
-function publishedKeys({ folder, name }: StoredSimulation, asked: AskedPlace): string[] {
-  const { graph, execution, run } = asked;
+function legacyHistoryKeys({ folder, name }: StoredSimulation, requested: AskedPlace): string[] {
+  const { graph, execution, run } = requested;
   const several = (number: number) => (number === 1 ? [2, 1] : [number]);
   return several(execution).flatMap((executions) =>
     several(run).flatMap((repetitions) =>
@@ -148,12 +157,12 @@ interface StoredHistory {
 }
 
 /** The maximum size of a stored history file, in bytes. It is limited because parsing blocks the server. */
-const LARGEST = 64 * 2 ** 20;
+const MAX_HISTORY_BYTES = 64 * 2 ** 20;
 /**
  * The maximum number of values (8 bytes each) in a decoded history. The size limit does not cover this: a file that
  * stores only changes can be much smaller than its decoded form.
  */
-const MOST_VALUES = 2 ** 24;
+const MAX_VALUES = 2 ** 24;
 
 /** Returns the possible keys of a run's history. */
 function historyKeys(place: RunPlace): string[] {
@@ -171,37 +180,37 @@ async function readStoredHistory(
   for (const key of keys) {
     const bytes = await storage.get(key);
     if (bytes === null) continue;
-    if (bytes.length > LARGEST) {
+    if (bytes.length > MAX_HISTORY_BYTES) {
       throw tooLarge(
-        `${key} has ${bytes.length} bytes: at most ${LARGEST} can be read, so this run cannot be shown unless it can be replayed from its seed`,
+        `${key} has ${bytes.length} bytes: at most ${MAX_HISTORY_BYTES} can be read, so this run cannot be shown unless it can be replayed from its seed`,
       );
     }
     const place = `${storage.describe()}/${key}`;
-    const rounds = roundsOf(key, new TextDecoder().decode(bytes));
+    const rounds = parseRounds(key, new TextDecoder().decode(bytes));
     const nodes = Object.keys(rounds?.[0]?.nodes ?? {}).length;
-    if (rounds !== null && rounds.length * nodes > MOST_VALUES) {
+    if (rounds !== null && rounds.length * nodes > MAX_VALUES) {
       throw tooLarge(
-        `${key} has ${rounds.length} rounds of ${nodes} nodes: at most ${MOST_VALUES} values can be read, so this run cannot be shown unless it can be replayed from its seed`,
+        `${key} has ${rounds.length} rounds of ${nodes} nodes: at most ${MAX_VALUES} values can be read, so this run cannot be shown unless it can be replayed from its seed`,
       );
     }
-    return historyOf(rounds, place);
+    return parseHistory(rounds, place);
   }
   return null;
 }
 
-function historyOf(rounds: ReturnType<typeof roundsOf>, place: string): StoredHistory {
-  const refuse = (why: string) => inputError(`${place}: invalid run history: ${why}`);
-  if (rounds === null || rounds.length === 0) throw refuse('it has no rounds');
+function parseHistory(rounds: ReturnType<typeof parseRounds>, place: string): StoredHistory {
+  const invalidHistory = (why: string) => inputError(`${place}: invalid run history: ${why}`);
+  if (rounds === null || rounds.length === 0) throw invalidHistory('it has no rounds');
   const numbers = Object.keys(rounds[0].nodes).map(Number);
   numbers.sort((a, b) => a - b);
   const nodes = new Map(numbers.map((number, node) => [`${number}`, node]));
   const now = new Float64Array(numbers.length).fill(Number.NaN);
   const values = rounds.map(({ round, nodes: held }, index) => {
-    if (round !== index) throw refuse(`expected round ${index}, but found ${round}`);
+    if (round !== index) throw invalidHistory(`expected round ${index}, but found ${round}`);
     for (const [number, value] of Object.entries(held)) {
       const node = nodes.get(number);
       if (node === undefined || typeof value !== 'number') {
-        throw refuse(`round ${index} has an invalid value or node: ${number.slice(0, 20)}`);
+        throw invalidHistory(`round ${index} has an invalid value or node: ${number.slice(0, 20)}`);
       }
       now[node] = value;
     }

@@ -3,12 +3,12 @@ import type { StoredSimulation } from '../../../../analysis/results/index.ts';
 import { GossipError } from '../../../../base/errors/index.ts';
 import { createCache } from '../../../../base/runtime/cache.ts';
 import type { Strategies } from '../../../../model/strategies/index.ts';
-import { type RunSetup, setupOf } from '../../../../simulation/index.ts';
+import { createInterruptibleSetup, type RunSetup } from '../../../../simulation/index.ts';
 import {
-  customCodeOf,
-  missingCodeOf,
-  planOfManifest,
-  sampleOf,
+  findBetweennessSample,
+  findMissingCode,
+  listCustomCode,
+  planFromManifest,
 } from '../../../../simulation/plan/index.ts';
 import { manifestKey } from '../../../../simulation/storage/index.ts';
 import type { GraphAnalyzer } from './graph-analyzer.ts';
@@ -25,11 +25,11 @@ export type PrepareRuns = (
 ) => Promise<Prepared>;
 
 /** The capacity of the cache, counted in nodes plus edge endpoints. Each takes up to 8 bytes. */
-const MOST_CACHED = 4_000_000;
+const MAX_CACHED = 4_000_000;
 
 /** Creates a `PrepareRuns` function that caches its results. */
 export function createPrepareRuns(strategies: Strategies, analyzer: GraphAnalyzer): PrepareRuns {
-  const known = createCache<Prepared>({ most: MOST_CACHED, weigh: sizeOf });
+  const known = createCache<Prepared>({ most: MAX_CACHED, weigh: cacheWeight });
 
   async function prepare(
     { folder, manifest }: StoredSimulation,
@@ -37,10 +37,10 @@ export function createPrepareRuns(strategies: Strategies, analyzer: GraphAnalyze
     execution: number,
   ): Promise<RunSetup> {
     const place = manifestKey(folder);
-    const plan = await planOfManifest(manifest!, place, [source], strategies);
-    const measurer = analyzer.measurer(sampleOf(manifest!));
+    const plan = await planFromManifest(manifest!, place, [source], strategies);
+    const measurer = analyzer.measurer(findBetweennessSample(manifest!));
     const options = { measurer, notice: () => {} };
-    return setupOf(plan, manifest!, 0, execution - 1, options, false);
+    return createInterruptibleSetup(plan, manifest!, 0, execution - 1, options, false);
   }
 
   return (simulation, graph, execution) => {
@@ -54,7 +54,7 @@ export function createPrepareRuns(strategies: Strategies, analyzer: GraphAnalyze
       } catch (error) {
         if (!(error instanceof GossipError) || error.code !== 'input') throw error;
         // Do not reveal this server's file paths to callers.
-        const files = customCodeOf(manifest!).map(({ kind, name }) =>
+        const files = listCustomCode(manifest!).map(({ kind, name }) =>
           (kind === 'strategy' ? strategies : strategies.protocols).fileOf(name),
         );
         const hide = (text: string, file: string) => text.replaceAll(file, basename(file));
@@ -72,7 +72,7 @@ function codeProblem(
   { manifest, algorithm }: StoredSimulation,
   strategies: Strategies,
 ): string | null {
-  const missing = missingCodeOf(manifest!, strategies);
+  const missing = findMissingCode(manifest!, strategies);
   if (missing !== null) {
     const { kind, name, flag, sha256 } = missing;
     return `${name} is a custom ${kind} that this server does not have (load it with ${flag}; SHA-256 ${sha256})`;
@@ -82,7 +82,7 @@ function codeProblem(
     : `this version of gossip has no algorithm ${algorithm}`;
 }
 
-function sizeOf(prepared: Prepared): number {
+function cacheWeight(prepared: Prepared): number {
   if ('problem' in prepared) return 1;
   const { nodeCount, neighbors } = prepared.host.graph;
   return nodeCount + neighbors.length;

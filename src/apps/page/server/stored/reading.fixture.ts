@@ -14,12 +14,12 @@ import { SimulationService } from '../../../../base/gen/gossip/v1/simulation_pb.
 import type { GraphSource } from '../../../../graph/index.ts';
 import type { Strategies } from '../../../../model/strategies/index.ts';
 import { createMeasurer, type FinishedSimulation } from '../../../../simulation/index.ts';
+import type { HistoryKind } from '../../../../simulation/plan/create-manifest.ts';
 import {
   planSimulation,
   readResources,
   simulationSpec,
 } from '../../../../simulation/plan/index.ts';
-import type { HistoryKind } from '../../../../simulation/plan/manifest-of.ts';
 import { openStrategies } from '../../../../simulation/plugins/index.ts';
 import { runSimulations } from '../../../../simulation/run/run.ts';
 import { createDirectoryStorage, type Storage } from '../../../../simulation/storage/index.ts';

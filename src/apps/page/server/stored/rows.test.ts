@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { findSimulations } from '../../../../analysis/results/index.ts';
 import { all, memoryStorage, ownObjects } from '../../../../analysis/results/storage.fixture.ts';
 import type { Storage } from '../../../../simulation/storage/index.ts';
-import { createRowsOf } from './rows.ts';
+import { createRowLoader } from './rows.ts';
 
 async function found(storage: Storage) {
   const wanted = { folder: null, simulations: null, algorithms: null };
@@ -16,7 +16,7 @@ test('caches rows until another run is finished', async () => {
   const { storage, held, read } = memoryStorage(objects);
   const [late] = [...held].filter(([key]) => key.endsWith('b/run-2/own_run.json'));
   held.delete(late[0]);
-  const rowsOf = createRowsOf(storage);
+  const rowsOf = createRowLoader(storage);
   const before = await found(storage);
   assert.is((await all(rowsOf(before, null))).length, 5);
   const reads = read.length;

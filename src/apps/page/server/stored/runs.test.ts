@@ -4,9 +4,9 @@ import { fileURLToPath } from 'node:url';
 import { Code } from '@connectrpc/connect';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { roundsOf } from '../../../../analysis/results/index.ts';
+import { parseRounds } from '../../../../analysis/results/index.ts';
 import { memoryStorage, publishedObjects } from '../../../../analysis/results/storage.fixture.ts';
-import type { HistoryKind } from '../../../../simulation/plan/manifest-of.ts';
+import type { HistoryKind } from '../../../../simulation/plan/create-manifest.ts';
 import { openStrategies } from '../../../../simulation/plugins/index.ts';
 import {
   changesKey,
@@ -37,7 +37,7 @@ async function valuesByRound(client: Client, place: Place, rounds: number): Prom
 /** Returns the values of all nodes by round, from a stored history. */
 async function storedValues(storage: Storage, key: string): Promise<number[][]> {
   const text = new TextDecoder().decode((await storage.get(key))!);
-  return roundsOf(key, text)!.map(({ nodes }) => Object.values(nodes) as number[]);
+  return parseRounds(key, text)!.map(({ nodes }) => Object.values(nodes) as number[]);
 }
 
 const placeOf = (folder: string, executions: number, execution: number, run: number) => ({

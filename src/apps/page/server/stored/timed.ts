@@ -3,7 +3,7 @@ import type { MessageInitShape } from '@bufbuild/protobuf';
 import type { HandlerContext } from '@connectrpc/connect';
 import pLimit from 'p-limit';
 import { wordingOf } from '../../../../analysis/compare/answers/rows.ts';
-import { type Sample, samplesOf } from '../../../../analysis/compare/index.ts';
+import { buildSamples, type Sample } from '../../../../analysis/compare/index.ts';
 import { summarizeSamples } from '../../../../analysis/compare/summarize.ts';
 import type { StoredSimulation } from '../../../../analysis/results/index.ts';
 import { GossipError } from '../../../../base/errors/index.ts';
@@ -15,26 +15,30 @@ import type {
   RunPlace,
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { createCache } from '../../../../base/runtime/cache.ts';
-import { createFactList, onHosts, type TraceSoFar } from '../../../../engine/live/trace.ts';
+import {
+  createFactList,
+  type TraceSoFar,
+  withMeasuredLatencies,
+} from '../../../../engine/live/trace.ts';
 import { hasFullViews } from '../../../../model/protocols/timed-protocol.ts';
 import { timedKindOf } from '../../../../simulation/plan/index.ts';
+import { listRunOutcomes } from '../../../../simulation/record/create-record.ts';
 import type { FeedReader } from '../../../../simulation/record/live-feed.ts';
 import type { RunOutcome } from '../../../../simulation/record/outcomes.ts';
-import { outcomesOf } from '../../../../simulation/record/record-of.ts';
 import { openTrace } from '../../../../simulation/run/live.ts';
 import type { Storage } from '../../../../simulation/storage/index.ts';
 import { traceKey } from '../../../../simulation/storage/layout.ts';
 import { recordRun, recordTrace } from '../../replay/time/record.ts';
-import { type FindSimulation, refuseGraph } from './find.ts';
+import { checkGraphExists, type FindSimulation } from './find.ts';
 import { fieldsMessage, simulationMessage, uint32, wellFormed } from './messages.ts';
-import { described, placeOf, refuseRun } from './open-run.ts';
+import { checkRunExists, describeRunPlace, toRunPlace } from './open-run.ts';
 import type { PrepareRuns } from './prepared-runs.ts';
-import { impossible, invalid, tooLarge } from './refusals.ts';
-import { allOf, type RowsOf } from './rows.ts';
-import { type GraphOf, namesOf } from './stored-graphs.ts';
+import { collectAll, type LoadRows } from './rows.ts';
+import { failedPrecondition, invalid, tooLarge } from './rpc-errors.ts';
+import { type LoadGraph, listNodeNames } from './stored-graphs.ts';
 
 /** Implements SimulationService.getTimedSimulation. */
-export function getTimedSimulation(find: FindSimulation, rowsOf: RowsOf) {
+export function getTimedSimulation(find: FindSimulation, loadRows: LoadRows) {
   return async ({
     folder,
   }: GetTimedSimulationRequest): Promise<
@@ -42,7 +46,7 @@ export function getTimedSimulation(find: FindSimulation, rowsOf: RowsOf) {
   > => {
     const simulation = await find(folder, 'time');
     const manifest = simulation.manifest!;
-    const rows = await allOf(rowsOf(simulation, null));
+    const rows = await collectAll(loadRows(simulation, null));
     const groups = Map.groupBy(rows, ({ graph, execution }) => `${execution} ${graph}`);
     const summaries = manifest.graphs.flatMap(({ name: graph, nodes }) =>
       manifest.executions.map((_, index) => {
@@ -51,7 +55,7 @@ export function getTimedSimulation(find: FindSimulation, rowsOf: RowsOf) {
         return {
           ...{ graph: wellFormed(graph), execution, nodes: uint32(nodes), runs: runs.length },
           fields: fieldsMessage(simulation, { graph, execution }),
-          ...(runs.length > 0 && estimatesMessage(samplesOf(simulation, null, runs)[0])),
+          ...(runs.length > 0 && estimatesMessage(buildSamples(simulation, null, runs)[0])),
         };
       }),
     );
@@ -75,72 +79,74 @@ function estimatesMessage(sample: Sample) {
 }
 
 /** The capacity of the cache, counted in messages plus nodes. Each takes about 60 bytes. */
-const MOST_CACHED = 2_000_000;
+const MAX_CACHED = 2_000_000;
 /**
- * `AT_ONCE` is the number of runs that are replayed concurrently. `MOST_MEMBERS` limits the number of nodes if every
+ * `REPLAY_CONCURRENCY` is the number of runs that are replayed concurrently. `MAX_MEMBERS` limits the number of nodes if every
  * node has a full membership view, because memory then grows with the number of node pairs.
  */
-const AT_ONCE = 2;
-const MOST_MEMBERS = 3000;
+const REPLAY_CONCURRENCY = 2;
+const MAX_MEMBERS = 3000;
 
 /** Implements SimulationService.getRecording. */
 export function getRecording(
   storage: Storage,
   find: FindSimulation,
-  rowsOf: RowsOf,
-  graphOf: GraphOf,
+  loadRows: LoadRows,
+  loadGraph: LoadGraph,
   prepareRuns: PrepareRuns,
   feeds: FeedReader,
 ) {
-  const limit = pLimit(AT_ONCE);
+  const limit = pLimit(REPLAY_CONCURRENCY);
   const recordings = createCache<Recording>({
-    most: MOST_CACHED,
+    most: MAX_CACHED,
     weigh: ({ messages, network }) => messages!.left.length + network!.names.length,
   });
 
   async function record(
     simulation: StoredSimulation,
-    asked: RunPlace,
+    requested: RunPlace,
     { item, predicted }: GetRecordingRequest,
     signal: AbortSignal,
     soFar: TraceSoFar | null = null,
   ): Promise<Recording> {
     const manifest = simulation.manifest!;
-    const place = placeOf(simulation, asked);
-    const rows = await allOf(rowsOf(simulation, asked.graph));
+    const place = toRunPlace(simulation, requested);
+    const rows = await collectAll(loadRows(simulation, requested.graph));
     const row = rows.find(
-      ({ execution, run }) => execution === asked.execution && run === asked.run,
+      ({ execution, run }) => execution === requested.execution && run === requested.run,
     );
     // The trace of a live run is stored before its row.
     const isOver = row !== undefined || (await storage.get(traceKey(place))) !== null;
-    if (!isOver && soFar === null) throw impossible(`${described(asked)} is not finished yet`);
-    const graph = await graphOf(simulation, asked.graph);
-    const setup = await prepareRuns(simulation, graph, asked.execution);
+    if (!isOver && soFar === null)
+      throw failedPrecondition(`${describeRunPlace(requested)} is not finished yet`);
+    const graph = await loadGraph(simulation, requested.graph);
+    const setup = await prepareRuns(simulation, graph, requested.execution);
     if ('problem' in setup)
-      throw impossible(`${described(asked)} cannot be shown: ${setup.problem}`);
+      throw failedPrecondition(`${describeRunPlace(requested)} cannot be shown: ${setup.problem}`);
     const { host } = setup;
     const { nodeCount } = host.graph;
-    if (hasFullViews(host.timedProtocol) && nodeCount > MOST_MEMBERS) {
+    if (hasFullViews(host.timedProtocol) && nodeCount > MAX_MEMBERS) {
       throw tooLarge(
-        `the run has ${nodeCount} nodes: full membership views can be shown for up to ${MOST_MEMBERS} nodes`,
+        `the run has ${nodeCount} nodes: full membership views can be shown for up to ${MAX_MEMBERS} nodes`,
       );
     }
     const outcomes = outcomesIn(simulation, predicted);
     const regions = manifest.spec.regions?.names.map(wellFormed);
-    const options = { item, outcomes, regions, signal, names: namesOf(graph) };
-    if (!isOver) return recordTrace(host, asked.run, soFar!, options);
+    const options = { item, outcomes, regions, signal, names: listNodeNames(graph) };
+    if (!isOver) return recordTrace(host, requested.run, soFar!, options);
     const facts = createFactList();
     const head = host.time!.isLive && (await openTrace(storage, place, nodeCount, facts));
-    if (head && predicted) return recordRun(onHosts(host, head.hosts), asked.run, options);
+    if (head && predicted)
+      return recordRun(withMeasuredLatencies(host, head.hosts), requested.run, options);
     const recording = await (head
-      ? recordTrace(host, asked.run, { ...head, facts: facts.take() }, options)
-      : recordRun(host, asked.run, options));
+      ? recordTrace(host, requested.run, { ...head, facts: facts.take() }, options)
+      : recordRun(host, requested.run, options));
     const other = outcomes.find(
-      ({ name }) => !isAlike(recording.outcomes[name], cellOf(row ?? {}, name)),
+      ({ name }) => !matchesStored(recording.outcomes[name], getCell(row ?? {}, name)),
     );
     if (other === undefined) return recording;
-    throw impossible(
-      `${described(asked)} cannot be shown: replaying it gives a value of ${other.name} that differs from the stored value. Check it with gossip verify`,
+    throw failedPrecondition(
+      `${describeRunPlace(requested)} cannot be shown: replaying it gives a value of ${other.name} that differs from the stored value. Check it with gossip verify`,
     );
   }
 
@@ -148,26 +154,26 @@ export function getRecording(
     const { item, predicted, place } = request;
     if (place === undefined)
       throw invalid('place: this field is required. Specify a folder and a graph');
-    const asked = { ...place, execution: place.execution || 1, run: place.run || 1 };
-    const simulation = await find(asked.folder, 'time');
-    refuseGraph(simulation, asked.graph);
-    refuseRun(simulation, asked);
+    const requested = { ...place, execution: place.execution || 1, run: place.run || 1 };
+    const simulation = await find(requested.folder, 'time');
+    checkGraphExists(simulation, requested.graph);
+    checkRunExists(simulation, requested);
     const { isLive } = timedKindOf(simulation.manifest)!;
     if (predicted && !isLive)
       throw invalid('predicted: only live runs have a prediction. Leave it out');
-    const soFar = isLive && !predicted ? await feeds.read(asked) : null;
-    if (soFar !== null) return limit(record, simulation, asked, request, signal, soFar);
-    const key = JSON.stringify([asked, simulation.timestamp, item, predicted]);
-    let isOwn = false;
+    const soFar = isLive && !predicted ? await feeds.read(requested) : null;
+    if (soFar !== null) return limit(record, simulation, requested, request, signal, soFar);
+    const key = JSON.stringify([requested, simulation.timestamp, item, predicted]);
+    let startedHere = false;
     try {
       return await recordings.get(key, () => {
-        isOwn = true;
-        return limit(record, simulation, asked, request, signal);
+        startedHere = true;
+        return limit(record, simulation, requested, request, signal);
       });
     } catch (error) {
       // This call was waiting for a computation that another caller started. That caller may have disconnected and
       // aborted it, so retry.
-      if (!isOwn) return answer(request, signal);
+      if (!startedHere) return answer(request, signal);
       if (!(error instanceof GossipError) || error.code !== 'input') throw error;
       throw invalid(withoutPaths(error.message));
     }
@@ -181,10 +187,10 @@ export function getRecording(
 /** Returns the outcomes of a simulation's runs, or of their predictions. */
 function outcomesIn({ manifest }: StoredSimulation, predicted = false): RunOutcome[] {
   const timedKind = { ...timedKindOf(manifest)!, ...(predicted && { isLive: undefined }) };
-  return outcomesOf({ spec: manifest!.spec, timedKind });
+  return listRunOutcomes({ spec: manifest!.spec, timedKind });
 }
 
-function cellOf(row: object, name: string): number | undefined {
+function getCell(row: object, name: string): number | undefined {
   return (row as Readonly<Record<string, number | null>>)[name] ?? undefined;
 }
 
@@ -192,8 +198,8 @@ function cellOf(row: object, name: string): number | undefined {
  * Checks whether a replayed outcome matches the stored value. Rows store at least 4 decimal places. Rows from earlier
  * releases lack some outcomes, which counts as a match.
  */
-function isAlike(played: number | undefined, stored: number | undefined): boolean {
-  return stored === undefined || Math.abs((played ?? Number.NaN) - stored) <= 1e-4;
+function matchesStored(replayed: number | undefined, stored: number | undefined): boolean {
+  return stored === undefined || Math.abs((replayed ?? Number.NaN) - stored) <= 1e-4;
 }
 
 /**

@@ -1,8 +1,8 @@
-import { inWords } from '../simulation-titles.ts';
+import { humanizeText } from '../simulation-titles.ts';
 import './answer.css';
 
 /** An answer with more characters than this is set in a smaller font. */
-const LONG = 40;
+const LONG_ANSWER_LENGTH = 40;
 
 /** The answer that `gossip compare` prints, and its caveats. */
 export function Answer({
@@ -15,7 +15,11 @@ export function Answer({
   return (
     <section class="answer" aria-label="Answer">
       {answer.map((text, index) =>
-        index === 0 ? <AnswerLine key={text} text={text} /> : <p key={text}>{inWords(text)}</p>,
+        index === 0 ? (
+          <AnswerLine key={text} text={text} />
+        ) : (
+          <p key={text}>{humanizeText(text)}</p>
+        ),
       )}
       {problems.length > 0 && (
         <ul class="quiet">
@@ -32,7 +36,9 @@ export function Answer({
 export function AnswerLine({ text }: { text: string }) {
   return (
     <p class="answer-line">
-      <b class={text.length > LONG ? 'answer-text long' : 'answer-text'}>{inWords(text)}</b>
+      <b class={text.length > LONG_ANSWER_LENGTH ? 'answer-text long' : 'answer-text'}>
+        {humanizeText(text)}
+      </b>
     </p>
   );
 }

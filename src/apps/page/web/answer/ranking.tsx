@@ -1,12 +1,12 @@
-import { ALIKE, isAlike } from '../../../../analysis/answer/format.ts';
+import { ALL_EQUAL_TEXT, isZeroWidth } from '../../../../analysis/answer/format.ts';
 import type { Compared, Summary } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { formatNumber, ticks } from '../charts/axis.ts';
 import { decimal } from '../format.ts';
-import { type ShownExecution, shownOf } from '../views/compare/executions.ts';
+import { type ShownExecution, toShownExecutions } from '../views/compare/executions.ts';
 import './answer.css';
 
 /** The number of axis ticks to request. Requesting this many guarantees at least two. */
-const MARKS = 5;
+const TICK_COUNT = 5;
 
 /**
  * Ranks strategies, fastest first, with a dot for the mean number of rounds and a bar for its 95 % confidence interval.
@@ -25,10 +25,10 @@ export function Ranking({
   hasColors?: boolean;
   label: string;
 }) {
-  const all = shownOf(executions, executions[0]?.runs[0] ?? 1).toSorted(
+  const all = toShownExecutions(executions, executions[0]?.runs[0] ?? 1).toSorted(
     (a, b) => a.compared.place - b.compared.place,
   );
-  const span = spanOf(executions.flatMap(({ summary }) => summary ?? []));
+  const span = computeAxisRange(executions.flatMap(({ summary }) => summary ?? []));
   const hasSpeedUps = executions.some(({ speedUp }) => speedUp !== undefined);
   return (
     <table class="ranking">
@@ -60,8 +60,8 @@ export function Ranking({
           <td />
           <td class="track">
             <span class="axis">
-              {ticks(Math.max(0, span[0]), span[1], MARKS).map((mark) => (
-                <span key={mark} style={{ left: placeIn(span, mark) }}>
+              {ticks(Math.max(0, span[0]), span[1], TICK_COUNT).map((mark) => (
+                <span key={mark} style={{ left: toAxisPercent(span, mark) }}>
                   {formatNumber(mark)}
                 </span>
               ))}
@@ -87,7 +87,7 @@ function Row({
 }) {
   const { summary, speedUp, ranks, unpaired } = shown.compared;
   const { mean, interval } = summary ?? {};
-  const at = (rounds: number) => placeIn(span, rounds);
+  const at = (rounds: number) => toAxisPercent(span, rounds);
   const color = hasColors ? shown.color : ranks?.first === 1 ? 'var(--accent)' : 'var(--text)';
   return (
     <tr>
@@ -98,7 +98,7 @@ function Row({
       </th>
       <td class="track">
         <span class="line">
-          {interval !== undefined && !isAlike(interval) && (
+          {interval !== undefined && !isZeroWidth(interval) && (
             <span
               class="interval"
               style={{
@@ -114,7 +114,9 @@ function Row({
         </span>
         {interval !== undefined && (
           <span class="unseen">
-            {isAlike(interval) ? ALIKE : `${decimal(interval.low)} to ${decimal(interval.high)}`}
+            {isZeroWidth(interval)
+              ? ALL_EQUAL_TEXT
+              : `${decimal(interval.low)} to ${decimal(interval.high)}`}
           </span>
         )}
       </td>
@@ -134,12 +136,12 @@ function Row({
   );
 }
 
-function placeIn([low, high]: readonly [number, number], rounds: number): string {
+function toAxisPercent([low, high]: readonly [number, number], rounds: number): string {
   return `${(100 * (rounds - low)) / (high - low)}%`;
 }
 
 /** Returns the axis range that covers all means and their intervals, with a margin on both sides. */
-function spanOf(
+function computeAxisRange(
   summaries: readonly Pick<Summary, 'mean' | 'interval'>[],
 ): readonly [low: number, high: number] {
   const ends = summaries.flatMap(({ mean, interval }) => [

@@ -69,7 +69,7 @@ test('reports and counts outages', async () => {
       if (++asked === 1) throw new StreamEnded('away');
       return 'asked again at once';
     },
-    { signal: new AbortController().signal, firstPause: 1e6 },
+    { signal: new AbortController().signal, initialBackoffMs: 1e6 },
   );
   await comes(({ state }) => state === 'connected');
   assert.equal([source.now().version, source.now().jobs[0].id], [1, '2']);

@@ -3,7 +3,7 @@ import { createContext } from 'preact';
 import { useContext, useEffect, useState } from 'preact/hooks';
 import type { Job, RunPlace } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { SimulationClient } from './client.ts';
-import { retrying, StreamEnded, wake } from './retrying.ts';
+import { retrying, retryNow, StreamEnded } from './retrying.ts';
 
 /** The state of the connection to the server. */
 export interface ConnectionState {
@@ -27,7 +27,7 @@ export interface ConnectionState {
   readonly liveRuns: readonly RunPlace[];
 }
 
-const BEGINNING: ConnectionState = {
+const INITIAL_STATE: ConnectionState = {
   state: 'connecting',
   nextAttempt: null,
   version: 0,
@@ -46,7 +46,7 @@ interface ConnectionSource {
 
 /** Creates the web UI's connection to the server. It does nothing until `start` is called. */
 export function createConnection(client: SimulationClient): ConnectionSource {
-  let connection = BEGINNING;
+  let connection = INITIAL_STATE;
   const listeners = new Set<() => void>();
   const change = (changes: Partial<ConnectionState>) => {
     connection = { ...connection, ...changes };
@@ -60,7 +60,7 @@ export function createConnection(client: SimulationClient): ConnectionSource {
         const back = connection.state === 'away';
         const version = connection.version + (back ? 1 : 0);
         change({ state: 'connected', nextAttempt: null, version, jobs, liveRuns });
-        if (back) wake();
+        if (back) retryNow();
       }
     } catch (error) {
       if (error instanceof ConnectError && error.code === Code.Unimplemented) throw error;
@@ -69,9 +69,9 @@ export function createConnection(client: SimulationClient): ConnectionSource {
     throw new StreamEnded('the server closed the stream');
   }
 
-  const onAway = (_: unknown, nextAttempt: number) => change({ state: 'away', nextAttempt });
+  const onUnreachable = (_: unknown, nextAttempt: number) => change({ state: 'away', nextAttempt });
   const watchOn = (signal: AbortSignal) =>
-    retrying(watch, { signal, onAway }).catch(() => {
+    retrying(watch, { signal, onUnreachable }).catch(() => {
       if (!signal.aborted) change({ state: 'none', nextAttempt: null, jobs: [] });
     });
 
@@ -81,7 +81,7 @@ export function createConnection(client: SimulationClient): ConnectionSource {
       listeners.add(changed);
       return () => listeners.delete(changed);
     },
-    start: () => whileShown(watchOn),
+    start: () => whileVisible(watchOn),
   };
 }
 
@@ -93,7 +93,7 @@ export const ConnectionProvider = ConnectionContext.Provider;
 /** Returns the state of the connection, and renders the component again when it changes. */
 export function useConnection(): ConnectionState {
   const source = useContext(ConnectionContext);
-  const [connection, setConnection] = useState(source?.now() ?? BEGINNING);
+  const [connection, setConnection] = useState(source?.now() ?? INITIAL_STATE);
   useEffect(() => {
     if (source === null) return;
     const changed = () => setConnection(source.now());
@@ -113,21 +113,21 @@ export function useJobs(): readonly Job[] {
  * Browsers allow only six HTTP/1.1 connections per server, and hidden tabs would otherwise use them up. Returns a
  * function that stops the work.
  */
-export function whileShown(work: (signal: AbortSignal) => Promise<unknown>): () => void {
-  let ending: AbortController | null = null;
+export function whileVisible(work: (signal: AbortSignal) => Promise<unknown>): () => void {
+  let controller: AbortController | null = null;
   const change = () => {
     if (document.hidden) {
-      ending?.abort(new DOMException('the tab is hidden', 'AbortError'));
-      ending = null;
-    } else if (ending === null) {
-      ending = new AbortController();
-      void work(ending.signal);
+      controller?.abort(new DOMException('the tab is hidden', 'AbortError'));
+      controller = null;
+    } else if (controller === null) {
+      controller = new AbortController();
+      void work(controller.signal);
     }
   };
   document.addEventListener('visibilitychange', change);
   change();
   return () => {
     document.removeEventListener('visibilitychange', change);
-    ending?.abort(new DOMException('no longer needed', 'AbortError'));
+    controller?.abort(new DOMException('no longer needed', 'AbortError'));
   };
 }

@@ -1,14 +1,14 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { createHistoryDecoder, type HistoryDecoder } from '../../replay/history-decoder.ts';
 import { type SimulationClient, useClient } from './client.ts';
-import { useConnection, whileShown } from './connection.ts';
+import { useConnection, whileVisible } from './connection.ts';
 import { retrying } from './retrying.ts';
 import { errorText } from './use-request.ts';
 
 /** How many histories are loaded concurrently. Browsers allow only six HTTP/1.1 connections per server. */
-const AT_ONCE = 3;
+const LOAD_CONCURRENCY = 3;
 /** The approximate memory budget for all histories of a view, in bytes. */
-const MOST_BYTES = 2 ** 28;
+const MAX_BYTES = 2 ** 28;
 
 /**
  * Loads the history of a run while the tab is visible. If `place` is null, returns an empty history. After a lost
@@ -18,19 +18,19 @@ const MOST_BYTES = 2 ** 28;
  * const known = useHistory({ folder, graph, execution, run });
  * const distinct = useMemo(() => known.decoder.rounds.map((round) => round.distinct), [known]);
  */
-export function useHistory(place: HistoryPlace | null): KnownHistory {
+export function useHistory(place: HistoryPlace | null): LoadedHistory {
   const places = place === null ? [] : [place];
   const none = useMemo(emptyHistory, []);
   return useHistories(places)[0] ?? none;
 }
 
 /** Loads the histories of several runs. Returns them in the same order. */
-export function useHistories(places: readonly HistoryPlace[]): readonly KnownHistory[] {
+export function useHistories(places: readonly HistoryPlace[]): readonly LoadedHistory[] {
   const client = useClient();
   const { version } = useConnection();
   const [, setChanges] = useState(0);
   const loads = useRef(new Map<string, HistoryLoad>()).current;
-  const keys = places.map(keyOf);
+  const keys = places.map(toHistoryKey);
   for (const [index, key] of keys.entries()) {
     if (!loads.has(key)) loads.set(key, { place: places[index], known: emptyHistory() });
   }
@@ -38,12 +38,13 @@ export function useHistories(places: readonly HistoryPlace[]): readonly KnownHis
   useEffect(() => {
     for (const key of [...loads.keys()]) if (!keys.includes(key)) loads.delete(key);
     const changed = oncePerFrame(() => setChanges((changes) => changes + 1));
-    const end = whileShown((signal) => {
+    const end = whileVisible((signal) => {
       const waiting = [...loads.values()].filter(({ known }) => !known.isWhole).values();
-      const most = MOST_BYTES / loads.size;
+      const maxBytes = MAX_BYTES / loads.size;
       return Promise.all(
-        Array.from({ length: AT_ONCE }, async () => {
-          for (const load of waiting) await loadHistory(load, { client, signal, changed, most });
+        Array.from({ length: LOAD_CONCURRENCY }, async () => {
+          for (const load of waiting)
+            await loadHistory(load, { client, signal, changed, most: maxBytes });
         }),
       );
     });
@@ -56,7 +57,7 @@ export function useHistories(places: readonly HistoryPlace[]): readonly KnownHis
   return keys.map((key) => loads.get(key)!.known);
 }
 
-function keyOf({ folder, graph, execution, run, exact = false }: HistoryPlace): string {
+function toHistoryKey({ folder, graph, execution, run, exact = false }: HistoryPlace): string {
   return JSON.stringify([folder, graph, execution, run, exact]);
 }
 
@@ -88,7 +89,7 @@ export interface HistoryPlace {
 }
 
 /** The part of a history that has been loaded so far. It is replaced by a new object whenever more rounds arrive. */
-export interface KnownHistory {
+export interface LoadedHistory {
   /** The decoder, which stays the same object while the history grows. */
   readonly decoder: HistoryDecoder;
   readonly isWhole: boolean;
@@ -99,7 +100,7 @@ export interface KnownHistory {
 /** A history that is being loaded. */
 export interface HistoryLoad {
   readonly place: HistoryPlace;
-  known: KnownHistory;
+  known: LoadedHistory;
 }
 
 interface LoadSettings {
@@ -118,7 +119,7 @@ interface LoadSettings {
 export async function loadHistory(load: HistoryLoad, settings: LoadSettings): Promise<void> {
   const { client, signal, changed, most } = settings;
   const { exact = false, ...place } = load.place;
-  const know = (known: Partial<KnownHistory>) => {
+  const update = (known: Partial<LoadedHistory>) => {
     load.known = { ...load.known, ...known };
     changed();
   };
@@ -130,18 +131,18 @@ export async function loadHistory(load: HistoryLoad, settings: LoadSettings): Pr
           answered();
           if (part !== undefined) decoder.add(part);
           const shown = load.known.decoder.rounds.length;
-          if (decoder.rounds.length >= shown) know({ decoder, error: undefined });
+          if (decoder.rounds.length >= shown) update({ decoder, error: undefined });
         }
-        know({ decoder, isWhole: true, error: undefined });
+        update({ decoder, isWhole: true, error: undefined });
       },
       { signal },
     );
   } catch (error) {
-    if (!signal.aborted) know({ error: errorText(error) });
+    if (!signal.aborted) update({ error: errorText(error) });
   }
 }
 
 /** Returns an empty history. */
-export function emptyHistory(): KnownHistory {
+export function emptyHistory(): LoadedHistory {
   return { decoder: createHistoryDecoder(), isWhole: false, error: undefined };
 }

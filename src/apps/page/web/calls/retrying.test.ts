@@ -1,7 +1,7 @@
 import { Code, ConnectError } from '@connectrpc/connect';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { isAway, retrying, StreamEnded, wake } from './retrying.ts';
+import { isUnreachable, retrying, retryNow, StreamEnded } from './retrying.ts';
 
 const away = () => new ConnectError('down', Code.Unavailable);
 const { signal } = new AbortController();
@@ -14,7 +14,7 @@ test('retries until the server responds', async () => {
       if (++calls < 4) throw away();
       return calls;
     },
-    { signal, firstPause: 1, onAway: (_, next) => attempts.push(next) },
+    { signal, initialBackoffMs: 1, onUnreachable: (_, next) => attempts.push(next) },
   );
   assert.is(value, 4);
   assert.is(attempts.length, 3);
@@ -26,7 +26,7 @@ test('throws errors of the server at once', async () => {
     calls++;
     throw new ConnectError('no such simulation', Code.NotFound);
   };
-  const error = await retrying(call, { signal, firstPause: 1 }).catch((error) => error);
+  const error = await retrying(call, { signal, initialBackoffMs: 1 }).catch((error) => error);
   assert.is(error.code, Code.NotFound);
   assert.is(calls, 1);
 });
@@ -36,7 +36,9 @@ test('stops when the signal aborts, even during a pause', async () => {
   const call = async () => {
     throw away();
   };
-  const ended = retrying(call, { signal: ending.signal, firstPause: 1e6 }).catch((error) => error);
+  const ended = retrying(call, { signal: ending.signal, initialBackoffMs: 1e6 }).catch(
+    (error) => error,
+  );
   setTimeout(() => ending.abort(new Error('enough')), 5);
   assert.is((await ended).message, 'enough');
 });
@@ -47,8 +49,8 @@ test('wake ends a pause', async () => {
     if (++calls === 1) throw away();
     return 'back';
   };
-  const answer = retrying(call, { signal, firstPause: 1e6 });
-  setTimeout(wake, 5);
+  const answer = retrying(call, { signal, initialBackoffMs: 1e6 });
+  setTimeout(retryNow, 5);
   assert.is(await answer, 'back');
 });
 
@@ -65,10 +67,10 @@ test('pauses grow, and are reset when the server responds', async () => {
     {
       signal,
       // So long that the time between two readings of the clock does not matter.
-      firstPause: 1e7,
-      onAway: (_, next) => {
+      initialBackoffMs: 1e7,
+      onUnreachable: (_, next) => {
         pauses.push(next - Date.now());
-        setTimeout(wake, 0);
+        setTimeout(retryNow, 0);
       },
     },
   );
@@ -79,13 +81,13 @@ test('pauses grow, and are reset when the server responds', async () => {
 test('distinguishes unreachable servers from refused requests', () => {
   const broken = ConnectError.from(new TypeError('Failed to fetch'));
   for (const error of [away(), broken, ConnectError.from('missing trailer'), new StreamEnded()])
-    assert.ok(isAway(error), String(error));
+    assert.ok(isUnreachable(error), String(error));
   for (const error of [
     new ConnectError('no', Code.InvalidArgument),
     new ConnectError('a bug', Code.Internal),
     new TypeError('a bug of the web UI'),
   ])
-    assert.not(isAway(error), String(error));
+    assert.not(isUnreachable(error), String(error));
 });
 
 test.run();

@@ -1,17 +1,17 @@
 // This module does not use p-retry, because p-retry cannot cut a backoff delay short.
 import { Code, ConnectError } from '@connectrpc/connect';
 
-const FIRST_PAUSE = 250;
-const LONGEST_PAUSE = 5000;
+const INITIAL_BACKOFF_MS = 250;
+const MAX_BACKOFF_MS = 5000;
 
 /** The options of `retrying`. */
 export interface RetryingOptions {
   /** Stops the retries when it aborts. `retrying` then throws the signal's reason. */
   readonly signal: AbortSignal;
   /** Called before each backoff delay, with the error and the time of the next attempt in milliseconds since the epoch. */
-  readonly onAway?: (error: unknown, nextAttempt: number) => void;
+  readonly onUnreachable?: (error: unknown, nextAttempt: number) => void;
   /** The initial backoff delay, in milliseconds. The delay doubles after each failure, up to 20 times this value. */
-  readonly firstPause?: number;
+  readonly initialBackoffMs?: number;
 }
 
 /**
@@ -24,23 +24,23 @@ export interface RetryingOptions {
  */
 export async function retrying<T>(
   call: (signal: AbortSignal, answered: () => void) => Promise<T>,
-  { signal, onAway, firstPause = FIRST_PAUSE }: RetryingOptions,
+  { signal, onUnreachable, initialBackoffMs = INITIAL_BACKOFF_MS }: RetryingOptions,
 ): Promise<T> {
-  const longest = (LONGEST_PAUSE / FIRST_PAUSE) * firstPause;
-  let pause = firstPause;
+  const maxBackoffMs = (MAX_BACKOFF_MS / INITIAL_BACKOFF_MS) * initialBackoffMs;
+  let backoffMs = initialBackoffMs;
   for (;;) {
     try {
       return await call(signal, () => {
-        pause = firstPause;
+        backoffMs = initialBackoffMs;
       });
     } catch (error) {
       signal.throwIfAborted();
-      if (!isAway(error)) throw error;
+      if (!isUnreachable(error)) throw error;
       // Add jitter, so that many clients do not reconnect at the same time.
-      const wait = pause * (0.75 + Math.random() / 4);
-      onAway?.(error, Date.now() + wait);
+      const wait = backoffMs * (0.75 + Math.random() / 4);
+      onUnreachable?.(error, Date.now() + wait);
       await sleep(wait, signal);
-      pause = Math.min(2 * pause, longest);
+      backoffMs = Math.min(2 * backoffMs, maxBackoffMs);
     }
   }
 }
@@ -51,7 +51,7 @@ export class StreamEnded extends Error {
 }
 
 /** Returns whether an error means that the server is unreachable, as opposed to an error that the server returned. */
-export function isAway(error: unknown): boolean {
+export function isUnreachable(error: unknown): boolean {
   if (error instanceof StreamEnded) return true;
   if (!(error instanceof ConnectError)) return false;
   return (
@@ -67,7 +67,7 @@ export function isAway(error: unknown): boolean {
 const waiting = new Set<() => void>();
 
 /** Ends all backoff delays immediately. Called when the server is reachable again or the user clicks Retry. */
-export function wake(): void {
+export function retryNow(): void {
   for (const go of [...waiting]) go();
 }
 

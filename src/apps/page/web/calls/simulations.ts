@@ -6,7 +6,7 @@ import { retrying } from './retrying.ts';
 import { errorText } from './use-request.ts';
 
 /** The stored simulations that have been loaded so far. */
-export interface Stored {
+export interface StoredSimulations {
   readonly simulations: readonly Simulation[];
   /** Messages about folders that could not be read. */
   readonly problems: readonly string[];
@@ -17,7 +17,7 @@ export interface Stored {
   readonly error: string | undefined;
 }
 
-const NOTHING: Stored = {
+const INITIAL_STATE: StoredSimulations = {
   simulations: [],
   problems: [],
   timed: [],
@@ -26,25 +26,25 @@ const NOTHING: Stored = {
 };
 
 /** Loads all stored simulations, page by page. Reloads them when a simulation or a live run ends, and after an outage. */
-export function useSimulations(): Stored {
+export function useSimulations(): StoredSimulations {
   const client = useClient();
   const { version, jobs, liveRuns } = useConnection();
-  const [stored, setStored] = useState(NOTHING);
+  const [stored, setStored] = useState(INITIAL_STATE);
   const ended = jobs.filter(({ state }) => state >= JobState.FINISHED).map(({ id }) => id);
   useEffect(() => {
-    const ending = new AbortController();
-    const { signal } = ending;
+    const controller = new AbortController();
+    const { signal } = controller;
     list().catch((error) => {
       if (!signal.aborted) setStored((before) => ({ ...before, error: errorText(error) }));
     });
-    return () => ending.abort();
+    return () => controller.abort();
 
     async function list() {
-      let read = NOTHING;
+      let read = INITIAL_STATE;
       let pageToken = '';
       do {
-        const asked = { pageToken };
-        const page = await retrying(() => client.listSimulations(asked, { signal }), { signal });
+        const request = { pageToken };
+        const page = await retrying(() => client.listSimulations(request, { signal }), { signal });
         pageToken = page.nextPageToken;
         read = {
           ...read,

@@ -8,11 +8,11 @@ import { tokenHeaders } from './token.ts';
  *
  * @throws ConnectError if the server rejects the request
  */
-export async function startAndSee(
+export async function startAndNavigate(
   client: SimulationClient,
-  asked: Parameters<SimulationClient['startSimulations']>[0],
+  request: Parameters<SimulationClient['startSimulations']>[0],
 ): Promise<void> {
-  const { jobs } = await client.startSimulations(asked, { headers: tokenHeaders() });
+  const { jobs } = await client.startSimulations(request, { headers: tokenHeaders() });
   goTo(
     jobs.length === 1
       ? placeLink('run', { job: jobs[0].id })

@@ -18,17 +18,17 @@ export interface TimedExecution extends Titled {
 }
 
 /** The state of a request that keeps its previous response until the next response arrives. */
-interface Lasting<T> {
+interface RetainedRequestState<T> {
   readonly value: T | undefined;
   readonly error: string | undefined;
   readonly isPending: boolean;
 }
 
-function useLasting<T>(
-  ask: (signal: AbortSignal) => Promise<T>,
+function useRetainedRequest<T>(
+  send: (signal: AbortSignal) => Promise<T>,
   about: readonly unknown[],
-): Lasting<T> {
-  const { value, error, isPending } = useRequest(ask, about);
+): RetainedRequestState<T> {
+  const { value, error, isPending } = useRequest(send, about);
   const last = useRef(value);
   if (!isPending) last.current = value;
   return { value: last.current, error, isPending };
@@ -41,9 +41,9 @@ function useLasting<T>(
 export function useExecutions(
   folders: readonly string[],
   version: string,
-): Lasting<TimedExecution[]> {
+): RetainedRequestState<TimedExecution[]> {
   const client = useClient();
-  return useLasting(
+  return useRetainedRequest(
     async (signal) => {
       const calls = folders.map((folder) => client.getTimedSimulation({ folder }, { signal }));
       const [answers] = await Promise.all([Promise.allSettled(calls), calls[0]]);
@@ -61,10 +61,10 @@ export function useExecutions(
 }
 
 /** The delay between polls for the recording of a live run that is in progress, in milliseconds. */
-const POLL = 500;
+const POLL_INTERVAL_MS = 500;
 
 /** A recording to load, and its title. */
-export interface Wanted {
+export interface LabeledRecordingRequest {
   readonly label: string;
   readonly request: Omit<MessageInitShape<typeof GetRecordingRequestSchema>, '$typeName'>;
 }
@@ -75,9 +75,9 @@ export interface Wanted {
  * `first` is undefined, nothing is loaded.
  */
 export function useRecordings(
-  first: Wanted | undefined,
-  second: Wanted | undefined,
-): Lasting<{
+  first: LabeledRecordingRequest | undefined,
+  second: LabeledRecordingRequest | undefined,
+): RetainedRequestState<{
   sides: { label: string; recording: Recording }[];
   subject: string;
   problem?: string;
@@ -85,20 +85,20 @@ export function useRecordings(
   const client = useClient();
   const [polls, setPolls] = useState(0);
   const subject = JSON.stringify([first?.request, second?.request]);
-  const answer = useLasting(
+  const answer = useRetainedRequest(
     async (signal) => {
       if (first === undefined) return undefined;
-      const load = async ({ label, request }: Wanted, item = request.item) => {
+      const load = async ({ label, request }: LabeledRecordingRequest, item = request.item) => {
         const { recording } = await client.getRecording({ ...request, item }, { signal });
         return { label, recording: recording! };
       };
-      const one = await load(first);
-      const { item, isRunning } = one.recording;
+      const primary = await load(first);
+      const { item, isRunning } = primary.recording;
       if (second === undefined || isRunning)
-        return { sides: [one], subject: `${subject} ${isRunning}` };
+        return { sides: [primary], subject: `${subject} ${isRunning}` };
       return load(second, item).then(
-        (other) => ({ sides: [one, other], subject }),
-        (error) => ({ sides: [one], subject, problem: `${second.label}: ${errorText(error)}` }),
+        (other) => ({ sides: [primary, other], subject }),
+        (error) => ({ sides: [primary], subject, problem: `${second.label}: ${errorText(error)}` }),
       );
     },
     [client, subject, first?.label, second?.label, polls],
@@ -106,7 +106,7 @@ export function useRecordings(
   const isRunning = answer.value?.sides[0].recording.isRunning;
   useEffect(() => {
     if (!isRunning) return;
-    const timer = setTimeout(() => setPolls((count) => count + 1), POLL);
+    const timer = setTimeout(() => setPolls((count) => count + 1), POLL_INTERVAL_MS);
     return () => clearTimeout(timer);
   }, [answer.value]);
   return { ...answer, isPending: answer.isPending && !isRunning };

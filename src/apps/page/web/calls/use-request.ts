@@ -1,7 +1,7 @@
 import { type CallOptions, Code, ConnectError } from '@connectrpc/connect';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { type SimulationClient, useClient } from './client.ts';
-import { useConnection, whileShown } from './connection.ts';
+import { useConnection, whileVisible } from './connection.ts';
 import { retrying } from './retrying.ts';
 
 /** The state of a request. */
@@ -29,7 +29,7 @@ export const PENDING: RequestState<never> = {
  * unreachable.
  */
 export function useRequest<T>(
-  ask: (signal: AbortSignal) => Promise<T>,
+  send: (signal: AbortSignal) => Promise<T>,
   about: readonly unknown[],
 ): RequestState<T> {
   const { version } = useConnection();
@@ -37,20 +37,21 @@ export function useRequest<T>(
     about: readonly unknown[];
     answer: RequestState<T>;
   }>();
-  const known = answered !== undefined && same(answered.about, about) ? answered.answer : PENDING;
+  const known =
+    answered !== undefined && shallowEqual(answered.about, about) ? answered.answer : PENDING;
   // A layout effect sends the request without waiting for the next frame. That matters because a view often needs one
   // response before it can send its next request.
   useLayoutEffect(() => {
-    const ending = new AbortController();
+    const controller = new AbortController();
     const answer = (given: RequestState<T>) => {
-      if (!ending.signal.aborted) setAnswered({ about, answer: given });
+      if (!controller.signal.aborted) setAnswered({ about, answer: given });
     };
     if (!known.isPending) answer({ ...known, isPending: true });
-    retrying(ask, { signal: ending.signal }).then(
+    retrying(send, { signal: controller.signal }).then(
       (value) => answer({ value, error: undefined, cause: undefined, isPending: false }),
       (cause) => answer({ value: undefined, error: errorText(cause), cause, isPending: false }),
     );
-    return () => ending.abort();
+    return () => controller.abort();
   }, [version, ...about]);
   return known;
 }
@@ -101,7 +102,7 @@ export function useStream(
 ): void {
   useEffect(
     () =>
-      whileShown((signal) =>
+      whileVisible((signal) =>
         retrying(follow, { signal }).catch((cause) => {
           if (!signal.aborted) onError(errorText(cause), cause);
         }),
@@ -121,6 +122,6 @@ export function errorText(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
 
-function same(these: readonly unknown[], those: readonly unknown[]): boolean {
-  return these.length === those.length && these.every((one, index) => Object.is(one, those[index]));
+function shallowEqual(left: readonly unknown[], right: readonly unknown[]): boolean {
+  return left.length === right.length && left.every((item, index) => Object.is(item, right[index]));
 }

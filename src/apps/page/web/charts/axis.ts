@@ -7,11 +7,11 @@ export function formatNumber(value: number): string {
 
 /**
  * Returns about `wanted` tick values between `low` and `high`. The step between ticks is 1, 2 or 5 times a power of
- * ten, and at least `least`.
+ * ten, and at least `minStep`.
  */
-export function ticks(low: number, high: number, wanted = 6, least = 0): number[] {
+export function ticks(low: number, high: number, wanted = 6, minStep = 0): number[] {
   if (!(high > low) || !Number.isFinite(high - low)) return [low];
-  const rough = Math.max((high - low) / Math.max(1, wanted), least);
+  const rough = Math.max((high - low) / Math.max(1, wanted), minStep);
   const power = 10 ** Math.floor(Math.log10(rough));
   const step = power * [1, 2, 5, 10].find((times) => times * power >= rough * (1 - 1e-9))!;
   const found: number[] = [];

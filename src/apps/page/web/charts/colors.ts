@@ -39,9 +39,9 @@ export function resolvePalette(scheme?: 'light' | 'dark'): ChartPalette {
 
 /** Returns a key that identifies the current color theme, and rerenders the component when the theme changes. */
 export function useTheme(): string {
-  const [theme, setTheme] = useState(themeNow);
+  const [theme, setTheme] = useState(currentThemeKey);
   useEffect(() => {
-    const changed = () => setTheme(themeNow());
+    const changed = () => setTheme(currentThemeKey());
     const preference = matchMedia('(prefers-color-scheme: dark)');
     preference.addEventListener('change', changed);
     const observer = new MutationObserver(changed);
@@ -54,6 +54,6 @@ export function useTheme(): string {
   return theme;
 }
 
-function themeNow(): string {
+function currentThemeKey(): string {
   return resolveColor('var(--ground)');
 }

@@ -1,6 +1,6 @@
 import { formatValue, PLAIN } from '../../../../analysis/answer/format.ts';
 import { formatNumber, ticks } from './axis.ts';
-import { type Dot, type Dots, heapDots, type RunRounds } from './dots.ts';
+import { type Dot, type Dots, type RunRounds, stackDots } from './dots.ts';
 import { csv } from './download.ts';
 import { shorten } from './lines.ts';
 import { type ChartPalette, label, line, type Picture, round, type SvgShape } from './svg.ts';
@@ -38,9 +38,9 @@ const MEAN = 12;
 const ROW = LABEL + STACK + BOX + MEAN + 18;
 const RADIUS = 4;
 /** The minimum vertical distance between the centers of overlapping dots, in pixels. */
-const CLOSEST = 2;
-const MOST_DOTS = 500;
-const LETTER = 7;
+const MIN_DOT_SPACING = 2;
+const MAX_DOTS = 500;
+const CHAR_WIDTH = 7;
 
 /** Draws a dot plot: the number of rounds of each run, one row per algorithm. */
 export function distributionPicture(settings: DistributionPicture): Picture {
@@ -50,22 +50,22 @@ export function distributionPicture(settings: DistributionPicture): Picture {
   const all = rows.flatMap(({ rounds, interval }) =>
     interval === null ? rounds : [...rounds, interval.low, interval.high],
   );
-  const low = all.reduce((least, at) => Math.min(least, at), all[0] ?? 0) - 0.5;
-  const high = all.reduce((most, at) => Math.max(most, at), all[0] ?? 0) + 0.5;
+  const low = all.reduce((min, at) => Math.min(min, at), all[0] ?? 0) - 0.5;
+  const high = all.reduce((max, at) => Math.max(max, at), all[0] ?? 0) + 0.5;
   const perRound = (width - 2 * SIDE) / (high - low);
   const step = Math.max(1, Math.ceil((2 * RADIUS) / perRound));
   const x = (at: number) => SIDE + (at - low) * perRound;
-  const heaps = heapDots(rows, {
+  const heaps = stackDots(rows, {
     step,
     widest: Math.floor((0.8 * step * perRound) / (2 * RADIUS)),
     comfortable: Math.floor(STACK / (2 * RADIUS)),
-    highest: Math.floor((STACK - 2 * RADIUS) / CLOSEST),
-    dots: MOST_DOTS,
+    highest: Math.floor((STACK - 2 * RADIUS) / MIN_DOT_SPACING),
+    dots: MAX_DOTS,
   });
   const highest = Math.max(1, ...heaps.flatMap(({ dots }) => dots.map(({ level }) => level)));
   const apart = Math.min(2 * RADIUS, (STACK - 2 * RADIUS) / highest);
   const bottom = TOP + rows.length * ROW;
-  const keys = wrapped(KEYS, width - 2 * SIDE);
+  const keys = wrapText(LEGEND_SENTENCES, width - 2 * SIDE);
   const shapes: SvgShape[] = [
     ...ticks(low, high, width / 80, 1).flatMap((mark) => [
       line([x(mark), TOP], [x(mark), bottom], palette.line),
@@ -73,26 +73,26 @@ export function distributionPicture(settings: DistributionPicture): Picture {
     ]),
     line([SIDE, bottom], [width - SIDE, bottom], palette.quiet),
     label('rounds', [width / 2, bottom + 34], palette.text, { anchor: 'middle' }),
-    ...rows.flatMap((row, index) => rowOf(row, heaps[index], index)),
+    ...rows.flatMap((row, index) => drawRow(row, heaps[index], index)),
     ...keys.map((key, index) => label(key, [SIDE, bottom + 56 + 16 * index], palette.quiet)),
   ];
   return { width, height: bottom + 52 + 16 * keys.length, title, shapes };
 
-  function rowOf(row: DistributionRow, { dots, each }: Dots, index: number): SvgShape[] {
+  function drawRow(row: DistributionRow, { dots, each }: Dots, index: number): SvgShape[] {
     const top = TOP + index * ROW;
     const ground = top + LABEL + STACK;
     const share = each === 1 ? '' : ` (one dot: up to ${each} runs)`;
-    const letters = Math.floor((width - 2 * SIDE) / LETTER) - share.length;
+    const letters = Math.floor((width - 2 * SIDE) / CHAR_WIDTH) - share.length;
     const name = `${shorten(row.label, letters)}${share}`;
     return [
       label(name, [SIDE, top + 13], palette.text, { size: 13 }),
-      ...dots.map((dot) => dotOf(row, index, dot, ground - RADIUS - dot.level * apart)),
-      ...boxOf(row, ground + BOX / 2 + 3),
-      ...meanOf(row, ground + BOX + MEAN),
+      ...dots.map((dot) => drawDot(row, index, dot, ground - RADIUS - dot.level * apart)),
+      ...drawBox(row, ground + BOX / 2 + 3),
+      ...drawMean(row, ground + BOX + MEAN),
     ];
   }
 
-  function dotOf(
+  function drawDot(
     row: DistributionRow,
     index: number,
     { at, across, converged, runs }: Dot,
@@ -115,11 +115,11 @@ export function distributionPicture(settings: DistributionPicture): Picture {
     };
   }
 
-  function boxOf({ quartiles, color }: DistributionRow, y: number): SvgShape[] {
+  function drawBox({ quartiles, color }: DistributionRow, y: number): SvgShape[] {
     if (quartiles.length !== 5) return [];
-    const [least, first, median, third, most] = quartiles.map(x);
+    const [min, first, median, third, max] = quartiles.map(x);
     return [
-      line([least, y], [most, y], color, 1.5),
+      line([min, y], [max, y], color, 1.5),
       {
         tag: 'rect',
         attributes: {
@@ -136,7 +136,7 @@ export function distributionPicture(settings: DistributionPicture): Picture {
     ];
   }
 
-  function meanOf({ mean, interval }: DistributionRow, y: number): SvgShape[] {
+  function drawMean({ mean, interval }: DistributionRow, y: number): SvgShape[] {
     if (mean === null) return [];
     const diamond = `M${round(x(mean))} ${y - 4}l4 4l-4 4l-4-4z`;
     return [
@@ -148,18 +148,19 @@ export function distributionPicture(settings: DistributionPicture): Picture {
   }
 }
 
-const KEYS = [
+const LEGEND_SENTENCES = [
   'Dot: one run; hollow if it did not converge.',
   'Box: quartiles and median; line: minimum to maximum.',
   'Diamond: mean with its 95 % confidence interval.',
 ];
 
 /** Wraps sentences to a width in pixels. */
-function wrapped(sentences: readonly string[], width: number): string[] {
+function wrapText(sentences: readonly string[], width: number): string[] {
   const lines: string[] = [];
   for (const word of sentences.flatMap((sentence) => sentence.split(' '))) {
     const longer = `${lines.at(-1) ?? ''} ${word}`.trimStart();
-    if (lines.length > 0 && longer.length * (LETTER - 1) <= width) lines[lines.length - 1] = longer;
+    if (lines.length > 0 && longer.length * (CHAR_WIDTH - 1) <= width)
+      lines[lines.length - 1] = longer;
     else lines.push(word);
   }
   return lines;
@@ -219,12 +220,12 @@ export function distributionText(rows: readonly DistributionRow[]): string {
 }
 
 function rowText(row: DistributionRow): string {
-  const endless = row.converged.filter((converged) => !converged).length;
+  const unconverged = row.converged.filter((converged) => !converged).length;
   const [, first, median, third] = row.quartiles.map(formatNumber);
   const mean = meanText(row);
   const parts = [
     `${shorten(row.label)}: ${row.rounds.length} runs`,
-    endless > 0 ? `${endless} not converged` : '',
+    unconverged > 0 ? `${unconverged} not converged` : '',
     median === undefined ? '' : `median ${median}, quartiles ${first} and ${third}`,
     mean === '' ? '' : `mean ${mean}`,
   ];

@@ -44,7 +44,7 @@ export function Distribution({ title, rows, marked = null, onPick, fileName }: D
     palette: PAGE_PALETTE,
     width: Math.max(200, width),
   });
-  const picked = ({ target }: MouseEvent) => {
+  const handleClick = ({ target }: MouseEvent) => {
     const { run, row } = target instanceof SVGElement ? target.dataset : {};
     if (run !== undefined) onPick?.(Number(run), Number(row));
   };
@@ -70,16 +70,16 @@ export function Distribution({ title, rows, marked = null, onPick, fileName }: D
           width={picture.width}
           height={picture.height}
           class={onPick === undefined ? undefined : 'pickable'}
-          onClick={picked}
+          onClick={handleClick}
         >
-          {picture.shapes.map(drawn)}
+          {picture.shapes.map(renderShape)}
         </svg>
       </div>
     </ChartFrame>
   );
 }
 
-function drawn({ tag, attributes, text }: SvgShape, index: number) {
+function renderShape({ tag, attributes, text }: SvgShape, index: number) {
   const content = tag === 'text' || text === undefined ? text : h('title', {}, text);
   return h(tag, { key: index, ...attributes }, content);
 }

@@ -1,16 +1,16 @@
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { type DotsRoom, heapDots, type RunRounds } from './dots.ts';
+import { type DotLayoutLimits, type RunRounds, stackDots } from './dots.ts';
 
-const ROOM: DotsRoom = { step: 1, widest: 10, comfortable: 4, highest: 16, dots: 500 };
+const ROOM: DotLayoutLimits = { step: 1, widest: 10, comfortable: 4, highest: 16, dots: 500 };
 
 function all(rounds: readonly number[]): RunRounds {
   return { rounds, converged: rounds.map(() => true) };
 }
 
 test('stacks one dot per run', () => {
-  const [{ dots, each }] = heapDots([all([5, 3, 5, 5])], ROOM);
+  const [{ dots, each }] = stackDots([all([5, 3, 5, 5])], ROOM);
   assert.is(each, 1);
   assert.equal(
     dots.map(({ at, across, level, runs }) => [at, across, level, ...runs]),
@@ -24,7 +24,7 @@ test('stacks one dot per run', () => {
 });
 
 test('stacks of all rows have the same width', () => {
-  const [first, second] = heapDots([all([5, 5, 5, 5, 5, 5, 5]), all([5, 5, 5])], ROOM);
+  const [first, second] = stackDots([all([5, 5, 5, 5, 5, 5, 5]), all([5, 5, 5])], ROOM);
   assert.equal(
     first.dots.map(({ across, level }) => [across, level]),
     [
@@ -45,7 +45,7 @@ test('stacks of all rows have the same width', () => {
 
 test('runs that did not converge are on top', () => {
   const rounds = { rounds: [9, 9, 9], converged: [false, true, false] };
-  const [{ dots }] = heapDots([rounds], ROOM);
+  const [{ dots }] = stackDots([rounds], ROOM);
   assert.equal(
     dots.map(({ converged, runs }) => [converged, ...runs]),
     [
@@ -57,7 +57,7 @@ test('runs that did not converge are on top', () => {
 });
 
 test('combines runs into dots only in rows without enough space', () => {
-  const [many, few] = heapDots([all(new Array(1000).fill(3)), all([3, 3])], ROOM);
+  const [many, few] = stackDots([all(new Array(1000).fill(3)), all([3, 3])], ROOM);
   assert.is(many.each, Math.ceil(1000 / (10 * 16 - 2)));
   assert.is(few.each, 1);
 });
@@ -66,12 +66,12 @@ test('a full stack can contain an odd number of both kinds of runs', () => {
   const most = ROOM.widest * ROOM.highest;
   const runs = { rounds: new Array(2 * most).fill(3), converged: new Array(2 * most).fill(true) };
   runs.converged.fill(false, 0, most - 1);
-  const [{ dots }] = heapDots([runs], ROOM);
+  const [{ dots }] = stackDots([runs], ROOM);
   assert.ok(Math.max(...dots.map(({ level }) => level)) < ROOM.highest);
 });
 
 test('centers the stack of several rounds', () => {
-  const [{ dots }] = heapDots([all([0, 4, 5, 9])], { ...ROOM, step: 5 });
+  const [{ dots }] = stackDots([all([0, 4, 5, 9])], { ...ROOM, step: 5 });
   assert.equal(
     dots.map(({ at }) => at),
     [2, 2, 7, 7],
@@ -93,7 +93,7 @@ test('every run is in one dot, and all dots fit', () => {
         rounds: runs.map(([round]) => round),
         converged: runs.map(([, converged]) => converged),
       }));
-      const rowsOfDots = heapDots(rounds, room);
+      const rowsOfDots = stackDots(rounds, room);
       for (const [index, { rounds: taken, converged }] of rounds.entries()) {
         const { dots, each } = rowsOfDots[index];
         const runs = dots.flatMap((dot) => dot.runs);

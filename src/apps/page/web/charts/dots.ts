@@ -19,7 +19,7 @@ export interface Dot {
 }
 
 /** The space available for dots. */
-export interface DotsRoom {
+export interface DotLayoutLimits {
   /** The bin width: how many consecutive round counts share one stack. */
   readonly step: number;
   /** The maximum width of a stack, in dots. */
@@ -42,52 +42,66 @@ export interface Dots {
  * Stacks the dots of several rows (L. Wilkinson, Dot plots, The American Statistician 53, 1999). All stacks in all rows
  * have the same width, which is as small as possible. Runs that did not converge are placed on top.
  */
-export function heapDots(rows: readonly RunRounds[], room: DotsRoom): Dots[] {
-  const heaps = rows.map((row) => heapsOf(row, room.step));
-  const largest = Math.max(1, ...heaps.map(largestOf));
-  const width = Math.min(Math.max(1, room.widest), Math.ceil(largest / room.comfortable));
+export function stackDots(rows: readonly RunRounds[], limits: DotLayoutLimits): Dots[] {
+  const stacks = rows.map((row) => groupIntoStacks(row, limits.step));
+  const largest = Math.max(1, ...stacks.map(maxStackSize));
+  const width = Math.min(Math.max(1, limits.widest), Math.ceil(largest / limits.comfortable));
   return rows.map(({ rounds }, index) => {
-    const each = runsOfDot(largestOf(heaps[index]), rounds.length, width * room.highest, room.dots);
-    return { each, dots: heaps[index].flatMap((heap) => dotsOf(heap, width, each)) };
+    const each = computeRunsPerDot(
+      maxStackSize(stacks[index]),
+      rounds.length,
+      width * limits.highest,
+      limits.dots,
+    );
+    return { each, dots: stacks[index].flatMap((stack) => layOutStack(stack, width, each)) };
   });
 }
 
 /**
- * Returns how many runs each dot must represent so that the largest stack has at most `most` dots and the whole row has
- * about `all` dots at most.
+ * Returns how many runs each dot must represent so that the largest stack has at most `maxStackDots` dots and the whole row has
+ * about `maxRowDots` dots at most.
  */
-function runsOfDot(largest: number, runs: number, most: number, all: number): number {
-  if (largest <= most && runs <= all) return 1;
+function computeRunsPerDot(
+  largest: number,
+  runs: number,
+  maxStackDots: number,
+  maxRowDots: number,
+): number {
+  if (largest <= maxStackDots && runs <= maxRowDots) return 1;
   // Subtract 2, because rounding up can add one dot each for a stack's converged and unconverged runs.
-  return Math.ceil(Math.max(largest / Math.max(1, most - 2), runs / all));
+  return Math.ceil(Math.max(largest / Math.max(1, maxStackDots - 2), runs / maxRowDots));
 }
 
 /** The indices of the runs in one stack: `ended` for runs that converged, and `endless` for runs that did not. */
-interface Heap {
+interface Stack {
   readonly at: number;
   readonly ended: number[];
   readonly endless: number[];
 }
 
-function heapsOf({ rounds, converged }: RunRounds, step: number): Heap[] {
-  const heaps = new Map<number, Heap>();
+function groupIntoStacks({ rounds, converged }: RunRounds, step: number): Stack[] {
+  const stacks = new Map<number, Stack>();
   for (const [run, round] of rounds.entries()) {
     const place = Math.floor(round / step);
-    const heap = heaps.get(place) ?? { at: place * step + (step - 1) / 2, ended: [], endless: [] };
-    heaps.set(place, heap);
-    (converged[run] ? heap.ended : heap.endless).push(run);
+    const stack = stacks.get(place) ?? {
+      at: place * step + (step - 1) / 2,
+      ended: [],
+      endless: [],
+    };
+    stacks.set(place, stack);
+    (converged[run] ? stack.ended : stack.endless).push(run);
   }
-  return [...heaps.values()];
+  return [...stacks.values()];
 }
 
-function largestOf(heaps: readonly Heap[]): number {
-  return Math.max(0, ...heaps.map(({ ended, endless }) => ended.length + endless.length));
+function maxStackSize(stacks: readonly Stack[]): number {
+  return Math.max(0, ...stacks.map(({ ended, endless }) => ended.length + endless.length));
 }
 
-function dotsOf({ at, ended, endless }: Heap, width: number, each: number): Dot[] {
+function layOutStack({ at, ended, endless }: Stack, width: number, each: number): Dot[] {
   const parts = [
-    ...inParts(ended, each).map((runs) => ({ runs, converged: true })),
-    ...inParts(endless, each).map((runs) => ({ runs, converged: false })),
+    ...chunkRuns(ended, each).map((runs) => ({ runs, converged: true })),
+    ...chunkRuns(endless, each).map((runs) => ({ runs, converged: false })),
   ];
   return parts.map((dot, index) => {
     const level = Math.floor(index / width);
@@ -96,7 +110,7 @@ function dotsOf({ at, ended, endless }: Heap, width: number, each: number): Dot[
   });
 }
 
-function inParts(runs: readonly number[], each: number): number[][] {
+function chunkRuns(runs: readonly number[], each: number): number[][] {
   return Array.from({ length: Math.ceil(runs.length / each) }, (_, part) =>
     runs.slice(part * each, (part + 1) * each),
   );

@@ -11,14 +11,14 @@ export function DownloadButton({
   /** Requests the file and downloads it. */
   fetchFile: () => Promise<void>;
 }) {
-  const [said, setSaid] = useState('');
+  const [status, setStatus] = useState('');
   async function download() {
-    setSaid('Loading…');
+    setStatus('Loading…');
     try {
       await fetchFile();
-      setSaid('');
+      setStatus('');
     } catch (error) {
-      setSaid(errorText(error));
+      setStatus(errorText(error));
     }
   }
   return (
@@ -26,7 +26,7 @@ export function DownloadButton({
       <button type="button" onClick={download}>
         {label}
       </button>
-      <span role="status">{said}</span>
+      <span role="status">{status}</span>
     </>
   );
 }

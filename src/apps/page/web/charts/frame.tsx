@@ -22,7 +22,7 @@ export function ChartFrame(props: ChartFrameProps) {
   const { title } = props;
   const [isOpen, setOpen] = useState(false);
   const name = fileName(props.fileName);
-  const drawn = () => {
+  const exportArgs = () => {
     const palette = resolvePalette('light');
     return [name, props.picture(palette, 'light'), palette.ground] as const;
   };
@@ -32,8 +32,8 @@ export function ChartFrame(props: ChartFrameProps) {
         <b>{title}</b>
         <span class="downloads">
           <FormatButton what={title} format="CSV" save={() => downloadCsv(name, props.csv())} />
-          <FormatButton what={title} format="SVG" save={() => downloadSvg(...drawn())} />
-          <FormatButton what={title} format="PNG" save={() => downloadPng(...drawn())} />
+          <FormatButton what={title} format="SVG" save={() => downloadSvg(...exportArgs())} />
+          <FormatButton what={title} format="PNG" save={() => downloadPng(...exportArgs())} />
         </span>
       </figcaption>
       {props.children}

@@ -48,7 +48,7 @@ export function LineChart(props: LineChartProps) {
 
   useLayoutEffect(() => {
     const created = createPlot(box.current!, {
-      lines: resolved(lines),
+      lines: resolveLineColors(lines),
       palette: resolvePalette(),
       logarithmic,
       height,
@@ -64,17 +64,17 @@ export function LineChart(props: LineChartProps) {
   const last = lastRound(lines);
   const round = hovered ?? Math.min(marker ?? last, last);
   const words = lines.map((line) => `${shorten(line.label)}: ${valueAt(line, round) || 'none'}`);
-  const said = `round ${round}, ${words.join(', ')}`;
-  const moved = (event: KeyboardEvent) => {
+  const valueText = `round ${round}, ${words.join(', ')}`;
+  const handleKeyDown = (event: KeyboardEvent) => {
     const next = roundAfterKey(event.key, Math.min(marker ?? 0, last), last);
     if (next === null || event.altKey || event.ctrlKey || event.metaKey) return;
     event.preventDefault();
     event.stopPropagation();
     onPick?.(next);
   };
-  const part =
+  const ariaProps =
     onPick === undefined
-      ? ({ role: 'img', 'aria-label': `${title}: ${said}` } as const)
+      ? ({ role: 'img', 'aria-label': `${title}: ${valueText}` } as const)
       : ({
           role: 'slider',
           tabIndex: 0,
@@ -82,8 +82,8 @@ export function LineChart(props: LineChartProps) {
           'aria-valuemin': 0,
           'aria-valuemax': last,
           'aria-valuenow': Math.min(marker ?? last, last),
-          'aria-valuetext': said,
-          onKeyDown: moved,
+          'aria-valuetext': valueText,
+          onKeyDown: handleKeyDown,
         } as const);
 
   return (
@@ -92,11 +92,11 @@ export function LineChart(props: LineChartProps) {
       fileName={props.fileName ?? title}
       csv={() => linesCsv(lines)}
       picture={(palette, scheme) =>
-        linesPicture({ title, lines: resolved(lines, scheme), logarithmic, palette })
+        linesPicture({ title, lines: resolveLineColors(lines, scheme), logarithmic, palette })
       }
       table={() => linesTable(lines)}
     >
-      <div class="plot" ref={box} {...part} />
+      <div class="plot" ref={box} {...ariaProps} />
       <ul class="legend">
         <li class="quiet">round {round}</li>
         {lines.map((line, index) => (
@@ -114,6 +114,6 @@ export function LineChart(props: LineChartProps) {
 }
 
 /** Resolves the lines' CSS variables to concrete colors, for canvases and exported files. */
-function resolved(lines: readonly Line[], scheme?: 'light' | 'dark'): Line[] {
+function resolveLineColors(lines: readonly Line[], scheme?: 'light' | 'dark'): Line[] {
   return lines.map((line) => ({ ...line, color: resolveColor(line.color, scheme) }));
 }

@@ -88,7 +88,7 @@ export function linesPicture({
   const bottom = TOP + PLOT_HEIGHT;
   const right = width - RIGHT;
   const x = (at: number) => LEFT + (at / last) * (right - LEFT);
-  const { y, marks } = scaleOf(lines, logarithmic);
+  const { y, marks } = computeYScale(lines, logarithmic);
   const legend = bottom + 60;
   const shapes: SvgShape[] = [
     label(title, [LEFT, 24], palette.text, { size: 15 }),
@@ -123,7 +123,7 @@ function dashes({ dashed = false }: Line): Record<string, string> {
 }
 
 /** Returns the vertical scale and its tick marks. */
-function scaleOf(lines: readonly Line[], logarithmic: boolean) {
+function computeYScale(lines: readonly Line[], logarithmic: boolean) {
   let low = Number.POSITIVE_INFINITY;
   let high = Number.NEGATIVE_INFINITY;
   for (const { values } of lines) {
@@ -168,9 +168,9 @@ function path(
   return text;
 }
 
-/** Truncates a label to `most` characters. */
-export function shorten(text: string, most = 100): string {
-  return text.length <= most ? text : `${text.slice(0, Math.max(0, most - 1))}…`;
+/** Truncates a label to `maxLength` characters. */
+export function shorten(text: string, maxLength = 100): string {
+  return text.length <= maxLength ? text : `${text.slice(0, Math.max(0, maxLength - 1))}…`;
 }
 
 /** Extracts one per-round statistic into an array indexed by round from 0. Rounds that were not received are null. */
@@ -179,7 +179,7 @@ export function byRound(
   figure: 'holding' | 'distinct' | 'spread' | ((figures: RoundFigures) => number),
 ): (number | null)[] {
   const values: (number | null)[] = new Array((rounds.at(-1)?.round ?? -1) + 1).fill(null);
-  for (const one of rounds)
-    values[one.round] = typeof figure === 'string' ? one[figure] : figure(one);
+  for (const figures of rounds)
+    values[figures.round] = typeof figure === 'string' ? figures[figure] : figure(figures);
   return values;
 }

@@ -27,7 +27,7 @@ export interface PlotOptions {
 
 const FONT = '12px system-ui, sans-serif';
 /** The minimum width of a plot, in pixels. A narrower container is assumed to be hidden. */
-const NARROWEST = 40;
+const MIN_WIDTH = 40;
 
 /** Draws lines with uPlot into an element. */
 export function createPlot(box: HTMLElement, options: PlotOptions): Plot {
@@ -51,7 +51,7 @@ export function createPlot(box: HTMLElement, options: PlotOptions): Plot {
   };
   const plot = new uPlot(
     {
-      width: Math.max(NARROWEST, box.clientWidth),
+      width: Math.max(MIN_WIDTH, box.clientWidth),
       height,
       scales: {
         x: { time: false, range: ({ data }: uPlot) => [0, Math.max(1, data[0].length - 1)] },
@@ -60,10 +60,10 @@ export function createPlot(box: HTMLElement, options: PlotOptions): Plot {
           : { range: { min: { soft: 0, mode: 1, pad: 0.05 }, max: { pad: 0.05 } } },
       },
       axes: [
-        { ...axis, label: 'round', labelSize: 18, size: 28, incrs: WHOLE },
+        { ...axis, label: 'round', labelSize: 18, size: 28, incrs: INTEGER_TICK_STEPS },
         {
           ...axis,
-          size: widthOf,
+          size: computeAxisWidth,
           ...(logarithmic ? { splits: (_, __, low, high) => powersOfTen(low, high) } : {}),
         },
       ],
@@ -101,7 +101,7 @@ export function createPlot(box: HTMLElement, options: PlotOptions): Plot {
     box,
   );
   const observer = new ResizeObserver(() => {
-    if (box.clientWidth >= NARROWEST) plot.setSize({ width: box.clientWidth, height });
+    if (box.clientWidth >= MIN_WIDTH) plot.setSize({ width: box.clientWidth, height });
   });
   observer.observe(box);
   return {
@@ -118,10 +118,12 @@ export function createPlot(box: HTMLElement, options: PlotOptions): Plot {
 }
 
 /** The allowed tick steps for an integer axis. */
-const WHOLE = Array.from({ length: 8 }, (_, power) => [1, 2, 5].map((n) => n * 10 ** power)).flat();
+const INTEGER_TICK_STEPS = Array.from({ length: 8 }, (_, power) =>
+  [1, 2, 5].map((n) => n * 10 ** power),
+).flat();
 
 /** Returns the width of the vertical axis in pixels, based on its longest tick label. */
-function widthOf(_: uPlot, values: string[] | null): number {
+function computeAxisWidth(_: uPlot, values: string[] | null): number {
   return 18 + 7 * Math.max(2, ...(values ?? []).map((value) => `${value}`.length));
 }
 

@@ -3,7 +3,7 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 
 /** The minimum contrast for graphics in WCAG 2.2 (1.4.11). */
-const LEAST_CONTRAST = 3;
+const MIN_CONTRAST = 3;
 
 const css = readFileSync(new URL('../tokens.css', import.meta.url), 'utf8');
 
@@ -32,7 +32,7 @@ test('line colors have enough contrast in both themes', () => {
     for (const theme of [0, 1]) {
       const [high, low] = [luminance(pair[theme]), luminance(ground[theme])].sort((a, b) => b - a);
       const contrast = (high + 0.05) / (low + 0.05);
-      assert.ok(contrast >= LEAST_CONTRAST, `${pair[theme]} on ${ground[theme]}: ${contrast}`);
+      assert.ok(contrast >= MIN_CONTRAST, `${pair[theme]} on ${ground[theme]}: ${contrast}`);
     }
   }
 });

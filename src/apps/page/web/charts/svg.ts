@@ -96,7 +96,7 @@ export function round(pixels: number): number {
 }
 
 /** The scale factor of exported PNG files, relative to the picture's size on screen. */
-const SHARPNESS = 2;
+const PNG_SCALE = 2;
 
 /** Downloads a picture as an SVG file. */
 export function downloadSvg(name: string, picture: Picture, ground: string): void {
@@ -111,8 +111,8 @@ export async function downloadPng(name: string, picture: Picture, ground: string
     image.src = url;
     await image.decode();
     const canvas = document.createElement('canvas');
-    canvas.width = picture.width * SHARPNESS;
-    canvas.height = picture.height * SHARPNESS;
+    canvas.width = picture.width * PNG_SCALE;
+    canvas.height = picture.height * PNG_SCALE;
     canvas.getContext('2d')!.drawImage(image, 0, 0, canvas.width, canvas.height);
     const blob = await new Promise<Blob | null>((done) => canvas.toBlob(done, 'image/png'));
     if (blob !== null) download(`${name}.png`, blob);

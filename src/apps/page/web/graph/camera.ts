@@ -27,7 +27,7 @@ export const CAMERA_KEYS = [
 /** How far one key press pans, as a fraction of the visible area. */
 const STEP = 0.15;
 const ZOOM = 1.5;
-const WAYS: Readonly<Record<string, readonly [x: number, y: number]>> = {
+const DIRECTIONS: Readonly<Record<string, readonly [x: number, y: number]>> = {
   ArrowLeft: [-1, 0],
   ArrowRight: [1, 0],
   ArrowUp: [0, 1],
@@ -42,8 +42,9 @@ export function moveCamera(camera: Movable, key: string): boolean {
 }
 
 function stateAfter({ x, y, ratio }: View, key: string): View | null {
-  const way = Object.hasOwn(WAYS, key) ? WAYS[key] : null;
-  if (way !== null) return { x: x + way[0] * STEP * ratio, y: y + way[1] * STEP * ratio, ratio };
+  const direction = Object.hasOwn(DIRECTIONS, key) ? DIRECTIONS[key] : null;
+  if (direction !== null)
+    return { x: x + direction[0] * STEP * ratio, y: y + direction[1] * STEP * ratio, ratio };
   if (key === '+' || key === '=') return { x, y, ratio: ratio / ZOOM };
   if (key === '-' || key === '−') return { x, y, ratio: ratio * ZOOM };
   return key === '0' ? { x: 0.5, y: 0.5, ratio: 1 } : null;

@@ -13,20 +13,20 @@ export interface GraphTheme {
 }
 
 /** Returns the graph colors for `scheme`, or for the current theme if it is omitted. */
-export function themeNow(scheme?: 'light' | 'dark'): GraphTheme {
-  const of = (name: string) => parts(resolveColor(`var(--${name})`, scheme));
-  const ground = of('ground');
+export function resolveGraphTheme(scheme?: 'light' | 'dark'): GraphTheme {
+  const resolveVariable = (name: string) => parseColor(resolveColor(`var(--${name})`, scheme));
+  const ground = resolveVariable('ground');
   return {
     ground,
-    text: of('text'),
-    line: of('quiet'),
-    accent: of('accent'),
-    wrong: of('wrong'),
+    text: resolveVariable('text'),
+    line: resolveVariable('quiet'),
+    accent: resolveVariable('accent'),
+    wrong: resolveVariable('wrong'),
     nodes: {
-      heard: of('heard'),
-      news: of('news'),
-      unheard: of('unheard'),
-      edge: of('edge'),
+      heard: resolveVariable('heard'),
+      news: resolveVariable('news'),
+      unheard: resolveVariable('unheard'),
+      edge: resolveVariable('edge'),
       shades: valueShades(ground[1] < 128),
     },
   };
@@ -46,7 +46,7 @@ export function rgb([red, green, blue]: Color, opacity = 1): string {
 }
 
 /** Parses a computed CSS color. All colors of the web UI compute to the form rgb(…). */
-function parts(color: string): Color {
+function parseColor(color: string): Color {
   const [red = 0, green = 0, blue = 0] = (color.match(/[\d.]+/g) ?? []).map(Number);
   return [red, green, blue];
 }
@@ -70,8 +70,8 @@ export interface NodeColors {
  * The color scales for node values. Lightness changes evenly along each scale and differs from that of the final-value
  * colors, so all colors remain distinguishable for color-blind users and in grayscale.
  */
-const LIGHT = shadesOf([225, 238, 236], [150, 199, 201], [74, 142, 163]);
-const DARK = shadesOf([38, 56, 66], [45, 91, 107], [74, 142, 156]);
+const LIGHT = interpolateShades([225, 238, 236], [150, 199, 201], [74, 142, 163]);
+const DARK = interpolateShades([38, 56, 66], [45, 91, 107], [74, 142, 156]);
 
 /** Returns the color scale for node values on a light or dark background. */
 export function valueShades(isDark: boolean): Uint8Array {
@@ -79,14 +79,18 @@ export function valueShades(isDark: boolean): Uint8Array {
 }
 
 /** Returns the color of a node. */
-export function colorOf(colors: NodeColors, { held, isRumor, shades }: Paint, node: number): Color {
+export function nodeColor(
+  colors: NodeColors,
+  { held, isRumor, shades }: Paint,
+  node: number,
+): Color {
   if (held[node] > 0) return held[node] === JUST_NOW ? colors.news : colors.heard;
   if (isRumor) return colors.unheard;
   const shade = 3 * shades[node];
   return [colors.shades[shade], colors.shades[shade + 1], colors.shades[shade + 2]];
 }
 
-function shadesOf(...stops: readonly Color[]): Uint8Array {
+function interpolateShades(...stops: readonly Color[]): Uint8Array {
   return Uint8Array.from({ length: 3 * 256 }, (_, at) => {
     const place = (Math.floor(at / 3) / 255) * (stops.length - 1);
     const low = Math.min(stops.length - 2, Math.floor(place));

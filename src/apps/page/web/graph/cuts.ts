@@ -4,7 +4,7 @@ import { hasNode } from '../../replay/affected.ts';
 import { type GraphTheme, rgb } from './colors.ts';
 
 /** The maximum number of cut edges to draw. More would obscure the graph, and the node shapes still show the partition. */
-const MOST = 600;
+const MAX_DRAWN_CUTS = 600;
 
 /** Lists the endpoints of each edge that a partition cuts. Returns an empty list if there are too many to draw. */
 export function listCuts(
@@ -15,21 +15,21 @@ export function listCuts(
   if (!cutOff?.length) return cuts;
   for (let edge = 0; edge < sources.length; edge++) {
     if (hasNode(cutOff, sources[edge]) === hasNode(cutOff, targets[edge])) continue;
-    if (cuts.push([sources[edge], targets[edge]]) > MOST) return [];
+    if (cuts.push([sources[edge], targets[edge]]) > MAX_DRAWN_CUTS) return [];
   }
   return cuts;
 }
 
-/** Draws cut edges as dashed lines on top of the regular edges. `placeOf` returns the position of a node in pixels. */
+/** Draws cut edges as dashed lines on top of the regular edges. `positionOf` returns the position of a node in pixels. */
 export function drawCuts(
   context: CanvasRenderingContext2D,
   cuts: ReturnType<typeof listCuts>,
   { ground, wrong }: GraphTheme,
-  placeOf: (node: number) => Coordinates,
+  positionOf: (node: number) => Coordinates,
 ): void {
   context.beginPath();
   for (const ends of cuts) {
-    const [from, to] = ends.map(placeOf);
+    const [from, to] = ends.map(positionOf);
     context.moveTo(from.x, from.y);
     context.lineTo(to.x, to.y);
   }

@@ -173,9 +173,9 @@ export function createDiscProgram(look: DiscLook): DiscProgram {
     setUniforms(params: RenderParams, { gl, uniformLocations: at }: ProgramInfo) {
       gl.uniform1f(at.u_pixels, params.pixelRatio / params.sizeRatio);
       gl.uniformMatrix3fv(at.u_matrix, false, params.matrix);
-      gl.uniform3fv(at.u_news, shares(look.colors.news));
-      gl.uniform3fv(at.u_edge, shares(look.colors.edge));
-      gl.uniform3fv(at.u_ground, shares(look.ground));
+      gl.uniform3fv(at.u_news, normalizeColor(look.colors.news));
+      gl.uniform3fv(at.u_edge, normalizeColor(look.colors.edge));
+      gl.uniform3fv(at.u_ground, normalizeColor(look.ground));
     }
 
     repaint() {
@@ -215,6 +215,6 @@ export const NoDiscs = class {
   render() {}
 } as unknown as NodeProgramType;
 
-function shares(color: readonly number[]): number[] {
+function normalizeColor(color: readonly number[]): number[] {
   return color.map((part) => part / 255);
 }

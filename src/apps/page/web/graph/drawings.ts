@@ -1,13 +1,13 @@
 import type Sigma from 'sigma';
 import type { GraphPicture } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { hasNode } from '../../replay/affected.ts';
-import { colorOf, type GraphTheme } from './colors.ts';
+import { type GraphTheme, nodeColor } from './colors.ts';
 import { drawCuts, listCuts } from './cuts.ts';
 import type { DiscLook } from './disc-program.ts';
-import { degreesOf, type Places } from './geometry.ts';
+import { computeDegrees, type NodePositions } from './geometry.ts';
 import { drawHulls, type Hulls } from './hulls.ts';
 import { drawNames, type NamedDisc, shortName } from './names.ts';
-import { drawMarks, type Marks, placeOf } from './overlay.ts';
+import { drawMarks, locateNode, type Marks } from './overlay.ts';
 
 /**
  * The 2D canvas layers around the nodes. Community areas and cut edges are drawn below the nodes; names, messages and
@@ -22,11 +22,11 @@ interface Drawings {
   /** Shows the area of each community, given the community of each node. Null hides the areas. */
   showCommunities(communities: ArrayLike<number> | null): void;
   /** Sets new node positions. They take effect at the next draw. */
-  place(places: Places): void;
+  place(places: NodePositions): void;
 }
 
 /** The shared state that the layers read each time they are drawn. */
-interface Drawn {
+interface DrawingState {
   readonly look: DiscLook;
   readonly marks: Marks;
   readonly theme: () => GraphTheme;
@@ -34,22 +34,22 @@ interface Drawn {
 }
 
 /** Node names are shown only if at most this many nodes are in the viewport. */
-const MOST_NAMED = 400;
+const MAX_NAMED = 400;
 
 /** Creates the 2D canvas layers of a graph. */
 export function createDrawings(
   renderer: Sigma,
   picture: GraphPicture,
-  { look, marks, theme, textOf }: Drawn,
+  { look, marks, theme, textOf }: DrawingState,
 ): Drawings {
   const areas = createLayer(renderer, 'areas', { beforeLayer: 'edges' });
   const partition = createLayer(renderer, 'partition', { afterLayer: 'edges' });
   const names = createLayer(renderer, 'names', { afterLayer: 'hoverNodes' });
   const above = createLayer(renderer, 'marks', { afterLayer: 'names' });
   // Nodes with the highest degree get first claim on space for their names.
-  const degrees = degreesOf(picture.x.length, picture);
+  const degrees = computeDegrees(picture.x.length, picture);
   const order = Array.from(degrees.keys()).sort((a, b) => degrees[b] - degrees[a]);
-  let places: Places = picture;
+  let places: NodePositions = picture;
   let hulls: Hulls | null = null;
   let communities: ArrayLike<number> | null = null;
   let areNamesShown = false;
@@ -59,18 +59,18 @@ export function createDrawings(
   /** Returns the nodes in the viewport, or an empty list if there are too many to label. */
   function namedDiscs(): NamedDisc[] {
     const { width, height } = renderer.getDimensions();
-    const inSight: NamedDisc[] = [];
+    const visible: NamedDisc[] = [];
     for (const node of order) {
       const data = renderer.getNodeDisplayData(String(node))!;
       const { x, y } = renderer.framedGraphToViewport(data);
       if (x < 0 || y < 0 || x > width || y > height) continue;
-      if (inSight.length === MOST_NAMED) return [];
+      if (visible.length === MAX_NAMED) return [];
       const name = shortName(picture.names[node] ?? `${node}`);
       const isDown = hasNode(look.paint.affected?.down, node);
-      const color = isDown ? null : colorOf(look.colors, look.paint, node);
-      inSight.push({ x, y, radius: renderer.scaleSize(data.size), name, color });
+      const color = isDown ? null : nodeColor(look.colors, look.paint, node);
+      visible.push({ x, y, radius: renderer.scaleSize(data.size), name, color });
     }
-    return inSight;
+    return visible;
   }
 
   function writeNames(): void {
@@ -101,7 +101,7 @@ export function createDrawings(
       cutOff = look.paint.affected?.cutOff;
       cuts = listCuts(picture, cutOff);
     }
-    const place = (node: number) => placeOf(renderer, node);
+    const place = (node: number) => locateNode(renderer, node);
     partition.draw(cuts.length === 0 ? null : (context) => drawCuts(context, cuts, theme(), place));
   }
 

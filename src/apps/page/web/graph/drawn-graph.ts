@@ -4,10 +4,10 @@ import { EdgeLineProgram, EdgeRectangleProgram } from 'sigma/rendering';
 import type { Settings } from 'sigma/settings';
 import type { Coordinates } from 'sigma/types';
 import type { GraphPicture } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { edgeOpacity, type GraphTheme, MANY_EDGES, themeNow } from './colors.ts';
+import { edgeOpacity, type GraphTheme, MANY_EDGES, resolveGraphTheme } from './colors.ts';
 import { createDiscProgram, type DiscData, type DiscLook, NoDiscs } from './disc-program.ts';
 import { createDrawings } from './drawings.ts';
-import { boxBelow, nodeAt, PADDING, type Places, radiiOf } from './geometry.ts';
+import { computeRadii, computeViewBox, type NodePositions, nodeAt, PADDING } from './geometry.ts';
 import { shortName } from './names.ts';
 import type { Marks } from './overlay.ts';
 import type { Paint } from './paint.ts';
@@ -23,7 +23,7 @@ export interface DrawnGraph {
   /** Shows the area of each community, given the community of each node. Null hides the areas. */
   showCommunities(communities: ArrayLike<number> | null): void;
   /** Moves all nodes to new positions. Used while a layout is converging. */
-  place(places: Places): void;
+  place(places: NodePositions): void;
   /** Applies the web UI's current theme. */
   retheme(): void;
   /** Adapts to a change in the size of the container element. */
@@ -59,12 +59,12 @@ export function drawGraph(
   paint: Paint,
   { picked, textOf, headroom }: DrawnGraphOptions,
 ): DrawnGraph {
-  let theme = themeNow();
+  let theme = resolveGraphTheme();
   const look: DiscLook = { paint, colors: theme.nodes, ground: theme.ground };
   const discs = createDiscProgram(look);
   const marks: Marks = { selected: null, exchange: null, hovered: null, flight: null };
-  let places: Places = { x: picture.x, y: picture.y };
-  let radii = radiiOf(picture.x.length, null, areaOf(element));
+  let places: NodePositions = { x: picture.x, y: picture.y };
+  let radii = computeRadii(picture.x.length, null, areaOf(element));
   const graph = sigmaGraph(picture, radii);
   // Sigma renders immediately, and drawing edges is slow without a GPU. To avoid a wasted render, start with an empty
   // graph and set the real graph only after the bounding box.
@@ -74,7 +74,7 @@ export function drawGraph(
     nodeProgramClasses: { disc: discs.programClass },
     nodeHoverProgramClasses: { disc: NoDiscs },
   });
-  const fit = () => renderer.setCustomBBox(boxBelow(places, element.clientHeight, headroom));
+  const fit = () => renderer.setCustomBBox(computeViewBox(places, element.clientHeight, headroom));
   if (headroom > 0) fit();
   renderer.setGraph(graph);
   const drawings = createDrawings(renderer, picture, { look, marks, theme: () => theme, textOf });
@@ -82,19 +82,19 @@ export function drawGraph(
   drawings.draw();
   renderer.on('afterRender', drawings.draw);
 
-  let waiting = 0;
+  let frameId = 0;
   let repaint = false;
-  let remark = false;
+  let redrawMarks = false;
   // Redraws only the layers that changed, because drawing each layer is slow without a GPU.
   const drawSoon = (what: 'nodes' | 'marks') => {
     if (what === 'nodes') repaint = true;
-    else remark = true;
-    waiting ||= requestAnimationFrame(() => {
-      waiting = 0;
+    else redrawMarks = true;
+    frameId ||= requestAnimationFrame(() => {
+      frameId = 0;
       if (repaint) discs.repaint();
       if (repaint) drawings.repaint();
-      if (remark) drawings.drawMarks();
-      repaint = remark = false;
+      if (redrawMarks) drawings.drawMarks();
+      repaint = redrawMarks = false;
     });
   };
 
@@ -128,7 +128,7 @@ export function drawGraph(
   let fitted = renderer.getDimensions();
   let measure: ArrayLike<number> | null = null;
   const resizeNodes = () => {
-    radii = radiiOf(picture.x.length, measure, areaOf(element));
+    radii = computeRadii(picture.x.length, measure, areaOf(element));
     graph.updateEachNodeAttributes((_, data) => ({ ...data, size: radii[data.node] }), {
       attributes: ['size'],
     });
@@ -159,7 +159,7 @@ export function drawGraph(
       );
     },
     retheme() {
-      const now = themeNow();
+      const now = resolveGraphTheme();
       if (JSON.stringify(now) === JSON.stringify(theme)) return;
       theme = now;
       look.ground = theme.ground;
@@ -176,14 +176,14 @@ export function drawGraph(
     lookAt(node) {
       const { x, y } = renderer.getNodeDisplayData(String(node))!;
       const camera = renderer.getCamera();
-      const most = picture.x.length <= FEW_NODES ? 1 : 0.4;
+      const maxRatio = picture.x.length <= FEW_NODES ? 1 : 0.4;
       // Do not move the camera if the graph is small and already fully visible.
-      if (camera.ratio < 1 || most < 1) {
-        camera.setState({ x, y, ratio: Math.min(camera.ratio, most) });
+      if (camera.ratio < 1 || maxRatio < 1) {
+        camera.setState({ x, y, ratio: Math.min(camera.ratio, maxRatio) });
       }
     },
     end() {
-      cancelAnimationFrame(waiting);
+      cancelAnimationFrame(frameId);
       renderer.kill();
     },
   };

@@ -29,12 +29,12 @@ export interface Flight {
 const REQUEST_LOST = 1;
 const REPLY_LOST = 2;
 /** The fraction of a round during which a message is visible. */
-const AIR = 0.3;
+const VISIBLE_FRACTION = 0.3;
 /** The maximum number of exchanges drawn at once. If there are more, an evenly spaced subset is drawn. */
-const MOST = 800;
+const MAX_DRAWN_EXCHANGES = 800;
 
 /**
- * Draws each exchange as two messages that pass each other on the edge between its nodes. `placeOf` returns the
+ * Draws each exchange as two messages that pass each other on the edge between its nodes. `positionOf` returns the
  * position of a node in pixels.
  */
 export function drawFlight(
@@ -42,19 +42,19 @@ export function drawFlight(
   { exchanges, at, isAtOnce, final }: Flight,
   colors: NodeColors,
   size: number,
-  placeOf: (node: number) => Coordinates,
+  positionOf: (node: number) => Coordinates,
 ): void {
   const { initiators, partners, initiatorsBefore, partnersBefore } = exchanges;
   const count = initiators.length;
-  const air = isAtOnce ? count : Math.max(1, AIR * count);
+  const visibleSpan = isAtOnce ? count : Math.max(1, VISIBLE_FRACTION * count);
   const first = isAtOnce ? 0 : Math.floor(at);
-  const end = Math.min(count, Math.ceil(at + air));
-  const step = Math.max(1, Math.ceil((end - first) / MOST));
+  const end = Math.min(count, Math.ceil(at + visibleSpan));
+  const step = Math.max(1, Math.ceil((end - first) / MAX_DRAWN_EXCHANGES));
   // Start at a multiple of `step`, so that the same messages stay visible from frame to frame.
   for (let index = Math.ceil(first / step) * step; index < end; index += step) {
-    const passed = isAtOnce ? at / count : 1 - (index + 1 - at) / air;
+    const passed = isAtOnce ? at / count : 1 - (index + 1 - at) / visibleSpan;
     if (passed <= 0 || passed >= 1) continue;
-    const [from, to] = [placeOf(initiators[index]), placeOf(partners[index])];
+    const [from, to] = [positionOf(initiators[index]), positionOf(partners[index])];
     const part = passed * passed * (3 - 2 * passed);
     const carries = [initiatorsBefore[index] === final, partnersBefore[index] === final];
     const fate = exchanges.fates?.[index] ?? 0;

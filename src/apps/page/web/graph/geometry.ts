@@ -1,5 +1,5 @@
 /** The positions of nodes: x to the right, y down, in any unit. */
-export interface Places {
+export interface NodePositions {
   readonly x: ArrayLike<number>;
   readonly y: ArrayLike<number>;
 }
@@ -11,13 +11,13 @@ export interface Places {
 export const LARGE_GRAPH = 2000;
 
 /** Returns the minimum and maximum coordinate. */
-export function boundsOf(coordinates: ArrayLike<number>): [least: number, greatest: number] {
-  let [least, greatest] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
+export function computeBounds(coordinates: ArrayLike<number>): [least: number, greatest: number] {
+  let [min, max] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
   for (let node = 0; node < coordinates.length; node++) {
-    least = Math.min(least, coordinates[node]);
-    greatest = Math.max(greatest, coordinates[node]);
+    min = Math.min(min, coordinates[node]);
+    max = Math.max(max, coordinates[node]);
   }
-  return [least, greatest];
+  return [min, max];
 }
 
 /**
@@ -25,25 +25,25 @@ export function boundsOf(coordinates: ArrayLike<number>): [least: number, greate
  * and a value of 0 gets a tenth of the largest area. Otherwise all radii are equal. Together, the nodes cover about a
  * twentieth of the picture's area, `pixels`.
  */
-export function radiiOf(
+export function computeRadii(
   nodes: number,
   measure: ArrayLike<number> | null,
   pixels: number,
 ): Float32Array {
-  const usual = Math.min(14, Math.max(1.5, Math.sqrt(pixels / Math.max(1, nodes)) * 0.13));
-  const radii = new Float32Array(nodes).fill(usual);
+  const baseRadius = Math.min(14, Math.max(1.5, Math.sqrt(pixels / Math.max(1, nodes)) * 0.13));
+  const radii = new Float32Array(nodes).fill(baseRadius);
   if (measure === null) return radii;
-  let greatest = 0;
-  for (let node = 0; node < nodes; node++) greatest = Math.max(greatest, measure[node]);
-  if (greatest === 0) return radii;
+  let max = 0;
+  for (let node = 0; node < nodes; node++) max = Math.max(max, measure[node]);
+  if (max === 0) return radii;
   for (let node = 0; node < nodes; node++) {
-    radii[node] = 1.7 * usual * Math.sqrt(0.1 + 0.9 * Math.max(0, measure[node] / greatest));
+    radii[node] = 1.7 * baseRadius * Math.sqrt(0.1 + 0.9 * Math.max(0, measure[node] / max));
   }
   return radii;
 }
 
 /** Returns the number of neighbors of each node. */
-export function degreesOf(
+export function computeDegrees(
   nodes: number,
   edges: { readonly sources: ArrayLike<number>; readonly targets: ArrayLike<number> },
 ): Uint32Array {
@@ -67,17 +67,20 @@ interface GraphPoint {
  */
 export function nodeAt(
   { x, y }: GraphPoint,
-  places: Places,
+  places: NodePositions,
   reaches: ArrayLike<number>,
   perReach: number,
 ): number | null {
   let nearest: number | null = null;
-  let least = Number.POSITIVE_INFINITY;
+  let minSquaredDistance = Number.POSITIVE_INFINITY;
   for (let node = 0; node < places.x.length; node++) {
-    const away = (places.x[node] - x) ** 2 + (places.y[node] - y) ** 2;
-    if (away < least && away <= (reaches[node] * perReach) ** 2) {
+    const squaredDistance = (places.x[node] - x) ** 2 + (places.y[node] - y) ** 2;
+    if (
+      squaredDistance < minSquaredDistance &&
+      squaredDistance <= (reaches[node] * perReach) ** 2
+    ) {
       nearest = node;
-      least = away;
+      minSquaredDistance = squaredDistance;
     }
   }
   return nearest;
@@ -92,9 +95,9 @@ const FOOTROOM = 30;
  * Returns the bounding box to fit into a viewport of `height` pixels. It covers all nodes, plus `headroom` pixels of
  * space above them.
  */
-export function boxBelow({ x, y }: Places, height: number, headroom: number) {
-  const [left, right] = boundsOf(x);
-  const [top, bottom] = boundsOf(y);
+export function computeViewBox({ x, y }: NodePositions, height: number, headroom: number) {
+  const [left, right] = computeBounds(x);
+  const [top, bottom] = computeBounds(y);
   const above = Math.min(0.3, headroom / Math.max(1, height));
   const below = headroom > 0 ? FOOTROOM / Math.max(1, height) : 0;
   const perShare = (bottom - top) / Math.max(0.2, 1 - above - below);

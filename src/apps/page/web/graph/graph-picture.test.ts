@@ -3,7 +3,7 @@ import * as assert from 'uvu/assert';
 import { svgFile } from '../charts/svg.ts';
 import { valueShades } from './colors.ts';
 import { type GraphMoment, graphPicture } from './graph-picture.ts';
-import { paintOf } from './paint.ts';
+import { computePaint } from './paint.ts';
 
 const MOMENT: GraphMoment = {
   graph: {
@@ -14,7 +14,7 @@ const MOMENT: GraphMoment = {
     x: [0, 10, 20],
     y: [0, 5, 0],
   },
-  paint: paintOf([2, 7, 2], { low: 2, high: 7 }, 2),
+  paint: computePaint([2, 7, 2], { low: 2, high: 7 }, 2),
   scale: { low: 2, high: 7 },
   final: 2,
   isMean: false,
@@ -87,7 +87,7 @@ test('draws a graph with one node', () => {
     x: [3],
     y: [4],
   };
-  const svg = svgOf({ ...MOMENT, graph, paint: paintOf([2], MOMENT.scale, 2) });
+  const svg = svgOf({ ...MOMENT, graph, paint: computePaint([2], MOMENT.scale, 2) });
   assert.not.match(svg, 'NaN');
   assert.not.match(svg, 'Infinity');
 });

@@ -10,9 +10,9 @@ import {
   round,
   type SvgShape,
 } from '../charts/svg.ts';
-import { colorOf, type NodeColors } from './colors.ts';
+import { type NodeColors, nodeColor } from './colors.ts';
 import { listCuts } from './cuts.ts';
-import { boundsOf, radiiOf } from './geometry.ts';
+import { computeBounds, computeRadii } from './geometry.ts';
 import { shortName } from './names.ts';
 import { holdsText, type Paint, RUMOR_STATES, type ValueRange } from './paint.ts';
 
@@ -49,12 +49,12 @@ const FEW_NODES = 80;
 export function graphPicture(moment: GraphMoment): Picture {
   const { graph, paint, sizes, palette, colors, title, caption, exchange } = moment;
   const nodes = graph.x.length;
-  const radii = radiiOf(nodes, sizes, BOX.width * BOX.height);
-  const { x, y } = placesOf(graph);
+  const radii = computeRadii(nodes, sizes, BOX.width * BOX.height);
+  const { x, y } = fitToBox(graph);
   const shapes: SvgShape[] = [
     label(title, [BOX.left, 34], palette.text, { size: 20 }),
     label(caption, [BOX.left, 60], palette.quiet, { size: 15 }),
-    edgesOf(graph, x, y, palette),
+    drawEdges(graph, x, y, palette),
   ];
   for (const [from, to] of listCuts(graph, paint.affected?.cutOff)) {
     const gaps = line([x[from], y[from]], [x[to], y[to]], palette.ground, 2);
@@ -71,7 +71,7 @@ export function graphPicture(moment: GraphMoment): Picture {
     }
     shapes.push(disc(x[node], y[node], 1.14 * radii[node], palette.ground));
     shapes.push(
-      shapeOf(paint, node)(x[node], y[node], radii[node], hex(colorOf(colors, paint, node))),
+      selectShape(paint, node)(x[node], y[node], radii[node], hex(nodeColor(colors, paint, node))),
     );
   }
   if (nodes <= FEW_NODES) {
@@ -79,17 +79,17 @@ export function graphPicture(moment: GraphMoment): Picture {
       const name = label(shortName(graph.names[node]), [x[node], y[node] + 4], palette.text, {
         anchor: 'middle',
       });
-      shapes.push(onGround(name, palette));
+      shapes.push(withHalo(name, palette));
     }
   }
-  shapes.push(...legendOf(moment));
+  shapes.push(...drawLegend(moment));
   return { width: WIDTH, height: HEIGHT, title: `${title}, ${caption}`, shapes };
 }
 
 /** Scales the node positions to fill `BOX`. */
-function placesOf({ x, y }: GraphMoment['graph']): { x: number[]; y: number[] } {
-  const [left, right] = boundsOf(x);
-  const [top, bottom] = boundsOf(y);
+function fitToBox({ x, y }: GraphMoment['graph']): { x: number[]; y: number[] } {
+  const [left, right] = computeBounds(x);
+  const [top, bottom] = computeBounds(y);
   const scale = Math.min(BOX.width / (right - left || 1), BOX.height / (bottom - top || 1));
   const [middle, center] = [BOX.left + BOX.width / 2, BOX.top + BOX.height / 2];
   return {
@@ -99,7 +99,7 @@ function placesOf({ x, y }: GraphMoment['graph']): { x: number[]; y: number[] } 
 }
 
 /** Draws all edges as one path. The more edges there are, the fainter they are drawn. */
-function edgesOf(
+function drawEdges(
   { sources, targets }: GraphMoment['graph'],
   x: readonly number[],
   y: readonly number[],
@@ -117,7 +117,7 @@ function edgesOf(
   };
 }
 
-function legendOf({ paint, scale, final, isMean, palette, colors, communities }: GraphMoment) {
+function drawLegend({ paint, scale, final, isMean, palette, colors, communities }: GraphMoment) {
   const y = HEIGHT - 24;
   const text = (content: string, x: number) => label(content, [x, y], palette.quiet, { size: 15 });
   const dot = (x: number, fill: string) => disc(x, y - 5, 7, fill);
@@ -160,7 +160,7 @@ function legendOf({ paint, scale, final, isMean, palette, colors, communities }:
 }
 
 /** Adds a halo in the background color to a text element, so that it is legible over edges and nodes. */
-function onGround(text: SvgShape, { ground }: ChartPalette): SvgShape {
+function withHalo(text: SvgShape, { ground }: ChartPalette): SvgShape {
   const halo = { stroke: ground, 'stroke-width': 3, 'paint-order': 'stroke' };
   return { ...text, attributes: { ...text.attributes, ...halo } };
 }
@@ -181,7 +181,7 @@ function cross(x: number, y: number, radius: number, stroke: string): SvgShape {
   return { tag: 'path', attributes: { d, stroke, 'stroke-width': round(0.4 * radius) } };
 }
 
-function shapeOf({ affected }: Paint, node: number): typeof disc {
+function selectShape({ affected }: Paint, node: number): typeof disc {
   if (hasNode(affected?.down, node)) return cross;
   return hasNode(affected?.cutOff, node) ? square : disc;
 }

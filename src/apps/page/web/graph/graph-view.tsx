@@ -3,10 +3,10 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { GraphPicture } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { useTheme } from '../charts/colors.ts';
 import { type CameraLink, moveCamera, ZOOMS } from './camera.ts';
-import { themeNow } from './colors.ts';
+import { resolveGraphTheme } from './colors.ts';
 import type { DrawnGraph } from './drawn-graph.ts';
 import type { Flight } from './flight.ts';
-import { LARGE_GRAPH, type Places } from './geometry.ts';
+import { LARGE_GRAPH, type NodePositions } from './geometry.ts';
 import { shortName } from './names.ts';
 import type { Paint } from './paint.ts';
 import { drawStill } from './still.ts';
@@ -14,14 +14,14 @@ import { drawStill } from './still.ts';
 export interface GraphViewProps {
   /** The graph. Passing a new object redraws the graph from scratch. */
   readonly picture: GraphPicture;
-  /** The node colors, from `paintOf`. Updating them is fast enough for 60 rounds per second. */
+  /** The node colors, from `computePaint`. Updating them is fast enough for 60 rounds per second. */
   readonly paint: Paint;
   /** A description for screen readers. */
   readonly label: string;
   /** A non-negative per-node measure that determines each node's area. Null gives all nodes the same size. */
   readonly sizes?: ArrayLike<number> | null;
   /** The node positions while a layout is converging. Defaults to the positions in `picture`. */
-  readonly places?: Places | null;
+  readonly places?: NodePositions | null;
   /** The community of each node, shown as colored areas. Null hides communities. */
   readonly communities?: ArrayLike<number> | null;
   /** The selected node, or null if there is no selection. */
@@ -61,13 +61,13 @@ export function GraphView(props: GraphViewProps) {
   useEffect(() => {
     const element = box.current!;
     let current: DrawnGraph | null = null;
-    let left = false;
+    let isDisposed = false;
     const lost = () =>
       setProblem('The browser stopped drawing this graph, because too many graphs are open.');
     // Import dynamically, because loading sigma throws if WebGL is unavailable.
     import('./drawn-graph.ts').then(
       ({ drawGraph }) => {
-        if (left) return;
+        if (isDisposed) return;
         try {
           current = drawGraph(element, picture, latest.current.paint, {
             headroom: latest.current.headroom ?? 0,
@@ -83,11 +83,11 @@ export function GraphView(props: GraphViewProps) {
         }
       },
       () => {
-        if (!left) setProblem(NO_WEBGL);
+        if (!isDisposed) setProblem(NO_WEBGL);
       },
     );
     return () => {
-      left = true;
+      isDisposed = true;
       element.removeEventListener('webglcontextlost', lost, { capture: true });
       current?.end();
       setDrawn(null);
@@ -143,7 +143,7 @@ export function GraphView(props: GraphViewProps) {
         onKeyDown={onKeyDown}
       />
       {drawn === null && problem === null && picture.x.length > LARGE_GRAPH && (
-        <Still picture={picture} paint={paint} headroom={props.headroom} />
+        <StaticPreview picture={picture} paint={paint} headroom={props.headroom} />
       )}
       {problem !== null && (
         <p class="graph-problem" role="status">
@@ -165,7 +165,7 @@ export function GraphView(props: GraphViewProps) {
 }
 
 /** A static image of the graph that is shown until WebGL has drawn it. */
-function Still({
+function StaticPreview({
   picture,
   paint,
   headroom = 0,
@@ -174,7 +174,7 @@ function Still({
   useLayoutEffect(() => {
     const element = canvas.current!;
     const image = new ImageData(element.clientWidth || 1, element.clientHeight || 1);
-    drawStill(image, picture, paint, themeNow(), headroom);
+    drawStill(image, picture, paint, resolveGraphTheme(), headroom);
     Object.assign(element, { width: image.width, height: image.height });
     // `willReadFrequently` keeps the canvas in main memory, so that drawing it does not wait for the GPU.
     element.getContext('2d', { willReadFrequently: true })?.putImageData(image, 0, 0);

@@ -16,7 +16,7 @@ export interface NamedDisc extends Coordinates {
 
 /** The cell size of the occupancy grid that keeps names from overlapping, in pixels. */
 const CELL = 6;
-const FONT = 12;
+const FONT_SIZE = 12;
 
 /**
  * Draws node names where there is room: on the node if the name fits, and otherwise next to the node if that space is
@@ -50,12 +50,12 @@ export function drawNames(
   for (const { x, y, radius } of discs) {
     cells(x - 0.8 * radius, y - 0.8 * radius, x + 0.8 * radius, y + 0.8 * radius, true);
   }
-  const family = fontOf(context);
+  const family = getFontFamily(context);
   context.textAlign = 'center';
   context.textBaseline = 'middle';
   context.lineJoin = 'round';
   for (const { x, y, radius, name, color } of discs) {
-    context.font = `600 ${Math.min(FONT + 1, Math.max(10, radius))}px ${family}`;
+    context.font = `600 ${Math.min(FONT_SIZE + 1, Math.max(10, radius))}px ${family}`;
     const wide = context.measureText(name).width;
     if (color !== null && wide <= 1.6 * radius && radius >= 8) {
       // The luminance decides between dark and light text.
@@ -64,10 +64,10 @@ export function drawNames(
       context.fillText(name, x, y + 0.5);
       continue;
     }
-    context.font = `${FONT}px ${family}`;
-    const middle = y + radius + FONT / 2 + 3;
+    context.font = `${FONT_SIZE}px ${family}`;
+    const middle = y + radius + FONT_SIZE / 2 + 3;
     const half = context.measureText(name).width / 2;
-    const box = [x - half, middle - FONT / 2, x + half, middle + FONT / 2] as const;
+    const box = [x - half, middle - FONT_SIZE / 2, x + half, middle + FONT_SIZE / 2] as const;
     if (box[0] < 0 || box[2] > width || box[3] > height || !cells(...box, false)) continue;
     cells(...box, true);
     context.lineWidth = 3;
@@ -79,14 +79,16 @@ export function drawNames(
 }
 
 /** Returns the font family that the canvas inherits from the page. */
-export function fontOf({ canvas }: CanvasRenderingContext2D): string {
+export function getFontFamily({ canvas }: CanvasRenderingContext2D): string {
   return getComputedStyle(canvas).fontFamily || 'sans-serif';
 }
 
 /** Maximum length of a name in a drawn graph. */
-const LONGEST = 24;
+const MAX_NAME_LENGTH = 24;
 
 /** Truncates a node's name for a drawn graph. */
 export function shortName(name: string): string {
-  return name.length <= LONGEST ? name : `${name.slice(0, LONGEST - 1).toWellFormed()}…`;
+  return name.length <= MAX_NAME_LENGTH
+    ? name
+    : `${name.slice(0, MAX_NAME_LENGTH - 1).toWellFormed()}…`;
 }

@@ -2,7 +2,7 @@ import type Sigma from 'sigma';
 import type { Coordinates } from 'sigma/types';
 import { type GraphTheme, type NodeColors, rgb } from './colors.ts';
 import { drawFlight, type Flight } from './flight.ts';
-import { fontOf } from './names.ts';
+import { getFontFamily } from './names.ts';
 
 /** The highlights above the nodes of a drawn graph. */
 export interface Marks {
@@ -12,38 +12,38 @@ export interface Marks {
   flight: Flight | null;
 }
 
-/** Draws the highlights; `textOf` returns the label of a highlighted node. */
+/** Draws the highlights; `labelOf` returns the label of a highlighted node. */
 export function drawMarks(
   context: CanvasRenderingContext2D,
   renderer: Sigma,
   { selected, exchange, hovered, flight }: Marks,
   theme: GraphTheme,
   colors: NodeColors,
-  textOf: (node: number) => string,
+  labelOf: (node: number) => string,
 ): void {
-  const place = (node: number) => placeOf(renderer, node);
+  const place = (node: number) => locateNode(renderer, node);
   if (flight !== null) {
-    const size = Math.min(5, Math.max(1.5, 0.4 * renderer.scaleSize(usualSize(renderer))));
+    const size = Math.min(5, Math.max(1.5, 0.4 * renderer.scaleSize(typicalNodeSize(renderer))));
     drawFlight(context, flight, colors, size, place);
   }
   if (exchange !== null) {
     const [from, to] = [place(exchange.initiator), place(exchange.partner)];
-    arrow(context, from, to, theme);
-    for (const end of [from, to]) circle(context, end, end.radius + 2.5, 3, rgb(theme.accent));
+    drawArrow(context, from, to, theme);
+    for (const end of [from, to]) drawCircle(context, end, end.radius + 2.5, 3, rgb(theme.accent));
   }
   if (selected !== null) {
     const at = place(selected);
-    circle(context, at, at.radius + 5, 4, rgb(theme.ground));
-    circle(context, at, at.radius + 5, 2, rgb(theme.text));
+    drawCircle(context, at, at.radius + 5, 4, rgb(theme.ground));
+    drawCircle(context, at, at.radius + 5, 2, rgb(theme.text));
   }
   const named = new Set([exchange?.initiator, exchange?.partner, selected, hovered]);
   for (const node of named) {
-    if (node !== null && node !== undefined) name(context, place(node), textOf(node), theme);
+    if (node !== null && node !== undefined) drawLabel(context, place(node), labelOf(node), theme);
   }
 }
 
 /** Returns a representative node size. Sizes can differ between nodes, so this uses the node with the middle index. */
-function usualSize(renderer: Sigma): number {
+function typicalNodeSize(renderer: Sigma): number {
   const node = Math.floor(renderer.getGraph().order / 2);
   return renderer.getNodeDisplayData(String(node))?.size ?? 1;
 }
@@ -53,12 +53,12 @@ interface Disc extends Coordinates {
 }
 
 /** Returns a node's position in the viewport and the radius of its highlight, in pixels. */
-export function placeOf(renderer: Sigma, node: number): Disc {
+export function locateNode(renderer: Sigma, node: number): Disc {
   const data = renderer.getNodeDisplayData(String(node))!;
   return { ...renderer.framedGraphToViewport(data), radius: renderer.scaleSize(data.size) * 1.35 };
 }
 
-function circle(
+function drawCircle(
   context: CanvasRenderingContext2D,
   { x, y }: Coordinates,
   radius: number,
@@ -73,7 +73,7 @@ function circle(
 }
 
 /** Draws an arrow between the borders of two nodes. */
-function arrow(
+function drawArrow(
   context: CanvasRenderingContext2D,
   from: Disc,
   to: Disc,
@@ -108,13 +108,13 @@ function arrow(
 }
 
 /** Draws a label beside a node. */
-function name(
+function drawLabel(
   context: CanvasRenderingContext2D,
   { x, y, radius }: Disc,
   text: string,
   theme: GraphTheme,
 ): void {
-  context.font = `600 13px ${fontOf(context)}`;
+  context.font = `600 13px ${getFontFamily(context)}`;
   context.textAlign = 'left';
   context.textBaseline = 'alphabetic';
   const width = context.measureText(text).width + 10;

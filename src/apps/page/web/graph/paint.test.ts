@@ -1,26 +1,26 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { RoundFigures } from '../../replay/history-decoder.ts';
-import { createPaint, JUST_NOW, markHolding, markNews, paintOf } from './paint.ts';
+import { computePaint, createPaint, JUST_NOW, markHolding, markNews } from './paint.ts';
 
 test('clamps shades to the scale', () => {
-  const { shades, held } = paintOf([0, 25, 60, 100, -7, 200], { low: 0, high: 100 }, 60);
+  const { shades, held } = computePaint([0, 25, 60, 100, -7, 200], { low: 0, high: 100 }, 60);
   assert.equal([...shades], [0, 64, 153, 255, 0, 255]);
   assert.equal([...held], [0, 0, 1, 0, 0, 0]);
 });
 
 test('handles a single value and the largest numbers', () => {
-  assert.equal([...paintOf([3, 3], { low: 3, high: 3 }, null).shades], [0, 0]);
+  assert.equal([...computePaint([3, 3], { low: 3, high: 3 }, null).shades], [0, 0]);
   const most = Number.MAX_VALUE;
   assert.equal(
-    [...paintOf([-most, 0, most], { low: -most, high: most }, null).shades],
+    [...computePaint([-most, 0, most], { low: -most, high: most }, null).shades],
     [0, 128, 255],
   );
 });
 
 test('reuses arrays, but returns a new object', () => {
   const out = createPaint(2);
-  const paint = paintOf([1, 2], { low: 1, high: 2 }, null, out);
+  const paint = computePaint([1, 2], { low: 1, high: 2 }, null, out);
   assert.is.not(paint, out);
   assert.is(paint.shades, out.shades);
   assert.equal([...out.shades], [0, 255]);

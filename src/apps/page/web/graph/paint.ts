@@ -38,7 +38,7 @@ export interface ValueRange {
  * Computes node colors from node values. Nodes that hold `final` are marked; if `final` is null, no node is marked.
  * Reuses the arrays of `out` if it is given.
  */
-export function paintOf(
+export function computePaint(
   values: ArrayLike<number>,
   { low, high }: ValueRange,
   final: number | null,
@@ -66,14 +66,14 @@ export function markHolding(
   holding: number | null,
   held: Uint8Array,
 ): number {
-  let most = 0;
+  let maxDistance = 0;
   if (holding !== null && holding > 0) {
-    const away = values.map((value) => Math.abs(value - final)).sort();
-    most = away[Math.min(holding, away.length) - 1];
+    const distances = values.map((value) => Math.abs(value - final)).sort();
+    maxDistance = distances[Math.min(holding, distances.length) - 1];
   }
   let count = 0;
   for (let node = 0; node < values.length; node++) {
-    const holds = holding === 0 ? false : Math.abs(values[node] - final) <= most;
+    const holds = holding === 0 ? false : Math.abs(values[node] - final) <= maxDistance;
     held[node] = holds ? 1 : 0;
     if (holds) count++;
   }
@@ -96,7 +96,7 @@ export function markNews(
   round: number,
   final: number,
 ): void {
-  if (round > 0 && !decoder.rounds.some((one) => one.round === round - 1)) return;
+  if (round > 0 && !decoder.rounds.some((figures) => figures.round === round - 1)) return;
   const before = round === 0 ? null : decoder.codes(round - 1);
   for (let node = 0; node < held.length; node++) {
     const heldBefore = before !== null && decoder.valueOf(before[node]) === final;
@@ -133,6 +133,8 @@ export function valueText(value: number, rumor: number | null): string {
 export const RUMOR_STATES = { not: 'does not know', knows: 'knows', news: 'just learned' } as const;
 
 /** Returns the value of nodes that know the rumor of a run; null if the run has no rumor. */
-export function rumorOf(run: (Parameters<typeof isRumor>[0] & { readonly final: number }) | null) {
+export function getRumorValue(
+  run: (Parameters<typeof isRumor>[0] & { readonly final: number }) | null,
+) {
   return run !== null && isRumor(run) ? run.final : null;
 }

@@ -1,7 +1,7 @@
 import type { GraphPicture } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { Color } from '../../../../simulation/pictures/colors.ts';
-import { colorOf, edgeOpacity, type GraphTheme } from './colors.ts';
-import { boxBelow, PADDING, radiiOf } from './geometry.ts';
+import { edgeOpacity, type GraphTheme, nodeColor } from './colors.ts';
+import { computeRadii, computeViewBox, PADDING } from './geometry.ts';
 import { JUST_NOW, type Paint } from './paint.ts';
 
 /** The pixels of an image, with four bytes per pixel. */
@@ -21,7 +21,7 @@ export function drawStill(
   headroom: number,
 ): void {
   const { width, height, data } = image;
-  const box = boxBelow(picture, height, headroom);
+  const box = computeViewBox(picture, height, headroom);
   const scale = Math.min(
     Math.max(0, width - 2 * PADDING) / (box.x[1] - box.x[0]),
     Math.max(0, height - 2 * PADDING) / (box.y[1] - box.y[0]),
@@ -43,12 +43,12 @@ export function drawStill(
   const [words, shadeWords] = [new Uint32Array(data.buffer), new Uint32Array(shades.buffer)];
   for (let at = 0; at < words.length; at++) words[at] = shadeWords[Math.min(255, crossings[at])];
 
-  const [radius] = radiiOf(x.length, null, width * height);
+  const [radius] = computeRadii(x.length, null, width * height);
   // Draw the few nodes that just received the final value last and larger, so that other nodes do not cover them.
   for (const isNews of [false, true]) {
     for (let node = 0; node < x.length; node++) {
       if ((paint.held[node] === JUST_NOW) !== isNews) continue;
-      const color = colorOf(theme.nodes, paint, node);
+      const color = nodeColor(theme.nodes, paint, node);
       addDisc(image, x[node], y[node], isNews ? 1.5 * radius : radius, color);
     }
   }

@@ -17,31 +17,35 @@ export interface GraphMeasuresProps {
 /** Shows the main measures of a graph. The user can expand it to see all measures with explanations. */
 export default function GraphMeasures({ folder, graph, isTime = true }: GraphMeasuresProps) {
   const [isOpen, setOpen] = useState(false);
-  const some = useMeasures(folder, graph, isTime ? NAMES : null);
-  const found = new Map(some.value?.measures.map((measure) => [measure.name, measure]));
+  const mainMeasures = useMeasures(folder, graph, isTime ? NAMES : null);
+  const found = new Map(mainMeasures.value?.measures.map((measure) => [measure.name, measure]));
   return (
-    <section class="graph-measures" aria-label={`Measures of ${graph}`} aria-busy={some.isPending}>
-      {some.error === undefined ? (
+    <section
+      class="graph-measures"
+      aria-label={`Measures of ${graph}`}
+      aria-busy={mainMeasures.isPending}
+    >
+      {mainMeasures.error === undefined ? (
         <dl class="telling">
           {NAMES.map((name) => (
             <Measure key={name} term={MAIN_MEASURES[name]} measure={found.get(name)} />
           ))}
         </dl>
       ) : (
-        <p class="quiet">Measures are not available: {some.error}</p>
+        <p class="quiet">Measures are not available: {mainMeasures.error}</p>
       )}
-      {some.value && (
+      {mainMeasures.value && (
         <p class="quiet remark">
           Community detection is randomized and uses this simulation's seed. The preview and other
           seeds may find more or fewer communities.
         </p>
       )}
-      {some.value?.remarks.map((remark) => (
+      {mainMeasures.value?.remarks.map((remark) => (
         <p key={remark} class="quiet remark">
           {remark}
         </p>
       ))}
-      {some.value && (
+      {mainMeasures.value && (
         <details open={isOpen} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
           <summary>All measures</summary>
           {isOpen && <AllMeasures folder={folder} graph={graph} />}

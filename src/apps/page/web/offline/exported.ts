@@ -11,7 +11,7 @@ export interface Exported {
   readonly server: JsonValue;
   readonly graphs: readonly ExportedGraph[];
   readonly simulations: readonly ExportedSimulation[];
-  readonly contestants: readonly ExportedContestant[];
+  readonly contestants: readonly ExportedCandidate[];
 }
 
 /** A graph. Several simulations can share it. */
@@ -33,22 +33,22 @@ export interface ExportedSimulation {
   readonly told: JsonValue;
   /** A `Run` message for each finished run. */
   readonly runs: readonly JsonValue[];
-  readonly plays: readonly ExportedPlay[];
+  readonly plays: readonly ExportedExecution[];
 }
 
 /** The input for replaying the runs of one execution on one graph. */
-export interface ExportedPlay {
+export interface ExportedExecution {
   readonly graph: string;
   readonly execution: number;
   /** The index of the execution's graph in `graphs`. */
   readonly on: number;
   readonly maxRounds: number;
-  /** The run setup, serialized by `setupText`. */
+  /** The run setup, serialized by `serializeSetup`. */
   readonly setup: string;
 }
 
 /** A candidate for comparisons: one execution on one graph. */
-export interface ExportedContestant {
+export interface ExportedCandidate {
   /** A `Compared` message, without the fields that depend on the other candidates. */
   readonly alone: JsonValue;
   /** The remaining input for comparisons, except the runs, which are stored in `ExportedSimulation`. */

@@ -27,10 +27,10 @@ import { OUTCOMES } from '../../../../simulation/record/outcomes.ts';
 import { createReplay, type OpenedRun, openReplay, runHandlers } from '../../replay/index.ts';
 import { outcomeIn } from '../../run-outcomes.ts';
 import type { Exported } from './exported.ts';
-import { configurationOf } from './play.ts';
+import { deserializeSetup } from './replay-setup.ts';
 
-const SIMULATIONS = 200;
-const RUNS = 1000;
+const DEFAULT_SIMULATIONS_PER_PAGE = 200;
+const DEFAULT_RUNS_PER_PAGE = 1000;
 
 const missing = (text: string) => new ConnectError(text, Code.NotFound);
 
@@ -48,22 +48,22 @@ export function exportedHandlers(
     runs: runs.map((run) => fromJson(RunSchema, run)),
   }));
   const pictures = exported.graphs.map(({ picture }) => fromJson(GraphPictureSchema, picture));
-  const contestants = exported.contestants.map(({ alone }) => fromJson(ComparedSchema, alone));
+  const candidates = exported.contestants.map(({ alone }) => fromJson(ComparedSchema, alone));
 
-  function simulationIn(folder: string) {
+  function findSimulation(folder: string) {
     const found = simulations.find((simulation) => simulation.folder === folder);
     if (found !== undefined) return found;
     throw missing(`this file has no simulation ${folder}`);
   }
 
   /** Returns the replay input of an execution on a graph. Defaults to the graph's first execution. */
-  function playOn({
+  function findExecution({
     folder,
     graph,
     execution,
   }: Pick<RunPlace, 'folder' | 'graph'> & Partial<RunPlace>) {
-    const found = simulationIn(folder).plays.find(
-      (play) => play.graph === graph && (execution ?? play.execution) === play.execution,
+    const found = findSimulation(folder).plays.find(
+      (entry) => entry.graph === graph && (execution ?? entry.execution) === entry.execution,
     );
     if (found !== undefined) return found;
     throw missing(
@@ -72,24 +72,24 @@ export function exportedHandlers(
   }
 
   async function open(place: RunPlace): Promise<OpenedRun> {
-    const play = playOn(place);
-    const { names, sources, targets }: GraphPicture = pictures[play.on];
+    const exportedExecution = findExecution(place);
+    const { names, sources, targets }: GraphPicture = pictures[exportedExecution.on];
     const graph = graphFromEdges(
       names.length,
       Uint32Array.from(sources),
       Uint32Array.from(targets),
     );
-    const host = await configurationOf(play.setup, graph);
-    const replay = createReplay({ host, maxRounds: play.maxRounds }, place.run);
-    const row = simulationIn(place.folder).runs.find(
+    const host = await deserializeSetup(exportedExecution.setup, graph);
+    const replay = createReplay({ host, maxRounds: exportedExecution.maxRounds }, place.run);
+    const row = findSimulation(place.folder).runs.find(
       ({ graph, execution, run }) =>
         graph === place.graph && execution === place.execution && run === place.run,
     );
     return openReplay(replay, names, row?.rounds ?? null);
   }
 
-  function indexOf({ folder, graph, execution }: Contestant): number {
-    const index = contestants.findIndex(
+  function findCandidateIndex({ folder, graph, execution }: Contestant): number {
+    const index = candidates.findIndex(
       ({ contestant }) =>
         contestant?.folder === folder &&
         contestant.graph === graph &&
@@ -101,8 +101,8 @@ export function exportedHandlers(
 
   function sampleAt(index: number): Sample {
     const { folder, execution } = exported.contestants[index].sample;
-    const { graph } = contestants[index].contestant!;
-    const runs = simulationIn(folder).runs.filter(
+    const { graph } = candidates[index].contestant!;
+    const runs = findSimulation(folder).runs.filter(
       (run) => run.graph === graph && run.execution === execution,
     );
     return { ...exported.contestants[index].sample, runs: runs.map(comparedRun) };
@@ -112,56 +112,60 @@ export function exportedHandlers(
    * Returns the indices of all candidates that one entry of a trend request selects. An entry without a graph selects
    * its whole simulation.
    */
-  function indicesOf(asked: Contestant): number[] {
-    if (asked.graph !== '') return [indexOf(asked)];
-    const { folder } = simulationIn(asked.folder);
-    return contestants.flatMap(({ contestant }, at) => (contestant?.folder === folder ? at : []));
+  function selectCandidateIndices(requested: Contestant): number[] {
+    if (requested.graph !== '') return [findCandidateIndex(requested)];
+    const { folder } = findSimulation(requested.folder);
+    return candidates.flatMap(({ contestant }, at) => (contestant?.folder === folder ? at : []));
   }
 
   return {
     ...runHandlers({ open }),
     getServer: () => fromJson(GetServerResponseSchema, exported.server),
     listSimulations({ pageSize, pageToken }) {
-      const page = pageOf(simulations, pageSize || SIMULATIONS, pageToken);
+      const page = paginate(simulations, pageSize || DEFAULT_SIMULATIONS_PER_PAGE, pageToken);
       return {
         simulations: page.items.flatMap(({ told }) => told.simulation ?? []),
         nextPageToken: page.nextPageToken,
       };
     },
-    getSimulation: ({ folder }) => simulationIn(folder).told,
+    getSimulation: ({ folder }) => findSimulation(folder).told,
     listRuns({ folder, graph, execution, pageSize, pageToken }) {
-      const runs = simulationIn(folder).runs.filter(
+      const runs = findSimulation(folder).runs.filter(
         (run) =>
           (graph === '' || run.graph === graph) && (execution === 0 || run.execution === execution),
       );
-      const { items, nextPageToken } = pageOf(runs, pageSize || RUNS, pageToken);
+      const { items, nextPageToken } = paginate(runs, pageSize || DEFAULT_RUNS_PER_PAGE, pageToken);
       return { runs: items, nextPageToken };
     },
-    compareSimulations({ contestants: asked, baseline }) {
-      if (asked.length === 0) {
+    compareSimulations({ contestants: requested, baseline }) {
+      if (requested.length === 0) {
         throw new ConnectError('contestants: specify at least one', Code.InvalidArgument);
       }
-      if (baseline > asked.length) {
+      if (baseline > requested.length) {
         throw new ConnectError(
-          `baseline: ${baseline} is out of range. Use 0 to ${asked.length}`,
+          `baseline: ${baseline} is out of range. Use 0 to ${requested.length}`,
           Code.InvalidArgument,
         );
       }
-      const indices = asked.map(indexOf);
-      const { comparison: _, ...told } = comparisonMessage(indices.map(sampleAt), baseline);
+      const indices = requested.map(findCandidateIndex);
+      const { comparison: _, ...response } = comparisonMessage(indices.map(sampleAt), baseline);
       return {
-        ...told,
+        ...response,
         contestants: indices.map((index, place) => {
-          const { $typeName: _, ...alone } = contestants[index];
-          return { ...alone, ...told.contestants[place] };
+          const { $typeName: _, ...alone } = candidates[index];
+          return { ...alone, ...response.contestants[place] };
         }),
       };
     },
-    getTrend: ({ contestants: asked, question }) =>
-      trendOf(exported, [...new Set(asked.flatMap(indicesOf))].map(sampleAt), question),
-    getGraph: ({ folder, graph }) => ({ graph: pictures[playOn({ folder, graph }).on] }),
+    getTrend: ({ contestants: requested, question }) =>
+      computeTrend(
+        exported,
+        [...new Set(requested.flatMap(selectCandidateIndices))].map(sampleAt),
+        question,
+      ),
+    getGraph: ({ folder, graph }) => ({ graph: pictures[findExecution({ folder, graph }).on] }),
     getMeasure({ folder, graph, measure }) {
-      const { on } = playOn({ folder, graph });
+      const { on } = findExecution({ folder, graph });
       if (measure === 'community') return { values: pictures[on].communities };
       const { measures } = exported.graphs[on];
       const values = Object.hasOwn(measures, measure)
@@ -171,10 +175,11 @@ export function exportedHandlers(
       return { values: [...values] };
     },
     measureGraph({ folder, graph, measures }) {
-      const { whole } = exported.graphs[playOn({ folder, graph }).on];
+      const { whole } = exported.graphs[findExecution({ folder, graph }).on];
       const all = fromJson(MeasureGraphResponseSchema, whole);
-      const isAsked = ({ name }: GraphMeasure) => measures.length === 0 || measures.includes(name);
-      return { measures: all.measures.filter(isAsked), remarks: all.remarks };
+      const isRequested = ({ name }: GraphMeasure) =>
+        measures.length === 0 || measures.includes(name);
+      return { measures: all.measures.filter(isRequested), remarks: all.remarks };
     },
     listStrategies: () => ({}),
     startSimulations() {
@@ -184,11 +189,15 @@ export function exportedHandlers(
 }
 
 /** Implements GetTrend. The response has no figure, because an exported page does not include the code that draws it. */
-function trendOf(exported: Exported, samples: readonly Sample[], question: Question | undefined) {
+function computeTrend(
+  exported: Exported,
+  samples: readonly Sample[],
+  question: Question | undefined,
+) {
   try {
-    const measured = measuredOn(exported, samples, question?.by ?? '');
-    const { comparison: _, ...told } = trendMessage(samples, question, measured);
-    return told;
+    const measured = collectMeasureValues(exported, samples, question?.by ?? '');
+    const { comparison: _, ...response } = trendMessage(samples, question, measured);
+    return response;
   } catch (error) {
     if (!(error instanceof GossipError)) throw error;
     throw new ConnectError(error.message, Code.InvalidArgument);
@@ -199,11 +208,15 @@ function trendOf(exported: Exported, samples: readonly Sample[], question: Quest
  * Returns the values of the measure named `by` for the samples' graphs, keyed by graph hash. Returns undefined if no
  * measure has that name.
  */
-function measuredOn({ simulations, graphs }: Exported, samples: readonly Sample[], by: string) {
+function collectMeasureValues(
+  { simulations, graphs }: Exported,
+  samples: readonly Sample[],
+  by: string,
+) {
   const values = new Map<string | null, number | null>();
   for (const { folder, conditions } of samples) {
     if (values.has(conditions.sha256)) continue;
-    const { plays } = simulations.find((one) => one.folder === folder)!;
+    const { plays } = simulations.find((simulation) => simulation.folder === folder)!;
     const { on } = plays.find(({ graph }) => graph === conditions.graph)!;
     const { measures } = fromJson(MeasureGraphResponseSchema, graphs[on].whole);
     const found = measures.find(({ name }) => columnName(name) === columnName(by));
@@ -214,17 +227,17 @@ function measuredOn({ simulations, graphs }: Exported, samples: readonly Sample[
 }
 
 /** Converts a `Run` message to the row format that comparisons use. */
-function comparedRun(told: Run): Sample['runs'][number] {
+function comparedRun(message: Run): Sample['runs'][number] {
   const outcomes = OUTCOMES.flatMap(({ name, exists }) => {
-    const value = outcomeIn(told, name);
+    const value = outcomeIn(message, name);
     return value === null && exists ? [] : [[name, value]];
   });
-  const { run, converged, value = null } = told;
+  const { run, converged, value = null } = message;
   return { run, converged, value, ...Object.fromEntries(outcomes) };
 }
 
 /** Returns one page of items. A page token is the index of the page's first item. */
-function pageOf<T>(items: readonly T[], size: number, token: string) {
+function paginate<T>(items: readonly T[], size: number, token: string) {
   const from = Number(token) || 0;
   const end = from + size;
   return { items: items.slice(from, end), nextPageToken: end < items.length ? `${end}` : '' };

@@ -7,13 +7,13 @@ import { START } from '../views/run/playback/stepping.ts';
 import { Stage } from '../views/run/stage/stage.tsx';
 import { type PairedRun, usePair } from '../views/run/stage/use-pair.ts';
 import { Timeline } from '../views/run/timeline/timeline.tsx';
-import type { Game, PlayedSide } from './game.ts';
+import type { Experiment, SideResult } from './experiment.ts';
 
-const NOTHING = () => {};
+const NOOP = () => {};
 const EMPTY = emptyHistory();
 
 interface FigureProps {
-  readonly game: Game;
+  readonly game: Experiment;
   /** Whether the areas of communities are shown. */
   readonly communities?: boolean;
 }
@@ -28,22 +28,22 @@ export function Figure({ game, communities = false }: FigureProps) {
   const sides = game.sides.map((_, side) => placed(side));
   const histories = useHistories(sides);
   const runs = [0, 1].map((side): PairedRun => {
-    const played: PlayedSide | undefined = game.sides[side];
+    const sideResult: SideResult | undefined = game.sides[side];
     return {
       place: placed(side),
       known: histories[side] ?? EMPTY,
-      label: played?.label ?? '',
-      isAtOnce: played?.host.schedule === 'synchronous',
+      label: sideResult?.label ?? '',
+      isAtOnce: sideResult?.host.schedule === 'synchronous',
     };
   });
   const [named, move] = useState(START);
   const pair = usePair(game.graph.names, [runs[0], runs[1]], named, move);
-  useRunKeys(pair.moments, { search: NOTHING, leave: NOTHING });
+  useRunKeys(pair.moments, { search: NOOP, leave: NOOP });
   const [link] = useState(createCameraLink);
   const isReady = picture !== undefined && pair.track !== null && histories[0].isWhole;
   useEffect(() => {
-    const isStill = matchMedia('(prefers-reduced-motion: reduce)').matches;
-    if (isReady && !isStill) pair.moments.playback.toggle();
+    const prefersReducedMotion = matchMedia('(prefers-reduced-motion: reduce)').matches;
+    if (isReady && !prefersReducedMotion) pair.moments.playback.toggle();
   }, [isReady]);
   const [selected, select] = useState<number | null>(null);
   const { track, beside } = pair;
@@ -56,9 +56,9 @@ export function Figure({ game, communities = false }: FigureProps) {
     <div class="figure">
       <div class={beside === null ? 'stages' : 'stages two'}>
         {[track, beside].map(
-          (one, side) =>
-            one !== null && (
-              <Stage key={side} {...view} track={one}>
+          (sideTrack, side) =>
+            sideTrack !== null && (
+              <Stage key={side} {...view} track={sideTrack}>
                 <h2>{game.sides[side].label}</h2>
               </Stage>
             ),

@@ -8,19 +8,23 @@ import { Figure } from './figure.tsx';
 import { type Lesson, ROUND_LESSONS } from './lessons.tsx';
 import { Rounds } from './rounds.tsx';
 import { TIMED_LESSONS, type TimedLesson } from './timed-lessons.ts';
-import { startWorker, useGame } from './use-game.ts';
+import { startWorker, useExperiment } from './use-experiment.ts';
 
 /** All lessons, in the order in which they are presented. */
 export const LESSONS: readonly (Lesson | TimedLesson)[] = [...ROUND_LESSONS, ...TIMED_LESSONS];
 
 /** Shows a lesson: its text, the choices that the reader can make, and a figure of the selected choice. */
 export function LessonView({ lesson }: { lesson: Lesson | TimedLesson }) {
-  return 'paragraphs' in lesson ? <InTime lesson={lesson} /> : <InRounds lesson={lesson} />;
+  return 'paragraphs' in lesson ? (
+    <TimedLessonView lesson={lesson} />
+  ) : (
+    <RoundLessonView lesson={lesson} />
+  );
 }
 
-function InRounds({ lesson }: { lesson: Lesson }) {
+function RoundLessonView({ lesson }: { lesson: Lesson }) {
   const [chosen, choose] = useState(0);
-  const { game, problem, isPlaying } = useGame(lesson.variants[chosen].choices);
+  const { game, problem, isPlaying } = useExperiment(lesson.variants[chosen].choices);
   return (
     <div class="lesson">
       <Article {...{ lesson, chosen, choose }} text={lesson.text}>
@@ -37,7 +41,7 @@ function InRounds({ lesson }: { lesson: Lesson }) {
   );
 }
 
-function InTime({ lesson }: { lesson: TimedLesson }) {
+function TimedLessonView({ lesson }: { lesson: TimedLesson }) {
   const [chosen, choose] = useState(0);
   const { trial } = lesson.variants[chosen];
   const { played, headline, basis, isOver, problem } = useAnswer(startWorker, lesson.words, trial);

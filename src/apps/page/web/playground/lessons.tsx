@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import type { Game, GameChoices, GraphChoices } from './game.ts';
+import type { Experiment, ExperimentChoices, GraphChoices } from './experiment.ts';
 import { meanRounds } from './rounds.tsx';
 
 /** A short lesson about one idea, with a figure that changes with the reader's choice. */
@@ -12,14 +12,14 @@ export interface Lesson {
   readonly text: ComponentChildren;
   /** The question above the variants that the reader can choose from. */
   readonly question: string;
-  readonly variants: readonly { readonly label: string; readonly choices: GameChoices }[];
+  readonly variants: readonly { readonly label: string; readonly choices: ExperimentChoices }[];
   /** Returns a sentence that summarizes the results shown in the figure. */
-  readonly result: (game: Game) => string;
+  readonly result: (experiment: Experiment) => string;
   readonly communities?: boolean;
 }
 
 const RUMOR = { start: 'source', seed: 7, repetitions: 30 } as const;
-const plain = (graph: GraphChoices, label = 'any neighbor'): GameChoices => ({
+const plain = (graph: GraphChoices, label = 'any neighbor'): ExperimentChoices => ({
   graph,
   sides: [{ label, options: RUMOR }],
 });
@@ -36,8 +36,8 @@ const villages = (between: number): GraphChoices => ({
   },
   seed: 1,
 });
-const rounds = (game: Game, side = 0) => meanRounds(game.sides[side]).toFixed(1);
-const busiest = ({ sides: [{ rows }] }: Game) =>
+const rounds = (experiment: Experiment, side = 0) => meanRounds(experiment.sides[side]).toFixed(1);
+const busiest = ({ sides: [{ rows }] }: Experiment) =>
   (rows.reduce((sum, row) => sum + row.max_load, 0) / rows.length).toFixed(0);
 
 /** The round-based lessons, in the order in which they are presented. */
@@ -64,7 +64,8 @@ export const ROUND_LESSONS: readonly Lesson[] = [
       label: `${nodes}`,
       choices: plain(regular(nodes, 4)),
     })),
-    result: (game) => `${game.graph.names.length} nodes need ${rounds(game)} rounds on average.`,
+    result: (experiment) =>
+      `${experiment.graph.names.length} nodes need ${rounds(experiment)} rounds on average.`,
   },
   {
     name: 'hubs',
@@ -91,8 +92,8 @@ export const ROUND_LESSONS: readonly Lesson[] = [
       },
       { label: 'Without hubs', choices: plain(regular(200, 4)) },
     ],
-    result: (game) =>
-      `All nodes know the rumor after ${rounds(game)} rounds. The busiest node has ${busiest(game)} exchanges per round.`,
+    result: (experiment) =>
+      `All nodes know the rumor after ${rounds(experiment)} rounds. The busiest node has ${busiest(experiment)} exchanges per round.`,
   },
   {
     name: 'communities',
@@ -115,7 +116,8 @@ export const ROUND_LESSONS: readonly Lesson[] = [
       { label: 'Some', choices: plain(villages(0.004)) },
       { label: 'Many', choices: plain(villages(0.03)) },
     ],
-    result: (game) => `With these bridges, the rumor needs ${rounds(game)} rounds on average.`,
+    result: (experiment) =>
+      `With these bridges, the rumor needs ${rounds(experiment)} rounds on average.`,
     communities: true,
   },
   {
@@ -154,8 +156,8 @@ export const ROUND_LESSONS: readonly Lesson[] = [
         ],
       },
     })),
-    result: (game) =>
-      `Over 30 runs, the rumor needs on average ${rounds(game)} rounds without memory, and ${rounds(game, 1)} with it.`,
+    result: (experiment) =>
+      `Over 30 runs, the rumor needs on average ${rounds(experiment)} rounds without memory, and ${rounds(experiment, 1)} with it.`,
   },
   {
     name: 'order',
@@ -189,7 +191,7 @@ export const ROUND_LESSONS: readonly Lesson[] = [
         ],
       },
     })),
-    result: (game) =>
-      `Over 30 runs, the rumor needs on average ${rounds(game)} rounds in turn, and ${rounds(game, 1)} all at once.`,
+    result: (experiment) =>
+      `Over 30 runs, the rumor needs on average ${rounds(experiment)} rounds in turn, and ${rounds(experiment, 1)} all at once.`,
   },
 ];

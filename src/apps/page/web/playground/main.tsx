@@ -13,7 +13,7 @@ import { Mark } from '../shell/header.tsx';
 import { showStoredTheme, ThemeSwitch } from '../theme.tsx';
 import { LESSONS, LessonView } from './lesson-view.tsx';
 import { Sandbox } from './sandbox.tsx';
-import { gameHandlers } from './use-game.ts';
+import { createExperimentHandlers } from './use-experiment.ts';
 
 /** The playground's root component. The URL fragment selects a lesson or the sandbox. */
 function Playground() {
@@ -38,13 +38,13 @@ function Playground() {
           gossip
         </a>
         <nav aria-label="Lessons">
-          {LESSONS.map((one) => (
+          {LESSONS.map((entry) => (
             <a
-              key={one.name}
-              href={`#/${one.name}`}
-              aria-current={current(!isSandbox && one === lesson)}
+              key={entry.name}
+              href={`#/${entry.name}`}
+              aria-current={current(!isSandbox && entry === lesson)}
             >
-              {one.short ?? one.title}
+              {entry.short ?? entry.title}
             </a>
           ))}
           <a href="#/play" aria-current={current(isSandbox)}>
@@ -61,7 +61,7 @@ function Playground() {
 }
 
 const client = createSimulationClient(
-  createRouterTransport(({ service }) => service(SimulationService, gameHandlers())),
+  createRouterTransport(({ service }) => service(SimulationService, createExperimentHandlers())),
 );
 
 showStoredTheme();

@@ -1,14 +1,14 @@
-import type { PlayedSide } from './game.ts';
+import type { SideResult } from './experiment.ts';
 
 /** Shows how many rounds each side's runs took, as one dot per run and the mean. */
-export function Rounds({ sides }: { sides: readonly PlayedSide[] }) {
+export function Rounds({ sides }: { sides: readonly SideResult[] }) {
   const counts = sides.map(({ rows }) => rows.map((row) => row.num_rounds));
   const stacks = counts.map(stacked);
   const highest = Math.max(...stacks.flat().map(([, height]) => height));
   const step = Math.min(0.42, 3.1 / Math.max(1, highest));
-  const most = Math.max(...counts.flat());
-  const least = Math.min(...counts.flat());
-  const place = (rounds: number) => `${(100 * (rounds - least)) / Math.max(1, most - least)}%`;
+  const max = Math.max(...counts.flat());
+  const min = Math.min(...counts.flat());
+  const place = (rounds: number) => `${(100 * (rounds - min)) / Math.max(1, max - min)}%`;
   return (
     <dl class="rounds-of-runs">
       {sides.map(({ label }, side) => (
@@ -23,8 +23,8 @@ export function Rounds({ sides }: { sides: readonly PlayedSide[] }) {
             ))}
           </dd>
           <dd class="scale" aria-hidden="true">
-            <span>{least}</span>
-            <span>{most > least ? most : ''}</span>
+            <span>{min}</span>
+            <span>{max > min ? max : ''}</span>
           </dd>
         </div>
       ))}
@@ -33,7 +33,7 @@ export function Rounds({ sides }: { sides: readonly PlayedSide[] }) {
 }
 
 /** Returns the mean number of rounds of all runs. */
-export function meanRounds({ rows }: PlayedSide): number {
+export function meanRounds({ rows }: SideResult): number {
   return rows.reduce((sum, row) => sum + row.num_rounds, 0) / rows.length;
 }
 

@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { commandsOf } from './sandbox-choices.ts';
+import { formatCommands } from './sandbox-choices.ts';
 
 test('the commands generate the graph and compare the strategies on it', () => {
   const graph = { family: 'ring', parameters: { nodeCount: 20 }, seed: 3 };
@@ -9,7 +9,7 @@ test('the commands generate the graph and compare the strategies on it', () => {
     label: algorithm,
     options: { ...options, algorithm },
   }));
-  assert.equal(commandsOf({ graph, sides }).split('\n'), [
+  assert.equal(formatCommands({ graph, sides }).split('\n'), [
     'gossip generate ring --node-count 20 --seed 3 --output graph.yaml',
     'gossip run graph.yaml --algorithm default,default_memory --start source --repetitions 30 --seed 3',
   ]);

@@ -1,7 +1,7 @@
-import { flagOf, shellWord } from '../../../../base/errors/index.ts';
+import { shellWord, toFlag } from '../../../../base/errors/index.ts';
 import { strategiesWith } from '../../../library/plugins.ts';
 import { nameText } from '../simulation-titles.ts';
-import type { GameChoices, GraphChoices } from './game.ts';
+import type { ExperimentChoices, GraphChoices } from './experiment.ts';
 
 interface Network {
   readonly title: string;
@@ -58,7 +58,10 @@ export const PROBLEMS = {
   rumor: { title: 'spread a rumor', options: { start: 'source' } },
   minimum: { title: 'find the minimum', options: { aggregate: 'minimum' } },
   mean: { title: 'find the average', options: { aggregate: 'mean' } },
-} satisfies Record<string, { title: string; options: GameChoices['sides'][number]['options'] }>;
+} satisfies Record<
+  string,
+  { title: string; options: ExperimentChoices['sides'][number]['options'] }
+>;
 
 /** The strategies by name. */
 export const STRATEGIES: Readonly<Record<string, { readonly title: string }>> = Object.fromEntries(
@@ -72,7 +75,7 @@ export const STRATEGIES: Readonly<Record<string, { readonly title: string }>> = 
 );
 
 /** Returns the shell commands that reproduce an experiment. The experiment's sides may differ only in their algorithm. */
-export function commandsOf({ graph, sides }: GameChoices): string {
+export function formatCommands({ graph, sides }: ExperimentChoices): string {
   const { seed, repetitions, algorithm: _, ...options } = sides[0].options;
   const algorithms = sides.map((side) => side.options.algorithm).join(',');
   const all = { algorithm: algorithms, ...options, repetitions, seed };
@@ -84,6 +87,6 @@ export function commandsOf({ graph, sides }: GameChoices): string {
 
 function flags(values: Readonly<Record<string, unknown>>): string {
   return Object.entries(values)
-    .map(([name, value]) => ` ${flagOf(name)} ${shellWord(`${value}`)}`)
+    .map(([name, value]) => ` ${toFlag(name)} ${shellWord(`${value}`)}`)
     .join('');
 }

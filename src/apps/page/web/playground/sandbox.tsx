@@ -1,10 +1,10 @@
 import { useState } from 'preact/hooks';
-import { subjectOf } from '../simulation-titles.ts';
+import { formatSubject } from '../simulation-titles.ts';
+import type { ExperimentChoices, GraphChoices } from './experiment.ts';
 import { Figure } from './figure.tsx';
-import type { GameChoices, GraphChoices } from './game.ts';
 import { meanRounds, Rounds } from './rounds.tsx';
-import { commandsOf, GRAPHS, PROBLEMS, STRATEGIES } from './sandbox-choices.ts';
-import { useGame } from './use-game.ts';
+import { formatCommands, GRAPHS, PROBLEMS, STRATEGIES } from './sandbox-choices.ts';
+import { useExperiment } from './use-experiment.ts';
 
 /** Lets the user compare any two strategies on a generated graph. */
 export function Sandbox() {
@@ -17,14 +17,14 @@ export function Sandbox() {
   const graph: GraphChoices = { ...GRAPHS[family].graphOf(nodes), seed };
   const options = { ...PROBLEMS[problemName].options, seed, repetitions: 30 };
   const names = second === '' || second === first ? [first] : [first, second];
-  const choices: GameChoices = {
+  const choices: ExperimentChoices = {
     graph,
     sides: names.map((algorithm) => ({
-      label: subjectOf({ algorithm, fields: {} }),
+      label: formatSubject({ algorithm, fields: {} }),
       options: { ...options, algorithm },
     })),
   };
-  const { game, problem, isPlaying } = useGame(choices);
+  const { game, problem, isPlaying } = useExperiment(choices);
   return (
     <div class="lesson">
       <article>
@@ -68,13 +68,13 @@ export function Sandbox() {
           </label>
         </div>
         <p class="result" role="status" aria-busy={isPlaying}>
-          {game === null ? 'Simulating…' : resultOf(game.sides)}
+          {game === null ? 'Simulating…' : describeResult(game.sides)}
         </p>
         {problem !== '' && <p class="wrong">{problem}</p>}
         {game !== null && <Rounds sides={game.sides} />}
         <details>
           <summary>The same numbers in a terminal</summary>
-          <pre>{commandsOf(choices)}</pre>
+          <pre>{formatCommands(choices)}</pre>
         </details>
       </article>
       {game !== null && (
@@ -109,11 +109,11 @@ function Choice<T extends string>({
   );
 }
 
-function resultOf(sides: Parameters<typeof Rounds>[0]['sides']): string {
-  const [one, other] = sides.map(meanRounds);
-  if (other === undefined) return `${one.toFixed(1)} rounds on average.`;
-  const [fast, slow] = one <= other ? [0, 1] : [1, 0];
-  if (one.toFixed(1) === other.toFixed(1)) return 'Both need the same number of rounds.';
-  const [few, many] = [one, other].sort((a, b) => a - b);
+function describeResult(sides: Parameters<typeof Rounds>[0]['sides']): string {
+  const [firstMean, secondMean] = sides.map(meanRounds);
+  if (secondMean === undefined) return `${firstMean.toFixed(1)} rounds on average.`;
+  const [fast, slow] = firstMean <= secondMean ? [0, 1] : [1, 0];
+  if (firstMean.toFixed(1) === secondMean.toFixed(1)) return 'Both need the same number of rounds.';
+  const [few, many] = [firstMean, secondMean].sort((a, b) => a - b);
   return `${sides[fast].label} needs ${few.toFixed(1)} rounds, ${sides[slow].label} ${many.toFixed(1)}.`;
 }

@@ -1,8 +1,8 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { TimedRow } from '../../../library/simulation.ts';
-import { completeShare, known } from '../views/ask/measures.ts';
-import { playTimed } from '../views/ask/play-timed.ts';
+import { columnValues, completeShare } from '../views/ask/measures.ts';
+import { runTimedRequest } from '../views/ask/run-timed.ts';
 import { TIMED_LESSONS } from './timed-lessons.ts';
 
 /** Plays each variant of a lesson. */
@@ -12,7 +12,7 @@ async function variantsOf(name: string) {
   for (const { trial } of lesson.variants) {
     const played = [];
     for (const side of trial.sides) {
-      played.push({ ...side, rows: (await playTimed(side, () => {})) as TimedRow[] });
+      played.push({ ...side, rows: (await runTimedRequest(side, () => {})) as TimedRow[] });
     }
     variants.push({ played, ...lesson.words(played, trial.change) });
   }
@@ -32,7 +32,7 @@ test('mesh and tree save bytes and cost time, and most copies of a flood are dup
   const [mesh, tree] = await variantsOf('broadcast');
   assert.match(mesh.headline, /^Flooding is faster .* gossipsub sends less/);
   assert.match(tree.headline, /^Flooding is faster .* Plumtree sends less/);
-  assert.ok(known(mesh.played[0].rows, 'duplicates').every((copies) => copies > 1));
+  assert.ok(columnValues(mesh.played[0].rows, 'duplicates').every((copies) => copies > 1));
 });
 
 test('haste notices a crash sooner, and has more false alarms only with loss', async () => {

@@ -1,7 +1,7 @@
-import { parseAsked } from '../views/ask/asked.ts';
 import { BROADCAST_CHARTS, type Chart, CRASH_COMPARED } from '../views/ask/measures.ts';
-import type { Side } from '../views/ask/play-timed.ts';
-import { QUESTIONS, type Question, type Trial, trialOf } from '../views/ask/questions.ts';
+import { parseQuestionInput } from '../views/ask/question-input.ts';
+import { createTrial, QUESTIONS, type Question, type Trial } from '../views/ask/questions.ts';
+import type { Side } from '../views/ask/run-timed.ts';
 
 /** A lesson based on timed simulations. Each variant is an instance of one of the web UI's questions. */
 export interface TimedLesson {
@@ -21,8 +21,15 @@ export interface TimedLesson {
 
 const { broadcast, crash } = QUESTIONS;
 
-function caseOf(question: Question, query: string, options: Partial<Side['options']> = {}): Trial {
-  const trial = trialOf(question, parseAsked(question.settings, new URLSearchParams(query)));
+function createLessonTrial(
+  question: Question,
+  query: string,
+  options: Partial<Side['options']> = {},
+): Trial {
+  const trial = createTrial(
+    question,
+    parseQuestionInput(question.settings, new URLSearchParams(query)),
+  );
   const sides = trial.sides.map((side) => ({ ...side, options: { ...side.options, ...options } }));
   return { ...trial, sides };
 }
@@ -31,7 +38,7 @@ function caseOf(question: Question, query: string, options: Partial<Side['option
  * Use fewer peers than the default, so that individual links are visible. Use a range of latencies, because with equal
  * latencies all messages would move in lockstep.
  */
-const [FLOOD, GOSSIPSUB, PLUMTREE] = caseOf(broadcast, 'nodes=50', {
+const [FLOOD, GOSSIPSUB, PLUMTREE] = createLessonTrial(broadcast, 'nodes=50', {
   peers: 12,
   latency: '20ms..80ms',
 }).sides;
@@ -49,7 +56,9 @@ export const TIMED_LESSONS: readonly TimedLesson[] = [
     question: 'How many messages are lost?',
     variants: [20, 35, 50].map((loss) => ({
       label: `${loss} %`,
-      trial: caseOf(broadcast, `protocol=push-pull&nodes=50&loss=0,${loss}`, { repetitions: 30 }),
+      trial: createLessonTrial(broadcast, `protocol=push-pull&nodes=50&loss=0,${loss}`, {
+        repetitions: 30,
+      }),
     })),
     words: broadcast.words,
     charts: BROADCAST_CHARTS.slice(0, 1),
@@ -81,7 +90,10 @@ export const TIMED_LESSONS: readonly TimedLesson[] = [
     ],
     question: 'How many messages are lost?',
     variants: [0, 30].map((loss) => {
-      const { sides } = caseOf(crash, `nodes=30&latency=50&loss=${loss}&suspicionMult=4,1`);
+      const { sides } = createLessonTrial(
+        crash,
+        `nodes=30&latency=50&loss=${loss}&suspicionMult=4,1`,
+      );
       return {
         label: loss === 0 ? 'None' : `${loss} %`,
         trial: {

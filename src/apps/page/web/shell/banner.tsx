@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'preact/hooks';
 import { useConnection } from '../calls/connection.ts';
-import { wake } from '../calls/retrying.ts';
+import { retryNow } from '../calls/retrying.ts';
 
 /** How long the "Reconnected" banner stays visible, in milliseconds. */
-const SAID = 4000;
+const RECONNECTED_BANNER_MS = 4000;
 
 /** A banner that appears when the connection to the server is lost, and briefly when it is restored. */
 export function Banner() {
@@ -11,7 +11,7 @@ export function Banner() {
   const [welcomed, setWelcomed] = useState(0);
   useEffect(() => {
     if (version === 0) return;
-    const timer = setTimeout(() => setWelcomed(version), SAID);
+    const timer = setTimeout(() => setWelcomed(version), RECONNECTED_BANNER_MS);
     return () => clearTimeout(timer);
   }, [version]);
   const isBack = state === 'connected' && welcomed < version;
@@ -21,7 +21,7 @@ export function Banner() {
         <p class="banner away">
           The server is unreachable. This page may be out of date.
           {nextAttempt !== null && <Countdown until={nextAttempt} />}
-          <button type="button" onClick={wake}>
+          <button type="button" onClick={retryNow}>
             Retry now
           </button>
         </p>

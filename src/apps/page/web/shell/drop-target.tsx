@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import { giveFiles } from '../files.ts';
+import { openFiles } from '../files.ts';
 
 /** Accepts files dropped anywhere on the page, and shows a hint while files are dragged over it. */
 export function DropTarget() {
@@ -19,7 +19,7 @@ export function DropTarget() {
       event.preventDefault();
       setOver(false);
       const files = [...(event.dataTransfer?.files ?? [])];
-      if (files.length > 0) giveFiles(files);
+      if (files.length > 0) openFiles(files);
     };
     addEventListener('dragover', over);
     addEventListener('dragleave', leave);

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'preact/hooks';
-import { isTaken, type KeyGroup, keyGroups, useKeyDown } from '../keys.ts';
+import { isHandledElsewhere, type KeyGroup, keyGroups, useKeyDown } from '../keys.ts';
 
 const EVERYWHERE: KeyGroup = {
   title: 'Everywhere',
@@ -20,7 +20,7 @@ export function KeyboardHelp({
 }) {
   const dialog = useRef<HTMLDialogElement>(null);
   useKeyDown((event) => {
-    if (event.key === '?' && !isTaken(event)) onOpen(true);
+    if (event.key === '?' && !isHandledElsewhere(event)) onOpen(true);
   });
   useEffect(() => {
     if (isOpen) dialog.current?.showModal();

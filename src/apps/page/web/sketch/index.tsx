@@ -32,7 +32,7 @@ export function Sketch({
     canvas.current!.height = Math.round(clientHeight * density);
     context.scale(density, density);
     const shown = states ?? new Uint8Array(picture.x.length);
-    drawSketch(context, picture, shown, colorsNow(states === undefined), [
+    drawSketch(context, picture, shown, resolveSketchColors(states === undefined), [
       clientWidth,
       clientHeight,
     ]);
@@ -40,7 +40,7 @@ export function Sketch({
   return <canvas class="sketch" ref={canvas} role="img" aria-label={label} />;
 }
 
-function colorsNow(isPlain: boolean): SketchColors {
+function resolveSketchColors(isPlain: boolean): SketchColors {
   const [line, heard, ground, unheard, news] = [
     'var(--edge)',
     'var(--heard)',

@@ -28,7 +28,7 @@ export function drawSketch(
 ): void {
   const nodes = x.length;
   const size = Math.min(6, Math.max(1.1, 0.14 * Math.sqrt((width * height) / Math.max(1, nodes))));
-  const place = fitted(x, y, width, height, 2 * size + 1);
+  const place = createProjection(x, y, width, height, 2 * size + 1);
   const degrees = new Uint32Array(nodes);
   for (const node of sources) degrees[node]++;
   for (const node of targets) degrees[node]++;
@@ -69,7 +69,7 @@ export function drawSketch(
 }
 
 /** Returns a function that scales positions to fill the picture, without distortion. */
-function fitted(
+function createProjection(
   x: readonly number[],
   y: readonly number[],
   width: number,
@@ -89,10 +89,10 @@ function fitted(
 }
 
 function range(values: readonly number[]): [number, number] {
-  let [least, most] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
+  let [min, max] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
   for (const value of values) {
-    least = Math.min(least, value);
-    most = Math.max(most, value);
+    min = Math.min(min, value);
+    max = Math.max(max, value);
   }
-  return values.length === 0 ? [0, 1] : [least, most];
+  return values.length === 0 ? [0, 1] : [min, max];
 }

@@ -13,7 +13,7 @@ export interface Progress<Found> {
  * @param work resolves to the final result. Before that, it may report partial results through its callback.
  */
 export function answerRequests<Request>(
-  work: (request: Request, tell: (found: unknown) => void) => Promise<unknown>,
+  work: (request: Request, report: (found: unknown) => void) => Promise<unknown>,
 ): void {
   const post: (progress: Progress<unknown>) => void = (progress) => postMessage(progress);
   addEventListener('message', async ({ data }: MessageEvent<Request>) => {

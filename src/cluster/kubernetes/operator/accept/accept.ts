@@ -2,8 +2,16 @@ import { GossipError, inputError } from '../../../../base/errors/index.ts';
 import { MEMBERSHIP_PROTOCOLS, TYPICAL_PROTOCOLS } from '../../../../model/protocols/protocols.ts';
 import { isTimed, namesWhere } from '../../../../model/settings.ts';
 import type { Strategies } from '../../../../model/strategies/index.ts';
-import { type Limits, needsOf, sizesOf } from '../../../../simulation/estimate/index.ts';
-import { listedEdges, nodesName, withNodes } from '../../../../simulation/plan/graphs/of-nodes.ts';
+import {
+  computeSimulationSizes,
+  estimateNeeds,
+  type Limits,
+} from '../../../../simulation/estimate/index.ts';
+import {
+  listedEdges,
+  nodesName,
+  withNodes,
+} from '../../../../simulation/plan/graphs/nodes-graph.ts';
 import {
   type DeploymentSpec,
   planResources,
@@ -14,10 +22,10 @@ import {
 import { openStrategies } from '../../../../simulation/plugins/index.ts';
 import {
   type AcceptedGraph,
-  deploymentOn,
-  edgesOf,
+  countPods,
+  estimateEdgeCount,
   onHosts,
-  podsOf,
+  resolveDeployment,
 } from '../objects/blueprint.ts';
 import type { SelectedGraphs } from './read-graphs.ts';
 
@@ -52,49 +60,49 @@ export interface AcceptRequest {
  */
 export async function accept(request: AcceptRequest): Promise<Acceptance> {
   try {
-    return await judge(request);
+    return await validate(request);
   } catch (error) {
     if (!(error instanceof GossipError)) throw error;
-    return refusal(error);
+    return toRejection(error);
   }
 }
 
 /** Converts an error to a rejection. `reason` is the fallback for an error that has no reason. */
-export function refusal(error: GossipError, reason = 'InvalidSpec'): Acceptance {
+export function toRejection(error: GossipError, reason = 'InvalidSpec'): Acceptance {
   return { accepted: false, reason: error.reason ?? reason, message: error.message };
 }
 
-async function judge(request: AcceptRequest): Promise<Acceptance> {
+async function validate(request: AcceptRequest): Promise<Acceptance> {
   const { spec, deployment } = request;
   const strategies = openStrategies();
-  const known = await isKnown(spec, deployment, strategies);
+  const known = await isKnownAlgorithm(spec, deployment, strategies);
   const isProtocolKnown = isKnownProtocol(spec, deployment, strategies);
-  const playable = known ? spec : withoutAlgorithm(spec);
+  const plannableSpec = known ? spec : withoutAlgorithm(spec);
   const { plan, warnings, unlisted } = isProtocolKnown
-    ? await planSpec(playable, request, strategies)
-    : await planUnknown(playable, request, strategies);
+    ? await planSpec(plannableSpec, request, strategies)
+    : await planWithCustomProtocol(plannableSpec, request, strategies);
   if (isTimed(plan.spec) && !spec.live && onHosts(deployment)) {
     throw inputError(
       'spec.deployment: a timed simulation runs on workers, not on hosts: add deployment: memory, or live: true to measure on hosts',
     );
   }
   const accepted = acceptedGraphs(plan, unlisted);
-  const tooMuch = misfits(plan, accepted, request);
-  if (tooMuch.length > 0)
-    return { accepted: false, reason: 'DoesNotFit', message: tooMuch.join('; ') };
+  const exceededLimits = findExceededLimits(plan, accepted, request);
+  if (exceededLimits.length > 0)
+    return { accepted: false, reason: 'DoesNotFit', message: exceededLimits.join('; ') };
   const isCounted =
     known &&
     (isProtocolKnown ||
       Object.values(spec.parameters).flat().length === Object.keys(spec.parameters).length);
   const runs = isCounted ? accepted.length * plan.executions.length * spec.repetitions : null;
-  const isWhole = known && isProtocolKnown && unlisted.length === 0;
-  const summary = summaryOf(accepted, deploymentOn(request, accepted), runs);
+  const isFullyPlanned = known && isProtocolKnown && unlisted.length === 0;
+  const summary = formatSummary(accepted, resolveDeployment(request, accepted), runs);
   return {
     accepted: true,
     graphs: accepted,
     runs,
-    folder: isWhole ? (seed) => withSeed(plan, seed).folder : null,
-    message: [summary, ...throttling(request), ...warnings, ...plan.warnings].join('; '),
+    folder: isFullyPlanned ? (seed) => withSeed(plan, seed).folder : null,
+    message: [summary, ...throttlingWarnings(request), ...warnings, ...plan.warnings].join('; '),
   };
 }
 
@@ -102,7 +110,7 @@ async function judge(request: AcceptRequest): Promise<Acceptance> {
  * Returns a warning if the hosts of a live Simulation have a CPU limit. A host that reaches its limit is throttled for
  * the rest of the 100 ms period.
  */
-function throttling({ spec, deployment }: AcceptRequest): string[] {
+function throttlingWarnings({ spec, deployment }: AcceptRequest): string[] {
   if (!spec.live || deployment.pod?.resources?.limits?.cpu === undefined) return [];
   return [
     'hosts that reach spec.pod.resources.limits.cpu are paused, which makes runs late: set only requests.cpu, if the namespace allows it',
@@ -121,7 +129,7 @@ async function planSpec(
   const unlisted = shape
     ? [{ name: nodesName(shape.nodes), labels: {}, nodes: shape.nodes, edges: listedEdges(shape) }]
     : selected.unlisted;
-  if (graphs.length + unlisted.length === 0) throw noGraph(spec, namespace);
+  if (graphs.length + unlisted.length === 0) throw noGraphError(spec, namespace);
   const { planned, warnings, problems } = await planResources({
     resources: { graphs, unread: unlisted, simulations: [simulation] },
     strategies,
@@ -134,13 +142,18 @@ async function planSpec(
  * Plans a spec that has a custom protocol by substituting a built-in protocol: an exchange protocol if possible,
  * otherwise a timed protocol.
  */
-async function planUnknown(spec: SimulationSpec, request: AcceptRequest, strategies: Strategies) {
+async function planWithCustomProtocol(
+  spec: SimulationSpec,
+  request: AcceptRequest,
+  strategies: Strategies,
+) {
   const needsMembership = spec.items === 0 || spec.protocol!.includes('+');
   const protocol = TYPICAL_PROTOCOLS[needsMembership ? 'partialViews' : 'simplest'];
   const timed = { ...spec, protocol, preset: undefined, parameters: {} };
   const asTimed = () => planSpec(timed, request, strategies);
-  const ofBroadcasts = namesWhere(({ modes }) => String(modes) === 'broadcasts');
-  if (needsMembership || ofBroadcasts.some((name) => spec[name] !== undefined)) return asTimed();
+  const broadcastSettings = namesWhere(({ modes }) => String(modes) === 'broadcasts');
+  if (needsMembership || broadcastSettings.some((name) => spec[name] !== undefined))
+    return asTimed();
   return planSpec({ ...spec, protocol: undefined }, request, strategies).catch((error) =>
     onHosts(request.deployment) && !spec.live
       ? Promise.reject(error)
@@ -149,18 +162,20 @@ async function planUnknown(spec: SimulationSpec, request: AcceptRequest, strateg
 }
 
 /** Returns one message for each limit that the Simulation exceeds, without a final period. */
-function misfits(
+function findExceededLimits(
   plan: SimulationPlan,
   accepted: readonly AcceptedGraph[],
   { deployment, limits }: AcceptRequest,
 ): readonly string[] {
-  const sizes = sizesOf(plan);
+  const sizes = computeSimulationSizes(plan);
   const graphs = accepted.map((graph) => {
     const { name, nodes } = graph;
-    const known = sizes.graphs.find((one) => one.name === name);
-    return known ?? { ...UNLISTED, name, nodes, edges: edgesOf(graph), informed: 1 / nodes };
+    const known = sizes.graphs.find((size) => size.name === name);
+    return (
+      known ?? { ...UNLISTED, name, nodes, edges: estimateEdgeCount(graph), informed: 1 / nodes }
+    );
   });
-  return needsOf({ ...sizes, graphs }, { on: 'kubernetes', deployment }, limits).problems;
+  return estimateNeeds({ ...sizes, graphs }, { on: 'kubernetes', deployment }, limits).problems;
 }
 
 /** Assumptions about a graph that only the runner reads. */
@@ -170,13 +185,13 @@ const UNLISTED = { loop: 'fast', resourceBytes: 400, picturedRounds: 0, isDrawn:
  * Whether the algorithm is built in. Throws GossipError `input` if it is not and the Simulation has no custom
  * strategies that could define it.
  */
-async function isKnown(
+async function isKnownAlgorithm(
   { algorithm }: SimulationSpec,
-  { strategies: ownStrategies }: DeploymentSpec,
+  { strategies: customStrategies }: DeploymentSpec,
   strategies: Strategies,
 ): Promise<boolean> {
   if (strategies.names().includes(algorithm)) return true;
-  if (ownStrategies !== undefined) return false;
+  if (customStrategies !== undefined) return false;
   try {
     await strategies.load(algorithm);
   } catch (error) {
@@ -194,7 +209,7 @@ async function isKnown(
  */
 function isKnownProtocol(
   { protocol }: SimulationSpec,
-  { protocols: ownProtocols }: DeploymentSpec,
+  { protocols: customProtocols }: DeploymentSpec,
   { protocols }: Strategies,
 ): boolean {
   // A custom protocol may predate a built-in membership protocol of the same name, so those names do not count as built
@@ -202,7 +217,7 @@ function isKnownProtocol(
   const isBuiltIn =
     protocol === undefined ||
     (protocols.names().includes(protocol) && !MEMBERSHIP_PROTOCOLS.includes(protocol));
-  return isBuiltIn || ownProtocols === undefined;
+  return isBuiltIn || customProtocols === undefined;
 }
 
 /** Returns the spec with the default algorithm in place of the custom algorithm and its parameters. */
@@ -234,7 +249,7 @@ function acceptedGraphs(plan: SimulationPlan, unlisted: readonly AcceptedGraph[]
   ].sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-function noGraph({ graphSelector }: SimulationSpec, namespace: string): GossipError {
+function noGraphError({ graphSelector }: SimulationSpec, namespace: string): GossipError {
   const labels = Object.entries(graphSelector.matchLabels).map(
     ([key, value]) => `${key}: ${value}`,
   );
@@ -244,15 +259,15 @@ function noGraph({ graphSelector }: SimulationSpec, namespace: string): GossipEr
   );
 }
 
-function summaryOf(
+function formatSummary(
   graphs: readonly AcceptedGraph[],
   deployment: DeploymentSpec,
   runs: number | null,
 ): string {
-  const most = Math.max(...graphs.map(({ nodes }) => nodes));
-  const least = Math.min(...graphs.map(({ nodes }) => nodes));
-  const size = most === least ? `${most} nodes` : `${least} to ${most} nodes`;
-  const pods = podsOf(deployment, most);
+  const maxNodes = Math.max(...graphs.map(({ nodes }) => nodes));
+  const minNodes = Math.min(...graphs.map(({ nodes }) => nodes));
+  const size = maxNodes === minNodes ? `${maxNodes} nodes` : `${minNodes} to ${maxNodes} nodes`;
+  const pods = countPods(deployment, maxNodes);
   return [
     graphs.length === 1 ? `a graph of ${size}` : `${graphs.length} graphs of ${size}`,
     onHosts(deployment) ? `${pods} hosts` : `${pods} workers`,

@@ -12,8 +12,8 @@ import { asInFile } from '../simulation.ts';
  * Limits on the number and total size of a Simulation's Graphs. The operator has little memory, and all Graph names
  * must fit in one Secret.
  */
-const MOST_GRAPHS = 1000;
-const MOST_BYTES = 64 * 2 ** 20;
+const MAX_GRAPHS = 1000;
+const MAX_BYTES = 64 * 2 ** 20;
 
 /** The syntax of Kubernetes label keys and values. A selector with an invalid label matches nothing. */
 const LABEL_KEY = /^([a-z0-9.-]{1,253}\/)?[A-Za-z0-9]([A-Za-z0-9_.-]{0,61}[A-Za-z0-9])?$/;
@@ -41,9 +41,9 @@ export async function readGraphs(
   signal?: AbortSignal,
 ): Promise<SelectedGraphs> {
   const names = await selectedNames(cluster, namespace, matchLabels, signal);
-  if (names.length > MOST_GRAPHS) {
+  if (names.length > MAX_GRAPHS) {
     throw inputError(
-      `spec.graphSelector matches ${names.length} Graphs, and one Simulation can have at most ${MOST_GRAPHS}: use several Simulations`,
+      `spec.graphSelector matches ${names.length} Graphs, and one Simulation can have at most ${MAX_GRAPHS}: use several Simulations`,
       { reason: 'NoGraph' },
     );
   }
@@ -54,9 +54,9 @@ export async function readGraphs(
     const resource = await cluster.get(GRAPH, { namespace, name }, { signal });
     if (resource === null) continue;
     bytes += JSON.stringify(resource.spec ?? null).length;
-    if (bytes > MOST_BYTES) {
+    if (bytes > MAX_BYTES) {
       throw inputError(
-        `the Graphs that spec.graphSelector matches are larger than ${MOST_BYTES / 2 ** 20} MiB together: use several Simulations, or put the graphs into the storage (spec.source)`,
+        `the Graphs that spec.graphSelector matches are larger than ${MAX_BYTES / 2 ** 20} MiB together: use several Simulations, or put the graphs into the storage (spec.source)`,
         { reason: 'InvalidSpec' },
       );
     }
@@ -77,17 +77,19 @@ async function selectedNames(
 ): Promise<string[]> {
   const found = new Set<string>();
   const { name, ...others } = matchLabels;
-  const areLabels = (labels: object) =>
+  const areValidLabels = (labels: object) =>
     Object.entries(labels).every(([key, value]) => LABEL_KEY.test(key) && LABEL_VALUE.test(value));
-  if (areLabels(matchLabels)) {
+  if (areValidLabels(matchLabels)) {
     const { items } = await cluster.listMetadata(GRAPH, namespace, { labels: matchLabels, signal });
     for (const { metadata } of items) found.add(metadata.name ?? '');
   }
   if (name !== undefined && OBJECT_NAME.test(name) && !found.has(name)) {
     const graph = await cluster.get(GRAPH, { namespace, name }, { signal });
     const { labels = {} } = graph?.metadata ?? {};
-    const isMeant = Object.entries(others).every(([key, value]) => labels[key] === value);
-    if (graph !== null && isMeant) found.add(name);
+    const matchesOtherLabels = Object.entries(others).every(
+      ([key, value]) => labels[key] === value,
+    );
+    if (graph !== null && matchesOtherLabels) found.add(name);
   }
   return [...found].sort();
 }

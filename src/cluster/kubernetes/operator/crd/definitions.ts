@@ -34,7 +34,7 @@ interface PrinterColumn {
 const GROUP = 'gossip.io';
 
 /** Returns the CustomResourceDefinition of a kind in gossip.io/v1. */
-function definitionOf(kind: KindDefinition): object {
+function createDefinition(kind: KindDefinition): object {
   const { plural, shortName, spec, status, rules = [] } = kind;
   return {
     apiVersion: 'apiextensions.k8s.io/v1',
@@ -87,7 +87,7 @@ function definitionOf(kind: KindDefinition): object {
 }
 
 /** The CustomResourceDefinition of Graph. */
-const graphDefinition = definitionOf({
+const graphDefinition = createDefinition({
   kind: 'Graph',
   plural: 'graphs',
   shortName: 'g',
@@ -101,7 +101,7 @@ const graphDefinition = definitionOf({
   ],
 });
 
-const LONGEST_NAME = 63;
+const MAX_NAME_LENGTH = 63;
 
 const spec = structural(simulationResource.shape.spec);
 const fields = Object.entries(spec.properties as Record<string, Structural>);
@@ -125,7 +125,7 @@ const knownProtocol = {
 };
 
 /** The CustomResourceDefinition of Simulation. */
-const simulationDefinition = definitionOf({
+const simulationDefinition = createDefinition({
   kind: 'Simulation',
   plural: 'simulations',
   shortName: 'sim',
@@ -143,8 +143,8 @@ const simulationDefinition = definitionOf({
   status: { ...structural(simulationStatus), default: { observedGeneration: UNSEEN } },
   rules: [
     {
-      rule: `size(self.metadata.name) <= ${LONGEST_NAME}`,
-      message: `a Simulation's name can have at most ${LONGEST_NAME} characters`,
+      rule: `size(self.metadata.name) <= ${MAX_NAME_LENGTH}`,
+      message: `a Simulation's name can have at most ${MAX_NAME_LENGTH} characters`,
       fieldPath: '.metadata.name',
     },
   ],

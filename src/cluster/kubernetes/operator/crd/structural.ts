@@ -21,7 +21,7 @@ export function structural(schema: z.ZodType): Structural {
 function convert(schema: Structural): Structural {
   const rest = Object.entries(schema).filter(([keyword]) => !DROPPED.includes(keyword));
   const converted: Structural = Object.fromEntries(rest);
-  const description = descriptionOf(schema);
+  const description = formatDescription(schema);
   if (description !== '') converted.description = description;
   // The format already implies the pattern.
   if (converted.format === 'date-time') delete converted.pattern;
@@ -50,7 +50,7 @@ function convert(schema: Structural): Structural {
   return converted;
 }
 
-function descriptionOf({ description = '', default: value }: Structural): string {
+function formatDescription({ description = '', default: value }: Structural): string {
   const hasDefault = value !== undefined && JSON.stringify(value) !== '{}';
   const text = typeof value === 'string' ? value : JSON.stringify(value);
   return [description, hasDefault ? `(default: ${text})` : ''].filter(Boolean).join(' ');

@@ -70,7 +70,7 @@ for (const [what, installedAt, more, isPlayed] of [
   [
     'accepts an older Simulation with the annotation gossip.io/play',
     installed(1),
-    { mayPlay: true },
+    { mayRun: true },
     true,
   ],
   ['accepts every Simulation if the time of the installation is unknown', null, {}, true],
@@ -82,7 +82,7 @@ for (const [what, installedAt, more, isPlayed] of [
     if (isPlayed) return;
     assert.is(condition(all)?.reason, 'FoundBeforeInstallation');
     assert.is(event?.type, 'Normal');
-    all.edit({ mayPlay: true });
+    all.edit({ mayRun: true });
     all.reconcile({ acceptance: acceptance(3) });
     assert.is(all.get().status.state, 'Queued');
   });

@@ -1,7 +1,13 @@
 import { type DeploymentSpec, simulationSpec } from '../../../../simulation/plan/index.ts';
 import type { Job } from '../../api/index.ts';
 import type { Acceptance } from '../accept/accept.ts';
-import { LABELS, namesOf, queueOf, SEED_ANNOTATION, START_ANNOTATION } from '../names.ts';
+import {
+  createObjectNames,
+  findQueueName,
+  LABELS,
+  SEED_ANNOTATION,
+  START_ANNOTATION,
+} from '../names.ts';
 import type { Decision, Observation } from '../observation.ts';
 import type { ParsedSimulation } from '../simulation.ts';
 import { decide } from './decide.ts';
@@ -23,7 +29,7 @@ export function simulation(
     generation: 1,
     created: new Date(BEGIN).toISOString(),
     deleting: false,
-    mayPlay: false,
+    mayRun: false,
     kueue: {},
     requested: { spec, deployment },
     status: {},
@@ -64,9 +70,9 @@ export function world(first: ParsedSimulation, settings: Partial<Observation> = 
   let now = BEGIN;
 
   function job(owner: ParsedSimulation, graph: number, name: string): Job {
-    const kueue = name === namesOf(owner, graph).hosts ? owner.kueue : {};
+    const kueue = name === createObjectNames(owner, graph).hosts ? owner.kueue : {};
     return {
-      ...(queueOf(kueue) !== null && { spec: { suspend: true } as Job['spec'] }),
+      ...(findQueueName(kueue) !== null && { spec: { suspend: true } as Job['spec'] }),
       metadata: {
         name,
         labels: { ...kueue, [LABELS.graph]: String(graph) },
@@ -80,11 +86,11 @@ export function world(first: ParsedSimulation, settings: Partial<Observation> = 
   }
 
   function make(owner: ParsedSimulation, graph: number): void {
-    const { hosts, runner } = namesOf(owner, graph);
+    const { hosts, runner } = createObjectNames(owner, graph);
     const isHosted =
       typeof owner.requested === 'string' || owner.requested.deployment.deployment !== 'memory';
     for (const name of isHosted ? [hosts, runner] : [hosts]) {
-      const there = jobs.find((one) => one.job.metadata?.name === name);
+      const there = jobs.find((job) => job.job.metadata?.name === name);
       const one = there ?? { owner: owner.name, job: job(owner, graph, name) };
       if (there === undefined) jobs.push(one);
       if (one.job.spec?.suspend) return;
@@ -117,14 +123,14 @@ export function world(first: ParsedSimulation, settings: Partial<Observation> = 
       status: Job['status'],
       { graph = 0, name = first.name, deleting = false } = {},
     ): void {
-      const wanted = namesOf(self.get(name), graph)[kind];
-      jobs = jobs.map((one) => {
-        if (one.job.metadata?.name !== wanted) return one;
+      const wanted = createObjectNames(self.get(name), graph)[kind];
+      jobs = jobs.map((job) => {
+        if (job.job.metadata?.name !== wanted) return job;
         const metadata = {
-          ...one.job.metadata,
+          ...job.job.metadata,
           ...(deleting && { deletionTimestamp: new Date(now).toISOString() }),
         };
-        return { ...one, job: { ...one.job, metadata, status } };
+        return { ...job, job: { ...job.job, metadata, status } };
       });
     },
     /** Marks all three hosts and the runner as ready. */
@@ -134,18 +140,18 @@ export function world(first: ParsedSimulation, settings: Partial<Observation> = 
     },
     /** Lets Kueue admit or preempt the hosts of the first graph. */
     admit(isAdmitted = true): void {
-      const { hosts } = namesOf(first, 0);
+      const { hosts } = createObjectNames(first, 0);
       const conditions = [{ type: 'Suspended', status: isAdmitted ? 'False' : 'True' }];
       const pods = { startTime: new Date(now).toISOString(), active: 3 };
       const status = { conditions, ...(isAdmitted && pods) };
-      jobs = jobs.map((one) => {
-        if (one.job.metadata?.name !== hosts) return one;
-        const spec = { ...one.job.spec, suspend: !isAdmitted } as Job['spec'];
-        return { ...one, job: { ...one.job, spec, status } };
+      jobs = jobs.map((job) => {
+        if (job.job.metadata?.name !== hosts) return job;
+        const spec = { ...job.job.spec, suspend: !isAdmitted } as Job['spec'];
+        return { ...job, job: { ...job.job, spec, status } };
       });
     },
     removeJob(kind: 'hosts' | 'runner', graph = 0): void {
-      remove([namesOf(first, graph)[kind]]);
+      remove([createObjectNames(first, graph)[kind]]);
     },
     /** Returns the decision for a Simulation without carrying it out. */
     decide(more: Partial<Observation> = {}, name = first.name): Decision {
@@ -183,7 +189,7 @@ export function world(first: ParsedSimulation, settings: Partial<Observation> = 
       }
       const owner = self.get(name);
       for (const { graph, hosts, runner, policy } of decision.removals) {
-        const names = namesOf(owner, graph);
+        const names = createObjectNames(owner, graph);
         const removed = [hosts && 'hosts', runner && 'runner', policy && 'policy'];
         calls.push(`remove ${graph}: ${removed.filter(Boolean).join(' ')}`);
         remove([...(hosts ? [names.hosts] : []), ...(runner ? [names.runner] : [])]);

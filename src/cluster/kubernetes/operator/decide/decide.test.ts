@@ -74,7 +74,7 @@ test('a second decision changes nothing, in every state', () => {
 test('the transition time of a condition changes with its status, not with its message', () => {
   const all = started([3]);
   const time = (type: string) =>
-    all.get().status.conditions?.find((one) => one.type === type)?.lastTransitionTime;
+    all.get().status.conditions?.find((condition) => condition.type === type)?.lastTransitionTime;
   const begin = time('Running');
   all.wait(10);
   all.setJob('hosts', { ready: 1 });

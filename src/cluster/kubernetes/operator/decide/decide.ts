@@ -1,34 +1,48 @@
-import { isForRoom } from '../diagnose/obstacle.ts';
-import { hasLostAll, isDeleting, lacksPods, readyOf, startOf } from '../jobs.ts';
-import { deploymentOn, startDeadlineOf } from '../objects/blueprint.ts';
+import { isQuotaExceeded } from '../diagnose/obstacle.ts';
+import { hasLostAllPods, isDeleting, lacksPods, readyPodCount, startTimeOf } from '../jobs.ts';
+import { resolveDeployment, startDeadlineOf } from '../objects/blueprint.ts';
 import type { Decision, Observation } from '../observation.ts';
 import { holdsPods, isAccepted, type SimulationStatus } from '../status.ts';
-import { accepting } from './accepting.ts';
-import { decided, needsLookup, type Play, playOf, podsOnly, since, waiting } from './decision.ts';
-import { afterEnd, ending, failed, resultsOf, withoutStorage } from './ending.ts';
-import { isOver, statusIn } from './next-status.ts';
-import { isAdmitted, startPermit, unadmitted } from './queue.ts';
+import { decideAcceptance } from './accepting.ts';
 import {
-  ALONE,
-  BESIDE_OTHERS,
-  cannotStart,
-  findsNoMachine,
-  isHeldUp,
-  LONGEST_WITHOUT_MACHINE,
+  createDecision,
+  createDecisionContext,
+  type DecisionContext,
+  elapsedSince,
+  needsLookup,
+  noChange,
+  removalOfPods,
+} from './decision.ts';
+import {
+  decideCleanup,
+  decideStorageUnreachable,
+  ending,
+  markFailed,
+  resolveResultsLocation,
+} from './ending.ts';
+import { buildStatus, isOver } from './next-status.ts';
+import { decideUnadmitted, isAdmitted, startPermit } from './queue.ts';
+import {
+  decideNoCapacity,
+  decideObstacle,
+  decideStartTimeout,
+  isStartStalled,
+  isUnscheduledTooLong,
+  MAX_UNSCHEDULED_SECONDS,
   nextCheck,
   nextWave,
-  noRoom,
+  STARTING_ALONE,
+  STARTING_WITH_OTHERS,
   startReason,
-  tooLate,
 } from './starting.ts';
 
 /**
- * Delays until the next reconciliation if no change is observed, in milliseconds: `SOON` while the Simulation's pods
- * are being removed, `LATER` while it runs, and `MUCH_LATER` while it waits for other Simulations.
+ * Delays until the next reconciliation if no change is observed, in milliseconds: `REQUEUE_REMOVING_MS` while the Simulation's pods
+ * are being removed, `REQUEUE_RUNNING_MS` while it runs, and `REQUEUE_QUEUED_MS` while it waits for other Simulations.
  */
-const SOON = 1000;
-const LATER = 10_000;
-const MUCH_LATER = 60_000;
+const REQUEUE_REMOVING_MS = 1000;
+const REQUEUE_RUNNING_MS = 10_000;
+const REQUEUE_QUEUED_MS = 60_000;
 
 /**
  * Decides what to do for a Simulation. The decision depends only on the observation (the status, the Jobs and the other
@@ -37,94 +51,110 @@ const MUCH_LATER = 60_000;
 export function decide(observed: Observation): Decision {
   const { status, requested, deleting } = observed.simulation;
   // Kubernetes' garbage collector removes the objects that the Simulation owns.
-  if (deleting) return waiting();
-  if (isOver(status)) return afterEnd(observed);
-  if (!isAccepted(status) || status.state === 'Refused') return accepting(observed);
+  if (deleting) return noChange();
+  if (isOver(status)) return decideCleanup(observed);
+  if (!isAccepted(status) || status.state === 'Refused') return decideAcceptance(observed);
   if (typeof requested === 'string') {
-    return failed(playOf(observed, status, {}), { reason: 'InvalidSpec', message: requested });
+    return markFailed(createDecisionContext(observed, status, {}), {
+      reason: 'InvalidSpec',
+      message: requested,
+    });
   }
-  const play = playOf(observed, status, deploymentOn(requested, status.accepted));
-  const ended = ending(play);
+  const context = createDecisionContext(
+    observed,
+    status,
+    resolveDeployment(requested, status.accepted),
+  );
+  const ended = ending(context);
   if (ended !== null) return ended;
-  if (requested.deployment.suspend === true) return suspended(play);
-  const { hosts, player } = play;
-  if ([hosts, player].some((job) => job !== undefined && isDeleting(job))) return waiting(SOON);
-  const waits = unadmitted(play);
+  if (requested.deployment.suspend === true) return decideSuspended(context);
+  const { hosts, player } = context;
+  if ([hosts, player].some((job) => job !== undefined && isDeleting(job)))
+    return noChange(REQUEUE_REMOVING_MS);
+  const waits = decideUnadmitted(context);
   if (waits !== null) return waits;
-  return holdsPods(status) || isAdmitted(play) ? playing(play) : queued(play);
+  return holdsPods(status) || isAdmitted(context) ? decideActive(context) : decideQueued(context);
 }
 
 /** Decides what to do for a queued Simulation. */
-function queued(play: Play): Decision {
-  const { observed, hosts, player, graph, pods } = play;
+function decideQueued(context: DecisionContext): Decision {
+  const { observed, hosts, player, graph, pods } = context;
   // A queued Simulation has Jobs only if somebody has edited its state.
-  const removals = hosts === undefined && player === undefined ? [] : [podsOnly(graph)];
+  const removals = hosts === undefined && player === undefined ? [] : [removalOfPods(graph)];
   const permit = startPermit(observed);
   if ('reason' in permit) {
-    const status = statusIn(observed, 'Queued', permit, { hosts: undefined });
-    return decided(observed, status, { removals, again: MUCH_LATER });
+    const status = buildStatus(observed, 'Queued', permit, { hosts: undefined });
+    return createDecision(observed, status, { removals, again: REQUEUE_QUEUED_MS });
   }
-  if (removals.length > 0) return { ...waiting(SOON), removals };
+  if (removals.length > 0) return { ...noChange(REQUEUE_REMOVING_MS), removals };
   const why = {
-    reason: permit.alone ? ALONE : BESIDE_OTHERS,
-    message: startingWhat(play),
+    reason: permit.alone ? STARTING_ALONE : STARTING_WITH_OTHERS,
+    message: describeStarting(context),
   };
-  const status = statusIn(observed, 'Starting', why, { hosts: { ready: 0, total: pods } });
-  return decided(observed, status, { make: graph, again: LATER });
+  const status = buildStatus(observed, 'Starting', why, { hosts: { ready: 0, total: pods } });
+  return createDecision(observed, status, { make: graph, again: REQUEUE_RUNNING_MS });
 }
 
 /** Decides what to do for a Simulation with `spec.suspend` set. */
-function suspended(play: Play): Decision {
-  const { observed, hosts, player, graph, status } = play;
-  const there = [hosts, player].some((job) => job !== undefined && !isDeleting(job));
+function decideSuspended(context: DecisionContext): Decision {
+  const { observed, hosts, player, graph, status } = context;
+  const hasJobs = [hosts, player].some((job) => job !== undefined && !isDeleting(job));
   const why = { reason: 'Suspended', message: 'suspended; finished runs are kept' };
-  return decided(observed, statusIn(observed, 'Suspended', why, { hosts: undefined }), {
-    removals: there || holdsPods(status) ? [podsOnly(graph)] : [],
+  return createDecision(observed, buildStatus(observed, 'Suspended', why, { hosts: undefined }), {
+    removals: hasJobs || holdsPods(status) ? [removalOfPods(graph)] : [],
   });
 }
 
 /** Decides what to do for a Simulation whose pods are starting or running. */
-function playing(play: Play): Decision {
-  const { observed, status, deployment, hosts, player, graph, pods } = play;
+function decideActive(context: DecisionContext): Decision {
+  const { observed, status, deployment, hosts, player, graph, pods } = context;
   const { lookups, now } = observed;
   if (lookups.refusal !== undefined) {
     const why = { reason: 'NotMade', message: lookups.refusal };
-    return isForRoom(lookups.refusal) ? noRoom(play, why) : failed(play, why);
+    return isQuotaExceeded(lookups.refusal)
+      ? decideNoCapacity(context, why)
+      : markFailed(context, why);
   }
   const changes: Partial<SimulationStatus> = {
-    hosts: { ready: readyOf(hosts), total: pods },
-    runs: runsOf(play),
-    results: resultsOf(observed) ?? status.results,
+    hosts: { ready: readyPodCount(hosts), total: pods },
+    runs: countRuns(context),
+    results: resolveResultsLocation(observed) ?? status.results,
   };
-  const away = withoutStorage(play, changes);
-  if (away !== null) return away;
+  const storageDecision = decideStorageUnreachable(context, changes);
+  if (storageDecision !== null) return storageDecision;
   // Try to recreate the objects if a Job is missing or has lost all its pods. In a namespace that is being deleted,
   // such a Job would otherwise block the deletion forever. There the API server rejects the new objects, which fails
   // the Simulation and removes the Job.
-  const isBare = [hosts, player].some((job) => job === undefined || hasLostAll(job));
-  const make = { ...nextWave(play), ...(isBare && { make: graph }) };
-  if (status.state === 'Running' || hasStarted(play)) {
-    const why = { reason: 'Playing', message: playingHow(play) };
-    return decided(observed, statusIn(observed, 'Running', why, changes), {
+  const needsRecreation = [hosts, player].some((job) => job === undefined || hasLostAllPods(job));
+  const make = { ...nextWave(context), ...(needsRecreation && { make: graph }) };
+  if (status.state === 'Running' || hasStarted(context)) {
+    const why = { reason: 'Playing', message: describeRunning(context) };
+    return createDecision(observed, buildStatus(observed, 'Running', why, changes), {
       ...make,
-      again: LATER,
+      again: REQUEUE_RUNNING_MS,
     });
   }
-  const left = startDeadlineOf(deployment) * 1000 - since(startOf(hosts), now);
-  const blocked = cannotStart(play, changes, left);
+  const left = startDeadlineOf(deployment) * 1000 - elapsedSince(startTimeOf(hosts), now);
+  const blocked = decideObstacle(context, changes, left);
   if (blocked !== null) return blocked;
-  if (left <= 0) return tooLate(play);
-  if (isHeldUp(play) && lookups.unscheduled === undefined) return needsLookup('unscheduled');
-  if (findsNoMachine(play))
-    return tooLate(play, `could not be scheduled within ${LONGEST_WITHOUT_MACHINE} s`);
-  const isUnmade = isHeldUp(play) && hosts !== undefined && lacksPods(hosts);
-  const waits = isUnmade || Boolean(lookups.unscheduled?.since);
+  if (left <= 0) return decideStartTimeout(context);
+  if (isStartStalled(context) && lookups.unscheduled === undefined)
+    return needsLookup('unscheduled');
+  if (isUnscheduledTooLong(context))
+    return decideStartTimeout(
+      context,
+      `could not be scheduled within ${MAX_UNSCHEDULED_SECONDS} s`,
+    );
+  const hasUncreatedPods = isStartStalled(context) && hosts !== undefined && lacksPods(hosts);
+  const waits = hasUncreatedPods || Boolean(lookups.unscheduled?.since);
   if (waits && lookups.missing === undefined) return needsLookup('missing');
-  const message = waits ? `${startingWhat(play)}; ${lookups.missing}` : startingWhat(play);
-  const why = { reason: startReason(play), message };
-  return decided(observed, statusIn(observed, 'Starting', why, changes), {
+  const message = waits
+    ? `${describeStarting(context)}; ${lookups.missing}`
+    : describeStarting(context);
+  const why = { reason: startReason(context), message };
+  return createDecision(observed, buildStatus(observed, 'Starting', why, changes), {
     ...make,
-    again: Math.min(left, nextCheck(play, LATER)),
+    again: Math.min(left, nextCheck(context, REQUEUE_RUNNING_MS)),
   });
 }
 
@@ -132,13 +162,13 @@ function playing(play: Play): Decision {
  * Whether the Simulation has started: runs are already executing, or all hosts and the runner are ready, or at least
  * one worker is ready.
  */
-function hasStarted({ observed, hosts, player, onHosts, pods }: Play): boolean {
+function hasStarted({ observed, hosts, player, onHosts, pods }: DecisionContext): boolean {
   if (observed.progress?.phase === 'playing') return true;
-  return readyOf(hosts) >= (onHosts ? pods : 1) && readyOf(player) > 0;
+  return readyPodCount(hosts) >= (onHosts ? pods : 1) && readyPodCount(player) > 0;
 }
 
 /** Returns the status message of a running Simulation, which mentions any pods that failed and were replaced. */
-function playingHow({ player, onHosts }: Play): string {
+function describeRunning({ player, onHosts }: DecisionContext): string {
   const failed = player?.status?.failed ?? 0;
   if (failed === 0) return 'running';
   const times = failed === 1 ? 'once' : `${failed} times`;
@@ -147,7 +177,14 @@ function playingHow({ player, onHosts }: Play): string {
     : `running; workers failed ${times} and were restarted`;
 }
 
-function startingWhat({ status, deployment, onHosts, graph, pods, noun }: Play): string {
+function describeStarting({
+  status,
+  deployment,
+  onHosts,
+  graph,
+  pods,
+  noun,
+}: DecisionContext): string {
   const what = `starting ${pods} ${pods === 1 ? noun.slice(0, -1) : noun}`;
   const which = onHosts && status.graphs.total > 1 ? ` of graph ${graph + 1}` : '';
   const how = deployment.tls === false ? '; traffic between them is not encrypted (tls: off)' : '';
@@ -158,7 +195,12 @@ function startingWhat({ status, deployment, onHosts, graph, pods, noun }: Play):
  * Counts the finished and total runs on all graphs. The finished count never decreases, even though a replacement
  * runner restarts its own count.
  */
-function runsOf({ observed, status, onHosts, graph }: Play): SimulationStatus['runs'] {
+function countRuns({
+  observed,
+  status,
+  onHosts,
+  graph,
+}: DecisionContext): SimulationStatus['runs'] {
   const { progress } = observed;
   const { runs, graphs } = status;
   if (progress === null || progress.runs === 0) return runs;

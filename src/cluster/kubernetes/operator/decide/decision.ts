@@ -1,13 +1,13 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { DeploymentSpec } from '../../../../simulation/plan/index.ts';
 import { currentJobs, type GraphJobs } from '../jobs.ts';
-import { onHosts, podsOf } from '../objects/blueprint.ts';
+import { countPods, onHosts } from '../objects/blueprint.ts';
 import type { Decision, Lookup, Observation, Removal } from '../observation.ts';
 import { type AcceptedStatus, NEXT_GRAPH, type SimulationStatus } from '../status.ts';
-import { needsAttention, whyOf } from './next-status.ts';
+import { needsAttention, readStateReason } from './next-status.ts';
 
 /** The context for deciding about an accepted Simulation: the observation, and the Jobs of the current graph. */
-export interface Play extends GraphJobs {
+export interface DecisionContext extends GraphJobs {
   readonly observed: Observation;
   readonly status: AcceptedStatus;
   readonly deployment: DeploymentSpec;
@@ -20,11 +20,11 @@ export interface Play extends GraphJobs {
 }
 
 /** Creates the decision context for an accepted Simulation and its current graph. */
-export function playOf(
+export function createDecisionContext(
   observed: Observation,
   status: AcceptedStatus,
   deployment: DeploymentSpec,
-): Play {
+): DecisionContext {
   const hosted = onHosts(deployment);
   const jobs = currentJobs(observed.simulation, observed.jobs);
   return {
@@ -33,7 +33,7 @@ export function playOf(
     deployment,
     onHosts: hosted,
     ...jobs,
-    pods: podsOf(deployment, status.accepted[jobs.graph].nodes),
+    pods: countPods(deployment, status.accepted[jobs.graph].nodes),
     noun: hosted ? 'hosts' : 'workers',
   };
 }
@@ -44,17 +44,18 @@ const WARNINGS = ['Refused', 'Failed'];
 const NO_WARNING = ['FoundBeforeInstallation'];
 
 /** Returns a decision that writes the status if it has changed, and an Event if the state or its reason has changed. */
-export function decided(
+export function createDecision(
   { simulation }: Observation,
   status: SimulationStatus,
   rest: Partial<Decision> = {},
 ): Decision {
   const before = simulation.status;
   const changed = !isDeepStrictEqual(status, before);
-  const why = whyOf(status);
+  const why = readStateReason(status);
   const { reason, message } = why;
   const { state = '' } = status;
-  const told = (before.state !== state || whyOf(before).reason !== reason) && reason !== NEXT_GRAPH;
+  const needsEvent =
+    (before.state !== state || readStateReason(before).reason !== reason) && reason !== NEXT_GRAPH;
   const isWarning =
     needsAttention(why) ||
     Boolean(status.lateRuns) ||
@@ -63,14 +64,14 @@ export function decided(
     removals: [],
     ...rest,
     status: changed ? status : null,
-    ...(told && {
+    ...(needsEvent && {
       event: { type: isWarning ? 'Warning' : 'Normal', reason, message: message || state },
     }),
   };
 }
 
 /** Returns a decision that changes nothing. `again` is the number of milliseconds until the next reconciliation. */
-export function waiting(again?: number): Decision {
+export function noChange(again?: number): Decision {
   return { status: null, removals: [], ...(again !== undefined && { again }) };
 }
 
@@ -80,13 +81,13 @@ export function needsLookup(lookup: Lookup): Decision {
 }
 
 /** Returns the milliseconds elapsed since an ISO 8601 time, or 0 if the time is invalid or in the future. */
-export function since(time: string | undefined, now: Date): number {
+export function elapsedSince(time: string | undefined, now: Date): number {
   const begin = Date.parse(time ?? '');
   return Number.isNaN(begin) ? 0 : Math.max(0, now.getTime() - begin);
 }
 
 /** Returns a removal of all objects of a graph. */
-export function allOf(graph: number): Removal {
+export function removalOfAll(graph: number): Removal {
   return { graph, hosts: true, runner: true, policy: true };
 }
 
@@ -94,11 +95,11 @@ export function allOf(graph: number): Removal {
  * Returns a removal of all objects of a graph, except a runner or worker Job that has ended, which is kept for its
  * logs.
  */
-export function exceptLogs(graph: number, onHosts: boolean, hasEnded: boolean): Removal {
+export function removalExceptLogs(graph: number, onHosts: boolean, hasEnded: boolean): Removal {
   return { graph, hosts: onHosts || !hasEnded, runner: !hasEnded, policy: true };
 }
 
 /** Returns a removal of only the pods of a graph. The NetworkPolicy and its Secret are kept for the next attempt. */
-export function podsOnly(graph: number): Removal {
+export function removalOfPods(graph: number): Removal {
   return { graph, hosts: true, runner: true, policy: false };
 }

@@ -6,7 +6,7 @@ type Condition = NonNullable<SimulationStatus['conditions']>[number];
 type State = NonNullable<SimulationStatus['state']>;
 
 /** Why a Simulation is in its state: a one-word CamelCase reason and a human-readable message. */
-export interface Why {
+export interface StateReason {
   readonly reason: string;
   readonly message: string;
 }
@@ -26,7 +26,7 @@ const STALLED: readonly State[] = ['Refused', 'Failed'];
  * Grace period for a missing Graph, in milliseconds, because a Graph may be applied shortly after its Simulation.
  * During this period the Simulation is not marked Stalled, so `kubectl wait` keeps waiting.
  */
-const GRAPH_COMES = 5000;
+const GRAPH_GRACE_MS = 5000;
 
 /**
  * Builds a Simulation's conditions for the given state. Ready, Reconciling and Stalled are the generic conditions read
@@ -36,16 +36,16 @@ const GRAPH_COMES = 5000;
  * @param accepted the message of the Accepted condition; undefined keeps the previous message
  * @param time the transition time for conditions that have changed, in ISO 8601
  */
-function conditionsIn(
+function buildConditions(
   { status: before, generation }: Observation['simulation'],
   state: State,
-  { reason, message }: Why,
+  { reason, message }: StateReason,
   accepted: string | undefined,
   time: string,
 ): Condition[] {
   const found = (type: Condition['type']) =>
     before.conditions?.find((condition) => condition.type === type);
-  const condition = (type: Condition['type'], holds: boolean, why: Why): Condition => {
+  const condition = (type: Condition['type'], holds: boolean, why: StateReason): Condition => {
     const status = holds ? 'True' : 'False';
     const last = found(type);
     return {
@@ -68,25 +68,25 @@ function conditionsIn(
     refused ? why : { reason: 'Accepted', message: accepted ?? reported },
   );
   const age = Date.parse(time) - Date.parse(isAccepted.lastTransitionTime);
-  const mayCome = refused && reason === 'NoGraph' && age < GRAPH_COMES;
+  const isAwaitingGraph = refused && reason === 'NoGraph' && age < GRAPH_GRACE_MS;
   return [
     isAccepted,
     condition('Running', state === 'Running', { reason, message: refused ? '' : message }),
     ifTrue('Complete', state === 'Complete'),
     ifTrue('Failed', state === 'Failed'),
     condition('Ready', state === 'Complete', why),
-    ifTrue('Reconciling', mayCome || RECONCILING.includes(state)),
-    ifTrue('Stalled', !mayCome && STALLED.includes(state)),
+    ifTrue('Reconciling', isAwaitingGraph || RECONCILING.includes(state)),
+    ifTrue('Stalled', !isAwaitingGraph && STALLED.includes(state)),
   ];
 }
 
 /** Whether a reason needs attention, although the Simulation has not ended. */
-export function needsAttention({ reason }: Why): boolean {
+export function needsAttention({ reason }: StateReason): boolean {
   return NEEDS_ATTENTION.includes(reason);
 }
 
-const LONGEST_MESSAGE = 4000;
-const LONGEST_LINE = 120;
+const MAX_MESSAGE_LENGTH = 4000;
+const MAX_LINE_LENGTH = 120;
 
 /** Whether a Simulation is complete or has failed. */
 export function isOver({ state }: SimulationStatus): boolean {
@@ -94,15 +94,18 @@ export function isOver({ state }: SimulationStatus): boolean {
 }
 
 /** Returns the reason of a condition, or '' if the condition is missing. */
-export function reasonOf({ conditions = [] }: SimulationStatus, type: Condition['type']): string {
+export function conditionReason(
+  { conditions = [] }: SimulationStatus,
+  type: Condition['type'],
+): string {
   return conditions.find((condition) => condition.type === type)?.reason ?? '';
 }
 
 /** Returns the reason for a Simulation's state, from its conditions. */
-export function whyOf(status: SimulationStatus): Why {
+export function readStateReason(status: SimulationStatus): StateReason {
   const { state = 'Queued', conditions = [] } = status;
   const type = state === 'Refused' ? 'Accepted' : 'Running';
-  const { reason, message } = conditions.find((one) => one.type === type) ?? {
+  const { reason, message } = conditions.find((condition) => condition.type === type) ?? {
     reason: state,
     message: '',
   };
@@ -114,38 +117,47 @@ export function whyOf(status: SimulationStatus): Why {
  *
  * @param accepted the message of the Accepted condition; undefined keeps the previous message
  */
-export function statusIn(
+export function buildStatus(
   { simulation, now }: Pick<Observation, 'simulation' | 'now'>,
   state: State,
-  { reason, message }: Why,
+  { reason, message }: StateReason,
   changes: Partial<SimulationStatus> = {},
   accepted?: string,
 ): SimulationStatus {
-  const words = message.slice(0, LONGEST_MESSAGE);
+  const truncatedMessage = message.slice(0, MAX_MESSAGE_LENGTH);
   const time = changes.completionTime ?? now.toISOString();
   const status: SimulationStatus = {
     ...simulation.status,
     ...changes,
     state,
     observedGeneration: simulation.generation,
-    conditions: conditionsIn(simulation, state, { reason, message: words }, accepted, time),
+    conditions: buildConditions(
+      simulation,
+      state,
+      { reason, message: truncatedMessage },
+      accepted,
+      time,
+    ),
   };
   const hosted = hasHosts(simulation);
-  return defined({ ...status, progress: lineOf(status, { reason, message: words }, hosted) });
+  return omitUndefined({
+    ...status,
+    progress: formatProgressLine(status, { reason, message: truncatedMessage }, hosted),
+  });
 }
 
 /**
  * Formats the line that `kubectl get` shows: the progress, or the problem. The line names no current graph for workers,
  * because they run all graphs at once.
  */
-function lineOf(
+function formatProgressLine(
   { state, graphs, hosts, runs, lateRuns }: SimulationStatus,
-  why: Why,
+  why: StateReason,
   hosted: boolean,
 ): string {
   const { message } = why;
   if (state === 'Refused' || state === 'Failed' || state === 'Queued' || needsAttention(why)) {
-    return message.length > LONGEST_LINE ? `${message.slice(0, LONGEST_LINE - 1)}…` : message;
+    return message.length > MAX_LINE_LENGTH ? `${message.slice(0, MAX_LINE_LENGTH - 1)}…` : message;
   }
   return [
     graphs && hosted && `graph ${Math.min(graphs.done + 1, graphs.total)}/${graphs.total}`,
@@ -158,6 +170,6 @@ function lineOf(
 }
 
 /** Returns a status without the fields that are undefined. */
-function defined(status: SimulationStatus): SimulationStatus {
+function omitUndefined(status: SimulationStatus): SimulationStatus {
   return Object.fromEntries(Object.entries(status).filter(([, value]) => value !== undefined));
 }

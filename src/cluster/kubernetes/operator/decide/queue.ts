@@ -1,16 +1,16 @@
-import { queueOf } from '../names.ts';
+import { findQueueName } from '../names.ts';
 import type { Decision, Observation } from '../observation.ts';
 import { isLive, type ParsedSimulation } from '../simulation.ts';
 import { holdsPods, isAccepted } from '../status.ts';
-import { decided, type Play } from './decision.ts';
-import { failed } from './ending.ts';
-import { reasonOf, statusIn, type Why } from './next-status.ts';
+import { createDecision, type DecisionContext } from './decision.ts';
+import { markFailed } from './ending.ts';
+import { buildStatus, conditionReason, type StateReason } from './next-status.ts';
 
 /** The status reason of a Simulation that did not fit in the cluster while other Simulations were running. */
 export const WAITING_FOR_ROOM = 'WaitingForRoom';
 
 /** Either permission for a queued Simulation to start, with whether it will run alone, or the reason why it must wait. */
-type StartPermit = { readonly alone: boolean } | Why;
+type StartPermit = { readonly alone: boolean } | StateReason;
 
 /**
  * Decides whether a Simulation may start.
@@ -33,25 +33,26 @@ export function startPermit({
   // one starts.
   if (others.some((other) => isQueued(other) && isBefore(other, simulation)))
     return waits('for other Simulations that were accepted earlier');
-  const playing = playingAmong(others);
-  const starting = playing.find(({ status: { state } }) => state === 'Starting');
-  if (starting !== undefined) return waits(`for ${nameOf(starting, simulation)} to start`);
-  const live = playing.find((other) => isLive(other) && other.namespace === simulation.namespace);
+  const active = filterActive(others);
+  const starting = active.find(({ status: { state } }) => state === 'Starting');
+  if (starting !== undefined)
+    return waits(`for ${formatRelativeName(starting, simulation)} to start`);
+  const live = active.find((other) => isLive(other) && other.namespace === simulation.namespace);
   if (live !== undefined && isLive(simulation))
     return waits(`for ${live.name} to end, since live Simulations would disturb each other`);
-  if (playing.length >= simulationsAtOnce)
+  if (active.length >= simulationsAtOnce)
     return waits(
-      `for one of ${playing.length} Simulations to end (--simulations-at-once: ${simulationsAtOnce})`,
+      `for one of ${active.length} Simulations to end (--simulations-at-once: ${simulationsAtOnce})`,
     );
-  if (waitsForRoom(simulation) && playing.length > 0)
+  if (waitsForRoom(simulation) && active.length > 0)
     return waits(
       'until no other Simulation is running, because the cluster had no room for it alongside others',
     );
-  return { alone: playing.length === 0 };
+  return { alone: active.length === 0 };
 }
 
 /** Returns the Simulations whose pods are starting or running. */
-export function playingAmong(
+export function filterActive(
   simulations: readonly ParsedSimulation[],
 ): readonly ParsedSimulation[] {
   return simulations.filter(({ status, deleting }) => !deleting && holdsPods(status));
@@ -61,34 +62,35 @@ export function playingAmong(
 export function firstQueued(simulations: readonly ParsedSimulation[]): ParsedSimulation | null {
   const queued = simulations.filter(isQueued);
   return queued.reduce<ParsedSimulation | null>(
-    (first, one) => (first === null || isBefore(one, first) ? one : first),
+    (first, simulation) => (first === null || isBefore(simulation, first) ? simulation : first),
     null,
   );
 }
 
 /** Whether the Simulation was requeued because it did not fit alongside other Simulations. */
 function waitsForRoom({ status }: ParsedSimulation): boolean {
-  return reasonOf(status, 'Running') === WAITING_FOR_ROOM;
+  return conditionReason(status, 'Running') === WAITING_FOR_ROOM;
 }
 
 /** Whether the Simulation is in the operator's own queue. Simulations in a Kueue queue are not. */
 function isQueued({ status, deleting, requested, kueue }: ParsedSimulation): boolean {
-  if (queueOf(kueue) !== null || reasonOf(status, 'Running') === WAITING_FOR_QUEUE) return false;
+  if (findQueueName(kueue) !== null || conditionReason(status, 'Running') === WAITING_FOR_QUEUE)
+    return false;
   const suspended = typeof requested === 'string' || requested.deployment.suspend === true;
   return !deleting && !suspended && status.state === 'Queued' && isAccepted(status);
 }
 
 /** Whether the first Simulation precedes the second in the queue, which is ordered by acceptance time and then by name. */
-function isBefore(one: ParsedSimulation, other: ParsedSimulation): boolean {
-  return orderOf(one) < orderOf(other);
+function isBefore(simulation: ParsedSimulation, other: ParsedSimulation): boolean {
+  return toSortKey(simulation) < toSortKey(other);
 }
 
-function orderOf({ status, namespace, name }: ParsedSimulation): string {
+function toSortKey({ status, namespace, name }: ParsedSimulation): string {
   const time = Date.parse(status.startTime ?? '') || 0;
   return `${String(time).padStart(16, '0')} ${namespace}/${name}`;
 }
 
-function nameOf({ namespace, name }: ParsedSimulation, from: ParsedSimulation): string {
+function formatRelativeName({ namespace, name }: ParsedSimulation, from: ParsedSimulation): string {
   return namespace === from.namespace ? name : `${namespace}/${name}`;
 }
 
@@ -96,37 +98,37 @@ function nameOf({ namespace, name }: ParsedSimulation, from: ParsedSimulation): 
 const WAITING_FOR_QUEUE = 'WaitingForQueue';
 
 /**
- * Delays until the next reconciliation, in milliseconds: `SOON` while the runner is being removed, and `MUCH_LATER`
+ * Delays until the next reconciliation, in milliseconds: `REQUEUE_REMOVING_MS` while the runner is being removed, and `REQUEUE_QUEUED_MS`
  * while the Simulation waits.
  */
-const SOON = 1000;
-const MUCH_LATER = 60_000;
+const REQUEUE_REMOVING_MS = 1000;
+const REQUEUE_QUEUED_MS = 60_000;
 
 /**
  * Decides what to do while a Simulation's Job of hosts or workers is suspended because Kueue has not admitted it yet or
  * has preempted it. The Job is created immediately, without waiting for other Simulations, because Kueue decides when
  * it starts. Returns null if the Simulation does not use Kueue or has been admitted.
  */
-export function unadmitted(play: Play): Decision | null {
-  const { observed, hosts, player, graph, onHosts } = play;
-  const queue = queueOf(hosts?.metadata?.labels) ?? queueOf(observed.simulation.kueue);
+export function decideUnadmitted(context: DecisionContext): Decision | null {
+  const { observed, hosts, player, graph, onHosts } = context;
+  const queue = findQueueName(hosts?.metadata?.labels) ?? findQueueName(observed.simulation.kueue);
   if (hosts === undefined ? queue === null : hosts.spec?.suspend !== true) return null;
   const { refusal } = observed.lookups;
-  if (refusal !== undefined) return failed(play, { reason: 'NotMade', message: refusal });
+  if (refusal !== undefined) return markFailed(context, { reason: 'NotMade', message: refusal });
   const why = {
     reason: WAITING_FOR_QUEUE,
     message: `waiting for Kueue to admit it${queue === null ? '' : ` to the queue ${queue}`}; for details, run kubectl get workloads -n ${observed.simulation.namespace}`,
   };
   // Remove any remaining runner, because it cannot work without its hosts.
-  const left = onHosts && player !== undefined;
-  return decided(observed, statusIn(observed, 'Queued', why, { hosts: undefined }), {
-    removals: left ? [{ graph, hosts: false, runner: true, policy: false }] : [],
-    ...(hosts === undefined && !left && { make: graph }),
-    again: left ? SOON : MUCH_LATER,
+  const hasLeftoverRunner = onHosts && player !== undefined;
+  return createDecision(observed, buildStatus(observed, 'Queued', why, { hosts: undefined }), {
+    removals: hasLeftoverRunner ? [{ graph, hosts: false, runner: true, policy: false }] : [],
+    ...(hosts === undefined && !hasLeftoverRunner && { make: graph }),
+    again: hasLeftoverRunner ? REQUEUE_REMOVING_MS : REQUEUE_QUEUED_MS,
   });
 }
 
 /** Whether Kueue has admitted the pods since the last reconciliation of the Simulation. */
-export function isAdmitted({ status, hosts }: Play): boolean {
-  return hosts !== undefined && reasonOf(status, 'Running') === WAITING_FOR_QUEUE;
+export function isAdmitted({ status, hosts }: DecisionContext): boolean {
+  return hosts !== undefined && conditionReason(status, 'Running') === WAITING_FOR_QUEUE;
 }

@@ -3,18 +3,18 @@ import * as assert from 'uvu/assert';
 import type { DeploymentSpec } from '../../../../simulation/plan/index.ts';
 import type { Job } from '../../api/index.ts';
 import type { Unscheduled } from '../diagnose/unscheduled.ts';
-import { namesOf, REQUESTED_ANNOTATION } from '../names.ts';
-import { hostsAtOnce } from '../objects/hosts-job.ts';
+import { createObjectNames, REQUESTED_ANNOTATION } from '../names.ts';
+import { computeHostParallelism } from '../objects/hosts-job.ts';
 import { acceptance, BEGIN, simulation, started } from './decide.fixture.ts';
 
 /** Creates a world with a starting Simulation, and room for only some of its hosts. */
 function starting(hosts: number, deployment: DeploymentSpec = {}) {
   const world = started([hosts], deployment);
-  const { hosts: name, runner } = namesOf(world.get(), 0);
+  const { hosts: name, runner } = createObjectNames(world.get(), 0);
   const creationTimestamp = new Date(BEGIN).toISOString();
   const self = {
     world,
-    parallelism: hostsAtOnce(hosts, 0),
+    parallelism: computeHostParallelism(hosts, 0),
     ready: 0,
     /** Looks once, and gives the Job the number of pods that was decided. */
     reconcile(unscheduled: Unscheduled = { since: null, machinesComing: false }) {
@@ -93,7 +93,7 @@ test('the status reports a quota that prevents pods from being created', () => {
   const startTime = new Date(BEGIN).toISOString();
   const spec = { parallelism: 4 } as Job['spec'];
   all.wait(11);
-  const { hosts: name, runner } = namesOf(all.get(), 0);
+  const { hosts: name, runner } = createObjectNames(all.get(), 0);
   const metadata = { name, creationTimestamp: startTime };
   const jobs = [
     { metadata, spec, status: { startTime, active: 2, ready: 0 } },

@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { Cluster, Event, Job, Pod } from '../../api/index.ts';
-import { endingOf, explain as explainStates, podState } from './explain.ts';
+import { explain as explainStates, podState, readTerminationMessage } from './explain.ts';
 
 const explain = (job: Job, pods: Pod[], events: Event[]) =>
   explainStates(job, pods.map(podState), events);
@@ -154,8 +154,8 @@ test('for a Job that did not fail, returns the results of a worker, not the erro
     metadata: { name: 'j', namespace: 'n', uid: 'u' },
     status: { conditions: [{ type, status: 'True' }] },
   });
-  assert.equal(await endingOf(cluster, job('SuccessCriteriaMet')), said[1]);
-  assert.equal(await endingOf(cluster, job('Failed')), said[2]);
+  assert.equal(await readTerminationMessage(cluster, job('SuccessCriteriaMet')), said[1]);
+  assert.equal(await readTerminationMessage(cluster, job('Failed')), said[2]);
 });
 
 test.run();

@@ -1,12 +1,12 @@
 import type { Cluster, Event, Job, Pod } from '../../api/index.ts';
 import { isFailed } from '../jobs.ts';
 import { TERMINATED } from '../objects/pod.ts';
-import { parseEnding, type RunnerEnding } from '../runner-messages.ts';
-import { failuresToCreate, fromPods, lastSeen, slotOf, timeOf } from './read.ts';
+import { parseTerminationMessage, type TerminationMessage } from '../runner-messages.ts';
+import { lastSeen, listCreateFailures, mapJobPods, parseTimestamp, slotOf } from './read.ts';
 
 /** Maximum number of different problems in a message. */
-const MOST_PROBLEMS = 4;
-const LONGEST_PROBLEM = 300;
+const MAX_PROBLEMS = 4;
+const MAX_PROBLEM_LENGTH = 300;
 
 /** Looks up why pods of a Job are not ready or have failed. See `explain`. */
 export async function explainJob(
@@ -14,8 +14,8 @@ export async function explainJob(
   job: Job,
   signal?: AbortSignal,
 ): Promise<string> {
-  const events = await failuresToCreate(cluster, job, signal);
-  return explain(job, await fromPods(cluster, job, podState, { signal }), events);
+  const events = await listCreateFailures(cluster, job, signal);
+  return explain(job, await mapJobPods(cluster, job, podState, { signal }), events);
 }
 
 /**
@@ -29,7 +29,7 @@ export function explain(job: Job, pods: readonly PodState[], events: readonly Ev
   const problems = new Map<string, number>();
   const count = (problem: string, times: number) => {
     const text =
-      problem.length > LONGEST_PROBLEM ? `${problem.slice(0, LONGEST_PROBLEM)}…` : problem;
+      problem.length > MAX_PROBLEM_LENGTH ? `${problem.slice(0, MAX_PROBLEM_LENGTH)}…` : problem;
     if (times > 0) problems.set(text, (problems.get(text) ?? 0) + times);
   };
   const isOver = isFailed(job);
@@ -40,15 +40,15 @@ export function explain(job: Job, pods: readonly PodState[], events: readonly Ev
   }
   if (!isOver) {
     const last = [...events].sort((a, b) => lastSeen(a) - lastSeen(b)).at(-1);
-    const unmade = (job.spec?.completions ?? 1) - slots.size;
-    if (last !== undefined) count(refusalIn(last.message ?? ''), unmade);
+    const uncreated = (job.spec?.completions ?? 1) - slots.size;
+    if (last !== undefined) count(stripEventPrefix(last.message ?? ''), uncreated);
     // Report uncreated pods only if there is no other problem: later waves of hosts are just waiting for earlier waves,
     // whose problem is already in the message.
-    else if (problems.size === 0) count('not created yet', unmade);
+    else if (problems.size === 0) count('not created yet', uncreated);
   }
   const sorted = [...problems].sort(([, a], [, b]) => b - a);
-  const words = sorted.slice(0, MOST_PROBLEMS).map(([problem, times]) => `${times}: ${problem}`);
-  if (sorted.length > MOST_PROBLEMS) words.push('and more');
+  const words = sorted.slice(0, MAX_PROBLEMS).map(([problem, times]) => `${times}: ${problem}`);
+  if (sorted.length > MAX_PROBLEMS) words.push('and more');
   return words.join('; ') || 'the cause is unknown';
 }
 
@@ -56,7 +56,7 @@ export function explain(job: Job, pods: readonly PodState[], events: readonly Ev
  * Removes the prefix of an Event's message: '(combined from similar events): Error creating: pods "x-0-abcde" is forbidden:
  * exceeded quota …' becomes 'exceeded quota …'.
  */
-function refusalIn(message: string): string {
+function stripEventPrefix(message: string): string {
   return message
     .replace(/^\(combined from similar events\): /, '')
     .replace(/^Error creating: /, '')
@@ -79,14 +79,14 @@ export interface PodState {
 export function podState(pod: Pod): PodState {
   return {
     slot: slotOf(pod),
-    created: timeOf(pod.metadata?.creationTimestamp),
+    created: parseTimestamp(pod.metadata?.creationTimestamp),
     failed: hasFailed(pod),
-    problem: problemOf(pod),
+    problem: describeProblem(pod),
   };
 }
 
 /** Whether the kubelet's waiting reason means that a container is starting normally. */
-export function isBeginning(reason: string): boolean {
+export function isStartingNormally(reason: string): boolean {
   return reason === 'ContainerCreating' || reason === 'PodInitializing';
 }
 
@@ -95,20 +95,20 @@ export function isBeginning(reason: string): boolean {
  * the container has exited.
  */
 function hasFailed({ status = {} }: Pod): boolean {
-  const codes = exitCodesOf(status);
+  const codes = listExitCodes(status);
   return status.phase === 'Failed' || codes.some((code) => code !== 0 && code !== TERMINATED);
 }
 
 function isDone({ status = {} }: Pod): boolean {
-  const codes = exitCodesOf(status);
+  const codes = listExitCodes(status);
   return status.phase === 'Succeeded' || (codes.length > 0 && codes.every((code) => code === 0));
 }
 
-function exitCodesOf({ containerStatuses = [] }: NonNullable<Pod['status']>): number[] {
+function listExitCodes({ containerStatuses = [] }: NonNullable<Pod['status']>): number[] {
   return containerStatuses.flatMap(({ state }) => state?.terminated?.exitCode ?? []);
 }
 
-function problemOf(pod: Pod): string | null {
+function describeProblem(pod: Pod): string | null {
   if (isDone(pod)) return null;
   const { status = {}, metadata } = pod;
   const { phase, conditions = [], containerStatuses = [], reason, message } = status;
@@ -117,38 +117,38 @@ function problemOf(pod: Pod): string | null {
     return metadata?.deletionTimestamp === undefined ? null : 'being deleted';
   for (const { state = {}, lastState = {} } of containerStatuses) {
     const ended = state.terminated ?? lastState.terminated;
-    if (ended !== undefined) return failureOf(ended.reason, ended.exitCode, ended.message);
+    if (ended !== undefined) return describeFailure(ended.reason, ended.exitCode, ended.message);
     const { waiting } = state;
-    if (waiting?.reason !== undefined && !isBeginning(waiting.reason))
-      return joined(waiting.reason, waiting.message);
+    if (waiting?.reason !== undefined && !isStartingNormally(waiting.reason))
+      return joinReason(waiting.reason, waiting.message);
   }
-  if (reason !== undefined) return joined(reason, message);
+  if (reason !== undefined) return joinReason(reason, message);
   if (metadata?.deletionTimestamp !== undefined) return 'being deleted';
   const unscheduled = conditions.find(
     ({ type, status: holds }) => type === 'PodScheduled' && holds !== 'True',
   );
   if (unscheduled !== undefined)
-    return notScheduled(unscheduled.message ?? unscheduled.reason ?? '');
+    return describeUnscheduled(unscheduled.message ?? unscheduled.reason ?? '');
   return phase === 'Running' ? 'running, but not responding yet' : 'starting';
 }
 
-function failureOf(reason = 'Error', exitCode: number, message = ''): string {
+function describeFailure(reason = 'Error', exitCode: number, message = ''): string {
   if (reason === 'OOMKilled') return 'OOMKilled: it needed more memory than its limit';
-  const ending = parseEnding(message);
-  const said = ending !== null && 'error' in ending ? ending.error : message;
-  return joined(`${reason} (exit code ${exitCode})`, said.trim().split('\n').at(-1));
+  const ending = parseTerminationMessage(message);
+  const detail = ending !== null && 'error' in ending ? ending.error : message;
+  return joinReason(`${reason} (exit code ${exitCode})`, detail.trim().split('\n').at(-1));
 }
 
 /**
  * Shortens a scheduler message, such as "0/3 nodes are available: 2 Insufficient cpu. preemption: …", to its first
  * sentence.
  */
-function notScheduled(message: string): string {
+function describeUnscheduled(message: string): string {
   const [first] = message.split(/\. preemption:|\. no new claims/, 1);
   return `not scheduled: ${first.replace(/\.$/, '')}`;
 }
 
-function joined(reason: string, message = ''): string {
+function joinReason(reason: string, message = ''): string {
   return message === '' ? reason : `${reason}: ${message}`;
 }
 
@@ -156,13 +156,13 @@ function joined(reason: string, message = ''): string {
  * Returns the newest termination message of a Job's runner or workers. Prefers an error if the Job has failed, and a
  * result otherwise. Returns null if there is no message.
  */
-export async function endingOf(
+export async function readTerminationMessage(
   cluster: Cluster,
   job: Job,
   signal?: AbortSignal,
-): Promise<RunnerEnding | null> {
-  const messages = (await fromPods(cluster, job, messageOf, { signal }))
-    .filter((one) => one !== null)
+): Promise<TerminationMessage | null> {
+  const messages = (await mapJobPods(cluster, job, parsePodTermination, { signal }))
+    .filter((message) => message !== null)
     .sort((a, b) => b.time - a.time);
   // Even a successful Job can have error messages: when one worker finds all runs finished, the other workers are
   // terminated and report that as an error.
@@ -170,8 +170,8 @@ export async function endingOf(
   return (wanted ?? messages[0])?.ending ?? null;
 }
 
-function messageOf({ status }: Pod): { ending: RunnerEnding; time: number } | null {
+function parsePodTermination({ status }: Pod): { ending: TerminationMessage; time: number } | null {
   const ended = status?.containerStatuses?.[0]?.state?.terminated;
-  const ending = parseEnding(ended?.message ?? '');
-  return ending && { ending, time: timeOf(ended?.finishedAt) };
+  const ending = parseTerminationMessage(ended?.message ?? '');
+  return ending && { ending, time: parseTimestamp(ended?.finishedAt) };
 }

@@ -3,7 +3,7 @@ import type { NewEvent } from '../events.ts';
 import { isFailing, isReleased } from '../jobs.ts';
 import { LABELS } from '../names.ts';
 import { type PodState, podState } from './explain.ts';
-import { fromPods } from './read.ts';
+import { mapJobPods } from './read.ts';
 
 /** Watches changes in Job status to detect pods that fail or disappear while they are still needed. */
 export interface PodLosses {
@@ -28,7 +28,7 @@ export function createPodLosses(cluster: Cluster, signal?: AbortSignal): PodLoss
       if (job === null) return null;
       const failed = job.status?.failed ?? 0;
       const released = isReleased(job);
-      const present = released ? 0 : presentOf(job);
+      const present = released ? 0 : countReadyOrSucceeded(job);
       known.set(key, { failed, present });
       // A pod that is no longer needed may have to be killed. The Job's status counts that as a failure, but this
       // detector does not.
@@ -39,8 +39,8 @@ export function createPodLosses(cluster: Cluster, signal?: AbortSignal): PodLoss
       // A Job that is failing as a whole needs no Event here, because the Simulation's status reports the cause.
       if (present >= before.present || isFailing(job)) return null;
       const { completions = 1, parallelism = completions } = job.spec ?? {};
-      const pods = await fromPods(cluster, job, podState, { signal });
-      const cause = causeOf(pods, Math.min(parallelism, completions));
+      const pods = await mapJobPods(cluster, job, podState, { signal });
+      const cause = findLossCause(pods, Math.min(parallelism, completions));
       if (cause === null) return null;
       return { type: 'Warning', reason: 'PodLost', message: `a ${component} was lost: ${cause}` };
     },
@@ -48,7 +48,7 @@ export function createPodLosses(cluster: Cluster, signal?: AbortSignal): PodLoss
 }
 
 /** Returns the number of pods that are ready or have succeeded. */
-function presentOf({ status = {} }: Job): number {
+function countReadyOrSucceeded({ status = {} }: Job): number {
   const { ready = 0, succeeded = 0, uncountedTerminatedPods } = status;
   return ready + succeeded + (uncountedTerminatedPods?.succeeded?.length ?? 0);
 }
@@ -57,7 +57,7 @@ function presentOf({ status = {} }: Job): number {
  * Explains why one of the `wanted` pods is not ready, using the problem of the most recent failed pod, even if that pod
  * has already been replaced. Returns null if all pods are ready.
  */
-function causeOf(pods: readonly PodState[], wanted: number): string | null {
+function findLossCause(pods: readonly PodState[], wanted: number): string | null {
   const sorted = [...pods].sort((a, b) => a.created - b.created);
   const slots = [...Map.groupBy(sorted, ({ slot }) => slot).values()];
   const lacking = slots.filter((all) => all.at(-1)?.problem !== null);

@@ -3,7 +3,12 @@ import * as assert from 'uvu/assert';
 import { EVENT, type Event, JOB, type Job, POD, type Pod } from '../../api/index.ts';
 import { clusterFixture } from '../cluster.fixture.ts';
 import { explainJob } from './explain.ts';
-import { findObstacle, isForRoom, obstacleIn, obstacleOf } from './obstacle.ts';
+import {
+  findContainerObstacle,
+  findObstacle,
+  findObstacleInEvents,
+  isQuotaExceeded,
+} from './obstacle.ts';
 
 const BEGIN = '2026-11-23T06:00:00Z';
 
@@ -24,14 +29,14 @@ const refused = (why: string) =>
 for (const [what, found, said] of [
   [
     'a missing Secret',
-    obstacleOf(
+    findContainerObstacle(
       pod({ waiting: { reason: 'CreateContainerConfigError', message: 'secret "s" not found' } }),
     ),
     'secret "s" not found: create it in this namespace',
   ],
   [
     'a missing key',
-    obstacleOf(
+    findContainerObstacle(
       pod({
         waiting: {
           reason: 'CreateContainerConfigError',
@@ -43,19 +48,19 @@ for (const [what, found, said] of [
   ],
   [
     'an image that cannot be pulled',
-    obstacleOf(
+    findContainerObstacle(
       pod({ waiting: { reason: 'ImagePullBackOff', message: 'Back-off pulling image "x"' } }),
     ),
     'Back-off pulling image "x": set an image that the machines can pull, under images: in the installed Kustomize overlay',
   ],
   [
     'a missing program',
-    obstacleOf(pod({ terminated: { reason: 'StartError', message: 'no such file' } })),
+    findContainerObstacle(pod({ terminated: { reason: 'StartError', message: 'no such file' } })),
     'no such file',
   ],
   [
     'a missing ConfigMap',
-    obstacleIn([
+    findObstacleInEvents([
       event('FailedMount', 'failed to sync configmap cache: timed out waiting for the condition'),
       event('FailedMount', 'MountVolume.SetUp failed for volume "v" : configmap "c" not found'),
     ]),
@@ -63,12 +68,14 @@ for (const [what, found, said] of [
   ],
   [
     'a missing ServiceAccount',
-    obstacleIn([refused('error looking up service account n/a: serviceaccount "a" not found')]),
+    findObstacleInEvents([
+      refused('error looking up service account n/a: serviceaccount "a" not found'),
+    ]),
     'error looking up service account n/a: serviceaccount "a" not found: install deploy/namespace in this namespace',
   ],
   [
     'an admission that forbids pods',
-    obstacleIn([refused('violates PodSecurity "restricted:latest"')]),
+    findObstacleInEvents([refused('violates PodSecurity "restricted:latest"')]),
     'violates PodSecurity "restricted:latest"',
   ],
 ] as const) {
@@ -84,22 +91,22 @@ test('a lack of room and a normal start are no obstacles', () => {
     { terminated: { reason: 'OOMKilled', message: '' } },
     {},
   ])
-    assert.is(obstacleOf(pod(state)), null, JSON.stringify(state));
+    assert.is(findContainerObstacle(pod(state)), null, JSON.stringify(state));
   const quota = 'exceeded quota: small, requested: pods=1, used: pods=1, limited: pods=1';
-  assert.is(obstacleIn([refused(quota)]), null);
-  assert.ok(isForRoom(quota));
+  assert.is(findObstacleInEvents([refused(quota)]), null);
+  assert.ok(isQuotaExceeded(quota));
   const late = event('FailedMount', 'failed to sync secret cache: timed out');
-  assert.is(obstacleIn([late]), null);
+  assert.is(findObstacleInEvents([late]), null);
   const own = event(
     'FailedMount',
     'MountVolume.SetUp failed: configmap "kube-root-ca.crt" not found',
   );
-  assert.is(obstacleIn([own]), null);
+  assert.is(findObstacleInEvents([own]), null);
 });
 
 test('reports the first of several causes', () => {
   const first = { ...refused('the first'), firstTimestamp: '2026-11-23T05:00:00Z' };
-  assert.is(obstacleIn([refused('the second'), first])?.message, 'the first');
+  assert.is(findObstacleInEvents([refused('the second'), first])?.message, 'the first');
 });
 
 test.run();

@@ -1,7 +1,7 @@
 import type { Cluster, Event, Job, Pod } from '../../api/index.ts';
-import { readyOf } from '../jobs.ts';
-import { isBeginning } from './explain.ts';
-import { eventsAbout, failuresToCreate, firstSeen, fromPods, timeOf } from './read.ts';
+import { readyPodCount } from '../jobs.ts';
+import { isStartingNormally } from './explain.ts';
+import { eventsAbout, firstSeen, listCreateFailures, mapJobPods, parseTimestamp } from './read.ts';
 
 /** A problem other than insufficient capacity that prevents pods from starting, such as a missing Secret. */
 export interface Obstacle {
@@ -12,13 +12,13 @@ export interface Obstacle {
 }
 
 /** The kubelet's reasons for a container that could not start. */
-const NOT_BEGUN = ['StartError', 'ContainerCannotRun'];
+const START_FAILURE_REASONS = ['StartError', 'ContainerCannotRun'];
 /**
  * Matches volume errors that do not resolve themselves: a missing Secret or ConfigMap, or a missing key in either. A
  * missing kube-root-ca.crt is excluded, because Kubernetes creates that ConfigMap soon after the namespace.
  */
-const NOTHING_TO_MOUNT = /^(?!.*"kube-root-ca\.crt").*(not found|non-existent)/s;
-const LONGEST = 500;
+const MISSING_VOLUME_SOURCE = /^(?!.*"kube-root-ca\.crt").*(not found|non-existent)/s;
+const MAX_MESSAGE_LENGTH = 500;
 
 /**
  * Suggested fixes, matched against the message from Kubernetes. An Event's reason is not specific enough, because many
@@ -39,17 +39,18 @@ const REMEDIES: readonly (readonly [message: RegExp, remedy: string])[] = [
  * Whether the API server rejected an object because of a quota, in which case a later attempt may succeed. Checks the
  * message, because every rejection has the same reason, Forbidden.
  */
-export function isForRoom(refusal: string): boolean {
+export function isQuotaExceeded(refusal: string): boolean {
   return /exceeded quota/.test(refusal);
 }
 
 /** Returns what prevents the container of a pod from starting, or null if nothing is known. */
-export function obstacleOf({ metadata, status = {} }: Pod): Obstacle | null {
+export function findContainerObstacle({ metadata, status = {} }: Pod): Obstacle | null {
   const { waiting, terminated } = status.containerStatuses?.[0]?.state ?? {};
-  const since = timeOf(status.startTime ?? metadata?.creationTimestamp);
+  const since = parseTimestamp(status.startTime ?? metadata?.creationTimestamp);
   for (const { reason = '', message = '' } of [waiting ?? {}, terminated ?? {}]) {
-    const stays = waiting === undefined ? NOT_BEGUN.includes(reason) : !isBeginning(reason);
-    if (reason !== '' && stays) return { message: helpful(message || reason), since };
+    const isPersistent =
+      waiting === undefined ? START_FAILURE_REASONS.includes(reason) : !isStartingNormally(reason);
+    if (reason !== '' && isPersistent) return { message: withRemedy(message || reason), since };
   }
   return null;
 }
@@ -65,23 +66,23 @@ function hasVolumes({ status }: Pod): boolean {
  * Searches Events for an obstacle to creating pods or mounting their volumes. Returns null if there is none, or if the
  * only problem is an exceeded quota.
  */
-export function obstacleIn(events: readonly Event[]): Obstacle | null {
-  const telling = events.filter(({ reason, message = '' }) =>
-    reason === 'FailedMount' ? NOTHING_TO_MOUNT.test(message) : !isForRoom(message),
+export function findObstacleInEvents(events: readonly Event[]): Obstacle | null {
+  const relevant = events.filter(({ reason, message = '' }) =>
+    reason === 'FailedMount' ? MISSING_VOLUME_SOURCE.test(message) : !isQuotaExceeded(message),
   );
-  const first = telling.sort((a, b) => firstSeen(a) - firstSeen(b))[0];
+  const first = relevant.sort((a, b) => firstSeen(a) - firstSeen(b))[0];
   if (first === undefined) return null;
   const { message = '' } = first;
   // Remove the prefix, which only names an arbitrary pod or an internal volume that means nothing to users.
   const before = /^(Error creating: (pods "[^"]*" is forbidden: )?|MountVolume.*? : )/;
   const why = message.replace(before, '');
-  return { message: helpful(why), since: firstSeen(first) };
+  return { message: withRemedy(why), since: firstSeen(first) };
 }
 
-function helpful(why: string): string {
-  const said = why.length > LONGEST ? `${why.slice(0, LONGEST)}…` : why;
+function withRemedy(why: string): string {
+  const truncated = why.length > MAX_MESSAGE_LENGTH ? `${why.slice(0, MAX_MESSAGE_LENGTH)}…` : why;
   const [, remedy] = REMEDIES.find(([pattern]) => pattern.test(why)) ?? [];
-  return remedy === undefined ? said : `${said.replace(/[.:\s]+$/, '')}: ${remedy}`;
+  return remedy === undefined ? truncated : `${truncated.replace(/[.:\s]+$/, '')}: ${remedy}`;
 }
 
 /**
@@ -98,16 +99,17 @@ export async function findObstacle(
 ): Promise<Obstacle | null> {
   const found: (Obstacle | null)[] = [];
   for (const job of new Set(jobs)) {
-    if (job === undefined || readyOf(job) > 0) continue;
-    const pods = await fromPods(cluster, job, (pod) => pod, { first: PODS_CHECKED, signal });
-    found.push(...pods.map(obstacleOf));
+    if (job === undefined || readyPodCount(job) > 0) continue;
+    const pods = await mapJobPods(cluster, job, (pod) => pod, { first: PODS_CHECKED, signal });
+    found.push(...pods.map(findContainerObstacle));
     const [pod] = pods;
     // If the Job has no pods, the Job's Events say why. If a pod has been scheduled, the pod's Events report any
     // problems with its volumes.
-    if (pod === undefined) found.push(obstacleIn(await failuresToCreate(cluster, job, signal)));
+    if (pod === undefined)
+      found.push(findObstacleInEvents(await listCreateFailures(cluster, job, signal)));
     else if (pod.status?.startTime !== undefined && !hasVolumes(pod))
-      found.push(obstacleIn(await eventsAbout(cluster, pod, 'FailedMount', signal)));
+      found.push(findObstacleInEvents(await eventsAbout(cluster, pod, 'FailedMount', signal)));
   }
-  const there = found.filter((obstacle) => obstacle !== null);
-  return there.sort((a, b) => a.since - b.since)[0] ?? null;
+  const obstacles = found.filter((obstacle) => obstacle !== null);
+  return obstacles.sort((a, b) => a.since - b.since)[0] ?? null;
 }

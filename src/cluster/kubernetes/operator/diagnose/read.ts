@@ -3,7 +3,7 @@ import { wasSuspended } from '../jobs.ts';
 import { JOB_INDEX, JOB_NAME } from '../names.ts';
 
 /** Maximum number of pods per request. Pods are large, and a Job may have thousands. */
-const PODS_AT_ONCE = 200;
+const MAX_PODS_PER_REQUEST = 200;
 
 /** Selects which pods of a Job to read. By default, all pods are read. */
 interface JobPodsOptions {
@@ -19,20 +19,21 @@ export function slotOf({ metadata }: Pod): string {
   return metadata?.annotations?.[JOB_INDEX] ?? metadata?.name ?? '';
 }
 
-/** Reads the pods of a Job and maps each pod through `of`, keeping only the results. */
-export async function fromPods<T>(
+/** Reads the pods of a Job and maps each pod through `transform`, keeping only the results. */
+export async function mapJobPods<T>(
   cluster: Cluster,
   job: Job,
-  of: (pod: Pod) => T,
+  transform: (pod: Pod) => T,
   { first, fields, signal }: JobPodsOptions = {},
 ): Promise<T[]> {
   const { name, namespace = '', uid } = job.metadata ?? {};
   const results: T[] = [];
-  for (const indexes of partsOf(job, first)) {
+  for (const indexes of createBatchSelectors(job, first)) {
     const labels = `${JOB_NAME}=${name}${indexes}`;
     const { items } = await cluster.list(POD, namespace, { labels, fields, signal });
     for (const pod of items)
-      if (pod.metadata?.ownerReferences?.some((owner) => owner.uid === uid)) results.push(of(pod));
+      if (pod.metadata?.ownerReferences?.some((owner) => owner.uid === uid))
+        results.push(transform(pod));
   }
   return results;
 }
@@ -41,38 +42,38 @@ export async function fromPods<T>(
  * Returns label selector suffixes that split a Job's pods into batches by index. Each suffix is appended to the
  * selector for the Job's name.
  */
-function partsOf({ spec }: Job, first?: number): string[] {
+function createBatchSelectors({ spec }: Job, first?: number): string[] {
   const { completions = 1, completionMode } = spec ?? {};
   const wanted = Math.min(first ?? completions, completions);
-  if (completionMode !== 'Indexed' || (wanted === completions && wanted <= PODS_AT_ONCE))
+  if (completionMode !== 'Indexed' || (wanted === completions && wanted <= MAX_PODS_PER_REQUEST))
     return [''];
-  return Array.from({ length: Math.ceil(wanted / PODS_AT_ONCE) }, (_, part) => {
-    const begin = part * PODS_AT_ONCE;
-    const length = Math.min(PODS_AT_ONCE, wanted - begin);
+  return Array.from({ length: Math.ceil(wanted / MAX_PODS_PER_REQUEST) }, (_, part) => {
+    const begin = part * MAX_PODS_PER_REQUEST;
+    const length = Math.min(MAX_PODS_PER_REQUEST, wanted - begin);
     return `,${JOB_INDEX} in (${Array.from({ length }, (_, i) => begin + i)})`;
   });
 }
 
 /** Returns when an Event first occurred, in milliseconds since the epoch. */
 export function firstSeen({ firstTimestamp, eventTime }: Event): number {
-  return timeOf(firstTimestamp ?? eventTime);
+  return parseTimestamp(firstTimestamp ?? eventTime);
 }
 
 /** Returns when an Event last occurred, in milliseconds since the epoch. */
 export function lastSeen({ lastTimestamp, eventTime }: Event): number {
-  return timeOf(lastTimestamp ?? eventTime);
+  return parseTimestamp(lastTimestamp ?? eventTime);
 }
 
 /**
  * Returns the Events that explain why pods of a Job could not be created. Events from before the Job was last resumed
  * are ignored.
  */
-export async function failuresToCreate(
+export async function listCreateFailures(
   cluster: Cluster,
   job: Job,
   signal?: AbortSignal,
 ): Promise<Event[]> {
-  const begin = wasSuspended(job) ? timeOf(job.status?.startTime) : 0;
+  const begin = wasSuspended(job) ? parseTimestamp(job.status?.startTime) : 0;
   const events = await eventsAbout(cluster, job, 'FailedCreate', signal);
   return events.filter((event) => lastSeen(event) >= begin);
 }
@@ -90,6 +91,6 @@ export async function eventsAbout(
 }
 
 /** Converts an API server timestamp to milliseconds since the epoch. Returns 0 if the timestamp is missing. */
-export function timeOf(text: string | undefined): number {
+export function parseTimestamp(text: string | undefined): number {
   return Date.parse(text ?? '') || 0;
 }

@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { json, withApiServer } from '../../api/api-server.fixture.ts';
-import { type Unscheduled, unscheduledOf } from './unscheduled.ts';
+import { checkUnscheduled, type Unscheduled } from './unscheduled.ts';
 
 const JOB = {
   metadata: {
@@ -68,7 +68,7 @@ test('counts pods that are terminating as free capacity', async () => {
       const isOfJob = query.get('labelSelector')?.includes('job-name');
       return json({ metadata: { resourceVersion: '1' }, items: isOfJob ? WAITS : [leaving] });
     },
-    async (cluster) => assert.is((await unscheduledOf(cluster, JOB)).since, null),
+    async (cluster) => assert.is((await checkUnscheduled(cluster, JOB)).since, null),
   );
 });
 
@@ -82,7 +82,7 @@ test('ignores machines that were added before Kueue admitted the Job again', asy
       const items = path.endsWith('/pods') ? WAITS : added;
       return json({ metadata: { resourceVersion: '1' }, items });
     },
-    async (cluster) => assert.is((await unscheduledOf(cluster, job)).machinesComing, false),
+    async (cluster) => assert.is((await checkUnscheduled(cluster, job)).machinesComing, false),
   );
 });
 
@@ -94,7 +94,7 @@ for (const [what, pods, events, said] of ROWS) {
         const items = path.endsWith('/pods') ? pods : (events[reason] ?? []);
         return json({ metadata: { resourceVersion: '1' }, items });
       },
-      async (cluster) => assert.equal(await unscheduledOf(cluster, JOB), said),
+      async (cluster) => assert.equal(await checkUnscheduled(cluster, JOB), said),
     );
   });
 }

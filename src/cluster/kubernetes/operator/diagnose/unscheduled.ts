@@ -1,7 +1,7 @@
 import { type Cluster, EVENT, type Job, POD, type Pod } from '../../api/index.ts';
-import { startOf } from '../jobs.ts';
+import { startTimeOf } from '../jobs.ts';
 import { LABELS, MANAGER } from '../names.ts';
-import { fromPods, timeOf } from './read.ts';
+import { mapJobPods, parseTimestamp } from './read.ts';
 
 /** Describes the pods of a Job that cannot be scheduled on any machine. */
 export interface Unscheduled {
@@ -15,34 +15,34 @@ export interface Unscheduled {
 }
 
 /** The Event reasons with which the Cluster Autoscaler and Karpenter announce a new machine for a pod. */
-const COMING = ['TriggeredScaleUp', 'Nominated'];
+const SCALE_UP_REASONS = ['TriggeredScaleUp', 'Nominated'];
 
 /** Checks whether a Job has unschedulable pods, and whether an autoscaler is adding a machine for them. */
-export async function unscheduledOf(
+export async function checkUnscheduled(
   cluster: Cluster,
   job: Job,
   signal?: AbortSignal,
 ): Promise<Unscheduled> {
   const { name = '', namespace = '' } = job.metadata ?? {};
   const pending = { fields: 'status.phase=Pending', signal };
-  const [since = null] = (await fromPods(cluster, job, unscheduledSince, pending)).flat().sort();
-  if (since === null || (await isRoomComing(cluster, namespace, signal)))
+  const [since = null] = (await mapJobPods(cluster, job, unscheduledSince, pending)).flat().sort();
+  if (since === null || (await hasTerminatingPods(cluster, namespace, signal)))
     return { since: null, machinesComing: false };
-  for (const reason of COMING) {
+  for (const reason of SCALE_UP_REASONS) {
     const fields = `involvedObject.kind=Pod,reason=${reason}`;
     const { items: events } = await cluster.list(EVENT, namespace, { fields, signal });
-    const isOfJob = events.some(
+    const isForJob = events.some(
       ({ involvedObject, metadata }) =>
         involvedObject.name?.startsWith(`${name}-`) &&
-        timeOf(metadata?.creationTimestamp) >= timeOf(startOf(job)),
+        parseTimestamp(metadata?.creationTimestamp) >= parseTimestamp(startTimeOf(job)),
     );
-    if (isOfJob) return { since, machinesComing: true };
+    if (isForJob) return { since, machinesComing: true };
   }
   return { since, machinesComing: false };
 }
 
 /** Whether pods of an earlier Simulation are terminating and still occupy their machines. */
-async function isRoomComing(
+async function hasTerminatingPods(
   cluster: Cluster,
   namespace: string,
   signal?: AbortSignal,

@@ -37,7 +37,7 @@ const TIMING: CampaignTiming = { duration: 15_000, giveUp: 10_000, renew: 3000, 
  * A Lease that this process holds, and the time on this process's clock when it started the request that wrote the
  * Lease.
  */
-interface Held {
+interface HeldLease {
   readonly lease: Lease;
   readonly since: number;
 }
@@ -60,8 +60,8 @@ export async function campaign(
   const seconds = Math.ceil(duration / 1000);
 
   /** Waits until this process holds the Lease. Returns null if the campaign has ended. */
-  async function acquire(): Promise<Held | null> {
-    let seen: Seen = { version: '', at: 0 };
+  async function acquire(): Promise<HeldLease | null> {
+    let seen: ObservedVersion = { version: '', at: 0 };
     let failing = false;
     while (!signal.aborted) {
       let wait = poll;
@@ -90,7 +90,10 @@ export async function campaign(
   }
 
   /** Renews the Lease until `over` aborts. Returns the latest version of the Lease, or null if it was lost. */
-  async function keep({ lease, since }: Held, over: AbortSignal): Promise<Lease | null> {
+  async function keepRenewing(
+    { lease, since }: HeldLease,
+    over: AbortSignal,
+  ): Promise<Lease | null> {
     const left = () => Math.max(0, since + giveUp - performance.now());
     for (let wait = renew; ; ) {
       await sleep(Math.min(wait, left()), undefined, { signal: over }).catch(() => {});
@@ -99,7 +102,7 @@ export async function campaign(
       try {
         const begin = performance.now();
         const wanted = heldLease(lease, identity, seconds, new Date());
-        const renewed = await cluster.update(LEASE, wanted, within(left()));
+        const renewed = await cluster.update(LEASE, wanted, singleAttempt(left()));
         if (renewed !== null) {
           lease = renewed;
           since = begin;
@@ -108,7 +111,7 @@ export async function campaign(
         }
         // The update conflicted. The Lease was changed either by another process or by an earlier request of this
         // process whose response was lost.
-        const found = await cluster.get(LEASE, key, within(left()));
+        const found = await cluster.get(LEASE, key, singleAttempt(left()));
         if (found?.spec?.holderIdentity !== identity) return null;
         lease = found;
         wait = 0;
@@ -122,20 +125,20 @@ export async function campaign(
   async function release(lease: Lease): Promise<void> {
     try {
       const wanted = releasedLease(lease, new Date());
-      await cluster.update(LEASE, wanted, within(poll));
+      await cluster.update(LEASE, wanted, singleAttempt(poll));
     } catch (error) {
       notice(`cannot release the Lease, which will expire: ${(error as Error).message}`);
     }
   }
 
-  async function hold(held: Held): Promise<boolean> {
+  async function hold(held: HeldLease): Promise<boolean> {
     const leading = new AbortController();
     const over = new AbortController();
     const stop = () => leading.abort(signal.reason);
     signal.addEventListener('abort', stop, { once: true });
     if (signal.aborted) stop();
     notice(`became the leader, as ${identity}`);
-    const renewing = keep(held, over.signal).then((lease) => {
+    const renewing = keepRenewing(held, over.signal).then((lease) => {
       if (lease === null) {
         notice('no longer the leader');
         leading.abort(new Error('no longer the leader'));
@@ -162,7 +165,7 @@ export async function campaign(
 }
 
 /** The current version of a Lease, and when this process first saw that version, in milliseconds on its own clock. */
-export interface Seen {
+export interface ObservedVersion {
   readonly version: string;
   readonly at: number;
 }
@@ -175,7 +178,7 @@ export type Step = 'take' | number;
  * expired. Expiry is measured from when this process saw the last renewal, so the clocks of two machines are never
  * compared.
  */
-export function nextStep(lease: Lease, identity: string, seen: Seen, now: number): Step {
+export function nextStep(lease: Lease, identity: string, seen: ObservedVersion, now: number): Step {
   const { holderIdentity, leaseDurationSeconds = 0 } = lease.spec ?? {};
   if (!holderIdentity || holderIdentity === identity) return 'take';
   const left = seen.at + leaseDurationSeconds * 1000 - now;
@@ -221,6 +224,6 @@ function microTime(date: Date): string {
  * Returns request options for a single attempt with a deadline in milliseconds. The signal is also needed because the
  * deadline does not cover waiting for a credential plugin.
  */
-function within(deadline: number) {
+function singleAttempt(deadline: number) {
   return { patience: 0, deadline, signal: AbortSignal.timeout(Math.ceil(deadline) + 100) };
 }

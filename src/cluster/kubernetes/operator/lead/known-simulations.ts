@@ -24,12 +24,12 @@ export function knownSimulations(watched: ReadonlyMap<string, RawSimulation>): K
 
   function get(key: string): RawSimulation | null {
     const cached = watched.get(key);
-    const own = written.get(key);
-    if (cached === undefined || own === undefined || !isNewer(own, cached)) {
+    const local = written.get(key);
+    if (cached === undefined || local === undefined || !isNewer(local, cached)) {
       written.delete(key);
       return cached ?? null;
     }
-    return own;
+    return local;
   }
 
   function parsed(key: string): ParsedSimulation | null {
@@ -40,7 +40,7 @@ export function knownSimulations(watched: ReadonlyMap<string, RawSimulation>): K
     return known;
   }
 
-  const all = () => [...watched.keys()].map(parsed).filter((one) => one !== null);
+  const all = () => [...watched.keys()].map(parsed).filter((simulation) => simulation !== null);
 
   return {
     get,
@@ -62,8 +62,8 @@ export function knownSimulations(watched: ReadonlyMap<string, RawSimulation>): K
  * Whether the first argument is a newer version of the same object than the second. Resource versions are compared as
  * increasing integers.
  */
-function isNewer(one: RawSimulation, other: RawSimulation): boolean {
-  if (one.metadata?.uid !== other.metadata?.uid) return false;
-  const [a = '', b = ''] = [one, other].map(({ metadata }) => metadata?.resourceVersion);
+function isNewer(simulation: RawSimulation, other: RawSimulation): boolean {
+  if (simulation.metadata?.uid !== other.metadata?.uid) return false;
+  const [a = '', b = ''] = [simulation, other].map(({ metadata }) => metadata?.resourceVersion);
   return a.length === b.length ? a > b : a.length > b.length;
 }

@@ -4,7 +4,7 @@ import * as assert from 'uvu/assert';
 import { JOB, KubernetesError, NETWORK_POLICY, SECRET, SERVICE } from '../../api/index.ts';
 import { GRAPH, SIMULATION } from '../../api/kinds.ts';
 import { type ClusterFixture, clusterFixture } from '../cluster.fixture.ts';
-import { LABELS, namesOf, REQUESTED_ANNOTATION } from '../names.ts';
+import { createObjectNames, LABELS, REQUESTED_ANNOTATION } from '../names.ts';
 import { parseRawSimulation } from '../simulation.ts';
 import { lead } from './lead.ts';
 
@@ -29,7 +29,7 @@ function simulation(
   } as object);
 }
 
-const names = (name: string, index = 0) => namesOf({ name, uid: `uid-${name}` }, index);
+const names = (name: string, index = 0) => createObjectNames({ name, uid: `uid-${name}` }, index);
 const statusOf = (cluster: ClusterFixture, name: string) =>
   parseRawSimulation(cluster.find(SIMULATION, name)).status;
 

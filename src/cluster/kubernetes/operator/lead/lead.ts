@@ -3,14 +3,14 @@ import type { Cluster, Job } from '../../api/index.ts';
 import { firstQueued } from '../decide/queue.ts';
 import { createPodLosses } from '../diagnose/losses.ts';
 import type { EventRecorder, NewEvent } from '../events.ts';
-import { currentJobs, isOwner, ownerOf } from '../jobs.ts';
-import { createLongestQueued, type LeaderFigures } from '../monitoring/metrics.ts';
+import { currentJobs, findOwnerKey, isOwner } from '../jobs.ts';
+import { createQueueTimeTracker, type LeaderStats } from '../monitoring/metrics.ts';
 import type { StateTrace } from '../monitoring/trace-states.ts';
 import { reconcile } from '../reconcile.ts';
 import type { OperatorSettings } from '../settings.ts';
 import { holdsPods } from '../status.ts';
 import { knownSimulations } from './known-simulations.ts';
-import { playedNamespaces } from './namespaces.ts';
+import { watchManagedNamespaces } from './namespaces.ts';
 import { createProgressPolls } from './progress.ts';
 import { createQueue } from './work-queue.ts';
 
@@ -32,7 +32,7 @@ export interface LeaderDependencies {
 export interface Leader {
   /** Whether the leader has listed all Simulations and Jobs. It reconciles nothing until then. */
   readonly synced: boolean;
-  figures(): LeaderFigures;
+  figures(): LeaderStats;
   /** Resolves after the signal has aborted and all work has finished. */
   readonly ended: Promise<void>;
 }
@@ -50,9 +50,9 @@ export function lead(dependencies: LeaderDependencies, signal: AbortSignal): Lea
   });
   const polls = createProgressPolls(cluster, queue.add, signal);
   const losses = createPodLosses(cluster, signal);
-  const longestQueued = createLongestQueued();
+  const longestQueueTime = createQueueTimeTracker();
   const owners = new Map<string, string>();
-  const played = playedNamespaces(cluster, {
+  const managed = watchManagedNamespaces(cluster, {
     namespaces: dependencies.namespaces,
     selector: dependencies.namespaceSelector,
     onSimulation(key, simulation) {
@@ -65,23 +65,23 @@ export function lead(dependencies: LeaderDependencies, signal: AbortSignal): Lea
     notice,
     signal,
   });
-  const known = knownSimulations(played.simulations);
+  const known = knownSimulations(managed.simulations);
   let synced = false;
 
   function onJob(key: string, job: Job | null): void {
-    const owner = job === null ? owners.get(key) : ownerOf(job);
+    const owner = job === null ? owners.get(key) : findOwnerKey(job);
     if (owner === undefined) return;
     if (job === null) owners.delete(key);
     else owners.set(key, owner);
     queue.add(owner);
     // Nothing depends on this Event, so it is omitted if the pods cannot be read.
     losses.check(key, job).then(
-      (loss) => loss && tell(owner, loss),
+      (loss) => loss && recordEvent(owner, loss),
       () => {},
     );
   }
 
-  function tell(key: string, event: NewEvent): void {
+  function recordEvent(key: string, event: NewEvent): void {
     const resource = known.get(key);
     if (resource === null) return;
     recorder.record(resource, event);
@@ -89,11 +89,11 @@ export function lead(dependencies: LeaderDependencies, signal: AbortSignal): Lea
   }
 
   /** Records an Event on each starting or running Simulation, to inform its users that the leader has changed. */
-  function tellOfTakeover(): void {
+  function recordTakeover(): void {
     const message = 'a new operator became the leader and took over this Simulation';
     for (const { namespace, name, status } of known.all())
       if (holdsPods(status))
-        tell(`${namespace}/${name}`, { type: 'Normal', reason: 'LeaderChanged', message });
+        recordEvent(`${namespace}/${name}`, { type: 'Normal', reason: 'LeaderChanged', message });
   }
 
   /**
@@ -115,7 +115,7 @@ export function lead(dependencies: LeaderDependencies, signal: AbortSignal): Lea
       polls.forget(key);
       return undefined;
     }
-    const jobs = [...played.jobs.values()].filter((job) => isOwner(simulation, job));
+    const jobs = [...managed.jobs.values()].filter((job) => isOwner(simulation, job));
     const observation = {
       ...settings,
       simulation,
@@ -131,7 +131,7 @@ export function lead(dependencies: LeaderDependencies, signal: AbortSignal): Lea
       observation,
       version,
       { cluster, settings, signal },
-      (event) => tell(key, event),
+      (event) => recordEvent(key, event),
     );
     if (written !== null) known.written(key, written);
     const after = known.parsed(key) ?? simulation;
@@ -157,24 +157,24 @@ export function lead(dependencies: LeaderDependencies, signal: AbortSignal): Lea
     }
   }
 
-  async function all(): Promise<void> {
-    await played.synced;
+  async function run(): Promise<void> {
+    await managed.synced;
     synced = true;
-    tellOfTakeover();
+    recordTakeover();
     await queue.run(signal);
-    await played.ended;
+    await managed.ended;
   }
 
   return {
-    ended: all(),
+    ended: run(),
     get synced() {
       return synced;
     },
     figures: () => ({
       queueDepth: queue.depth,
       simulations: known.states(),
-      namespaces: played.counts(),
-      longestQueued: longestQueued(known.all()),
+      namespaces: managed.counts(),
+      oldestQueued: longestQueueTime(known.all()),
       podFailures: losses.failures,
     }),
   };

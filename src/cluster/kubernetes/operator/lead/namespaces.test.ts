@@ -4,7 +4,7 @@ import * as assert from 'uvu/assert';
 import { NAMESPACE } from '../../api/index.ts';
 import { SIMULATION } from '../../api/kinds.ts';
 import { type ClusterFixture, clusterFixture } from '../cluster.fixture.ts';
-import { type PlayedNamespaces, playedNamespaces } from './namespaces.ts';
+import { type ManagedNamespaces, watchManagedNamespaces } from './namespaces.ts';
 
 function label(cluster: ClusterFixture, name: string, value?: string): void {
   const labels = value === undefined ? undefined : { simulations: value };
@@ -18,12 +18,12 @@ function simulation(cluster: ClusterFixture, namespace: string, name: string, st
 /** Plays the namespace `own` and labeled ones until the test has ended. */
 async function playing(
   cluster: ClusterFixture,
-  use: (played: PlayedNamespaces, known: (...keys: string[]) => Promise<void>) => Promise<void>,
+  use: (played: ManagedNamespaces, known: (...keys: string[]) => Promise<void>) => Promise<void>,
 ): Promise<string[]> {
   const controller = new AbortController();
   const said: string[] = [];
   const told = new Set<string>();
-  const played = playedNamespaces(cluster, {
+  const played = watchManagedNamespaces(cluster, {
     namespaces: ['own'],
     selector: 'simulations=true',
     onSimulation: (key, simulation) => void (simulation ? told.add(key) : told.delete(key)),

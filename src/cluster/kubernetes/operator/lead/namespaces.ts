@@ -22,7 +22,7 @@ interface WatchSettings {
   readonly pause?: number;
 }
 
-export interface PlayedNamespacesOptions extends Omit<PlayedNamespaceOptions, 'onLeft'> {
+export interface ManagedNamespacesOptions extends Omit<ManagedNamespaceOptions, 'onLeft'> {
   /** Namespaces whose Simulations are always run. */
   readonly namespaces: readonly string[];
   /** A label selector. Simulations in matching namespaces are also run. */
@@ -30,7 +30,7 @@ export interface PlayedNamespacesOptions extends Omit<PlayedNamespaceOptions, 'o
 }
 
 /** The namespaces whose Simulations the operator runs, with the Simulations and Jobs in them. */
-export interface PlayedNamespaces {
+export interface ManagedNamespaces {
   /** The Simulations and Jobs, keyed by `namespace/name`. */
   readonly simulations: ReadonlyMap<string, RawSimulation>;
   readonly jobs: ReadonlyMap<string, Job>;
@@ -46,14 +46,14 @@ export interface PlayedNamespaces {
 }
 
 /** Watches the Simulations and Jobs of the given namespaces, and of those that match the selector. */
-export function playedNamespaces(
+export function watchManagedNamespaces(
   cluster: Cluster,
-  options: PlayedNamespacesOptions,
-): PlayedNamespaces {
+  options: ManagedNamespacesOptions,
+): ManagedNamespaces {
   const { namespaces, selector, notice, signal, pause } = options;
   const simulations = new Map<string, RawSimulation>();
   const jobs = new Map<string, Job>();
-  const entered = new Map<string, PlayedNamespace>();
+  const entered = new Map<string, ManagedNamespace>();
   const common = { notice, signal, pause };
 
   function enter(namespace: string): void {
@@ -61,13 +61,13 @@ export function playedNamespaces(
       entered.get(namespace)?.reopen();
       return;
     }
-    const one = playedNamespace(cluster, namespace, {
+    const managed = watchManagedNamespace(cluster, namespace, {
       onSimulation: mirroredIn(simulations, options.onSimulation),
       onJob: mirroredIn(jobs, options.onJob),
       onLeft: () => void entered.delete(namespace),
       ...common,
     });
-    entered.set(namespace, one);
+    entered.set(namespace, managed);
   }
 
   for (const namespace of namespaces) enter(namespace);
@@ -84,7 +84,7 @@ export function playedNamespaces(
         });
 
   const all = (what: 'settled' | 'ended') =>
-    Promise.all([...entered.values()].map((one) => one[what])).then(() => {});
+    Promise.all([...entered.values()].map((managed) => managed[what])).then(() => {});
   return {
     simulations,
     jobs,
@@ -107,7 +107,7 @@ function mirroredIn<T>(objects: Map<string, T>, onChange: (key: string, object: 
   };
 }
 
-interface PlayedNamespaceOptions extends WatchSettings {
+interface ManagedNamespaceOptions extends WatchSettings {
   /**
    * Called for each change, with the key `namespace/name`. `simulation` is null if it was deleted or the operator no
    * longer manages it.
@@ -122,7 +122,7 @@ interface PlayedNamespaceOptions extends WatchSettings {
 }
 
 /** A namespace whose Simulations the operator runs. */
-interface PlayedNamespace {
+interface ManagedNamespace {
   /** `refused` means that the namespace lacks the operator's Roles. The operator keeps retrying until they exist. */
   readonly state: 'unknown' | 'played' | 'refused';
   /** Resolves when the state is first known, or the signal has aborted. */
@@ -135,34 +135,34 @@ interface PlayedNamespace {
   readonly ended: Promise<void>;
 }
 
-const PAUSE = 5000;
+const DEFAULT_PAUSE_MS = 5000;
 
 /** Watches the Simulations of a namespace and their Jobs. Calls `onSimulation` only after all Jobs are known. */
-function playedNamespace(
+function watchManagedNamespace(
   cluster: Cluster,
   namespace: string,
-  options: PlayedNamespaceOptions,
-): PlayedNamespace {
-  const { onSimulation, onLeft, notice, pause = PAUSE } = options;
+  options: ManagedNamespaceOptions,
+): ManagedNamespace {
+  const { onSimulation, onLeft, notice, pause = DEFAULT_PAUSE_MS } = options;
   const left = new AbortController();
   const signal = AbortSignal.any([options.signal, left.signal]);
   const { promise: settled, resolve: settle } = Promise.withResolvers<void>();
-  const told = new Set<string>();
+  const reported = new Set<string>();
   const jobs = new Set<string>();
   let simulations: ReadonlyMap<string, RawSimulation> = new Map();
-  let state: PlayedNamespace['state'] = 'unknown';
+  let state: ManagedNamespace['state'] = 'unknown';
   let closed = false;
 
-  function tell(key: string, simulation: RawSimulation | null): void {
-    const meant =
+  function report(key: string, simulation: RawSimulation | null): void {
+    const isManaged =
       simulation !== null && (!closed || holdsPods(parseRawSimulation(simulation).status));
-    if (meant) told.add(key);
-    else if (!told.delete(key)) return;
-    onSimulation(key, meant ? simulation : null);
+    if (isManaged) reported.add(key);
+    else if (!reported.delete(key)) return;
+    onSimulation(key, isManaged ? simulation : null);
   }
 
-  function tellAll(): void {
-    for (const [key, simulation] of simulations) tell(key, simulation);
+  function reportAll(): void {
+    for (const [key, simulation] of simulations) report(key, simulation);
     void leaveIfIdle();
   }
 
@@ -177,7 +177,7 @@ function playedNamespace(
    * have just started.
    */
   async function leaveIfIdle(): Promise<void> {
-    const isIdle = () => closed && told.size === 0 && state !== 'unknown';
+    const isIdle = () => closed && reported.size === 0 && state !== 'unknown';
     if (isIdle()) await sleep(pause, undefined, { signal }).catch(() => {});
     if (!isIdle() || signal.aborted) return;
     left.abort();
@@ -204,7 +204,7 @@ function playedNamespace(
   async function follow(): Promise<void> {
     await untilAllowed(probe, onRefused, { notice, signal, pause });
     const watching = { namespaces: [namespace], notice, signal };
-    const made = watchAll<Job>(cluster, JOB, {
+    const jobWatch = watchAll<Job>(cluster, JOB, {
       ...watching,
       labels: { [LABELS.managedBy]: MANAGER },
       onChange: onJob,
@@ -213,17 +213,17 @@ function playedNamespace(
       ...watching,
       onChange(key, simulation) {
         if (state !== 'played') return;
-        tell(key, simulation);
+        report(key, simulation);
         void leaveIfIdle();
       },
     });
-    const ended = Promise.all([made.ended, watched.ended]);
+    const ended = Promise.all([jobWatch.ended, watched.ended]);
     try {
-      await Promise.all([made.synced, watched.synced]);
+      await Promise.all([jobWatch.synced, watched.synced]);
       notice(`running Simulations in the namespace ${namespace}`);
       state = 'played';
       simulations = watched.objects;
-      tellAll();
+      reportAll();
       settle();
     } finally {
       await ended;
@@ -237,12 +237,12 @@ function playedNamespace(
     settled,
     close() {
       closed = true;
-      tellAll();
+      reportAll();
     },
     reopen() {
       if (!closed) return;
       closed = false;
-      tellAll();
+      reportAll();
     },
     ended: follow().catch((error) => {
       settle();
@@ -265,7 +265,7 @@ function labeledNamespaces(
   cluster: Cluster,
   options: LabeledNamespacesOptions,
 ): { readonly synced: Promise<void>; readonly ended: Promise<void> } {
-  const { selector, onLabeled, onUnlabeled, notice, signal, pause = PAUSE } = options;
+  const { selector, onLabeled, onUnlabeled, notice, signal, pause = DEFAULT_PAUSE_MS } = options;
   const { promise: synced, resolve: settle } = Promise.withResolvers<void>();
 
   function onRefused(): void {
@@ -303,16 +303,16 @@ function labeledNamespaces(
  * @param onRefused called the first time the request is forbidden (403). Of all other errors, only the first is logged.
  */
 async function untilAllowed(
-  ask: () => Promise<unknown>,
+  request: () => Promise<unknown>,
   onRefused: () => void,
-  { notice, signal, pause = PAUSE }: WatchSettings,
+  { notice, signal, pause = DEFAULT_PAUSE_MS }: WatchSettings,
 ): Promise<void> {
   let [refused, failed] = [false, false];
-  await retry(ask, {
+  await retry(request, {
     delayOf: () => 0,
     patience: Number.POSITIVE_INFINITY,
-    firstPause: pause,
-    longestPause: pause,
+    initialBackoffMs: pause,
+    maxBackoffMs: pause,
     onRetry(error) {
       if (error instanceof KubernetesError && error.status === 403) {
         if (!refused) onRefused();

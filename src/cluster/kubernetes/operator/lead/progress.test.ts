@@ -2,13 +2,13 @@ import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { askProgress, together } from './progress.ts';
+import { combineProgress, fetchProgress } from './progress.ts';
 
 const worker = { phase: 'playing', runsDone: 5, runs: 10, folder: 'x-0123abcd' } as const;
 
 test('adds up the runs that workers have played of their shares', () => {
   const measuring = { ...worker, phase: 'measuring', runsDone: 0, folder: null } as const;
-  assert.equal(together([measuring, worker, worker]), { ...worker, runsDone: 10, runs: 30 });
+  assert.equal(combineProgress([measuring, worker, worker]), { ...worker, runsDone: 10, runs: 30 });
 });
 
 test('counts runs that other workers played for one that does not answer', () => {
@@ -16,7 +16,7 @@ test('counts runs that other workers played for one that does not answer', () =>
     { ...worker, runsDone: 10, runsKnown: 28 },
     { ...worker, runsDone: 10, runsKnown: 26 },
   ];
-  assert.is(together(said).runsDone, 28);
+  assert.is(combineProgress(said).runsDone, 28);
 });
 
 test.run();
@@ -28,7 +28,7 @@ async function answered(listener: RequestListener) {
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const { port } = server.address() as AddressInfo;
   try {
-    return await askProgress('127.0.0.1', port, 120_000);
+    return await fetchProgress('127.0.0.1', port, 120_000);
   } finally {
     server.closeAllConnections();
     server.close();
@@ -61,7 +61,7 @@ test('returns null for an invalid response', async () => {
 });
 
 test('returns null if nothing listens', async () => {
-  assert.is(await askProgress('127.0.0.1', 1), null);
+  assert.is(await fetchProgress('127.0.0.1', 1), null);
 });
 
 test.run();

@@ -127,8 +127,8 @@ test('addAfter uses the earliest time, and earlier processing cancels it', async
 test('the pause of a failing key grows, and a success resets it', async () => {
   const told: (string | number)[] = [];
   const { queue, begun, end, fail, run, controller, pass, waits } = handWorked({
-    firstPause: 10,
-    longestPause: 35,
+    initialBackoffMs: 10,
+    maxBackoffMs: 35,
     onFailure: (key, error, pause) => told.push(key, (error as Error).message, pause),
   });
   const ran = run();
@@ -193,8 +193,8 @@ timedTest('never processes a key twice at once, and misses no change', async () 
   let most = 0;
   const queue = createQueue({
     workers: 3,
-    firstPause: 1,
-    longestPause: 4,
+    initialBackoffMs: 1,
+    maxBackoffMs: 4,
     async work(key) {
       assert.not.ok(atWork.has(key));
       atWork.add(key);

@@ -1,5 +1,5 @@
 // A custom queue, because p-queue does not deduplicate: it processes a key once for each time it is added.
-import { LONGEST_DELAY } from '../../../../base/runtime/longest-delay.ts';
+import { MAX_TIMER_DELAY_MS } from '../../../../base/runtime/max-timer-delay.ts';
 
 /** The clock of a queue, which tests replace. */
 export interface Clock {
@@ -18,9 +18,9 @@ export interface QueueOptions {
   readonly work: (key: string, signal: AbortSignal) => Promise<number | undefined>;
   /** Maximum number of keys to process concurrently. */
   readonly workers: number;
-  /** The backoff after the first failure of a key, in milliseconds. It doubles with each failure, up to `longestPause`. */
-  readonly firstPause?: number;
-  readonly longestPause?: number;
+  /** The backoff after the first failure of a key, in milliseconds. It doubles with each failure, up to `maxBackoffMs`. */
+  readonly initialBackoffMs?: number;
+  readonly maxBackoffMs?: number;
   /** Called for each failure, with the milliseconds until the retry. */
   readonly onFailure?: (key: string, error: unknown, pause: number) => void;
   readonly clock?: Clock;
@@ -41,8 +41,8 @@ export interface WorkQueue {
   run(signal: AbortSignal): Promise<void>;
 }
 
-const FIRST_PAUSE = 500;
-const LONGEST_PAUSE = 60_000;
+const INITIAL_BACKOFF_MS = 500;
+const MAX_BACKOFF_MS = 60_000;
 const CLOCK: Clock = {
   after(milliseconds, call) {
     const timer = setTimeout(call, milliseconds);
@@ -54,7 +54,7 @@ const CLOCK: Clock = {
 /** Creates a queue. It processes keys only while `run` is active. */
 export function createQueue(options: QueueOptions): WorkQueue {
   const { work, workers, onFailure = () => {}, clock = CLOCK } = options;
-  const { firstPause = FIRST_PAUSE, longestPause = LONGEST_PAUSE } = options;
+  const { initialBackoffMs = INITIAL_BACKOFF_MS, maxBackoffMs = MAX_BACKOFF_MS } = options;
   const waiting = new Set<string>();
   const working = new Set<string>();
   const later = new Map<string, { readonly at: number; readonly prevent: () => void }>();
@@ -68,7 +68,7 @@ export function createQueue(options: QueueOptions): WorkQueue {
 
   function addAfter(key: string, milliseconds: number): void {
     // Cap the delay at the timer's limit. A key with a longer delay is processed early, which is harmless.
-    const wait = Math.min(Math.max(0, milliseconds), LONGEST_DELAY);
+    const wait = Math.min(Math.max(0, milliseconds), MAX_TIMER_DELAY_MS);
     const at = clock.now() + wait;
     const before = later.get(key);
     if (before !== undefined && before.at <= at) return;
@@ -85,11 +85,11 @@ export function createQueue(options: QueueOptions): WorkQueue {
     for (const key of waiting) {
       if (working.size >= workers) return;
       // A key that is currently being processed stays queued until that processing has finished.
-      if (!working.has(key)) void pass(key, running.signal);
+      if (!working.has(key)) void processKey(key, running.signal);
     }
   }
 
-  async function pass(key: string, signal: AbortSignal): Promise<void> {
+  async function processKey(key: string, signal: AbortSignal): Promise<void> {
     waiting.delete(key);
     working.add(key);
     later.get(key)?.prevent();
@@ -99,8 +99,8 @@ export function createQueue(options: QueueOptions): WorkQueue {
       pauses.delete(key);
       if (again !== undefined && !signal.aborted) addAfter(key, again);
     } catch (error) {
-      const pause = pauses.get(key) ?? firstPause;
-      pauses.set(key, Math.min(2 * pause, longestPause));
+      const pause = pauses.get(key) ?? initialBackoffMs;
+      pauses.set(key, Math.min(2 * pause, maxBackoffMs));
       if (!signal.aborted) {
         onFailure(key, error, pause);
         addAfter(key, pause);

@@ -1,14 +1,14 @@
 import { createServer } from 'node:net';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { createLongestQueued, createMetrics, serveMetrics } from './metrics.ts';
+import { createMetrics, createQueueTimeTracker, serveMetrics } from './metrics.ts';
 
 const FIGURES = {
   leader: () => ({
     queueDepth: 3,
     simulations: { Running: 2, Queued: 1 },
     namespaces: {},
-    longestQueued: 7,
+    oldestQueued: 7,
     podFailures: { worker: 2 },
   }),
   requests: [
@@ -26,7 +26,7 @@ test('reads the figures at the time of the scrape', async () => {
       queueDepth: depth,
       simulations: states,
       namespaces: { played: 2, refused: 1 },
-      longestQueued: depth * 60,
+      oldestQueued: depth * 60,
       podFailures: { worker: depth },
     }),
     requests,
@@ -116,7 +116,7 @@ test.run();
 
 test('counts only Simulations that are still queued', () => {
   let now = 5000;
-  const longest = createLongestQueued(() => now);
+  const longest = createQueueTimeTracker(() => now);
   const all = (...states: string[]) =>
     states.map((state, index) => ({ uid: `${index}`, status: { state } }));
   assert.is(longest([]), 0);

@@ -6,7 +6,7 @@ import type { RequestCount } from '../../api/index.ts';
 import type { ParsedSimulation } from '../simulation.ts';
 
 /** Metric values that only the leader knows. */
-export interface LeaderFigures {
+export interface LeaderStats {
   /** Number of Simulations that are waiting to be reconciled. */
   readonly queueDepth: number;
   /** Number of Simulations in each state. States without Simulations may be omitted. */
@@ -14,16 +14,16 @@ export interface LeaderFigures {
   /** Number of namespaces whose Simulations are run (`played`), and number that lack the operator's Roles (`refused`). */
   readonly namespaces: Readonly<Record<string, number>>;
   /** The longest time that a Simulation has been queued, in seconds. */
-  readonly longestQueued: number;
+  readonly oldestQueued: number;
   /** Number of pods that failed since the operator became the leader, by component. */
   readonly podFailures: Readonly<Record<string, number>>;
 }
 
 /** The sources of an operator's metric values, which are read on each scrape. */
-export interface OperatorFigures {
+export interface OperatorMetricSources {
   readonly requests: readonly RequestCount[];
   /** Returns null if another operator is the leader. */
-  leader(): LeaderFigures | null;
+  leader(): LeaderStats | null;
 }
 
 export interface OperatorMetrics {
@@ -34,9 +34,9 @@ export interface OperatorMetrics {
 }
 
 /** Creates the metrics of an operator, including those of its process. */
-export function createMetrics(figures: OperatorFigures): OperatorMetrics {
-  const passes = { done: 0, failed: 0 };
-  const registry = createRegistry(metricsOf(figures, passes));
+export function createMetrics(sources: OperatorMetricSources): OperatorMetrics {
+  const reconciliations = { done: 0, failed: 0 };
+  const registry = createRegistry(defineMetrics(sources, reconciliations));
   const durations = new Histogram({
     name: 'gossip_operator_reconciliation_seconds',
     help: 'Duration of a reconciliation of a Simulation.',
@@ -46,15 +46,15 @@ export function createMetrics(figures: OperatorFigures): OperatorMetrics {
   return {
     text: () => registry.metrics(),
     reconciled(result, seconds) {
-      passes[result]++;
+      reconciliations[result]++;
       durations.observe(seconds);
     },
   };
 }
 
-function metricsOf(
-  { requests, leader }: OperatorFigures,
-  passes: Readonly<Record<string, number>>,
+function defineMetrics(
+  { requests, leader }: OperatorMetricSources,
+  reconciliations: Readonly<Record<string, number>>,
 ): Metric[] {
   const counted = (label: string, counts: Readonly<Record<string, number>> = {}) =>
     Object.entries(counts).map(([name, count]) => [{ [label]: name }, count] as const);
@@ -89,7 +89,7 @@ function metricsOf(
       name: 'gossip_queued_seconds',
       type: 'gauge',
       help: 'Longest time that a Simulation has been queued; 0 if none is queued.',
-      read: () => leader()?.longestQueued ?? 0,
+      read: () => leader()?.oldestQueued ?? 0,
     },
     {
       name: 'gossip_pod_failures_total',
@@ -110,7 +110,7 @@ function metricsOf(
       type: 'counter',
       help: 'Number of reconciliations by result.',
       labels: ['result'],
-      read: () => counted('result', passes),
+      read: () => counted('result', reconciliations),
     },
   ];
 }
@@ -124,7 +124,7 @@ type Known = Pick<ParsedSimulation, 'uid'> & { readonly status: { readonly state
  *
  * @param now returns the current time in milliseconds
  */
-export function createLongestQueued(
+export function createQueueTimeTracker(
   now = () => performance.now(),
 ): (simulations: readonly Known[]) => number {
   let since = new Map<string, number>();

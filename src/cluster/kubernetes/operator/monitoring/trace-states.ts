@@ -36,7 +36,7 @@ export function traceStates(tracing: Tracing, now = Date.now): StateTrace {
       };
       const { state = 'New' } = before.status;
       if (state in SPANS) {
-        const begin = since.get(key) ?? beginOf(before);
+        const begin = since.get(key) ?? inferStateStartTime(before);
         tracing.record({ ...about, name: SPANS[state as keyof typeof SPANS], begin });
       }
       since.set(key, end);
@@ -60,7 +60,7 @@ export function traceStates(tracing: Tracing, now = Date.now): StateTrace {
  * Infers from a Simulation's status when it entered its current state. A new leader needs this because it did not
  * observe the transition.
  */
-function beginOf({ created, status }: ParsedSimulation): number {
+function inferStateStartTime({ created, status }: ParsedSimulation): number {
   const running = status.conditions?.find(({ type }) => type === 'Running');
   if (status.state === 'Running' && running !== undefined)
     return Date.parse(running.lastTransitionTime);

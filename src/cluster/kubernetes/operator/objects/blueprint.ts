@@ -1,11 +1,11 @@
 import type { PodResources } from '../../../../simulation/estimate/index.ts';
-import { nodesPerHostOf } from '../../../../simulation/plan/deployment.ts';
+import { resolveNodesPerHost } from '../../../../simulation/plan/deployment.ts';
 import type { DeploymentSpec, SimulationSpec } from '../../../../simulation/plan/index.ts';
 import type { Metadata } from '../../api/index.ts';
 import {
+  createObjectNames,
   LABELS,
   MANAGER,
-  namesOf,
   SEED_ANNOTATION,
   START_ANNOTATION,
   simulationLabel,
@@ -17,10 +17,13 @@ import type { SimulationStatus } from '../status.ts';
 export type AcceptedGraph = NonNullable<SimulationStatus['accepted']>[number];
 
 /** Assumed number of edges per node for a graph in the storage. */
-const EDGES_A_NODE = 10;
+const ASSUMED_EDGES_PER_NODE = 10;
 
 /** Returns the number of edges of a graph. It is an estimate if only the runner reads the graph. */
-export function edgesOf({ nodes, edges = nodes * EDGES_A_NODE }: AcceptedGraph): number {
+export function estimateEdgeCount({
+  nodes,
+  edges = nodes * ASSUMED_EDGES_PER_NODE,
+}: AcceptedGraph): number {
   return edges;
 }
 
@@ -47,11 +50,11 @@ export interface Blueprint
 }
 
 /** The default for `startDeadlineSeconds`. */
-const START_DEADLINE = 600;
+const DEFAULT_START_DEADLINE_SECONDS = 600;
 
 /** Returns the names of a blueprint's objects. */
 export function namesFor({ simulation, graph }: Blueprint) {
-  return namesOf(simulation, graph);
+  return createObjectNames(simulation, graph);
 }
 
 /** Whether the nodes run on hosts. Otherwise, workers simulate whole runs in memory. */
@@ -63,23 +66,25 @@ export function onHosts({ deployment }: Pick<DeploymentSpec, 'deployment'>): boo
  * Returns a Simulation's effective deployment settings. For a live Simulation, the default of `nodesPerHost` depends on
  * the size of its largest graph.
  */
-export function deploymentOn(
+export function resolveDeployment(
   { spec: { live }, deployment }: Pick<Blueprint, 'deployment'> & { readonly spec: SimulationSpec },
   graphs: readonly AcceptedGraph[],
 ): DeploymentSpec {
   if (!live) return deployment;
-  const most = Math.max(...graphs.map(({ nodes }) => nodes));
-  return { ...deployment, nodesPerHost: nodesPerHostOf({ ...deployment, live }, most) };
+  const maxNodes = Math.max(...graphs.map(({ nodes }) => nodes));
+  return { ...deployment, nodesPerHost: resolveNodesPerHost({ ...deployment, live }, maxNodes) };
 }
 
 /** Returns the number of pods in the Job of hosts or workers. */
-export function podsOf(deployment: DeploymentSpec, nodes: number): number {
+export function countPods(deployment: DeploymentSpec, nodes: number): number {
   if (!onHosts(deployment)) return deployment.parallelism ?? 1;
   return Math.ceil(nodes / (deployment.nodesPerHost ?? 1));
 }
 
 /** Returns how long pods may take to start, in seconds. */
-export function startDeadlineOf({ startDeadlineSeconds = START_DEADLINE }: DeploymentSpec): number {
+export function startDeadlineOf({
+  startDeadlineSeconds = DEFAULT_START_DEADLINE_SECONDS,
+}: DeploymentSpec): number {
   return startDeadlineSeconds;
 }
 
@@ -87,7 +92,7 @@ export function startDeadlineOf({ startDeadlineSeconds = START_DEADLINE }: Deplo
 export type Component = 'host' | 'runner' | 'worker';
 
 /** Returns the labels of all objects for a graph of a Simulation. */
-export function labelsOf({ simulation, graph }: Blueprint): Record<string, string> {
+export function createLabels({ simulation, graph }: Blueprint): Record<string, string> {
   return {
     [LABELS.name]: 'gossip',
     [LABELS.managedBy]: MANAGER,
@@ -98,7 +103,7 @@ export function labelsOf({ simulation, graph }: Blueprint): Record<string, strin
 
 /** Returns the labels by which Services and NetworkPolicies select the pods of a component. */
 export function podLabels(blueprint: Blueprint, component: Component): Record<string, string> {
-  return { ...labelsOf(blueprint), [LABELS.component]: component };
+  return { ...createLabels(blueprint), [LABELS.component]: component };
 }
 
 /** Returns the metadata for an object that the Simulation owns, so that the object is deleted with the Simulation. */
@@ -107,7 +112,7 @@ export function ownedMetadata(blueprint: Blueprint, name: string): Metadata {
   return {
     name,
     namespace: simulation.namespace,
-    labels: labelsOf(blueprint),
+    labels: createLabels(blueprint),
     ownerReferences: [
       {
         apiVersion: 'gossip.io/v1',

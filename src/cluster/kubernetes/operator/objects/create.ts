@@ -10,27 +10,27 @@ import {
 import type { Certificates } from '../../../tls/credentials.ts';
 import { type Cluster, JOB, type Job, NETWORK_POLICY, SECRET, SERVICE } from '../../api/index.ts';
 import { readClusterDomain } from '../../assignment/dns.ts';
-import { namesOf, REQUESTED_ANNOTATION } from '../names.ts';
+import { createObjectNames, REQUESTED_ANNOTATION } from '../names.ts';
 import type { Decision, Removal } from '../observation.ts';
 import type { OperatorSettings } from '../settings.ts';
-import { measurementOf, type ParsedSimulation } from '../simulation.ts';
+import { type ParsedSimulation, resolveMeasurement } from '../simulation.ts';
 import type { AcceptedStatus } from '../status.ts';
 import {
   type AcceptedGraph,
   type Blueprint,
-  deploymentOn,
-  edgesOf,
+  countPods,
+  estimateEdgeCount,
   namesFor,
   onHosts,
-  podsOf,
+  resolveDeployment,
 } from './blueprint.ts';
 import { hostsJob } from './hosts-job.ts';
 import { hostsService, networkPolicy } from './network.ts';
 import { runnerJob, workersJob } from './runner-job.ts';
-import { isEncrypted, secretOf } from './secret.ts';
+import { buildSecret, isEncrypted } from './secret.ts';
 
 /** Creates the blueprint for the objects of a graph. Returns null if the spec is invalid. */
-export function blueprintOf(
+export function createBlueprint(
   simulation: ParsedSimulation,
   status: AcceptedStatus,
   graph: number,
@@ -40,15 +40,15 @@ export function blueprintOf(
   if (typeof requested === 'string') return null;
   const { spec } = requested;
   const { seed, startTime, accepted } = status;
-  const deployment = deploymentOn(requested, accepted);
-  const played = onHosts(deployment) ? [accepted[graph]] : accepted;
-  const size = largest(played);
+  const deployment = resolveDeployment(requested, accepted);
+  const assignedGraphs = onHosts(deployment) ? [accepted[graph]] : accepted;
+  const size = largest(assignedGraphs);
   const live = spec.live ? liveResources(size, deployment.nodesPerHost!, namedViews(spec)) : null;
   return {
     ...settings,
     simulation: { name, namespace, uid },
     kueue,
-    spec: { ...spec, seed, ...measurementOf(simulation) },
+    spec: { ...spec, seed, ...resolveMeasurement(simulation) },
     deployment,
     graphs: accepted,
     graph,
@@ -56,7 +56,7 @@ export function blueprintOf(
     resources: onHosts(deployment)
       ? (live?.host ?? hostResources(size, deployment.nodesPerHost))
       : workerResources(size, keepsObjects(spec), namedViews(spec)),
-    runnerResources: live?.runner ?? runnerResources(size, podsOf(deployment, size.nodes)),
+    runnerResources: live?.runner ?? runnerResources(size, countPods(deployment, size.nodes)),
   };
 }
 
@@ -65,7 +65,7 @@ function largest(graphs: readonly AcceptedGraph[]): { nodes: number; edges: numb
   let edges = 0;
   for (const graph of graphs) {
     nodes = Math.max(nodes, graph.nodes);
-    edges = Math.max(edges, edgesOf(graph));
+    edges = Math.max(edges, estimateEdgeCount(graph));
   }
   return { nodes, edges };
 }
@@ -86,7 +86,7 @@ export async function createObjects(
   const policy = await cluster.apply(NETWORK_POLICY, networkPolicy(blueprint), { signal });
   const token = randomBytes(TOKEN_BYTES).toString('base64url');
   const certificates = isEncrypted(blueprint) ? await certificatesFor(blueprint) : null;
-  await cluster.create(SECRET, secretOf(blueprint, policy, { token, certificates }), { signal });
+  await cluster.create(SECRET, buildSecret(blueprint, policy, { token, certificates }), { signal });
   const hosted = onHosts(blueprint.deployment);
   if (hosted) await cluster.apply(SERVICE, hostsService(blueprint), { signal });
   for (const job of hosted
@@ -103,7 +103,7 @@ export async function createObjects(
  * Updates a Job's parallelism so that it can run more pods. Does nothing if the Job has changed in the meantime,
  * because that change triggers another reconciliation.
  */
-export async function widen(
+export async function updateParallelism(
   cluster: Cluster,
   { job, parallelism }: NonNullable<Decision['widen']>,
   signal: AbortSignal,
@@ -128,7 +128,7 @@ export async function removeObjects(
   signal: AbortSignal,
 ): Promise<void> {
   const { namespace } = simulation;
-  const names = namesOf(simulation, graph);
+  const names = createObjectNames(simulation, graph);
   if (policy) await cluster.delete(NETWORK_POLICY, { namespace, name: names.hosts }, { signal });
   if (hosts) await cluster.delete(SERVICE, { namespace, name: names.hosts }, { signal });
   const jobs = [...(runner ? [names.runner] : []), ...(hosts ? [names.hosts] : [])];
@@ -141,7 +141,7 @@ export async function removeObjects(
  * How long certificates are valid, in milliseconds. The lifetime is long because a Simulation may be suspended for
  * months. Only the Simulation's own pods trust the certificates, which are deleted when it ends.
  */
-const LIFETIME = 365 * 86_400_000;
+const CERTIFICATE_LIFETIME_MS = 365 * 86_400_000;
 
 /**
  * Creates certificates for a graph's hosts and their runner. The certificates include the hosts' DNS names, for tools
@@ -153,5 +153,5 @@ async function certificatesFor(blueprint: Blueprint): Promise<Certificates> {
   const names = [`*.${service}`, `*.${service}.${domain}`];
   // Loaded lazily, because an operator on standby needs no certificates.
   const { makeCertificates } = await import('../../../tls/make-certificates.ts');
-  return makeCertificates(new Date(Date.now() + LIFETIME), names);
+  return makeCertificates(new Date(Date.now() + CERTIFICATE_LIFETIME_MS), names);
 }

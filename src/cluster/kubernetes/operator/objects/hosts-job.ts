@@ -1,7 +1,13 @@
 import type { Job } from '../../api/index.ts';
 import { HOST_PORT, PEER_PORT } from '../names.ts';
-import { type Blueprint, namesFor, podsOf, startDeadlineOf } from './blueprint.ts';
-import { customCodeParts, IGNORE_DISRUPTIONS, jobOf, podTemplate, resourcesOf } from './pod.ts';
+import { type Blueprint, countPods, namesFor, startDeadlineOf } from './blueprint.ts';
+import {
+  buildJob,
+  customCodeParts,
+  IGNORE_DISRUPTIONS,
+  mergeResources,
+  podTemplate,
+} from './pod.ts';
 import { credentialFiles, encryptionFlags, isEncrypted } from './secret.ts';
 
 /** The folder with a host's certificate. */
@@ -18,14 +24,14 @@ const STARTUP_PERIOD = 1;
  */
 export function hostsJob(blueprint: Blueprint): Job {
   const names = namesFor(blueprint);
-  const hosts = podsOf(blueprint.deployment, blueprint.graphs[blueprint.graph].nodes);
+  const hosts = countPods(blueprint.deployment, blueprint.graphs[blueprint.graph].nodes);
   const encrypted = isEncrypted(blueprint);
   const code = customCodeParts(blueprint.deployment);
   const credentials = { secretName: names.secret, items: credentialFiles(blueprint, 'host') };
-  return jobOf(blueprint, names.hosts, {
+  return buildJob(blueprint, names.hosts, {
     completionMode: 'Indexed',
     completions: hosts,
-    parallelism: hostsAtOnce(hosts, 0),
+    parallelism: computeHostParallelism(hosts, 0),
     backoffLimitPerIndex: RETRIES,
     // A run needs all hosts.
     maxFailedIndexes: 0,
@@ -55,7 +61,7 @@ export function hostsJob(blueprint: Blueprint): Job {
           { name: 'grpc', containerPort: HOST_PORT },
           { name: 'peers', containerPort: PEER_PORT },
         ],
-        resources: resourcesOf(blueprint.resources, blueprint.deployment.pod?.resources),
+        resources: mergeResources(blueprint.resources, blueprint.deployment.pod?.resources),
         startupProbe: {
           // The kubelet's gRPC probes do not support TLS.
           ...(encrypted
@@ -83,16 +89,16 @@ export function hostsJob(blueprint: Blueprint): Job {
 }
 
 /**
- * The size of a wave of hosts that start together: `WAVE`, or the fraction `SHARE` of the ready hosts if that is
+ * The size of a wave of hosts that start together: `MIN_WAVE_SIZE`, or the fraction `WAVE_FRACTION` of the ready hosts if that is
  * larger. Waves can grow because many ready hosts imply many machines.
  */
-const WAVE = 16;
-const SHARE = 1 / 8;
+const MIN_WAVE_SIZE = 16;
+const WAVE_FRACTION = 1 / 8;
 
 /**
  * Returns how many host pods may exist while `ready` hosts are ready: the ready hosts plus one wave that is starting.
  * This keeps a cluster with insufficient capacity from filling up with pods that cannot start.
  */
-export function hostsAtOnce(hosts: number, ready: number): number {
-  return Math.min(hosts, ready + Math.max(WAVE, Math.floor(ready * SHARE)));
+export function computeHostParallelism(hosts: number, ready: number): number {
+  return Math.min(hosts, ready + Math.max(MIN_WAVE_SIZE, Math.floor(ready * WAVE_FRACTION)));
 }

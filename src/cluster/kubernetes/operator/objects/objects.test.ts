@@ -11,9 +11,9 @@ import { LABELS, simulationLabel } from '../names.ts';
 import type { Blueprint } from './blueprint.ts';
 import { hostsJob } from './hosts-job.ts';
 import { hostsService, networkPolicy } from './network.ts';
-import { resourcesOf } from './pod.ts';
+import { mergeResources } from './pod.ts';
 import { runnerJob, workersJob } from './runner-job.ts';
-import { assignmentOf, secretOf } from './secret.ts';
+import { buildAssignment, buildSecret } from './secret.ts';
 
 const certificates = await makeCertificates(new Date(Date.now() + 60_000));
 
@@ -137,7 +137,7 @@ test('all pods mount custom code and may run it', () => {
 });
 
 test('hosts and their runner each have their own certificate and key only', () => {
-  const secret = secretOf(blueprint(), {}, { token: 't', certificates });
+  const secret = buildSecret(blueprint(), {}, { token: 't', certificates });
   for (const [role, job] of Object.entries({
     host: hostsJob(blueprint()),
     runner: runnerJob(blueprint()),
@@ -240,7 +240,7 @@ test('the Simulation owns all objects except the Secret, which the NetworkPolicy
   }
   const policy = networkPolicy(of);
   const stored = { ...policy, metadata: { ...policy.metadata, uid: 'p' } };
-  const secret = secretOf(of, stored, { token: 't', certificates: null });
+  const secret = buildSecret(of, stored, { token: 't', certificates: null });
   assert.equal(
     secret.metadata?.ownerReferences?.map(({ kind, uid }) => [kind, uid]),
     [['NetworkPolicy', 'p']],
@@ -277,12 +277,12 @@ test('runners can parse the assignment', () => {
     { nodesPerHost: 4 },
     { deployment: 'memory' as const, parallelism: 3 },
   ]) {
-    const assignment = assignmentOf(blueprint(deployment));
+    const assignment = buildAssignment(blueprint(deployment));
     assert.equal(parseAssignment(JSON.stringify(assignment), 'x'), assignment);
     assert.is(assignment.timestamp, '2026-11-23-06-07-08');
     assert.is(assignment.graphs[1].sha256, null);
   }
-  const { play } = assignmentOf(blueprint({ nodesPerHost: 4 }));
+  const { play } = buildAssignment(blueprint({ nodesPerHost: 4 }));
   assert.equal(play, {
     on: 'hosts',
     graph: 1,
@@ -297,14 +297,14 @@ test('runners can parse the assignment', () => {
 test('a resource in spec.pod replaces both our request and our limit', () => {
   const ours = figures('48Mi');
   const disk = 'ephemeral-storage';
-  const { requests, limits } = resourcesOf(ours);
+  const { requests, limits } = mergeResources(ours);
   assert.equal(requests, { ...ours.requests, [disk]: requests[disk] });
   assert.equal(limits, { ...ours.limits, [disk]: limits[disk] });
-  assert.equal(resourcesOf(ours, { requests: { memory: '1Gi' } }), {
+  assert.equal(mergeResources(ours, { requests: { memory: '1Gi' } }), {
     requests: { cpu: '10m', memory: '1Gi', [disk]: requests[disk] },
     limits: { [disk]: limits[disk] },
   });
-  assert.equal(resourcesOf(ours, { limits: { memory: '9Mi', cpu: '1', [disk]: '1Gi' } }), {
+  assert.equal(mergeResources(ours, { limits: { memory: '9Mi', cpu: '1', [disk]: '1Gi' } }), {
     requests: {},
     limits: { memory: '9Mi', cpu: '1', [disk]: '1Gi' },
   });

@@ -10,7 +10,7 @@ import type {
 import { nodeOptions } from '../../../../simulation/estimate/index.ts';
 import type { DeploymentSpec } from '../../../../simulation/plan/index.ts';
 import type { Job, Json, Metadata } from '../../api/index.ts';
-import { queueOf } from '../names.ts';
+import { findQueueName } from '../names.ts';
 import { type Blueprint, type Component, jobMetadata, podLabels } from './blueprint.ts';
 
 /** The fields of a container that differ between components. */
@@ -18,7 +18,7 @@ export type ContainerParts = Pick<Json<V1Container>, 'args' | 'resources'> &
   Partial<Json<V1Container>>;
 
 /** Annotations that tell autoscalers not to evict pods, because evicting a pod loses the run in progress. */
-const UNDISTURBED = {
+const NO_EVICTION_ANNOTATIONS = {
   'cluster-autoscaler.kubernetes.io/safe-to-evict': 'false',
   'karpenter.sh/do-not-disrupt': 'true',
 };
@@ -53,7 +53,7 @@ export function podTemplate(
   return {
     metadata: {
       labels: { ...pod.labels, ...podLabels(blueprint, component) },
-      annotations: { ...UNDISTURBED, ...pod.annotations },
+      annotations: { ...NO_EVICTION_ANNOTATIONS, ...pod.annotations },
     },
     spec: {
       restartPolicy: 'Never',
@@ -61,7 +61,7 @@ export function podTemplate(
       automountServiceAccountToken: false,
       terminationGracePeriodSeconds: GRACE_SECONDS,
       securityContext: RESTRICTED.pod,
-      ...given({
+      ...omitUndefined({
         nodeSelector: pod.nodeSelector,
         tolerations: pod.tolerations,
         priorityClassName: pod.priorityClassName,
@@ -72,13 +72,13 @@ export function podTemplate(
         {
           name: component,
           image: blueprint.image,
-          ...given({ imagePullPolicy: blueprint.pullPolicy }),
+          ...omitUndefined({ imagePullPolicy: blueprint.pullPolicy }),
           terminationMessagePath: '/dev/termination-log',
           // If a process leaves no message, Kubernetes uses the last lines of its log.
           terminationMessagePolicy: 'FallbackToLogsOnError',
           securityContext: RESTRICTED.container,
           ...container,
-          env: [...(container.env ?? []), ...heapOf(container.resources)],
+          env: [...(container.env ?? []), ...createHeapEnv(container.resources)],
         },
       ],
     },
@@ -86,7 +86,7 @@ export function podTemplate(
 }
 
 /** Returns the NODE_OPTIONS variable that lets V8 use most of the container's memory. By default, V8 uses only half. */
-function heapOf(resources: ContainerParts['resources']): Json<V1EnvVar>[] {
+function createHeapEnv(resources: ContainerParts['resources']): Json<V1EnvVar>[] {
   const memory = resources?.limits?.memory;
   return memory === undefined ? [] : [{ name: 'NODE_OPTIONS', value: nodeOptions(memory) }];
 }
@@ -101,24 +101,29 @@ const DISK = { least: '16Mi', most: '128Mi' };
  * Merges a container's default resources with those that the Simulation specifies. If the Simulation sets a request or
  * a limit for a resource such as cpu, both defaults for that resource are dropped.
  */
-export function resourcesOf(
-  ours: { readonly requests: object; readonly limits: object },
-  theirs: NonNullable<Blueprint['deployment']['pod']>['resources'] = {},
+export function mergeResources(
+  defaults: { readonly requests: object; readonly limits: object },
+  overrides: NonNullable<Blueprint['deployment']['pod']>['resources'] = {},
 ): { requests: Record<string, string>; limits: Record<string, string> } {
-  const said = { ...theirs.requests, ...theirs.limits };
-  const unsaid = (figures: object) =>
-    Object.fromEntries(Object.entries(figures).filter(([name]) => !Object.hasOwn(said, name)));
+  const overridden = { ...overrides.requests, ...overrides.limits };
+  const omitOverridden = (quantities: object) =>
+    Object.fromEntries(
+      Object.entries(quantities).filter(([name]) => !Object.hasOwn(overridden, name)),
+    );
   return {
     requests: {
-      ...unsaid({ ...ours.requests, 'ephemeral-storage': DISK.least }),
-      ...theirs.requests,
+      ...omitOverridden({ ...defaults.requests, 'ephemeral-storage': DISK.least }),
+      ...overrides.requests,
     },
-    limits: { ...unsaid({ ...ours.limits, 'ephemeral-storage': DISK.most }), ...theirs.limits },
+    limits: {
+      ...omitOverridden({ ...defaults.limits, 'ephemeral-storage': DISK.most }),
+      ...overrides.limits,
+    },
   };
 }
 
 /** Returns the fields that have a value. */
-function given<T extends object>(fields: T): Partial<T> {
+function omitUndefined<T extends object>(fields: T): Partial<T> {
   return Object.fromEntries(
     Object.entries(fields).filter(([, value]) => value !== undefined),
   ) as Partial<T>;
@@ -141,10 +146,10 @@ export interface CustomCodeParts {
 /** Returns the flags, volumes and mounts for a Simulation's custom code. The lists are empty if it has no custom code. */
 export function customCodeParts(deployment: DeploymentSpec): CustomCodeParts {
   const named = FIELDS.filter((field) => deployment[field] !== undefined);
-  const pathOf = (field: string) => `/etc/gossip-${field}`;
+  const mountPathOf = (field: string) => `/etc/gossip-${field}`;
   return {
-    args: named.flatMap((field) => [`--${field}`, pathOf(field)]),
-    volumeMounts: named.map((name) => ({ name, mountPath: pathOf(name), readOnly: true })),
+    args: named.flatMap((field) => [`--${field}`, mountPathOf(field)]),
+    volumeMounts: named.map((name) => ({ name, mountPath: mountPathOf(name), readOnly: true })),
     volumes: named.map((name) => ({ name, configMap: { name: deployment[name] } })),
   };
 }
@@ -170,7 +175,7 @@ export const FAIL_ON_BAD_INPUT: Json<V1PodFailurePolicyRule> = {
 };
 
 /** Builds a Job that the Simulation owns. If the Simulation is in a Kueue queue, the Job joins the same queue. */
-export function jobOf(blueprint: Blueprint, name: string, spec: Json<V1JobSpec>): Job {
+export function buildJob(blueprint: Blueprint, name: string, spec: Json<V1JobSpec>): Job {
   return {
     apiVersion: 'batch/v1',
     kind: 'Job',
@@ -180,7 +185,10 @@ export function jobOf(blueprint: Blueprint, name: string, spec: Json<V1JobSpec>)
       podReplacementPolicy: 'Failed',
       ...spec,
       // Kueue admits `parallelism` pods as a unit, so request all pods at once.
-      ...(queueOf(blueprint.kueue) !== null && { suspend: true, parallelism: spec.completions }),
+      ...(findQueueName(blueprint.kueue) !== null && {
+        suspend: true,
+        parallelism: spec.completions,
+      }),
     },
   };
 }

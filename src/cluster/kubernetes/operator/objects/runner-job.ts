@@ -1,14 +1,14 @@
 import type { Job } from '../../api/index.ts';
 import { PROGRESS_PORT } from '../names.ts';
-import { type Blueprint, type Component, namesFor, podsOf } from './blueprint.ts';
+import { type Blueprint, type Component, countPods, namesFor } from './blueprint.ts';
 import {
+  buildJob,
   type ContainerParts,
   customCodeParts,
   FAIL_ON_BAD_INPUT,
   IGNORE_DISRUPTIONS,
-  jobOf,
+  mergeResources,
   podTemplate,
-  resourcesOf,
 } from './pod.ts';
 import { credentialFiles, encryptionFlags } from './secret.ts';
 
@@ -20,20 +20,20 @@ const RETRIES = 6;
  * otherwise be stuck in the queue while its hosts hold their resources.
  */
 export function runnerJob(blueprint: Blueprint): Job {
-  return jobOf({ ...blueprint, kueue: {} }, namesFor(blueprint).runner, {
+  return buildJob({ ...blueprint, kueue: {} }, namesFor(blueprint).runner, {
     completions: 1,
     parallelism: 1,
     backoffLimit: RETRIES,
     podFailurePolicy: { rules: [FAIL_ON_BAD_INPUT, ...IGNORE_DISRUPTIONS] },
-    template: playerPod(blueprint, 'runner', resourcesOf(blueprint.runnerResources)),
+    template: executorPodTemplate(blueprint, 'runner', mergeResources(blueprint.runnerResources)),
   });
 }
 
 /** Returns the Job of the workers (deployment: memory), which share the runs of all graphs. */
 export function workersJob(blueprint: Blueprint): Job {
-  const workers = podsOf(blueprint.deployment, 0);
-  const resources = resourcesOf(blueprint.resources, blueprint.deployment.pod?.resources);
-  return jobOf(blueprint, namesFor(blueprint).hosts, {
+  const workers = countPods(blueprint.deployment, 0);
+  const resources = mergeResources(blueprint.resources, blueprint.deployment.pod?.resources);
+  return buildJob(blueprint, namesFor(blueprint).hosts, {
     completionMode: 'Indexed',
     completions: workers,
     parallelism: workers,
@@ -43,7 +43,7 @@ export function workersJob(blueprint: Blueprint): Job {
     // workers is unsafe, because they may hang.
     successPolicy: { rules: [{ succeededCount: 1 }] },
     podFailurePolicy: { rules: [FAIL_ON_BAD_INPUT, ...IGNORE_DISRUPTIONS] },
-    template: playerPod(blueprint, 'worker', resources),
+    template: executorPodTemplate(blueprint, 'worker', resources),
   });
 }
 
@@ -54,7 +54,7 @@ const ASSIGNMENT = '/etc/gossip';
 const TERMINATION_LOG = '/dev/termination-log';
 
 /** Returns the pod template of a runner or worker, which executes an assignment. */
-function playerPod(
+function executorPodTemplate(
   blueprint: Blueprint,
   component: Component,
   resources: ContainerParts['resources'],

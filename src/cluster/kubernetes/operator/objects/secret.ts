@@ -4,10 +4,10 @@ import type { Certificates, Role } from '../../../tls/credentials.ts';
 import type { NetworkPolicy, Secret } from '../../api/index.ts';
 import {
   type Blueprint,
-  labelsOf,
+  countPods,
+  createLabels,
   namesFor,
   onHosts,
-  podsOf,
   startDeadlineOf,
 } from './blueprint.ts';
 
@@ -22,7 +22,7 @@ export interface HostCredentials {
  * Returns the Secret with the hosts' credentials and the runner's assignment. The NetworkPolicy owns the Secret: the
  * operator is not allowed to delete Secrets, but deleting the policy garbage-collects the Secret.
  */
-export function secretOf(
+export function buildSecret(
   blueprint: Blueprint,
   policy: NetworkPolicy,
   credentials: HostCredentials,
@@ -35,7 +35,7 @@ export function secretOf(
     metadata: {
       name: namesFor(blueprint).secret,
       namespace: blueprint.simulation.namespace,
-      labels: labelsOf(blueprint),
+      labels: createLabels(blueprint),
       ownerReferences: [
         { apiVersion: 'networking.k8s.io/v1', kind: 'NetworkPolicy', name, uid, controller: true },
       ],
@@ -45,30 +45,30 @@ export function secretOf(
     stringData: {
       token,
       ...(certificates && credentialData(certificates)),
-      'assignment.json': JSON.stringify(assignmentOf(blueprint)),
+      'assignment.json': JSON.stringify(buildAssignment(blueprint)),
     },
   };
 }
 
 /** Returns the assignment for the runner of a graph, or for each of the workers. */
-export function assignmentOf(blueprint: Blueprint): Assignment {
+export function buildAssignment(blueprint: Blueprint): Assignment {
   const { simulation, spec, deployment, graphs, graph, results } = blueprint;
   const names = namesFor(blueprint);
   const play: Assignment['play'] = onHosts(deployment)
     ? {
         on: 'hosts',
         graph,
-        hosts: podsOf(deployment, graphs[graph].nodes),
+        hosts: countPods(deployment, graphs[graph].nodes),
         nodesPerHost: deployment.nodesPerHost ?? 1,
         job: names.hosts,
         service: names.hosts,
         startDeadlineSeconds: startDeadlineOf(deployment),
       }
-    : { on: 'memory', workers: podsOf(deployment, 0) };
+    : { on: 'memory', workers: countPods(deployment, 0) };
   return {
     simulation,
     spec,
-    timestamp: timestampOf(blueprint.startTime),
+    timestamp: formatManifestTimestamp(blueprint.startTime),
     graphs: graphs.map(({ name, sha256 = null }) => ({ name, sha256 })),
     results,
     play,
@@ -77,7 +77,7 @@ export function assignmentOf(blueprint: Blueprint): Assignment {
 }
 
 /** Converts an ISO 8601 time to the UTC timestamp format of simulation manifests. */
-function timestampOf(time: string): string {
+function formatManifestTimestamp(time: string): string {
   return new Date(time).toISOString().slice(0, 19).replace(/[T:]/g, '-');
 }
 
@@ -92,7 +92,9 @@ export function isEncrypted({ deployment }: Pick<Blueprint, 'deployment'>): bool
 function credentialData(certificates: Certificates): Record<string, string> {
   const roles = Object.entries(certificates);
   return Object.fromEntries(
-    roles.flatMap(([role, own]) => PARTS.map((part) => [`${role}-${part}.pem`, own[part]])),
+    roles.flatMap(([role, credentials]) =>
+      PARTS.map((part) => [`${role}-${part}.pem`, credentials[part]]),
+    ),
   );
 }
 

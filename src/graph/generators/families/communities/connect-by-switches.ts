@@ -37,11 +37,11 @@ export function connectBySwitches(
     const { starts, members } = groupBy(partOf.length, count, (node) => partOf[node]);
     let joined = 0;
     // Skip component 0, which is the largest.
-    for (let part = 1; part < count; part++) {
+    for (let component = 1; component < count; component++) {
       for (let tries = 0; tries < TRIES; tries++) {
-        const node = members[starts[part] + draw(starts[part + 1] - starts[part])];
+        const node = members[starts[component] + draw(starts[component + 1] - starts[component])];
         const rows = draw(2) === 0 ? within : between;
-        if (!switchIn(rows, rows === within, node, partOf, layout, draw)) continue;
+        if (!trySwitch(rows, rows === within, node, partOf, layout, draw)) continue;
         joined++;
         break;
       }
@@ -57,11 +57,11 @@ export function connectBySwitches(
  * Either both edges are within one community, or both are between communities. Returns false if the drawn edges are
  * unsuitable.
  */
-function switchIn(
+function trySwitch(
   rows: NeighborRows,
   isWithin: boolean,
   a: number,
-  partOf: Uint32Array,
+  componentOf: Uint32Array,
   { communities, starts }: CommunityLayout,
   draw: (range: number) => number,
 ): boolean {
@@ -69,7 +69,7 @@ function switchIn(
   const community = communities[a];
   const first = isWithin ? starts[community] : 0;
   const x = first + draw((isWithin ? starts[community + 1] : communities.length) - first);
-  if (partOf[x] === partOf[a] || lengths[a] === 0 || lengths[x] === 0) return false;
+  if (componentOf[x] === componentOf[a] || lengths[a] === 0 || lengths[x] === 0) return false;
   const b = neighbors[offsets[a] + draw(lengths[a])];
   const y = neighbors[offsets[x] + draw(lengths[x])];
   if (!isWithin && (communities[x] === community || communities[y] === communities[b]))

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { inputError } from '../../../../base/errors/index.ts';
 import { pow, sequence } from '../../../../base/random/index.ts';
 import { firstAbove } from '../../../search.ts';
-import { createFamily, expectEdges, type Made } from '../../family.ts';
+import { createFamily, expectEdges, type GeneratorResult } from '../../family.ts';
 import { integer, nodeCount, probability, real } from '../../parameters.ts';
 import { requireNodes } from './sizes.ts';
 
@@ -85,7 +85,7 @@ interface FarzParameters {
  *
  * @param draw returns numbers in [0, 1)
  */
-function growFarz(parameters: FarzParameters, draw: () => number): Made {
+function growFarz(parameters: FarzParameters, draw: () => number): GeneratorResult {
   const { nodeCount: n, communityCount: k, m, beta, phi, b } = parameters;
   const edges = expectEdges(n * m);
   const communities = new Uint32Array(n);
@@ -100,7 +100,7 @@ function growFarz(parameters: FarzParameters, draw: () => number): Made {
     neighbors[other].push(node);
   }
 
-  function addEdgeOf(node: number): void {
+  function addEdgeFrom(node: number): void {
     let community = communities[node];
     if (draw() >= beta) {
       if (k === 1) return;
@@ -120,8 +120,8 @@ function growFarz(parameters: FarzParameters, draw: () => number): Made {
     const place = draw() * (node + k * phi);
     communities[node] = place < node ? communities[Math.floor(place)] : Math.floor(draw() * k);
     members[communities[node]].push(node);
-    addEdgeOf(node);
-    for (let edge = 1; edge < m; edge++) addEdgeOf(Math.floor(draw() * (node + 1)));
+    addEdgeFrom(node);
+    for (let edge = 1; edge < m; edge++) addEdgeFrom(Math.floor(draw() * (node + 1)));
   }
   return { graph: edges.toGraph(n), communities };
 }
@@ -163,44 +163,46 @@ function createProgramChooser(
   return (node: number, candidates: readonly number[]): number | null => {
     const chosen = draw() < epsilon ? null : choose(node, candidates);
     if (chosen !== null) return chosen;
-    const others = candidates.filter((one) => one !== node && !neighbors[node].includes(one));
+    const others = candidates.filter(
+      (candidate) => candidate !== node && !neighbors[node].includes(candidate),
+    );
     const place = Math.floor(draw() * others.length);
     return place === 0 ? null : others[place];
   };
 }
 
 /**
- * Creates a function that chooses a candidate at random, weighted by its number of common neighbors (`ofCommon`) and by
- * the difference in degree (`ofDifference`).
+ * Creates a function that chooses a candidate at random, weighted by its number of common neighbors (`commonNeighborWeights`) and by
+ * the difference in degree (`degreeDifferenceWeights`).
  */
 function createWeightedChooser(
   neighbors: readonly (readonly number[])[],
   draw: () => number,
-  ofCommon: Float64Array,
-  ofDifference: Float64Array,
+  commonNeighborWeights: Float64Array,
+  degreeDifferenceWeights: Float64Array,
 ) {
-  const n = ofCommon.length;
+  const n = commonNeighborWeights.length;
   /** Number of neighbors that each node has in common with the edge's first node; all 0 between calls. */
   const common = new Uint32Array(n);
   const sums = new Float64Array(n);
 
   return (node: number, candidates: readonly number[]): number | null => {
-    const own = neighbors[node];
-    for (const neighbor of own) for (const next of neighbors[neighbor]) common[next]++;
+    const nodeNeighbors = neighbors[node];
+    for (const neighbor of nodeNeighbors) for (const next of neighbors[neighbor]) common[next]++;
     // Excludes the node itself and its neighbors.
     common[node] = n;
-    for (const neighbor of own) common[neighbor] = n;
+    for (const neighbor of nodeNeighbors) common[neighbor] = n;
     let sum = 0;
     for (let i = 0; i < candidates.length; i++) {
       const shared = common[candidates[i]];
       if (shared < n) {
-        const difference = Math.abs(own.length - neighbors[candidates[i]].length);
-        sum += ofCommon[shared] * ofDifference[difference];
+        const difference = Math.abs(nodeNeighbors.length - neighbors[candidates[i]].length);
+        sum += commonNeighborWeights[shared] * degreeDifferenceWeights[difference];
       }
       sums[i] = sum;
     }
     common[node] = 0;
-    for (const neighbor of own) {
+    for (const neighbor of nodeNeighbors) {
       common[neighbor] = 0;
       for (const next of neighbors[neighbor]) common[next] = 0;
     }

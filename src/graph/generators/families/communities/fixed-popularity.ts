@@ -3,7 +3,7 @@ import { inputError } from '../../../../base/errors/index.ts';
 import { deriveKey, integer as drawInteger, type Key } from '../../../../base/random/index.ts';
 import { createEdgeSet, type EdgeSet } from '../../edge-set.ts';
 import { createFamily } from '../../family.ts';
-import { integer, MOST_EDGES, nodeCount } from '../../parameters.ts';
+import { integer, MAX_EDGES, nodeCount } from '../../parameters.ts';
 import { equalSizes, layOut } from './sizes.ts';
 
 /** Ids of the random streams derived from the graph's key. Community i uses the stream [INSIDE, i]. */
@@ -11,7 +11,7 @@ const BETWEEN = 1;
 const INSIDE = 2;
 
 /** Maximum number of attempts. Each attempt uses up to 4 random draws, and a stream has 2^32 draws. */
-const MOST_TRIES = 2 ** 30;
+const MAX_TRIES = 2 ** 30;
 
 /** Communities of equal size, with given numbers of edges within and between them. */
 export default createFamily({
@@ -19,8 +19,8 @@ export default createFamily({
   parameters: z.strictObject({
     nodeCount: nodeCount(),
     communityCount: integer(1, 'number of communities'),
-    numIntraCommunityEdges: integer(0, 'total number of edges within communities', MOST_EDGES),
-    numInterCommunityEdges: integer(0, 'total number of edges between communities', MOST_EDGES),
+    numIntraCommunityEdges: integer(0, 'total number of edges within communities', MAX_EDGES),
+    numInterCommunityEdges: integer(0, 'total number of edges between communities', MAX_EDGES),
   }),
   sizeOf: ({ nodeCount, numIntraCommunityEdges, numInterCommunityEdges }) => ({
     nodes: nodeCount,
@@ -75,12 +75,12 @@ function joinWithin(
 function joinBetween(edges: EdgeSet, starts: Uint32Array, count: number, { k0, k1 }: Key): void {
   const communityCount = starts.length - 1;
   let draw = 0;
-  const nodeOf = (community: number) =>
+  const drawNode = (community: number) =>
     starts[community] + drawInteger(k0, k1, draw++, starts[community + 1] - starts[community]);
   addEdges('numInterCommunityEdges', count, () => {
-    const one = drawInteger(k0, k1, draw++, communityCount);
-    const other = (one + 1 + drawInteger(k0, k1, draw++, communityCount - 1)) % communityCount;
-    return edges.add(nodeOf(one), nodeOf(other));
+    const first = drawInteger(k0, k1, draw++, communityCount);
+    const other = (first + 1 + drawInteger(k0, k1, draw++, communityCount - 1)) % communityCount;
+    return edges.add(drawNode(first), drawNode(other));
   });
 }
 
@@ -92,7 +92,7 @@ function joinBetween(edges: EdgeSet, starts: Uint32Array, count: number, { k0, k
  * is much larger than the others
  */
 function addEdges(field: string, count: number, tryToAdd: () => boolean): void {
-  let tries = Math.min(30 * count + 10_000, MOST_TRIES);
+  let tries = Math.min(30 * count + 10_000, MAX_TRIES);
   for (let missing = count; missing > 0; tries--) {
     if (tries === 0) {
       throw inputError(
@@ -107,19 +107,19 @@ function addEdges(field: string, count: number, tryToAdd: () => boolean): void {
 function requireEdges(sizes: Uint32Array, inside: number, between: number): void {
   const nodeCount = sizes.reduce((sum, size) => sum + size, 0);
   const pairsInside = sizes.reduce((sum, size) => sum + (size * (size - 1)) / 2, 0);
-  const least = nodeCount - sizes.length;
+  const min = nodeCount - sizes.length;
   // Edges are distributed in proportion to community size, so the smallest community, which is the last, fills up
   // first.
-  const most = Math.floor((nodeCount * (sizes[sizes.length - 1] - 1)) / 2);
-  requireWithin('numIntraCommunityEdges', inside, least, Math.max(least, most));
+  const max = Math.floor((nodeCount * (sizes[sizes.length - 1] - 1)) / 2);
+  requireWithin('numIntraCommunityEdges', inside, min, Math.max(min, max));
   const pairsBetween = (nodeCount * (nodeCount - 1)) / 2 - pairsInside;
   requireWithin('numInterCommunityEdges', between, sizes.length - 1, pairsBetween);
 }
 
-function requireWithin(field: string, value: number, least: number, most: number): void {
-  if (value >= least && value <= most) return;
+function requireWithin(field: string, value: number, min: number, max: number): void {
+  if (value >= min && value <= max) return;
   throw inputError(
-    `${field} is ${value}, but communities of these sizes allow ${least} to ${most}: change ${field}, nodeCount or communityCount`,
+    `${field} is ${value}, but communities of these sizes allow ${min} to ${max}: change ${field}, nodeCount or communityCount`,
     { field },
   );
 }

@@ -13,22 +13,25 @@ export function insideDegrees(
   ends: number,
   uniform: number,
 ): Uint32Array | null {
-  const most = mostInside(degrees, layout);
-  const share = shareOf(degrees, most, ends);
+  const maxInside = computeMaxInside(degrees, layout);
+  const share = findShare(degrees, maxInside, ends);
   if (share === null) return null;
   const inside = new Uint32Array(degrees.length);
   let sum = uniform;
   for (let node = 0; node < degrees.length; node++) {
     const before = Math.floor(sum);
-    sum += Math.min(most[node], share * degrees[node]);
-    inside[node] = Math.min(most[node], Math.floor(sum) - before);
+    sum += Math.min(maxInside[node], share * degrees[node]);
+    inside[node] = Math.min(maxInside[node], Math.floor(sum) - before);
   }
   makeEven(inside, degrees, layout);
   return inside;
 }
 
 /** Returns the maximum number of neighbors that each node can have in its own community. */
-function mostInside(degrees: Uint32Array, { communities, starts }: CommunityLayout): Uint32Array {
+function computeMaxInside(
+  degrees: Uint32Array,
+  { communities, starts }: CommunityLayout,
+): Uint32Array {
   return degrees.map((degree, node) =>
     Math.min(degree, starts[communities[node] + 1] - starts[communities[node]] - 1),
   );
@@ -38,12 +41,12 @@ function mostInside(degrees: Uint32Array, { communities, starts }: CommunityLayo
  * Returns the fraction of each node's degree that, capped at the node's maximum, adds up to `ends` over all nodes.
  * Returns null if no fraction reaches that sum.
  */
-function shareOf(degrees: Uint32Array, most: Uint32Array, ends: number): number | null {
+function findShare(degrees: Uint32Array, maxInside: Uint32Array, ends: number): number | null {
   for (let share = 0; ; ) {
     let left = ends;
     let free = 0;
     for (let node = 0; node < degrees.length; node++) {
-      if (share * degrees[node] >= most[node]) left -= most[node];
+      if (share * degrees[node] >= maxInside[node]) left -= maxInside[node];
       else free += degrees[node];
     }
     if (free === 0) return left <= 0 ? share : null;
@@ -60,7 +63,7 @@ function shareOf(degrees: Uint32Array, most: Uint32Array, ends: number): number 
  */
 export function makeEven(inside: Uint32Array, degrees: Uint32Array, layout: CommunityLayout): void {
   const { starts } = layout;
-  const most = mostInside(degrees, layout);
+  const maxInside = computeMaxInside(degrees, layout);
   let added = 0;
   for (let community = 0; community + 1 < starts.length; community++) {
     const end = starts[community + 1];
@@ -68,7 +71,7 @@ export function makeEven(inside: Uint32Array, degrees: Uint32Array, layout: Comm
     for (let node = starts[community]; node < end; node++) odd ^= inside[node] & 1;
     if (odd === 0) continue;
     let chosen = starts[community];
-    while (chosen < end && (added > 0 || inside[chosen] === most[chosen])) chosen++;
+    while (chosen < end && (added > 0 || inside[chosen] === maxInside[chosen])) chosen++;
     if (chosen < end) {
       inside[chosen]++;
       added++;

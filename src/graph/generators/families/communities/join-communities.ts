@@ -1,7 +1,7 @@
 import { inputError } from '../../../../base/errors/index.ts';
 import { deriveKey, type Key } from '../../../../base/random/index.ts';
 import type { Graph } from '../../../graph.ts';
-import type { Made } from '../../family.ts';
+import type { GeneratorResult } from '../../family.ts';
 import { createRows, matchStubs, type NeighborRows } from '../../match-stubs.ts';
 import { connectBySwitches } from './connect-by-switches.ts';
 import type { CommunityLayout } from './sizes.ts';
@@ -35,7 +35,7 @@ export function joinCommunities(
   if (!matchStubs(between, 0, degrees.length, communities, deriveKey([BETWEEN], key), true))
     return null;
   const graph = connectBySwitches(within, between, layout, deriveKey([SWITCHES], key));
-  return { graph, endsInside: sumOf(within.lengths) };
+  return { graph, endsInside: sumValues(within.lengths) };
 }
 
 /**
@@ -50,7 +50,7 @@ function hasMajority({ offsets }: NeighborRows, { starts }: CommunityLayout): bo
 }
 
 /** Returns the sum of the values. */
-export function sumOf(values: Uint32Array): number {
+export function sumValues(values: Uint32Array): number {
   return values.reduce((sum, value) => sum + value, 0);
 }
 
@@ -62,7 +62,10 @@ const TRIES = 10;
  * @param tryToMake returns a graph, or a message with the problem and the fix
  * @throws GossipError with the last message if all attempts fail
  */
-export function makeInTries(key: Key, tryToMake: (key: Key) => Made | string): Made {
+export function generateWithRetries(
+  key: Key,
+  tryToMake: (key: Key) => GeneratorResult | string,
+): GeneratorResult {
   let problem = '';
   for (let attempt = 0; attempt < TRIES; attempt++) {
     const made = tryToMake(deriveKey([attempt], key));

@@ -7,10 +7,10 @@ import {
   unit,
 } from '../../../../base/random/index.ts';
 import { type Distribution, powerLawBetween, powerLawOfMean, valueAt } from '../../distribution.ts';
-import { createFamily, type Made, mostEdges } from '../../family.ts';
+import { createFamily, estimateMaxEdges, type GeneratorResult } from '../../family.ts';
 import { integer, nodeCount, probability, real } from '../../parameters.ts';
 import { makeEven } from './inside-degrees.ts';
-import { joinCommunities, makeInTries } from './join-communities.ts';
+import { generateWithRetries, joinCommunities } from './join-communities.ts';
 import { type CommunityLayout, layOut } from './sizes.ts';
 
 /** Ids of the random streams derived from the key of one attempt. */
@@ -46,13 +46,17 @@ export default createFamily({
     steps: (nodeCount * averageDegree ** 3) / Math.min(nodeCount, maximumCommunitySize),
   }),
   make(parameters, key) {
-    const degrees = checkedDegrees(parameters);
-    return makeInTries(key, (attempt) => tryToMake(parameters, degrees, attempt));
+    const degrees = createDegreeDistribution(parameters);
+    return generateWithRetries(key, (attempt) => tryToMake(parameters, degrees, attempt));
   },
 });
 
 /** Returns the graph, or a message with the problem and the fix. */
-function tryToMake(parameters: Parameters, distribution: Distribution, key: Key): Made | string {
+function tryToMake(
+  parameters: Parameters,
+  distribution: Distribution,
+  key: Key,
+): GeneratorResult | string {
   const { nodeCount, minimumCommunitySize, maximumCommunitySize, sizeExponent } = parameters;
   const drawn = new Uint32Array(nodeCount);
   const drawnInside = new Uint32Array(nodeCount);
@@ -83,23 +87,23 @@ function tryToMake(parameters: Parameters, distribution: Distribution, key: Key)
   return { graph: joined.graph, communities: layout.communities };
 }
 
-function checkedDegrees(parameters: Parameters): Distribution {
+function createDegreeDistribution(parameters: Parameters): Distribution {
   const { nodeCount, averageDegree, maximumDegree, mixing } = parameters;
   const { minimumCommunitySize, maximumCommunitySize } = parameters;
-  const wrong = (field: string, words: string) => inputError(words, { field });
-  mostEdges((nodeCount * averageDegree) / 2);
+  const fieldProblem = (field: string, words: string) => inputError(words, { field });
+  estimateMaxEdges((nodeCount * averageDegree) / 2);
   if (maximumDegree >= nodeCount)
-    throw wrong(
+    throw fieldProblem(
       'maximumDegree',
       `${nodeCount} nodes have at most ${nodeCount - 1} neighbors each: lower maximumDegree`,
     );
   if (minimumCommunitySize > maximumCommunitySize)
-    throw wrong(
+    throw fieldProblem(
       'minimumCommunitySize',
       'minimumCommunitySize is above maximumCommunitySize: lower minimumCommunitySize',
     );
   if (Math.floor((1 - mixing) * maximumDegree) >= maximumCommunitySize) {
-    throw wrong(
+    throw fieldProblem(
       'maximumCommunitySize',
       `a node with ${maximumDegree} neighbors has ${Math.floor((1 - mixing) * maximumDegree)} of them in its community: ` +
         'raise maximumCommunitySize above that, raise mixing, or lower maximumDegree',
@@ -107,7 +111,7 @@ function checkedDegrees(parameters: Parameters): Distribution {
   }
   const distribution = powerLawOfMean(averageDegree, maximumDegree, parameters.degreeExponent);
   if (distribution !== null) return distribution;
-  throw wrong(
+  throw fieldProblem(
     'averageDegree',
     averageDegree > maximumDegree
       ? 'averageDegree is above maximumDegree: lower averageDegree'
@@ -124,30 +128,30 @@ function checkedDegrees(parameters: Parameters): Distribution {
  */
 function powerLawSizes(
   nodeCount: number,
-  least: number,
-  most: number,
+  minSize: number,
+  maxSize: number,
   exponent: number,
   { k0, k1 }: Key,
 ): Uint32Array {
-  if (Math.ceil(nodeCount / most) * least > nodeCount) {
+  if (Math.ceil(nodeCount / maxSize) * minSize > nodeCount) {
     throw inputError(
-      `${nodeCount} nodes cannot be divided into communities of ${least} to ${most} nodes: lower minimumCommunitySize or raise maximumCommunitySize`,
+      `${nodeCount} nodes cannot be divided into communities of ${minSize} to ${maxSize} nodes: lower minimumCommunitySize or raise maximumCommunitySize`,
       { field: 'minimumCommunitySize' },
     );
   }
-  const distribution = powerLawBetween(least, Math.min(most, nodeCount), exponent);
+  const distribution = powerLawBetween(minSize, Math.min(maxSize, nodeCount), exponent);
   const sizes: number[] = [];
   let sum = 0;
   while (sum < nodeCount) {
     sizes.push(valueAt(distribution, unit(k0, k1, sizes.length, 0)));
     sum += sizes[sizes.length - 1];
   }
-  if (sizes.length * least > nodeCount) sum -= sizes.pop()!;
+  if (sizes.length * minSize > nodeCount) sum -= sizes.pop()!;
   for (let i = 0; sum !== nodeCount; i = (i + 1) % sizes.length) {
-    if (sum > nodeCount && sizes[i] > least) {
+    if (sum > nodeCount && sizes[i] > minSize) {
       sizes[i]--;
       sum--;
-    } else if (sum < nodeCount && sizes[i] < most) {
+    } else if (sum < nodeCount && sizes[i] < maxSize) {
       sizes[i]++;
       sum++;
     }
@@ -167,9 +171,9 @@ function placeNodes(
   { starts }: CommunityLayout,
   { k0, k1 }: Key,
 ): Uint32Array | null {
-  const sizeOf = (community: number) => starts[community + 1] - starts[community];
+  const communitySize = (community: number) => starts[community + 1] - starts[community];
   const bySize = Uint32Array.from({ length: starts.length - 1 }, (_, i) => i).sort(
-    (a, b) => sizeOf(b) - sizeOf(a) || a - b,
+    (a, b) => communitySize(b) - communitySize(a) || a - b,
   );
   const nodeAt = new Uint32Array(inside.length);
   /** The free positions in the communities that are large enough for the current node. */
@@ -177,7 +181,7 @@ function placeNodes(
   let count = 0;
   let opened = 0;
   for (const node of descending(inside)) {
-    for (; opened < bySize.length && sizeOf(bySize[opened]) > inside[node]; opened++) {
+    for (; opened < bySize.length && communitySize(bySize[opened]) > inside[node]; opened++) {
       const community = bySize[opened];
       for (let place = starts[community]; place < starts[community + 1]; place++)
         free[count++] = place;
@@ -192,12 +196,12 @@ function placeNodes(
 
 /** Returns the indices of the values, in descending order of the values. */
 function descending(values: Uint32Array): Uint32Array {
-  const most = values.reduce((greatest, value) => Math.max(greatest, value), 0);
+  const max = values.reduce((greatest, value) => Math.max(greatest, value), 0);
   /** For each value, the next output position (counting sort). */
-  const next = new Uint32Array(most + 2);
-  for (const value of values) next[most - value + 1]++;
+  const next = new Uint32Array(max + 2);
+  for (const value of values) next[max - value + 1]++;
   for (let i = 1; i < next.length; i++) next[i] += next[i - 1];
   const order = new Uint32Array(values.length);
-  for (let i = 0; i < values.length; i++) order[next[most - values[i]]++] = i;
+  for (let i = 0; i < values.length; i++) order[next[max - values[i]]++] = i;
   return order;
 }

@@ -8,10 +8,10 @@ import {
   drawEvenly,
   valueAt,
 } from '../../distribution.ts';
-import { createFamily, type Made, mostEdges } from '../../family.ts';
+import { createFamily, estimateMaxEdges, type GeneratorResult } from '../../family.ts';
 import { integer, nodeCount, real } from '../../parameters.ts';
 import { insideDegrees } from './inside-degrees.ts';
-import { joinCommunities, makeInTries, sumOf } from './join-communities.ts';
+import { generateWithRetries, joinCommunities, sumValues } from './join-communities.ts';
 import { type CommunityLayout, equalSizes, layOut } from './sizes.ts';
 
 /**
@@ -64,25 +64,25 @@ export default createFamily({
     steps: 4 * degree ** 3 * communityCount,
   }),
   make(parameters, key) {
-    const degrees = checkedDegrees(parameters);
-    const sizes = sizesOf(parameters);
-    return makeInTries(key, (attempt) => tryToMake(parameters, degrees, sizes, attempt));
+    const degrees = createDegreeDistribution(parameters);
+    const sizes = createSizeDistribution(parameters);
+    return generateWithRetries(key, (attempt) => tryToMake(parameters, degrees, sizes, attempt));
   },
 });
 
 /** Returns the graph, or a message with the problem and the fix. */
 function tryToMake(
   parameters: Parameters,
-  ofDegrees: Distribution,
-  ofSizes: Distribution | null,
+  degreeDistribution: Distribution,
+  sizeDistribution: Distribution | null,
   key: Key,
-): Made | string {
+): GeneratorResult | string {
   const { modularity } = parameters;
-  const degrees = drawEvenly(ofDegrees, parameters.nodeCount, deriveKey([DEGREES], key));
+  const degrees = drawEvenly(degreeDistribution, parameters.nodeCount, deriveKey([DEGREES], key));
   // Every edge has two ends, so the sum of degrees must be even.
-  if (sumOf(degrees) % 2 === 1) degrees[0] += degrees[0] === 1 ? 1 : -1;
-  const layout = layOut(drawSizes(parameters, ofSizes, deriveKey([SIZES], key)));
-  const ends = sumOf(degrees);
+  if (sumValues(degrees) % 2 === 1) degrees[0] += degrees[0] === 1 ? 1 : -1;
+  const layout = layOut(drawSizes(parameters, sizeDistribution, deriveKey([SIZES], key)));
+  const ends = sumValues(degrees);
   const expected = expectedShare(degrees, layout);
   if (modularity + expected > 1)
     return `the modularity can be at most ${(1 - expected).toFixed(3)}: lower modularity or raise communityCount`;
@@ -105,15 +105,15 @@ function tryToMake(
 
 /** Returns the share of edges that would be within communities by chance. Newman's modularity subtracts this term. */
 function expectedShare(degrees: Uint32Array, { starts }: CommunityLayout): number {
-  const ends = sumOf(degrees);
+  const ends = sumValues(degrees);
   let share = 0;
   for (let i = 0; i + 1 < starts.length; i++)
-    share += (sumOf(degrees.subarray(starts[i], starts[i + 1])) / ends) ** 2;
+    share += (sumValues(degrees.subarray(starts[i], starts[i + 1])) / ends) ** 2;
   return share;
 }
 
 /** Returns the distribution of community sizes, or null if all sizes are equal. */
-function sizesOf(parameters: Parameters): Distribution | null {
+function createSizeDistribution(parameters: Parameters): Distribution | null {
   const { nodeCount, communityCount, communitySizeDistribution: name } = parameters;
   return name === 'regular'
     ? null
@@ -129,34 +129,34 @@ function drawSizes(
   const sizes = equalSizes(nodeCount, communityCount);
   if (distribution === null) return sizes;
   const drawn = sizes.map((_, i) => valueAt(distribution, unit(key.k0, key.k1, i, 0)));
-  const stretch = (nodeCount - communityCount) / sumOf(drawn);
+  const stretch = (nodeCount - communityCount) / sumValues(drawn);
   let sum = 0;
   for (let i = 0; i < communityCount; i++) {
     const before = Math.floor(sum);
     sum += drawn[i] * stretch;
     sizes[i] = 1 + Math.floor(sum) - before;
   }
-  sizes[communityCount - 1] += nodeCount - sumOf(sizes);
+  sizes[communityCount - 1] += nodeCount - sumValues(sizes);
   return sizes;
 }
 
-function checkedDegrees(parameters: Parameters): Distribution {
+function createDegreeDistribution(parameters: Parameters): Distribution {
   const { nodeCount, degree, degreeDistribution: name } = parameters;
-  const wrong = (words: string) => inputError(words, { field: 'degree' });
-  mostEdges((nodeCount * degree) / 2);
+  const degreeError = (words: string) => inputError(words, { field: 'degree' });
+  estimateMaxEdges((nodeCount * degree) / 2);
   if (name === 'regular' && (!Number.isInteger(degree) || (nodeCount * degree) % 2 === 1))
-    throw wrong(
+    throw degreeError(
       `no graph of ${nodeCount} nodes has degree ${degree} at every node: degree must be an integer, and nodeCount * degree must be even`,
     );
   // With higher degrees, hubs would need several edges to the same neighbor.
-  const most = Math.min(nodeCount - 1, Math.floor(Math.sqrt(degree * nodeCount)));
+  const maxDegree = Math.min(nodeCount - 1, Math.floor(Math.sqrt(degree * nodeCount)));
   const distribution = distributionOfMean(
     name,
     degree,
-    name === 'scale-free' ? most : nodeCount - 1,
+    name === 'scale-free' ? maxDegree : nodeCount - 1,
   );
   if (distribution !== null) return distribution;
-  throw wrong(
+  throw degreeError(
     degree > nodeCount - 1
       ? `${nodeCount} nodes have at most ${nodeCount - 1} neighbors each: lower degree`
       : `${name} degrees of ${nodeCount} nodes cannot have the average ${degree}: ${degree < 3 ? 'raise' : 'lower'} degree, or choose another degreeDistribution`,

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { deriveKey } from '../../../../base/random/index.ts';
 import { createFamily, expectEdges } from '../../family.ts';
-import { integer, nodeCount, probability, realText } from '../../parameters.ts';
+import { formatReal, integer, nodeCount, probability } from '../../parameters.ts';
 import { joinWithEach } from '../erdos-renyi.ts';
 import { equalSizes, layOut, randomSizes } from './sizes.ts';
 
@@ -31,12 +31,12 @@ export default createFamily({
     const { nodeCount, communityCount } = parameters;
     if (!parameters.equalSizedCommunities) {
       // The sizes are random, so any share of the pairs may be within communities.
-      const all = expectedEdges(parameters, pairsOf(nodeCount));
+      const all = expectedEdges(parameters, countPairs(nodeCount));
       return { nodes: nodeCount, edges: Math.max(all, expectedEdges(parameters, 0)) };
     }
     const size = Math.floor(nodeCount / communityCount);
-    const inside = (communityCount - 1) * pairsOf(size);
-    const first = pairsOf(size + (nodeCount % communityCount));
+    const inside = (communityCount - 1) * countPairs(size);
+    const first = countPairs(size + (nodeCount % communityCount));
     return { nodes: nodeCount, edges: expectedEdges(parameters, inside + first) };
   },
   make(parameters, key) {
@@ -49,7 +49,7 @@ export default createFamily({
     const { communities, starts } = layOut(sizes);
 
     let pairsInside = 0;
-    for (const size of sizes) pairsInside += pairsOf(size);
+    for (const size of sizes) pairsInside += countPairs(size);
     const edges = expectEdges(expectedEdges(parameters, pairsInside));
     const insideKey = deriveKey([INSIDE], key);
     const betweenKey = deriveKey([BETWEEN], key);
@@ -66,12 +66,12 @@ export default createFamily({
       `n${parameters.nodeCount}`,
       `c${parameters.communityCount}`,
       parameters.equalSizedCommunities ? 'eq' : 'not',
-      `p1-${realText(parameters.probabilityIntraCommunityEdge)}`,
-      `p2-${realText(parameters.probabilityInterCommunityEdge)}`,
+      `p1-${formatReal(parameters.probabilityIntraCommunityEdge)}`,
+      `p2-${formatReal(parameters.probabilityInterCommunityEdge)}`,
     ].join('-'),
 });
 
-const pairsOf = (nodes: number) => (nodes * (nodes - 1)) / 2;
+const countPairs = (nodes: number) => (nodes * (nodes - 1)) / 2;
 
 /** Returns the expected number of edges, given the number of pairs within communities. */
 function expectedEdges(
@@ -84,6 +84,6 @@ function expectedEdges(
 ): number {
   return (
     pairsInside * parameters.probabilityIntraCommunityEdge +
-    (pairsOf(parameters.nodeCount) - pairsInside) * parameters.probabilityInterCommunityEdge
+    (countPairs(parameters.nodeCount) - pairsInside) * parameters.probabilityInterCommunityEdge
   );
 }

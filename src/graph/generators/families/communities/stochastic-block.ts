@@ -4,7 +4,7 @@ import { deriveKey, type Key, log, unit } from '../../../../base/random/index.ts
 import type { EdgeList } from '../../../edge-list.ts';
 import { createFamily, expectEdges } from '../../family.ts';
 import { text } from '../../parameters.ts';
-import { passScale } from '../erdos-renyi.ts';
+import { computeSkipScale } from '../erdos-renyi.ts';
 import { layOut } from './sizes.ts';
 
 /**
@@ -55,7 +55,7 @@ function joinBlocks(
   probability: number,
   { k0, k1 }: Key,
 ): void {
-  const scale = passScale(probability);
+  const scale = computeSkipScale(probability);
   let draw = 0;
   const next = (other: number) => other + Math.floor(log(1 - unit(k0, k1, draw++, 0)) * scale);
   const first = starts[column];
@@ -100,26 +100,30 @@ function parseSizes(text: string): number[] {
  * probability, or if the matrix is not symmetric
  */
 function parseProbabilities(text: string, count: number): number[][] {
-  const wrong = (problem: string) =>
+  const matrixError = (problem: string) =>
     inputError(`probabilities: ${problem}`, { field: 'probabilities' });
   const rows = text.split(';').map((line) => line.split(','));
   if (rows.length !== count)
-    throw wrong(`${count} communities need ${count} rows separated by ";", not ${rows.length}`);
+    throw matrixError(
+      `${count} communities need ${count} rows separated by ";", not ${rows.length}`,
+    );
   const matrix = rows.map((cells, i) => {
     if (cells.length !== count)
-      throw wrong(`row ${i + 1} has ${cells.length} values; ${count} communities need ${count}`);
+      throw matrixError(
+        `row ${i + 1} has ${cells.length} values; ${count} communities need ${count}`,
+      );
     return cells.map((cell, j) => {
       const value = numberIn(cell);
       if (value >= 0 && value <= 1) return value;
       const given = JSON.stringify(cell.trim());
-      throw wrong(`row ${i + 1}, column ${j + 1} is ${given}; use a number from 0 to 1`);
+      throw matrixError(`row ${i + 1}, column ${j + 1} is ${given}; use a number from 0 to 1`);
     });
   });
   for (let i = 0; i < count; i++) {
     for (let j = 0; j < i; j++) {
       if (matrix[i][j] === matrix[j][i]) continue;
       const [below, above] = [matrix[i][j], matrix[j][i]];
-      throw wrong(
+      throw matrixError(
         `row ${i + 1}, column ${j + 1} is ${below}, but row ${j + 1}, column ${i + 1} is ${above}; edges have no direction, so both must be equal`,
       );
     }

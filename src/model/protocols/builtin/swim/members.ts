@@ -36,12 +36,13 @@ export function createMembers(node: Draws, nodeCount: number, known: readonly nu
   const members = { entries, order, length: known.length, cursor: 0 };
   order.set(known);
   for (const member of known) entries[member] = 4 + ALIVE;
-  for (let done = Math.floor(node.random() * known.length); done > 0; done--) next(node, members);
+  for (let done = Math.floor(node.random() * known.length); done > 0; done--)
+    nextMember(node, members);
   return members;
 }
 
 /** Sets a member's status and incarnation. A new member is inserted at a random position in the probe order. */
-export function update(
+export function updateMember(
   node: Draws,
   members: Members,
   member: number,
@@ -64,7 +65,7 @@ export function update(
  * Returns the next member of the current pass, which must not be finished. Drawing at random from the remaining members
  * is an incremental Fisher-Yates shuffle.
  */
-export function next(node: Draws, members: Members): number {
+export function nextMember(node: Draws, members: Members): number {
   const { order, cursor, length } = members;
   const place = cursor + Math.floor(node.random() * (length - cursor));
   const member = order[place];
@@ -74,7 +75,7 @@ export function next(node: Draws, members: Members): number {
 }
 
 /** Starts a new probe pass, and removes the members for which `isPurged` returns true. */
-export function restart(members: Members, isPurged: (member: number) => boolean): void {
+export function restartPass(members: Members, isPurged: (member: number) => boolean): void {
   const { entries, order, length } = members;
   members.cursor = 0;
   members.length = 0;
@@ -85,7 +86,7 @@ export function restart(members: Members, isPurged: (member: number) => boolean)
 }
 
 /** Returns `count` distinct random members that satisfy `isWanted`, or all such members if there are fewer. */
-export function choose(
+export function chooseMembers(
   node: Draws,
   { order, length }: Members,
   count: number,

@@ -2,7 +2,7 @@
 import type { Item } from '../../protocol.ts';
 
 /** A membership update: a claim that a member is alive, suspect or dead. */
-export interface News {
+export interface MembershipUpdate {
   readonly status: number;
   readonly member: number;
   readonly incarnation: number;
@@ -51,7 +51,7 @@ export const BUDGET = 1400;
 
 interface Entry {
   readonly slot: number;
-  readonly news: News;
+  readonly news: MembershipUpdate;
   readonly bytes: number;
   /** The insertion order: newer entries have higher numbers. */
   readonly number: number;
@@ -59,20 +59,20 @@ interface Entry {
 }
 
 /** The updates that a node is still gossiping. */
-export interface NewsQueue {
+export interface UpdateQueue {
   /** Sorted by priority, with the next entry to send at the end. */
   readonly entries: Entry[];
   readonly bySlot: Map<number, Entry>;
   added: number;
 }
 
-export const createQueue = (): NewsQueue => ({ entries: [], bySlot: new Map(), added: 0 });
+export const createQueue = (): UpdateQueue => ({ entries: [], bySlot: new Map(), added: 0 });
 
 /**
  * Finds an entry's position in the queue by binary search. Entries with the fewest sends have the highest priority,
  * then the largest, then the newest.
  */
-function placeOf({ entries }: NewsQueue, { sends, bytes, number }: Entry): number {
+function findPosition({ entries }: UpdateQueue, { sends, bytes, number }: Entry): number {
   let [low, high] = [0, entries.length];
   while (low < high) {
     const middle = (low + high) >> 1;
@@ -84,23 +84,28 @@ function placeOf({ entries }: NewsQueue, { sends, bytes, number }: Entry): numbe
 }
 
 /** Queues an update, replacing any earlier update with the same `slot`. */
-export function enqueue(queue: NewsQueue, slot: number, news: News, bytes: number): void {
+export function enqueue(
+  queue: UpdateQueue,
+  slot: number,
+  news: MembershipUpdate,
+  bytes: number,
+): void {
   const old = queue.bySlot.get(slot);
-  if (old !== undefined) queue.entries.splice(placeOf(queue, old), 1);
+  if (old !== undefined) queue.entries.splice(findPosition(queue, old), 1);
   const entry = { slot, news, bytes, number: queue.added++, sends: 0 };
   queue.bySlot.set(slot, entry);
-  queue.entries.splice(placeOf(queue, entry), 0, entry);
+  queue.entries.splice(findPosition(queue, entry), 0, entry);
 }
 
 /**
  * Takes as many updates as fit into `room` bytes of a compound message, and returns them with their total size. An
  * update leaves the queue after it has been sent `limit` times.
  */
-export function fill(
-  queue: NewsQueue,
+export function fillDatagram(
+  queue: UpdateQueue,
   room: number,
   limit: number,
-): { news: News[]; bytes: number } {
+): { news: MembershipUpdate[]; bytes: number } {
   const { entries, bySlot } = queue;
   const taken: Entry[] = [];
   let bytes = 0;
@@ -112,7 +117,7 @@ export function fill(
   }
   for (const entry of taken) {
     if (++entry.sends >= limit) bySlot.delete(entry.slot);
-    else entries.splice(placeOf(queue, entry), 0, entry);
+    else entries.splice(findPosition(queue, entry), 0, entry);
   }
   return { news: taken.map(({ news }) => news), bytes };
 }

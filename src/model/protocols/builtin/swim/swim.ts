@@ -16,18 +16,18 @@ import { type Item, log, type MembershipNode, type MembershipProtocol } from '..
 import { DESCRIPTION } from './description.ts';
 import {
   ALIVE,
-  choose,
+  chooseMembers,
   createMembers,
   DEAD,
   type Entries,
   incarnationIn,
   type Members,
-  next,
-  restart,
+  nextMember,
+  restartPass,
   SUSPECT,
   statusIn,
   UNLISTED,
-  update,
+  updateMember,
 } from './members.ts';
 import {
   accusationBytes,
@@ -38,24 +38,24 @@ import {
   COORDINATE_BYTES,
   createQueue,
   enqueue,
-  fill,
+  fillDatagram,
   listBytes,
-  type News,
-  type NewsQueue,
+  type MembershipUpdate,
   PART,
   type ProbeKind,
   probeBytes,
+  type UpdateQueue,
 } from './packets.ts';
 import { SETTINGS, type SwimValues } from './parameters.ts';
 
 /**
- * `WORST_HEALTH` is Lifeguard's maximum health score. `UNCONFIRMED` is the factor by which a suspicion without
+ * `WORST_HEALTH` is Lifeguard's maximum health score. `UNCONFIRMED_TIMEOUT_MULT` is the factor by which a suspicion without
  * confirmations lasts longer.
  */
 const WORST_HEALTH = 7;
-const UNCONFIRMED = 6;
+const UNCONFIRMED_TIMEOUT_MULT = 6;
 /** Consul's retry_interval: the time between two attempts to join, in milliseconds. */
-const JOIN_RETRY = 30_000;
+const JOIN_RETRY_MS = 30_000;
 /**
  * The first sequence number of the initial nodes. They model a cluster that has been running for some minutes, whose
  * sequence numbers take 3 bytes.
@@ -95,7 +95,7 @@ interface State {
   /** When each dead member was declared dead. As in Serf, this is kept after the member is purged from the list. */
   readonly diedAt: Map<number, number>;
   readonly suspicions: Map<number, Suspicion>;
-  readonly queue: NewsQueue;
+  readonly queue: UpdateQueue;
   /**
    * The pings that this node has sent as a helper, by sequence number, each with the requesting node and its sequence
    * number.
@@ -117,7 +117,7 @@ interface State {
   pushPull: Timer | null;
 }
 
-interface List {
+interface PushPullMessage {
   readonly kind: 'push_pull';
   readonly entries: Entries;
   readonly updates: readonly (readonly [member: number, item: Item])[];
@@ -132,11 +132,11 @@ type Message =
       readonly kind: ProbeKind;
       readonly sequence: number;
       readonly target: number;
-      readonly news: readonly News[] | null;
+      readonly news: readonly MembershipUpdate[] | null;
     }
-  | { readonly kind: 'gossip'; readonly news: readonly News[] }
+  | { readonly kind: 'gossip'; readonly news: readonly MembershipUpdate[] }
   | { readonly kind: 'tcp_ping' | 'tcp_ack'; readonly sequence: number }
-  | List;
+  | PushPullMessage;
 
 type Timer =
   | Probe
@@ -203,7 +203,7 @@ export default {
   },
 
   receive(node, from, message) {
-    if (message.kind === 'push_pull') return onList(node, from, message);
+    if (message.kind === 'push_pull') return onPushPull(node, from, message);
     switch (message.kind) {
       case 'ping':
         sendProbe(
@@ -263,7 +263,8 @@ const statusOf = ({ state }: Node, member: number): number =>
   statusIn(state.members.entries, member);
 const incarnationOf = ({ state }: Node, member: number): number =>
   incarnationIn(state.members.entries, member);
-const updateOf = ({ state }: Node, member: number): Item => state.updates.get(member) ?? NO_UPDATE;
+const latestItemOf = ({ state }: Node, member: number): Item =>
+  state.updates.get(member) ?? NO_UPDATE;
 const isAlivePeer = (node: Node, member: number): boolean =>
   member !== node.id && statusOf(node, member) === ALIVE;
 const isLongDead = (node: Node, member: number): boolean =>
@@ -294,10 +295,10 @@ function nextTarget(node: Node): number | undefined {
   const { members } = node.state;
   for (let passes = 0; passes < 2; passes++) {
     while (members.cursor < members.length) {
-      const member = next(node, members);
+      const member = nextMember(node, members);
       if (member !== node.id && statusOf(node, member) !== DEAD) return member;
     }
-    restart(members, (member) => isLongDead(node, member));
+    restartPass(members, (member) => isLongDead(node, member));
   }
   return undefined;
 }
@@ -349,7 +350,7 @@ function askHelpers(node: Node, probe: Probe): void {
   const { target, sequence } = probe;
   const { indirectChecks, tcpFallback } = node.parameters;
   const isHelper = (member: number) => member !== target && isAlivePeer(node, member);
-  const helpers = choose(node, node.state.members, indirectChecks, isHelper);
+  const helpers = chooseMembers(node, node.state.members, indirectChecks, isHelper);
   for (const helper of helpers) sendProbe(node, helper, 'ping_req', sequence, target);
   if (tcpFallback) node.dial(target, { kind: 'tcp_ping', sequence }, probeBytes('ping', sequence));
   probe.helpers = helpers.length;
@@ -365,10 +366,10 @@ function endProbe(node: Node, change: number): void {
 }
 
 function onPingRequest(node: Node, prober: number, sequence: number, target: number): void {
-  const own = ++node.state.sequence;
-  node.state.relays.set(own, { prober, sequence });
-  node.setTimer(node.parameters.probeTimeout, { kind: 'relay', sequence: own });
-  sendProbe(node, target, 'ping', own);
+  const relaySequence = ++node.state.sequence;
+  node.state.relays.set(relaySequence, { prober, sequence });
+  node.setTimer(node.parameters.probeTimeout, { kind: 'relay', sequence: relaySequence });
+  sendProbe(node, target, 'ping', relaySequence);
 }
 
 function onAck(node: Node, sequence: number): void {
@@ -390,19 +391,19 @@ function endRelay(node: Node, sequence: number, answer: 'ack' | 'nack'): void {
 
 // Spreading updates
 
-function spread(node: Node, news: News, slot = news.member): void {
+function spread(node: Node, news: MembershipUpdate, slot = news.member): void {
   const { status, incarnation } = news;
   const bytes =
     status === ALIVE ? aliveBytes(incarnation, node.itemBytes) : accusationBytes(incarnation);
   enqueue(node.state.queue, slot, news, bytes);
-  awaitGossip(node);
+  scheduleGossip(node);
 }
 
 /**
  * Schedules the next gossip tick, unless one is already scheduled. Ticks are skipped while the queue is empty, because
  * they would do nothing.
  */
-function awaitGossip(node: Node): void {
+function scheduleGossip(node: Node): void {
   const { state } = node;
   if (state.isGossipDue || state.queue.entries.length === 0) return;
   state.isGossipDue = true;
@@ -413,8 +414,12 @@ function awaitGossip(node: Node): void {
  * Takes updates from the queue for one datagram. Each update is sent `retransmitMult` times per decimal digit of the
  * member count.
  */
-function takeNews({ state, parameters }: Node, room: number): ReturnType<typeof fill> {
-  return fill(state.queue, room, parameters.retransmitMult * String(state.members.length).length);
+function takeUpdates({ state, parameters }: Node, room: number): ReturnType<typeof fillDatagram> {
+  return fillDatagram(
+    state.queue,
+    room,
+    parameters.retransmitMult * String(state.members.length).length,
+  );
 }
 
 function sendProbe(
@@ -425,31 +430,31 @@ function sendProbe(
   target = peer,
   payloadBytes = 0,
 ): void {
-  const own = probeBytes(kind, sequence) + payloadBytes;
+  const baseBytes = probeBytes(kind, sequence) + payloadBytes;
   if (node.state.queue.entries.length === 0) {
-    node.sendDatagram(peer, { kind, sequence, target, news: null }, own);
+    node.sendDatagram(peer, { kind, sequence, target, news: null }, baseBytes);
     return;
   }
-  const { news, bytes } = takeNews(node, BUDGET - BUNDLE - own);
-  node.sendDatagram(peer, { kind, sequence, target, news }, BUNDLE + PART + own + bytes);
+  const { news, bytes } = takeUpdates(node, BUDGET - BUNDLE - baseBytes);
+  node.sendDatagram(peer, { kind, sequence, target, news }, BUNDLE + PART + baseBytes + bytes);
 }
 
 function gossip(node: Node): void {
   const { state } = node;
   const isTarget = (member: number) => member !== node.id && !isLongDead(node, member);
-  for (const peer of choose(node, state.members, node.parameters.gossipNodes, isTarget)) {
-    const { news, bytes } = takeNews(node, BUDGET - BUNDLE);
+  for (const peer of chooseMembers(node, state.members, node.parameters.gossipNodes, isTarget)) {
+    const { news, bytes } = takeUpdates(node, BUDGET - BUNDLE);
     if (news.length === 0) break;
     const size = CHECKSUM + (news.length === 1 ? bytes - PART : BUNDLE + bytes);
     node.sendDatagram(peer, { kind: 'gossip', news }, size);
   }
   state.isGossipDue = false;
-  awaitGossip(node);
+  scheduleGossip(node);
 }
 
 // Handling updates
 
-function onGossip(node: Node, from: number, news: News): void {
+function onGossip(node: Node, from: number, news: MembershipUpdate): void {
   if (news.status === SUSPECT) onSuspect(node, news);
   else if (news.status === DEAD) onDead(node, news);
   else {
@@ -460,10 +465,10 @@ function onGossip(node: Node, from: number, news: News): void {
 }
 
 /** Applies an update about another member to the member list, and gossips the update. */
-function accept(node: Node, news: News): void {
+function accept(node: Node, news: MembershipUpdate): void {
   const { member, status, incarnation } = news;
   const { members, suspicions, diedAt } = node.state;
-  update(node, members, member, status, incarnation);
+  updateMember(node, members, member, status, incarnation);
   suspicions.delete(member);
   if (status === DEAD) diedAt.set(member, node.now);
   else diedAt.delete(member);
@@ -471,16 +476,16 @@ function accept(node: Node, news: News): void {
   spread(node, news);
 }
 
-const isStale = (node: Node, { member, incarnation }: News): boolean =>
+const isStale = (node: Node, { member, incarnation }: MembershipUpdate): boolean =>
   statusOf(node, member) === UNLISTED || incarnation < incarnationOf(node, member);
 
-function onAlive(node: Node, from: number, news: News): void {
+function onAlive(node: Node, from: number, news: MembershipUpdate): void {
   const { member, incarnation, detail: item } = news;
   const known = incarnationOf(node, member);
   if (member === node.id) {
     // After a restart, other nodes may still gossip the incarnation or metadata that this node had before.
     const isOther =
-      incarnation > known || (incarnation === known && item !== updateOf(node, member));
+      incarnation > known || (incarnation === known && item !== latestItemOf(node, member));
     if (isOther) refute(node, news);
     return;
   }
@@ -491,7 +496,7 @@ function onAlive(node: Node, from: number, news: News): void {
   if (item !== NO_UPDATE && !node.has(item)) node.deliver(item, from);
 }
 
-function onSuspect(node: Node, news: News): void {
+function onSuspect(node: Node, news: MembershipUpdate): void {
   const { member, detail: accuser } = news;
   const { suspicions, members } = node.state;
   if (isStale(node, news) || statusOf(node, member) === DEAD) return;
@@ -510,7 +515,10 @@ function onSuspect(node: Node, news: News): void {
     spread(node, news);
   }
   suspicion.accusers.push(accuser);
-  node.setTimer(Math.max(0, suspicion.since + timeoutOf(suspicion) - node.now), suspicion);
+  node.setTimer(
+    Math.max(0, suspicion.since + computeSuspicionTimeout(suspicion) - node.now),
+    suspicion,
+  );
 }
 
 function createSuspicion({ now, parameters }: Node, member: number, count: number): Suspicion {
@@ -524,9 +532,13 @@ function createSuspicion({ now, parameters }: Node, member: number, count: numbe
 }
 
 /** Returns the timeout of a suspicion, in milliseconds. Every accuser after the first counts as a confirmation. */
-function timeoutOf({ shortest, expected, accusers }: Suspicion): number {
+function computeSuspicionTimeout({ shortest, expected, accusers }: Suspicion): number {
   if (accusers.length > expected) return shortest;
-  return shortest * (UNCONFIRMED - ((UNCONFIRMED - 1) * log(accusers.length)) / log(expected + 1));
+  return (
+    shortest *
+    (UNCONFIRMED_TIMEOUT_MULT -
+      ((UNCONFIRMED_TIMEOUT_MULT - 1) * log(accusers.length)) / log(expected + 1))
+  );
 }
 
 function onSuspicionTimeout(node: Node, suspicion: Suspicion): void {
@@ -535,13 +547,13 @@ function onSuspicionTimeout(node: Node, suspicion: Suspicion): void {
   onDead(node, { status: DEAD, member, incarnation: incarnationOf(node, member), detail: node.id });
 }
 
-function onDead(node: Node, news: News): void {
+function onDead(node: Node, news: MembershipUpdate): void {
   if (isStale(node, news) || statusOf(node, news.member) === DEAD) return;
   if (news.member === node.id) refute(node, news);
   else accept(node, news);
 }
 
-function refute(node: Node, { incarnation }: News): void {
+function refute(node: Node, { incarnation }: MembershipUpdate): void {
   changeHealth(node, 1);
   announce(node, REFUTATION, incarnation + 1);
 }
@@ -549,8 +561,8 @@ function refute(node: Node, { incarnation }: News): void {
 /** Gossips that this node is alive, with the given incarnation number. */
 function announce(node: Node, slot: number, incarnation: number): void {
   const { id: member, state } = node;
-  update(node, state.members, member, ALIVE, incarnation);
-  spread(node, { status: ALIVE, member, incarnation, detail: updateOf(node, member) }, slot);
+  updateMember(node, state.members, member, ALIVE, incarnation);
+  spread(node, { status: ALIVE, member, incarnation, detail: latestItemOf(node, member) }, slot);
 }
 
 // Push-pull of full member lists
@@ -564,7 +576,7 @@ function pushPullPeriod(interval: number, members: number): number {
  * Schedules the next periodic push-pull. The period starts when the current exchange ends, which is at most `wait`
  * milliseconds from now.
  */
-function awaitPushPull(node: Node, wait: number): void {
+function schedulePushPull(node: Node, wait: number): void {
   const { state, parameters } = node;
   state.pushPull = { kind: 'pushPull' };
   node.setTimer(
@@ -574,11 +586,11 @@ function awaitPushPull(node: Node, wait: number): void {
 }
 
 function onPushPullTimer(node: Node, timer: Timer): void {
-  if (node.state.pushPull === null) awaitPushPull(node, 0);
+  if (node.state.pushPull === null) schedulePushPull(node, 0);
   if (timer !== node.state.pushPull) return;
-  const [peer] = choose(node, node.state.members, 1, (member) => isAlivePeer(node, member));
+  const [peer] = chooseMembers(node, node.state.members, 1, (member) => isAlivePeer(node, member));
   if (peer !== undefined) pushPull(node, peer, 'periodic');
-  awaitPushPull(node, peer === undefined ? 0 : node.streamTimeout);
+  schedulePushPull(node, peer === undefined ? 0 : node.streamTimeout);
 }
 
 function join(node: Node, timer: Timer): void {
@@ -586,7 +598,7 @@ function join(node: Node, timer: Timer): void {
   if (incarnationOf(node, node.id) === 1) announce(node, node.id, 1);
   const contact = node.contact();
   if (contact !== undefined) pushPull(node, contact, 'join');
-  node.setTimer(JOIN_RETRY, timer);
+  node.setTimer(JOIN_RETRY_MS, timer);
 }
 
 /**
@@ -602,14 +614,17 @@ function reconnect(node: Node, timer: Timer): void {
   if (node.random() < dead.length / living) pushPull(node, node.sample(dead, 1)[0], 'reconnect');
 }
 
-function pushPull(node: Node, peer: number, purpose: List['purpose']): void {
+function pushPull(node: Node, peer: number, purpose: PushPullMessage['purpose']): void {
   const head = { isReply: false, purpose, deadline: node.now + node.streamTimeout };
-  node.dial(peer, ...listOf(node, head));
+  node.dial(peer, ...createPushPullMessage(node, head));
 }
 
-function listOf(node: Node, head: Pick<List, 'isReply' | 'purpose' | 'deadline'>): [List, number] {
+function createPushPullMessage(
+  node: Node,
+  head: Pick<PushPullMessage, 'isReply' | 'purpose' | 'deadline'>,
+): [PushPullMessage, number] {
   const { members, updates } = node.state;
-  const list: List = {
+  const list: PushPullMessage = {
     ...head,
     kind: 'push_pull',
     entries: members.entries,
@@ -618,9 +633,10 @@ function listOf(node: Node, head: Pick<List, 'isReply' | 'purpose' | 'deadline'>
   return [list, listBytes(members.length, node.itemBytes)];
 }
 
-function onList(node: Node, from: number, list: List): void {
+function onPushPull(node: Node, from: number, list: PushPullMessage): void {
   const { entries, isReply, purpose, deadline } = list;
-  if (!isReply) node.send(from, ...listOf(node, { isReply: true, purpose, deadline }));
+  if (!isReply)
+    node.send(from, ...createPushPullMessage(node, { isReply: true, purpose, deadline }));
   else if (node.now > deadline) return;
   const { members } = node.state;
   const updates = new Map(list.updates);
@@ -640,5 +656,5 @@ function onList(node: Node, from: number, list: List): void {
     }
   }
   if (isReply && purpose === 'join') node.state.hasJoined = true;
-  if (isReply && purpose === 'periodic') awaitPushPull(node, 0);
+  if (isReply && purpose === 'periodic') schedulePushPull(node, 0);
 }

@@ -12,9 +12,9 @@ import type {
 import { workInThread } from '../../../../../base/runtime/threads.ts';
 import type { RunCurve, Storage } from '../../../../../simulation/storage/index.ts';
 import { yielding } from '../../../replay/index.ts';
-import type { EnterContestants, Entered } from '../compare.ts';
-import { tooLarge } from '../refusals.ts';
-import { answerTrend, figureMessage, type MeasureEntered } from './get-trend.ts';
+import type { CandidateLoader, LoadedCandidate } from '../compare.ts';
+import { tooLarge } from '../rpc-errors.ts';
+import { answerTrend, figureMessage, type MeasureCandidate } from './get-trend.ts';
 
 /** The input of the thread that writes a report. */
 export interface ReportWork extends Pick<ReportData, 'measures' | 'command'> {
@@ -23,7 +23,7 @@ export interface ReportWork extends Pick<ReportData, 'measures' | 'command'> {
 }
 
 /** The output of the thread that writes a report. */
-export interface ReportWorkDone {
+export interface ReportWorkResult {
   readonly html: string;
   readonly figures: readonly PageFigure[];
 }
@@ -34,77 +34,82 @@ interface Curves extends Pick<Spread, 'folder' | 'graph' | 'parameters'> {
 }
 
 /** The maximum number of queued reports. Reports are written one at a time. */
-const MOST_WAITING = 8;
+const MAX_WAITING = 8;
 /**
  * The maximum number of runs in a candidate's simulation. It is limited because all of them are read to find the
  * candidate's curves.
  */
-const MOST_READ = 50_000;
+const MAX_RUNS_READ = 50_000;
 /** The maximum number of values in all curves of a report. It is limited because the curves are held in memory. */
-const MOST_NUMBERS = 4_000_000;
-const ELSEWHERE = 'use gossip compare --report for a report of this size';
+const MAX_CURVE_VALUES = 4_000_000;
+const LARGE_REPORT_HINT = 'use gossip compare --report for a report of this size';
 
 /** Implements SimulationService.getReport. `signal` stops the worker threads. */
 export function getReport(
   storage: Storage,
-  enter: EnterContestants,
-  measure: MeasureEntered,
+  candidateLoader: CandidateLoader,
+  measure: MeasureCandidate,
   signal: AbortSignal,
 ) {
-  const inTurn = pLimit(1);
+  const enqueue = pLimit(1);
 
-  async function write(asked: GetReportRequest): Promise<ReportWorkDone> {
-    const { contestants, baseline, question } = asked;
-    const entered = await (question ? enter.ofTrend(contestants) : enter.ofRanking(asked));
-    const samples = entered.map(({ sample }) => sample);
+  async function write(request: GetReportRequest): Promise<ReportWorkResult> {
+    const { contestants, baseline, question } = request;
+    const loaded = await (question
+      ? candidateLoader.loadForTrend(contestants)
+      : candidateLoader.loadForRanking(request));
+    const samples = loaded.map(({ sample }) => sample);
     const { comparison } = question
-      ? await answerTrend(entered, question, measure)
+      ? await answerTrend(loaded, question, measure)
       : comparisonMessage(samples, baseline);
     const work: ReportWork = {
       comparison,
-      curves: await curvesOf(storage, entered),
+      curves: await readCurves(storage, loaded),
       measures: await measureCompared(comparison, ({ conditions: { sha256 } }, names) =>
-        measure(entered.find(({ sample }) => sample.conditions.sha256 === sha256)!, names),
+        measure(loaded.find(({ sample }) => sample.conditions.sha256 === sha256)!, names),
       ),
-      command: commandOf(asked, comparison),
+      command: formatReproduceCommand(request, comparison),
     };
     const worker = 'src/apps/page/server/stored/report/report.worker';
-    return workInThread<ReportWorkDone>(worker, work, signal);
+    return workInThread<ReportWorkResult>(worker, work, signal);
   }
 
   return async (
-    asked: GetReportRequest,
+    request: GetReportRequest,
   ): Promise<MessageInitShape<typeof GetReportResponseSchema>> => {
-    if (inTurn.activeCount + inTurn.pendingCount > MOST_WAITING) {
+    if (enqueue.activeCount + enqueue.pendingCount > MAX_WAITING) {
       throw tooLarge('too many reports are being written; try again in a minute');
     }
-    const { html, figures } = await inTurn(() => write(asked));
+    const { html, figures } = await enqueue(() => write(request));
     return { html: html.toWellFormed(), figures: figures.map(figureMessage) };
   };
 }
 
-async function curvesOf(storage: Storage, entered: readonly Entered[]): Promise<Curves[]> {
+async function readCurves(storage: Storage, loaded: readonly LoadedCandidate[]): Promise<Curves[]> {
   const all: Curves[] = [];
   let numbers = 0;
   // Executions of a simulation on one graph are stored together, so they are read together.
-  const places = Map.groupBy(entered, ({ simulation, graph }) => `${simulation.folder}/${graph}`);
-  for (const some of places.values()) {
-    const [{ simulation, graph }] = some;
+  const places = Map.groupBy(loaded, ({ simulation, graph }) => `${simulation.folder}/${graph}`);
+  for (const group of places.values()) {
+    const [{ simulation, graph }] = group;
     const { folder, manifest, finished } = simulation;
     // Only simulations with a manifest have curves.
     if (manifest === null) continue;
-    if (finished > MOST_READ) throw tooLarge(`${folder} has over ${MOST_READ} runs: ${ELSEWHERE}`);
-    const runs = new Map(some.map(({ sample }): [number, RunCurve[]] => [sample.execution, []]));
+    if (finished > MAX_RUNS_READ)
+      throw tooLarge(`${folder} has over ${MAX_RUNS_READ} runs: ${LARGE_REPORT_HINT}`);
+    const runs = new Map(group.map(({ sample }): [number, RunCurve[]] => [sample.execution, []]));
     for await (const record of yielding(readRecords(storage, simulation, graph))) {
       const { execution, holding, spread, delivery } = record;
       if (!runs.has(execution) || record.is_late) continue;
       numbers += (holding ?? spread ?? delivery ?? []).length;
-      if (numbers > MOST_NUMBERS) {
-        throw tooLarge(`the curves of these runs have over ${MOST_NUMBERS} values: ${ELSEWHERE}`);
+      if (numbers > MAX_CURVE_VALUES) {
+        throw tooLarge(
+          `the curves of these runs have over ${MAX_CURVE_VALUES} values: ${LARGE_REPORT_HINT}`,
+        );
       }
       runs.get(execution)!.push({ holding, spread, delivery });
     }
-    for (const { parameters, execution } of some.map(({ sample }) => sample))
+    for (const { parameters, execution } of group.map(({ sample }) => sample))
       all.push({ folder, graph, parameters, runs: runs.get(execution)! });
   }
   return all;
@@ -114,7 +119,10 @@ async function curvesOf(storage: Storage, entered: readonly Entered[]): Promise<
  * Returns shell commands that reproduce the comparison. `gossip compare` cannot select individual executions, so for
  * such a selection the commands open the web UI instead.
  */
-function commandOf({ contestants, baseline, question }: GetReportRequest, { trend }: Comparison) {
+function formatReproduceCommand(
+  { contestants, baseline, question }: GetReportRequest,
+  { trend }: Comparison,
+) {
   const { by = '', panels = [] } = question ?? {};
   const choices = Object.entries({
     outcome: trend?.statistic.name,

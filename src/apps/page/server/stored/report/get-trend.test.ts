@@ -3,7 +3,7 @@ import { parseHTML } from 'linkedom';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { conclusionsOf, tablesOf } from '../../../../../analysis/compare/answer.fixture.ts';
-import { compare, samplesPlayed } from '../../../../../analysis/compare/index.ts';
+import { buildCompletedSamples, compare } from '../../../../../analysis/compare/index.ts';
 import { memoryStorage, ownObjects } from '../../../../../analysis/results/storage.fixture.ts';
 import { graphFromEdges } from '../../../../../graph/index.ts';
 import type { Storage } from '../../../../../simulation/storage/index.ts';
@@ -21,7 +21,7 @@ async function playSweep(storage: Storage) {
     }
   }
   return {
-    samples: played.flatMap(samplesPlayed),
+    samples: played.flatMap(buildCompletedSamples),
     contestants: played.map(({ plan: { folder } }) => ({ folder })),
   };
 }

@@ -3,7 +3,7 @@ import type { MessageInitShape } from '@bufbuild/protobuf';
 import { ConnectError } from '@connectrpc/connect';
 import { trendMessage } from '../../../../../analysis/compare/index.ts';
 import type { PageFigure } from '../../../../../analysis/report/index.ts';
-import { measureNamed } from '../../../../../analysis/report/stored-measures.ts';
+import { findMeasureByName } from '../../../../../analysis/report/stored-measures.ts';
 import { GossipError } from '../../../../../base/errors/index.ts';
 import type {
   GetTrendRequest,
@@ -11,23 +11,26 @@ import type {
   Question,
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import type { GraphMeasures, MeasureName } from '../../../../../graph/measures/index.ts';
-import type { EnterContestants, Entered } from '../compare.ts';
-import { measuredOf, seedOf } from '../get-graph.ts';
+import type { CandidateLoader, LoadedCandidate } from '../compare.ts';
+import { seedOf, toMeasureInput } from '../get-graph.ts';
 import type { GraphAnalyzer } from '../graph-analyzer.ts';
-import type { GraphOf } from '../stored-graphs.ts';
+import type { LoadGraph } from '../stored-graphs.ts';
 
 /** Returns measures of a candidate's graph, or null if the graph is too large or cannot be measured. */
-export type MeasureEntered = (
-  entered: Entered,
+export type MeasureCandidate = (
+  loaded: LoadedCandidate,
   names: readonly MeasureName[],
 ) => Promise<GraphMeasures['findings'] | null>;
 
-/** Creates a `MeasureEntered` function that loads the graph and measures it with `analyzer`. */
-export function createMeasureEntered(graphOf: GraphOf, analyzer: GraphAnalyzer): MeasureEntered {
+/** Creates a `MeasureCandidate` function that loads the graph and measures it with `analyzer`. */
+export function createMeasureCandidate(
+  loadGraph: LoadGraph,
+  analyzer: GraphAnalyzer,
+): MeasureCandidate {
   return async ({ simulation, graph }, names) => {
     try {
-      const stored = await graphOf(simulation, graph);
-      return (await analyzer.whole(measuredOf(stored), seedOf(simulation), names)).findings;
+      const stored = await loadGraph(simulation, graph);
+      return (await analyzer.whole(toMeasureInput(stored), seedOf(simulation), names)).findings;
     } catch (error) {
       if (error instanceof ConnectError || error instanceof GossipError) return null;
       throw error;
@@ -40,35 +43,35 @@ export function createMeasureEntered(graphOf: GraphOf, analyzer: GraphAnalyzer):
  * candidates' graphs.
  */
 export async function answerTrend(
-  entered: readonly Entered[],
+  loaded: readonly LoadedCandidate[],
   question: Question | undefined,
-  measure: MeasureEntered,
+  measure: MeasureCandidate,
 ) {
-  const name = measureNamed(question?.by ?? '');
+  const name = findMeasureByName(question?.by ?? '');
   const values = new Map<string | null, number | null>([[null, null]]);
-  for (const one of entered) {
-    const { sha256 } = one.sample.conditions;
+  for (const candidate of loaded) {
+    const { sha256 } = candidate.sample.conditions;
     if (name === undefined || values.has(sha256)) continue;
-    values.set(sha256, (await measure(one, [name]))?.get(name)?.value ?? null);
+    values.set(sha256, (await measure(candidate, [name]))?.get(name)?.value ?? null);
   }
   // Yield to the event loop before the comparison, which blocks it for a while.
   await setImmediate();
-  const samples = entered.map(({ sample }) => sample);
+  const samples = loaded.map(({ sample }) => sample);
   return trendMessage(samples, question, name && values);
 }
 
 /** Implements SimulationService.getTrend. It reads only the runs' rows, which are cached, and not their curves. */
-export function getTrend(enter: EnterContestants, measure: MeasureEntered) {
+export function getTrend(candidateLoader: CandidateLoader, measure: MeasureCandidate) {
   return async (
-    asked: GetTrendRequest,
+    request: GetTrendRequest,
   ): Promise<MessageInitShape<typeof GetTrendResponseSchema>> => {
-    const entered = await enter.ofTrend(asked.contestants);
-    const { comparison, ...told } = await answerTrend(entered, asked.question, measure);
-    if (asked.withoutFigure) return told;
+    const loaded = await candidateLoader.loadForTrend(request.contestants);
+    const { comparison, ...response } = await answerTrend(loaded, request.question, measure);
+    if (request.withoutFigure) return response;
     // Draw in the main thread: a new thread would take longer to load the chart code than the drawing takes.
     const { pageFigures } = await import('../../../../../analysis/report/figures.ts');
     const [figure] = pageFigures(comparison, { spreads: [], measures: [] });
-    return { ...told, figure: figure && figureMessage(figure) };
+    return { ...response, figure: figure && figureMessage(figure) };
   };
 }
 

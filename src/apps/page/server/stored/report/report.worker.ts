@@ -5,9 +5,9 @@ import {
   reportText,
 } from '../../../../../analysis/report/index.ts';
 import { answerWork } from '../../../../../base/runtime/threads.ts';
-import type { ReportWork, ReportWorkDone } from './get-report.ts';
+import type { ReportWork, ReportWorkResult } from './get-report.ts';
 
-await answerWork(async (): Promise<ReportWorkDone> => {
+await answerWork(async (): Promise<ReportWorkResult> => {
   const { comparison, curves, measures, command } = workerData as ReportWork;
   const spreads = curves.flatMap(({ runs, ...whose }) => {
     const collector = createSpreadCollector();

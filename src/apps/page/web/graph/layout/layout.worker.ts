@@ -1,7 +1,11 @@
-import { keyOf, Purpose, sequence } from '../../../../../base/random/index.ts';
+import { deriveStreamKey, Purpose, sequence } from '../../../../../base/random/index.ts';
 import { graphFromEdges } from '../../../../../graph/index.ts';
 import { communities } from '../../../../../graph/measures/louvain.ts';
-import { type GraphLayout, isHigh, settle } from '../../../../../simulation/pictures/layout.ts';
+import {
+  type GraphLayout,
+  isTall,
+  startLayout,
+} from '../../../../../simulation/pictures/layout.ts';
 
 /** A graph to lay out, given as an edge list. */
 export interface LayoutRequest {
@@ -21,7 +25,7 @@ export interface LayoutStep {
 }
 
 /** The interval between intermediate layouts sent for display, in milliseconds. */
-const PAUSE = 120;
+const UPDATE_INTERVAL_MS = 120;
 /**
  * Graphs with more nodes than this are redrawn less often, because drawing them takes longer. They also skip community
  * detection, so that the layout starts immediately.
@@ -46,22 +50,22 @@ async function layOut({ nodes, sources, targets, rough }: LayoutRequest): Promis
   const graph = graphFromEdges(nodes, sources, targets);
   // These communities only serve to separate clusters in the layout, so a fixed seed is used. A simulation's
   // communities depend on its own seed and may differ.
-  const key = keyOf({ seed: 0, graphWords: [nodes, sources.length] }, Purpose.community);
+  const key = deriveStreamKey({ seed: 0, graphWords: [nodes, sources.length] }, Purpose.community);
   const found = nodes > MANY_NODES ? null : communities(graph, sequence(key));
-  const settling = settle(graph, found, true, rough);
-  let isTurned: boolean | null = rough === null ? null : false;
+  const settling = startLayout(graph, found, true, rough);
+  let isTransposed: boolean | null = rough === null ? null : false;
   const send = (isOver: boolean) => {
     const layout = settling.layout();
     // Decide only once whether to swap the axes, so that the picture does not flip while the layout converges.
-    if (isTurned === null && (isOver || steps > 5)) isTurned = isHigh(layout);
+    if (isTransposed === null && (isOver || steps > 5)) isTransposed = isTall(layout);
     const { x, y } = layout;
-    scope.postMessage({ ...(isTurned ? { x: y, y: x } : { x, y }), isOver });
+    scope.postMessage({ ...(isTransposed ? { x: y, y: x } : { x, y }), isOver });
     isShown = false;
   };
   let steps = 0;
   if (rough === null) send(false);
   let last = performance.now();
-  const pause = nodes > MANY_NODES ? 20 * PAUSE : PAUSE;
+  const pause = nodes > MANY_NODES ? 20 * UPDATE_INTERVAL_MS : UPDATE_INTERVAL_MS;
   while (settling.step()) {
     steps++;
     if (performance.now() - last < pause) continue;

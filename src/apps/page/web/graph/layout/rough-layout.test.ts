@@ -1,10 +1,10 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { boundsOf } from '../geometry.ts';
+import { computeBounds } from '../geometry.ts';
 import { roughLayout } from './rough-layout.ts';
 
 const extent = (coordinates: Float64Array) =>
-  boundsOf(coordinates).reduce((low, high) => high - low);
+  computeBounds(coordinates).reduce((low, high) => high - low);
 
 test('a lattice unfolds: it lies along x, and its edges are short', () => {
   const [width, nodes] = [40, 4000];

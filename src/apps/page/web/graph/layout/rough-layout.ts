@@ -1,5 +1,5 @@
 import type { GraphLayout } from '../../../../../simulation/pictures/layout.ts';
-import { degreesOf } from '../geometry.ts';
+import { computeDegrees } from '../geometry.ts';
 
 interface Edges {
   readonly sources: ArrayLike<number>;
@@ -18,8 +18,10 @@ const GOLDEN_ANGLE = Math.PI * (3 - Math.sqrt(5));
  * the initial layout for `settle`.
  */
 export function roughLayout(nodes: number, edges: Edges): GraphLayout {
-  const columns = centered(squaredDistances(nodes, edges));
-  const products = columns.map((one) => Float64Array.from(columns, (other) => dot(one, other)));
+  const columns = doubleCenter(squaredDistances(nodes, edges));
+  const products = columns.map((column) =>
+    Float64Array.from(columns, (other) => dot(column, other)),
+  );
   const first = mainAxis(products, null);
   const [x, y] = [first, mainAxis(products, first)].map((axis) => combine(columns, axis));
   const scale = (8 * nodes) / (Math.sqrt(dot(x, x) + dot(y, y)) || 1);
@@ -40,7 +42,7 @@ export function roughLayout(nodes: number, edges: Edges): GraphLayout {
 function squaredDistances(nodes: number, edges: Edges): Float64Array[] {
   const { sources, targets } = edges;
   const starts = new Uint32Array(nodes + 1);
-  starts.set(degreesOf(nodes, edges));
+  starts.set(computeDegrees(nodes, edges));
   for (let node = 1; node <= nodes; node++) starts[node] += starts[node - 1];
   const neighbors = new Uint32Array(2 * sources.length);
   for (let edge = 0; edge < sources.length; edge++) {
@@ -49,28 +51,28 @@ function squaredDistances(nodes: number, edges: Edges): Float64Array[] {
   }
   const queue = new Uint32Array(nodes);
   return Array.from({ length: PIVOTS }, (_, pivot) => {
-    const away = new Float64Array(nodes).fill(-1);
+    const distances = new Float64Array(nodes).fill(-1);
     // Space the pivots irregularly, because evenly spaced indices would put all pivots in one column of a lattice.
     queue[0] = Math.floor(nodes * (((pivot + 1) * Math.SQRT2) % 1));
-    away[queue[0]] = 0;
+    distances[queue[0]] = 0;
     let end = 1;
     for (let at = 0; at < end; at++) {
       const node = queue[at];
       for (let slot = starts[node]; slot < starts[node + 1]; slot++) {
-        if (away[neighbors[slot]] >= 0) continue;
-        away[neighbors[slot]] = away[node] + 1;
+        if (distances[neighbors[slot]] >= 0) continue;
+        distances[neighbors[slot]] = distances[node] + 1;
         queue[end++] = neighbors[slot];
       }
     }
-    const beyond = away[queue[end - 1]] + 1;
+    const beyond = distances[queue[end - 1]] + 1;
     for (let node = 0; node < nodes; node++)
-      away[node] = (away[node] < 0 ? beyond : away[node]) ** 2;
-    return away;
+      distances[node] = (distances[node] < 0 ? beyond : distances[node]) ** 2;
+    return distances;
   });
 }
 
 /** Double-centers the matrix in place, by subtracting the row means and the column means. */
-function centered(columns: Float64Array[]): Float64Array[] {
+function doubleCenter(columns: Float64Array[]): Float64Array[] {
   const means = combine(columns, new Float64Array(PIVOTS).fill(1 / PIVOTS));
   for (const column of columns) {
     let sum = 0;
@@ -103,8 +105,8 @@ function combine(columns: readonly Float64Array[], weights: ArrayLike<number>): 
   return sum;
 }
 
-function dot(one: Float64Array, other: Float64Array): number {
+function dot(vector: Float64Array, other: Float64Array): number {
   let sum = 0;
-  for (let row = 0; row < one.length; row++) sum += one[row] * other[row];
+  for (let row = 0; row < vector.length; row++) sum += vector[row] * other[row];
   return sum;
 }

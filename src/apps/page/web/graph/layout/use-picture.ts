@@ -5,7 +5,7 @@ import {
   GraphPictureSchema,
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { useCall } from '../../calls/use-request.ts';
-import { LARGE_GRAPH, type Places } from '../geometry.ts';
+import { LARGE_GRAPH, type NodePositions } from '../geometry.ts';
 import type { LayoutRequest, LayoutStep } from './layout.worker.ts';
 import { roughLayout } from './rough-layout.ts';
 import { createLayoutWorker } from './start-worker.ts';
@@ -34,13 +34,13 @@ export function usePicture(folder: string, graph: string): SettlingPicture {
   const rough = useMemo(() => {
     if (value === undefined || value.x.length > 0 || value.names.length <= LARGE_GRAPH) return null;
     const layout = roughLayout(value.names.length, value);
-    return { layout, picture: placed(value, layout) };
+    return { layout, picture: withPositions(value, layout) };
   }, [value]);
   useEffect(() => {
     if (value === undefined || value.x.length === value.names.length) return;
     let picture = rough?.picture;
     return layOut(value, rough?.layout ?? null, (places) => {
-      picture ??= placed(value, places);
+      picture ??= withPositions(value, places);
       setSettled({ of: value, picture, places });
     });
   }, [value]);
@@ -62,10 +62,10 @@ export function layOut(
   onStep: (step: LayoutStep) => void,
 ): () => void {
   const worker = createLayoutWorker!();
-  const isStill = matchMedia('(prefers-reduced-motion: reduce)').matches;
+  const prefersReducedMotion = matchMedia('(prefers-reduced-motion: reduce)').matches;
   worker.onmessage = ({ data }: MessageEvent<LayoutStep>) => {
     if (data.isOver) worker.terminate();
-    else if (isStill) return;
+    else if (prefersReducedMotion) return;
     onStep(data);
     // Acknowledge the step only after the next frame, so that steps do not pile up.
     requestAnimationFrame(() => setTimeout(() => worker.postMessage('shown'), 0));
@@ -80,6 +80,6 @@ export function layOut(
   return () => worker.terminate();
 }
 
-function placed(graph: GraphPicture, { x, y }: Places): GraphPicture {
+function withPositions(graph: GraphPicture, { x, y }: NodePositions): GraphPicture {
   return create(GraphPictureSchema, { ...graph, x: Array.from(x), y: Array.from(y) });
 }

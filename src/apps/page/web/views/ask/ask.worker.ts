@@ -1,4 +1,4 @@
 import { answerRequests } from '../../work/answer-requests.ts';
-import { playTimed } from './play-timed.ts';
+import { runTimedRequest } from './run-timed.ts';
 
-answerRequests(playTimed);
+answerRequests(runTimedRequest);

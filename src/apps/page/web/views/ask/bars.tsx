@@ -1,10 +1,10 @@
 import {
   capitalized,
+  chooseNotation,
   formatValue,
-  notationOf,
   percentText,
 } from '../../../../../analysis/answer/format.ts';
-import { meanOf } from '../../../../../analysis/compare/statistic.ts';
+import { defaultStatistic } from '../../../../../analysis/compare/statistic.ts';
 import { OUTCOME } from '../../../../../simulation/record/outcomes.ts';
 import { ticks } from '../../charts/axis.ts';
 import {
@@ -12,25 +12,25 @@ import {
   completeShare,
   type Estimate,
   estimate,
+  findClaimProblem,
   type Measure,
-  objectionTo,
 } from './measures.ts';
-import type { Played } from './words.ts';
+import type { SideResults } from './words.ts';
 import './bars.css';
 
 /**
  * A bar chart with one bar per outcome and side. Each bar starts at 0 and shows the mean and its 95 % interval,
  * graphically and as numbers.
  */
-export function Bars({ chart, played }: { chart: Chart; played: readonly Played[] }) {
+export function Bars({ chart, played }: { chart: Chart; played: readonly SideResults[] }) {
   const lines = chart.measures.flatMap((measure) =>
     played.map((side, at) => ({ measure, side, at, found: estimate(side.rows, measure) })),
   );
-  const most = Math.max(...lines.map(({ found }) => found?.interval?.high ?? found?.value ?? 0));
-  const place = (value: number) => `${(100 * Math.max(0, value)) / (most || 1)}%`;
-  const marks = ticks(0, most, 3);
+  const max = Math.max(...lines.map(({ found }) => found?.interval?.high ?? found?.value ?? 0));
+  const place = (value: number) => `${(100 * Math.max(0, value)) / (max || 1)}%`;
+  const marks = ticks(0, max, 3);
   const last = marks.at(-1)!;
-  const { digits, symbol } = notationOf(last, chart.measures[0]);
+  const { digits, symbol } = chooseNotation(last, chart.measures[0]);
   return (
     <table class="bars">
       <caption>{chart.title}</caption>
@@ -56,7 +56,7 @@ export function Bars({ chart, played }: { chart: Chart; played: readonly Played[
             </td>
             <td class="number">
               <b>{numberText(side, measure, found)}</b>
-              <small>{caveatOf(side, measure, found)}</small>
+              <small>{describeCaveat(side, measure, found)}</small>
             </td>
           </tr>
         ))}
@@ -79,20 +79,20 @@ export function Bars({ chart, played }: { chart: Chart; played: readonly Played[
   );
 }
 
-function numberText({ rows }: Played, measure: Measure, found: Estimate | null): string {
+function numberText({ rows }: SideResults, measure: Measure, found: Estimate | null): string {
   if (found === null) return '–';
-  const isLowerBound = objectionTo(rows, measure)?.reason === 'cut-short';
+  const isLowerBound = findClaimProblem(rows, measure)?.reason === 'cut-short';
   return isLowerBound
     ? `≥${formatValue(found.value, measure)}`
     : formatValue(found.value, measure, found.interval);
 }
 
 /** Returns a caveat for a value that covers only some deliveries or runs, or an empty string if there is no caveat. */
-function caveatOf({ rows }: Played, { unit }: Measure, found: Estimate | null): string {
+function describeCaveat({ rows }: SideResults, { unit }: Measure, found: Estimate | null): string {
   if (rows.length === 0) return '';
   const share = completeShare(rows);
   if (rows[0].delivered !== undefined && share < 1) {
-    const isLowerBound = objectionTo(rows, meanOf(OUTCOME.delivered)) !== null;
+    const isLowerBound = findClaimProblem(rows, defaultStatistic(OUTCOME.delivered)) !== null;
     return `${isLowerBound ? '≥' : ''}${percentText(share)} delivered`;
   }
   const runs = found?.runs ?? 0;

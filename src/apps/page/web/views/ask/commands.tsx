@@ -1,4 +1,4 @@
-import { commandsOf } from './command-lines.ts';
+import { formatTrialCommands } from './command-lines.ts';
 import type { Trial } from './questions.ts';
 import './commands.css';
 
@@ -6,7 +6,7 @@ import './commands.css';
 export function Commands({ trial }: { trial: Trial }) {
   return (
     <>
-      {commandsOf(trial).map((command) => (
+      {formatTrialCommands(trial).map((command) => (
         <pre key={command} class="command">
           {command.split(/(?<= )(?=--)/).map((flag) => (
             <span key={flag}>{flag}</span>

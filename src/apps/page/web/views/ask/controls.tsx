@@ -1,27 +1,27 @@
 import { useId, useState } from 'preact/hooks';
 import {
-  type Asked,
   parseValue,
+  type QuestionInput,
   type Range,
+  resolveValues,
   type Setting,
   type Value,
-  valuesOf,
   valueText,
-} from './asked.ts';
+} from './question-input.ts';
 
 interface ControlsProps {
   readonly settings: readonly Setting[];
-  readonly asked: Asked;
-  readonly onChange: (asked: Asked) => void;
+  readonly asked: QuestionInput;
+  readonly onChange: (input: QuestionInput) => void;
 }
 
 /** The form controls for a question's settings. One setting can have a second value for comparison. */
 export function Controls({ settings, asked, onChange }: ControlsProps) {
-  const values = valuesOf(settings, asked);
+  const values = resolveValues(settings, asked);
   const { given, other } = asked;
 
   function set({ name, resets = [] }: Setting, value: Value): void {
-    const kept = Object.entries(given).filter(([one]) => !resets.includes(one));
+    const kept = Object.entries(given).filter(([givenName]) => !resets.includes(givenName));
     // The URL can hold a second value only after a first one, so make the compared setting's first value explicit.
     const compared = other && { [other.name]: values[other.name] };
     onChange({ given: { ...compared, ...Object.fromEntries(kept), [name]: value }, other });
@@ -73,7 +73,7 @@ export function Controls({ settings, asked, onChange }: ControlsProps) {
 
 /** Suggests a second value to compare with `value`: another choice, or the slider position two steps away. */
 function nextValue(setting: Setting, value: Value): Value {
-  if ('choices' in setting) return Object.keys(setting.choices).find((one) => one !== value)!;
+  if ('choices' in setting) return Object.keys(setting.choices).find((choice) => choice !== value)!;
   const at = nearestStop(setting, Number(value));
   return setting.stops[at + 2] ?? setting.stops[at - 2];
 }
@@ -112,7 +112,9 @@ function Control({ setting, label, value, onChange }: ControlProps) {
   }
   const { stops, unit } = setting;
   const isWrong = typed !== null && parseValue(setting, typed) === undefined;
-  const [least, most, now] = [stops[0], stops.at(-1)!, value].map((one) => valueText(setting, one));
+  const [min, max, now] = [stops[0], stops.at(-1)!, value].map((amount) =>
+    valueText(setting, amount),
+  );
   return (
     <div class="control">
       <label for={id}>
@@ -151,8 +153,8 @@ function Control({ setting, label, value, onChange }: ControlProps) {
       </span>
       {isWrong && (
         <p class="wrong" role="alert">
-          Enter {unit === undefined ? 'a whole number' : 'a number'} from {least} to {most}. The
-          answer shown is for {now}.
+          Enter {unit === undefined ? 'a whole number' : 'a number'} from {min} to {max}. The answer
+          shown is for {now}.
         </p>
       )}
     </div>

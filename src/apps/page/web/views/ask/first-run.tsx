@@ -4,20 +4,28 @@ import type { Recording } from '../../../../../base/gen/gossip/v1/recording_pb.t
 import { microseconds } from '../../../../../base/schema/units.ts';
 import { useWork } from '../../work/use-work.ts';
 import { TimedFigure } from '../time/figure.tsx';
-import type { TimedRequest } from './play-timed.ts';
-import type { Played } from './words.ts';
+import type { TimedRequest } from './run-timed.ts';
+import type { SideResults } from './words.ts';
 
 /** How long the animation continues after all nodes know of a crash, in milliseconds. */
-const AFTER_CRASH = 3000;
+const AFTER_CRASH_MS = 3000;
 
 /**
  * An animation of the first run of one or two sides. It is recorded only once every side has a result row, so that the
  * answer appears first.
  */
-export function FirstRun({ start, played }: { start: () => Worker; played: readonly Played[] }) {
-  const requests = played.every(({ rows }) => rows.length > 0) ? requestsOf(played) : [];
+export function FirstRun({
+  start,
+  played,
+}: {
+  start: () => Worker;
+  played: readonly SideResults[];
+}) {
+  const requests = played.every(({ rows }) => rows.length > 0)
+    ? createRecordingRequests(played)
+    : [];
   const all = useWork<Recording>(start, requests);
-  const problem = all.find((one) => one.problem !== undefined)?.problem;
+  const problem = all.find((work) => work.problem !== undefined)?.problem;
   const sides = all.flatMap(({ found }, at) =>
     found ? { label: capitalized(played[at].label), recording: found } : [],
   );
@@ -27,7 +35,7 @@ export function FirstRun({ start, played }: { start: () => Worker; played: reado
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => {
     const observer = new IntersectionObserver(
-      (entries) => setSeen((was) => was || entries.some((one) => one.isIntersecting)),
+      (entries) => setSeen((was) => was || entries.some((entry) => entry.isIntersecting)),
       { rootMargin: '0px 0px -40%' },
     );
     observer.observe(box.current!);
@@ -50,14 +58,14 @@ export function FirstRun({ start, played }: { start: () => Worker; played: reado
  * Returns a recording request for each side. A run continues long after all nodes know of the crash. The recording
  * omits that tail, so the animation can play more slowly.
  */
-function requestsOf(played: readonly Played[]): TimedRequest[] {
-  const ends = played.map(({ options, rows: [{ all_dead_ms, duration_ms }] }) =>
+function createRecordingRequests(results: readonly SideResults[]): TimedRequest[] {
+  const ends = results.map(({ options, rows: [{ all_dead_ms, duration_ms }] }) =>
     typeof all_dead_ms === 'number'
-      ? microseconds(options.faults!.crash!.at!) / 1000 + all_dead_ms + AFTER_CRASH
+      ? microseconds(options.faults!.crash!.at!) / 1000 + all_dead_ms + AFTER_CRASH_MS
       : duration_ms,
   );
   const end = Math.ceil(Math.max(...ends));
-  return played.map(({ options, rows: [{ duration_ms }] }) => ({
+  return results.map(({ options, rows: [{ duration_ms }] }) => ({
     options: end < duration_ms ? { ...options, duration: `${end}ms` } : options,
     isRecorded: true,
   }));

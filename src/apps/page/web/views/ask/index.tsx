@@ -3,25 +3,25 @@ import { capitalized } from '../../../../../analysis/answer/format.ts';
 import { copyText } from '../../copy.ts';
 import { goTo, linkWith, type PageView, placeLink, useInUrl } from '../../place.ts';
 import { useTitle } from '../../title.ts';
-import { paramsOf, parseAsked } from './asked.ts';
 import { Bars } from './bars.tsx';
-import { commandsOf } from './command-lines.ts';
+import { formatTrialCommands } from './command-lines.ts';
 import { Commands } from './commands.tsx';
 import { Controls } from './controls.tsx';
 import { FirstRun } from './first-run.tsx';
-import { QUESTIONS, trialOf } from './questions.ts';
+import { parseQuestionInput, toUrlParams } from './question-input.ts';
+import { createTrial, QUESTIONS } from './questions.ts';
 import { TITLES } from './titles.ts';
 import { useAnswer } from './use-answer.ts';
-import type { Played } from './words.ts';
+import type { SideResults } from './words.ts';
 import './ask.css';
 
 type Name = keyof typeof QUESTIONS;
 
 /** An answer with more characters than this is set in a smaller font. */
-const LONG = 80;
+const LONG_ANSWER_LENGTH = 80;
 
 /** The URL parameters that select the protocols of the two animations. */
-const PLACES = ['first', 'second'];
+const PROTOCOL_PARAMS = ['first', 'second'];
 
 const startWorker = () =>
   new Worker(new URL('./ask.worker.ts', import.meta.url), { type: 'module' });
@@ -29,7 +29,7 @@ const startWorker = () =>
 /** The Questions view: predefined questions with adjustable settings, answered by simulations that run in the browser. */
 const Ask: PageView = ({ params }) => {
   const names = Object.keys(QUESTIONS) as Name[];
-  const name = names.find((one) => one === params.get('question')) ?? names[0];
+  const name = names.find((candidate) => candidate === params.get('question')) ?? names[0];
   useTitle(TITLES[name]);
   return (
     <div class="ask">
@@ -45,37 +45,39 @@ const Ask: PageView = ({ params }) => {
           </a>
         ))}
       </nav>
-      <Answered key={name} name={name} params={params} />
+      <QuestionView key={name} name={name} params={params} />
     </div>
   );
 };
 
 export default Ask;
 
-function Answered({ name, params }: { name: Name; params: URLSearchParams }) {
+function QuestionView({ name, params }: { name: Name; params: URLSearchParams }) {
   const question = QUESTIONS[name];
   const { settings } = question;
-  const [asked, ask] = useInUrl('ask', parseAsked(settings, params), (one) => ({
-    ...{ question: name, ...paramsOf(settings, one) },
+  const [input, setInput] = useInUrl('ask', parseQuestionInput(settings, params), (nextInput) => ({
+    ...{ question: name, ...toUrlParams(settings, nextInput) },
   }));
-  const trial = trialOf(question, asked);
+  const trial = createTrial(question, input);
   const { played, headline, details, basis, isOver, problem } = useAnswer(
     startWorker,
     question.words,
     trial,
   );
-  const commands = commandsOf(trial).join('\n');
+  const commands = formatTrialCommands(trial).join('\n');
   return (
     <>
       <div class="headline" role="status" aria-busy={!isOver}>
         {problem !== undefined && <p class="wrong">{problem}</p>}
         {headline !== null && (
-          <p class={headline.length > LONG ? 'answer-text long' : 'answer-text'}>{headline}</p>
+          <p class={headline.length > LONG_ANSWER_LENGTH ? 'answer-text long' : 'answer-text'}>
+            {headline}
+          </p>
         )}
         {problem === undefined && <p class="basis quiet">{basis}</p>}
       </div>
       <div class="side">
-        <Controls settings={settings} asked={asked} onChange={ask} />
+        <Controls settings={settings} asked={input} onChange={setInput} />
         <h2>Try</h2>
         <ul>
           {Object.entries(question.examples).map(([title, query]) => (
@@ -108,11 +110,13 @@ function Answered({ name, params }: { name: Name; params: URLSearchParams }) {
 }
 
 /** Animates the first run of each side. If there are more than two sides, the user selects which two are shown. */
-function Watch({ played, params }: { played: readonly Played[]; params: URLSearchParams }) {
+function Watch({ played, params }: { played: readonly SideResults[]; params: URLSearchParams }) {
   const hasChoice = played.length > 2;
-  const shown = played.slice(0, 2).map((usual, at) => {
-    const named = played.find(({ options }) => options.protocol === params.get(PLACES[at]));
-    return (hasChoice && named) || usual;
+  const shown = played.slice(0, 2).map((defaultSide, at) => {
+    const named = played.find(
+      ({ options }) => options.protocol === params.get(PROTOCOL_PARAMS[at]),
+    );
+    return (hasChoice && named) || defaultSide;
   });
   const select = (place: string, protocol: string) =>
     goTo(linkWith('ask', params, { [place]: protocol }), { replace: true });
@@ -121,7 +125,7 @@ function Watch({ played, params }: { played: readonly Played[]; params: URLSearc
       <div class="row">
         <h2 id="watch">Watch the first run</h2>
         {hasChoice &&
-          PLACES.map((place, at) => (
+          PROTOCOL_PARAMS.map((place, at) => (
             <select
               key={place}
               aria-label={`Protocol of the ${place} picture`}
@@ -142,14 +146,14 @@ function Watch({ played, params }: { played: readonly Played[]; params: URLSearc
 }
 
 function Copy({ text }: { text: string }) {
-  const [said, setSaid] = useState('');
+  const [status, setStatus] = useState('');
   return (
     <>
-      <button type="button" onClick={() => copyText(text).then(setSaid)}>
+      <button type="button" onClick={() => copyText(text).then(setStatus)}>
         Copy
       </button>
       <span role="status" class="quiet">
-        {said}
+        {status}
       </span>
     </>
   );

@@ -4,7 +4,7 @@ import {
   estimate as estimateRuns,
   measuredPart,
 } from '../../../../../analysis/compare/estimate.ts';
-import { meanOf, type Statistic } from '../../../../../analysis/compare/statistic.ts';
+import { defaultStatistic, type Statistic } from '../../../../../analysis/compare/statistic.ts';
 import type { Experiment, Objection } from '../../../../../analysis/compare/support/claim.ts';
 import { exceedsUplink } from '../../../../../analysis/compare/support/scope.ts';
 import { findObjection } from '../../../../../analysis/compare/support/support.ts';
@@ -17,14 +17,14 @@ export type Measure = Statistic;
 
 /** The outcomes that answers refer to. */
 export const MEASURES = {
-  reach: meanOf(OUTCOME.p99_ms),
-  perItem: meanOf(OUTCOME.bytes_per_item),
-  suspected: meanOf(OUTCOME.first_suspect_ms),
-  firstDead: meanOf(OUTCOME.first_dead_ms),
-  allDead: meanOf(OUTCOME.all_dead_ms),
-  suspicions: meanOf(OUTCOME.false_suspicions),
-  deaths: meanOf(OUTCOME.false_deaths),
-  perSecond: meanOf(OUTCOME.bytes_per_s),
+  reach: defaultStatistic(OUTCOME.p99_ms),
+  perItem: defaultStatistic(OUTCOME.bytes_per_item),
+  suspected: defaultStatistic(OUTCOME.first_suspect_ms),
+  firstDead: defaultStatistic(OUTCOME.first_dead_ms),
+  allDead: defaultStatistic(OUTCOME.all_dead_ms),
+  suspicions: defaultStatistic(OUTCOME.false_suspicions),
+  deaths: defaultStatistic(OUTCOME.false_deaths),
+  perSecond: defaultStatistic(OUTCOME.bytes_per_s),
 } as const;
 
 /**
@@ -78,22 +78,22 @@ export interface Estimate {
 }
 
 /** Returns the numeric values of a column, skipping the runs that have no value in it. */
-export function known(rows: readonly TimedRow[], name: string): number[] {
+export function columnValues(rows: readonly TimedRow[], name: string): number[] {
   return rows.map((row) => row[name]).filter((value) => typeof value === 'number');
 }
 
 /** Estimates the mean of an outcome over the runs. Returns null if no run has the outcome. */
 export function estimate(rows: readonly TimedRow[], measure: Measure): Estimate | null {
   if (rows.length === 0) return null;
-  const { value, interval, runs } = measuredPart(estimateRuns([experimentOf(rows)], measure));
+  const { value, interval, runs } = measuredPart(estimateRuns([toExperiment(rows)], measure));
   return value === null ? null : { value, interval, runs };
 }
 
-const isOfBroadcast = ([first]: readonly TimedRow[]) => first?.backlog_bytes !== undefined;
+const isBroadcastRun = ([first]: readonly TimedRow[]) => first?.backlog_bytes !== undefined;
 
 /** Returns why the runs of a broadcast question do not support a claim about an outcome, or null if they do support it. */
-export function objectionTo(rows: readonly TimedRow[], measure: Measure): Objection | null {
-  return isOfBroadcast(rows) ? findObjection([experimentOf(rows)], measure) : null;
+export function findClaimProblem(rows: readonly TimedRow[], measure: Measure): Objection | null {
+  return isBroadcastRun(rows) ? findObjection([toExperiment(rows)], measure) : null;
 }
 
 /**
@@ -101,11 +101,11 @@ export function objectionTo(rows: readonly TimedRow[], measure: Measure): Object
  * them.
  */
 export function isUnsustainable(rows: readonly TimedRow[]): boolean {
-  return isOfBroadcast(rows) && exceedsUplink(experimentOf(rows));
+  return isBroadcastRun(rows) && exceedsUplink(toExperiment(rows));
 }
 
 /** Wraps the runs of one side of a question in an `Experiment`, for the analysis functions. */
-function experimentOf(rows: readonly TimedRow[]): Experiment {
+function toExperiment(rows: readonly TimedRow[]): Experiment {
   const [first] = rows;
   return {
     // Rows returned by the library include their settings as columns.
@@ -113,7 +113,7 @@ function experimentOf(rows: readonly TimedRow[]): Experiment {
     conditions: { nodes: Number(first.nodes) },
     timedKind: {
       isBroadcast: first.items !== undefined,
-      ...(isOfBroadcast(rows) && { hasBacklog: true }),
+      ...(isBroadcastRun(rows) && { hasBacklog: true }),
       ...(first.false_deaths !== undefined && { views: 'full' }),
     },
     runs: rows,
@@ -125,7 +125,7 @@ function experimentOf(rows: readonly TimedRow[]): Experiment {
  * times cover only this fraction.
  */
 export function completeShare(rows: readonly TimedRow[]): number {
-  const shares = [...known(rows, 'delivered'), ...known(rows, 'detected')];
+  const shares = [...columnValues(rows, 'delivered'), ...columnValues(rows, 'detected')];
   return shares.length === 0 ? 0 : mean(shares);
 }
 
@@ -135,16 +135,16 @@ export function completeShare(rows: readonly TimedRow[]): number {
  *
  * @param comparisons the number of comparisons that share the 5 % error rate (Bonferroni correction)
  */
-export function clearRatio(
+export function significantRatio(
   rows: readonly TimedRow[],
   base: readonly TimedRow[],
   { name }: Measure,
   comparisons = 1,
 ): number | null {
-  const [one, other] = [known(rows, name), known(base, name)];
-  if (one.length < rows.length || other.length < base.length) return null;
-  const differences = one.map((value, run) => value - other[run]);
+  const [values, baseValues] = [columnValues(rows, name), columnValues(base, name)];
+  if (values.length < rows.length || baseValues.length < base.length) return null;
+  const differences = values.map((value, run) => value - baseValues[run]);
   const interval = meanInterval(differences, 1 - 0.05 / comparisons);
   if (interval === null || (interval.low <= 0 && interval.high >= 0)) return null;
-  return mean(one) / mean(other);
+  return mean(values) / mean(baseValues);
 }

@@ -1,15 +1,16 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { TimedRow } from '../../../../library/simulation.ts';
-import { paramsOf, parseAsked } from './asked.ts';
-import { commandsOf } from './command-lines.ts';
-import { playTimed } from './play-timed.ts';
-import { QUESTIONS, type Question, trialOf } from './questions.ts';
+import { formatTrialCommands } from './command-lines.ts';
+import { parseQuestionInput, toUrlParams } from './question-input.ts';
+import { createTrial, QUESTIONS, type Question } from './questions.ts';
+import { runTimedRequest } from './run-timed.ts';
 
 const { crash, broadcast } = QUESTIONS;
 const askedOf = ({ settings }: Question, query: string) =>
-  parseAsked(settings, new URLSearchParams(query));
-const trial = (question: Question, query: string) => trialOf(question, askedOf(question, query));
+  parseQuestionInput(settings, new URLSearchParams(query));
+const trial = (question: Question, query: string) =>
+  createTrial(question, askedOf(question, query));
 
 test('what a URL has wrong is left out', () => {
   const query =
@@ -26,7 +27,7 @@ test('only one setting has two values', () => {
 test('each example is valid, and the URL holds it', () => {
   for (const question of [crash, broadcast]) {
     for (const query of Object.values(question.examples)) {
-      const params = Object.entries(paramsOf(question.settings, askedOf(question, query)));
+      const params = Object.entries(toUrlParams(question.settings, askedOf(question, query)));
       const written = Object.fromEntries(params.filter(([, value]) => value !== null));
       assert.equal(written, Object.fromEntries(new URLSearchParams(query)));
     }
@@ -51,9 +52,12 @@ test('two equal values are one side', () => {
 });
 
 test('a command names only the parameters that differ from the preset', () => {
-  assert.equal(commandsOf(trial(crash, 'preset=wan&loss=0.7&suspicionMult=6&probeInterval=2000')), [
-    'gossip run --protocol swim --nodes 100 --latency 1ms --preset wan --loss 0.007 --crash 1@10s --parameter probeInterval=2000ms --repetitions 20 --seed 1',
-  ]);
+  assert.equal(
+    formatTrialCommands(trial(crash, 'preset=wan&loss=0.7&suspicionMult=6&probeInterval=2000')),
+    [
+      'gossip run --protocol swim --nodes 100 --latency 1ms --preset wan --loss 0.007 --crash 1@10s --parameter probeInterval=2000ms --repetitions 20 --seed 1',
+    ],
+  );
 });
 
 test('presets are compared as they are', () => {
@@ -76,7 +80,10 @@ test('each end of each control can be played and put in words', async () => {
         const played = [];
         for (const side of trial(question, query).sides) {
           const options = { ...side.options, repetitions: 1 };
-          played.push({ ...side, rows: (await playTimed({ options }, () => {})) as TimedRow[] });
+          played.push({
+            ...side,
+            rows: (await runTimedRequest({ options }, () => {})) as TimedRow[],
+          });
         }
         assert.not.match(JSON.stringify(question.words(played)), /undefined|NaN|null|_/, query);
       }
@@ -88,7 +95,10 @@ test('a shorter run, as the picture shows it, is the beginning of the whole one'
   const [{ options }] = trial(crash, 'nodes=20&loss=20').sides;
   const [whole, short] = await Promise.all(
     [undefined, '30s'].map(async (duration) => {
-      const rows = await playTimed({ options: { ...options, duration, repetitions: 1 } }, () => {});
+      const rows = await runTimedRequest(
+        { options: { ...options, duration, repetitions: 1 } },
+        () => {},
+      );
       return (rows as TimedRow[])[0].all_dead_ms;
     }),
   );
@@ -99,7 +109,7 @@ test('a shorter run, as the picture shows it, is the beginning of the whole one'
 test('the rows so far are told after each run', async () => {
   const told: number[] = [];
   const options = { protocol: 'flood', nodes: 8, repetitions: 3, seed: 1 };
-  await playTimed({ options }, (rows) => told.push((rows as TimedRow[]).length));
+  await runTimedRequest({ options }, (rows) => told.push((rows as TimedRow[]).length));
   assert.equal(told, [1, 2, 3]);
 });
 

@@ -1,10 +1,16 @@
 /** Defines the questions: their settings, and the simulations that answer them. */
 import { SETTINGS as SWIM } from '../../../../../model/protocols/builtin/swim/parameters.ts';
 import type { TimedOptions } from '../../../../library/options.ts';
-import { type Asked, type Setting, type Values, valuesOf, valueText } from './asked.ts';
 import { BROADCAST_CHARTS, type Chart, CRASH_CHARTS, CRASH_COMPARED } from './measures.ts';
-import type { Side } from './play-timed.ts';
-import { broadcastWords, crashWords, type Played, type Words } from './words.ts';
+import {
+  type QuestionInput,
+  resolveValues,
+  type Setting,
+  type Values,
+  valueText,
+} from './question-input.ts';
+import type { Side } from './run-timed.ts';
+import { type AnswerText, broadcastWords, crashWords, type SideResults } from './words.ts';
 
 /** The simulations to run for the settings that the user has chosen. */
 export interface Trial {
@@ -24,26 +30,32 @@ export interface Question {
   /** Returns one side for each protocol to simulate with these values. */
   sides(values: Values, isCompared: boolean): Side[];
   /** Describes the results in words. All sides must have the same number of runs, and at least one. */
-  words(played: readonly Played[], change?: string): Words;
+  words(results: readonly SideResults[], change?: string): AnswerText;
   charts(sides: readonly Side[]): readonly Chart[];
   /** Returns notes on what is simulated, and on what the results do not account for. */
   notes(sides: readonly Side[]): string[];
 }
 
-const nodes = (usual: number): Setting => ({
-  ...{ name: 'nodes', label: 'Nodes', phrase: '# nodes', usual },
+const nodes = (defaultValue: number): Setting => ({
+  ...{ name: 'nodes', label: 'Nodes', phrase: '# nodes', defaultValue },
   stops: [5, 10, 20, 30, 50, 100, 200, 300, 500, 750, 1000, 1500, 2000],
 });
-const latency = (usual: number): Setting => ({
-  ...{ name: 'latency', label: 'Latency, one way', phrase: 'a latency of #', unit: 'ms', usual },
+const latency = (defaultValue: number): Setting => ({
+  ...{
+    name: 'latency',
+    label: 'Latency, one way',
+    phrase: 'a latency of #',
+    unit: 'ms',
+    defaultValue,
+  },
   stops: [0.1, 0.5, 1, 2, 5, 10, 20, 30, 50, 75, 100, 150, 200, 300, 500],
 });
 const LOSS: Setting = {
-  ...{ name: 'loss', label: 'Lost messages', phrase: '# loss', unit: '%', usual: 0 },
+  ...{ name: 'loss', label: 'Lost messages', phrase: '# loss', unit: '%', defaultValue: 0 },
   stops: [0, 0.5, 1, 2, 5, 10, 15, 20, 30, 40, 50],
 };
 
-function networkOf({ nodes, latency, loss }: Values, faults?: TimedOptions['faults']) {
+function toNetworkOptions({ nodes, latency, loss }: Values, faults?: TimedOptions['faults']) {
   const all = { ...(loss !== 0 && { loss: Number((Number(loss) / 100).toFixed(5)) }), ...faults };
   return {
     ...{ nodes: Number(nodes), latency: `${latency}ms` },
@@ -51,9 +63,9 @@ function networkOf({ nodes, latency, loss }: Values, faults?: TimedOptions['faul
   };
 }
 
-const OF_PRESET = ['probeInterval', 'probeTimeout', 'suspicionMult'] as const;
+const PRESET_PARAMETERS = ['probeInterval', 'probeTimeout', 'suspicionMult'] as const;
 
-function inPreset(name: (typeof OF_PRESET)[number], { preset }: Values): number {
+function presetValue(name: (typeof PRESET_PARAMETERS)[number], { preset }: Values): number {
   return Object(SWIM.presets)[preset][name] ?? SWIM.parameters[name].default;
 }
 
@@ -61,10 +73,10 @@ function inPreset(name: (typeof OF_PRESET)[number], { preset }: Values): number 
  * Creates a setting whose default comes from the preset. It does not apply while two presets are compared, so that the
  * presets are compared unmodified.
  */
-const ofPreset = (name: (typeof OF_PRESET)[number]) => ({
+const presetSetting = (name: (typeof PRESET_PARAMETERS)[number]) => ({
   name,
-  usual: (before: Values) => inPreset(name, before),
-  matters: ({ other }: Asked) => other?.name !== 'preset',
+  defaultValue: (before: Values) => presetValue(name, before),
+  matters: ({ other }: QuestionInput) => other?.name !== 'preset',
 });
 
 const CRASH: Question = {
@@ -73,7 +85,7 @@ const CRASH: Question = {
     latency(1),
     LOSS,
     {
-      ...{ name: 'preset', label: 'Preset', phrase: 'the preset #', usual: 'lan' },
+      ...{ name: 'preset', label: 'Preset', phrase: 'the preset #', defaultValue: 'lan' },
       ...{
         choices: {
           lan: 'LAN',
@@ -82,21 +94,21 @@ const CRASH: Question = {
           'consul-lan': 'Consul LAN',
           'consul-wan': 'Consul WAN',
         },
-        resets: OF_PRESET,
+        resets: PRESET_PARAMETERS,
       },
     },
     {
-      ...ofPreset('probeInterval'),
+      ...presetSetting('probeInterval'),
       ...{ label: 'Probe interval', phrase: 'a probe every #', unit: 'ms' },
       stops: [200, 300, 500, 750, 1000, 1500, 2000, 3000, 5000, 10_000],
     },
     {
-      ...ofPreset('probeTimeout'),
+      ...presetSetting('probeTimeout'),
       ...{ label: 'Probe timeout', phrase: 'a probe timeout of #', unit: 'ms' },
       stops: [50, 100, 200, 300, 500, 750, 1000, 2000, 3000, 5000],
     },
     {
-      ...ofPreset('suspicionMult'),
+      ...presetSetting('suspicionMult'),
       ...{ label: 'Suspicion multiplier', phrase: 'a suspicion multiplier of #' },
       stops: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10],
     },
@@ -107,11 +119,11 @@ const CRASH: Question = {
     'Shorter suspicion on a lossy network': 'nodes=30&loss=30&suspicionMult=4,1',
   },
   sides(values) {
-    const changed = OF_PRESET.filter((name) => values[name] !== inPreset(name, values));
+    const changed = PRESET_PARAMETERS.filter((name) => values[name] !== presetValue(name, values));
     const parameters = Object.fromEntries(
       changed.map((name) => [name, name === 'suspicionMult' ? values[name] : `${values[name]}ms`]),
     );
-    const network = networkOf(values, { crash: { count: 1, at: '10s' } });
+    const network = toNetworkOptions(values, { crash: { count: 1, at: '10s' } });
     const preset = `${values.preset}`;
     const options = { protocol: 'swim', ...network, preset, parameters, repetitions: 20, seed: 1 };
     return [{ label: 'SWIM', options }];
@@ -129,30 +141,36 @@ const PROTOCOLS = {
   ...{ plumtree: 'Plumtree', 'push-pull': 'push-pull' },
 };
 
-const choosesProtocol = ({ other }: Asked) => other !== undefined && other.name !== 'mesh';
+const choosesProtocol = ({ other }: QuestionInput) => other !== undefined && other.name !== 'mesh';
 
 const BROADCAST: Question = {
   settings: [
     {
-      ...{ name: 'protocol', label: 'Protocol', usual: 'gossipsub' },
+      ...{ name: 'protocol', label: 'Protocol', defaultValue: 'gossipsub' },
       ...{ choices: PROTOCOLS, matters: choosesProtocol },
     },
     nodes(100),
     latency(50),
     LOSS,
     {
-      ...{ name: 'size', label: 'Item size', phrase: 'items of #', unit: 'kB', usual: 1 },
+      ...{ name: 'size', label: 'Item size', phrase: 'items of #', unit: 'kB', defaultValue: 1 },
       stops: [0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1000],
     },
     {
-      ...{ name: 'upload', label: 'Upload', phrase: 'an upload of #', unit: 'Mbit/s', usual: 100 },
+      ...{
+        name: 'upload',
+        label: 'Upload',
+        phrase: 'an upload of #',
+        unit: 'Mbit/s',
+        defaultValue: 100,
+      },
       stops: [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 10_000],
     },
     {
-      ...{ name: 'mesh', label: 'Mesh size of gossipsub', phrase: 'a mesh of #', usual: 6 },
+      ...{ name: 'mesh', label: 'Mesh size of gossipsub', phrase: 'a mesh of #', defaultValue: 6 },
       stops: [2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 14, 16],
-      matters: (asked) =>
-        !choosesProtocol(asked) || (asked.given.protocol ?? 'gossipsub') === 'gossipsub',
+      matters: (input) =>
+        !choosesProtocol(input) || (input.given.protocol ?? 'gossipsub') === 'gossipsub',
     },
   ],
   examples: {
@@ -166,7 +184,7 @@ const BROADCAST: Question = {
       .map(([protocol, label]) => ({
         label,
         options: {
-          ...{ protocol, ...networkOf(values) },
+          ...{ protocol, ...toNetworkOptions(values) },
           ...{ itemSize: `${values.size}kB`, upload: `${values.upload}Mbit` },
           ...(protocol === 'gossipsub' && { parameters: { d: values.mesh } }),
           // Match how `gossip run` runs push-pull alongside broadcast protocols: one rumor, from a new source in each
@@ -202,9 +220,9 @@ export const QUESTIONS = { crash: CRASH, broadcast: BROADCAST } as const;
  * Returns the simulations to run: either all protocols of a question, or a single protocol with each of the two
  * compared values.
  */
-export function trialOf({ settings, sides }: Question, asked: Asked): Trial {
-  const both = [valuesOf(settings, asked), valuesOf(settings, asked, true)];
-  const setting = settings.find(({ name }) => name === asked.other?.name);
+export function createTrial({ settings, sides }: Question, input: QuestionInput): Trial {
+  const both = [resolveValues(settings, input), resolveValues(settings, input, true)];
+  const setting = settings.find(({ name }) => name === input.other?.name);
   if (setting === undefined) return { sides: sides(both[0], false) };
   const texts = both.map((values) => valueText(setting, values[setting.name]));
   if (texts[0] === texts[1]) return { sides: sides(both[0], true) };

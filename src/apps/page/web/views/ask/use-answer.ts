@@ -2,15 +2,15 @@ import type { TimedRow } from '../../../../library/simulation.ts';
 import { counted } from '../../format.ts';
 import { useWork } from '../../work/use-work.ts';
 import type { Question, Trial } from './questions.ts';
-import type { Played } from './words.ts';
+import type { SideResults } from './words.ts';
 
 /** Caches the rows of every side whose runs have all finished. */
-const kept = new Map<string, readonly TimedRow[]>();
+const completedRows = new Map<string, readonly TimedRow[]>();
 
 /** The answer to a question, based on the runs that have finished so far. */
 export interface Answer {
   /** The sides with their results. Every side has the same number of runs. */
-  readonly played: readonly Played[];
+  readonly played: readonly SideResults[];
   /** The main sentence of the answer, or null until every side has a finished run. */
   readonly headline: string | null;
   readonly details: string;
@@ -23,34 +23,34 @@ export interface Answer {
 /** Runs each side of a trial in its own worker, and rerenders the component after each run. */
 export function useAnswer(
   start: () => Worker,
-  wordsOf: Question['words'],
+  describeResults: Question['words'],
   { sides, change }: Trial,
 ): Answer {
   const all = useWork(
     start,
     sides.map(({ options }) => ({ options })),
-    kept,
+    completedRows,
   );
   const runs = Math.min(...all.map(({ found }) => found?.length ?? 0));
-  const played = sides.map((side, at) => ({ ...side, rows: all[at].found?.slice(0, runs) ?? [] }));
-  const words = runs === 0 ? null : wordsOf(played, change);
+  const results = sides.map((side, at) => ({ ...side, rows: all[at].found?.slice(0, runs) ?? [] }));
+  const words = runs === 0 ? null : describeResults(results, change);
   const repetitions = sides[0].options.repetitions!;
-  const some = `${runs < repetitions ? `${runs} of ` : ''}${counted(repetitions, 'run')}`;
+  const runsText = `${runs < repetitions ? `${runs} of ` : ''}${counted(repetitions, 'run')}`;
   const each = sides.length > 1 ? ' each' : '';
   return {
-    played,
-    headline: words && unbroken(words.headline),
-    details: unbroken(words?.details.join(' ') ?? ''),
+    played: results,
+    headline: words && withNonBreakingUnits(words.headline),
+    details: withNonBreakingUnits(words?.details.join(' ') ?? ''),
     basis:
       runs === 0
         ? 'Simulating the first run…'
-        : `From ${some}${each}${runs < repetitions ? ' so far' : ''}.`,
+        : `From ${runsText}${each}${runs < repetitions ? ' so far' : ''}.`,
     isOver: all.every(({ isOver }) => isOver),
     problem: all.find(({ problem }) => problem !== undefined)?.problem,
   };
 }
 
 /** Inserts non-breaking spaces between numbers and their units. */
-function unbroken(text: string): string {
+function withNonBreakingUnits(text: string): string {
   return text.replace(/(?<=\d) (?=%|(m?s|[kMG]?B|Mbit)\b)/g, '\u00a0');
 }

@@ -1,12 +1,12 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { TimedRow } from '../../../../library/simulation.ts';
-import { broadcastWords, crashWords, type Played } from './words.ts';
+import { broadcastWords, crashWords, type SideResults } from './words.ts';
 
 type Columns = Record<string, number | null | readonly number[]>;
 
 /** Returns a side whose runs have these values: one for all, or one for each. */
-function side(protocol: string, columns: Columns, runs = 5): Played {
+function side(protocol: string, columns: Columns, runs = 5): SideResults {
   const rows = Array.from({ length: runs }, (_, run) =>
     Object.fromEntries(
       Object.entries(columns).map(([name, value]) => [
@@ -30,7 +30,7 @@ const swim = (columns: Columns) =>
     ...{ detected: 1, first_suspect_ms: 2000, first_dead_ms: 9000, all_dead_ms: 10_000 },
     ...{ false_deaths: 0, node_hours: 2, bytes_per_s: 300, ...columns },
   });
-const headline = (...played: Played[]) => broadcastWords(played).headline;
+const headline = (...played: SideResults[]) => broadcastWords(played).headline;
 const [FLOOD, MESH, TREE] = [
   spread('flood', 100, 9000),
   spread('mesh', 150, 5000),
@@ -76,7 +76,7 @@ test('says if one protocol or none delivers all', () => {
 });
 
 test('says what a change saves, and then what it costs', () => {
-  const changed = (other: Played) => broadcastWords([MESH, other], 'this').headline;
+  const changed = (other: SideResults) => broadcastWords([MESH, other], 'this').headline;
   assert.is(changed(TREE), 'With this, nodes send 60 % less, but items take 33 % longer.');
   assert.is(
     changed(spread('a', 450, 5000)),

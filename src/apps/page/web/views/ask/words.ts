@@ -5,27 +5,27 @@ import {
   percentText,
   rateDigits,
 } from '../../../../../analysis/answer/format.ts';
-import { FEWEST_FOR_INTERVAL } from '../../../../../base/statistics/index.ts';
+import { MIN_VALUES_FOR_INTERVAL } from '../../../../../base/statistics/index.ts';
 import type { TimedRow } from '../../../../library/simulation.ts';
 import { count } from '../../format.ts';
 import {
-  clearRatio,
   completeShare,
   estimate,
+  findClaimProblem,
   isUnsustainable,
   MEASURES,
   type Measure,
-  objectionTo,
+  significantRatio,
 } from './measures.ts';
-import type { Side } from './play-timed.ts';
+import type { Side } from './run-timed.ts';
 
 /** A side with the results of its finished runs. */
-export interface Played extends Side {
+export interface SideResults extends Side {
   readonly rows: readonly TimedRow[];
 }
 
 /** The text of an answer. */
-export interface Words {
+export interface AnswerText {
   readonly headline: string;
   readonly details: readonly string[];
 }
@@ -34,28 +34,28 @@ const { reach, perItem, suspected, firstDead, allDead, deaths, perSecond } = MEA
 const LIST = new Intl.ListFormat('en');
 const TOO_FEW = 'More runs are needed for a comparison.';
 
-function meanText({ rows }: Played, measure: Measure): string | undefined {
+function meanText({ rows }: SideResults, measure: Measure): string | undefined {
   const found = estimate(rows, measure);
   return found === null ? undefined : formatValue(found.value, measure);
 }
 
 /** Whether every item was delivered, but messages were still waiting to be sent when the run ended. */
-const hasBacklog = ({ rows }: Played) =>
-  completeShare(rows) === 1 && objectionTo(rows, perItem) !== null;
-const isComplete = (side: Played) => completeShare(side.rows) === 1 && !hasBacklog(side);
-const shareText = ({ rows }: Played) => percentText(completeShare(rows));
-const hasFewRuns = ({ rows }: Played) => rows.length < FEWEST_FOR_INTERVAL;
+const hasBacklog = ({ rows }: SideResults) =>
+  completeShare(rows) === 1 && findClaimProblem(rows, perItem) !== null;
+const isComplete = (side: SideResults) => completeShare(side.rows) === 1 && !hasBacklog(side);
+const shareText = ({ rows }: SideResults) => percentText(completeShare(rows));
+const hasFewRuns = ({ rows }: SideResults) => rows.length < MIN_VALUES_FOR_INTERVAL;
 
 /** Describes how fast a crash is detected or, if `change` is given, how that change affects detection. */
-export function crashWords(played: readonly Played[], change?: string): Words {
-  if (change !== undefined) return crashChange(played, change);
-  const [side] = played;
+export function crashWords(results: readonly SideResults[], change?: string): AnswerText {
+  if (change !== undefined) return crashChange(results, change);
+  const [side] = results;
   const among = `Among ${count(side.options.nodes)} nodes`;
-  const aDay = 24 * side.options.nodes * estimate(side.rows, deaths)!.value;
+  const perDay = 24 * side.options.nodes * estimate(side.rows, deaths)!.value;
   const alarms =
-    aDay === 0
+    perDay === 0
       ? 'In these runs, no running node was marked failed'
-      : `Running nodes were marked failed at a rate of ${rateDigits(aDay)} a day in the whole cluster`;
+      : `Running nodes were marked failed at a rate of ${rateDigits(perDay)} a day in the whole cluster`;
   const price = [`The price: each node sends ${meanText(side, perSecond)}.`, `${alarms}.`];
   if (!isComplete(side)) {
     return {
@@ -72,9 +72,9 @@ export function crashWords(played: readonly Played[], change?: string): Words {
   };
 }
 
-function crashChange(played: readonly Played[], change: string): Words {
-  const [base, other] = played;
-  const [before, after] = played.map(({ rows }) => estimate(rows, deaths)!);
+function crashChange(results: readonly SideResults[], change: string): AnswerText {
+  const [base, other] = results;
+  const [before, after] = results.map(({ rows }) => estimate(rows, deaths)!);
   const isMore = after.interval!.low > before.interval!.high;
   const isFewer = after.interval!.high < before.interval!.low;
   const alarms = (isMore || isFewer) && `there are ${isMore ? 'more' : 'fewer'} false alarms`;
@@ -82,19 +82,19 @@ function crashChange(played: readonly Played[], change: string): Words {
     before.value + after.value === 0
       ? 'In neither case was a running node marked failed.'
       : `Per node and hour, running nodes were marked failed ${formatValue(after.value, deaths)} times instead of ${formatValue(before.value, deaths)}${alarms ? '' : ', which may be due to chance'}.`;
-  const bytes = `Each node sends ${instead(played, perSecond)}.`;
-  if (!played.every(isComplete)) {
+  const bytes = `Each node sends ${describeDifference(results, perSecond)}.`;
+  if (!results.every(isComplete)) {
     return {
       headline: `With ${change}, ${shareText(other)} of the crashes became known to all nodes, compared with ${shareText(base)}.`,
       details: [wrongly, bytes],
     };
   }
-  const time = timeChange(played, allDead, 'noticing a crash takes');
-  const price = alarms ? { text: alarms, isBetter: isFewer } : bytesChange(played, perSecond);
+  const time = timeChange(results, allDead, 'noticing a crash takes');
+  const price = alarms ? { text: alarms, isBetter: isFewer } : bytesChange(results, perSecond);
   return {
     headline: hasFewRuns(base) ? TOO_FEW : changeText(change, time, price),
     details: [
-      `On average, all nodes know of a crash after ${instead(played, allDead)}.`,
+      `On average, all nodes know of a crash after ${describeDifference(results, allDead)}.`,
       wrongly,
       bytes,
     ],
@@ -105,52 +105,54 @@ function crashChange(played: readonly Played[], change: string): Words {
  * Describes which protocol is fastest and which sends the least data or, if `change` is given, how that change affects
  * one protocol.
  */
-export function broadcastWords(played: readonly Played[], change?: string): Words {
-  if (change !== undefined) return broadcastChange(played, change);
-  if (played.length === 1) {
-    const [headline, ...details] = sideTexts(played);
+export function broadcastWords(results: readonly SideResults[], change?: string): AnswerText {
+  if (change !== undefined) return broadcastChange(results, change);
+  if (results.length === 1) {
+    const [headline, ...details] = sideTexts(results);
     return { headline, details };
   }
-  const ranked = played.filter(({ options }) => options.protocol !== 'push-pull');
-  const apart = played.filter((side) => !ranked.includes(side));
+  const ranked = results.filter(({ options }) => options.protocol !== 'push-pull');
+  const unranked = results.filter((side) => !ranked.includes(side));
   const details = sideTexts(ranked);
   const complete = ranked.filter(isComplete);
-  const succeeded = played.some(hasBacklog) ? 'kept up with the load' : 'delivered every item';
-  const pairs = (played.length * (played.length - 1)) / 2;
-  const beats = (side: Played, other: Played, measure: Measure) =>
-    side === other || (clearRatio(side.rows, other.rows, measure, pairs) ?? 1) < 1;
+  const succeeded = results.some(hasBacklog) ? 'kept up with the load' : 'delivered every item';
+  const pairs = (results.length * (results.length - 1)) / 2;
+  const beats = (side: SideResults, other: SideResults, measure: Measure) =>
+    side === other || (significantRatio(side.rows, other.rows, measure, pairs) ?? 1) < 1;
   // Push-pull is shown but not ranked. If the headline is not also true of push-pull, exclude push-pull explicitly.
-  const scoped = (holds: (unranked: Played) => boolean, text: string) => ({
-    headline: capitalized(apart.every(holds) ? text : `apart from push-pull, ${text}`),
+  const scoped = (holds: (unranked: SideResults) => boolean, text: string) => ({
+    headline: capitalized(unranked.every(holds) ? text : `apart from push-pull, ${text}`),
     details,
   });
   if (complete.length < 2) {
     const who = complete.length === 0 ? 'no protocol' : `only ${complete[0].label}`;
     return scoped((side) => !isComplete(side), `${who} ${succeeded}.`);
   }
-  if (hasFewRuns(played[0])) return { headline: TOO_FEW, details };
+  if (hasFewRuns(results[0])) return { headline: TOO_FEW, details };
   const [fastest, leanest] = [reach, perItem].map((measure) =>
     complete.find((side) => complete.every((other) => beats(side, other, measure))),
   );
-  const [fast, least] = complete.length > 2 ? ['fastest', 'least'] : ['faster', 'less'];
+  const [fastestWord, leastWord] = complete.length > 2 ? ['fastest', 'least'] : ['faster', 'less'];
   const speed = fastest
-    ? `${fastest.label} is ${fast} (${meanText(fastest, reach)})`
-    : `none is clearly ${fast}`;
+    ? `${fastest.label} is ${fastestWord} (${meanText(fastest, reach)})`
+    : `none is clearly ${fastestWord}`;
   const cost = leanest
-    ? `${leanest === fastest ? 'it' : leanest.label} sends ${least} (${meanText(leanest, perItem)} per item)`
-    : `none clearly sends ${least}`;
+    ? `${leanest === fastest ? 'it' : leanest.label} sends ${leastWord} (${meanText(leanest, perItem)} per item)`
+    : `none clearly sends ${leastWord}`;
   const among = complete.length < ranked.length ? `of those that ${succeeded}, ` : '';
   return scoped(
     (side) =>
       (among !== '' && !isComplete(side)) ||
-      [reach, perItem].every((measure) => complete.some((one) => beats(one, side, measure))),
+      [reach, perItem].every((measure) =>
+        complete.some((candidate) => beats(candidate, side, measure)),
+      ),
     `${among}${speed}, and ${cost}.`,
   );
 }
 
 /** Describes the results of each side. Times are given only for the sides that delivered every item. */
-function sideTexts(played: readonly Played[]): string[] {
-  const complete = played.filter(isComplete);
+function sideTexts(results: readonly SideResults[]): string[] {
+  const complete = results.filter(isComplete);
   const times = complete.map((side) => `${meanText(side, reach)} with ${side.label}`);
   const bytes = complete.map((side) => `${meanText(side, perItem)}`);
   return [
@@ -161,7 +163,7 @@ function sideTexts(played: readonly Played[]): string[] {
           `To achieve that, a node sends ${LIST.format(bytes)}.`,
           ...loadTexts(complete),
         ]),
-    ...played
+    ...results
       .filter((side) => !isComplete(side))
       .map((side) =>
         hasBacklog(side)
@@ -171,47 +173,51 @@ function sideTexts(played: readonly Played[]): string[] {
   ];
 }
 
-function loadTexts(played: readonly Played[]): string[] {
-  const labels = played.filter(({ rows }) => isUnsustainable(rows)).map(({ label }) => label);
+function loadTexts(results: readonly SideResults[]): string[] {
+  const labels = results.filter(({ rows }) => isUnsustainable(rows)).map(({ label }) => label);
   if (labels.length === 0) return [];
   return [
     `With ${LIST.format(labels)}, items came faster than the busiest node could send them, so further items may take longer.`,
   ];
 }
 
-function backlogText({ label, rows }: Played): string {
-  return `With ${label}, ${objectionTo(rows, perItem)!.problem}.`;
+function backlogText({ label, rows }: SideResults): string {
+  return `With ${label}, ${findClaimProblem(rows, perItem)!.problem}.`;
 }
 
-function broadcastChange(played: readonly Played[], change: string): Words {
-  const [base, other] = played;
-  const cutShort = played.filter(({ rows }) => objectionTo(rows, perItem) !== null);
+function broadcastChange(results: readonly SideResults[], change: string): AnswerText {
+  const [base, other] = results;
+  const cutShort = results.filter(({ rows }) => findClaimProblem(rows, perItem) !== null);
   if (cutShort.length > 0) {
     return {
       headline: `With ${LIST.format(cutShort.map(({ label }) => label))}, the network does not keep up, so the two are not compared.`,
       details: cutShort.map(backlogText),
     };
   }
-  const bytes = `A node sends ${instead(played, perItem, ' per item')}.`;
-  if (!played.every(isComplete)) {
+  const bytes = `A node sends ${describeDifference(results, perItem, ' per item')}.`;
+  if (!results.every(isComplete)) {
     return {
       headline: `With ${change}, ${shareText(other)} of the deliveries were made, compared with ${shareText(base)}.`,
       details: ['Times cover only the deliveries that were made, so they are not compared.', bytes],
     };
   }
-  const time = timeChange(played, reach, 'items take');
+  const time = timeChange(results, reach, 'items take');
   return {
-    headline: hasFewRuns(base) ? TOO_FEW : changeText(change, time, bytesChange(played, perItem)),
+    headline: hasFewRuns(base) ? TOO_FEW : changeText(change, time, bytesChange(results, perItem)),
     details: [
-      `An item reaches 99 % of the nodes in ${instead(played, reach)}.`,
+      `An item reaches 99 % of the nodes in ${describeDifference(results, reach)}.`,
       bytes,
       'In both cases, every item reached every node.',
-      ...loadTexts(played),
+      ...loadTexts(results),
     ],
   };
 }
 
-function instead([base, other]: readonly Played[], measure: Measure, per = ''): string {
+function describeDifference(
+  [base, other]: readonly SideResults[],
+  measure: Measure,
+  per = '',
+): string {
   const [before, after] = [meanText(base, measure), meanText(other, measure)];
   return `${after}${per} ${before === after ? 'in both cases' : `instead of ${before}`}`;
 }
@@ -227,12 +233,12 @@ interface Change {
  * statistically significant or rounds to 0 %.
  */
 function ratioWords(
-  [base, other]: readonly Played[],
+  [base, other]: readonly SideResults[],
   measure: Measure,
   subject: string,
   [less, more, times]: readonly string[],
 ): Change | null {
-  const ratio = clearRatio(other.rows, base.rows, measure, 2) ?? 1;
+  const ratio = significantRatio(other.rows, base.rows, measure, 2) ?? 1;
   // Cap at 99 %, because rounding would otherwise report a small nonzero value as "100 % less".
   const percent = Math.min(99, Math.round(100 * Math.abs(ratio - 1)));
   if (percent === 0) return null;
@@ -243,17 +249,21 @@ function ratioWords(
   return { text: `${subject} ${size}`, isBetter: ratio < 1 };
 }
 
-function timeChange(played: readonly Played[], measure: Measure, subject: string): Change | null {
-  return ratioWords(played, measure, subject, ['less time', 'longer', 'as long']);
+function timeChange(
+  results: readonly SideResults[],
+  measure: Measure,
+  subject: string,
+): Change | null {
+  return ratioWords(results, measure, subject, ['less time', 'longer', 'as long']);
 }
 
-function bytesChange(played: readonly Played[], measure: Measure): Change | null {
-  return ratioWords(played, measure, 'nodes send', ['less', 'more', 'as much']);
+function bytesChange(results: readonly SideResults[], measure: Measure): Change | null {
+  return ratioWords(results, measure, 'nodes send', ['less', 'more', 'as much']);
 }
 
 /** Combines the differences in time and cost into one sentence, with the improvement first. */
 function changeText(change: string, time: Change | null, price: Change | null): string {
-  const clear = [time, price].filter((one) => one !== null);
+  const clear = [time, price].filter((difference) => difference !== null);
   const [first, second] = clear.toSorted((a, b) => Number(b.isBetter) - Number(a.isBetter));
   if (first === undefined) return `With ${change}, these runs show no clear difference.`;
   if (second === undefined) {

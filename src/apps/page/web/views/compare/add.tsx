@@ -3,12 +3,12 @@ import { useSimulations } from '../../calls/simulations.ts';
 import { useCall } from '../../calls/use-request.ts';
 import { counted, decimal, timestampText } from '../../format.ts';
 import { Name } from '../../name.tsx';
-import { subjectOf } from '../../simulation-titles.ts';
+import { formatSubject } from '../../simulation-titles.ts';
 import { differences } from '../simulations/differences.ts';
-import { filtered } from '../simulations/rows.ts';
+import { filterRows } from '../simulations/rows.ts';
 import { selectedParam } from '../simulations/selection.ts';
 
-const MOST_SHOWN = 30;
+const MAX_SHOWN = 30;
 
 export interface AddProps {
   readonly list: readonly string[];
@@ -25,15 +25,15 @@ export function Add({ list, graph, onAdd }: AddProps) {
   const [opened, setOpened] = useState<string | null>(null);
   const apart = useMemo(() => differences(simulations), [simulations]);
   const only = isAnyGraph ? null : graph;
-  const fitting = filtered(
+  const matching = filterRows(
     simulations.filter(({ graphs }) => only === null || graphs.includes(only)),
     text,
   );
   const found = !isComplete
     ? 'Loading…'
-    : fitting.length > MOST_SHOWN
-      ? `${counted(fitting.length, 'simulation')}, showing the first ${MOST_SHOWN}`
-      : counted(fitting.length, 'simulation');
+    : matching.length > MAX_SHOWN
+      ? `${counted(matching.length, 'simulation')}, showing the first ${MAX_SHOWN}`
+      : counted(matching.length, 'simulation');
   return (
     <div class="add">
       <search class="row">
@@ -62,7 +62,7 @@ export function Add({ list, graph, onAdd }: AddProps) {
         {error ?? found}
       </p>
       <ul>
-        {fitting.slice(0, MOST_SHOWN).map((simulation) => {
+        {matching.slice(0, MAX_SHOWN).map((simulation) => {
           const { folder, name, timestamp } = simulation;
           return (
             <li key={folder}>
@@ -72,7 +72,7 @@ export function Add({ list, graph, onAdd }: AddProps) {
                   aria-expanded={opened === folder}
                   onClick={() => setOpened(opened === folder ? null : folder)}
                 >
-                  {subjectOf(simulation)}
+                  {formatSubject(simulation)}
                 </button>
                 <Name text={name} /> <Name text={apart.get(simulation) ?? ''} />
                 <span class="quiet moment">{timestampText(timestamp)}</span>
@@ -92,16 +92,16 @@ function Executions({ folder, list, graph, onAdd }: AddProps & { folder: string 
   if (error !== undefined) return <p class="wrong">{error}</p>;
   if (value === undefined) return <p class="quiet">Loading…</p>;
   const { summaries, executions } = value;
-  const fitting = summaries.filter(
-    (one) => one.runs > 0 && (graph === null || one.graph === graph),
+  const matching = summaries.filter(
+    (summary) => summary.runs > 0 && (graph === null || summary.graph === graph),
   );
-  if (fitting.length === 0) return <p class="quiet">No finished runs.</p>;
+  if (matching.length === 0) return <p class="quiet">No finished runs.</p>;
   return (
     <ul>
-      {fitting.slice(0, MOST_SHOWN).map((summary) => {
+      {matching.slice(0, MAX_SHOWN).map((summary) => {
         const { execution } = summary;
         const key = selectedParam({ folder, graph: summary.graph, execution });
-        const { parameters = '' } = executions.find((one) => one.execution === execution) ?? {};
+        const { parameters = '' } = executions.find((entry) => entry.execution === execution) ?? {};
         return (
           <li key={key} class="row">
             <button type="button" disabled={list.includes(key)} onClick={() => onAdd(key)}>

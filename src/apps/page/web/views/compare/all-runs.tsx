@@ -16,9 +16,9 @@ import { nameText } from '../../simulation-titles.ts';
 import { Heads, Scroll } from '../../table.tsx';
 import { runsCsv } from '../simulations/runs-csv.ts';
 import type { ShownExecution } from './executions.ts';
-import { listOf, withFirst, without } from './list.ts';
+import { parseExecutionList, withFirst, without } from './list.ts';
 import { Report } from './report.tsx';
-import { captionOf, graphsOf, runsText, speedUpText } from './words.ts';
+import { explainMissingT99, listDistinctGraphs, runsText, speedUpText } from './words.ts';
 
 interface AllRunsProps {
   readonly all: readonly ShownExecution[];
@@ -36,7 +36,7 @@ export const AllRuns = memo((props: AllRunsProps) => {
   const { all, baseline, title } = props;
   const client = useClient();
   const places = all.map(({ place }) => place);
-  const contestants = all.flatMap(({ compared }) => compared.contestant ?? []);
+  const candidates = all.flatMap(({ compared }) => compared.contestant ?? []);
   return (
     <>
       <h2>All numbers</h2>
@@ -47,7 +47,7 @@ export const AllRuns = memo((props: AllRunsProps) => {
           title={`${title}-runs`}
           fetchText={() => runsCsv(client, places)}
         />
-        <Report title={title} request={{ contestants, baseline: baseline + 1 }} />
+        <Report title={title} request={{ contestants: candidates, baseline: baseline + 1 }} />
       </p>
     </>
   );
@@ -56,7 +56,7 @@ export const AllRuns = memo((props: AllRunsProps) => {
 const NUMBERS = ['Runs', 'Rounds (95 % CI)', 'Median'];
 
 function StatisticsTable({ all, baseline, caption, params }: AllRunsProps) {
-  const list = listOf(params);
+  const list = parseExecutionList(params);
   const remove = (key: string) => goTo(linkWith('compare', params, { with: without(list, key) }));
   const makeBaseline = (key: string) =>
     goTo(linkWith('compare', params, { with: withFirst(list, key), baseline: key }));
@@ -64,8 +64,8 @@ function StatisticsTable({ all, baseline, caption, params }: AllRunsProps) {
   const isCompared = all.some(({ compared }) => compared.speedUp || compared.unpaired);
   const speedUp = [`Speed-up over ${nameText(all[baseline].compared.algorithm)} (95 % CI)`, 'p'];
   const ordered = all.toSorted((a, b) => a.compared.place - b.compared.place);
-  const hasGraphs = graphsOf(all.map(({ compared }) => compared)).length > 1;
-  const measure = hasGraphs ? graphMeasureOf(params) : null;
+  const hasGraphs = listDistinctGraphs(all.map(({ compared }) => compared)).length > 1;
+  const measure = hasGraphs ? parseGraphMeasure(params) : null;
   return (
     <>
       {hasGraphs && <MeasureChoice params={params} />}
@@ -160,7 +160,7 @@ function StatisticsTable({ all, baseline, caption, params }: AllRunsProps) {
         </table>
       </Scroll>
       <p class="quiet small">
-        {[...caption, ...captionOf(all.map(({ compared }) => compared))].join(' ')}
+        {[...caption, ...explainMissingT99(all.map(({ compared }) => compared))].join(' ')}
       </p>
     </>
   );
@@ -171,7 +171,7 @@ function capitalized(text: string): string {
 }
 
 /** Returns the graph measure that the URL selects as a table column, or null if it selects none. */
-function graphMeasureOf(params: URLSearchParams): string | null {
+function parseGraphMeasure(params: URLSearchParams): string | null {
   const name = params.get('measure') ?? '';
   return Object.hasOwn(MAIN_MEASURES, name) ? name : null;
 }
@@ -182,7 +182,7 @@ function MeasureChoice({ params }: { params: URLSearchParams }) {
     <label class="row">
       Graph measure
       <select
-        value={graphMeasureOf(params) ?? ''}
+        value={parseGraphMeasure(params) ?? ''}
         onChange={({ currentTarget: { value } }) =>
           goTo(linkWith('compare', params, { measure: value || null }), { replace: true })
         }

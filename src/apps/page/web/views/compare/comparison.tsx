@@ -7,16 +7,22 @@ import { Ranking } from '../../answer/ranking.tsx';
 import { useHistories } from '../../calls/history.ts';
 import { Distribution } from '../../charts/distribution.tsx';
 import { LineChart } from '../../charts/line-chart.tsx';
-import { rumorOf } from '../../graph/paint.ts';
+import { getRumorValue } from '../../graph/paint.ts';
 import { goTo, linkWith, placeLink } from '../../place.ts';
 import { AllRuns } from './all-runs.tsx';
 import { Controls, RunChoice, usePlayback } from './controls.tsx';
-import { CURVES, type CurveName, curveName, curveOf } from './curves.ts';
-import { longest, numberIn, type ShownExecution, shownOf, standingsText } from './executions.ts';
+import { CURVES, type CurveName, computeCurve, curveName } from './curves.ts';
+import {
+  maxLastRound,
+  parseIntegerParam,
+  type ShownExecution,
+  standingsText,
+  toShownExecutions,
+} from './executions.ts';
 import { Pictures } from './pictures.tsx';
-import { distributionRow, graphsOf, pairingText } from './words.ts';
+import { distributionRow, listDistinctGraphs, pairingText } from './words.ts';
 
-const MOST_RUNS = 1e9;
+const MAX_RUNS = 1e9;
 
 /** Compares executions side by side: one run of each, round by round, and statistics of all runs. */
 export function Comparison({
@@ -35,14 +41,14 @@ export function Comparison({
   /** Additional charts that summarize all runs. */
   children?: ComponentChildren;
 }) {
-  const run = numberIn(params.get('run'), 1, MOST_RUNS, executions[0].runs[0] ?? 1);
-  const all = useMemo(() => shownOf(executions, run), [executions, run]);
+  const run = parseIntegerParam(params.get('run'), 1, MAX_RUNS, executions[0].runs[0] ?? 1);
+  const all = useMemo(() => toShownExecutions(executions, run), [executions, run]);
   const histories = useHistories(all.map(({ place }) => place));
   const ends = histories.map(({ decoder }) => decoder.rounds.at(-1)?.round ?? null);
-  const last = longest(all.map((shown, index) => shown.last ?? ends[index]));
+  const last = maxLastRound(all.map((shown, index) => shown.last ?? ends[index]));
   const playback = usePlayback(params, last);
   const isMean = histories.every(({ decoder }) => decoder.beginning?.aggregate === Aggregate.MEAN);
-  const areRumors = histories.every(({ decoder }) => rumorOf(decoder.beginning) !== null);
+  const areRumors = histories.every(({ decoder }) => getRumorValue(decoder.beginning) !== null);
   // For a rumor, only the `holding` curve is informative. The other curves show only when the rumor has reached all
   // nodes.
   const curve = areRumors ? 'holding' : curveName(params.get('curve'), isMean);
@@ -50,13 +56,13 @@ export function Comparison({
     () =>
       all.map(({ label, color, dashed }, index) => {
         const { decoder } = histories[index];
-        const values = curveOf(curve, decoder.rounds, decoder.beginning?.nodes ?? 1);
+        const values = computeCurve(curve, decoder.rounds, decoder.beginning?.nodes ?? 1);
         return { label, color, dashed, values };
       }),
     [all, curve, ...histories],
   );
   const pairing = pairingText(executions);
-  const title = `compare-${graphsOf(executions).join('-')}`;
+  const title = `compare-${listDistinctGraphs(executions).join('-')}`;
   const choose = (name: 'run' | 'curve') => (value: string | number) =>
     goTo(linkWith('compare', params, { [name]: `${value}` }), { replace: name === 'curve' });
   return (

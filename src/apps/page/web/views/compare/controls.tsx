@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'preact/hooks';
 import { roundAfterKey } from '../../charts/lines.ts';
-import { isTaken, useKeyDown, useKeyHelp } from '../../keys.ts';
+import { isHandledElsewhere, useKeyDown, useKeyHelp } from '../../keys.ts';
 import { useInUrl } from '../../place.ts';
-import { numberIn } from './executions.ts';
+import { parseIntegerParam } from './executions.ts';
 
 /** The speeds offered, in rounds per second. */
 const SPEEDS = [1, 2, 5, 10, 30];
@@ -22,14 +22,14 @@ interface RoundPlayback {
 }
 
 /** An upper bound for rounds in URLs. */
-const MOST_ROUNDS = 1e9;
+const MAX_ROUNDS = 1e9;
 
 /**
  * Controls playback of rounds 0 to `last`. The current round is stored in the URL, which is updated once the round has
  * stopped changing.
  */
 export function usePlayback(params: URLSearchParams, last: number): RoundPlayback {
-  const inUrl = numberIn(params.get('round'), 0, MOST_ROUNDS, 0);
+  const inUrl = parseIntegerParam(params.get('round'), 0, MAX_ROUNDS, 0);
   const [wanted, setWanted] = useInUrl('compare', inUrl, (round) => ({
     round: round === 0 ? null : `${round}`,
   }));
@@ -80,7 +80,7 @@ export function Controls({ playback }: { playback: RoundPlayback }) {
   useKeyDown((event) => {
     const { target } = event;
     const isOnButton = target instanceof Element && target.closest('button, a, summary') !== null;
-    if (isTaken(event) || event.shiftKey) return;
+    if (isHandledElsewhere(event) || event.shiftKey) return;
     const next = roundAfterKey(event.key, round, last);
     if (event.key === ' ' && !isOnButton) playback.toggle();
     else if (next !== null && !VERTICAL.test(event.key)) playback.show(next);

@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { CURVES, curveName, curveOf } from './curves.ts';
+import { CURVES, computeCurve, curveName } from './curves.ts';
 
 const ROUNDS = [
   { round: 0, holding: 1, distinct: 30, spread: 98 },
@@ -9,10 +9,10 @@ const ROUNDS = [
 ];
 
 test('a curve has one value per round, and null for omitted rounds', () => {
-  assert.equal(curveOf('distinct', ROUNDS, 34), [30, 9, null, 1]);
-  assert.equal(curveOf('spread', ROUNDS, 34), [98, 40, null, 0]);
-  assert.equal(curveOf('holding', ROUNDS, 34), [2.94, 35.29, null, 100]);
-  assert.equal(curveOf('distinct', [], 34), []);
+  assert.equal(computeCurve('distinct', ROUNDS, 34), [30, 9, null, 1]);
+  assert.equal(computeCurve('spread', ROUNDS, 34), [98, 40, null, 0]);
+  assert.equal(computeCurve('holding', ROUNDS, 34), [2.94, 35.29, null, 100]);
+  assert.equal(computeCurve('distinct', [], 34), []);
 });
 
 test('ignores unknown curves in a URL', () => {

@@ -26,7 +26,7 @@ export function curveName(text: string | null, isMean: boolean): CurveName {
 }
 
 /** Returns the values of a curve, indexed by round. Rounds that the history omits are null. */
-export function curveOf(
+export function computeCurve(
   name: CurveName,
   rounds: readonly RoundFigures[],
   nodes: number,

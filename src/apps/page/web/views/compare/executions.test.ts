@@ -3,12 +3,12 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { ComparedSchema } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import {
-  longest,
-  numberIn,
-  shownOf,
+  maxLastRound,
+  parseIntegerParam,
   standingAt,
   standingsText,
   standingText,
+  toShownExecutions,
 } from './executions.ts';
 
 const ALL = ['default', 'default_memory'].map((algorithm, index) =>
@@ -22,12 +22,15 @@ const ALL = ['default', 'default_memory'].map((algorithm, index) =>
 );
 
 test('all contestants show the same run, and link to the round shown', () => {
-  const shown = shownOf(ALL, 1);
+  const shown = toShownExecutions(ALL, 1);
   assert.is(
     standingsText(shown, 4),
     'Default strategy: round 4; Default with memory: converged after 3 rounds',
   );
-  assert.is(standingsText(shownOf(ALL, 2), 9).match(/not converged after 4 rounds/g)!.length, 2);
+  assert.is(
+    standingsText(toShownExecutions(ALL, 2), 9).match(/not converged after 4 rounds/g)!.length,
+    2,
+  );
   assert.is(
     shown[1].runLink(4),
     '#/run?simulation=default_memory-1&graph=karate&execution=1&run=1&round=3',
@@ -36,7 +39,7 @@ test('all contestants show the same run, and link to the round shown', () => {
 });
 
 test('an unfinished run has no last round', () => {
-  const [first] = shownOf(ALL, 7);
+  const [first] = toShownExecutions(ALL, 7);
   assert.is(first.last, null);
   assert.is(standingsText([first], 3), 'Default strategy: round 3');
 });
@@ -63,17 +66,17 @@ test('distinguishes runs that did not converge from runs with an unknown end', (
 });
 
 test('playback ends with the longest run', () => {
-  assert.is(longest([3, null, 7, 5]), 7);
-  assert.is(longest([null]), 0);
-  assert.is(longest([]), 0);
+  assert.is(maxLastRound([3, null, 7, 5]), 7);
+  assert.is(maxLastRound([null]), 0);
+  assert.is(maxLastRound([]), 0);
 });
 
 test('clamps numbers of a URL, and replaces other texts by the default', () => {
-  assert.is(numberIn('3', 0, 9, 0), 3);
-  assert.is(numberIn('30', 0, 9, 0), 9);
-  assert.is(numberIn('0', 1, 9, 4), 1);
+  assert.is(parseIntegerParam('3', 0, 9, 0), 3);
+  assert.is(parseIntegerParam('30', 0, 9, 0), 9);
+  assert.is(parseIntegerParam('0', 1, 9, 4), 1);
   for (const text of [null, '', '-1', '1.5', '1e3', 'x', '99999999999999999999', ' 3']) {
-    assert.is(numberIn(text, 0, 9, 4), 4);
+    assert.is(parseIntegerParam(text, 0, 9, 4), 4);
   }
 });
 

@@ -4,7 +4,7 @@ import { seriesStyle } from '../../charts/colors.ts';
 import { counted } from '../../format.ts';
 import { placeLink } from '../../place.ts';
 import { selectedParam } from '../simulations/selection.ts';
-import { labelsOf, runOf } from './words.ts';
+import { createExecutionLabels, findRunResult } from './words.ts';
 
 /** The display data for one execution of a simulation on one graph. */
 export interface ShownExecution {
@@ -25,11 +25,11 @@ export interface ShownExecution {
 }
 
 /** Returns the display data for each execution, with run number `run` selected. */
-export function shownOf(all: readonly Compared[], run: number): ShownExecution[] {
-  const labels = labelsOf(all);
+export function toShownExecutions(all: readonly Compared[], run: number): ShownExecution[] {
+  const labels = createExecutionLabels(all);
   return all.map((compared, index) => {
     const { folder = '', graph = '', execution = 1 } = compared.contestant ?? {};
-    const ended = runOf(compared, run);
+    const ended = findRunResult(compared, run);
     const place = { folder, graph, execution, run };
     const standing = (round: number) =>
       standingAt(round, ended?.last ?? null, ended?.converged ?? false);
@@ -83,20 +83,20 @@ export function standingText({ round, last, converged }: Standing): string {
 }
 
 /** Returns the last round of the longest run, or 0 if no run's length is known. */
-export function longest(lasts: readonly (number | null)[]): number {
-  return lasts.reduce<number>((most, last) => Math.max(most, last ?? 0), 0);
+export function maxLastRound(lasts: readonly (number | null)[]): number {
+  return lasts.reduce<number>((max, last) => Math.max(max, last ?? 0), 0);
 }
 
 /**
- * Parses a non-negative integer from a URL parameter and clamps it to a range. Returns `otherwise` if the text is not
+ * Parses a non-negative integer from a URL parameter and clamps it to a range. Returns `fallback` if the text is not
  * such an integer.
  */
-export function numberIn(
+export function parseIntegerParam(
   text: string | null,
-  least: number,
-  most: number,
-  otherwise: number,
+  min: number,
+  max: number,
+  fallback: number,
 ): number {
-  if (text === null || !/^\d{1,9}$/.test(text)) return otherwise;
-  return Math.min(Math.max(Number(text), least), Math.max(least, most));
+  if (text === null || !/^\d{1,9}$/.test(text)) return fallback;
+  return Math.min(Math.max(Number(text), min), Math.max(min, max));
 }

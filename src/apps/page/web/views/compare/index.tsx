@@ -4,13 +4,13 @@ import { useRef } from 'preact/hooks';
 import { Answer } from '../../answer/answer-line.tsx';
 import { Name } from '../../name.tsx';
 import { goTo, linkWith, type PageView, placeLink } from '../../place.ts';
-import { MOST_COMPARED, parseSelected } from '../simulations/selection.ts';
+import { MAX_COMPARED, parseSelected } from '../simulations/selection.ts';
 import { Add } from './add.tsx';
 import { Comparison } from './comparison.tsx';
-import { listOf, withAlso, without } from './list.ts';
+import { parseExecutionList, withAppended, without } from './list.ts';
 import { ReportFigures } from './report.tsx';
 import { Suggestions } from './suggestions.tsx';
-import { sharedOf } from './words.ts';
+import { listSharedSettings } from './words.ts';
 
 /**
  * The view that compares algorithms. Its URL parameters are:
@@ -19,23 +19,23 @@ import { sharedOf } from './words.ts';
  * - `run` and `round`: the selected moment.
  */
 const Compare: PageView = ({ params }) => {
-  const list = listOf(params);
+  const list = parseExecutionList(params);
   // A baseline of 0 lets the server choose.
   const baseline = list.indexOf(params.get('baseline') ?? '') + 1;
-  const asked = useCall(
+  const request = useCall(
     'compareSimulations',
     list.length === 0 ? null : { contestants: list.map(parseSelected), baseline },
   );
-  const before = useRef(asked.value);
-  if (!asked.isPending) before.current = asked.value;
+  const before = useRef(request.value);
+  if (!request.isPending) before.current = request.value;
   // The previous response stays visible until the next one arrives.
-  const answer = asked.value ?? (asked.isPending ? before.current : undefined);
+  const answer = request.value ?? (request.isPending ? before.current : undefined);
   const graph = list.length === 0 ? null : parseSelected(list[0]).graph;
   const change = (changed: string[]) => goTo(linkWith('compare', params, { with: changed }));
   const all = answer?.contestants ?? [];
-  const shared = sharedOf(all).join(' · ');
+  const shared = listSharedSettings(all).join(' · ');
   return (
-    <div class="compare" aria-busy={asked.isPending}>
+    <div class="compare" aria-busy={request.isPending}>
       <div class="row between">
         <h1>Compare</h1>
         {list.length > 0 && (
@@ -45,10 +45,14 @@ const Compare: PageView = ({ params }) => {
         )}
         <Suggestions view="compare" list={list} />
       </div>
-      {asked.error !== undefined && (
-        <Refused error={asked.error} list={list} onRemove={(gone) => change(without(list, gone))} />
+      {request.error !== undefined && (
+        <ComparisonError
+          error={request.error}
+          list={list}
+          onRemove={(gone) => change(without(list, gone))}
+        />
       )}
-      {list.length > 0 && all.length === 0 && asked.isPending && <p class="quiet">Comparing…</p>}
+      {list.length > 0 && all.length === 0 && request.isPending && <p class="quiet">Comparing…</p>}
       {answer && all.length > 0 && (
         <>
           {shared !== '' && <p class="quiet">In all runs: {shared}</p>}
@@ -63,10 +67,10 @@ const Compare: PageView = ({ params }) => {
           </Comparison>
         </>
       )}
-      {list.length < MOST_COMPARED && (
+      {list.length < MAX_COMPARED && (
         <details class="adding" open={list.length === 1}>
           <summary>{list.length === 0 ? 'Select executions' : 'Add another'}</summary>
-          <Add list={list} graph={graph} onAdd={(also) => change(withAlso(list, also))} />
+          <Add list={list} graph={graph} onAdd={(also) => change(withAppended(list, also))} />
         </details>
       )}
     </div>
@@ -74,7 +78,7 @@ const Compare: PageView = ({ params }) => {
 };
 
 /** Shows why a comparison failed, and lets the user remove executions from it. */
-function Refused({
+function ComparisonError({
   error,
   list,
   onRemove,

@@ -1,17 +1,17 @@
 import { useMemo, useRef, useState } from 'preact/hooks';
 import { Aggregate } from '../../../../../base/gen/gossip/v1/host_pb.ts';
 import type { RoundFigures } from '../../../replay/history-decoder.ts';
-import type { KnownHistory } from '../../calls/history.ts';
+import type { LoadedHistory } from '../../calls/history.ts';
 import { useCall } from '../../calls/use-request.ts';
 import { type CameraLink, createCameraLink } from '../../graph/camera.ts';
 import { GraphView } from '../../graph/graph-view.tsx';
 import { ValueLegend } from '../../graph/legend.tsx';
 import {
+  computePaint,
   createPaint,
   isRumor,
   markHolding,
   markNews,
-  paintOf,
   type ValueRange,
 } from '../../graph/paint.ts';
 import { type ShownExecution, standingText } from './executions.ts';
@@ -21,7 +21,7 @@ import { holdingText } from './words.ts';
  * The maximum number of graphs to draw. With more, each would be too small, and browsers limit the number of WebGL
  * contexts.
  */
-const MOST_PICTURES = 4;
+const MAX_PICTURES = 4;
 
 /** Draws the graphs of the first few executions, all at the same round and with the same color scale. */
 export function Pictures({
@@ -30,13 +30,13 @@ export function Pictures({
   round,
 }: {
   all: readonly ShownExecution[];
-  histories: readonly KnownHistory[];
+  histories: readonly LoadedHistory[];
   round: number;
 }) {
   const [link] = useState(createCameraLink);
-  const shown = all.slice(0, MOST_PICTURES);
+  const shown = all.slice(0, MAX_PICTURES);
   const beginnings = histories
-    .slice(0, MOST_PICTURES)
+    .slice(0, MAX_PICTURES)
     .flatMap(({ decoder }) => decoder.beginning ?? []);
   const scale = {
     low: beginnings.reduce((low, { least }) => Math.min(low, least), beginnings[0]?.least ?? 0),
@@ -50,10 +50,10 @@ export function Pictures({
   return (
     <>
       <ul class={`pictures of-${shown.length}`}>
-        {shown.map((one, index) => (
+        {shown.map((execution, index) => (
           <Picture
-            key={one.key}
-            shown={one}
+            key={execution.key}
+            shown={execution}
             round={round}
             history={histories[index]}
             scale={scale}
@@ -69,7 +69,10 @@ export function Pictures({
           isMean={beginnings.some(({ aggregate }) => aggregate === Aggregate.MEAN)}
           isRumor={areRumors}
           affected={histories
-            .map(({ decoder }) => decoder.rounds.findLast((one) => one.round <= round)?.affected)
+            .map(
+              ({ decoder }) =>
+                decoder.rounds.findLast((figures) => figures.round <= round)?.affected,
+            )
             .find(Boolean)}
         />
       )}
@@ -89,7 +92,7 @@ export function Pictures({
 interface PictureProps {
   readonly shown: ShownExecution;
   readonly round: number;
-  readonly history: KnownHistory;
+  readonly history: LoadedHistory;
   /** The color scale that all graphs share. */
   readonly scale: ValueRange;
   /** Whether all graphs show a rumor, which is drawn in two colors instead of on the color scale. */
@@ -105,11 +108,11 @@ function Picture({ shown, round, history, scale, isRumor, link }: PictureProps) 
   const figures = decoder.rounds.findLast((figures) => figures.round <= round);
   const paint = usePaint(history, round, figures, scale, isRumor);
   const picture = value?.graph;
-  const says =
+  const summaryText =
     figures === undefined || decoder.beginning === null
       ? 'loading…'
       : holdingText(figures, decoder.beginning);
-  const stands = standingText(shown.standing(round));
+  const progressText = standingText(shown.standing(round));
   const problem = history.error ?? error;
   return (
     <li class="contestant">
@@ -129,13 +132,13 @@ function Picture({ shown, round, history, scale, isRumor, link }: PictureProps) 
           <GraphView
             picture={picture}
             paint={paint}
-            label={`${shown.label} on ${graph}, ${stands}: ${says}`}
+            label={`${shown.label} on ${graph}, ${progressText}: ${summaryText}`}
             link={link}
           />
         )}
       </div>
       <p class="says">
-        <b>{stands}</b> <span class="quiet">{says}</span>
+        <b>{progressText}</b> <span class="quiet">{summaryText}</span>
       </p>
     </li>
   );
@@ -146,7 +149,7 @@ function Picture({ shown, round, history, scale, isRumor, link }: PictureProps) 
  * if there are none.
  */
 function usePaint(
-  history: KnownHistory,
+  history: LoadedHistory,
   round: number,
   figures: RoundFigures | undefined,
   scale: ValueRange,
@@ -164,7 +167,7 @@ function usePaint(
     const { values, paint } = arrays;
     const codes = decoder.codes(round);
     for (let node = 0; node < codes.length; node++) values[node] = decoder.valueOf(codes[node]);
-    const painted = paintOf(values, scale, null, paint);
+    const painted = computePaint(values, scale, null, paint);
     if (beginning === null) return painted;
     const { final, aggregate } = beginning;
     // With the `mean` aggregate, nodes approach the final value but rarely reach it exactly.

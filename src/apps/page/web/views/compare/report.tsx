@@ -8,7 +8,7 @@ import { useServer } from '../../calls/server.ts';
 import { useCall } from '../../calls/use-request.ts';
 import { download, fileName } from '../../charts/download.ts';
 import { DownloadButton } from '../../charts/download-button.tsx';
-import { inWords } from '../../simulation-titles.ts';
+import { humanizeText } from '../../simulation-titles.ts';
 
 type ReportProps = Pick<CompareSimulationsResponse, 'contestants' | 'baseline'>;
 
@@ -31,7 +31,7 @@ export function Report({
 }
 
 /** With at most this many runs, the figures are expanded and requested immediately. */
-const FEW_RUNS = 500;
+const MAX_AUTO_LOAD_RUNS = 500;
 
 /**
  * Shows the report's figures: the curves of all runs, and rounds by graph measure. The server must read every run to
@@ -40,7 +40,7 @@ const FEW_RUNS = 500;
 export function ReportFigures(compared: ReportProps) {
   const { value: server } = useServer();
   const runs = compared.contestants.reduce((sum, { runs }) => sum + runs.length, 0);
-  const [isOpen, setOpen] = useState(runs <= FEW_RUNS);
+  const [isOpen, setOpen] = useState(runs <= MAX_AUTO_LOAD_RUNS);
   if (!server?.hasReports) return null;
   return (
     <details
@@ -55,23 +55,27 @@ export function ReportFigures(compared: ReportProps) {
 }
 
 function Figures({ contestants, baseline }: ReportProps) {
-  const asked = contestants.flatMap(({ contestant }) => contestant ?? []);
-  const { value, error } = useCall('getReport', { contestants: asked, baseline });
+  const candidates = contestants.flatMap(({ contestant }) => contestant ?? []);
+  const { value, error } = useCall('getReport', { contestants: candidates, baseline });
   if (error !== undefined) return <p class="wrong">{error}</p>;
   if (value === undefined) return <p class="quiet">Loading…</p>;
   if (value.figures.length === 0) return <p class="quiet">These runs have no stored curves.</p>;
-  return value.figures.map((figure) => <Drawn key={figure.title} figure={figure} />);
+  return value.figures.map((figure) => <ServerFigure key={figure.title} figure={figure} />);
 }
 
 /**
  * A figure that the server has rendered, in a wide and a narrow version. The version that fits the available width is
  * shown.
  */
-export function Drawn({ figure: { title, caption, wide, narrow } }: { figure: ReportFigure }) {
+export function ServerFigure({
+  figure: { title, caption, wide, narrow },
+}: {
+  figure: ReportFigure;
+}) {
   return (
     <figure class="chart drawn">
       <figcaption>
-        <b>{inWords(title)}</b>
+        <b>{humanizeText(title)}</b>
       </figcaption>
       <Svg kind="wide" label={title} text={wide} />
       <Svg kind="narrow" label={title} text={narrow} />
@@ -84,7 +88,7 @@ function Svg({ kind, label, text }: { kind: string; label: string; text: string 
   const box = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const parsed = new DOMParser().parseFromString(text, 'image/svg+xml');
-    // Only replace underscores. `inWords` makes names longer, and they would not fit the space that the server measured
+    // Only replace underscores. `humanizeText` makes names longer, and they would not fit the space that the server measured
     // for them.
     const texts = parsed.createTreeWalker(parsed, NodeFilter.SHOW_TEXT);
     while (texts.nextNode()) {

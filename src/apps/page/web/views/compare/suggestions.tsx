@@ -2,7 +2,12 @@ import { useEffect, useMemo } from 'preact/hooks';
 import { useConnection } from '../../calls/connection.ts';
 import { useSimulations } from '../../calls/simulations.ts';
 import { goTo, placeLink } from '../../place.ts';
-import { conditionsOf, groupsOf, groupTitle, linkOf } from '../simulations/answers/groups.ts';
+import {
+  createGroupLink,
+  describeGroupConditions,
+  groupSimulations,
+  groupTitle,
+} from '../simulations/answers/groups.ts';
 
 /**
  * Suggests comparisons among the stored simulations. If nothing is selected, it navigates to the most recent
@@ -17,9 +22,9 @@ export function Suggestions({
 }) {
   const { simulations, isComplete, error } = useSimulations();
   const { state } = useConnection();
-  const groups = useMemo(() => groupsOf(simulations), [simulations]);
-  const apart = useMemo(() => conditionsOf(groups), [groups]);
-  const links = groups.map(linkOf);
+  const groups = useMemo(() => groupSimulations(simulations), [simulations]);
+  const apart = useMemo(() => describeGroupConditions(groups), [groups]);
+  const links = groups.map(createGroupLink);
   const [latest] = links;
   const isEmpty = list.length === 0;
   useEffect(() => {

@@ -4,13 +4,13 @@ import * as assert from 'uvu/assert';
 import { Aggregate } from '../../../../../base/gen/gossip/v1/host_pb.ts';
 import { SpeedUpSchema, SummarySchema } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import {
-  captionOf,
+  createExecutionLabels,
+  explainMissingT99,
+  findRunResult,
   holdingText,
-  labelsOf,
+  listSharedSettings,
   pairingText,
-  runOf,
   runsText,
-  sharedOf,
   speedUpText,
 } from './words.ts';
 
@@ -43,7 +43,7 @@ test('labels include the fields in which simulations of the same name differ', (
     folder: schedule,
     fields: { schedule, start: 'random' },
   }));
-  assert.equal(labelsOf([contestant(ascending), contestant(synchronous)]), [
+  assert.equal(createExecutionLabels([contestant(ascending), contestant(synchronous)]), [
     'Default strategy · ascending schedule',
     'Default strategy · synchronous schedule',
   ]);
@@ -55,7 +55,10 @@ test('labels name differing settings also if the algorithms differ, but no unuse
     contestant({}),
     contestant({ algorithm: 'b', parameters: 'power=2', fields: lossy, faults: ['10 % loss'] }),
   ];
-  assert.equal(labelsOf(all), ['Default strategy · push-pull · no faults', 'B · push · 10 % loss']);
+  assert.equal(createExecutionLabels(all), [
+    'Default strategy · push-pull · no faults',
+    'B · push · 10 % loss',
+  ]);
 });
 
 test('faults that all executions share are said once', () => {
@@ -64,7 +67,7 @@ test('faults that all executions share are said once', () => {
     contestant({ fields: { faults: 'loss 0.1' }, faults }),
     contestant({ fields: { faults: 'loss 0.1', fan_out: '2' }, faults }),
   ];
-  assert.equal(sharedOf(all), ['10 % loss']);
+  assert.equal(listSharedSettings(all), ['10 % loss']);
 });
 
 test('labels are as short as uniqueness allows', () => {
@@ -76,26 +79,26 @@ test('labels are as short as uniqueness allows', () => {
     contestant({ algorithm: 'default_memory', parameters: 'priorPartnerFactor=0.5', seed: 1n }),
     contestant({ seed: 2n, folder: 'b-1' }),
   ];
-  assert.equal(labelsOf(all), [
+  assert.equal(createExecutionLabels(all), [
     'Default strategy · seed 1',
     'Weighted factor · factor 1',
     'Weighted factor · factor 2',
     'Default with memory',
     'Default strategy · seed 2',
   ]);
-  assert.equal(labelsOf([contestant({}), contestant({ graph: 'ring' })]), [
+  assert.equal(createExecutionLabels([contestant({}), contestant({ graph: 'ring' })]), [
     'Default strategy on karate',
     'Default strategy on ring',
   ]);
-  assert.equal(labelsOf([contestant({}), contestant({ name: 'b', folder: 'b-1' })]), [
+  assert.equal(createExecutionLabels([contestant({}), contestant({ name: 'b', folder: 'b-1' })]), [
     'Default strategy · a',
     'Default strategy · b',
   ]);
-  assert.equal(labelsOf([contestant({}), contestant({ folder: 'a-2' })]), [
+  assert.equal(createExecutionLabels([contestant({}), contestant({ folder: 'a-2' })]), [
     'Default strategy · a-1',
     'Default strategy · a-2',
   ]);
-  assert.equal(labelsOf([contestant({}), contestant({ execution: 2 })]), [
+  assert.equal(createExecutionLabels([contestant({}), contestant({ execution: 2 })]), [
     'Default strategy · a-1',
     'Default strategy · a-1, execution 2',
   ]);
@@ -115,9 +118,9 @@ test('the caption explains an empty t99', () => {
   const told = (figures: MessageInitShape<typeof SummarySchema>) => [
     { summary: create(SummarySchema, { runs: 30, converged: 30, ...figures }) },
   ];
-  assert.equal(captionOf(told({})), []);
-  assert.equal(captionOf(told({ t99: 3, maxLoad: 2 })), []);
-  assert.match(captionOf(told({ maxLoad: 2 }))[0], 't99 has no mean if a run never');
+  assert.equal(explainMissingT99(told({})), []);
+  assert.equal(explainMissingT99(told({ t99: 3, maxLoad: 2 })), []);
+  assert.match(explainMissingT99(told({ maxLoad: 2 }))[0], 't99 has no mean if a run never');
 });
 
 test('warns about several graphs and about executions that cannot be compared', () => {
@@ -134,9 +137,9 @@ test('warns about several graphs and about executions that cannot be compared', 
 
 test('finds a run by its number even if other runs are missing', () => {
   const compared = { runs: [1, 4, 7], rounds: [5, 6, 9], converged: [true, true, false] };
-  assert.equal(runOf(compared, 4), { last: 6, converged: true });
-  assert.equal(runOf(compared, 7), { last: 9, converged: false });
-  assert.is(runOf(compared, 2), null);
+  assert.equal(findRunResult(compared, 4), { last: 6, converged: true });
+  assert.equal(findRunResult(compared, 7), { last: 9, converged: false });
+  assert.is(findRunResult(compared, 2), null);
 });
 
 test('describes the values of nodes for minimum and for mean', () => {

@@ -10,9 +10,9 @@ import type { DistributionRow } from '../../charts/distribution.ts';
 import { count, counted } from '../../format.ts';
 import { isRumor } from '../../graph/paint.ts';
 import {
-  contrastsOf,
+  createContrastingTitles,
+  createTitles,
   type Titled,
-  titlesOf,
   titleText,
   withParameters,
 } from '../../simulation-titles.ts';
@@ -23,24 +23,26 @@ type Named = Pick<
 >;
 
 /** Returns a unique label for each execution: its strategy, plus the settings in which the executions differ. */
-export function labelsOf(all: readonly Named[]): string[] {
-  const hasGraphs = graphsOf(all).length > 1;
-  return contrastsOf(all.map(titled)).map((title, index) =>
+export function createExecutionLabels(all: readonly Named[]): string[] {
+  const hasGraphs = listDistinctGraphs(all).length > 1;
+  return createContrastingTitles(all.map(toTitled)).map((title, index) =>
     titleText(title, hasGraphs ? all[index].contestant?.graph : ''),
   );
 }
 
 /** Returns the faults and other non-default settings that all executions share. The executions' labels omit these. */
-export function sharedOf(all: readonly Named[]): string[] {
-  const [first = [], ...others] = all.map((one) => titlesOf([titled(one)])[0].details);
+export function listSharedSettings(all: readonly Named[]): string[] {
+  const [first = [], ...others] = all.map(
+    (execution) => createTitles([toTitled(execution)])[0].details,
+  );
   return first.filter((detail) => others.every((details) => details.includes(detail)));
 }
 
-function titled(one: Named): Titled {
-  const { graph = '', folder = '', execution = 1 } = one.contestant ?? {};
+function toTitled(compared: Named): Titled {
+  const { graph = '', folder = '', execution = 1 } = compared.contestant ?? {};
   const place = execution === 1 ? folder : `${folder}, execution ${execution}`;
   // Results of the original Python implementation have parameters but no fields, so merge the parameters in.
-  return withParameters({ ...one, graphs: [graph], folder: place }, one.parameters);
+  return withParameters({ ...compared, graphs: [graph], folder: place }, compared.parameters);
 }
 
 /** Formats the speed-up over the baseline, or the reason why it cannot be computed. */
@@ -51,7 +53,7 @@ export function speedUpText({ speedUp, unpaired }: Pick<Compared, 'speedUp' | 'u
 }
 
 /** Returns a note that explains the empty cells in the t99 column, if there are any. */
-export function captionOf(all: readonly Pick<Compared, 'summary'>[]): string[] {
+export function explainMissingT99(all: readonly Pick<Compared, 'summary'>[]): string[] {
   return all.some(({ summary }) => summary?.maxLoad !== undefined && summary.t99 === undefined)
     ? ['t99 has no mean if a run never gets the final value to 99 % of the nodes.']
     : [];
@@ -68,7 +70,7 @@ export function runsText(runs: number, converged: number, cutOff = 0): string {
 }
 
 /** Returns the distinct graphs of the executions. */
-export function graphsOf(all: readonly Pick<Compared, 'contestant'>[]): string[] {
+export function listDistinctGraphs(all: readonly Pick<Compared, 'contestant'>[]): string[] {
   return [...new Set(all.map(({ contestant }) => contestant?.graph ?? ''))];
 }
 
@@ -76,17 +78,17 @@ export function graphsOf(all: readonly Pick<Compared, 'contestant'>[]): string[]
 export function pairingText(
   all: readonly Pick<Compared, 'contestant' | 'unpaired'>[],
 ): string | null {
-  const graphs = graphsOf(all);
+  const graphs = listDistinctGraphs(all);
   if (graphs.length > 1) {
     return `These executions use ${graphs.length} graphs. Ranks and speed-ups compare only executions on the same graph.`;
   }
-  const unpaired = all.filter((one) => one.unpaired !== '').length;
+  const unpaired = all.filter((execution) => execution.unpaired !== '').length;
   if (unpaired === 0) return null;
   return `${unpaired} of ${all.length} executions cannot be compared with the baseline. The table gives the reasons.`;
 }
 
 /** Returns the result of the run with this number, or null if that run has not finished. */
-export function runOf(
+export function findRunResult(
   { runs, rounds, converged }: Pick<Compared, 'runs' | 'rounds' | 'converged'>,
   run: number,
 ): { last: number; converged: boolean } | null {

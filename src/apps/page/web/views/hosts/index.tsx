@@ -11,14 +11,14 @@ import { useStream } from '../../calls/use-request.ts';
 import { formatNumber } from '../../charts/axis.ts';
 import { LineChart } from '../../charts/line-chart.tsx';
 import { byRound } from '../../charts/lines.ts';
-import { degreesOf } from '../../graph/geometry.ts';
+import { computeDegrees } from '../../graph/geometry.ts';
 import { GraphView } from '../../graph/graph-view.tsx';
 import { ValueLegend } from '../../graph/legend.tsx';
-import { paintOf } from '../../graph/paint.ts';
+import { computePaint } from '../../graph/paint.ts';
 import { Name } from '../../name.tsx';
 import { goTo, linkWith, type PageView } from '../../place.ts';
 import { Heads, Scroll, VirtualRows } from '../../table.tsx';
-import { type HostsState, nothingWatched, roundText, withMessage } from './watched.ts';
+import { type HostsState, initialHostsState, roundText, withMessage } from './watched.ts';
 
 /**
  * The view that watches the configured hosts while a runner executes runs on them. The URL parameter `node` selects a
@@ -43,7 +43,7 @@ const Hosts: PageView = ({ params }) => {
       {picture === null ? (
         <p class="quiet">The graph appears when a runner starts a run on these hosts.</p>
       ) : (
-        <Playing picture={picture} decoder={decoder} params={params} />
+        <CurrentRun picture={picture} decoder={decoder} params={params} />
       )}
     </div>
   );
@@ -52,7 +52,7 @@ const Hosts: PageView = ({ params }) => {
 const DISTINCT = { title: 'Distinct values', figure: 'distinct' } as const;
 const SPREAD = { title: 'Largest difference', figure: 'spread' } as const;
 
-function Playing({
+function CurrentRun({
   picture,
   decoder,
   params,
@@ -77,12 +77,14 @@ function Playing({
   const curve = isMean ? SPREAD : DISTINCT;
   const final = beginning === null || isMean ? null : beginning.final;
   const paint = useMemo(
-    () => paintOf(values.length === nodes ? values : new Float64Array(nodes), scale, final),
+    () => computePaint(values.length === nodes ? values : new Float64Array(nodes), scale, final),
     [values, picture, scale.low, scale.high, final],
   );
-  const asked = params.get('node');
+  const nodeParam = params.get('node');
   const selected =
-    asked !== null && /^\d+$/.test(asked) && Number(asked) < nodes ? Number(asked) : null;
+    nodeParam !== null && /^\d+$/.test(nodeParam) && Number(nodeParam) < nodes
+      ? Number(nodeParam)
+      : null;
   const select = (node: number | null) =>
     goTo(linkWith('hosts', params, { node: node === null ? null : `${node}` }), { replace: true });
   const text =
@@ -144,12 +146,12 @@ function nodeText(name: string, value: number | undefined): string {
 function useWatched(): { watched: HostsState; error: string | null } {
   const client = useClient();
   const { version } = useConnection();
-  const [watched, setWatched] = useState(nothingWatched);
+  const [watched, setWatched] = useState(initialHostsState);
   const [error, setError] = useState<string | null>(null);
   const frame = useRef<number | null>(null);
   useStream(
     async (signal, answered) => {
-      let now = nothingWatched();
+      let now = initialHostsState();
       const draw = () => {
         frame.current = null;
         setWatched(now);
@@ -180,7 +182,7 @@ interface NodeTableProps {
 
 /** A table of the nodes with their values. */
 function NodeTable({ picture, values, selected, onSelect }: NodeTableProps) {
-  const degrees = useMemo(() => degreesOf(picture.names.length, picture), [picture]);
+  const degrees = useMemo(() => computeDegrees(picture.names.length, picture), [picture]);
   return (
     <Scroll label="Table of nodes" isTall>
       <table class="nodes" aria-rowcount={picture.names.length + 1}>

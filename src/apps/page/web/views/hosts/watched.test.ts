@@ -4,14 +4,14 @@ import * as assert from 'uvu/assert';
 import { GraphPictureSchema } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { createHistoryEncoder } from '../../../replay/index.ts';
 import { byRound } from '../../charts/lines.ts';
-import { nothingWatched, roundText, withMessage } from './watched.ts';
+import { initialHostsState, roundText, withMessage } from './watched.ts';
 
 const encoder = (start: number[]) =>
   createHistoryEncoder({ aggregate: 'minimum', tolerance: 0, start: Float64Array.from(start) });
 const graph = (...names: string[]) => create(GraphPictureSchema, { names });
 
 test('collects graph, rounds and problems, and starts again with the next graph', () => {
-  let watched = withMessage(nothingWatched(), { problems: ['b does not answer'] });
+  let watched = withMessage(initialHostsState(), { problems: ['b does not answer'] });
   assert.equal(watched.problems, ['b does not answer']);
   watched = withMessage(watched, { graph: graph('a', 'b', 'c'), problems: [] });
   const rounds = encoder([1, 2, 3]);

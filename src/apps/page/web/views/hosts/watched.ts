@@ -19,7 +19,7 @@ export interface HostsState {
 }
 
 /** Returns the state before the first message. */
-export function nothingWatched(): HostsState {
+export function initialHostsState(): HostsState {
   return { picture: null, decoder: createHistoryDecoder(), problems: [] };
 }
 

@@ -4,25 +4,25 @@ import { Aggregate } from '../../../../../base/gen/gossip/v1/host_pb.ts';
 import { useHistory } from '../../calls/history.ts';
 import { usePicture } from '../../graph/layout/use-picture.ts';
 import { type PageView, placeLink } from '../../place.ts';
-import { LiveRun } from './live-run.tsx';
-import { runParamsOf } from './run-params.ts';
+import { parseRunParams } from './run-params.ts';
 import { RunScreen } from './run-screen.tsx';
+import { RunningSimulation } from './running-simulation.tsx';
 
 /** The view of a stored run or, with the URL parameter `job`, of a running simulation. */
 const RunView: PageView = ({ params }) => {
   const job = params.get('job');
-  return job === null ? <StoredRun params={params} /> : <LiveRun key={job} id={job} />;
+  return job === null ? <StoredRun params={params} /> : <RunningSimulation key={job} id={job} />;
 };
 
 /**
  * For graphs with at most this many nodes, values of the `mean` aggregate are loaded exactly instead of quantized to
  * 256 levels.
  */
-const FEW_NODES = 1000;
+const MAX_EXACT_NODES = 1000;
 
 /** A stored run. */
 function StoredRun({ params }: { params: URLSearchParams }) {
-  const named = runParamsOf(params);
+  const named = parseRunParams(params);
   const { folder, execution } = named;
   const about = useCall('getSimulation', { folder });
   const graph = named.graph || (about.value?.graphs[0]?.name ?? '');
@@ -30,7 +30,7 @@ function StoredRun({ params }: { params: URLSearchParams }) {
   const { picture, places, error: problem } = usePicture(folder, graph);
   const isMean = about.value?.simulation?.aggregate === Aggregate.MEAN;
   const nodes = about.value?.graphs.find(({ name }) => name === graph)?.nodes ?? 0;
-  const exact = isMean && nodes <= FEW_NODES;
+  const exact = isMean && nodes <= MAX_EXACT_NODES;
   const known = about.value !== undefined && graph !== '';
   const place = { folder, graph, execution, run: run.run, exact };
   const history = useHistory(known ? place : null);

@@ -1,8 +1,8 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { positionChanges, runParamsOf } from './run-params.ts';
+import { parseRunParams, positionChanges } from './run-params.ts';
 
-const of = (query: string) => runParamsOf(new URLSearchParams(query));
+const of = (query: string) => parseRunParams(new URLSearchParams(query));
 
 test('a URL names a run, a moment of it and a node', () => {
   assert.equal(of('simulation=a-1&graph=g&execution=2&run=3&round=4&exchange=5&node=0'), {

@@ -21,16 +21,16 @@ export interface Position {
 }
 
 /** Parses the URL parameters of the run view. Invalid values are treated as absent. */
-export function runParamsOf(params: URLSearchParams): RunParams {
-  const round = whole(params.get('round'), 0) ?? 0;
-  const exchange = round === 0 ? null : whole(params.get('exchange'), 1);
+export function parseRunParams(params: URLSearchParams): RunParams {
+  const round = parseInteger(params.get('round'), 0) ?? 0;
+  const exchange = round === 0 ? null : parseInteger(params.get('exchange'), 1);
   return {
     folder: params.get('simulation') ?? '',
     graph: params.get('graph') ?? '',
-    execution: whole(params.get('execution'), 1) ?? 1,
-    run: whole(params.get('run'), 1) ?? 1,
+    execution: parseInteger(params.get('execution'), 1) ?? 1,
+    run: parseInteger(params.get('run'), 1) ?? 1,
     position: { round, exchange },
-    node: whole(params.get('node'), 0),
+    node: parseInteger(params.get('node'), 0),
   };
 }
 
@@ -42,9 +42,9 @@ export function positionChanges({ round, exchange }: Position): Record<string, s
   };
 }
 
-/** Parses a 32-bit unsigned integer of at least `least`. Returns null if the text is missing or invalid. */
-function whole(text: string | null, least: number): number | null {
+/** Parses a 32-bit unsigned integer of at least `min`. Returns null if the text is missing or invalid. */
+function parseInteger(text: string | null, min: number): number | null {
   if (text === null || !/^\d{1,10}$/.test(text)) return null;
   const value = Number(text);
-  return value >= least && value < 2 ** 32 ? value : null;
+  return value >= min && value < 2 ** 32 ? value : null;
 }

@@ -3,9 +3,9 @@ import type {
   GetSimulationResponse,
   GraphPicture,
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import type { HistoryPlace, KnownHistory } from '../../calls/history.ts';
+import type { HistoryPlace, LoadedHistory } from '../../calls/history.ts';
 import { createCameraLink } from '../../graph/camera.ts';
-import type { Places } from '../../graph/geometry.ts';
+import type { NodePositions } from '../../graph/geometry.ts';
 import { TitleLine } from '../../name.tsx';
 import { goTo, linkWith, parsePlace, useInUrl } from '../../place.ts';
 import { titleText } from '../../simulation-titles.ts';
@@ -15,7 +15,7 @@ import { Panel, RunDetails } from './panel/panel.tsx';
 import { BesideChoice } from './panel/view-options.tsx';
 import { useRunKeys } from './playback/run-keys.ts';
 import { positionChanges, type RunParams } from './run-params.ts';
-import { measureOf, useCommunities, useSizes } from './stage/measures.ts';
+import { parseSizeMeasure, useCommunities, useSizes } from './stage/measures.ts';
 import { Stage } from './stage/stage.tsx';
 import { isAtOnce, useBeside, usePair } from './stage/use-pair.ts';
 import { useTitles } from './stage/use-titles.ts';
@@ -27,8 +27,8 @@ export interface RunScreenProps {
   readonly about: GetSimulationResponse;
   readonly picture: GraphPicture;
   /** The node positions while the layout is still settling, or null to use the positions in `picture`. */
-  readonly places: Places | null;
-  readonly known: KnownHistory;
+  readonly places: NodePositions | null;
+  readonly known: LoadedHistory;
   readonly place: HistoryPlace;
   readonly run: RunParams;
   readonly params: URLSearchParams;
@@ -42,7 +42,7 @@ export function RunScreen({ about, picture, places, known, place, run, params }:
   const titles = useTitles(about, run, beside.about);
   const title = titleText(titles.own, `${run.graph}, run ${run.run}`);
   useTitle(title);
-  const [named, move] = useInUrl('run', run.position, positionChanges);
+  const [urlPosition, move] = useInUrl('run', run.position, positionChanges);
   const { moments, track, ...pair } = usePair(
     names,
     [
@@ -56,11 +56,11 @@ export function RunScreen({ about, picture, places, known, place, run, params }:
         isAtOnce: isAtOnce(beside.simulation?.schedule),
       },
     ],
-    named,
+    urlPosition,
     move,
   );
 
-  const measure = measureOf(params.get('size'));
+  const measure = parseSizeMeasure(params.get('size'));
   const sized = useSizes(place.folder, picture, measure);
   const areCommunitiesShown = params.get('rims') === '1';
   const communities = useCommunities(place.folder, picture, areCommunitiesShown);
@@ -88,14 +88,14 @@ export function RunScreen({ about, picture, places, known, place, run, params }:
   };
   useRunKeys(moments, { search, leave: () => select(null) });
   const [link] = useState(createCameraLink);
-  const said = useSettled([track?.text, track?.exchangeText].filter(Boolean).join('; '), 600);
+  const statusText = useSettled([track?.text, track?.exchangeText].filter(Boolean).join('; '), 600);
 
-  if (track === null) return <NothingShown known={known} nodes={names.length} />;
+  if (track === null) return <RunPlaceholder known={known} nodes={names.length} />;
   const view = { picture, places, communities, selected, link, sizes: sized.sizes };
   return (
     <div class={isOpen ? 'run-screen with-panel' : 'run-screen'}>
       <p class="unseen" role="status">
-        {said}
+        {statusText}
       </p>
       <div class={pair.beside === null ? 'stages' : 'stages two'}>
         <Stage {...view} track={track} onSelect={select} lookAt={found}>
@@ -151,7 +151,7 @@ export function RunScreen({ about, picture, places, known, place, run, params }:
 }
 
 /** The placeholder for a run that is still loading or cannot be loaded. */
-function NothingShown({ known, nodes }: { known: KnownHistory; nodes: number }) {
+function RunPlaceholder({ known, nodes }: { known: LoadedHistory; nodes: number }) {
   const { beginning } = known.decoder;
   if (known.error !== undefined) return <p class="notice wrong">{known.error}</p>;
   if (beginning !== null && beginning.nodes !== nodes) {

@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { commandOf, type Moment, momentText } from './words.ts';
+import { formatRerunCommand, type Moment, momentText } from './words.ts';
 
 const MOMENT: Moment = {
   position: { round: 3, exchange: null },
@@ -40,11 +40,14 @@ test('for mean, counts nodes within the tolerance only after rounds', () => {
 
 test('returns the command that runs a simulation again', () => {
   assert.is(
-    commandOf('./results', 'karate-default-1a2b3c4d'),
+    formatRerunCommand('./results', 'karate-default-1a2b3c4d'),
     'gossip run --from ./results/karate-default-1a2b3c4d/manifest.json',
   );
-  assert.is(commandOf('s3://bucket/', 'a-1'), 'gossip verify s3://bucket/a-1');
-  assert.is(commandOf("it's $HOME", 'a'), "gossip run --from 'it'\\''s $HOME/a/manifest.json'");
+  assert.is(formatRerunCommand('s3://bucket/', 'a-1'), 'gossip verify s3://bucket/a-1');
+  assert.is(
+    formatRerunCommand("it's $HOME", 'a'),
+    "gossip run --from 'it'\\''s $HOME/a/manifest.json'",
+  );
 });
 
 test.run();

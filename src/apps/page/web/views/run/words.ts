@@ -77,7 +77,7 @@ function holdingText(moment: Moment): string {
  * Returns the shell command that reruns a simulation. For a simulation stored in a bucket, returns the command that
  * verifies it.
  */
-export function commandOf(storage: string, folder: string): string {
+export function formatRerunCommand(storage: string, folder: string): string {
   const place = `${storage.replace(/\/$/, '')}/${folder}`;
   return place.includes('://')
     ? `gossip verify ${shellPath(place)}`

@@ -4,9 +4,9 @@ import {
   type Simulation,
 } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { goTo, linkWith, placeLink } from '../../place.ts';
-import { contrastsOf, titleText } from '../../simulation-titles.ts';
+import { createContrastingTitles, titleText } from '../../simulation-titles.ts';
 import { isOver } from './job-state.ts';
-import { comparisonOf, MOST_COMPARED, MOST_IN_TREND, parseSelected } from './selection.ts';
+import { MAX_COMPARED, MAX_IN_TREND, parseSelected, resolveComparison } from './selection.ts';
 
 /** The simulations selected for comparison, with a link that compares them. */
 export function Chosen({
@@ -22,20 +22,22 @@ export function Chosen({
 }) {
   if (chosen.length === 0) return null;
   const choices = chosen.map(parseSelected);
-  const result = comparisonOf(choices, simulations);
+  const result = resolveComparison(choices, simulations);
   const titles = choiceTitles(chosen, simulations);
   // The list of simulations is reloaded after a job finishes, so the job's simulation may not be listed yet.
-  const isComing = ({ state, folder }: Job) =>
-    state === JobState.FINISHED && !simulations.some((one) => one.folder === folder);
-  const isPlaying = jobs.some(
-    (job) => (!isOver(job) || isComing(job)) && choices.some(({ folder }) => folder === job.folder),
+  const isAwaitingReload = ({ state, folder }: Job) =>
+    state === JobState.FINISHED && !simulations.some((simulation) => simulation.folder === folder);
+  const isRunning = jobs.some(
+    (job) =>
+      (!isOver(job) || isAwaitingReload(job)) &&
+      choices.some(({ folder }) => folder === job.folder),
   );
-  const why = isPlaying
+  const why = isRunning
     ? 'You can compare these when all of them are finished.'
     : chosen.length < 2
       ? 'Select another simulation to compare.'
-      : chosen.length > MOST_COMPARED
-        ? `You can compare up to ${MOST_COMPARED} simulations run by run.`
+      : chosen.length > MAX_COMPARED
+        ? `You can compare up to ${MAX_COMPARED} simulations run by run.`
         : 'problem' in result
           ? result.problem
           : null;
@@ -57,7 +59,7 @@ export function Chosen({
         ) : (
           <span role="status">{why}</span>
         )}
-        {!isPlaying && chosen.length <= MOST_IN_TREND && (
+        {!isRunning && chosen.length <= MAX_IN_TREND && (
           <a class="button" href={placeLink('trend', { with: chosen })}>
             Outcome by setting
           </a>
@@ -76,13 +78,18 @@ export function Chosen({
 /** Returns a title for each selected simulation. A simulation that is not stored yet is shown by its folder name. */
 function choiceTitles(chosen: readonly string[], simulations: readonly Simulation[]): string[] {
   const choices = chosen.map(parseSelected);
-  const found = choices.map(({ folder }) => simulations.find((one) => one.folder === folder));
-  const stored = [...new Set(found.filter((one) => one !== undefined))];
-  const titles = contrastsOf(stored);
-  return found.map((one, index) => {
-    if (one === undefined) return chosen[index];
+  const found = choices.map(({ folder }) =>
+    simulations.find((simulation) => simulation.folder === folder),
+  );
+  const stored = [...new Set(found.filter((simulation) => simulation !== undefined))];
+  const titles = createContrastingTitles(stored);
+  return found.map((simulation, index) => {
+    if (simulation === undefined) return chosen[index];
     const { graph, execution } = choices[index];
-    const title = titleText(titles[stored.indexOf(one)], graph || one.graphs.join(', '));
+    const title = titleText(
+      titles[stored.indexOf(simulation)],
+      graph || simulation.graphs.join(', '),
+    );
     return execution > 1 ? `${title} · execution ${execution}` : title;
   });
 }

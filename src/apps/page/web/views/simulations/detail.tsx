@@ -1,5 +1,5 @@
 import { lazy, Suspense } from 'preact/compat';
-import { ALIKE, isAlike } from '../../../../../analysis/answer/format.ts';
+import { ALL_EQUAL_TEXT, isZeroWidth } from '../../../../../analysis/answer/format.ts';
 import { cutOffText } from '../../../../../simulation/record/outcomes.ts';
 import { useCall } from '../../calls/use-request.ts';
 import { download } from '../../charts/download.ts';
@@ -34,10 +34,11 @@ export function Detail({
   const graph = params.get('graph') ?? '';
   const execution = Number(params.get('execution')) || 0;
   const parametersOf = (number: number) =>
-    executions.find((one) => one.execution === number)?.parameters ?? '';
+    executions.find((entry) => entry.execution === number)?.parameters ?? '';
   // Measure only one graph at a time, because a simulation can have hundreds.
   const measured = graph || (graphs.length === 1 ? graphs[0].name : '');
-  const total = (field: 'runs' | 'cutOff') => summaries.reduce((sum, one) => sum + one[field], 0);
+  const total = (field: 'runs' | 'cutOff') =>
+    summaries.reduce((sum, summary) => sum + summary[field], 0);
   return (
     <div class="detail">
       <Scroll label="Statistics">
@@ -91,11 +92,11 @@ export function Detail({
                   </td>
                   <td class="number">
                     {size === undefined ? '–' : count(size.nodes)}
-                    <Beside number={size?.leftOutNodes} what="left out" />
+                    <CountNote number={size?.leftOutNodes} what="left out" />
                   </td>
                   <td class="number">
                     {size === undefined ? '–' : count(size.edges)}
-                    <Beside number={size?.addedEdges} what="added" />
+                    <CountNote number={size?.addedEdges} what="added" />
                   </td>
                   <td>
                     <Name text={parameters || '–'} />
@@ -103,15 +104,15 @@ export function Detail({
                   <td class="number">{count(summary.runs)}</td>
                   <td class="number">
                     {count(summary.converged)}
-                    <Beside number={summary.cutOff} what="cut off" />
+                    <CountNote number={summary.cutOff} what="cut off" />
                   </td>
                   <td class="number">
                     {decimal(summary.mean)}
                     {summary.interval && (
                       <span class="quiet">
                         {' '}
-                        {isAlike(summary.interval)
-                          ? ALIKE
+                        {isZeroWidth(summary.interval)
+                          ? ALL_EQUAL_TEXT
                           : `${decimal(summary.interval.low)}–${decimal(summary.interval.high)}`}
                       </span>
                     )}
@@ -178,6 +179,6 @@ export function Detail({
  * A count in parentheses after a cell's value, such as the nodes left out of a disconnected graph or the edges added to
  * connect it. Renders nothing for 0.
  */
-function Beside({ number = 0, what }: { number?: number; what: string }) {
+function CountNote({ number = 0, what }: { number?: number; what: string }) {
   return number === 0 ? null : <span class="quiet">{` (${count(number)} ${what})`}</span>;
 }

@@ -1,11 +1,11 @@
 import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { SETTING_DEFAULTS } from '../../../../../model/setting-defaults.gen.ts';
-import { titlesOf } from '../../simulation-titles.ts';
+import { createTitles } from '../../simulation-titles.ts';
 
 type WithFields = Pick<Simulation, 'fields'>;
 
 /** The fields that hold strategy parameters. */
-export const OF_STRATEGIES = [
+export const STRATEGY_FIELDS = [
   'factor',
   'priorPartnerFactor',
   'weightingParamA',
@@ -14,7 +14,7 @@ export const OF_STRATEGIES = [
 ];
 
 /** The defaults of the settings that a simulation omits from its fields when they have their default value. */
-const ABSENT: Readonly<Record<string, string>> = {
+const FIELD_DEFAULTS: Readonly<Record<string, string>> = {
   faults: 'none',
   protocol: SETTING_DEFAULTS.protocol,
   fan_out: SETTING_DEFAULTS.fan_out,
@@ -29,9 +29,9 @@ export function differences<
 >(all: readonly T[]): ReadonlyMap<T, string> {
   return new Map(
     [...Map.groupBy(all, ({ graphs }) => graphs.join()).values()].flatMap((group) =>
-      titlesOf(group.map(({ algorithm, fields, faults }) => ({ algorithm, fields, faults }))).map(
-        ({ details }, index) => [group[index], details.join(' · ')] as const,
-      ),
+      createTitles(
+        group.map(({ algorithm, fields, faults }) => ({ algorithm, fields, faults })),
+      ).map(({ details }, index) => [group[index], details.join(' · ')] as const),
     ),
   );
 }
@@ -44,15 +44,15 @@ export function differingFields(group: readonly WithFields[]): string[] {
   const names = new Set(group.flatMap(({ fields }) => Object.keys(fields)));
   return [...names].filter((name) => {
     const known = group.filter(({ fields }) => name in fields || !name.startsWith('graph '));
-    return new Set(known.map((one) => textOf(one, name))).size > 1;
+    return new Set(known.map((one) => formatFieldValue(one, name))).size > 1;
   });
 }
 
 /** Returns the value of a field or, if it is absent, its default. Returns undefined if there is neither. */
-export function fieldOf({ fields }: WithFields, name: string): string | undefined {
-  return [fields, ABSENT].find((texts) => Object.hasOwn(texts, name))?.[name];
+export function getFieldValue({ fields }: WithFields, name: string): string | undefined {
+  return [fields, FIELD_DEFAULTS].find((texts) => Object.hasOwn(texts, name))?.[name];
 }
 
-function textOf(one: WithFields, name: string): string {
-  return fieldOf(one, name) ?? '-';
+function formatFieldValue(simulation: WithFields, name: string): string {
+  return getFieldValue(simulation, name) ?? '-';
 }

@@ -1,8 +1,8 @@
 import { useRef } from 'preact/hooks';
-import { isTaken, useKeyDown, useKeyHelp } from '../../keys.ts';
+import { isHandledElsewhere, useKeyDown, useKeyHelp } from '../../keys.ts';
 import { useInUrl } from '../../place.ts';
 import { fieldName } from '../../simulation-titles.ts';
-import { chosenIn, type Facet, withChosen } from './rows.ts';
+import { type Facet, getFacetSelection, withFacetSelection } from './rows.ts';
 
 const KEYS = { title: 'Simulations', keys: [['/', 'filter simulations']] } as const;
 
@@ -23,7 +23,7 @@ export function Filter({
   const input = useRef<HTMLInputElement>(null);
   useKeyHelp(KEYS);
   useKeyDown((event) => {
-    if (event.key !== '/' || isTaken(event)) return;
+    if (event.key !== '/' || isHandledElsewhere(event)) return;
     event.preventDefault();
     input.current?.focus();
   });
@@ -44,8 +44,10 @@ export function Filter({
         <select
           key={name}
           aria-label={name}
-          value={chosenIn(text, name)}
-          onChange={({ currentTarget: { value } }) => setText(withChosen(text, name, value))}
+          value={getFacetSelection(text, name)}
+          onChange={({ currentTarget: { value } }) =>
+            setText(withFacetSelection(text, name, value))
+          }
         >
           <option value="">any {fieldName(name)}</option>
           {values.map((value, index) => (

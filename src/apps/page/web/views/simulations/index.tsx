@@ -5,15 +5,15 @@ import { useSimulations } from '../../calls/simulations.ts';
 import { count, counted } from '../../format.ts';
 import { goTo, linkWith, type PageView, placeLink } from '../../place.ts';
 import { Answers } from './answers/answers.tsx';
-import { groupsOf, type SimulationGroup } from './answers/groups.ts';
+import { groupSimulations, type SimulationGroup } from './answers/groups.ts';
 import { Chosen } from './chosen.tsx';
 import { differences } from './differences.ts';
 import { Filter } from './filter.tsx';
 import { isOver } from './job-state.ts';
 import { Jobs } from './jobs.tsx';
 import { LiveRuns } from './live-runs.tsx';
-import { facetsOf, filtered } from './rows.ts';
-import { MOST_IN_TREND } from './selection.ts';
+import { filterRows, findFacets } from './rows.ts';
+import { MAX_IN_TREND } from './selection.ts';
 import { SimulationTable } from './table.tsx';
 import { TimedSimulations } from './timed.tsx';
 import { Welcome } from './welcome.tsx';
@@ -26,15 +26,15 @@ const Simulations: PageView = ({ params }) => {
   const filter = params.get('filter') ?? '';
   const chosen = params.getAll('with');
   // Running simulations are listed as jobs.
-  const playing = jobs.filter((job) => !isOver(job)).map(({ folder }) => folder);
+  const runningFolders = jobs.filter((job) => !isOver(job)).map(({ folder }) => folder);
   const stored = useMemo(
-    () => simulations.filter(({ folder }) => !playing.includes(folder)),
-    [simulations, playing.join(' ')],
+    () => simulations.filter(({ folder }) => !runningFolders.includes(folder)),
+    [simulations, runningFolders.join(' ')],
   );
-  const found = useMemo(() => filtered(stored, filter), [stored, filter]);
-  const groups = useMemo(() => groupsOf(stored), [stored]);
-  const apart = useMemo(() => differences(simulations), [simulations]);
-  const baselines = useMemo(() => baselinesOf(groups), [groups]);
+  const found = useMemo(() => filterRows(stored, filter), [stored, filter]);
+  const groups = useMemo(() => groupSimulations(stored), [stored]);
+  const differencesBySimulation = useMemo(() => differences(simulations), [simulations]);
+  const baselines = useMemo(() => findBaselines(groups), [groups]);
 
   function choose(choice: string, isChosen: boolean) {
     const others = chosen.filter((other) => other !== choice);
@@ -43,11 +43,13 @@ const Simulations: PageView = ({ params }) => {
     });
   }
 
-  const said =
+  const countText =
     filter === ''
       ? counted(stored.length, 'simulation')
       : `${count(found.length)} of ${counted(stored.length, 'simulation')}`;
-  const played = found.flatMap(({ folder, finished }) => (finished > 0 ? folder : [])).sort();
+  const foldersWithRuns = found
+    .flatMap(({ folder, finished }) => (finished > 0 ? folder : []))
+    .sort();
   const isEmpty = isComplete && simulations.length + timed.length === 0 && jobs.length === 0;
   return (
     <div class="overview">
@@ -68,19 +70,19 @@ const Simulations: PageView = ({ params }) => {
           <h2 id="stored">Simulations</h2>
           <Filter
             params={params}
-            facets={facetsOf(simulations)}
-            found={isComplete ? said : `${said}, loading more…`}
+            facets={findFacets(simulations)}
+            found={isComplete ? countText : `${countText}, loading more…`}
           />
-          {played.length > 1 && played.length <= MOST_IN_TREND && (
+          {foldersWithRuns.length > 1 && foldersWithRuns.length <= MAX_IN_TREND && (
             <p>
-              <a href={placeLink('trend', { with: played })}>
-                Compare the outcomes of these {played.length}
+              <a href={placeLink('trend', { with: foldersWithRuns })}>
+                Compare the outcomes of these {foldersWithRuns.length}
               </a>
             </p>
           )}
           <SimulationTable
             simulations={found}
-            differences={apart}
+            differences={differencesBySimulation}
             baselines={baselines}
             params={params}
             chosen={chosen}
@@ -98,7 +100,7 @@ const Simulations: PageView = ({ params }) => {
 };
 
 /** Returns the baseline of each simulation in a group, by folder. */
-function baselinesOf(groups: readonly SimulationGroup[]): ReadonlyMap<string, Simulation> {
+function findBaselines(groups: readonly SimulationGroup[]): ReadonlyMap<string, Simulation> {
   return new Map(
     groups
       .filter(({ differ }) => differ === 'strategies')

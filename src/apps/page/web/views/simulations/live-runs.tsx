@@ -1,7 +1,7 @@
 import { useConnection } from '../../calls/connection.ts';
 import { useExecutions } from '../../calls/timed.ts';
 import { placeLink } from '../../place.ts';
-import { titlesOf, titleText } from '../../simulation-titles.ts';
+import { createTitles, titleText } from '../../simulation-titles.ts';
 
 /** Links to the live runs in progress. `only` restricts them to the simulation in that folder. */
 export function LiveRuns({ only }: { only?: string }) {
@@ -14,15 +14,16 @@ export function LiveRuns({ only }: { only?: string }) {
   return (
     <div>
       {runs.map(({ folder, graph, execution, run }) => {
-        const kin = executions.filter(
-          (one) => one.folder === folder && one.summary.graph === graph,
+        const siblings = executions.filter(
+          (entry) => entry.folder === folder && entry.summary.graph === graph,
         );
-        const title = titlesOf(kin)[execution - 1];
+        const title = createTitles(siblings)[execution - 1];
         return (
           title && (
             <p key={folder} class="notice row">
               <span class="grow">
-                In progress: {titleText(title, graph)}, run {run} of {kin[0].about.repetitions}.
+                In progress: {titleText(title, graph)}, run {run} of {siblings[0].about.repetitions}
+                .
               </span>
               <a
                 class="button main"

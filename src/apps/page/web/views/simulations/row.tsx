@@ -8,7 +8,7 @@ import { type SimulationClient, useClient } from '../../calls/client.ts';
 import { count, timestampText } from '../../format.ts';
 import { Name } from '../../name.tsx';
 import { goTo, linkWith, placeLink } from '../../place.ts';
-import { subjectOf } from '../../simulation-titles.ts';
+import { formatSubject } from '../../simulation-titles.ts';
 import { roundsText, speedUpText } from './words.ts';
 
 /** A simulation in the list, with its results. */
@@ -81,7 +81,7 @@ export function Row({
         )}
       </td>
       <td class="of-algorithm">
-        <bdi title={row.algorithm}>{subjectOf(row)}</bdi>
+        <bdi title={row.algorithm}>{formatSubject(row)}</bdi>
       </td>
       <td class="of-graphs">
         <Name text={graphs.join(', ')} />
@@ -141,7 +141,7 @@ function Spark({ curve }: { curve: readonly number[] }) {
 type SummaryRequest = Pick<Simulation, 'folder' | 'finished'>;
 
 /** The maximum number of concurrent summary requests, so that the visible rows do not delay other requests. */
-const AT_ONCE = 2;
+const MAX_CONCURRENT_REQUESTS = 2;
 
 /** The cached summaries and request queue of one client, shared by all rows. */
 interface SummaryCache {
@@ -162,42 +162,43 @@ function useSummary(request: SummaryRequest | undefined): GetSimulationResponse 
   const [loaded, setLoaded] = useState<{ key: string; value: GetSimulationResponse | null }>();
   useEffect(() => {
     if (request === undefined || request.finished === 0) return;
-    let isOld = false;
-    summaryOf(client, request.folder, key).then((value) => {
-      if (!isOld) setLoaded({ key, value });
+    let isStale = false;
+    fetchSummary(client, request.folder, key).then((value) => {
+      if (!isStale) setLoaded({ key, value });
     });
     return () => {
-      isOld = true;
+      isStale = true;
     };
   }, [client, key]);
   return loaded?.key === key ? (loaded.value ?? undefined) : undefined;
 }
 
-function summaryOf(
+function fetchSummary(
   client: SimulationClient,
   folder: string,
   key: string,
 ): Promise<GetSimulationResponse | null> {
-  const of = caches.get(client) ?? { answers: new Map(), waiting: [], running: 0 };
-  caches.set(client, of);
-  const before = of.answers.get(key);
-  if (before !== undefined) return before;
-  const answer = inTurn(of, () => client.getSimulation({ folder })).catch(() => {
+  const cache = caches.get(client) ?? { answers: new Map(), waiting: [], running: 0 };
+  caches.set(client, cache);
+  const cached = cache.answers.get(key);
+  if (cached !== undefined) return cached;
+  const answer = withConcurrencyLimit(cache, () => client.getSimulation({ folder })).catch(() => {
     // Do not cache the failure, so that the request is retried the next time the row is shown.
-    of.answers.delete(key);
+    cache.answers.delete(key);
     return null;
   });
-  of.answers.set(key, answer);
+  cache.answers.set(key, answer);
   return answer;
 }
 
-async function inTurn<T>(of: SummaryCache, ask: () => Promise<T>): Promise<T> {
-  if (of.running >= AT_ONCE) await new Promise<void>((resolve) => of.waiting.push(resolve));
-  of.running++;
+async function withConcurrencyLimit<T>(cache: SummaryCache, send: () => Promise<T>): Promise<T> {
+  if (cache.running >= MAX_CONCURRENT_REQUESTS)
+    await new Promise<void>((resolve) => cache.waiting.push(resolve));
+  cache.running++;
   try {
-    return await ask();
+    return await send();
   } finally {
-    of.running--;
-    of.waiting.shift()?.();
+    cache.running--;
+    cache.waiting.shift()?.();
   }
 }

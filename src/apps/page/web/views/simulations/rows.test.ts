@@ -1,15 +1,15 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import {
-  chosenIn,
   type Faceted,
-  facetsOf,
-  filtered,
+  filterRows,
+  findFacets,
+  getFacetSelection,
   parseSort,
   sortBy,
-  sorted,
   sortParam,
-  withChosen,
+  sortRows,
+  withFacetSelection,
 } from './rows.ts';
 
 function row(name: string, fields: Partial<ReturnType<typeof plain>> = {}) {
@@ -52,7 +52,7 @@ test('a filter matches rows that contain all its words in any field, ignoring ca
     ['karate gnutella', []],
     ['00000001 old', ['old']],
   ] as const) {
-    assert.equal(names(filtered(rows, filter)), expected, filter);
+    assert.equal(names(filterRows(rows, filter)), expected, filter);
   }
 });
 
@@ -73,7 +73,7 @@ test('sorts by each column, numbers as numbers, in both directions', () => {
     ['began', 'acb'],
     ['-began', 'bac'],
   ] as const) {
-    assert.is(names(sorted(rows, parseSort(sort))).join(''), expected, sort);
+    assert.is(names(sortRows(rows, parseSort(sort))).join(''), expected, sort);
   }
   assert.equal(names(rows), ['b', 'a', 'c'], 'the rows given stay as it is');
 });
@@ -105,7 +105,7 @@ const ONE: Faceted = {
 
 test('offers strategy, graph and other fields that differ', () => {
   const other = { ...ONE, algorithm: 'b', fields: { ...ONE.fields, schedule: 'random' } };
-  assert.equal(facetsOf([ONE, other]), [
+  assert.equal(findFacets([ONE, other]), [
     { name: 'strategy', values: ['b', 'default'], texts: ['b', 'default'] },
     {
       name: 'schedule',
@@ -113,8 +113,8 @@ test('offers strategy, graph and other fields that differ', () => {
       texts: ['ascending schedule', 'random schedule'],
     },
   ]);
-  assert.equal(facetsOf([ONE, ONE]), []);
-  assert.equal(facetsOf([ONE, { ...ONE, fields: { ...ONE.fields, tolerance: '1' } }]), []);
+  assert.equal(findFacets([ONE, ONE]), []);
+  assert.equal(findFacets([ONE, { ...ONE, fields: { ...ONE.fields, tolerance: '1' } }]), []);
 });
 
 test('offers and selects faults, and settings at their defaults', () => {
@@ -122,21 +122,21 @@ test('offers and selects faults, and settings at their defaults', () => {
     row('plain'),
     row('lossy', { fields: { faults: 'loss 0.1', protocol: 'push' }, faults: ['10 % loss'] }),
   ];
-  assert.equal(facetsOf(all), [
+  assert.equal(findFacets(all), [
     { name: 'faults', values: ['loss_0.1', 'none'], texts: ['10 % loss', 'no faults'] },
     { name: 'protocol', values: ['push', 'push-pull'], texts: ['push', 'push-pull'] },
   ]);
-  assert.equal(filtered(all, 'faults=loss_0.1'), [all[1]]);
-  assert.equal(filtered(all, 'protocol=push-pull'), [all[0]]);
+  assert.equal(filterRows(all, 'faults=loss_0.1'), [all[1]]);
+  assert.equal(filterRows(all, 'protocol=push-pull'), [all[0]]);
 });
 
 test('changes one field of a filter and keeps the other words', () => {
-  const filter = withChosen('club graph=karate', 'strategy', 'default');
+  const filter = withFacetSelection('club graph=karate', 'strategy', 'default');
   assert.is(filter, 'club graph=karate strategy=default');
-  assert.is(chosenIn(filter, 'graph'), 'karate');
-  assert.is(chosenIn(filter, 'schedule'), '');
-  assert.is(withChosen(filter, 'graph', ''), 'club strategy=default');
-  assert.is(withChosen('', 'graph', 'ring'), 'graph=ring');
+  assert.is(getFacetSelection(filter, 'graph'), 'karate');
+  assert.is(getFacetSelection(filter, 'schedule'), '');
+  assert.is(withFacetSelection(filter, 'graph', ''), 'club strategy=default');
+  assert.is(withFacetSelection('', 'graph', 'ring'), 'graph=ring');
 });
 
 test.run();

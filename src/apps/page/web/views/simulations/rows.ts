@@ -1,6 +1,6 @@
 import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { fieldName, fieldTexts, nameText, subjectOf } from '../../simulation-titles.ts';
-import { fieldOf } from './differences.ts';
+import { fieldName, fieldTexts, formatSubject, nameText } from '../../simulation-titles.ts';
+import { getFieldValue } from './differences.ts';
 
 /** The columns that the list can be sorted by. */
 const COLUMNS = ['name', 'algorithm', 'graphs', 'seed', 'runs', 'began'] as const;
@@ -38,8 +38,8 @@ export function parseSort(text: string | null): Sort {
 
 /** Formats a sort order for the URL; the inverse of `parseSort`. The default order is formatted as an empty string. */
 export function sortParam({ column, isDescending }: Sort): string {
-  const isUsual = column === NEWEST_FIRST.column && isDescending === NEWEST_FIRST.isDescending;
-  return isUsual ? '' : `${isDescending ? '-' : ''}${column}`;
+  const isDefault = column === NEWEST_FIRST.column && isDescending === NEWEST_FIRST.isDescending;
+  return isDefault ? '' : `${isDescending ? '-' : ''}${column}`;
 }
 
 /**
@@ -55,32 +55,32 @@ export function sortBy(column: SortColumn, before: Sort): Sort {
  * Returns the rows that match every word of the filter, ignoring case. A plain word must occur in the name, algorithm,
  * graphs or seed. A word of the form `field=value`, such as "schedule=random", matches rows whose field has that value.
  */
-export function filtered<T extends Row>(rows: readonly T[], filter: string): readonly T[] {
+export function filterRows<T extends Row>(rows: readonly T[], filter: string): readonly T[] {
   const words = filter.toLowerCase().split(/\s+/).filter(Boolean);
   if (words.length === 0) return rows;
   return rows.filter((row) => {
     const { name, folder, algorithm, graphs, seed } = row;
-    const texts = [name, folder, algorithm, subjectOf(row), ...graphs, `${seed ?? ''}`];
+    const texts = [name, folder, algorithm, formatSubject(row), ...graphs, `${seed ?? ''}`];
     const lower = texts.map((text) => text.toLowerCase());
     return words.every((word) => {
       const [field, ...value] = word.split('=');
       return value.length === 0
         ? lower.some((text) => text.includes(word))
-        : textsOf(row, field).some((text) => text.toLowerCase() === value.join('='));
+        : getFieldValues(row, field).some((text) => text.toLowerCase() === value.join('='));
     });
   });
 }
 
 /** Returns the rows in the given order. Ties are broken by folder. */
-export function sorted<T extends Row>(rows: readonly T[], { column, isDescending }: Sort): T[] {
+export function sortRows<T extends Row>(rows: readonly T[], { column, isDescending }: Sort): T[] {
   const direction = isDescending ? -1 : 1;
   return rows
-    .map((row) => ({ row, key: keyOf(row, column) }))
+    .map((row) => ({ row, key: getSortKey(row, column) }))
     .sort((a, b) => direction * compare(a.key, b.key) || compare(a.row.folder, b.row.folder))
     .map(({ row }) => row);
 }
 
-function keyOf(row: Row, column: SortColumn): string | number | bigint {
+function getSortKey(row: Row, column: SortColumn): string | number | bigint {
   switch (column) {
     case 'seed':
       return row.seed ?? -1;
@@ -110,8 +110,8 @@ export interface Facet {
   readonly texts: readonly string[];
 }
 
-const MOST_FACETS = 5;
-const MOST_VALUES = 40;
+const MAX_FACETS = 5;
+const MAX_VALUES = 40;
 /** Fields that are not useful as facets: graph hashes, strategy parameters and numerical settings. */
 const OMITTED =
   /^(graph .*|factor|priorPartnerFactor|weightingParamA|favor|measure_decimals|betweenness_sample|max_rounds|tolerance)$/;
@@ -120,13 +120,13 @@ const OMITTED =
  * Returns the most useful fields to filter by, starting with strategy and graph. Only fields in which the simulations
  * differ are included.
  */
-export function facetsOf(simulations: readonly Faceted[]): Facet[] {
+export function findFacets(simulations: readonly Faceted[]): Facet[] {
   const names = new Set(simulations.flatMap(({ fields }) => Object.keys(fields)));
   return ['strategy', 'graph', ...names]
     .filter((name) => !OMITTED.test(name))
-    .map((name) => ({ name, values: valuesOf(simulations, name) }))
-    .filter(({ values }) => values.length > 1 && values.length <= MOST_VALUES)
-    .slice(0, MOST_FACETS)
+    .map((name) => ({ name, values: listFacetValues(simulations, name) }))
+    .filter(({ values }) => values.length > 1 && values.length <= MAX_VALUES)
+    .slice(0, MAX_FACETS)
     .map(({ name, values }) => ({
       name,
       values,
@@ -134,17 +134,17 @@ export function facetsOf(simulations: readonly Faceted[]): Facet[] {
     }));
 }
 
-function valuesOf(simulations: readonly Faceted[], name: string): string[] {
-  const values = new Set(simulations.flatMap((one) => textsOf(one, name)));
+function listFacetValues(simulations: readonly Faceted[], name: string): string[] {
+  const values = new Set(simulations.flatMap((simulation) => getFieldValues(simulation, name)));
   return [...values].filter((value) => value !== '' && !/\s/.test(value)).sort();
 }
 
 /** Returns the values of a simulation's field. */
-function textsOf({ algorithm, graphs, fields }: Faceted, name: string): readonly string[] {
+function getFieldValues({ algorithm, graphs, fields }: Faceted, name: string): readonly string[] {
   if (name === 'strategy') return [algorithm];
   if (name === 'graph') return graphs;
   // Replace spaces, because the filter is split into words at spaces.
-  const value = fieldOf({ fields }, name)?.replaceAll(/\s+/g, '_');
+  const value = getFieldValue({ fields }, name)?.replaceAll(/\s+/g, '_');
   return value === undefined ? [] : [value];
 }
 
@@ -154,18 +154,22 @@ function facetText(simulations: readonly Faceted[], name: string, value: string)
   if (name === 'strategy') return nameText(value);
   const isNone = value === '-' || (name === 'faults' && value === 'none');
   if (isNone) return `no ${fieldName(name)}`;
-  const having = simulations.find((simulation) => textsOf(simulation, name).includes(value))!;
-  return (name === 'faults' ? having.faults : fieldTexts(name, fieldOf(having, name)!)).join(' · ');
+  const having = simulations.find((simulation) =>
+    getFieldValues(simulation, name).includes(value),
+  )!;
+  return (name === 'faults' ? having.faults : fieldTexts(name, getFieldValue(having, name)!)).join(
+    ' · ',
+  );
 }
 
 /** Returns the value that a filter selects for a field, or an empty string if it does not filter by that field. */
-export function chosenIn(filter: string, name: string): string {
-  const word = filter.split(/\s+/).findLast((one) => one.startsWith(`${name}=`));
+export function getFacetSelection(filter: string, name: string): string {
+  const word = filter.split(/\s+/).findLast((term) => term.startsWith(`${name}=`));
   return word === undefined ? '' : word.slice(name.length + 1);
 }
 
 /** Returns the filter with a new value for a field. An empty value removes the field from the filter. */
-export function withChosen(filter: string, name: string, value: string): string {
-  const others = filter.split(/\s+/).filter((one) => one !== '' && !one.startsWith(`${name}=`));
+export function withFacetSelection(filter: string, name: string, value: string): string {
+  const others = filter.split(/\s+/).filter((term) => term !== '' && !term.startsWith(`${name}=`));
   return [...others, ...(value === '' ? [] : [`${name}=${value}`])].join(' ');
 }

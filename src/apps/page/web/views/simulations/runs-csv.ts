@@ -5,7 +5,7 @@ import { outcomeIn } from '../../../run-outcomes.ts';
 import type { SimulationClient } from '../../calls/client.ts';
 import { csv } from '../../charts/download.ts';
 
-const PAGE = 10_000;
+const PAGE_SIZE = 10_000;
 
 /** Selects runs of a simulation. An empty graph selects all graphs, and execution 0 all executions. */
 export interface RunsPlace {
@@ -15,7 +15,7 @@ export interface RunsPlace {
 }
 
 /** Requests the runs of a simulation page by page, and returns them in order. */
-export async function allRuns(
+export async function fetchAllRuns(
   client: Pick<SimulationClient, 'listRuns'>,
   { folder, graph, execution }: RunsPlace,
   signal?: AbortSignal,
@@ -23,7 +23,7 @@ export async function allRuns(
   const runs: Run[] = [];
   let pageToken = '';
   do {
-    const request = { folder, graph, execution, pageSize: PAGE, pageToken };
+    const request = { folder, graph, execution, pageSize: PAGE_SIZE, pageToken };
     const page: { runs: Run[]; nextPageToken: string } = await client.listRuns(request, { signal });
     runs.push(...page.runs);
     pageToken = page.nextPageToken;
@@ -35,7 +35,7 @@ export async function allRuns(
  * Accessors for the columns that vary between runs of the same execution on the same graph. An accessor returns null if
  * the value is unknown.
  */
-const OWN_CELLS = new Map<string, (run: Run) => Cell>([
+const PER_RUN_CELLS = new Map<string, (run: Run) => Cell>([
   ['run', ({ run }) => run],
   ['converged', ({ converged }) => converged],
   ['value', ({ value }) => value ?? null],
@@ -64,18 +64,18 @@ export async function runsCsv(
   const absent = new Map<string, string>();
   const listed: { run: Run; shared: ReadonlyMap<string, string> }[] = [];
   for (const place of places) {
-    const runs = await allRuns(client, place);
+    const runs = await fetchAllRuns(client, place);
     // Request the details after the runs, so that they include the execution of every listed run.
     const details = await client.getSimulation({ folder: place.folder });
     for (const column of details.columns) stored.add(column);
     for (const column of details.tidyColumns) absent.set(column.name, column.absent);
     const cells = new Map(
       details.summaries.map((summary) => [
-        keyOf(summary),
+        toExecutionKey(summary),
         new Map(details.tidyColumns.map(({ name }, index) => [name, summary.tidyCells[index]])),
       ]),
     );
-    for (const run of runs) listed.push({ run, shared: cells.get(keyOf(run))! });
+    for (const run of runs) listed.push({ run, shared: cells.get(toExecutionKey(run))! });
   }
 
   const columns = new Set([...stored, ...absent.keys()]);
@@ -83,14 +83,14 @@ export async function runsCsv(
     yield [...columns];
     for (const { run, shared } of listed) {
       yield Array.from(columns, (column) => {
-        const own = OWN_CELLS.get(column);
-        return own === undefined ? (shared.get(column) ?? absent.get(column)!) : own(run);
+        const getCell = PER_RUN_CELLS.get(column);
+        return getCell === undefined ? (shared.get(column) ?? absent.get(column)!) : getCell(run);
       });
     }
   }
   return csv(records());
 }
 
-function keyOf({ graph, execution }: Pick<Run, 'graph' | 'execution'>): string {
+function toExecutionKey({ graph, execution }: Pick<Run, 'graph' | 'execution'>): string {
   return `${execution} ${graph}`;
 }

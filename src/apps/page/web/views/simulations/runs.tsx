@@ -7,7 +7,7 @@ import { CsvButton } from '../../charts/download-button.tsx';
 import { count, counted, decimal } from '../../format.ts';
 import { placeLink } from '../../place.ts';
 import { Heads, Scroll, VirtualRows } from '../../table.tsx';
-import { allRuns, type RunsPlace, runsCsv } from './runs-csv.ts';
+import { fetchAllRuns, type RunsPlace, runsCsv } from './runs-csv.ts';
 
 /** The outcomes that the table can show. Outcomes measured in rounds come first. */
 const LISTED = OUTCOMES.filter(({ isDetail }) => !isDetail).sort(
@@ -15,11 +15,11 @@ const LISTED = OUTCOMES.filter(({ isDetail }) => !isDetail).sort(
 );
 
 /** Capitalizes a heading, unless it is a symbol such as t50. */
-function headOf({ heading }: RunOutcome): string {
+function formatHeading({ heading }: RunOutcome): string {
   return /^[a-z ]+$/.test(heading) ? heading[0].toUpperCase() + heading.slice(1) : heading;
 }
 
-function cellOf(run: Run, { name, type, max }: RunOutcome): string {
+function formatCell(run: Run, { name, type, max }: RunOutcome): string {
   const value = outcomeIn(run, name);
   if (value === null) return '–';
   if (type === 'integer') return count(value);
@@ -32,7 +32,7 @@ export function Runs({ folder, graph, execution }: RunsPlace) {
   const client = useClient();
   const place = { folder, graph, execution };
   const { value: runs, error } = useRequest(
-    (signal) => allRuns(client, place, signal),
+    (signal) => fetchAllRuns(client, place, signal),
     [client, folder, graph, execution],
   );
   if (error !== undefined) return <p class="wrong">{error}</p>;
@@ -40,7 +40,7 @@ export function Runs({ folder, graph, execution }: RunsPlace) {
   const outcomes = LISTED.filter(
     ({ name, exists }) => !exists || runs.some((run) => outcomeIn(run, name) !== null),
   );
-  const columns = ['Run', ...outcomes.map(headOf)];
+  const columns = ['Run', ...outcomes.map(formatHeading)];
   return (
     <section aria-label="Runs">
       <p class="row">
@@ -78,7 +78,7 @@ export function Runs({ folder, graph, execution }: RunsPlace) {
                 </td>
                 {outcomes.map((outcome) => (
                   <td key={outcome.name} class="number">
-                    {cellOf(run, outcome)}
+                    {formatCell(run, outcome)}
                   </td>
                 ))}
                 <td>

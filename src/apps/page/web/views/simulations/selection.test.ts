@@ -1,6 +1,6 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { comparisonOf, parseSelected, selectedParam } from './selection.ts';
+import { parseSelected, resolveComparison, selectedParam } from './selection.ts';
 
 const simulations = [
   { folder: 'a-1', graphs: ['karate', 'ring'] },
@@ -9,7 +9,7 @@ const simulations = [
 ];
 
 function compared(...texts: string[]) {
-  return comparisonOf(texts.map(parseSelected), simulations);
+  return resolveComparison(texts.map(parseSelected), simulations);
 }
 
 test('parses a simulation, or one of its executions on a graph', () => {

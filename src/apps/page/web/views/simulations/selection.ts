@@ -1,9 +1,9 @@
 import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 
 /** The maximum number of simulations that the server accepts in one comparison. */
-export const MOST_COMPARED = 16;
+export const MAX_COMPARED = 16;
 /** The maximum number of simulations that the server accepts in one trend. */
-export const MOST_IN_TREND = 500;
+export const MAX_IN_TREND = 500;
 
 /** A selection for comparison: a simulation, or one of its executions on one graph. */
 interface Selected {
@@ -30,7 +30,7 @@ export function selectedParam({ folder, graph, execution }: Selected): string {
  * Returns the URL parameters of the comparison, or the reason why the choices cannot be compared. Simulations without a
  * selected graph are compared on the first graph that they all share.
  */
-export function comparisonOf(
+export function resolveComparison(
   choices: readonly Selected[],
   simulations: readonly Pick<Simulation, 'folder' | 'graphs'>[],
 ): { readonly with: string[] } | { readonly problem: string } {

@@ -4,7 +4,7 @@ import { goTo, linkWith } from '../../place.ts';
 import { Scroll, VirtualRows } from '../../table.tsx';
 import { Detail } from './detail.tsx';
 import { Row } from './row.tsx';
-import { parseSort, type Sort, type SortColumn, sortBy, sorted, sortParam } from './rows.ts';
+import { parseSort, type Sort, type SortColumn, sortBy, sortParam, sortRows } from './rows.ts';
 
 type Title = readonly [column: SortColumn, title: string];
 
@@ -44,7 +44,7 @@ export function SimulationTable({
 }) {
   const sort = parseSort(params.get('sort'));
   const open = params.get('simulation');
-  const rows = sorted(simulations, sort);
+  const rows = sortRows(simulations, sort);
   const head = ([column, title]: Title) => (
     <Head key={column} column={column} title={title} sort={sort} params={params} />
   );

@@ -4,20 +4,20 @@ import type { Simulation } from '../../../../../base/gen/gossip/v1/simulation_pb
 import { type TimedExecution, useExecutions } from '../../calls/timed.ts';
 import { count } from '../../format.ts';
 import { placeLink } from '../../place.ts';
-import { titlesOf, titleText } from '../../simulation-titles.ts';
+import { createTitles, titleText } from '../../simulation-titles.ts';
 import { Heads, Scroll } from '../../table.tsx';
 import { QuestionLinks } from '../ask/links.tsx';
 import { outcomeTitle, TABLE_OUTCOMES } from '../time/outcomes.ts';
 
 /** The number of simulations shown initially, and added by each click on "Show more". */
-const PAGE = 12;
+const PAGE_SIZE = 12;
 
 /** Lists the timed simulations, newest first, in one table per graph. */
 export function TimedSimulations({ simulations }: { simulations: readonly Simulation[] }) {
-  const [most, setMost] = useState(PAGE);
+  const [limit, setLimit] = useState(PAGE_SIZE);
   const shown = simulations
-    .toSorted((one, other) => other.timestamp.localeCompare(one.timestamp))
-    .slice(0, most);
+    .toSorted((simulation, other) => other.timestamp.localeCompare(simulation.timestamp))
+    .slice(0, limit);
   const { value = [], error } = useExecutions(
     shown.map(({ folder }) => folder),
     shown.map(({ finished }) => finished).join(),
@@ -31,11 +31,11 @@ export function TimedSimulations({ simulations }: { simulations: readonly Simula
       </p>
       <QuestionLinks />
       {error !== undefined && <p class="notice wrong">{error}</p>}
-      {[...Map.groupBy(value, ({ summary }) => summary.graph)].map(([graph, some]) => (
-        <Executions key={graph} graph={graph} executions={some} />
+      {[...Map.groupBy(value, ({ summary }) => summary.graph)].map(([graph, onGraph]) => (
+        <Executions key={graph} graph={graph} executions={onGraph} />
       ))}
-      {simulations.length > most && (
-        <button type="button" onClick={() => setMost(most + PAGE)}>
+      {simulations.length > limit && (
+        <button type="button" onClick={() => setLimit(limit + PAGE_SIZE)}>
           Show more ({count(simulations.length)} in total)
         </button>
       )}
@@ -50,7 +50,7 @@ function Executions({
   graph: string;
   executions: readonly TimedExecution[];
 }) {
-  const titles = titlesOf(executions);
+  const titles = createTitles(executions);
   const columns = TABLE_OUTCOMES.filter(
     ({ name, priority }) =>
       priority === 1 && executions.some(({ summary }) => name in summary.cells),

@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks';
 import type { Example, SourceFile } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { useClient } from '../../calls/client.ts';
 import { useServer } from '../../calls/server.ts';
-import { startAndSee } from '../../calls/starting.ts';
+import { startAndNavigate } from '../../calls/starting.ts';
 import { storedToken, tokenHeaders } from '../../calls/token.ts';
 import { errorText, useRequest } from '../../calls/use-request.ts';
 import { count } from '../../format.ts';
@@ -47,7 +47,7 @@ export function Welcome() {
       <TokenForm />
       <div class="examples">
         {server.examples.map((example) => (
-          <Playable
+          <ExampleCard
             key={example.name}
             example={example}
             isLocked={server.needsToken && storedToken() === ''}
@@ -63,13 +63,13 @@ export function Welcome() {
  *
  * @param isLocked whether the server requires a token that has not been entered yet
  */
-function Playable({ example, isLocked }: { example: Example; isLocked: boolean }) {
+function ExampleCard({ example, isLocked }: { example: Example; isLocked: boolean }) {
   const client = useClient();
   const [problem, setProblem] = useState('');
   const [isStarting, setStarting] = useState(false);
   const { name, title, summary, nodes, edges, simulations } = example;
   // The preview requires the token. Without it, only the example's description is shown.
-  const { value: drawn } = useRequest(
+  const { value: preview } = useRequest(
     (signal) =>
       isLocked
         ? Promise.resolve(null)
@@ -80,11 +80,11 @@ function Playable({ example, isLocked }: { example: Example; isLocked: boolean }
     [client, name, isLocked],
   );
 
-  async function play(files: SourceFile[]) {
+  async function startExample(files: SourceFile[]) {
     setStarting(true);
     setProblem('');
     try {
-      await startAndSee(client, { files, examples: [name] });
+      await startAndNavigate(client, { files, examples: [name] });
     } catch (error) {
       setProblem(errorText(error));
     }
@@ -94,7 +94,7 @@ function Playable({ example, isLocked }: { example: Example; isLocked: boolean }
   return (
     <section class="example" aria-labelledby={`example-${name}`}>
       <div class="drawn">
-        {drawn?.graph && <Sketch picture={drawn.graph} label={`The graph ${title || name}`} />}
+        {preview?.graph && <Sketch picture={preview.graph} label={`The graph ${title || name}`} />}
       </div>
       <h2 id={`example-${name}`}>{title || name}</h2>
       <p>{summary}</p>
@@ -107,13 +107,18 @@ function Playable({ example, isLocked }: { example: Example; isLocked: boolean }
             type="button"
             class="main"
             disabled={isStarting}
-            onClick={() => play(simulations)}
+            onClick={() => startExample(simulations)}
           >
             Compare {simulations.length} strategies
           </button>
         )}
         {simulations.slice(0, 1).map((file) => (
-          <button type="button" key={file.name} disabled={isStarting} onClick={() => play([file])}>
+          <button
+            type="button"
+            key={file.name}
+            disabled={isStarting}
+            onClick={() => startExample([file])}
+          >
             Run {exampleTitle(file.name, name)}
           </button>
         ))}

@@ -12,9 +12,9 @@ export function roundsText(summaries: readonly Summarized[]): string {
     return `${count(missing)} not converged`;
   }
   if (means.length === 0) return '';
-  const [least, most] = [Math.min(...means), Math.max(...means)].map((mean) => decimal(mean));
+  const [min, max] = [Math.min(...means), Math.max(...means)].map((mean) => decimal(mean));
   const cutOff = summaries.reduce((sum, summary) => sum + (summary.cutOff ?? 0), 0);
-  const rounds = least === most ? least : `${least} to ${most}`;
+  const rounds = min === max ? min : `${min} to ${max}`;
   return cutOff === 0 ? rounds : `${rounds}, ${count(cutOff)} cut off`;
 }
 
@@ -23,14 +23,14 @@ export function roundsText(summaries: readonly Summarized[]): string {
  * exactly one mean to compare.
  */
 export function speedUpText(
-  [one, ...more]: readonly Summarized[] = [],
+  [summary, ...more]: readonly Summarized[] = [],
   baseline: readonly Summarized[] = [],
 ): string {
-  if (one?.mean === undefined || more.length > 0) return '';
-  const same = baseline.filter(({ graph }) => graph === one.graph);
+  if (summary?.mean === undefined || more.length > 0) return '';
+  const same = baseline.filter(({ graph }) => graph === summary.graph);
   return same.length !== 1 || same[0].mean === undefined
     ? ''
-    : `${(same[0].mean / one.mean).toFixed(2)}×`;
+    : `${(same[0].mean / summary.mean).toFixed(2)}×`;
 }
 
 /**
@@ -39,6 +39,6 @@ export function speedUpText(
  */
 export function exampleTitle(file: string, example: string): string {
   const stem = file.replace(/\.[a-z]+$/i, '');
-  const own = stem.startsWith(`${example}-`) ? stem.slice(example.length + 1) : stem;
-  return own.replaceAll(/[-_]+/g, ' ');
+  const suffix = stem.startsWith(`${example}-`) ? stem.slice(example.length + 1) : stem;
+  return suffix.replaceAll(/[-_]+/g, ' ');
 }

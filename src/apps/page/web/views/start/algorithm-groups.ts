@@ -16,7 +16,7 @@ export interface AlgorithmGroup {
 /** Groups algorithms that differ only in memory. Keeps their order. */
 export function algorithmGroups(strategies: readonly Choice[]): AlgorithmGroup[] {
   const names = new Set(strategies.map(({ name }) => name));
-  const there = (name: string) => (names.has(name) ? name : null);
+  const nameIfKnown = (name: string) => (names.has(name) ? name : null);
   return strategies
     .filter(({ name }) => !names.has(name.replace(/(_complex)?_memory$/, '')) || isPlain(name))
     .map(({ name, summary, knows }) => ({
@@ -24,8 +24,8 @@ export function algorithmGroups(strategies: readonly Choice[]): AlgorithmGroup[]
       summary,
       knows,
       plain: name,
-      memory: there(`${name}_memory`),
-      complexMemory: there(`${name}_complex_memory`),
+      memory: nameIfKnown(`${name}_memory`),
+      complexMemory: nameIfKnown(`${name}_complex_memory`),
     }));
 }
 

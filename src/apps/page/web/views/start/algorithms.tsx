@@ -1,12 +1,12 @@
 import { useId } from 'preact/hooks';
 import type { StrategyChoice } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { inWords, nameText } from '../../simulation-titles.ts';
+import { humanizeText, nameText } from '../../simulation-titles.ts';
 import { algorithmGroups } from './algorithm-groups.ts';
 import { SchemaField } from './field.tsx';
 import type { Form } from './form.ts';
 import { sentence } from './labels.ts';
-import type { Known } from './resources.ts';
-import { boundsOf, type FieldSchema } from './schema.ts';
+import type { FormSchemas } from './resources.ts';
+import { describeSchemaBounds, type FieldSchema } from './schema.ts';
 
 const MEMORIES = [
   ['plain', 'no memory'],
@@ -50,7 +50,7 @@ export function Algorithms({
                 <bdi title={group.name}>{nameText(group.name)}</bdi>
               </b>{' '}
               <span class="quiet">
-                {inWords(group.summary).replaceAll('`', '')}; nodes need to know {group.knows}
+                {humanizeText(group.summary).replaceAll('`', '')}; nodes need to know {group.knows}
               </span>
             </p>
             <p class="row">
@@ -83,12 +83,12 @@ export function Algorithms({
 export function ParameterFields({
   form,
   known,
-  problemOf,
+  findProblem,
   onChange,
 }: {
   form: Form;
-  known: Known;
-  problemOf: (field: string) => string | undefined;
+  known: FormSchemas;
+  findProblem: (field: string) => string | undefined;
   onChange: (parameters: Record<string, string>) => void;
 }) {
   const { algorithms, parameters } = form;
@@ -117,8 +117,8 @@ export function ParameterFields({
             // a single value.
             schema={name === 'favor' ? schema : { ...schema, enum: undefined }}
             value={parameters[name] ?? ''}
-            problem={problemOf(`parameter.${name}`)}
-            help={helpOf(name, schema, of.length < algorithms.length ? of : [])}
+            problem={findProblem(`parameter.${name}`)}
+            help={formatParameterHelp(name, schema, of.length < algorithms.length ? of : [])}
             onInput={(text) => onChange({ ...parameters, [name]: text })}
           />
         ))}
@@ -127,10 +127,10 @@ export function ParameterFields({
   );
 }
 
-function helpOf(name: string, schema: FieldSchema, of: readonly string[]): string {
+function formatParameterHelp(name: string, schema: FieldSchema, usedBy: readonly string[]): string {
   const words =
     schema.enum !== undefined && name !== 'favor' ? `one of ${schema.enum.join(', ')}` : '';
-  const limits = words || boundsOf(schema);
-  const users = of.length === 0 ? '' : `for ${of.map(nameText).join(', ')}`;
+  const limits = words || describeSchemaBounds(schema);
+  const users = usedBy.length === 0 ? '' : `for ${usedBy.map(nameText).join(', ')}`;
   return [schema.description ?? '', limits, users].filter(Boolean).map(sentence).join(' ');
 }

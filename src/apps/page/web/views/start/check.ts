@@ -4,12 +4,12 @@ import type { StartSimulationsResponse } from '../../../../../base/gen/gossip/v1
 import { useClient } from '../../calls/client.ts';
 import { useConnection } from '../../calls/connection.ts';
 import { retrying } from '../../calls/retrying.ts';
-import { startAndSee } from '../../calls/starting.ts';
+import { startAndNavigate } from '../../calls/starting.ts';
 import { tokenHeaders } from '../../calls/token.ts';
-import { problemsOf, type ServerProblem } from './problems.ts';
+import { extractServerProblems, type ServerProblem } from './problems.ts';
 
 /** A file to upload with a request. */
-export interface AskedFile {
+export interface RequestFile {
   readonly name: string;
   readonly content: Uint8Array<ArrayBuffer>;
   /** The options for parsing the file, by field name, as the user typed them. */
@@ -17,14 +17,14 @@ export interface AskedFile {
 }
 
 /** A request to start simulations. */
-export interface Asked {
-  readonly files: readonly AskedFile[];
+export interface StartRequest {
+  readonly files: readonly RequestFile[];
   readonly examples: readonly string[];
   readonly graphs: readonly { readonly folder: string; readonly graph: string }[];
 }
 
 /** The result of a dry run, in which the server validates a request without starting anything. */
-export interface Checked {
+export interface CheckResult {
   readonly isChecking: boolean;
   /** The simulations that would start; absent if the request has problems. */
   readonly answer?: StartSimulationsResponse;
@@ -34,53 +34,53 @@ export interface Checked {
 }
 
 /** The debounce delay in milliseconds, so that a request is not sent on every keystroke. */
-const PAUSE = 400;
-const NOT_CHECKED: Checked = { isChecking: false, problems: [], needsToken: false };
+const DEBOUNCE_MS = 400;
+const NOT_CHECKED: CheckResult = { isChecking: false, problems: [], needsToken: false };
 
 /**
- * Asks the server to validate a request whenever the identity of `asked` changes. Pass null if there is nothing to
+ * Asks the server to validate a request whenever the identity of `startRequest` changes. Pass null if there is nothing to
  * validate yet.
  */
-export function useCheck(asked: Asked | null, token: string): Checked {
+export function useCheck(startRequest: StartRequest | null, token: string): CheckResult {
   const client = useClient();
   const { version } = useConnection();
   const [checked, setChecked] = useState(NOT_CHECKED);
   useEffect(() => {
-    if (asked === null) {
+    if (startRequest === null) {
       setChecked(NOT_CHECKED);
       return;
     }
     setChecked((before) => ({ ...before, isChecking: true }));
-    const ending = new AbortController();
-    const { signal } = ending;
+    const controller = new AbortController();
+    const { signal } = controller;
     const check = () => {
-      const request = { ...requestOf(asked), onlyCheck: true };
+      const request = { ...toRequestMessage(startRequest), onlyCheck: true };
       retrying(() => client.startSimulations(request, { signal, headers: tokenHeaders() }), {
         signal,
       }).then(
         (answer) => setChecked({ ...NOT_CHECKED, answer }),
         (error) => {
-          if (!signal.aborted) setChecked(refused(error));
+          if (!signal.aborted) setChecked(toRejectedResult(error));
         },
       );
     };
-    const timer = setTimeout(check, PAUSE);
+    const timer = setTimeout(check, DEBOUNCE_MS);
     return () => {
       clearTimeout(timer);
-      ending.abort();
+      controller.abort();
     };
-  }, [client, asked, version, token]);
+  }, [client, startRequest, version, token]);
   return checked;
 }
 
 /** Converts an error from `StartSimulations` to a check result. */
-function refused(error: unknown): Checked {
+function toRejectedResult(error: unknown): CheckResult {
   const needsToken = error instanceof ConnectError && error.code === Code.Unauthenticated;
-  return { ...NOT_CHECKED, problems: needsToken ? [] : problemsOf(error), needsToken };
+  return { ...NOT_CHECKED, problems: needsToken ? [] : extractServerProblems(error), needsToken };
 }
 
 /** Builds the request message for `StartSimulations`. */
-function requestOf({ files, examples, graphs }: Asked) {
+function toRequestMessage({ files, examples, graphs }: StartRequest) {
   return { files: [...files], examples: [...examples], graphs: [...graphs] };
 }
 
@@ -92,25 +92,27 @@ function requestOf({ files, examples, graphs }: Asked) {
 export function useSubmit(token: string): {
   readonly isStarting: boolean;
   /** Returns why the server rejected this request, or null if it was not rejected or a later request has been sent. */
-  readonly refusalOf: (asked: Asked) => Checked | null;
-  readonly start: (asked: Asked) => Promise<void>;
+  readonly getRejection: (startRequest: StartRequest) => CheckResult | null;
+  readonly start: (startRequest: StartRequest) => Promise<void>;
 } {
   const client = useClient();
   const [isStarting, setStarting] = useState(false);
-  const [refusal, setRefusal] = useState<{ asked: Asked; token: string; checked: Checked } | null>(
-    null,
-  );
-  async function start(asked: Asked) {
+  const [rejection, setRejection] = useState<{
+    asked: StartRequest;
+    token: string;
+    checked: CheckResult;
+  } | null>(null);
+  async function start(startRequest: StartRequest) {
     setStarting(true);
-    setRefusal(null);
+    setRejection(null);
     try {
-      await startAndSee(client, requestOf(asked));
+      await startAndNavigate(client, toRequestMessage(startRequest));
     } catch (error) {
-      setRefusal({ asked, token, checked: refused(error) });
+      setRejection({ asked: startRequest, token, checked: toRejectedResult(error) });
     }
     setStarting(false);
   }
-  const refusalOf = (asked: Asked) =>
-    refusal?.asked === asked && refusal.token === token ? refusal.checked : null;
-  return { isStarting, refusalOf, start };
+  const getRejection = (startRequest: StartRequest) =>
+    rejection?.asked === startRequest && rejection.token === token ? rejection.checked : null;
+  return { isStarting, getRejection, start };
 }

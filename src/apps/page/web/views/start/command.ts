@@ -1,4 +1,4 @@
-import { flagOf, shellPath, shellWord } from '../../../../../base/errors/index.ts';
+import { shellPath, shellWord, toFlag } from '../../../../../base/errors/index.ts';
 import type { GraphChoice } from './form.ts';
 import { FORM_FILE, type Resource } from './resources.ts';
 
@@ -12,7 +12,7 @@ const NO_FLAGS = ['graphSelector', 'algorithm', 'parameters'];
  * @param name the name of the simulations, without the algorithm
  * @param file the path of the graph file
  */
-export function commandsOf(
+export function formatRunCommands(
   resources: readonly Resource[],
   graph: GraphChoice,
   name: string,
@@ -27,10 +27,10 @@ export function commandsOf(
   if (hasObjects) return [fileCommand([file, FORM_FILE], [])];
   const groups = new Map<string, Resource[]>();
   for (const resource of resources) {
-    const own = JSON.stringify(resource.spec.parameters ?? null);
-    groups.set(own, [...(groups.get(own) ?? []), resource]);
+    const parametersKey = JSON.stringify(resource.spec.parameters ?? null);
+    groups.set(parametersKey, [...(groups.get(parametersKey) ?? []), resource]);
   }
-  return [...groups.values()].map((group) => commandOf(group, graph, name, file));
+  return [...groups.values()].map((group) => formatRunCommand(group, graph, name, file));
 }
 
 /** Returns the file name of a graph for a command line. Examples are in the folder examples/. */
@@ -38,7 +38,7 @@ export function graphFile(graph: GraphChoice): string {
   return graph.kind === 'example' ? `examples/${graph.name}.yaml` : `${graph.name}.yaml`;
 }
 
-function commandOf(
+function formatRunCommand(
   resources: readonly Resource[],
   graph: GraphChoice,
   name: string,
@@ -51,7 +51,7 @@ function commandOf(
   const flags = ['--algorithm', algorithms];
   if (name !== graph.name) flags.push('--name', name);
   for (const [field, value] of Object.entries(spec)) {
-    if (!NO_FLAGS.includes(field)) flags.push(flagOf(field), [value].flat().join(','));
+    if (!NO_FLAGS.includes(field)) flags.push(toFlag(field), [value].flat().join(','));
   }
   for (const [parameter, values] of Object.entries(spec.parameters ?? {})) {
     flags.push('--parameter', `${parameter}=${[values].flat().join(',')}`);

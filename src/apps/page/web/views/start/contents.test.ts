@@ -1,11 +1,11 @@
 import fc from 'fast-check';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { contentsOf } from './contents.ts';
+import { readContents } from './contents.ts';
 import { graphOptions, graphOrFirst, missingGraphs } from './graph/graph-options.ts';
 
 function look(name: string, text: string, size = text.length) {
-  return contentsOf({ name, size, text: async () => text });
+  return readContents({ name, size, text: async () => text });
 }
 
 const graph = (name: string) =>

@@ -18,28 +18,28 @@ export interface FoundSimulation {
 }
 
 /** The size limit for parsing YAML, in bytes. Parsing a larger file would freeze the web UI. */
-const LARGEST_YAML = 4 * 2 ** 20;
+const MAX_YAML_BYTES = 4 * 2 ** 20;
 /** The size limit for inspecting JSON, in bytes. A larger file cannot be uploaded anyway. */
-const LARGEST_JSON = 32 * 2 ** 20;
+const MAX_JSON_BYTES = 32 * 2 ** 20;
 
 /** The part of a File that the preview uses. */
-type Described = Pick<File, 'name' | 'size' | 'text'>;
+type PreviewFile = Pick<File, 'name' | 'size' | 'text'>;
 
 /** Reads the contents of a file, which may be invalid or hostile. */
-export async function contentsOf(file: Described): Promise<Contents> {
+export async function readContents(file: PreviewFile): Promise<Contents> {
   const nothing = { graphs: [], simulations: [] };
   if (!mayHaveResources(file.name)) return namedAfter(file.name);
   if (/\.gz$/i.test(file.name))
     return {
       ...nothing,
-      problem: `${shown(file.name)} is compressed, so it has no preview. The server checks it.`,
+      problem: `${truncateName(file.name)} is compressed, so it has no preview. The server checks it.`,
     };
-  const isJson = /\.json$/i.test(file.name) && file.size <= LARGEST_JSON;
+  const isJson = /\.json$/i.test(file.name) && file.size <= MAX_JSON_BYTES;
   if (isJson && !(await file.text()).includes('apiVersion')) return namedAfter(file.name);
-  if (file.size > LARGEST_YAML) {
+  if (file.size > MAX_YAML_BYTES) {
     return {
       ...nothing,
-      problem: `${shown(file.name)} is too large for a preview. The server checks it.`,
+      problem: `${truncateName(file.name)} is too large for a preview. The server checks it.`,
     };
   }
   return contentsOfYaml(file.name, await file.text());
@@ -73,29 +73,29 @@ function contentsOfYaml(file: string, text: string): Contents {
     uniqueKeys: false,
   });
   for (const document of Array.isArray(documents) ? documents : []) {
-    const [wrong] = document.errors;
-    if (wrong !== undefined) {
-      const { line } = lineCounter.linePos(wrong.pos[0]);
-      return { graphs, simulations, problem: `line ${line}: invalid YAML: ${wrong.message}` };
+    const [error] = document.errors;
+    if (error !== undefined) {
+      const { line } = lineCounter.linePos(error.pos[0]);
+      return { graphs, simulations, problem: `line ${line}: invalid YAML: ${error.message}` };
     }
     if (!isMap(document.contents)) continue;
     // Node-link JSON, as written by networkx and d3.
     if (!document.has('apiVersion') && document.has('nodes')) return namedAfter(file);
     if (document.get('apiVersion') !== 'gossip.io/v1') continue;
-    const name = textOf(document.getIn(['metadata', 'name']));
+    const name = asString(document.getIn(['metadata', 'name']));
     if (document.get('kind') === 'Graph') graphs.push(name);
     if (document.get('kind') === 'Simulation') {
-      const graph = textOf(document.getIn(['spec', 'graphSelector', 'matchLabels', 'name']));
+      const graph = asString(document.getIn(['spec', 'graphSelector', 'matchLabels', 'name']));
       simulations.push({ name, graph });
     }
   }
   return { graphs, simulations };
 }
 
-function textOf(value: unknown): string {
+function asString(value: unknown): string {
   return typeof value === 'string' ? value : '';
 }
 
-function shown(name: string): string {
+function truncateName(name: string): string {
   return name.length > 80 ? `${name.slice(0, 80)}…` : name;
 }

@@ -16,12 +16,12 @@ export function Equivalent({
   file?: string;
   note?: string;
 }) {
-  const [said, setSaid] = useState('');
+  const [copyStatus, setCopyStatus] = useState('');
   return (
     <div class="equivalent">
       <p class="row">
         <b>{title}</b>
-        <button type="button" onClick={() => copyText(text).then(setSaid)}>
+        <button type="button" onClick={() => copyText(text).then(setCopyStatus)}>
           Copy
         </button>
         {file !== undefined && (
@@ -33,7 +33,7 @@ export function Equivalent({
           </button>
         )}
         <span role="status" class="quiet">
-          {said}
+          {copyStatus}
         </span>
       </p>
       <Scroll label={title}>

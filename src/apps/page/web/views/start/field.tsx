@@ -46,7 +46,7 @@ export function SchemaField({
   name,
   schema,
   value,
-  usual,
+  defaultValue,
   problem,
   help,
   onInput,
@@ -55,14 +55,14 @@ export function SchemaField({
   schema: FieldSchema;
   value: string;
   /** The default value to display. If omitted, the schema's default is shown. */
-  usual?: string;
+  defaultValue?: string;
   problem?: string;
   /** The help text. Defaults to the hint for the spec field of this name. */
   help?: ComponentChildren;
   onInput: (text: string) => void;
 }) {
   const words = schema.type === 'boolean' ? ['true', 'false'] : schema.enum;
-  const fallback = usual ?? (schema.default === undefined ? '' : `${schema.default}`);
+  const fallback = defaultValue ?? (schema.default === undefined ? '' : `${schema.default}`);
   const common = { label: labelOf(name), help: help ?? hintOf(name, schema.description), problem };
   if (words !== undefined) {
     return (
@@ -74,13 +74,13 @@ export function SchemaField({
             onChange={({ currentTarget }) => onInput(currentTarget.value)}
           >
             <option value="">
-              {fallback === '' ? 'default' : `${wordOf(fallback)} (default)`}
+              {fallback === '' ? 'default' : `${formatOption(fallback)} (default)`}
             </option>
             {words
               .filter((word) => word !== fallback)
               .map((word) => (
                 <option key={word} value={word}>
-                  {wordOf(word)}
+                  {formatOption(word)}
                 </option>
               ))}
           </select>
@@ -107,12 +107,12 @@ export function SchemaField({
   );
 }
 
-function wordOf(text: string): string {
+function formatOption(text: string): string {
   return text === 'true' ? 'yes' : text === 'false' ? 'no' : text;
 }
 
 /** A collapsible section of the form, with a one-line summary of its settings. */
-export function Folded({
+export function CollapsibleSection({
   title,
   says,
   isOpen,
@@ -124,12 +124,12 @@ export function Folded({
   isOpen: boolean;
   children: ComponentChildren;
 }) {
-  const [isWanted, setWanted] = useState(false);
+  const [isExpanded, setExpanded] = useState(false);
   return (
     <details
       class="folded"
-      open={isOpen || isWanted}
-      onToggle={({ currentTarget }) => setWanted(currentTarget.open)}
+      open={isOpen || isExpanded}
+      onToggle={({ currentTarget }) => setExpanded(currentTarget.open)}
     >
       <summary>
         <b>{title}</b> <span class="quiet">{says}</span>

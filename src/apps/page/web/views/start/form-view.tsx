@@ -4,10 +4,10 @@ import { useServer } from '../../calls/server.ts';
 import { nameText } from '../../simulation-titles.ts';
 import { TokenField } from '../../token-field.tsx';
 import { Algorithms, ParameterFields } from './algorithms.tsx';
-import { type Asked, useCheck, useSubmit } from './check.ts';
-import { commandsOf, graphFile } from './command.ts';
+import { type StartRequest, useCheck, useSubmit } from './check.ts';
+import { formatRunCommands, graphFile } from './command.ts';
 import { Equivalent } from './equivalent.tsx';
-import { Field, Folded, SchemaField } from './field.tsx';
+import { CollapsibleSection, Field, SchemaField } from './field.tsx';
 import { type Form, type GraphChoice, graphParam, isApplicable, MAIN_FIELDS } from './form.ts';
 import { generatedResource } from './graph/generated.ts';
 import { GraphField, Sliders } from './graph/graph-field.tsx';
@@ -17,17 +17,17 @@ import { type FileReading, ReadingFields, useReading } from './graph/reading-fie
 import { ControlField, Intents } from './intents-view.tsx';
 import { headingOf, labelOf } from './labels.ts';
 import { Outcome } from './outcome.tsx';
-import { placed } from './problems.ts';
+import { partitionProblems } from './problems.ts';
 import {
+  createFormResources,
   DEFAULT_REPETITIONS,
   FORM_FILE,
-  type Known,
+  type FormSchemas,
+  formatResourcesAsYaml,
   type Resource,
-  resourcesOf,
-  yamlOf,
 } from './resources.ts';
-import { formFields, propertiesOf } from './schema.ts';
-import type { Given } from './use-contents.ts';
+import { formFields, parseSchemaProperties } from './schema.ts';
+import type { OpenedFile } from './use-contents.ts';
 
 /** The form, the simulations that it would start, and the equivalent command and file. */
 export function FormView({
@@ -40,33 +40,41 @@ export function FormView({
   form: Form;
   onChange: (changes: Partial<Form>) => void;
   strategies: ListStrategiesResponse;
-  given: readonly Given[];
+  given: readonly OpenedFile[];
   options: GraphOptions;
 }) {
   const { value: server } = useServer();
   const [token, setToken] = useState('');
-  const { isStarting, refusalOf, start } = useSubmit(token);
-  const known = useMemo(() => knownOf(strategies), [strategies]);
-  const { resources, problems } = useMemo(() => resourcesOf(form, known), [form, known]);
+  const { isStarting, getRejection, start } = useSubmit(token);
+  const known = useMemo(() => parseSchemas(strategies), [strategies]);
+  const { resources, problems } = useMemo(() => createFormResources(form, known), [form, known]);
   const { graph } = form;
   const graphText = graph === null ? '' : graphParam(graph);
   const yaml = useMemo(
     () =>
-      yamlOf(graph?.kind === 'generated' ? [generatedResource(graph), ...resources] : resources),
+      formatResourcesAsYaml(
+        graph?.kind === 'generated' ? [generatedResource(graph), ...resources] : resources,
+      ),
     [graphText, resources],
   );
   const isFilledIn = problems.length === 0 && graph !== null;
   const mayStart = server?.mayStart ?? false;
   const reading = useReading(graph, given);
-  const asked = useMemo(() => askedOf(form, yaml, reading), [graphText, yaml, reading]);
-  const checked = useCheck(mayStart && isFilledIn ? asked : null, token);
+  const startRequest = useMemo(
+    () => createStartRequest(form, yaml, reading),
+    [graphText, yaml, reading],
+  );
+  const checked = useCheck(mayStart && isFilledIn ? startRequest : null, token);
   const preview = usePreview(graph, reading.files, mayStart, token);
-  const further = Object.keys(known.spec).filter((field) => !MAIN_FIELDS.includes(field));
-  const shown = refusalOf(asked) ?? checked;
+  const advancedFields = Object.keys(known.spec).filter((field) => !MAIN_FIELDS.includes(field));
+  const shown = getRejection(startRequest) ?? checked;
   const parameters = Object.assign({}, ...form.algorithms.map((name) => known.parameters[name]));
-  const ofStrategies = ['algorithm', ...Object.keys(parameters).map((name) => `parameter.${name}`)];
-  const fields = ['graph', 'name', ...MAIN_FIELDS, ...further, ...ofStrategies];
-  const { beside, others } = placed(shown.problems, fields);
+  const strategyFields = [
+    'algorithm',
+    ...Object.keys(parameters).map((name) => `parameter.${name}`),
+  ];
+  const fields = ['graph', 'name', ...MAIN_FIELDS, ...advancedFields, ...strategyFields];
+  const { beside, others } = partitionProblems(shown.problems, fields);
   const problemOf = (field: string) =>
     [...problems, ...beside].find((problem) => problem.field === field)?.text;
 
@@ -78,7 +86,7 @@ export function FormView({
         name={field}
         schema={known.spec[field]}
         value={form.fields[field] ?? ''}
-        usual={USUAL[field]}
+        defaultValue={FORM_DEFAULTS[field]}
         problem={problemOf(field)}
         onInput={(text) => onChange({ fields: { ...form.fields, [field]: text } })}
       />
@@ -90,7 +98,7 @@ export function FormView({
       noValidate
       onSubmit={(event) => {
         event.preventDefault();
-        if (mayStart && isFilledIn && !isStarting) void start(asked);
+        if (mayStart && isFilledIn && !isStarting) void start(startRequest);
       }}
     >
       <div class="asked">
@@ -114,10 +122,10 @@ export function FormView({
           schema={strategies.readingSchema}
           problems={shown.problems}
         />
-        <Folded
+        <CollapsibleSection
           title="Strategies"
           says={form.algorithms.map(nameText).join(', ') || 'none'}
-          isOpen={ofStrategies.some(problemOf)}
+          isOpen={strategyFields.some(problemOf)}
         >
           <Algorithms
             strategies={strategies.strategies}
@@ -128,21 +136,21 @@ export function FormView({
           <ParameterFields
             form={form}
             known={known}
-            problemOf={problemOf}
+            findProblem={problemOf}
             onChange={(changed) => onChange({ parameters: changed })}
           />
-        </Folded>
+        </CollapsibleSection>
         <div class="fields">{MAIN_FIELDS.map(schemaField)}</div>
         {resources.some(({ spec }) => spec.faults !== undefined) && (
           <ControlField form={form} onChange={onChange} />
         )}
-        <Folded
+        <CollapsibleSection
           title="More settings"
-          says={further
+          says={advancedFields
             .filter((field) => form.fields[field])
             .map(labelOf)
             .join(', ')}
-          isOpen={['name', ...further].some(problemOf)}
+          isOpen={['name', ...advancedFields].some(problemOf)}
         >
           <div class="fields">
             <Field
@@ -162,15 +170,17 @@ export function FormView({
                 />
               )}
             </Field>
-            {further.filter((field) => headingOf(field) === '').map(schemaField)}
+            {advancedFields.filter((field) => headingOf(field) === '').map(schemaField)}
           </div>
-          {[...Map.groupBy(further.filter(headingOf), headingOf)].map(([heading, some]) => (
-            <fieldset key={heading}>
-              <legend>{heading}</legend>
-              <div class="fields">{some.map(schemaField)}</div>
-            </fieldset>
-          ))}
-        </Folded>
+          {[...Map.groupBy(advancedFields.filter(headingOf), headingOf)].map(
+            ([heading, sectionFields]) => (
+              <fieldset key={heading}>
+                <legend>{heading}</legend>
+                <div class="fields">{sectionFields.map(schemaField)}</div>
+              </fieldset>
+            ),
+          )}
+        </CollapsibleSection>
       </div>
       <section class="result" aria-label="Summary">
         {server !== undefined && !mayStart && (
@@ -217,7 +227,7 @@ function CommandLine({
   reading: FileReading;
 }) {
   const file = reading.files.at(0)?.name ?? graphFile(graph);
-  const commands = commandsOf(resources, graph, name.trim() || graph.name, file);
+  const commands = formatRunCommands(resources, graph, name.trim() || graph.name, file);
   return (
     <Equivalent
       title="Command line"
@@ -234,7 +244,7 @@ function CommandLine({
 }
 
 /** Defaults that the spec's schema does not contain. */
-const USUAL: Readonly<Record<string, string>> = {
+const FORM_DEFAULTS: Readonly<Record<string, string>> = {
   repetitions: `${DEFAULT_REPETITIONS}`,
   seed: 'random',
   maxRounds: '10000',
@@ -246,16 +256,16 @@ const USUAL: Readonly<Record<string, string>> = {
   'until.rounds': '1',
 };
 
-function knownOf({ strategies, specSchema }: ListStrategiesResponse): Known {
+function parseSchemas({ strategies, specSchema }: ListStrategiesResponse): FormSchemas {
   const parameters = strategies.map(({ name, parametersSchema }) => [
     name,
-    propertiesOf(parametersSchema),
+    parseSchemaProperties(parametersSchema),
   ]);
-  const { algorithm: _, favor: __, ...spec } = formFields(propertiesOf(specSchema));
+  const { algorithm: _, favor: __, ...spec } = formFields(parseSchemaProperties(specSchema));
   return { spec, parameters: Object.fromEntries(parameters) };
 }
 
-function askedOf({ graph }: Form, yaml: string, { files }: FileReading): Asked {
+function createStartRequest({ graph }: Form, yaml: string, { files }: FileReading): StartRequest {
   const form = { name: FORM_FILE, content: new TextEncoder().encode(yaml) };
   return {
     files: [...files, form],

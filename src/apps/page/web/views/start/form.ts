@@ -32,7 +32,7 @@ export const MAIN_FIELDS = ['repetitions', 'seed'];
 export const CONTROL = 'control';
 const PARAMETER = 'parameter.';
 /** Matches the URL parameters that are not fields of the spec. */
-const OWN = /^(graph|name|algorithm|parameter\..*)$/s;
+const NON_SPEC_PARAM = /^(graph|name|algorithm|parameter\..*)$/s;
 
 /** Parses the form from the parameters of the URL. */
 export function parseForm(params: URLSearchParams): Form {
@@ -44,7 +44,7 @@ export function parseForm(params: URLSearchParams): Form {
     graph: parseGraph(params.get('graph') ?? ''),
     name: params.get('name') ?? '',
     algorithms: algorithms.length === 0 ? ['default'] : algorithms,
-    fields: Object.fromEntries([...params].filter(([field]) => !OWN.test(field))),
+    fields: Object.fromEntries([...params].filter(([field]) => !NON_SPEC_PARAM.test(field))),
     parameters: Object.fromEntries(parameters),
   };
 }

@@ -3,7 +3,7 @@ import { useClient } from '../../calls/client.ts';
 import { useServer } from '../../calls/server.ts';
 import { useSimulations } from '../../calls/simulations.ts';
 import { useRequest } from '../../calls/use-request.ts';
-import { giveFiles } from '../../files.ts';
+import { openFiles } from '../../files.ts';
 import { counted } from '../../format.ts';
 import { Name } from '../../name.tsx';
 import { type PageView, parsePlace, replaceAfterPause } from '../../place.ts';
@@ -12,8 +12,8 @@ import { FormView } from './form-view.tsx';
 import { FileButton } from './graph/graph-field.tsx';
 import { graphOptions, graphOrFirst } from './graph/graph-options.ts';
 import { FIRST_ALGORITHMS } from './intents.ts';
-import { PlayFiles } from './play-files.tsx';
-import { type Given, useContents } from './use-contents.ts';
+import { RunFiles } from './run-files.tsx';
+import { type OpenedFile, useContents } from './use-contents.ts';
 
 import './start.css';
 
@@ -56,7 +56,7 @@ const Start: PageView = ({ params }) => {
         <FilesPanel given={given} isChecked={server?.mayStart ?? false} />
       )}
       {given !== null && given.length > 0 && !isForForm && (
-        <PlayFiles given={given} options={options} />
+        <RunFiles given={given} options={options} />
       )}
       {error !== undefined && <p class="wrong">{error}</p>}
       {(isForForm || given?.length === 0) && strategies !== undefined && (
@@ -75,7 +75,7 @@ const Start: PageView = ({ params }) => {
 export default Start;
 
 /** Lists the opened files and their contents. Problems are shown only if the server will not validate the files itself. */
-function FilesPanel({ given, isChecked }: { given: readonly Given[]; isChecked: boolean }) {
+function FilesPanel({ given, isChecked }: { given: readonly OpenedFile[]; isChecked: boolean }) {
   return (
     <section class="notice files" aria-labelledby="files">
       <h2 id="files">Your files</h2>
@@ -84,7 +84,7 @@ function FilesPanel({ given, isChecked }: { given: readonly Given[]; isChecked: 
           <li key={name}>
             <Name text={name} /> <span class="quiet">{sizeText(size)}</span>
             {contents.problem === undefined ? (
-              <div>{contained(contents.graphs, contents.simulations)}</div>
+              <div>{describeContents(contents.graphs, contents.simulations)}</div>
             ) : (
               !isChecked && <div class="wrong">{contents.problem}</div>
             )}
@@ -93,7 +93,7 @@ function FilesPanel({ given, isChecked }: { given: readonly Given[]; isChecked: 
       </ul>
       <p class="row">
         <FileButton />
-        <button type="button" onClick={() => giveFiles([])}>
+        <button type="button" onClick={() => openFiles([])}>
           Remove files
         </button>
       </p>
@@ -101,19 +101,22 @@ function FilesPanel({ given, isChecked }: { given: readonly Given[]; isChecked: 
   );
 }
 
-function contained(graphs: readonly string[], simulations: readonly { name: string }[]): string {
+function describeContents(
+  graphs: readonly string[],
+  simulations: readonly { name: string }[],
+): string {
   const parts = [
-    graphs.length === 0 ? '' : `${counted(graphs.length, 'graph')}: ${listed(graphs)}`,
+    graphs.length === 0 ? '' : `${counted(graphs.length, 'graph')}: ${formatNames(graphs)}`,
     simulations.length === 0
       ? ''
-      : `${counted(simulations.length, 'Simulation')}: ${listed(simulations.map(({ name }) => name))}`,
+      : `${counted(simulations.length, 'Simulation')}: ${formatNames(simulations.map(({ name }) => name))}`,
   ].filter(Boolean);
   return parts.join('; ') || 'Contains no Graph or Simulation of gossip.io/v1.';
 }
 
-function listed(names: readonly string[]): string {
-  const some = names.slice(0, 5).map((name) => name.slice(0, 80));
-  return names.length > some.length ? `${some.join(', ')}, …` : some.join(', ');
+function formatNames(names: readonly string[]): string {
+  const firstNames = names.slice(0, 5).map((name) => name.slice(0, 80));
+  return names.length > firstNames.length ? `${firstNames.join(', ')}, …` : firstNames.join(', ');
 }
 
 function sizeText(bytes: number): string {

@@ -1,8 +1,8 @@
 import { useId } from 'preact/hooks';
 import { QuestionLinks } from '../ask/links.tsx';
 import { CONTROL, type Form } from './form.ts';
-import { hasIntent, intentsOf, withIntent } from './intents.ts';
-import type { Known } from './resources.ts';
+import { hasIntent, listSupportedIntents, withIntent } from './intents.ts';
+import type { FormSchemas } from './resources.ts';
 
 /** Selects the question that the simulation answers. */
 export function Intents({
@@ -11,14 +11,14 @@ export function Intents({
   onChange,
 }: {
   form: Form;
-  known: Known;
+  known: FormSchemas;
   onChange: (changes: Partial<Form>) => void;
 }) {
   const id = useId();
   return (
     <fieldset class="intents">
       <legend>What do you want to know?</legend>
-      {intentsOf(known).map((intent) => (
+      {listSupportedIntents(known).map((intent) => (
         <label key={intent.title} class="intent">
           <input
             type="radio"

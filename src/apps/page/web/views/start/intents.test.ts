@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { parseForm } from './form.ts';
-import { hasIntent, intentsOf, withIntent } from './intents.ts';
+import { hasIntent, listSupportedIntents, withIntent } from './intents.ts';
 
 const PARAMETERS = Object.fromEntries(
   ['default', 'default_memory', 'default_complex_memory', 'community_probabilities'].map((name) => [
@@ -13,14 +13,14 @@ const SPEC = { start: {}, aggregate: {} };
 
 test('offers only what the server supports', () => {
   const titles = (spec: object, parameters = PARAMETERS) =>
-    intentsOf({ spec: spec as Record<string, object>, parameters }).length;
+    listSupportedIntents({ spec: spec as Record<string, object>, parameters }).length;
   assert.is(titles(SPEC), 3);
   assert.is(titles({ ...SPEC, 'faults.loss': {} }), 4);
   assert.is(titles(SPEC, { default: {} }), 2);
 });
 
 test('an intent replaces the settings of another one, and keeps the rest', () => {
-  const [fastest, rumor, agree] = intentsOf({ spec: SPEC, parameters: PARAMETERS });
+  const [fastest, rumor, agree] = listSupportedIntents({ spec: SPEC, parameters: PARAMETERS });
   const form = parseForm(new URLSearchParams('graph=example/karate&start=source&seed=7'));
   assert.ok(hasIntent(form, rumor));
   const changed = { ...form, ...withIntent(form, agree) };

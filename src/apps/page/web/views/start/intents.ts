@@ -1,5 +1,5 @@
 import { CONTROL, type Form } from './form.ts';
-import type { Known } from './resources.ts';
+import type { FormSchemas } from './resources.ts';
 
 /** A question that a simulation can answer, with the form settings that answer it. */
 export interface Intent {
@@ -41,7 +41,7 @@ export const FIRST_ALGORITHMS = INTENTS[0].algorithms;
 const FIELDS = [...new Set(INTENTS.flatMap(({ fields }) => Object.keys(fields)))];
 
 /** Returns the intents that this server supports. */
-export function intentsOf({ spec, parameters }: Known): Intent[] {
+export function listSupportedIntents({ spec, parameters }: FormSchemas): Intent[] {
   return INTENTS.filter(
     ({ algorithms, fields }) =>
       algorithms.every((name) => parameters[name] !== undefined) &&

@@ -6,10 +6,10 @@
 import { fieldName } from '../../simulation-titles.ts';
 
 /** A field's label and, unless the schema's description is good enough, its hint. */
-type Words = readonly [label: string, hint?: string];
+type FieldText = readonly [label: string, hint?: string];
 
 /** Returns the labels of the fields that select which nodes a fault affects. */
-function selection(fault: string, verb: string): Record<string, Words> {
+function selection(fault: string, verb: string): Record<string, FieldText> {
   return {
     [`faults.${fault}.share`]: [
       `Share of nodes that ${verb}`,
@@ -20,7 +20,7 @@ function selection(fault: string, verb: string): Record<string, Words> {
 }
 
 /** Returns the labels of the fields that set the distribution of uptimes or downtimes under churn. */
-function lengths(field: string, state: string): Record<string, Words> {
+function lengths(field: string, state: string): Record<string, FieldText> {
   return {
     [`faults.churn.${field}.mean`]: [
       `Mean rounds ${state}`,
@@ -37,8 +37,8 @@ function lengths(field: string, state: string): Record<string, Words> {
   };
 }
 
-const WORDS = new Map(
-  Object.entries<Words>({
+const FIELD_TEXTS = new Map(
+  Object.entries<FieldText>({
     repetitions: ['Repetitions', 'Number of runs for each strategy and combination of parameters.'],
     seed: [
       'Seed',
@@ -180,17 +180,17 @@ const HEADINGS = [
 
 /** Returns the label of a field. If no label is defined, derives one from the name: "Skip lines" for "skipLines". */
 export function labelOf(name: string): string {
-  return WORDS.get(name)?.[0] ?? capitalized(fieldName(name.replaceAll('.', ' ')));
+  return FIELD_TEXTS.get(name)?.[0] ?? capitalized(fieldName(name.replaceAll('.', ' ')));
 }
 
 /** Returns the hint for a field of the spec, falling back to the schema's description. */
 export function hintOf(name: string, description = ''): string {
-  return WORDS.get(name)?.[1] ?? sentence(description);
+  return FIELD_TEXTS.get(name)?.[1] ?? sentence(description);
 }
 
 /** Returns the section heading for a field of the spec, or an empty string if it has none. */
 export function headingOf(name: string): string {
-  return HEADINGS.find(([beginning]) => name.startsWith(beginning))?.[1] ?? '';
+  return HEADINGS.find(([prefix]) => name.startsWith(prefix))?.[1] ?? '';
 }
 
 /** Formats a schema description as a sentence. */

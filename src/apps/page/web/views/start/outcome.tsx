@@ -3,7 +3,7 @@ import { storedToken } from '../../calls/token.ts';
 import { counted } from '../../format.ts';
 import { Name } from '../../name.tsx';
 import { nameText } from '../../simulation-titles.ts';
-import type { Checked } from './check.ts';
+import type { CheckResult } from './check.ts';
 import type { ServerProblem } from './problems.ts';
 
 /** Shows the simulations that would start, or the problems that prevent them from starting. */
@@ -12,7 +12,7 @@ export function Outcome({
   problems,
   unfinished,
 }: {
-  checked: Checked;
+  checked: CheckResult;
   /** The problems that are not tied to a form field. */
   problems: readonly ServerProblem[];
   /** Whether any form field is invalid, in which case the request is not sent to the server. */
@@ -28,7 +28,7 @@ export function Outcome({
         </p>
       )}
       {problems.length > 0 && <ProblemList problems={problems} />}
-      {!unfinished && answer !== undefined && <WouldBe answer={answer} />}
+      {!unfinished && answer !== undefined && <PlannedJobs answer={answer} />}
       {isChecking && answer === undefined && problems.length === 0 && !unfinished && (
         <p class="quiet">Checking…</p>
       )}
@@ -36,7 +36,7 @@ export function Outcome({
   );
 }
 
-function WouldBe({ answer }: { answer: StartSimulationsResponse }) {
+function PlannedJobs({ answer }: { answer: StartSimulationsResponse }) {
   const { jobs, warnings, read } = answer;
   return (
     <>

@@ -3,7 +3,12 @@ import { Code, ConnectError } from '@connectrpc/connect';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { ProblemSchema } from '../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { fieldOf, placed, problemsOf, type ServerProblem } from './problems.ts';
+import {
+  extractServerProblems,
+  findFormField,
+  partitionProblems,
+  type ServerProblem,
+} from './problems.ts';
 
 const problem = (changes: Partial<ServerProblem>): ServerProblem => ({
   file: 'form.yaml',
@@ -24,9 +29,9 @@ test('maps fields of the file to fields of the form', () => {
     ['kind', null],
     ['', null],
   ] as const) {
-    assert.is(fieldOf(problem({ field })), expected, field);
+    assert.is(findFormField(problem({ field })), expected, field);
   }
-  assert.is(fieldOf(problem({ field: 'spec.repetitions', file: 'mine.yaml' })), null);
+  assert.is(findFormField(problem({ field: 'spec.repetitions', file: 'mine.yaml' })), null);
 });
 
 test('separates problems without a form field', () => {
@@ -36,7 +41,7 @@ test('separates problems without a form field', () => {
     problem({ field: 'spec.unknown' }),
     problem({ file: 'g.txt', line: 3 }),
   ];
-  const { beside, others } = placed(problems, ['seed', 'graph']);
+  const { beside, others } = partitionProblems(problems, ['seed', 'graph']);
   assert.equal(beside, [{ field: 'seed', text: 'first' }]);
   assert.equal(others, problems.slice(2));
 });
@@ -44,9 +49,9 @@ test('separates problems without a form field', () => {
 test('returns the problems of an error, or its message if it has none', () => {
   const value = create(ProblemSchema, { file: 'a.yaml', line: 2, field: 'spec', text: 'no' });
   const details = [{ desc: ProblemSchema, value }];
-  const [found] = problemsOf(new ConnectError('all', Code.InvalidArgument, {}, details));
+  const [found] = extractServerProblems(new ConnectError('all', Code.InvalidArgument, {}, details));
   assert.equal([found.file, found.line, found.field, found.text], ['a.yaml', 2, 'spec', 'no']);
-  const [plain] = problemsOf(new ConnectError('too many wait', Code.ResourceExhausted));
+  const [plain] = extractServerProblems(new ConnectError('too many wait', Code.ResourceExhausted));
   assert.equal([plain.file, plain.text], ['', 'too many wait']);
 });
 

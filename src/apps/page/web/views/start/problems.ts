@@ -7,35 +7,40 @@ import { type FieldProblem, FORM_FILE } from './resources.ts';
 export type ServerProblem = Omit<Problem, '$typeName' | '$unknown'>;
 
 /** Returns the problems in an error's details, or the error's message if it has no details. */
-export function problemsOf(error: unknown): ServerProblem[] {
+export function extractServerProblems(error: unknown): ServerProblem[] {
   const details = error instanceof ConnectError ? error.findDetails(ProblemSchema) : [];
   return details.length > 0 ? details : [{ file: '', line: 0, field: '', text: errorText(error) }];
 }
 
 /** Returns the form field that a problem belongs to, or null if there is none. */
-export function fieldOf({ file, field }: Pick<ServerProblem, 'file' | 'field'>): string | null {
+export function findFormField({
+  file,
+  field,
+}: Pick<ServerProblem, 'file' | 'field'>): string | null {
   if (file !== FORM_FILE) return null;
   // "spec.factor[0]" belongs to spec.factor.
   const [path] = field.split('[');
   if (path.startsWith('spec.graphSelector')) return 'graph';
   if (path === 'metadata.name') return 'name';
-  const [, below, parameter] = /^spec\.(\w+)(?:\.(.+))?$/s.exec(path) ?? [];
-  if (below === undefined) return null;
-  if (below === 'parameters') return parameter === undefined ? null : `parameter.${parameter}`;
-  const isParameter = ['factor', 'priorPartnerFactor', 'weightingParamA', 'favor'].includes(below);
-  if (isParameter) return `parameter.${below}`;
-  return parameter === undefined ? below : `${below}.${parameter}`;
+  const [, specField, parameter] = /^spec\.(\w+)(?:\.(.+))?$/s.exec(path) ?? [];
+  if (specField === undefined) return null;
+  if (specField === 'parameters') return parameter === undefined ? null : `parameter.${parameter}`;
+  const isParameter = ['factor', 'priorPartnerFactor', 'weightingParamA', 'favor'].includes(
+    specField,
+  );
+  if (isParameter) return `parameter.${specField}`;
+  return parameter === undefined ? specField : `${specField}.${parameter}`;
 }
 
 /** Splits problems into those shown beside a form field (only the first for each field) and all others. */
-export function placed(
+export function partitionProblems(
   problems: readonly ServerProblem[],
   fields: readonly string[],
 ): { readonly beside: FieldProblem[]; readonly others: ServerProblem[] } {
   const beside: FieldProblem[] = [];
   const others: ServerProblem[] = [];
   for (const problem of problems) {
-    const field = fieldOf(problem);
+    const field = findFormField(problem);
     if (field === null || !fields.includes(field)) others.push(problem);
     else if (!beside.some((other) => other.field === field))
       beside.push({ field, text: problem.text });

@@ -5,18 +5,18 @@ import { z } from 'zod';
 import { simulationSpec } from '../../../../../model/settings.ts';
 import { simulationResource } from '../../../../../simulation/plan/simulation.ts';
 import { openStrategies } from '../../../../../simulation/plugins/index.ts';
-import { commandsOf, fileCommand, graphFile } from './command.ts';
+import { fileCommand, formatRunCommands, graphFile } from './command.ts';
 import { parseForm } from './form.ts';
-import { type Known, resourcesOf, yamlOf } from './resources.ts';
-import { propertiesOf } from './schema.ts';
+import { createFormResources, type FormSchemas, formatResourcesAsYaml } from './resources.ts';
+import { parseSchemaProperties } from './schema.ts';
 
 const own = { levels: { type: 'number', default: 1, minimum: 0 } };
-const known: Known = {
-  spec: propertiesOf(JSON.stringify(z.toJSONSchema(simulationSpec, { io: 'input' }))),
+const known: FormSchemas = {
+  spec: parseSchemaProperties(JSON.stringify(z.toJSONSchema(simulationSpec, { io: 'input' }))),
   parameters: { own, ...(await builtin()) },
 };
 
-async function builtin(): Promise<Known['parameters']> {
+async function builtin(): Promise<FormSchemas['parameters']> {
   const strategies = openStrategies([]);
   const names = [
     'default',
@@ -30,11 +30,13 @@ async function builtin(): Promise<Known['parameters']> {
 
 function made(query: string) {
   const form = parseForm(new URLSearchParams(query));
-  const { resources, problems } = resourcesOf(form, known);
+  const { resources, problems } = createFormResources(form, known);
   const name = form.name || (form.graph?.name ?? '');
   const commands =
-    form.graph === null ? [] : commandsOf(resources, form.graph, name, graphFile(form.graph));
-  return { resources, problems, yaml: yamlOf(resources), commands };
+    form.graph === null
+      ? []
+      : formatRunCommands(resources, form.graph, name, graphFile(form.graph));
+  return { resources, problems, yaml: formatResourcesAsYaml(resources), commands };
 }
 
 test('creates one Simulation per algorithm, with the names of gossip run', () => {

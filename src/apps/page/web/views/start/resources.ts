@@ -17,7 +17,7 @@ export interface Resource {
 }
 
 /** Schemas from the server: the fields of a spec, and the parameters of each algorithm. */
-export interface Known {
+export interface FormSchemas {
   readonly spec: Schemas;
   readonly parameters: Readonly<Record<string, Schemas>>;
 }
@@ -37,24 +37,24 @@ export const FORM_FILE = 'form.yaml';
 const SPEC_PARAMETERS = ['factor', 'priorPartnerFactor', 'weightingParamA', 'favor'];
 
 /** Builds the Simulation resources for a form: one per algorithm, named as `gossip run` would name them. */
-export function resourcesOf(
+export function createFormResources(
   form: Form,
-  known: Known,
+  known: FormSchemas,
 ): { readonly resources: Resource[]; readonly problems: FieldProblem[] } {
   const problems: FieldProblem[] = [];
-  const note = (field: string, text: string) => {
+  const report = (field: string, text: string) => {
     if (!problems.some((other) => other.field === field)) problems.push({ field, text });
   };
   const { graph, algorithms } = form;
-  if (graph === null) note('graph', 'Choose a graph.');
-  if (algorithms.length === 0) note('algorithm', 'Choose at least one algorithm.');
+  if (graph === null) report('graph', 'Choose a graph.');
+  if (algorithms.length === 0) report('algorithm', 'Choose at least one algorithm.');
   const name = form.name.trim() || (graph?.name ?? '');
   const problem = name === '' ? null : nameProblem(name);
-  if (problem !== null) note('name', `The name ${problem}.`);
-  const fields = fieldsOf(form, known, note);
+  if (problem !== null) report('name', `The name ${problem}.`);
+  const fields = parseSpecFields(form, known, report);
   const resources = algorithms.map((algorithm): Resource => {
     if (known.parameters[algorithm] === undefined)
-      note('algorithm', `Unknown algorithm ${algorithm.slice(0, 80)}.`);
+      report('algorithm', `Unknown algorithm ${algorithm.slice(0, 80)}.`);
     return {
       apiVersion: 'gossip.io/v1',
       kind: 'Simulation',
@@ -63,7 +63,7 @@ export function resourcesOf(
         graphSelector: { matchLabels: { name: graph?.name ?? '' } },
         algorithm,
         ...fields,
-        ...parametersOf(form, known.parameters[algorithm] ?? {}, note),
+        ...parseStrategyParameters(form, known.parameters[algorithm] ?? {}, report),
       },
     };
   });
@@ -84,19 +84,25 @@ function simulationName(name: string, algorithm: string): string {
 }
 
 /** Formats resources as a YAML file. */
-export function yamlOf(resources: readonly (Resource | GeneratedResource)[]): string {
+export function formatResourcesAsYaml(
+  resources: readonly (Resource | GeneratedResource)[],
+): string {
   return resources.map((resource) => stringify(resource, { lineWidth: 0 })).join('---\n');
 }
 
-type Note = (field: string, text: string) => void;
+type ReportProblem = (field: string, text: string) => void;
 
-function fieldsOf(form: Form, { spec }: Known, note: Note): Record<string, unknown> {
+function parseSpecFields(
+  form: Form,
+  { spec }: FormSchemas,
+  report: ReportProblem,
+): Record<string, unknown> {
   const fields: Record<string, unknown> = { repetitions: DEFAULT_REPETITIONS };
   for (const [field, text] of Object.entries(form.fields)) {
     if (text.trim() === '' || spec[field] === undefined || !isApplicable(field, form)) continue;
     const parsed = parseValue(spec[field], text);
-    if ('problem' in parsed) note(field, parsed.problem);
-    else put(fields, field.split('.'), parsed.value);
+    if ('problem' in parsed) report(field, parsed.problem);
+    else setNested(fields, field.split('.'), parsed.value);
   }
   return fields;
 }
@@ -105,25 +111,33 @@ function fieldsOf(form: Form, { spec }: Known, note: Note): Record<string, unkno
  * Sets a nested field, creating its parent objects as needed. For example, the path ["faults", "loss"] sets
  * `fields.faults.loss`.
  */
-function put(fields: Record<string, unknown>, [name, ...below]: string[], value: unknown): void {
-  if (below.length === 0) fields[name] = value;
+function setNested(
+  fields: Record<string, unknown>,
+  [name, ...rest]: string[],
+  value: unknown,
+): void {
+  if (rest.length === 0) fields[name] = value;
   else {
     fields[name] ??= {};
-    put(fields[name] as Record<string, unknown>, below, value);
+    setNested(fields[name] as Record<string, unknown>, rest, value);
   }
 }
 
-function parametersOf(form: Form, schemas: Schemas, note: Note): Record<string, unknown> {
+function parseStrategyParameters(
+  form: Form,
+  schemas: Schemas,
+  report: ReportProblem,
+): Record<string, unknown> {
   const fields: Record<string, unknown> = {};
-  const own: Record<string, unknown> = {};
+  const custom: Record<string, unknown> = {};
   for (const [parameter, schema] of Object.entries(schemas)) {
     const text = form.parameters[parameter] ?? '';
     if (text.trim() === '') continue;
-    const isWord = parameter === 'favor';
-    const parsed = isWord ? parseValue(schema, text) : parseList(schema, text);
-    if ('problem' in parsed) note(`parameter.${parameter}`, parsed.problem);
+    const isSingleValue = parameter === 'favor';
+    const parsed = isSingleValue ? parseValue(schema, text) : parseList(schema, text);
+    if ('problem' in parsed) report(`parameter.${parameter}`, parsed.problem);
     else if (SPEC_PARAMETERS.includes(parameter)) fields[parameter] = parsed.value;
-    else own[parameter] = parsed.value;
+    else custom[parameter] = parsed.value;
   }
-  return Object.keys(own).length === 0 ? fields : { ...fields, parameters: own };
+  return Object.keys(custom).length === 0 ? fields : { ...fields, parameters: custom };
 }

@@ -20,10 +20,12 @@ export type Schemas = Readonly<Record<string, FieldSchema>>;
  * Parses the JSON schema of an object and returns its properties by name. Returns an empty object if the string is not
  * such a schema.
  */
-export function propertiesOf(schema: string): Schemas {
+export function parseSchemaProperties(schema: string): Schemas {
   try {
     const { properties } = JSON.parse(schema);
-    const known = Object.entries(properties ?? {}).filter(([, one]) => one instanceof Object);
+    const known = Object.entries(properties ?? {}).filter(
+      ([, property]) => property instanceof Object,
+    );
     return Object.fromEntries(known) as Schemas;
   } catch {
     return {};
@@ -31,7 +33,7 @@ export function propertiesOf(schema: string): Schemas {
 }
 
 /** The maximum nesting depth of a form field, as in "faults.churn.session.mean". */
-const DEEPEST = 4;
+const MAX_DEPTH = 4;
 /**
  * Fields that the form omits. `nodeTable` does not fit a single-line input, and `where` selects nodes by attributes,
  * which the form does not show.
@@ -46,14 +48,14 @@ export function formFields(schemas: Schemas, depth = 1): Schemas {
   const all = Object.entries(schemas).flatMap(([name, schema]): [string, FieldSchema][] => {
     if (schema.type === 'array' || schema['x-in-time'] || NOT_IN_FORM.includes(name)) return [];
     if (schema.type !== 'object') return [[name, schema]];
-    const below = depth < DEEPEST ? formFields(schema.properties ?? {}, depth + 1) : {};
-    return Object.entries(below).map(([inner, one]) => [`${name}.${inner}`, one]);
+    const nested = depth < MAX_DEPTH ? formFields(schema.properties ?? {}, depth + 1) : {};
+    return Object.entries(nested).map(([inner, innerSchema]) => [`${name}.${inner}`, innerSchema]);
   });
   return Object.fromEntries(all);
 }
 
 /** Describes the bounds of a number: "at least 0 and at most 1". */
-export function boundsOf(schema: FieldSchema): string {
+export function describeSchemaBounds(schema: FieldSchema): string {
   const { minimum, maximum, exclusiveMinimum, exclusiveMaximum } = schema;
   const bounds = [
     minimum === undefined ? '' : `at least ${minimum}`,
@@ -68,7 +70,7 @@ export function boundsOf(schema: FieldSchema): string {
 type Parsed<T> = { readonly value: T } | { readonly problem: string };
 
 /** The maximum number of values in a sweep, as in a Simulation's spec. */
-const LONGEST_LIST = 1000;
+const MAX_LIST_LENGTH = 1000;
 
 /** Parses the text of a field according to its schema. */
 export function parseValue(schema: FieldSchema, text: string): Parsed<number | string | boolean> {
@@ -93,32 +95,34 @@ export function parseValue(schema: FieldSchema, text: string): Parsed<number | s
 /** Parses a list to sweep, such as "0.25, 0.5". A single value becomes a list of one. */
 export function parseList(schema: FieldSchema, text: string): Parsed<(number | string)[]> {
   const items = text.split(/[,;\s]+/).filter(Boolean);
-  if (items.length > LONGEST_LIST)
-    return { problem: `Too many values (${items.length}). Enter at most ${LONGEST_LIST}.` };
+  if (items.length > MAX_LIST_LENGTH)
+    return { problem: `Too many values (${items.length}). Enter at most ${MAX_LIST_LENGTH}.` };
   const values: (number | string)[] = [];
   for (const item of items) {
     const parsed = parseValue(schema, item);
     if ('problem' in parsed) {
-      return { problem: items.length === 1 ? parsed.problem : `${shown(item)}: ${parsed.problem}` };
+      return {
+        problem: items.length === 1 ? parsed.problem : `${truncateItem(item)}: ${parsed.problem}`,
+      };
     }
     values.push(parsed.value as number | string);
   }
-  const twice = values.find((value, index) => values.indexOf(value) !== index);
-  return twice === undefined ? { value: values } : { problem: `${twice} is given twice.` };
+  const duplicate = values.find((value, index) => values.indexOf(value) !== index);
+  return duplicate === undefined ? { value: values } : { problem: `${duplicate} is given twice.` };
 }
 
 function parseNumber(schema: FieldSchema, text: string): Parsed<number> {
   const { type, minimum, maximum, exclusiveMinimum, exclusiveMaximum } = schema;
   const value = Number(text);
   const kind = type === 'integer' ? 'a whole number' : 'a number';
-  const isOne = type === 'integer' ? isInteger(text) : text !== '' && Number.isFinite(value);
+  const hasValidType = type === 'integer' ? isInteger(text) : text !== '' && Number.isFinite(value);
   const fits =
     value >= (minimum ?? -Infinity) &&
     value <= (maximum ?? Infinity) &&
     value > (exclusiveMinimum ?? -Infinity) &&
     value < (exclusiveMaximum ?? Infinity);
-  if (isOne && fits) return { value };
-  const bounds = boundsOf(schema);
+  if (hasValidType && fits) return { value };
+  const bounds = describeSchemaBounds(schema);
   return { problem: `Must be ${bounds === '' ? kind : `${kind}, ${bounds}`}.` };
 }
 
@@ -126,6 +130,6 @@ function isInteger(text: string): boolean {
   return /^-?\d{1,16}$/.test(text) && Number.isSafeInteger(Number(text));
 }
 
-function shown(item: string): string {
+function truncateItem(item: string): string {
   return item.length > 30 ? `${item.slice(0, 30)}…` : item;
 }

@@ -4,7 +4,7 @@
  */
 import type { RecordedNetwork } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
 import { ticks } from '../../charts/axis.ts';
-import { boundsOf, type Places } from '../../graph/geometry.ts';
+import { computeBounds, type NodePositions } from '../../graph/geometry.ts';
 import type { Scene } from './scene.ts';
 import { timeText } from './words.ts';
 
@@ -17,7 +17,7 @@ export interface Guide {
 }
 
 /** The positions of the nodes, and the guide circles that go with them. */
-export interface Arrangement extends Places {
+export interface Arrangement extends NodePositions {
   readonly guides: readonly Guide[];
 }
 
@@ -33,14 +33,16 @@ export const ARRANGEMENTS = {
 export type ArrangementName = keyof typeof ARRANGEMENTS;
 
 /** The mean degree at or above which a layout by links reveals little structure. */
-const DENSE = 8;
+const DENSE_MEAN_DEGREE = 8;
 
 /** Returns the arrangements that all scenes support, best first. */
-export function arrangementsOf(scenes: readonly Scene[]): ArrangementName[] {
+export function listArrangements(scenes: readonly Scene[]): ArrangementName[] {
   const all = (fits: (network: RecordedNetwork) => boolean) =>
     scenes.every(({ recording }) => fits(recording.network!));
   const hasLinks = all(({ sources }) => sources.length > 0);
-  const isSparse = all(({ sources, names }) => 2 * sources.length < DENSE * names.length);
+  const isSparse = all(
+    ({ sources, names }) => 2 * sources.length < DENSE_MEAN_DEGREE * names.length,
+  );
   const names = [
     all(({ regions }) => regions.length > 0) && 'regions',
     all(({ latitudes }) => latitudes.length > 0) && 'map',
@@ -97,7 +99,7 @@ function inGroups(groupOf: readonly number[], labels: readonly string[]): Arrang
 
 /** An equirectangular projection that is true to scale at the middle latitude. */
 function onMap({ latitudes, longitudes }: RecordedNetwork): Arrangement {
-  const [south, north] = boundsOf(latitudes);
+  const [south, north] = computeBounds(latitudes);
   const narrowing = Math.cos(((south + north) * Math.PI) / 360);
   const x = longitudes.map((longitude) => longitude * narrowing);
   return { x, y: latitudes.map((latitude) => -latitude), guides: [] };

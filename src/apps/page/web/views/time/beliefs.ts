@@ -12,7 +12,7 @@ const UNKNOWN = 3;
  * An event that affects the beliefs about the subject: a node changes its belief, or goes up or down. Only nodes that
  * are up are counted.
  */
-interface Turn {
+interface BeliefEvent {
   readonly time: number;
   readonly node: number;
   readonly belief: number;
@@ -27,11 +27,11 @@ export interface Reputation {
   /** The initial belief of each node. */
   readonly first: Uint8Array;
   /** The events in chronological order. The first entry is a placeholder that holds only the initial counts. */
-  readonly turns: readonly Turn[];
+  readonly turns: readonly BeliefEvent[];
 }
 
 /** Computes the history of beliefs about a node. The recording must include beliefs. */
-export function reputationOf({ recording, names }: Scene, subject: number): Reputation {
+export function computeReputation({ recording, names }: Scene, subject: number): Reputation {
   const { hasFullViews, joiners, changes } = recording.beliefs!;
   const { times, nodes, peers, values } = changes!;
   const outages = recording.outages!;
@@ -53,8 +53,8 @@ export function reputationOf({ recording, names }: Scene, subject: number): Repu
         ? { time, node: nodes[at], belief: values[at], up: null }
         : [],
     ),
-  ].sort((one, other) => one.time - other.time);
-  const turns: Turn[] = [
+  ].sort((event, other) => event.time - other.time);
+  const turns: BeliefEvent[] = [
     { time: -Infinity, node: subject, belief: ALIVE, isNew: false, counts: [...counts] },
   ];
   for (const { time, node, belief, up } of events) {
@@ -82,7 +82,9 @@ export function notableNodes({ recording }: Scene): number[] {
     if (belief === SUSPECT || belief === DEAD) doubts.set(peer, (doubts.get(peer) ?? 0) + 1);
   }
   const down = outages.nodes.filter((_, at) => outages.values[at] > 0 && outages.times[at] >= 0);
-  const doubted = [...doubts].sort(([, one], [, other]) => other - one).map(([node]) => node);
+  const doubted = [...doubts]
+    .sort(([, doubtCount], [, other]) => other - doubtCount)
+    .map(([node]) => node);
   return [...new Set([...down, ...doubted, ...joiners])];
 }
 
@@ -104,32 +106,37 @@ export interface Milestone {
 }
 
 /** Returns the milestones of a subject in chronological order. */
-export function milestonesOf(
+export function findMilestones(
   { recording }: Scene,
   subject: number,
   { turns }: Reputation,
 ): Milestone[] {
   const { times, nodes, values } = recording.outages!;
-  const own = times.flatMap((time, at): Milestone[] =>
+  const outageMilestones = times.flatMap((time, at): Milestone[] =>
     nodes[at] === subject && time >= 0
       ? [{ time, what: (['is up', 'pauses', 'crashes'] as const)[values[at]] }]
       : [],
   );
   const doubts = (counts: readonly number[]) => counts[SUSPECT] + counts[DEAD];
   const listed = (counts: readonly number[]) => counts[ALIVE] + counts[SUSPECT];
-  const ofOthers = turns.slice(1).flatMap(({ time, node: by, counts, isNew }, at): Milestone[] => {
-    const before = turns[at].counts;
-    const latest = own.findLast((one) => one.time <= time);
-    const base = { time, ...(latest?.what === 'crashes' && { sinceCrash: time - latest.time }) };
-    const found: Milestone[] = [];
-    if (isNew && doubts(before) === 0 && counts[SUSPECT] > 0)
-      found.push({ ...base, by, what: 'suspected' });
-    if (isNew && before[DEAD] === 0 && counts[DEAD] > 0)
-      found.push({ ...base, by, what: 'declared dead' });
-    if (listed(before) > 0 && listed(counts) === 0) found.push({ ...base, what: 'dropped by all' });
-    if (doubts(before) > 0 && doubts(counts) === 0 && listed(counts) > 0)
-      found.push({ time, what: 'trusted' });
-    return time < 0 ? [] : found;
-  });
-  return [...own, ...ofOthers].sort((one, other) => one.time - other.time);
+  const beliefMilestones = turns
+    .slice(1)
+    .flatMap(({ time, node: by, counts, isNew }, at): Milestone[] => {
+      const before = turns[at].counts;
+      const latest = outageMilestones.findLast((milestone) => milestone.time <= time);
+      const base = { time, ...(latest?.what === 'crashes' && { sinceCrash: time - latest.time }) };
+      const found: Milestone[] = [];
+      if (isNew && doubts(before) === 0 && counts[SUSPECT] > 0)
+        found.push({ ...base, by, what: 'suspected' });
+      if (isNew && before[DEAD] === 0 && counts[DEAD] > 0)
+        found.push({ ...base, by, what: 'declared dead' });
+      if (listed(before) > 0 && listed(counts) === 0)
+        found.push({ ...base, what: 'dropped by all' });
+      if (doubts(before) > 0 && doubts(counts) === 0 && listed(counts) > 0)
+        found.push({ time, what: 'trusted' });
+      return time < 0 ? [] : found;
+    });
+  return [...outageMilestones, ...beliefMilestones].sort(
+    (milestone, other) => milestone.time - other.time,
+  );
 }

@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { isTaken, type KeyGroup, useKeyDown, useKeyHelp } from '../../keys.ts';
+import { isHandledElsewhere, type KeyGroup, useKeyDown, useKeyHelp } from '../../keys.ts';
 
 /** The playback clock of a figure. Times are in milliseconds since the start of its recordings. */
 export interface Clock {
@@ -19,7 +19,7 @@ export interface Clock {
 
 const SPEEDS = [1e-5, 1e-4, 1e-3, 1 / 300, 0.01, 1 / 30, 0.1, 1 / 3, 1, 3, 10, 30, 100, 1e3, 1e4];
 /** The maximum duration of playback at the default speed, in milliseconds. */
-const USUAL = 20_000;
+const MAX_DEFAULT_PLAYBACK_MS = 20_000;
 const STEPS = 100;
 
 const KEYS: KeyGroup = {
@@ -34,35 +34,35 @@ const KEYS: KeyGroup = {
 /**
  * Returns a playback clock, and binds the keyboard shortcuts that control it.
  *
- * @param wanted the time to show. If null, playback starts from the beginning, or shows the end if the user prefers
+ * @param requestedTime the time to show. If null, playback starts from the beginning, or shows the end if the user prefers
  * reduced motion
  * @param subject playback restarts when this value changes
  * @param isGrowing whether `length` grows with a live run, in which case playback follows the run in real time
  */
 export function useClock(
   length: number,
-  wanted: number | null,
+  requestedTime: number | null,
   subject: unknown,
   isGrowing: boolean,
 ): Clock {
-  const [state, setState] = useState({ time: wanted ?? 0, isPlaying: false });
+  const [state, setState] = useState({ time: requestedTime ?? 0, isPlaying: false });
   const [chosen, setSpeed] = useState<number | null>(null);
-  const fitting = SPEEDS.find((speed) => length / speed <= USUAL) ?? 1;
-  const usual = isGrowing ? 1 : fitting;
+  const fitting = SPEEDS.find((speed) => length / speed <= MAX_DEFAULT_PLAYBACK_MS) ?? 1;
+  const defaultSpeed = isGrowing ? 1 : fitting;
   const speeds = SPEEDS.filter(
-    (speed) => speed === 1 || (speed >= usual / 40 && speed <= usual * 11),
+    (speed) => speed === 1 || (speed >= defaultSpeed / 40 && speed <= defaultSpeed * 11),
   );
-  const speed = chosen !== null && speeds.includes(chosen) ? chosen : usual;
+  const speed = chosen !== null && speeds.includes(chosen) ? chosen : defaultSpeed;
   const latest = useRef({ length, speed, isGrowing });
   latest.current = { length, speed, isGrowing };
 
   const goTo = (time: number) =>
     setState({ time: Math.max(0, Math.min(length, time)), isPlaying: false });
   useEffect(() => {
-    if (wanted !== null) goTo(wanted);
-  }, [wanted]);
+    if (requestedTime !== null) goTo(requestedTime);
+  }, [requestedTime]);
   useEffect(() => {
-    if (wanted !== null) return;
+    if (requestedTime !== null) return;
     if (matchMedia('(prefers-reduced-motion: reduce)').matches) goTo(length);
     else setState({ time: isGrowing ? Math.max(0, length - 1000) : 0, isPlaying: true });
   }, [subject]);
@@ -75,9 +75,9 @@ export function useClock(
       // visible again.
       const passed = Math.min(isGrowing ? Infinity : 250, now - (before ?? now)) * speed;
       before = now;
-      setState((was) => {
-        const time = Math.min(length, was.time + passed);
-        return was.isPlaying ? { time, isPlaying: isGrowing || time < length } : was;
+      setState((previous) => {
+        const time = Math.min(length, previous.time + passed);
+        return previous.isPlaying ? { time, isPlaying: isGrowing || time < length } : previous;
       });
       frame = requestAnimationFrame(advance);
     });
@@ -96,7 +96,7 @@ export function useClock(
     const { key, shiftKey, target } = event;
     const isOnTrack = target instanceof Element && target.matches('.track input');
     const isPress = key === ' ' && target instanceof Element && target.matches('button, summary');
-    if ((isTaken(event) && !isOnTrack) || isPress) return;
+    if ((isHandledElsewhere(event) && !isOnTrack) || isPress) return;
     if (key === ' ') clock.toggle();
     else if (key === 'Home' || key === 'End') goTo(key === 'End' ? length : 0);
     else if (key === 'ArrowLeft' || key === 'ArrowRight')

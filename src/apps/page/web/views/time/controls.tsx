@@ -21,8 +21,8 @@ export function Menu({ label, value, options, onChoose }: MenuProps) {
     <label>
       {label}
       <select value={value} onChange={(event) => onChoose(event.currentTarget.value)}>
-        {options.map(([one, text]) => (
-          <option key={one} value={one}>
+        {options.map(([optionValue, text]) => (
+          <option key={optionValue} value={optionValue}>
             {text}
           </option>
         ))}
@@ -32,31 +32,31 @@ export function Menu({ label, value, options, onChoose }: MenuProps) {
 }
 
 /** The maximum length of a menu of numbers. Higher numbers can still be selected through the URL. */
-const MOST = 200;
+const MAX_OPTIONS = 200;
 
 /**
- * Returns options for the numbers from 1 to `last`. If there are more than `MOST`, returns only the first `MOST` and
+ * Returns options for the numbers from 1 to `last`. If there are more than `MAX_OPTIONS`, returns only the first `MAX_OPTIONS` and
  * the numbers in `kept`.
  */
-export function numbered(
+export function createNumberOptions(
   last: number,
   kept: readonly number[],
-  textOf: (number: number) => string,
+  formatNumber: (number: number) => string,
 ): Option[] {
-  const first = Array.from({ length: Math.min(MOST, last) }, (_, at) => at + 1);
+  const first = Array.from({ length: Math.min(MAX_OPTIONS, last) }, (_, at) => at + 1);
   const all = new Set([...first, ...kept.filter((number) => number >= 1 && number <= last)]);
-  return [...all].map((number) => [`${number}`, textOf(number)]);
+  return [...all].map((number) => [`${number}`, formatNumber(number)]);
 }
 
 /** Returns the 1-based number of the item that took longest to reach its last node. */
-export function slowestOf(items: Recording['items']): number {
+export function findSlowestItem(items: Recording['items']): number {
   return 1 + items.reduce((worst, { last }, at) => (last > items[worst].last ? at : worst), 0);
 }
 
 /** Returns the options for what a recording shows: the whole run, or an item. */
 export function itemOptions({ items, item, isRunning }: Recording): Option[] {
-  const slowest = slowestOf(items);
-  const options = numbered(items.length, [item, slowest], (number) => {
+  const slowest = findSlowestItem(items);
+  const options = createNumberOptions(items.length, [item, slowest], (number) => {
     const { receivers, reached, last } = items[number - 1];
     const notes = [
       timeText(last),
@@ -77,7 +77,7 @@ export function Outcomes({ sides }: { sides: readonly { label: string; recording
   if (shown.length === 0) return null;
   // Column headers are narrow, so show only the first part of a title that the other title lacks.
   const parts = sides.map(({ label }) => label.split(' · '));
-  const headOf = (side: number) =>
+  const getColumnHeader = (side: number) =>
     parts[side].find((part) => !parts[1 - side].includes(part)) ?? parts[side][0];
   return (
     <table class="outcomes">
@@ -90,7 +90,7 @@ export function Outcomes({ sides }: { sides: readonly { label: string; recording
             <td />
             {sides.map(({ label }, side) => (
               <th key={side} scope="col" class={`number side side-${side}`} title={label}>
-                {headOf(side)}
+                {getColumnHeader(side)}
               </th>
             ))}
           </tr>

@@ -35,7 +35,7 @@ export interface Moment {
 }
 
 /** Above this number of messages, dots and rings are drawn as small pixel-aligned squares, which is much faster. */
-const CROWD = 2000;
+const MAX_DETAILED_MESSAGES = 2000;
 
 type Context = CanvasRenderingContext2D;
 const TOKENS = ['ground', 'text', 'quiet', 'line', 'edge', ...STATES] as const;
@@ -53,7 +53,7 @@ export function kindColor(kind: number): string {
 }
 
 /** Resolves the colors of the current theme. */
-export function paletteNow(): Palette {
+export function resolvePalette(): Palette {
   const colors = TOKENS.map((token) => [token, resolveColor(`var(--${token})`)]);
   const kinds = Array.from({ length: 8 }, (_, kind) => resolveColor(kindColor(kind)));
   return { ...Object.fromEntries(colors), kinds, font: getComputedStyle(document.body).fontFamily };
@@ -92,7 +92,7 @@ function addCross(context: Context, x: number, y: number, size: number): void {
 }
 
 /** Returns the opacity for a set of lines: the more lines, the fainter they are. */
-const alphaOf = (lines: number) => Math.min(0.7, Math.max(0.04, 7 / Math.sqrt(lines)));
+const computeLineAlpha = (lines: number) => Math.min(0.7, Math.max(0.04, 7 / Math.sqrt(lines)));
 
 /** Draws the lower canvas: the guides, the edges of the graph, and the overlay edges that the protocol reports. */
 export function drawBelow(
@@ -109,7 +109,7 @@ export function drawBelow(
     context.beginPath();
     for (let edge = 0; edge < sources.length; edge++)
       addLine(context, at, sources[edge], targets[edge]);
-    stroke(context, palette.edge, 1, alphaOf(sources.length) / 2);
+    stroke(context, palette.edge, 1, computeLineAlpha(sources.length) / 2);
   }
   if (hidden.has('edges')) return;
   const { nodes, peers, from, until } = scene.edges;
@@ -121,7 +121,7 @@ export function drawBelow(
     addLine(context, at, nodes[edge], peers[edge]);
     lines++;
   }
-  stroke(context, palette.edge, 1, alphaOf(2 * lines));
+  stroke(context, palette.edge, 1, computeLineAlpha(2 * lines));
 }
 
 /** Draws the upper canvas: the delivery tree, the nodes, the messages, and the path to the selected node. */
@@ -140,8 +140,13 @@ export function drawAbove(
       if (before !== undefined) addLine(context, at, hops[before].node, node);
     }
     // Lines of one pixel are drawn much faster than wider ones.
-    const width = hops.length > CROWD / 4 ? 1 : 1.25;
-    stroke(context, palette.heard, width, alphaOf(hops.length) * (selected === null ? 1 : 0.5));
+    const width = hops.length > MAX_DETAILED_MESSAGES / 4 ? 1 : 1.25;
+    stroke(
+      context,
+      palette.heard,
+      width,
+      computeLineAlpha(hops.length) * (selected === null ? 1 : 0.5),
+    );
   }
   const path = selected === null ? [] : pathTo(scene, selected).map(({ node }) => node);
   context.beginPath();
@@ -228,7 +233,7 @@ const SIZES = [0.55, 0.8, 1, 0.9];
 function drawMessages(context: Context, at: Projection, moment: Moment, palette: Palette): void {
   const { scene, time, flying, hidden } = moment;
   const { senders, receivers, left, arrived, kinds, fates, kindNames } = scene.recording.messages!;
-  const isCrowded = flying > CROWD;
+  const isCrowded = flying > MAX_DETAILED_MESSAGES;
   const unit = Math.min(5, Math.max(2.4, 0.7 * at.radius));
   // Draw messages in batches by fate and kind, because changing the color is slow, and so that first copies are drawn
   // on top of duplicates.
@@ -236,7 +241,7 @@ function drawMessages(context: Context, at: Projection, moment: Moment, palette:
   for (let index = 0; index < flying; index++) {
     marks.add(fates[scene.flying[index]] * kindNames.length + kinds[scene.flying[index]]);
   }
-  for (const mark of [...marks].sort((one, other) => one - other)) {
+  for (const mark of [...marks].sort((key, other) => key - other)) {
     const [fate, kind] = [Math.floor(mark / kindNames.length), mark % kindNames.length];
     const isDuplicate = fate === MessageFate.DUPLICATE;
     if (hidden.has(`kind ${kindNames[kind]}`) || (isDuplicate && hidden.has('duplicates')))

@@ -4,14 +4,14 @@ import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Recording } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
 import { Name } from '../../name.tsx';
 import { NodeSearch } from '../run/panel/node-search.tsx';
-import { ARRANGEMENTS, type ArrangementName, arrangementsOf } from './arrangement.ts';
+import { ARRANGEMENTS, type ArrangementName, listArrangements } from './arrangement.ts';
 import { notableNodes } from './beliefs.ts';
 import { useClock } from './clock.ts';
-import { type Explaining, Path, Spread } from './path.tsx';
-import { WHOLE } from './picture.tsx';
-import { progressOf } from './progress.ts';
+import { type ExplanationProps, Path, Spread } from './path.tsx';
+import { FULL_VIEWPORT } from './picture.tsx';
+import { createSceneProgress } from './progress.ts';
 import { Beliefs, Notable } from './reputation.tsx';
-import { type Scene, sceneOf } from './scene.ts';
+import { createScene, type Scene } from './scene.ts';
 import { Stage } from './stage.tsx';
 import { Timeline } from './timeline.tsx';
 import { timeText } from './words.ts';
@@ -43,46 +43,55 @@ interface TimedFigureProps {
  * The debounce delay before the current time is reported to the caller, in milliseconds. Browsers allow only about 100
  * URL changes in 30 s.
  */
-const REST = 350;
+const DEBOUNCE_MS = 350;
 
 /** Plays back one or two recordings on a shared timeline, and explains what happened to the selected node. */
 export function TimedFigure(props: TimedFigureProps) {
   const { sides, isGrowing = false, controls, children } = props;
-  const [own, setOwn] = useState<Choices>({ time: null, node: null, arrangement: null });
-  const { choices = own, onChoose = (changes) => setOwn((was) => ({ ...was, ...changes })) } =
-    props;
+  const [localChoices, setLocalChoices] = useState<Choices>({
+    time: null,
+    node: null,
+    arrangement: null,
+  });
+  const {
+    choices = localChoices,
+    onChoose = (changes) => setLocalChoices((was) => ({ ...was, ...changes })),
+  } = props;
   const [first, second] = sides.map(({ recording }) => recording);
-  const scenes = useMemo(() => sides.map(({ recording }) => sceneOf(recording)), [first, second]);
+  const scenes = useMemo(
+    () => sides.map(({ recording }) => createScene(recording)),
+    [first, second],
+  );
   const length = Math.max(...scenes.map(({ recording }) => recording.length));
   const clock = useClock(length, choices.time, props.subject ?? first, isGrowing);
   const { time, isPlaying, goTo } = clock;
   useEffect(() => {
     if (isPlaying || props.onChoose === undefined) return;
     // Report no time at the end of the recording, so that a copied link plays it from the beginning.
-    const timer = setTimeout(() => onChoose({ time: time < length ? time : null }), REST);
+    const timer = setTimeout(() => onChoose({ time: time < length ? time : null }), DEBOUNCE_MS);
     return () => clearTimeout(timer);
   }, [isPlaying ? null : time]);
 
   const subjects = useMemo(
-    () => scenes.map((scene) => subjectOf(scene, choices.node)),
+    () => scenes.map((scene) => resolveSubject(scene, choices.node)),
     [scenes, choices.node],
   );
   const tracks = useMemo(
     () =>
       scenes.map((scene, side) => ({
-        progress: progressOf(scene, subjects[side] ?? 0),
+        progress: createSceneProgress(scene, subjects[side] ?? 0),
         // The recording of an item includes all its deliveries, so its curve remains valid after the recording ends.
         end: scene.recording.item > 0 ? length : scene.recording.length,
       })),
     [scenes, subjects],
   );
   const offered = useMemo(
-    () => arrangementsOf(scenes).filter((name) => !isGrowing || name !== 'arrival'),
+    () => listArrangements(scenes).filter((name) => !isGrowing || name !== 'arrival'),
     [scenes, isGrowing],
   );
   const arrangement = offered.find((name) => name === choices.arrangement) ?? offered[0];
   const latest = Math.max(...scenes.map(({ recording }) => recording.hops.at(-1)?.time ?? 0));
-  const [section, onSection] = useState(WHOLE);
+  const [section, onSection] = useState(FULL_VIEWPORT);
   const onSelect = (node: number | null) => onChoose({ node });
   const labels = sides.map(({ label }) => label);
   const panel = useMemo(
@@ -143,12 +152,12 @@ export function TimedFigure(props: TimedFigureProps) {
  * Returns the node that a scene focuses on: the selected node or, in a recording of beliefs, the most notable node by
  * default.
  */
-function subjectOf(scene: Scene, selected: number | null): number | null {
+function resolveSubject(scene: Scene, selected: number | null): number | null {
   if (selected !== null && selected < scene.names.length) return selected;
   return scene.recording.beliefs ? (notableNodes(scene)[0] ?? 0) : null;
 }
 
-interface ExplanationsProps extends Pick<Explaining, 'onTime'> {
+interface ExplanationsProps extends Pick<ExplanationProps, 'onTime'> {
   readonly scenes: readonly Scene[];
   readonly labels: readonly string[];
   readonly subjects: readonly (number | null)[];

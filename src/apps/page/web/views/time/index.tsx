@@ -1,16 +1,23 @@
 import { useSimulations } from '../../calls/simulations.ts';
 import {
+  type LabeledRecordingRequest,
   type TimedExecution,
   useExecutions,
   useRecordings,
-  type Wanted,
 } from '../../calls/timed.ts';
 import { goTo, linkWith, type PageView, parsePlace, placeLink } from '../../place.ts';
-import { titlesOf, titleText } from '../../simulation-titles.ts';
+import { createTitles, titleText } from '../../simulation-titles.ts';
 import { useTitle } from '../../title.ts';
-import { runParamsOf } from '../run/run-params.ts';
+import { parseRunParams } from '../run/run-params.ts';
 import { LiveRuns } from '../simulations/live-runs.tsx';
-import { itemOptions, Menu, numbered, type Option, Outcomes, slowestOf } from './controls.tsx';
+import {
+  createNumberOptions,
+  findSlowestItem,
+  itemOptions,
+  Menu,
+  type Option,
+  Outcomes,
+} from './controls.tsx';
 import { type Choices, TimedFigure } from './figure.tsx';
 
 /**
@@ -19,9 +26,9 @@ import { type Choices, TimedFigure } from './figure.tsx';
  */
 const [NOTHING, PREDICTION] = ['nothing', 'prediction'];
 /** The maximum number of other simulations offered for a side-by-side view. The newest are chosen. */
-const MOST_BESIDE = 24;
+const MAX_BESIDE = 24;
 
-const keyOf = ({ folder, summary }: TimedExecution) => `${folder}:${summary.execution}`;
+const toExecutionKey = ({ folder, summary }: TimedExecution) => `${folder}:${summary.execution}`;
 
 function change(changes: Record<string, string | null>): void {
   // The figure reports its time after a delay, by which point the user may have navigated to another view.
@@ -31,18 +38,18 @@ function change(changes: Record<string, string | null>): void {
 
 /** Shows a stored timed run or a live run, alone or side by side with another run. */
 const TimeView: PageView = ({ params }) => {
-  const { folder, graph, execution, run, node } = runParamsOf(params);
+  const { folder, graph, execution, run, node } = parseRunParams(params);
   const { own, others, besideKey, error } = useChoiceOfExecutions(
     folder,
     graph,
     execution,
     params.get('beside'),
   );
-  const beside = others.find((one) => keyOf(one) === besideKey);
+  const beside = others.find((other) => toExecutionKey(other) === besideKey);
   const shown = own === undefined ? [] : beside === undefined ? [own] : [own, beside];
-  const labels = titlesOf(shown).map((title) => titleText(title));
+  const labels = createTitles(shown).map((title) => titleText(title));
   const item = /^\d{1,9}$/.test(params.get('item') ?? '') ? Number(params.get('item')) : undefined;
-  const [first, second] = shown.map(({ folder, summary }, side): Wanted => {
+  const [first, second] = shown.map(({ folder, summary }, side): LabeledRecordingRequest => {
     const place = { folder, graph: summary.graph, execution: summary.execution, run };
     return { label: labels[side], request: { place, item } };
   });
@@ -52,7 +59,7 @@ const TimeView: PageView = ({ params }) => {
     };
   const loaded = useRecordings(first, predicted || second);
   const title = own
-    ? `${titleText(titlesOf([own])[0], own.summary.graph)}, run ${run}`
+    ? `${titleText(createTitles([own])[0], own.summary.graph)}, run ${run}`
     : 'Timed run';
   useTitle(title);
 
@@ -74,11 +81,11 @@ const TimeView: PageView = ({ params }) => {
   }
   const { sides, subject } = loaded.value;
   const [{ recording }] = sides;
-  const texts = titlesOf([own, ...others]).map((one) => titleText(one));
-  const besides: Option[] = [
+  const texts = createTitles([own, ...others]).map((entryTitle) => titleText(entryTitle));
+  const besideOptions: Option[] = [
     [NOTHING, 'nothing'],
     ...(own.about.isLive ? [[PREDICTION, 'its prediction'] as const] : []),
-    ...others.map((one, at): Option => [keyOf(one), texts[at + 1]]),
+    ...others.map((other, at): Option => [toExecutionKey(other), texts[at + 1]]),
   ];
   const time = Number(params.get('time') || Number.NaN);
   const choices = { node, time: time >= 0 ? time : null, arrangement: params.get('arrange') };
@@ -88,7 +95,7 @@ const TimeView: PageView = ({ params }) => {
       ...(node !== undefined && { node: node === null ? null : `${node}` }),
       ...(arrangement !== undefined && { arrange: arrangement }),
     });
-  const slowest = slowestOf(recording.items);
+  const slowest = findSlowestItem(recording.items);
   const controls = (
     <>
       <h1>{title}</h1>
@@ -102,7 +109,7 @@ const TimeView: PageView = ({ params }) => {
         <Menu
           label="Beside it"
           value={besideKey}
-          options={recording.isRunning ? [] : besides}
+          options={recording.isRunning ? [] : besideOptions}
           onChoose={(beside) => change({ beside, time: null })}
         />
       </div>
@@ -141,7 +148,11 @@ const TimeView: PageView = ({ params }) => {
           <Menu
             label="Run"
             value={`${run}`}
-            options={numbered(runs, [run], (number) => `${number} of ${own.about.repetitions}`)}
+            options={createNumberOptions(
+              runs,
+              [run],
+              (number) => `${number} of ${own.about.repetitions}`,
+            )}
             onChoose={(run) => change({ run, time: null, node: null })}
           />
         </div>
@@ -168,32 +179,36 @@ function useChoiceOfExecutions(
   beside: string | null,
 ) {
   const { timed } = useSimulations();
-  const name = graph || timed.find((one) => one.folder === folder)?.graphs[0];
+  const name = graph || timed.find((simulation) => simulation.folder === folder)?.graphs[0];
   const latest = timed
     .filter(({ graphs, finished }) => finished > 0 && graphs.includes(name!))
-    .sort((one, other) => other.timestamp.localeCompare(one.timestamp))
-    .slice(0, MOST_BESIDE)
-    .map((one) => one.folder);
+    .sort((simulation, other) => other.timestamp.localeCompare(simulation.timestamp))
+    .slice(0, MAX_BESIDE)
+    .map((simulation) => simulation.folder);
   const named = /^(.+):\d+$/s.exec(beside ?? '')?.slice(1) ?? [];
-  const version = `${timed.find((one) => one.folder === folder)?.finished}`;
+  const version = `${timed.find((simulation) => simulation.folder === folder)?.finished}`;
   const {
     value: all = [],
     error,
     isPending,
   } = useExecutions([...new Set([folder, ...latest, ...named])], version);
-  const own = all.find(
-    (one) =>
-      one.folder === folder &&
-      one.summary.execution === execution &&
-      (graph === '' || one.summary.graph === graph),
+  const current = all.find(
+    (entry) =>
+      entry.folder === folder &&
+      entry.summary.execution === execution &&
+      (graph === '' || entry.summary.graph === graph),
   );
   return {
-    own,
+    own: current,
     others: all.filter(
-      (one) => one !== own && one.summary.graph === own?.summary.graph && one.summary.runs > 0,
+      (entry) =>
+        entry !== current &&
+        entry.summary.graph === current?.summary.graph &&
+        entry.summary.runs > 0,
     ),
-    besideKey: beside ?? (own?.about.isLive ? PREDICTION : NOTHING),
-    error: error ?? (own || isPending ? undefined : `${folder} has no such graph or execution.`),
+    besideKey: beside ?? (current?.about.isLive ? PREDICTION : NOTHING),
+    error:
+      error ?? (current || isPending ? undefined : `${folder} has no such graph or execution.`),
   };
 }
 

@@ -1,12 +1,12 @@
 /** The outcomes of timed runs that the web UI shows, with the same names and units as the CLI's tables. */
 import { capitalized } from '../../../../../analysis/answer/format.ts';
 import { SUBJECTS } from '../../../../../simulation/record/outcome-declaration.ts';
-import { OUTCOMES_IN_TIME, type RunOutcome } from '../../../../../simulation/record/outcomes.ts';
+import { type RunOutcome, TIMED_OUTCOME_LIST } from '../../../../../simulation/record/outcomes.ts';
 
 const rankOf = ({ subject = 'other' }: RunOutcome) => SUBJECTS.indexOf(subject);
 
 /** The outcomes that have a column in tables, ordered by their subjects. */
-export const TABLE_OUTCOMES: readonly RunOutcome[] = OUTCOMES_IN_TIME.filter(
+export const TABLE_OUTCOMES: readonly RunOutcome[] = TIMED_OUTCOME_LIST.filter(
   ({ priority }) => priority !== undefined,
 ).sort((a, b) => rankOf(a) - rankOf(b));
 

@@ -5,27 +5,27 @@ import { pathTo, type Scene } from './scene.ts';
 import { roundPath, SPENT, stepText, timeText } from './words.ts';
 
 /** The props of a figure's explanations: the scene, and callbacks that select a node or seek to a time. */
-export interface Explaining {
+export interface ExplanationProps {
   readonly scene: Scene;
   readonly onSelect: (node: number) => void;
   readonly onTime: (time: number) => void;
 }
 
 /** Summarizes how many nodes the item reached, with a button that selects the last node to receive it. */
-export function Spread({ scene, onSelect }: Explaining) {
+export function Spread({ scene, onSelect }: ExplanationProps) {
   const { recording, names, hopOf, deliveries } = scene;
   const { reached = 0, receivers = 0, last = 0 } = recording.items[recording.item - 1] ?? {};
   const slowest = deliveries.at(-1)?.node;
   const outages = scene.outagesAt(Infinity);
   const missed = names.findIndex((_, node) => hopOf[node] === undefined && outages[node] === 0);
-  const some = reached === receivers ? 'all' : `${count(reached)} of`;
+  const reachedText = reached === receivers ? 'all' : `${count(reached)} of`;
   return (
     <>
       <p class="finding">
         {recording.items.length > 1 ? `Item ${recording.item}` : 'The item'}{' '}
         {reached === 0
           ? `reached none of ${counted(receivers, 'receiver')}.`
-          : `reached ${some} ${counted(receivers, 'receiver')} in ${timeText(last)}.`}
+          : `reached ${reachedText} ${counted(receivers, 'receiver')} in ${timeText(last)}.`}
       </p>
       <p class="row">
         {slowest !== undefined && (
@@ -44,21 +44,21 @@ export function Spread({ scene, onSelect }: Explaining) {
 }
 
 /** Explains how a node received its first copy: along which path, and what the time was spent on. */
-export function Path({ scene, node, onSelect, onTime }: Explaining & { node: number }) {
+export function Path({ scene, node, onSelect, onTime }: ExplanationProps & { node: number }) {
   const { names, recording } = scene;
   const path = pathTo(scene, node);
   if (path.length === 0) return <p class="finding">This node did not receive the item.</p>;
   if (path.at(-1)!.isSource) return <p class="finding">This node is a source of the item.</p>;
   const { text, hops, totals } = roundPath(path);
   const total = hops.at(-1)!.time;
-  const [[largest, most] = []] = totals;
+  const [[largest, largestTime] = []] = totals;
   return (
     <div class="path">
       <p class="finding">
         This node received the item after <span class="total">{text(total)}</span>
         {path[0].isSource && ` and ${counted(path.length - 1, 'hop')}`}
         {largest !== undefined &&
-          `, ${most === total ? 'all' : text(most!)} of it ${SPENT.get(largest)}`}
+          `, ${largestTime === total ? 'all' : text(largestTime!)} of it ${SPENT.get(largest)}`}
         .
       </p>
       {totals.length > 1 && (

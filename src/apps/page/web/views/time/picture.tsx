@@ -2,24 +2,24 @@ import '../../graph/graph.css';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { useTheme } from '../../charts/colors.ts';
 import { type Movable, moveCamera, ZOOMS } from '../../graph/camera.ts';
-import { boundsOf, nodeAt, radiiOf } from '../../graph/geometry.ts';
+import { computeBounds, computeRadii, nodeAt } from '../../graph/geometry.ts';
 import type { Arrangement } from './arrangement.ts';
-import { drawAbove, drawBelow, type Moment, type Projection, paletteNow } from './draw.ts';
+import { drawAbove, drawBelow, type Moment, type Projection, resolvePalette } from './draw.ts';
 import { countUpTo } from './scene.ts';
 
-type Section = ReturnType<Movable['getState']>;
+type Viewport = ReturnType<Movable['getState']>;
 type Size = readonly [width: number, height: number];
 
 /** The viewport that shows all nodes. */
-export const WHOLE: Section = { x: 0.5, y: 0.5, ratio: 1 };
+export const FULL_VIEWPORT: Viewport = { x: 0.5, y: 0.5, ratio: 1 };
 
 interface PictureProps {
   readonly moment: Moment;
   readonly arrangement: Arrangement;
   /** A description for screen readers. */
   readonly label: string;
-  readonly section: Section;
-  readonly onSection: (section: Section) => void;
+  readonly section: Viewport;
+  readonly onSection: (section: Viewport) => void;
   readonly onSelect: (node: number | null) => void;
 }
 
@@ -43,11 +43,11 @@ export function Picture({
   const [size, setSize] = useState<Size>([0, 0]);
   useLayoutEffect(() => {
     const element = box.current!;
-    const watching = new ResizeObserver(() => setSize([element.clientWidth, element.clientHeight]));
-    watching.observe(element);
-    return () => watching.disconnect();
+    const observer = new ResizeObserver(() => setSize([element.clientWidth, element.clientHeight]));
+    observer.observe(element);
+    return () => observer.disconnect();
   }, []);
-  const palette = useMemo(paletteNow, [useTheme()]);
+  const palette = useMemo(resolvePalette, [useTheme()]);
   const projection = useMemo(
     () => project(arrangement, size, section),
     [arrangement, size, section],
@@ -57,7 +57,8 @@ export function Picture({
   const changes = hidden.has('edges')
     ? 0
     : countUpTo(edges!.times, time) + countUpTo(outages!.times, time);
-  const layer = (index: number) => cleared(box.current!.children[index] as HTMLCanvasElement, size);
+  const layer = (index: number) =>
+    resetCanvas(box.current!.children[index] as HTMLCanvasElement, size);
   useLayoutEffect(
     () => drawBelow(layer(0), projection, moment, palette),
     [projection, palette, scene, hidden, changes],
@@ -133,7 +134,7 @@ export function Picture({
 }
 
 /** Resizes and clears a canvas, and returns its context, scaled to CSS pixels. */
-function cleared(canvas: HTMLCanvasElement, size: Size): CanvasRenderingContext2D {
+function resetCanvas(canvas: HTMLCanvasElement, size: Size): CanvasRenderingContext2D {
   const [width, height] = size.map((length) => Math.round(length * devicePixelRatio));
   if (canvas.width !== width || canvas.height !== height) Object.assign(canvas, { width, height });
   const context = canvas.getContext('2d')!;
@@ -145,12 +146,12 @@ function cleared(canvas: HTMLCanvasElement, size: Size): CanvasRenderingContext2
 function project(
   { x, y, guides }: Arrangement,
   [width, height]: Size,
-  section: Section,
+  section: Viewport,
 ): Projection {
   const around = (places: ArrayLike<number>, axis: 'x' | 'y') =>
-    boundsOf([
-      ...boundsOf(places),
-      ...guides.flatMap((one) => [one[axis] - one.radius, one[axis] + one.radius]),
+    computeBounds([
+      ...computeBounds(places),
+      ...guides.flatMap((guide) => [guide[axis] - guide.radius, guide[axis] + guide.radius]),
     ]);
   const [[left, right], [top, bottom]] = [around(x, 'x'), around(y, 'y')];
   const room = (length: number, extent: number) =>
@@ -163,14 +164,22 @@ function project(
     width / 2 + (at - (left + right) / 2) * scale - (section.x - 0.5) * side;
   const toY = (at: number) =>
     height / 2 + (at - (top + bottom) / 2) * scale + (section.y - 0.5) * side;
-  const [usual] = radiiOf(x.length, null, (0.6 * Math.min(width, height) ** 2) / section.ratio);
+  const [defaultRadius] = computeRadii(
+    x.length,
+    null,
+    (0.6 * Math.min(width, height) ** 2) / section.ratio,
+  );
   return {
-    ...{ x: Float32Array.from(x, toX), y: Float32Array.from(y, toY), radius: Math.min(9, usual) },
-    guides: guides.map((one) => ({
-      ...one,
-      x: toX(one.x),
-      y: toY(one.y),
-      radius: one.radius * scale,
+    ...{
+      x: Float32Array.from(x, toX),
+      y: Float32Array.from(y, toY),
+      radius: Math.min(9, defaultRadius),
+    },
+    guides: guides.map((guide) => ({
+      ...guide,
+      x: toX(guide.x),
+      y: toY(guide.y),
+      radius: guide.radius * scale,
     })),
   };
 }

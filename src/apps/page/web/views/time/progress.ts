@@ -3,7 +3,7 @@
  * otherwise just the traffic. Times are in milliseconds since the start of the recording.
  */
 import { count, counted } from '../../format.ts';
-import { ALIVE, DEAD, reputationOf, SUSPECT } from './beliefs.ts';
+import { ALIVE, computeReputation, DEAD, SUSPECT } from './beliefs.ts';
 import { countUpTo, type Scene } from './scene.ts';
 
 /** The display states of nodes. Each is drawn in the color of the CSS variable with the same name. */
@@ -25,13 +25,13 @@ export interface Progress {
 }
 
 /** How long a node is highlighted after it receives its first copy, as a share of the recording's length. */
-const FRESH = 0.05;
+const HIGHLIGHT_SHARE = 0.05;
 
 /** Returns the progress of a scene. `subject` is the node that the beliefs are about. */
-export function progressOf(scene: Scene, subject: number): Progress {
+export function createSceneProgress(scene: Scene, subject: number): Progress {
   const { item, beliefs } = scene.recording;
-  if (item > 0) return ofItem(scene);
-  return beliefs ? ofBeliefs(scene, subject) : ofTraffic(scene);
+  if (item > 0) return createItemProgress(scene);
+  return beliefs ? createBeliefProgress(scene, subject) : createTrafficProgress(scene);
 }
 
 /** Formats a share as a percentage, rounding to 100 % or 0 % only if the share is exactly that. */
@@ -40,7 +40,7 @@ function percent(part: number, whole: number): string {
   return `${part === whole ? 100 : part === 0 ? 0 : Math.min(99, Math.max(1, rounded))} %`;
 }
 
-function ofItem({ recording, hopOf, deliveries }: Scene): Progress {
+function createItemProgress({ recording, hopOf, deliveries }: Scene): Progress {
   const { receivers } = recording.items[recording.item - 1] ?? { receivers: 0 };
   const times = deliveries.map(({ time }) => time);
   return {
@@ -48,7 +48,7 @@ function ofItem({ recording, hopOf, deliveries }: Scene): Progress {
     unit: 'share of nodes',
     curve: times.map((time, at) => [time, (at + 1) / receivers]),
     at(time, states) {
-      const fresh = time - FRESH * recording.length;
+      const fresh = time - HIGHLIGHT_SHARE * recording.length;
       for (let node = 0; node < states.length; node++) {
         const since = hopOf[node]?.time ?? Infinity;
         states[node] = since > time ? UNHEARD : since > fresh ? NEWS : HEARD;
@@ -61,32 +61,34 @@ function ofItem({ recording, hopOf, deliveries }: Scene): Progress {
   };
 }
 
-function ofBeliefs(scene: Scene, subject: number): Progress {
-  const { first, turns } = reputationOf(scene, subject);
+function createBeliefProgress(scene: Scene, subject: number): Progress {
+  const { first, turns } = computeReputation(scene, subject);
   const { hasFullViews } = scene.recording.beliefs!;
   const times = turns.map(({ time }) => time);
   const name = `node ${scene.names[subject]}`;
-  const sum = (counts: readonly number[]) => counts.reduce((total, one) => total + one);
-  const most = turns.reduce((high, { counts }) => Math.max(high, counts[ALIVE]), 1);
-  const curveOf = (belief: number): Progress['curve'] =>
+  const sum = (counts: readonly number[]) => counts.reduce((total, value) => total + value);
+  const maxAlive = turns.reduce((high, { counts }) => Math.max(high, counts[ALIVE]), 1);
+  const computeCurve = (belief: number): Progress['curve'] =>
     turns.map(({ time, counts }) => [
       time,
-      counts[belief] / (hasFullViews ? sum(counts) || 1 : most),
+      counts[belief] / (hasFullViews ? sum(counts) || 1 : maxAlive),
     ]);
-  const stateOf = hasFullViews ? [UNHEARD, NEWS, HEARD, UNHEARD] : [HEARD, NEWS, UNHEARD, UNHEARD];
+  const stateByBelief = hasFullViews
+    ? [UNHEARD, NEWS, HEARD, UNHEARD]
+    : [HEARD, NEWS, UNHEARD, UNHEARD];
   return {
     ...(hasFullViews
       ? {
           legend: [`does not suspect ${name}`, 'suspects it', 'considers it dead'],
           unit: `consider ${name} dead`,
-          doubts: curveOf(SUSPECT),
+          doubts: computeCurve(SUSPECT),
         }
       : { legend: ['others', '', `has ${name} in its view`], unit: `views with ${name}` }),
-    curve: curveOf(hasFullViews ? DEAD : ALIVE),
+    curve: computeCurve(hasFullViews ? DEAD : ALIVE),
     at(time, states) {
       const end = countUpTo(times, time);
-      for (let node = 0; node < states.length; node++) states[node] = stateOf[first[node]];
-      for (let at = 1; at < end; at++) states[turns[at].node] = stateOf[turns[at].belief];
+      for (let node = 0; node < states.length; node++) states[node] = stateByBelief[first[node]];
+      for (let at = 1; at < end; at++) states[turns[at].node] = stateByBelief[turns[at].belief];
       states[subject] = UNHEARD;
       const { counts } = turns[end - 1];
       const [alive, suspect, dead] = counts.map(count);
@@ -103,19 +105,19 @@ function ofBeliefs(scene: Scene, subject: number): Progress {
 /** The number of points in the traffic curve. */
 const POINTS = 400;
 
-function ofTraffic({ recording }: Scene): Progress {
+function createTrafficProgress({ recording }: Scene): Progress {
   const { left } = recording.messages!;
   const step = recording.length / POINTS;
   const sent = Array.from(
     { length: POINTS },
     (_, at) => countUpTo(left, (at + 1) * step) - countUpTo(left, at * step - 1e-6 * +(at === 0)),
   );
-  const most = Math.max(1, ...sent);
+  const maxSent = Math.max(1, ...sent);
   const before = countUpTo(left, -1e-6);
   return {
     legend: ['', '', ''],
     unit: 'messages sent',
-    curve: sent.map((some, at) => [at * step, some / most]),
+    curve: sent.map((messageCount, at) => [at * step, messageCount / maxSent]),
     at(time, states) {
       states.fill(UNHEARD);
       const all = countUpTo(left, time) - before;

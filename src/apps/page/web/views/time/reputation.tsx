@@ -1,43 +1,43 @@
 import { useMemo } from 'preact/hooks';
 import { count } from '../../format.ts';
 import { Name } from '../../name.tsx';
-import { type Milestone, milestonesOf, notableNodes, reputationOf } from './beliefs.ts';
-import type { Explaining } from './path.tsx';
+import { computeReputation, findMilestones, type Milestone, notableNodes } from './beliefs.ts';
+import type { ExplanationProps } from './path.tsx';
 import { timeText } from './words.ts';
 
-/** A list with at most `FEW` entries is expanded initially. No list shows more than `MOST` entries. */
-const [FEW, MOST] = [8, 40];
-const MOST_NOTABLE = 12;
+/** A list with at most `MAX_EXPANDED_ENTRIES` entries is expanded initially. No list shows more than `MAX_ENTRIES` entries. */
+const [MAX_EXPANDED_ENTRIES, MAX_ENTRIES] = [8, 40];
+const MAX_NOTABLE = 12;
 
 /** Shows a button for each node that is down or suspected at some point. */
-export function Notable({ scene, onSelect }: Explaining) {
+export function Notable({ scene, onSelect }: ExplanationProps) {
   const nodes = useMemo(() => notableNodes(scene), [scene]);
   if (nodes.length === 0) return <p class="finding">No node is ever down or suspected.</p>;
   return (
     <p class="row">
       Down or suspected:
-      {nodes.slice(0, MOST_NOTABLE).map((node) => (
+      {nodes.slice(0, MAX_NOTABLE).map((node) => (
         <button key={node} type="button" onClick={() => onSelect(node)}>
           <Name text={scene.names[node]} />
         </button>
       ))}
-      {nodes.length > MOST_NOTABLE && `and ${count(nodes.length - MOST_NOTABLE)} more`}
+      {nodes.length > MAX_NOTABLE && `and ${count(nodes.length - MAX_NOTABLE)} more`}
     </p>
   );
 }
 
 /** Shows what other nodes believe about a node over time, and what that node believes about them. */
-export function Beliefs({ scene, node, onTime }: Explaining & { node: number }) {
+export function Beliefs({ scene, node, onTime }: ExplanationProps & { node: number }) {
   const { names, recording } = scene;
   const { hasFullViews, changes } = recording.beliefs!;
-  const milestones = milestonesOf(scene, node, reputationOf(scene, node));
+  const milestones = findMilestones(scene, node, computeReputation(scene, node));
   const noticed = milestones.find(
     ({ what, sinceCrash }) => what === 'dropped by all' && sinceCrash !== undefined,
   );
   const verbs = hasFullViews
     ? ['considers # alive', 'suspects #', 'considers # dead', 'forgets #']
     : ['adds #', 'suspects #', '', 'drops #'];
-  const own = changes!.times.flatMap((time, at): Entry[] => {
+  const viewChanges = changes!.times.flatMap((time, at): Entry[] => {
     if (changes!.nodes[at] !== node || time <= 0) return [];
     const peer = changes!.peers[at];
     const verb = verbs[changes!.values[at]].replace('#', () => `node ${names[peer]}`);
@@ -53,14 +53,14 @@ export function Beliefs({ scene, node, onTime }: Explaining & { node: number }) 
       <Entries
         title="What happens to it"
         entries={milestones.map(
-          (one): Entry => [one.time, milestoneText(one, names, hasFullViews)],
+          (milestone): Entry => [milestone.time, milestoneText(milestone, names, hasFullViews)],
         )}
         none={hasFullViews ? 'It stays up, and nobody suspects it.' : 'It stays up.'}
         onTime={onTime}
       />
       <Entries
         title="What it believes of others"
-        entries={own}
+        entries={viewChanges}
         none="Its view does not change."
         onTime={onTime}
       />
@@ -87,7 +87,7 @@ function milestoneText(
 
 type Entry = readonly [time: number, text: string];
 
-interface EntriesProps extends Pick<Explaining, 'onTime'> {
+interface EntriesProps extends Pick<ExplanationProps, 'onTime'> {
   readonly title: string;
   readonly entries: readonly Entry[];
   /** The text to show if there are no entries. */
@@ -96,14 +96,14 @@ interface EntriesProps extends Pick<Explaining, 'onTime'> {
 
 function Entries({ title, entries, none, onTime }: EntriesProps) {
   return (
-    <details open={entries.length <= FEW}>
+    <details open={entries.length <= MAX_EXPANDED_ENTRIES}>
       <summary class="caption">
         {title}
-        {entries.length > FEW && ` (${count(entries.length)})`}
+        {entries.length > MAX_EXPANDED_ENTRIES && ` (${count(entries.length)})`}
       </summary>
       {entries.length === 0 && <p class="quiet">{none}</p>}
       <ol class="entries">
-        {entries.slice(0, MOST).map(([time, text], at) => (
+        {entries.slice(0, MAX_ENTRIES).map(([time, text], at) => (
           <li key={at}>
             <button type="button" class="link" onClick={() => onTime(time)}>
               {timeText(time)}
@@ -112,7 +112,9 @@ function Entries({ title, entries, none, onTime }: EntriesProps) {
           </li>
         ))}
       </ol>
-      {entries.length > MOST && <p class="quiet">and {count(entries.length - MOST)} more</p>}
+      {entries.length > MAX_ENTRIES && (
+        <p class="quiet">and {count(entries.length - MAX_ENTRIES)} more</p>
+      )}
     </details>
   );
 }

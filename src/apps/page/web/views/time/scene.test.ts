@@ -3,10 +3,10 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { NO_GRAPH, simulateWith } from '../../../../library/simulate-with.ts';
 import { recordRun } from '../../../replay/time/record.ts';
-import { arrange, arrangementsOf } from './arrangement.ts';
-import { milestonesOf, notableNodes, reputationOf } from './beliefs.ts';
-import { progressOf } from './progress.ts';
-import { pathTo, sceneOf } from './scene.ts';
+import { arrange, listArrangements } from './arrangement.ts';
+import { computeReputation, findMilestones, notableNodes } from './beliefs.ts';
+import { createSceneProgress } from './progress.ts';
+import { createScene, pathTo } from './scene.ts';
 import { roundPath } from './words.ts';
 
 const sum = (numbers) => numbers.reduce((total, one) => total + one, 0);
@@ -16,7 +16,7 @@ async function played(options, item?) {
   const hosts = [];
   const all = { nodes: 30, repetitions: 1, seed: 3, ...options };
   const { rows } = await simulateWith(NO_GRAPH, all, (host) => hosts.push(host));
-  return { scene: sceneOf(await recordRun(hosts[0], 1, { item })), row: rows[0] };
+  return { scene: createScene(await recordRun(hosts[0], 1, { item })), row: rows[0] };
 }
 const LOSSY = {
   protocol: 'plumtree',
@@ -62,14 +62,14 @@ test('rounds the parts of a path so that they add up to the time of each hop', a
 
 test('says 100 % only when the last node has the item, and puts that node outermost', async () => {
   const { scene, row } = await played({ protocol: 'flood', items: 1, latency: '10ms..90ms' });
-  const { at } = progressOf(scene, 0);
+  const { at } = createSceneProgress(scene, 0);
   const states = new Uint8Array(30);
   const { node, time } = scene.deliveries.at(-1);
   assert.equal(
     [time, at(time - 0.001, states).figure, states[node], at(time, states).figure, states[node]],
     [row.max_ms, '97 %', 0, '100 %', 1],
   );
-  assert.equal(arrangementsOf([scene]), ['arrival', 'disc', 'links']);
+  assert.equal(listArrangements([scene]), ['arrival', 'disc', 'links']);
   const { x, y } = arrange('arrival', scene, time);
   for (const hop of scene.recording.hops)
     assert.ok(Math.abs(Math.hypot(x[hop.node], y[hop.node]) - hop.time / time) < 1e-9);
@@ -77,10 +77,10 @@ test('says 100 % only when the last node has the item, and puts that node outerm
 
 test('puts each node inside the circle of its region', async () => {
   const { scene } = await played(LOSSY);
-  const { x, y, guides } = arrange(arrangementsOf([scene])[0], scene, 1);
+  const { x, y, guides } = arrange(listArrangements([scene])[0], scene, 1);
   const around = (node) =>
-    guides.flatMap((one, at) =>
-      Math.hypot(x[node] - one.x, y[node] - one.y) < one.radius ? at : [],
+    guides.flatMap((guide, at) =>
+      Math.hypot(x[node] - guide.x, y[node] - guide.y) < guide.radius ? at : [],
     );
   assert.equal(
     [...scene.names.keys()].map(around),
@@ -92,7 +92,7 @@ test('tells the story of a crash with the times of the row, and of the return', 
   const faults = { restart: { count: 1, from: '5s', until: '35s' } };
   const { scene, row } = await played({ protocol: 'swim', faults });
   const [subject] = notableNodes(scene);
-  const milestones = milestonesOf(scene, subject, reputationOf(scene, subject));
+  const milestones = findMilestones(scene, subject, computeReputation(scene, subject));
   assert.equal(
     milestones.map(({ what, sinceCrash }) => [what, sinceCrash && Number(sinceCrash.toFixed(4))]),
     [
@@ -104,7 +104,7 @@ test('tells the story of a crash with the times of the row, and of the return', 
       ['trusted', undefined],
     ],
   );
-  const { text } = progressOf(scene, subject).at(milestones[3].time, new Uint8Array(30));
+  const { text } = createSceneProgress(scene, subject).at(milestones[3].time, new Uint8Array(30));
   assert.is(text, `29 hold node ${subject} dead, 0 suspect it, 0 hold it alive`);
 });
 

@@ -35,7 +35,7 @@ export function countUpTo(times: ArrayLike<number>, time: number): number {
 }
 
 /** Indexes a recording. */
-export function sceneOf(recording: Recording): Scene {
+export function createScene(recording: Recording): Scene {
   const { names } = recording.network!;
   const { left, arrived } = recording.messages!;
   const outages = recording.outages!;
@@ -47,7 +47,7 @@ export function sceneOf(recording: Recording): Scene {
   const flying = new Uint32Array(left.length);
   const states = new Uint8Array(names.length);
   return {
-    ...{ recording, names, hopOf, flying, edges: spansOf(recording.edges!, names.length) },
+    ...{ recording, names, hopOf, flying, edges: computeEdgeSpans(recording.edges!, names.length) },
     deliveries: recording.hops.filter(({ counts }) => counts),
     findFlying(time) {
       const end = countUpTo(left, time);
@@ -66,7 +66,10 @@ export function sceneOf(recording: Recording): Scene {
   };
 }
 
-function spansOf({ times, nodes, peers, values }: RecordedChanges, count: number): Scene['edges'] {
+function computeEdgeSpans(
+  { times, nodes, peers, values }: RecordedChanges,
+  count: number,
+): Scene['edges'] {
   const spans = { nodes: [], peers: [], from: [], until: [] } as Record<
     keyof Scene['edges'],
     number[]

@@ -2,7 +2,7 @@ import type { ComponentChildren, ComponentProps } from 'preact';
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { MessageFate } from '../../../../../base/gen/gossip/v1/recording_pb.ts';
 import { count } from '../../format.ts';
-import type { Places } from '../../graph/geometry.ts';
+import type { NodePositions } from '../../graph/geometry.ts';
 import { layOut } from '../../graph/layout/use-picture.ts';
 import { type ArrangementName, arrange } from './arrangement.ts';
 import { type Hidden, kindColor } from './draw.ts';
@@ -28,7 +28,7 @@ interface StageProps
  * The maximum numbers of graph edges and of overlay edges that are shown by default. More edges would obscure the
  * picture.
  */
-const [FEW_LINKS, FEW_EDGES] = [400, 5000];
+const [MAX_SHOWN_LINKS, MAX_SHOWN_EDGES] = [400, 5000];
 
 /** Shows a recording at one moment: its progress, the picture, and a legend with toggles. */
 export function Stage(props: StageProps) {
@@ -37,8 +37,10 @@ export function Stage(props: StageProps) {
   const time = Math.min(props.time, length);
   const [hidden, setHidden] = useState<Hidden>(
     new Set([
-      ...(edgesName !== '' || network!.sources.length > FEW_LINKS ? (['graph'] as const) : []),
-      ...(scene.edges.nodes.length > FEW_EDGES ? (['edges'] as const) : []),
+      ...(edgesName !== '' || network!.sources.length > MAX_SHOWN_LINKS
+        ? (['graph'] as const)
+        : []),
+      ...(scene.edges.nodes.length > MAX_SHOWN_EDGES ? (['edges'] as const) : []),
     ]),
   );
   const links = useLinks(name === 'links' ? scene : null);
@@ -55,7 +57,7 @@ export function Stage(props: StageProps) {
       moment: { scene, time, states, flying, hidden, selected },
     };
   }, [progress, props.time, hidden, selected]);
-  const said =
+  const statusText =
     props.time > length
       ? `Shown until ${timeText(time)}: ${text}`
       : `At ${timeText(time)}: ${text}; ${count(moment.flying)} in flight`;
@@ -68,23 +70,23 @@ export function Stage(props: StageProps) {
       <div class="timed-head">
         {children}
         <p class="moment">
-          <b class="share">{figure}</b> <span>{said}</span>
+          <b class="share">{figure}</b> <span>{statusText}</span>
         </p>
       </div>
-      <Picture {...view} moment={moment} arrangement={arrangement} label={said} />
+      <Picture {...view} moment={moment} arrangement={arrangement} label={statusText} />
       {legend}
     </div>
   );
 }
 
 /** Lays out the graph of a scene in a worker. Returns the latest positions, or null until the first arrive. */
-function useLinks(scene: Scene | null): Places | null {
+function useLinks(scene: Scene | null): NodePositions | null {
   const network = scene?.recording.network;
   // Key the layout by the edges, because each item has a separate recording of the same graph.
   const key = useMemo(() => `${network?.sources} ${network?.targets}`, [network]);
-  const [laid, setLaid] = useState<{ key: string; places: Places }>();
-  useEffect(() => network && layOut(network, null, (places) => setLaid({ key, places })), [key]);
-  return laid?.key === key ? laid.places : null;
+  const [layout, setLayout] = useState<{ key: string; places: NodePositions }>();
+  useEffect(() => network && layOut(network, null, (places) => setLayout({ key, places })), [key]);
+  return layout?.key === key ? layout.places : null;
 }
 
 interface LegendProps extends Pick<StageProps, 'scene' | 'progress'> {
@@ -109,7 +111,7 @@ function Legend({ scene, progress, hidden, onHidden }: LegendProps) {
         onChange={() =>
           onHidden(
             new Set(
-              hidden.has(name) ? [...hidden].filter((one) => one !== name) : [...hidden, name],
+              hidden.has(name) ? [...hidden].filter((other) => other !== name) : [...hidden, name],
             ),
           )
         }

@@ -20,7 +20,7 @@ export function Timeline({ clock, sides }: TimelineProps) {
     () => (
       <>
         {sides.map(({ progress: { curve, doubts }, end }, index) => {
-          const line = pathOf(curve, end, length);
+          const line = toStepPath(curve, end, length);
           const area = `${line}V100H0Z`;
           return (
             <svg
@@ -31,7 +31,7 @@ export function Timeline({ clock, sides }: TimelineProps) {
               aria-hidden="true"
             >
               {doubts && sides.length === 1 && (
-                <path class="doubts" d={`${pathOf(doubts, end, length)}V100H0Z`} />
+                <path class="doubts" d={`${toStepPath(doubts, end, length)}V100H0Z`} />
               )}
               <path class="area" d={area} />
               <path class="area passed" d={area} />
@@ -83,9 +83,9 @@ export function Timeline({ clock, sides }: TimelineProps) {
         value={speed}
         onChange={(event) => clock.setSpeed(Number(event.currentTarget.value))}
       >
-        {speeds.map((one) => (
-          <option key={one} value={one}>
-            {one < 1 ? `1/${Math.round(1 / one)}` : one}×
+        {speeds.map((option) => (
+          <option key={option} value={option}>
+            {option < 1 ? `1/${Math.round(1 / option)}` : option}×
           </option>
         ))}
       </select>
@@ -94,7 +94,7 @@ export function Timeline({ clock, sides }: TimelineProps) {
 }
 
 /** Returns the SVG path of a step curve in a box of 1000 by 100, with at most one step per unit of width. */
-function pathOf(curve: Progress['curve'], end: number, length: number): string {
+function toStepPath(curve: Progress['curve'], end: number, length: number): string {
   const across = (time: number) => Math.round((1000 * Math.max(0, time)) / (length || 1));
   const steps = new Map([[0, 0], ...curve.map(([time, share]) => [across(time), share] as const)]);
   const parts = [...steps].map(

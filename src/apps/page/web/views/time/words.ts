@@ -31,18 +31,20 @@ export function stepText(
   { kind, node, peer, name, cause }: RecordedStep,
   names: readonly string[],
 ): string {
-  const [own, message] = [names[node], kindText(name)];
+  const [nodeName, message] = [names[node], kindText(name)];
   switch (kind) {
     case StepKind.LINK:
-      return `${message} on the link ${own} → ${names[peer]}`;
+      return `${message} on the link ${nodeName} → ${names[peer]}`;
     case StepKind.UPLINK:
-      return `${message} waits for the uplink or the congestion window of ${own}`;
+      return `${message} waits for the uplink or the congestion window of ${nodeName}`;
     case StepKind.TIMER:
-      return `${own} waits for its ${name}`;
+      return `${nodeName} waits for its ${name}`;
     case StepKind.DELAY:
       return `${message} delayed by ${cause}`;
     default:
-      return /reachable/.test(name) ? `until ${own} finds a peer ${name}` : `until ${own} is up`;
+      return /reachable/.test(name)
+        ? `until ${nodeName} finds a peer ${name}`
+        : `until ${nodeName} is up`;
   }
 }
 
@@ -78,6 +80,8 @@ export function roundPath(path: readonly RecordedHop[]): RoundedPath {
   return {
     text: (units) => `${format.format(units / 10 ** digits)} ms`,
     hops,
-    totals: [...totals].filter(([, units]) => units > 0).sort(([, one], [, other]) => other - one),
+    totals: [...totals]
+      .filter(([, units]) => units > 0)
+      .sort(([, duration], [, other]) => other - duration),
   };
 }

@@ -3,11 +3,11 @@ import type { GetTrendResponse, Table } from '../../../../../base/gen/gossip/v1/
 import { Answer } from '../../answer/answer-line.tsx';
 import { useCall } from '../../calls/use-request.ts';
 import { goTo, linkWith, type PageView, placeLink } from '../../place.ts';
-import { inWords } from '../../simulation-titles.ts';
+import { humanizeText } from '../../simulation-titles.ts';
 import { Scroll } from '../../table.tsx';
-import { Drawn, Report } from '../compare/report.tsx';
+import { Report, ServerFigure } from '../compare/report.tsx';
 import { Suggestions } from '../compare/suggestions.tsx';
-import { MOST_COMPARED, parseSelected } from '../simulations/selection.ts';
+import { MAX_COMPARED, parseSelected } from '../simulations/selection.ts';
 import { QuestionChoices } from './question.tsx';
 import '../compare/compare.css';
 import './trend.css';
@@ -29,9 +29,9 @@ const Trend: PageView = ({ params }) => {
   // Keep the previous response visible until the next one arrives. After an error, its choices remain available.
   const last = useRef<{ of: string; told: GetTrendResponse }>(undefined);
   if (value !== undefined) last.current = { of: list.join('\n'), told: value };
-  const told = last.current?.of === list.join('\n') ? last.current.told : undefined;
-  const isAsked = ['outcome', 'by', 'panels'].some((name) => params.has(name));
-  const isFew = list.length <= MOST_COMPARED && request.contestants.every(({ graph }) => graph);
+  const response = last.current?.of === list.join('\n') ? last.current.told : undefined;
+  const hasQuestion = ['outcome', 'by', 'panels'].some((name) => params.has(name));
+  const isFew = list.length <= MAX_COMPARED && request.contestants.every(({ graph }) => graph);
   return (
     <div class="compare trend" aria-busy={isPending}>
       <div class="row between">
@@ -43,10 +43,10 @@ const Trend: PageView = ({ params }) => {
         )}
         <Suggestions view="trend" list={list} />
       </div>
-      {told !== undefined && (
+      {response !== undefined && (
         <QuestionChoices
           asked={question}
-          told={told}
+          told={response}
           onChange={(changes) => goTo(linkWith('trend', params, changes))}
         />
       )}
@@ -55,20 +55,20 @@ const Trend: PageView = ({ params }) => {
           <p class="wrong" role="alert">
             {error}
           </p>
-          {isAsked && <a href={placeLink('trend', { with: list })}>Use the default choices</a>}
+          {hasQuestion && <a href={placeLink('trend', { with: list })}>Use the default choices</a>}
         </div>
       )}
-      {list.length > 0 && told === undefined && isPending && <p class="quiet">Comparing…</p>}
-      {told !== undefined && error === undefined && (
+      {list.length > 0 && response === undefined && isPending && <p class="quiet">Comparing…</p>}
+      {response !== undefined && error === undefined && (
         <>
           <div class="finding">
-            <Answer {...told} />
-            {told.figure && <Drawn figure={told.figure} />}
+            <Answer {...response} />
+            {response.figure && <ServerFigure figure={response.figure} />}
           </div>
-          <TrendTable table={told.table!} />
-          <p class="quiet small">{told.caption.join(' ')}</p>
+          <TrendTable table={response.table!} />
+          <p class="quiet small">{response.caption.join(' ')}</p>
           <p class="row">
-            <Report title={told.figure?.title ?? 'trend'} request={request} />
+            <Report title={response.figure?.title ?? 'trend'} request={request} />
           </p>
         </>
       )}
@@ -80,14 +80,14 @@ function TrendTable({ table: { title, head, isNumber, rows } }: { table: Table }
   const kind = (column: number) => (isNumber[column] ? 'number' : undefined);
   return (
     <>
-      <h2>{inWords(title)}</h2>
+      <h2>{humanizeText(title)}</h2>
       <Scroll label="Table of the outcome">
         <table>
           <thead>
             <tr>
               {head.map((name, column) => (
                 <th key={column} scope="col" class={kind(column)}>
-                  {inWords(name)}
+                  {humanizeText(name)}
                 </th>
               ))}
             </tr>
@@ -97,7 +97,7 @@ function TrendTable({ table: { title, head, isNumber, rows } }: { table: Table }
               <tr key={row}>
                 {cells.map((cell, column) => (
                   <td key={column} class={kind(column)}>
-                    {inWords(cell)}
+                    {humanizeText(cell)}
                   </td>
                 ))}
               </tr>

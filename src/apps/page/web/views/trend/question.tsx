@@ -31,7 +31,8 @@ export function QuestionChoices({
   const { outcomes, variables, hasSeveralGraphs } = told;
   const [outcome, summary = 'mean'] = (asked.outcome || told.question!.outcome).split(':');
   const by = asked.by || told.question!.by;
-  const isShare = (name: string) => outcomes.some((one) => one.name === name && one.isShare);
+  const isShare = (name: string) =>
+    outcomes.some((option) => option.name === name && option.isShare);
   const choose = (name: string, kind: string) =>
     onChange({ outcome: kind === 'mean' || isShare(name) ? name : `${name}:${kind}` });
   const measures = Object.entries(hasSeveralGraphs ? MAIN_MEASURES : {}).map(([name, label]) => ({

@@ -1,14 +1,14 @@
 import type { GetSimulationResponse } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import {
   AGGREGATE_CODES,
+  findEnumName,
   SCHEDULE_CODES,
-  wordOf,
 } from '../../../../../../cluster/host/converters/index.ts';
 import { useServer } from '../../../calls/server.ts';
 import { count, timestampText } from '../../../format.ts';
 import { goTo, linkWith, placeLink } from '../../../place.ts';
 import type { RunParams } from '../run-params.ts';
-import { commandOf } from '../words.ts';
+import { formatRerunCommand } from '../words.ts';
 
 export interface AboutRunProps {
   readonly about: GetSimulationResponse;
@@ -36,8 +36,14 @@ export function AboutRun({ about, run, params }: AboutRunProps) {
         {parameters && <Fact term="parameters" text={parameters} />}
         <Fact term="protocol" text={simulation?.fields.protocol ?? ''} />
         <Fact term="faults" text={simulation?.faults.join('; ') ?? ''} />
-        <Fact term="aggregate" text={wordOf(AGGREGATE_CODES, simulation?.aggregate ?? 0) ?? ''} />
-        <Fact term="schedule" text={wordOf(SCHEDULE_CODES, simulation?.schedule ?? 0) ?? ''} />
+        <Fact
+          term="aggregate"
+          text={findEnumName(AGGREGATE_CODES, simulation?.aggregate ?? 0) ?? ''}
+        />
+        <Fact
+          term="schedule"
+          text={findEnumName(SCHEDULE_CODES, simulation?.schedule ?? 0) ?? ''}
+        />
         <Fact
           term="seed"
           text={simulation?.seed === undefined ? 'unknown' : `${simulation.seed}`}
@@ -67,10 +73,10 @@ export function AboutRun({ about, run, params }: AboutRunProps) {
               value={run.execution}
               onChange={(event) => choose({ execution: event.currentTarget.value })}
             >
-              {executions.map((one) => (
-                <option key={one.execution} value={one.execution}>
-                  {one.execution}
-                  {one.parameters && `: ${one.parameters}`}
+              {executions.map((entry) => (
+                <option key={entry.execution} value={entry.execution}>
+                  {entry.execution}
+                  {entry.parameters && `: ${entry.parameters}`}
                 </option>
               ))}
             </select>
@@ -115,7 +121,7 @@ export function AboutRun({ about, run, params }: AboutRunProps) {
         {simulation?.hasManifest && storage !== '' && (
           <details class="command">
             <summary>Command</summary>
-            <code>{commandOf(storage, run.folder)}</code>
+            <code>{formatRerunCommand(storage, run.folder)}</code>
           </details>
         )}
       </div>

@@ -1,17 +1,17 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { GetNodeResponse } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import type { HistoryPlace, KnownHistory } from '../../../calls/history.ts';
+import type { HistoryPlace, LoadedHistory } from '../../../calls/history.ts';
 import { useCall } from '../../../calls/use-request.ts';
 import { formatNumber } from '../../../charts/axis.ts';
 import { LineChart } from '../../../charts/line-chart.tsx';
 import { count, counted } from '../../../format.ts';
-import { rumorOf, valueText } from '../../../graph/paint.ts';
+import { getRumorValue, valueText } from '../../../graph/paint.ts';
 import { Name } from '../../../name.tsx';
 import { Heads, Scroll } from '../../../table.tsx';
 import { valuesOfNode } from '../stage/shown-values.ts';
 import { useSettled } from '../use-settled.ts';
 import { describeLoss } from '../words.ts';
-import { changesOf, neighborRows, ownChangeText, percent } from './nodes.ts';
+import { describeValueChange, findRumorChanges, neighborRows, percent } from './nodes.ts';
 
 interface NodePanelProps {
   readonly place: HistoryPlace;
@@ -23,7 +23,7 @@ interface NodePanelProps {
   readonly faults: string;
   /** The last round that is complete at the selected moment. */
   readonly round: number;
-  readonly known: KnownHistory;
+  readonly known: LoadedHistory;
   readonly onRound: (round: number) => void;
   readonly onSelect: (node: number | null) => void;
   /** The result of the latest node search. Passing a new object moves the focus to this panel. */
@@ -34,13 +34,13 @@ interface NodePanelProps {
  * The debounce delay before a round's details are requested, in milliseconds. It avoids a request for every round while
  * the user scrubs.
  */
-const PAUSE = 200;
+const DEBOUNCE_MS = 200;
 
 /** The history of a node: its values, its neighbors and exchanges, and how it selected its most recent partner. */
 export function NodePanel(props: NodePanelProps) {
   const { node, name, value, known, found, onSelect, onRound } = props;
   const { folder, graph, execution, run } = props.place;
-  const round = useSettled(props.round, PAUSE);
+  const round = useSettled(props.round, DEBOUNCE_MS);
   const { value: history, error } = useCall('getNode', {
     place: { folder, graph, execution, run },
     node,
@@ -53,7 +53,7 @@ export function NodePanel(props: NodePanelProps) {
   }, [history]);
   const seen = history ?? (shown?.node === node ? shown : undefined);
   const values = useMemo(() => valuesOfNode(known.decoder, node), [known, node]);
-  const rumor = rumorOf(known.decoder.beginning);
+  const rumor = getRumorValue(known.decoder.beginning);
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     if (found !== null) heading.current?.focus();
@@ -76,7 +76,7 @@ export function NodePanel(props: NodePanelProps) {
           ` It took part in ${counted(seen.participations, 'exchange')} up to round ${seen.values.length - 1}.`}
       </p>
       {rumor !== null ? (
-        <Learning values={values} rumor={rumor} onRound={onRound} />
+        <RumorChanges values={values} rumor={rumor} onRound={onRound} />
       ) : (
         <LineChart
           title="Value by round"
@@ -102,7 +102,7 @@ export function NodePanel(props: NodePanelProps) {
  * Lists the rounds in which a node learns the rumor, or forgets it by restarting with amnesia. Clicking a round selects
  * it.
  */
-function Learning({
+function RumorChanges({
   values,
   rumor,
   onRound,
@@ -111,11 +111,11 @@ function Learning({
   rumor: number;
   onRound: (round: number) => void;
 }) {
-  const changes = changesOf(values, rumor);
+  const changes = findRumorChanges(values, rumor);
   if (changes.length === 0) return <p>It does not learn the rumor in this run.</p>;
   return (
     <p>
-      {changes.slice(0, FEW).map(({ round, text }) => (
+      {changes.slice(0, INITIAL_ROWS).map(({ round, text }) => (
         <span key={round}>
           {text}{' '}
           <button type="button" class="link" onClick={() => onRound(round)}>
@@ -124,7 +124,8 @@ function Learning({
           .{' '}
         </span>
       ))}
-      {changes.length > FEW && `${counted(changes.length - FEW, 'more change')} follow.`}
+      {changes.length > INITIAL_ROWS &&
+        `${counted(changes.length - INITIAL_ROWS, 'more change')} follow.`}
     </p>
   );
 }
@@ -135,7 +136,7 @@ interface NodeHistoryProps {
 }
 
 /** The number of neighbors and rumor changes that are shown initially. */
-const FEW = 20;
+const INITIAL_ROWS = 20;
 
 /**
  * A table of a node's neighbors, with each neighbor's weight in the next partner selection and its number of exchanges
@@ -157,7 +158,7 @@ function Neighbors({ history, onSelect }: NodeHistoryProps) {
             </tr>
           </thead>
           <tbody>
-            {rows.slice(0, all ? rows.length : FEW).map((row) => (
+            {rows.slice(0, all ? rows.length : INITIAL_ROWS).map((row) => (
               <tr key={row.node}>
                 <th scope="row">
                   <button type="button" class="link" onClick={() => onSelect(row.node)}>
@@ -179,7 +180,7 @@ function Neighbors({ history, onSelect }: NodeHistoryProps) {
           </tbody>
         </table>
       </Scroll>
-      {rows.length > FEW && !all && (
+      {rows.length > INITIAL_ROWS && !all && (
         <button type="button" onClick={() => setAll(true)}>
           Show all {count(rows.length)}
         </button>
@@ -205,7 +206,7 @@ function LastPick({ history, rumor, onSelect }: NodeHistoryProps & { rumor: numb
         <button type="button" class="link" onClick={() => onSelect(exchange.other)}>
           <Name text={exchange.otherName} />
         </button>
-        {describeLoss(exchange.fate)}. {ownChangeText(exchange, rumor)}
+        {describeLoss(exchange.fate)}. {describeValueChange(exchange, rumor)}
       </p>
       {choice.draws.length === 0 ? (
         <p>It asks every neighbor in each turn, so no partner was drawn at random.</p>

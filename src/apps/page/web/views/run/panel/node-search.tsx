@@ -11,14 +11,14 @@ export interface NodeSearchProps {
 }
 
 /** Maximum number of suggestions. */
-const MOST = 12;
+const MAX_SUGGESTIONS = 12;
 
 /** A search field for nodes. */
 export function NodeSearch({ names, onFind, field }: NodeSearchProps) {
   const [typed, setTyped] = useState('');
   const [missed, setMissed] = useState(false);
   const list = useId();
-  const found = findNodes(names, typed, MOST);
+  const found = findNodes(names, typed, MAX_SUGGESTIONS);
   const find = (text: string) => {
     const [node] = findNodes(names, text, 1);
     setMissed(node === undefined && text.trim() !== '');

@@ -3,7 +3,13 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { GetNodeResponseSchema } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { csv } from '../../../charts/download.ts';
-import { changesOf, findNodes, neighborRows, ownChangeText, valueRecords } from './nodes.ts';
+import {
+  describeValueChange,
+  findNodes,
+  findRumorChanges,
+  neighborRows,
+  valueRecords,
+} from './nodes.ts';
 
 const NAMES = ['Annabel', 'Bo', 'Joanna', 'anna', 'Ann'];
 
@@ -20,7 +26,7 @@ test('limits the number of matches, and finds none for an empty text', () => {
 
 test('says in words when a node learns and forgets a rumor', () => {
   const said = (...values: (number | null)[]) =>
-    changesOf(values, 0).map(({ text, round }) => `${text} ${round}`);
+    findRumorChanges(values, 0).map(({ text, round }) => `${text} ${round}`);
   assert.equal(said(1, 1), []);
   assert.equal(said(0, 0), ['It knows the rumor from 0']);
   assert.equal(said(1, 0, 1, null, 0), [
@@ -28,10 +34,13 @@ test('says in words when a node learns and forgets a rumor', () => {
     'It forgets it in 2',
     'It learns it by 4',
   ]);
-  assert.is(ownChangeText({ valueBefore: 1, valueAfter: 1 }, 0), 'It did not learn the rumor.');
-  assert.is(ownChangeText({ valueBefore: 1, valueAfter: 0 }, 0), 'It learned the rumor.');
   assert.is(
-    ownChangeText({ valueBefore: 1, valueAfter: 0 }, null),
+    describeValueChange({ valueBefore: 1, valueAfter: 1 }, 0),
+    'It did not learn the rumor.',
+  );
+  assert.is(describeValueChange({ valueBefore: 1, valueAfter: 0 }, 0), 'It learned the rumor.');
+  assert.is(
+    describeValueChange({ valueBefore: 1, valueAfter: 0 }, null),
     'Its own value went from 1 to 0.',
   );
 });

@@ -2,19 +2,19 @@ import type { GetNodeResponse } from '../../../../../../base/gen/gossip/v1/simul
 import { formatNumber } from '../../../charts/axis.ts';
 
 /** Searches nodes by name, ignoring case. Exact matches come first, then prefix matches, then substring matches. */
-export function findNodes(names: readonly string[], typed: string, most: number): number[] {
+export function findNodes(names: readonly string[], typed: string, limit: number): number[] {
   const wanted = typed.trim().toLowerCase();
   if (wanted === '') return [];
-  const same: number[] = [];
-  const beginning: number[] = [];
-  const having: number[] = [];
+  const exactMatches: number[] = [];
+  const prefixMatches: number[] = [];
+  const substringMatches: number[] = [];
   for (let node = 0; node < names.length; node++) {
     const name = names[node].toLowerCase();
-    if (name === wanted) same.push(node);
-    else if (beginning.length < most && name.startsWith(wanted)) beginning.push(node);
-    else if (having.length < most && name.includes(wanted)) having.push(node);
+    if (name === wanted) exactMatches.push(node);
+    else if (prefixMatches.length < limit && name.startsWith(wanted)) prefixMatches.push(node);
+    else if (substringMatches.length < limit && name.includes(wanted)) substringMatches.push(node);
   }
-  return [...same, ...beginning, ...having].slice(0, most);
+  return [...exactMatches, ...prefixMatches, ...substringMatches].slice(0, limit);
 }
 
 /** A neighbor of a node, with the exchanges between the two so far. */
@@ -38,9 +38,9 @@ export function neighborRows({
 }: Pick<GetNodeResponse, 'neighbors' | 'meetings'>): NeighborRow[] {
   const met = new Map(meetings.map((meeting) => [meeting.node, meeting]));
   // Divide all weights by the largest weight, because the sum of large weights could overflow.
-  const greatest = neighbors.reduce((most, { weight }) => Math.max(most, weight), 0);
+  const greatest = neighbors.reduce((max, { weight }) => Math.max(max, weight), 0);
   const sum = neighbors.reduce(
-    (so, { weight }) => so + (greatest === 0 ? 1 : weight / greatest),
+    (total, { weight }) => total + (greatest === 0 ? 1 : weight / greatest),
     0,
   );
   return neighbors
@@ -63,7 +63,7 @@ export function neighborRows({
  * @param values the node's value in each round, or null for a round that the history omits
  * @param rumor the value of nodes that know the rumor
  */
-export function changesOf(
+export function findRumorChanges(
   values: readonly (number | null)[],
   rumor: number,
 ): { round: number; text: string }[] {
@@ -84,7 +84,7 @@ export function changesOf(
  * Describes how an exchange changed a node's value. `rumor` is the value of nodes that know the rumor, or null if the
  * run does not spread a rumor.
  */
-export function ownChangeText(
+export function describeValueChange(
   { valueBefore, valueAfter }: { valueBefore: number; valueAfter: number },
   rumor: number | null,
 ): string {

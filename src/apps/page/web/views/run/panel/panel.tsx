@@ -3,13 +3,13 @@ import type {
   GetSimulationResponse,
   GraphPicture,
 } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import type { HistoryPlace, KnownHistory } from '../../../calls/history.ts';
-import type { Places } from '../../../graph/geometry.ts';
+import type { HistoryPlace, LoadedHistory } from '../../../calls/history.ts';
+import type { NodePositions } from '../../../graph/geometry.ts';
 import GraphMeasures from '../../../measures/graph-measures.tsx';
 import { linkWith } from '../../../place.ts';
 import type { Moments } from '../playback/use-moments.ts';
 import { positionChanges, type RunParams } from '../run-params.ts';
-import type { Sized, SizeMeasure } from '../stage/measures.ts';
+import type { NodeSizes, SizeMeasure } from '../stage/measures.ts';
 import type { Track } from '../stage/use-track.ts';
 import { AboutRun } from './about-run.tsx';
 import { Curve } from './curve.tsx';
@@ -51,13 +51,13 @@ interface RunDetailsProps {
   readonly params: URLSearchParams;
   readonly picture: GraphPicture;
   /** The current positions of the nodes. */
-  readonly places: Places;
-  readonly known: KnownHistory;
+  readonly places: NodePositions;
+  readonly known: LoadedHistory;
   readonly place: HistoryPlace;
   readonly moments: Moments;
   readonly track: Track;
   readonly measure: SizeMeasure | null;
-  readonly sized: Sized;
+  readonly sized: NodeSizes;
   /** The community of each node, or null if communities are hidden. */
   readonly communities: ArrayLike<number> | null;
   readonly areCommunitiesShown: boolean;

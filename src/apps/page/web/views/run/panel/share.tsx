@@ -5,7 +5,7 @@ import { csv, downloadCsv, fileName } from '../../../charts/download.ts';
 import { FormatButton } from '../../../charts/frame.tsx';
 import { downloadPng, downloadSvg } from '../../../charts/svg.ts';
 import { copyText } from '../../../copy.ts';
-import { themeNow } from '../../../graph/colors.ts';
+import { resolveGraphTheme } from '../../../graph/colors.ts';
 import { type GraphMoment, graphPicture } from '../../../graph/graph-picture.ts';
 import type { valueRecords } from './nodes.ts';
 
@@ -54,7 +54,7 @@ export function Downloads({ name, moment, values }: DownloadsProps) {
   const picture = () => {
     const palette = resolvePalette('light');
     return [
-      graphPicture({ ...moment(), palette, colors: themeNow('light').nodes }),
+      graphPicture({ ...moment(), palette, colors: resolveGraphTheme('light').nodes }),
       palette.ground,
     ] as const;
   };

@@ -1,6 +1,6 @@
 import type { Simulation } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { type Title, titleText } from '../../../simulation-titles.ts';
-import { MEASURES, measureOf, type SizeMeasure } from '../stage/measures.ts';
+import { MEASURES, parseSizeMeasure, type SizeMeasure } from '../stage/measures.ts';
 
 interface GraphOptionsProps {
   readonly measure: SizeMeasure | null;
@@ -20,7 +20,7 @@ export function GraphOptions(props: GraphOptionsProps) {
         Node size{' '}
         <select
           value={measure ?? ''}
-          onChange={(event) => onMeasure(measureOf(event.currentTarget.value))}
+          onChange={(event) => onMeasure(parseSizeMeasure(event.currentTarget.value))}
         >
           <option value="">equal</option>
           {Object.entries(MEASURES).map(([name, title]) => (
@@ -62,10 +62,10 @@ interface BesideChoiceProps {
  */
 export function BesideChoice({ simulation, titles, chosen, onChoose }: BesideChoiceProps) {
   const others = [...titles.keys()];
-  const isPaired = (one: Simulation) => one.seed === simulation?.seed;
+  const isPaired = (other: Simulation) => other.seed === simulation?.seed;
   const groups = [
     ['Same seed', others.filter(isPaired)],
-    ['Other seeds', others.filter((one) => !isPaired(one))],
+    ['Other seeds', others.filter((other) => !isPaired(other))],
   ] as const;
   if (others.length === 0) {
     return <p class="quiet">No other simulation has runs on this graph.</p>;
@@ -76,12 +76,12 @@ export function BesideChoice({ simulation, titles, chosen, onChoose }: BesideCho
       <select value={chosen} onChange={(event) => onChoose(event.currentTarget.value)}>
         <option value="">nothing</option>
         {groups.map(
-          ([label, some]) =>
-            some.length > 0 && (
+          ([label, group]) =>
+            group.length > 0 && (
               <optgroup key={label} label={label}>
-                {some.map((one) => (
-                  <option key={one.folder} value={one.folder}>
-                    {titleText(titles.get(one)!)}
+                {group.map((other) => (
+                  <option key={other.folder} value={other.folder}>
+                    {titleText(titles.get(other)!)}
                   </option>
                 ))}
               </optgroup>

@@ -3,7 +3,7 @@ import type { Fate } from '../../../../../../base/gen/gossip/v1/host_pb.ts';
 import type { GetExchangesResponse } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { useClient } from '../../../calls/client.ts';
 import { useConnection } from '../../../calls/connection.ts';
-import type { HistoryPlace, KnownHistory } from '../../../calls/history.ts';
+import type { HistoryPlace, LoadedHistory } from '../../../calls/history.ts';
 import { retrying } from '../../../calls/retrying.ts';
 import { errorText } from '../../../calls/use-request.ts';
 import { formatNumber } from '../../../charts/axis.ts';
@@ -55,20 +55,20 @@ export function exchangeText(
 ): string {
   const pair = [names[initiator], names[partner]];
   const when = atOnce ? ' at the end of the round' : '';
-  const told = (change: string) => `${pair.join(' asked ')}: ${change}${describeLoss(fate)}`;
+  const describe = (change: string) => `${pair.join(' asked ')}: ${change}${describeLoss(fate)}`;
   if (rumor === null) {
     const result = [...new Set(after.map(formatNumber))].join(' and ');
-    return told(`${before.map(formatNumber).join(' and ')} → ${result}${when}`);
+    return describe(`${before.map(formatNumber).join(' and ')} → ${result}${when}`);
   }
   const [from, to] = [before, after].map((values) => {
     const knowing = pair.filter((_, end) => values[end] === rumor);
     return ['neither knows', `only ${knowing[0]} knows`, 'both know'][knowing.length];
   });
-  return told(from === to ? from : `${from} → ${to}${when}`);
+  return describe(from === to ? from : `${from} → ${to}${when}`);
 }
 
 /** The exchanges of the requested rounds. */
-export interface KnownExchanges {
+export interface LoadedExchanges {
   /** Returns the exchanges of a round, or undefined if they are not loaded yet. */
   of(round: number): Exchanges | undefined;
   /** Number of loaded rounds. */
@@ -78,16 +78,16 @@ export interface KnownExchanges {
 }
 
 /** Maximum number of rounds whose exchanges are cached. */
-const MOST_ROUNDS = 64;
+const MAX_ROUNDS = 64;
 /** Approximate maximum number of exchanges in the cache. */
-const MOST_EXCHANGES = 1_000_000;
+const MAX_EXCHANGES = 1_000_000;
 /** If a run has at most this many exchanges, all of its rounds are loaded at once. */
 const FEW_EXCHANGES = 5000;
 /**
  * The debounce delay before a round is requested, in milliseconds. It avoids a request for every round while the user
  * scrubs.
  */
-const PAUSE = 80;
+const DEBOUNCE_MS = 80;
 
 /**
  * Requests the exchanges of `round` and the next two rounds, or of all rounds if the run is short. Requests nothing if
@@ -95,20 +95,22 @@ const PAUSE = 80;
  */
 export function useExchangesNear(
   place: HistoryPlace,
-  { decoder, isWhole }: KnownHistory,
+  { decoder, isWhole }: LoadedHistory,
   round: number | null,
-): KnownExchanges {
+): LoadedExchanges {
   const nodes = decoder.beginning?.nodes ?? 0;
   const last = decoder.rounds.at(-1)?.round ?? 0;
-  const isFew = last <= MOST_ROUNDS && last * nodes <= FEW_EXCHANGES;
+  const isFew = last <= MAX_ROUNDS && last * nodes <= FEW_EXCHANGES;
   const near = isFew
     ? Array.from({ length: last }, (_, index) => index + 1)
-    : [round ?? 0, (round ?? 0) + 1, (round ?? 0) + 2].filter((one) => one >= 1 && one <= last);
+    : [round ?? 0, (round ?? 0) + 1, (round ?? 0) + 2].filter(
+        (candidate) => candidate >= 1 && candidate <= last,
+      );
   return useExchanges(place, isWhole && round !== null ? near : []);
 }
 
 /** Requests the exchanges of the given rounds of a run, and caches the most recently loaded rounds. */
-function useExchanges(place: HistoryPlace, rounds: readonly number[]): KnownExchanges {
+function useExchanges(place: HistoryPlace, rounds: readonly number[]): LoadedExchanges {
   const client = useClient();
   const { version } = useConnection();
   const { folder, graph, execution, run } = place;
@@ -121,26 +123,26 @@ function useExchanges(place: HistoryPlace, rounds: readonly number[]): KnownExch
 
   useEffect(() => {
     if (missing.length === 0) return;
-    const ending = new AbortController();
-    const { signal } = ending;
-    const timer = setTimeout(() => void ask(), here.rounds.size === 0 ? 0 : PAUSE);
+    const controller = new AbortController();
+    const { signal } = controller;
+    const timer = setTimeout(() => void loadMissing(), here.rounds.size === 0 ? 0 : DEBOUNCE_MS);
     return () => {
       clearTimeout(timer);
-      ending.abort();
+      controller.abort();
     };
 
-    async function ask() {
+    async function loadMissing() {
       try {
         for (const round of missing) {
-          const asked = { place: { folder, graph, execution, run }, round };
-          const answer = await retrying((each) => client.getExchanges(asked, { signal: each }), {
+          const request = { place: { folder, graph, execution, run }, round };
+          const answer = await retrying((each) => client.getExchanges(request, { signal: each }), {
             signal,
           });
           here.rounds.set(round, answer);
           here.problem = undefined;
-          const most = Math.min(MOST_ROUNDS, MOST_EXCHANGES / answer.initiators.length);
+          const maxRounds = Math.min(MAX_ROUNDS, MAX_EXCHANGES / answer.initiators.length);
           for (const old of here.rounds.keys()) {
-            if (here.rounds.size > most && !rounds.includes(old)) here.rounds.delete(old);
+            if (here.rounds.size > maxRounds && !rounds.includes(old)) here.rounds.delete(old);
           }
           draw(0);
         }

@@ -1,8 +1,8 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { actionOf } from './run-keys.ts';
+import { actionForKey } from './run-keys.ts';
 
-const of = (key: string, shiftKey = false) => actionOf({ key, shiftKey });
+const of = (key: string, shiftKey = false) => actionForKey({ key, shiftKey });
 
 test('keys play, step and search', () => {
   assert.is(of(' '), 'play');

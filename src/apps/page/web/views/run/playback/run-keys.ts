@@ -1,5 +1,5 @@
 import { CAMERA_KEYS } from '../../../graph/camera.ts';
-import { isTaken, useKeyDown, useKeyHelp } from '../../../keys.ts';
+import { isHandledElsewhere, useKeyDown, useKeyHelp } from '../../../keys.ts';
 import { START, stepRound } from './stepping.ts';
 import type { Moments } from './use-moments.ts';
 
@@ -21,7 +21,7 @@ interface Pressed {
 }
 
 /** Returns the action of a key, or null. */
-export function actionOf({ key, shiftKey }: Pressed): KeyAction | null {
+export function actionForKey({ key, shiftKey }: Pressed): KeyAction | null {
   switch (key) {
     case ' ':
       return shiftKey ? null : 'play';
@@ -72,9 +72,9 @@ export function useRunKeys(
     'leave-node': leave,
   };
   useKeyDown((event) => {
-    const action = actionOf(event);
-    if (action === null || (isTaken(event) && !isTimeline(event.target))) return;
-    if (event.key === ' ' && isPressed(event.target)) return;
+    const action = actionForKey(event);
+    if (action === null || (isHandledElsewhere(event) && !isTimeline(event.target))) return;
+    if (event.key === ' ' && isActivatedBySpace(event.target)) return;
     event.preventDefault();
     actions[action]();
   });
@@ -89,6 +89,6 @@ function isTimeline(target: EventTarget | null): boolean {
 }
 
 /** Returns whether the space bar activates the focused element. */
-function isPressed(target: EventTarget | null): boolean {
+function isActivatedBySpace(target: EventTarget | null): boolean {
   return target instanceof Element && target.closest('button, a, summary, [role=slider]') !== null;
 }

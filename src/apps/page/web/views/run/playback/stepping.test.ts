@@ -2,14 +2,14 @@ import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { Position } from '../run-params.ts';
 import {
+  clampPosition,
   exchangesAt,
-  inRange,
   isEnd,
   positionAt,
+  positionToTime,
   START,
   stepExchange,
   stepRound,
-  timeOf,
 } from './stepping.ts';
 
 const at = (round: number, exchange: number | null = null): Position => ({ round, exchange });
@@ -61,11 +61,11 @@ test('steps over a round without exchanges at once', () => {
 });
 
 test('replaces a moment that does not exist by the nearest one', () => {
-  assert.equal(inRange(at(7, 2), LAST, three), at(2));
-  assert.equal(inRange(at(1, 4), LAST, three), at(1));
-  assert.equal(inRange(at(1, 3), LAST, three), at(1, 3));
+  assert.equal(clampPosition(at(7, 2), LAST, three), at(2));
+  assert.equal(clampPosition(at(1, 4), LAST, three), at(1));
+  assert.equal(clampPosition(at(1, 3), LAST, three), at(1, 3));
   assert.equal(
-    inRange(at(1, 9), LAST, () => null),
+    clampPosition(at(1, 9), LAST, () => null),
     at(1, 9),
   );
 });
@@ -77,20 +77,20 @@ const unknown = () => null;
 
 test('every position has a time that leads back to it', () => {
   for (let round = 1; round < 5; round++) {
-    assert.equal(positionAt(timeOf({ round, exchange: null }, seven), seven), {
+    assert.equal(positionAt(positionToTime({ round, exchange: null }, seven), seven), {
       round,
       exchange: null,
     });
     for (let exchange = 1; exchange < 7; exchange++) {
       const position = { round, exchange };
-      assert.equal(positionAt(timeOf(position, seven), seven), position);
+      assert.equal(positionAt(positionToTime(position, seven), seven), position);
     }
   }
 });
 
 test('within a round whose exchanges are unknown, the position is the round before', () => {
   assert.equal(positionAt(2.9, unknown), { round: 2, exchange: null });
-  assert.is(timeOf({ round: 3, exchange: 5 }, unknown), 2.5);
+  assert.is(positionToTime({ round: 3, exchange: 5 }, unknown), 2.5);
 });
 
 test('the progress of the next exchange is a fraction', () => {

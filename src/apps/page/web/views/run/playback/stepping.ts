@@ -4,7 +4,7 @@ import type { Position } from '../run-params.ts';
 export type Direction = 1 | -1;
 
 /** Returns the number of exchanges in a round, or null if it is not known yet. */
-export type CountOf = (round: number) => number | null;
+export type CountExchanges = (round: number) => number | null;
 
 /** The position before the first round. */
 export const START: Position = { round: 0, exchange: null };
@@ -28,20 +28,22 @@ export function stepExchange(
   position: Position,
   direction: Direction,
   last: number,
-  countOf: CountOf,
+  countExchanges: CountExchanges,
 ): Position | null {
   const { round, exchange } = position;
   if (direction === 1) {
-    const count = exchange === null ? 0 : countOf(round);
+    const count = exchange === null ? 0 : countExchanges(round);
     if (count === null) return null;
     if (exchange !== null && exchange < count) return { round, exchange: exchange + 1 };
-    return round >= last ? { round, exchange: null } : firstOf(round + 1, countOf);
+    return round >= last
+      ? { round, exchange: null }
+      : afterFirstExchange(round + 1, countExchanges);
   }
   if (exchange !== null) {
     return exchange > 1 ? { round, exchange: exchange - 1 } : { round: round - 1, exchange: null };
   }
   if (round === 0) return position;
-  const count = countOf(round);
+  const count = countExchanges(round);
   if (count === null) return null;
   return count <= 1 ? { round: round - 1, exchange: null } : { round, exchange: count - 1 };
 }
@@ -52,10 +54,14 @@ export function isEnd({ round, exchange }: Position, last: number): boolean {
 }
 
 /** Clamps a position from the URL to the nearest position that exists in the run. */
-export function inRange(position: Position, last: number, countOf: CountOf): Position {
+export function clampPosition(
+  position: Position,
+  last: number,
+  countExchanges: CountExchanges,
+): Position {
   const { round, exchange } = position;
   if (round > last) return { round: last, exchange: null };
-  const count = exchange === null ? null : countOf(round);
+  const count = exchange === null ? null : countExchanges(round);
   return count !== null && exchange !== null && exchange > count
     ? { round, exchange: null }
     : position;
@@ -65,8 +71,8 @@ export function inRange(position: Position, last: number, countOf: CountOf): Pos
  * Returns the position after a round's first exchange, or after the round if it has no exchanges. Returns null if the
  * number of exchanges is not known yet.
  */
-function firstOf(round: number, countOf: CountOf): Position | null {
-  const count = countOf(round);
+function afterFirstExchange(round: number, countExchanges: CountExchanges): Position | null {
+  const count = countExchanges(round);
   if (count === null) return null;
   return { round, exchange: count === 0 ? null : 1 };
 }
@@ -78,12 +84,15 @@ function firstOf(round: number, countOf: CountOf): Position | null {
 export type Time = number;
 
 /** A tolerance for floating-point error, so that a result such as 3 / 7 * 7 is not rounded down to 2. */
-const SLACK = 1e-6;
+const EPSILON = 1e-6;
 
 /** Converts a position to a time. Uses the middle of the round if the round's number of exchanges is not known yet. */
-export function timeOf({ round, exchange }: Position, countOf: CountOf): Time {
+export function positionToTime(
+  { round, exchange }: Position,
+  countExchanges: CountExchanges,
+): Time {
   if (exchange === null) return round;
-  const count = countOf(round);
+  const count = countExchanges(round);
   return round - 1 + (count === null ? 0.5 : Math.min(1, exchange / count));
 }
 
@@ -91,9 +100,9 @@ export function timeOf({ round, exchange }: Position, countOf: CountOf): Time {
  * Returns the latest position at or before a time. If the exchanges of the round in progress are not known, returns the
  * end of the previous round.
  */
-export function positionAt(time: Time, countOf: CountOf): Position {
-  const round = Math.floor(time + SLACK);
-  const exchange = Math.floor((time - round) * (countOf(round + 1) ?? 0) + SLACK);
+export function positionAt(time: Time, countExchanges: CountExchanges): Position {
+  const round = Math.floor(time + EPSILON);
+  const exchange = Math.floor((time - round) * (countExchanges(round + 1) ?? 0) + EPSILON);
   return exchange <= 0 ? { round, exchange: null } : { round: round + 1, exchange };
 }
 
@@ -102,5 +111,5 @@ export function positionAt(time: Time, countOf: CountOf): Position {
  * exchange.
  */
 export function exchangesAt(time: Time, count: number): number {
-  return Math.max(0, time - Math.floor(time + SLACK)) * count;
+  return Math.max(0, time - Math.floor(time + EPSILON)) * count;
 }

@@ -1,15 +1,15 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { HistoryPlace, KnownHistory } from '../../../calls/history.ts';
+import type { HistoryPlace, LoadedHistory } from '../../../calls/history.ts';
 import type { Position } from '../run-params.ts';
-import { type KnownExchanges, useExchangesNear } from './exchanges.ts';
+import { type LoadedExchanges, useExchangesNear } from './exchanges.ts';
 import {
-  type CountOf,
+  type CountExchanges,
+  clampPosition,
   type Direction,
-  inRange,
   positionAt,
+  positionToTime,
   stepExchange,
   type Time,
-  timeOf,
 } from './stepping.ts';
 
 /** The selected moment of a run, and functions that change the selection. */
@@ -26,14 +26,14 @@ export interface Moments {
   /** Steps to the next or previous exchange, once the number of exchanges is known. */
   goWithin(direction: Direction): void;
   readonly playback: RunPlayback;
-  readonly countOf: CountOf;
-  readonly exchanges: KnownExchanges;
+  readonly countOf: CountExchanges;
+  readonly exchanges: LoadedExchanges;
   /** Whether playback is paused or slow enough to animate individual messages. */
   readonly isSlow: boolean;
 }
 
 interface MomentsSettings {
-  readonly known: KnownHistory;
+  readonly known: LoadedHistory;
   readonly place: HistoryPlace;
   /** The last round of the run that is shown side by side with this run, or 0 if there is none. */
   readonly lastBeside?: number;
@@ -42,37 +42,40 @@ interface MomentsSettings {
 }
 
 /** The highest speed at which individual messages are animated, in rounds per second. */
-const SLOW = 4;
+const MAX_ANIMATED_SPEED = 4;
 
 /** Manages the selected moment of a run and its playback. */
 export function useMoments(settings: MomentsSettings): Moments {
   const { known, place, lastBeside = 0, named, move } = settings;
   const { isWhole } = known;
-  const own = lastRoundOf(known);
-  const last = Math.max(own, lastBeside);
+  const lastOfThisRun = lastKnownRound(known);
+  const last = Math.max(lastOfThisRun, lastBeside);
   // The playback time that has elapsed since `position`. The URL stores only the position.
   const [since, setSince] = useState(0);
   // A step that was requested but must wait until the round's number of exchanges is known.
   const [pending, setPending] = useState<Direction | null>(null);
   const latest = useRef<PlaybackSettings | null>(null);
   const playback = usePlayback(last, latest);
-  const isSlow = !playback.isPlaying || playback.speed <= SLOW;
+  const isSlow = !playback.isPlaying || playback.speed <= MAX_ANIMATED_SPEED;
   const exchanges = useExchangesNear(place, known, isSlow ? named.round : null);
-  const countOf = (round: number) => exchanges.of(round)?.initiators.length ?? null;
-  const position = isWhole ? inRange(named, last, countOf) : named;
-  const time = Math.min(last, timeOf(position, countOf) + since);
+  const countExchanges = (round: number) => exchanges.of(round)?.initiators.length ?? null;
+  const position = isWhole ? clampPosition(named, last, countExchanges) : named;
+  const time = Math.min(last, positionToTime(position, countExchanges) + since);
   const seek = (next: Time) => {
-    const reached = positionAt(next, countOf);
+    const reached = positionAt(next, countExchanges);
     move(reached);
-    setSince(isSlow ? next - timeOf(reached, countOf) : 0);
+    setSince(isSlow ? next - positionToTime(reached, countExchanges) : 0);
   };
   const isWaiting = (round: number) =>
-    isSlow && exchanges.problem === undefined && round <= own && exchanges.of(round) === undefined;
+    isSlow &&
+    exchanges.problem === undefined &&
+    round <= lastOfThisRun &&
+    exchanges.of(round) === undefined;
   latest.current = { time, seek, isWhole, isWaiting };
 
   const canStep = exchanges.problem === undefined;
   const step = (direction: Direction) =>
-    canStep ? stepExchange(position, direction, own, countOf) : position;
+    canStep ? stepExchange(position, direction, lastOfThisRun, countExchanges) : position;
   useEffect(() => {
     const next = pending === null ? null : step(pending);
     if (next === null) return;
@@ -100,14 +103,14 @@ export function useMoments(settings: MomentsSettings): Moments {
       setPending(direction);
     },
     playback,
-    countOf,
+    countOf: countExchanges,
     exchanges,
     isSlow,
   };
 }
 
 /** Returns the last round of a history, or the last one loaded so far. */
-export function lastRoundOf({ decoder }: KnownHistory): number {
+export function lastKnownRound({ decoder }: LoadedHistory): number {
   return decoder.beginning?.lastRound ?? decoder.rounds.at(-1)?.round ?? 0;
 }
 
@@ -118,7 +121,7 @@ export const SPEEDS = [0.25, 0.5, 1, 2, 4, 8, 16, 60] as const;
  * The target duration of a whole run at the default speed, in seconds. The default is the slowest speed that meets this
  * target, or else the fastest speed.
  */
-const SHOW = 12;
+const TARGET_PLAYBACK_SECONDS = 12;
 
 interface RunPlayback {
   readonly isPlaying: boolean;
@@ -151,7 +154,7 @@ function usePlayback(
 ): RunPlayback {
   const [isPlaying, setPlaying] = useState(false);
   const [chosen, setSpeed] = useState<number | null>(null);
-  const speed = chosen ?? usualSpeed(last);
+  const speed = chosen ?? defaultSpeed(last);
   const end = useRef(last);
   end.current = last;
 
@@ -187,6 +190,8 @@ function usePlayback(
   };
 }
 
-function usualSpeed(last: number): number {
-  return SPEEDS.find((speed) => last / speed <= SHOW) ?? SPEEDS[SPEEDS.length - 1];
+function defaultSpeed(last: number): number {
+  return (
+    SPEEDS.find((speed) => last / speed <= TARGET_PLAYBACK_SECONDS) ?? SPEEDS[SPEEDS.length - 1]
+  );
 }

@@ -1,7 +1,7 @@
 import { useMemo } from 'preact/hooks';
 import type { GraphPicture } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { useCall } from '../../../calls/use-request.ts';
-import { degreesOf } from '../../../graph/geometry.ts';
+import { computeDegrees } from '../../../graph/geometry.ts';
 
 /** The graph measures that nodes can be sized by, with their labels. */
 export const MEASURES = {
@@ -14,12 +14,12 @@ export const MEASURES = {
 export type SizeMeasure = keyof typeof MEASURES;
 
 /** Parses the name of a measure from a URL parameter. Returns null if it is missing or unknown. */
-export function measureOf(text: string | null): SizeMeasure | null {
+export function parseSizeMeasure(text: string | null): SizeMeasure | null {
   return text !== null && Object.hasOwn(MEASURES, text) ? (text as SizeMeasure) : null;
 }
 
 /** The per-node values that determine node sizes, or the error that prevented loading them. */
-export interface Sized {
+export interface NodeSizes {
   readonly sizes: ArrayLike<number> | null;
   readonly problem: string | undefined;
 }
@@ -32,14 +32,14 @@ export function useSizes(
   folder: string,
   picture: GraphPicture,
   measure: SizeMeasure | null,
-): Sized {
+): NodeSizes {
   const isDegree = measure === 'degree';
   const { value, error } = useCall(
     'getMeasure',
     measure === null || isDegree ? null : { folder, graph: picture.name, measure },
   );
   const degrees = useMemo(
-    () => (isDegree ? degreesOf(picture.x.length, picture) : null),
+    () => (isDegree ? computeDegrees(picture.x.length, picture) : null),
     [picture, isDegree],
   );
   return { sizes: degrees ?? value?.values ?? null, problem: error };

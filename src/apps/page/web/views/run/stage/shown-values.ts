@@ -2,14 +2,14 @@ import { useMemo, useRef } from 'preact/hooks';
 import { Aggregate } from '../../../../../../base/gen/gossip/v1/host_pb.ts';
 import { hasNode } from '../../../../replay/affected.ts';
 import type { HistoryDecoder } from '../../../../replay/history-decoder.ts';
-import type { KnownHistory } from '../../../calls/history.ts';
+import type { LoadedHistory } from '../../../calls/history.ts';
 import {
+  computePaint,
   createPaint,
   isRumor,
   markHolding,
   markNews,
   type Paint,
-  paintOf,
   type ValueRange,
 } from '../../../graph/paint.ts';
 import { applyExchanges, type Exchanges } from '../playback/exchanges.ts';
@@ -30,37 +30,37 @@ export interface ShownValues {
 
 /** Returns the values and colors of the nodes at a moment; null until the first round is loaded. */
 export function useShown(
-  known: KnownHistory,
+  known: LoadedHistory,
   nodes: number,
   position: Position,
   exchanges: Exchanges | undefined,
   atOnce: boolean,
 ): ShownValues | null {
-  const room = useRef({ values: new Float64Array(0), paint: createPaint(0) });
+  const buffers = useRef({ values: new Float64Array(0), paint: createPaint(0) });
   const { round, exchange } = position;
   return useMemo(() => {
     const { decoder } = known;
     const { beginning, rounds } = decoder;
     if (beginning === null || rounds.length === 0 || beginning.nodes !== nodes) return null;
-    if (room.current.values.length !== nodes) {
-      room.current = { values: new Float64Array(nodes), paint: createPaint(nodes) };
+    if (buffers.current.values.length !== nodes) {
+      buffers.current = { values: new Float64Array(nodes), paint: createPaint(nodes) };
     }
-    const { values } = room.current;
+    const { values } = buffers.current;
     valuesAt(decoder, position, exchanges, atOnce, values);
     const isMean = beginning.aggregate === Aggregate.MEAN;
     const scale = { low: beginning.least, high: beginning.greatest };
     const paint = {
-      ...paintOf(values, scale, null, room.current.paint),
+      ...computePaint(values, scale, null, buffers.current.paint),
       isRumor: isRumor(beginning),
-      affected: rounds.findLast((one) => one.round <= round)?.affected,
+      affected: rounds.findLast((record) => record.round <= round)?.affected,
     };
     // Statistics are recorded only at the end of a round, so a round in progress uses those of the previous round.
-    const over = exchange === null ? round : round - 1;
-    const figures = rounds.findLast((one) => one.round <= over);
+    const completedRound = exchange === null ? round : round - 1;
+    const stats = rounds.findLast((record) => record.round <= completedRound);
     const { final } = beginning;
-    const holding = markHolding(values, final, isMean ? (figures?.holding ?? 0) : null, paint.held);
+    const holding = markHolding(values, final, isMean ? (stats?.holding ?? 0) : null, paint.held);
     if (!isMean) markNews(paint.held, decoder, round, final);
-    return { values, paint, scale, final, isMean, holding, spread: figures?.spread ?? 0 };
+    return { values, paint, scale, final, isMean, holding, spread: stats?.spread ?? 0 };
   }, [known, nodes, round, exchange, exchanges, atOnce]);
 }
 
@@ -86,7 +86,7 @@ export function valuesAt(
 
 /** Resets the nodes that restart with amnesia in `round` to their initial values. */
 function restart(decoder: HistoryDecoder, round: number, values: Float64Array): void {
-  const restarted = decoder.rounds.find((one) => one.round === round)?.affected?.restarted;
+  const restarted = decoder.rounds.find((record) => record.round === round)?.affected?.restarted;
   if (!restarted?.length) return;
   const start = decoder.codes(0);
   for (let node = 0; node < values.length; node++) {

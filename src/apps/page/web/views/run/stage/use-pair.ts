@@ -6,10 +6,10 @@ import type {
   GetSimulationResponse,
   Simulation,
 } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { type HistoryPlace, type KnownHistory, useHistory } from '../../../calls/history.ts';
+import { type HistoryPlace, type LoadedHistory, useHistory } from '../../../calls/history.ts';
 import { useCall } from '../../../calls/use-request.ts';
 import { useExchangesNear } from '../playback/exchanges.ts';
-import { lastRoundOf, type Moments, useMoments } from '../playback/use-moments.ts';
+import { lastKnownRound, type Moments, useMoments } from '../playback/use-moments.ts';
 import type { Position } from '../run-params.ts';
 import type { TimelineRun } from '../timeline/timeline.tsx';
 import { type Track, useTrack } from './use-track.ts';
@@ -17,7 +17,7 @@ import { type Track, useTrack } from './use-track.ts';
 /** A run to show. */
 export interface PairedRun {
   readonly place: HistoryPlace;
-  readonly known: KnownHistory;
+  readonly known: LoadedHistory;
   /** A label that distinguishes this run from the other run of the pair. */
   readonly label: string;
   /** Whether all exchanges of a round take effect together at the end of the round. */
@@ -39,17 +39,17 @@ interface Pair {
  * drawn while its history is empty.
  *
  * @param names the names of the nodes
- * @param named the selected position, which `move` changes
+ * @param selectedPosition the selected position, which `move` changes
  */
 export function usePair(
   names: readonly string[],
   [first, second]: readonly [PairedRun, PairedRun],
-  named: Position,
+  selectedPosition: Position,
   move: (position: Position) => void,
 ): Pair {
   const { known, place } = first;
-  const lastBeside = lastRoundOf(second.known);
-  const moments = useMoments({ known, place, lastBeside, named, move });
+  const lastBeside = lastKnownRound(second.known);
+  const moments = useMoments({ known, place, lastBeside, named: selectedPosition, move });
   const { time, exchanges, isSlow } = moments;
   const round = isSlow ? Math.floor(time) : null;
   const exchangesBeside = useExchangesNear(second.place, second.known, round);
@@ -75,7 +75,7 @@ interface Beside {
   readonly about: GetSimulationResponse | undefined;
   readonly simulation: Simulation | undefined;
   readonly place: HistoryPlace;
-  readonly known: KnownHistory;
+  readonly known: LoadedHistory;
   readonly error: string | undefined;
 }
 

@@ -5,10 +5,10 @@ import type {
 } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { useSimulations } from '../../../calls/simulations.ts';
 import {
-  contrastsOf,
+  createContrastingTitles,
+  createTitles,
   type Title,
   type Titled,
-  titlesOf,
   titleText,
   withParameters,
 } from '../../../simulation-titles.ts';
@@ -37,28 +37,32 @@ export function useTitles(
   return useMemo(() => {
     const { folder, fields } = about.simulation!;
     const hash = `graph ${graph}`;
-    const onGraph = (one: Titled) => ({ ...one, graphs: [graph] });
-    const executionsOf = ({ simulation, executions }: GetSimulationResponse) =>
+    const onGraph = (titled: Titled) => ({ ...titled, graphs: [graph] });
+    const listExecutions = ({ simulation, executions }: GetSimulationResponse) =>
       (executions.length > 0 ? executions : [{ parameters: '' }]).map(({ parameters }) =>
         onGraph(withParameters(simulation!, parameters)),
       );
-    const executions = executionsOf(about);
-    const own = executions[execution - 1] ?? executions[0];
-    const [second] = beside === undefined ? [] : executionsOf(beside);
+    const executions = listExecutions(about);
+    const current = executions[execution - 1] ?? executions[0];
+    const [second] = beside === undefined ? [] : listExecutions(beside);
     const others = simulations.filter(
-      (one) =>
-        one.folder !== folder && one.graphs.includes(graph) && one.fields[hash] === fields[hash],
+      (other) =>
+        other.folder !== folder &&
+        other.graphs.includes(graph) &&
+        other.fields[hash] === fields[hash],
     );
-    const listed = others.map((one) => (one.folder === second?.folder ? second : onGraph(one)));
-    const all = [...new Set([...listed, ...executions, second ?? own])];
-    const titles = titlesOf(all);
-    const pair = contrastsOf(second === undefined ? [own] : [own, second]);
+    const listed = others.map((other) =>
+      other.folder === second?.folder ? second : onGraph(other),
+    );
+    const all = [...new Set([...listed, ...executions, second ?? current])];
+    const titles = createTitles(all);
+    const pair = createContrastingTitles(second === undefined ? [current] : [current, second]);
     const isSameSubject = pair[0].subject === pair[1]?.subject;
     return {
-      own: titles[all.indexOf(own)],
+      own: titles[all.indexOf(current)],
       beside: second && titles[all.indexOf(second)],
       labels: pair.map((title) => (isSameSubject && title.details.join(' · ')) || titleText(title)),
-      others: new Map(others.map((one, index) => [one, titles[index]])),
+      others: new Map(others.map((other, index) => [other, titles[index]])),
     };
   }, [about, graph, execution, beside, simulations]);
 }

@@ -1,15 +1,15 @@
 import { useMemo } from 'preact/hooks';
-import type { KnownHistory } from '../../../calls/history.ts';
+import type { LoadedHistory } from '../../../calls/history.ts';
 import type { Flight } from '../../../graph/flight.ts';
-import { rumorOf } from '../../../graph/paint.ts';
+import { getRumorValue } from '../../../graph/paint.ts';
 import {
   type Exchange,
   exchangeAt,
   exchangeText,
-  type KnownExchanges,
+  type LoadedExchanges,
 } from '../playback/exchanges.ts';
 import { exchangesAt, positionAt, type Time } from '../playback/stepping.ts';
-import { lastRoundOf } from '../playback/use-moments.ts';
+import { lastKnownRound } from '../playback/use-moments.ts';
 import type { Position } from '../run-params.ts';
 import { momentText } from '../words.ts';
 import { type ShownValues, useShown } from './shown-values.ts';
@@ -27,9 +27,9 @@ export interface Track {
 }
 
 interface TrackSettings {
-  readonly known: KnownHistory;
+  readonly known: LoadedHistory;
   readonly names: readonly string[];
-  readonly exchanges: KnownExchanges;
+  readonly exchanges: LoadedExchanges;
   readonly time: Time;
   /**
    * The position at `time`. Defaults to the last position at or before `time`. It distinguishes a round's last exchange
@@ -47,17 +47,17 @@ interface TrackSettings {
 export function useTrack(settings: TrackSettings): Track | null {
   const { known, names, exchanges, time, isAtOnce } = settings;
   const { beginning } = known.decoder;
-  const last = lastRoundOf(known);
-  const countOf = (round: number) => exchanges.of(round)?.initiators.length ?? null;
+  const last = lastKnownRound(known);
+  const countExchanges = (round: number) => exchanges.of(round)?.initiators.length ?? null;
   const now = Math.min(time, last);
-  const isNamed = settings.position !== undefined && settings.position.round <= last;
-  const position = isNamed ? settings.position! : positionAt(now, countOf);
+  const hasPosition = settings.position !== undefined && settings.position.round <= last;
+  const position = hasPosition ? settings.position! : positionAt(now, countExchanges);
   const within = position.exchange === null ? undefined : exchanges.of(position.round);
   const shown = useShown(known, names.length, position, within, isAtOnce);
   const next = exchanges.of(Math.floor(now + 1e-6) + 1);
   const final = beginning?.final ?? 0;
   const flight = useMemo(() => {
-    if (next === undefined || isStill()) return null;
+    if (next === undefined || prefersReducedMotion()) return null;
     const at = exchangesAt(now, next.initiators.length);
     // Between two exchanges, nothing is animated; the most recent exchange is highlighted instead.
     const isMoving = Math.abs(at - Math.round(at)) > 1e-3;
@@ -78,7 +78,7 @@ export function useTrack(settings: TrackSettings): Track | null {
     position,
     last,
     isWhole: beginning?.lastRound !== undefined || known.isWhole,
-    exchanges: countOf(position.round),
+    exchanges: countExchanges(position.round),
     nodes: names.length,
   });
   return {
@@ -88,11 +88,11 @@ export function useTrack(settings: TrackSettings): Track | null {
     flight,
     text,
     exchangeText:
-      exchange === null ? '' : exchangeText(exchange, names, isAtOnce, rumorOf(beginning)),
+      exchange === null ? '' : exchangeText(exchange, names, isAtOnce, getRumorValue(beginning)),
   };
 }
 
 /** Returns whether the user prefers reduced motion. */
-function isStill(): boolean {
+function prefersReducedMotion(): boolean {
   return matchMedia('(prefers-reduced-motion: reduce)').matches;
 }

@@ -4,7 +4,7 @@ import * as assert from 'uvu/assert';
 import { Aggregate } from '../../../../../../base/gen/gossip/v1/host_pb.ts';
 import { HistoryPartSchema } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { createHistoryDecoder } from '../../../../replay/history-decoder.ts';
-import { exchangePoints, labeledRounds, pathOf, pointsOf } from './curve-points.ts';
+import { computeRoundPoints, exchangePoints, labeledRounds, toCurvePath } from './curve-points.ts';
 
 /** Four nodes, of which one knows a rumor; the others hear it in two rounds. */
 function rumor() {
@@ -40,7 +40,7 @@ const exchangesOf = (round: number) => {
 };
 
 test('the curve is the share of nodes by round', () => {
-  assert.equal(pointsOf(rumor(), false), [
+  assert.equal(computeRoundPoints(rumor(), false), [
     [0, 0.25],
     [1, 0.5],
     [2, 1],
@@ -63,7 +63,7 @@ test('with known exchanges, the curve has a point for each of them', () => {
 
 test('the path ends at the last round', () => {
   assert.is(
-    pathOf(
+    toCurvePath(
       [
         [0, 0],
         [2, 1],

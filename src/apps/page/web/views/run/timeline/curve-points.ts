@@ -5,23 +5,26 @@ import type { Exchanges } from '../playback/exchanges.ts';
 export type CurvePoint = readonly [time: number, progress: number];
 
 /** Curves with more points are downsampled evenly. */
-const MOST_POINTS = 1500;
+const MAX_POINTS = 1500;
 
 /**
  * Returns the progress of a run by round: the share of nodes that hold the final value. For the mean, nodes reach the
  * final value only at the end, so progress is instead the decrease in the spread of the values, on a logarithmic scale.
  */
-export function pointsOf({ beginning, rounds }: HistoryDecoder, isMean: boolean): CurvePoint[] {
+export function computeRoundPoints(
+  { beginning, rounds }: HistoryDecoder,
+  isMean: boolean,
+): CurvePoint[] {
   if (beginning === null) return [];
-  const step = Math.ceil(rounds.length / MOST_POINTS);
-  const some = rounds.filter((_, index) => index % step === 0 || index === rounds.length - 1);
-  if (!isMean) return some.map(({ round, holding }) => [round, holding / beginning.nodes]);
+  const step = Math.ceil(rounds.length / MAX_POINTS);
+  const sampled = rounds.filter((_, index) => index % step === 0 || index === rounds.length - 1);
+  if (!isMean) return sampled.map(({ round, holding }) => [round, holding / beginning.nodes]);
   const [first, end] = [rounds[0]?.spread ?? 0, rounds.at(-1)?.spread ?? 0];
-  const least = Math.max(end, first * 1e-6);
-  const whole = Math.log(first / least) || 1;
-  return some.map(({ round, spread }) => [
+  const minSpread = Math.max(end, first * 1e-6);
+  const logRange = Math.log(first / minSpread) || 1;
+  return sampled.map(({ round, spread }) => [
     round,
-    Math.min(1, Math.log(first / Math.max(spread, least)) / whole),
+    Math.min(1, Math.log(first / Math.max(spread, minSpread)) / logRange),
   ]);
 }
 
@@ -56,7 +59,7 @@ export function exchangePoints(
 }
 
 /** Returns the SVG path of a curve, scaled to a box of 1000 by 100. */
-export function pathOf(points: readonly CurvePoint[], last: number): string {
+export function toCurvePath(points: readonly CurvePoint[], last: number): string {
   const at = ([time, progress]: CurvePoint) =>
     `${((1000 * time) / Math.max(1, last)).toFixed(1)} ${(100 - 100 * progress).toFixed(1)}`;
   return points.map((point, index) => `${index === 0 ? 'M' : 'L'}${at(point)}`).join('');
@@ -65,7 +68,7 @@ export function pathOf(points: readonly CurvePoint[], last: number): string {
 /** Returns the rounds to label on the axis: at most about a dozen. */
 export function labeledRounds(last: number): number[] {
   const step = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000].find(
-    (one) => last / one <= 12,
+    (candidate) => last / candidate <= 12,
   );
   const rounds: number[] = [];
   for (let round = 0; round <= last; round += step ?? last) rounds.push(round);

@@ -1,16 +1,16 @@
 import './timeline.css';
 import { useMemo } from 'preact/hooks';
-import type { KnownHistory } from '../../../calls/history.ts';
+import type { LoadedHistory } from '../../../calls/history.ts';
 import type { Exchanges } from '../playback/exchanges.ts';
 import { stepRound } from '../playback/stepping.ts';
-import { lastRoundOf, type Moments, SPEEDS } from '../playback/use-moments.ts';
-import { exchangePoints, labeledRounds, pathOf, pointsOf } from './curve-points.ts';
+import { lastKnownRound, type Moments, SPEEDS } from '../playback/use-moments.ts';
+import { computeRoundPoints, exchangePoints, labeledRounds, toCurvePath } from './curve-points.ts';
 import { PlayButtons } from './play-buttons.tsx';
 
 /** A run on the timeline. */
 export interface TimelineRun {
   readonly label: string;
-  readonly known: KnownHistory;
+  readonly known: LoadedHistory;
   readonly isMean: boolean;
   /** Returns the exchanges of a round. Only set if exchanges take effect one after another. */
   readonly exchangesOf?: (round: number) => Exchanges | undefined;
@@ -44,7 +44,9 @@ export function Timeline({ moments, runs, text }: TimelineProps) {
           <Curve key={index} run={run} last={last} isSecond={index > 0} />
         ))}
         {runs.length > 1 &&
-          runs.map((run, index) => <End key={index} run={run} last={last} isSecond={index > 0} />)}
+          runs.map((run, index) => (
+            <EndMarker key={index} run={run} last={last} isSecond={index > 0} />
+          ))}
         <span class="unit">{end}</span>
         <span class="playhead" />
         <input
@@ -55,7 +57,7 @@ export function Timeline({ moments, runs, text }: TimelineProps) {
           max={last}
           step="any"
           value={time}
-          onInput={(event) => goTo(snapped(Number(event.currentTarget.value), last))}
+          onInput={(event) => goTo(snapToRound(Number(event.currentTarget.value), last))}
         />
         <div class="rounds" aria-hidden="true">
           {labeledRounds(last).map((round) => (
@@ -86,9 +88,9 @@ function Curve({ run, last, isSecond }: { run: TimelineRun; last: number; isSeco
   const line = useMemo(() => {
     const fine =
       exchangesOf === undefined || isMean ? null : exchangePoints(known.decoder, exchangesOf);
-    return pathOf(fine ?? pointsOf(known.decoder, isMean), last);
+    return toCurvePath(fine ?? computeRoundPoints(known.decoder, isMean), last);
   }, [known, isMean, size, last]);
-  const end = (1000 * lastRoundOf(known)) / Math.max(1, last);
+  const end = (1000 * lastKnownRound(known)) / Math.max(1, last);
   const area = line === '' ? '' : `${line}L${end} 100L0 100Z`;
   return (
     <svg
@@ -105,8 +107,8 @@ function Curve({ run, last, isSecond }: { run: TimelineRun; last: number; isSeco
 }
 
 /** Marks the last round of a run when two runs are shown side by side. */
-function End({ run, last, isSecond }: { run: TimelineRun; last: number; isSecond: boolean }) {
-  const end = lastRoundOf(run.known);
+function EndMarker({ run, last, isSecond }: { run: TimelineRun; last: number; isSecond: boolean }) {
+  const end = lastKnownRound(run.known);
   return (
     <span
       class={isSecond ? 'end second' : 'end'}
@@ -118,7 +120,7 @@ function End({ run, last, isSecond }: { run: TimelineRun; last: number; isSecond
 }
 
 /** Snaps a time to a nearby round boundary, so that whole rounds are easy to select. */
-function snapped(time: number, last: number): number {
+function snapToRound(time: number, last: number): number {
   const round = Math.round(time);
   return Math.abs(time - round) < Math.max(0.05, last / 400) ? round : time;
 }

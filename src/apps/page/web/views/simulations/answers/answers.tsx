@@ -8,36 +8,36 @@ import { useClient } from '../../../calls/client.ts';
 import { useHistory } from '../../../calls/history.ts';
 import { useRequest } from '../../../calls/use-request.ts';
 import { count } from '../../../format.ts';
-import { rumorOf } from '../../../graph/paint.ts';
+import { getRumorValue } from '../../../graph/paint.ts';
 import { placeLink } from '../../../place.ts';
-import { inWords, nameText } from '../../../simulation-titles.ts';
+import { humanizeText, nameText } from '../../../simulation-titles.ts';
 import { Sketch } from '../../../sketch/index.tsx';
 import { parseSelected } from '../selection.ts';
-import { framesOf, MOST_FRAMES } from './frames.ts';
+import { MAX_FRAMES, selectFrames } from './frames.ts';
 import {
-  conditionsOf,
+  createGroupLink,
+  describeGroupConditions,
   groupTitle,
-  linkOf,
   mainGroups,
   type SimulationGroup,
-  withOf,
+  toWithParams,
 } from './groups.ts';
 
 /** The maximum number of answers on the overview. The comparison view offers all of them. */
-const MOST_ANSWERS = 3;
+const MAX_ANSWERS = 3;
 
 /** Summarizes the latest comparisons: which strategy or setting is best, and how a value spread. */
 export function Answers({ groups }: { groups: readonly SimulationGroup[] }) {
-  const apart = conditionsOf(groups);
-  const [first, ...others] = mainGroups(groups, MOST_ANSWERS).map((group, index) => {
+  const conditionsByGroup = describeGroupConditions(groups);
+  const [first, ...others] = mainGroups(groups, MAX_ANSWERS).map((group, index) => {
     const Shown = group.differ === 'settings' ? SweepAnswer : RankingAnswer;
     const about = [
-      groupTitle(group, apart.get(group)),
+      groupTitle(group, conditionsByGroup.get(group)),
       connectionNote((column) => group.members[0].fields[column]),
     ];
     return (
       <Shown
-        key={keyOf(group)}
+        key={toGroupKey(group)}
         group={group}
         about={about.filter(Boolean).join(' · ')}
         isLarge={index === 0}
@@ -65,10 +65,10 @@ interface AnswerProps {
  */
 function SweepAnswer({ group, about, isLarge }: AnswerProps) {
   const client = useClient();
-  const contestants = group.members.map(({ folder }) => ({ folder }));
+  const candidates = group.members.map(({ folder }) => ({ folder }));
   const { value, error, isPending } = useRequest(
-    (signal) => client.getTrend({ contestants, withoutFigure: true }, { signal }),
-    [client, keyOf(group)],
+    (signal) => client.getTrend({ contestants: candidates, withoutFigure: true }, { signal }),
+    [client, toGroupKey(group)],
   );
   return (
     <section
@@ -81,11 +81,11 @@ function SweepAnswer({ group, about, isLarge }: AnswerProps) {
         {error !== undefined && <p class="wrong">{error}</p>}
         {error === undefined && value === undefined && <p class="quiet">Comparing…</p>}
         {value !== undefined && <AnswerLine text={value.answer[0]} />}
-        {isLarge && value?.answer[1] && <p class="quiet">{inWords(value.answer[1])}</p>}
+        {isLarge && value?.answer[1] && <p class="quiet">{humanizeText(value.answer[1])}</p>}
       </div>
       {value?.problems[0] && <p class="quiet">{value.problems[0]}</p>}
       <p>
-        <a href={linkOf(group)}>Outcome by setting</a>
+        <a href={createGroupLink(group)}>Outcome by setting</a>
       </p>
     </section>
   );
@@ -94,10 +94,10 @@ function SweepAnswer({ group, about, isLarge }: AnswerProps) {
 function RankingAnswer({ group, about, isLarge }: AnswerProps) {
   const { members } = group;
   const client = useClient();
-  const list = withOf(members);
+  const list = toWithParams(members);
   const { value, error } = useRequest(
     (signal) => client.compareSimulations({ contestants: list.map(parseSelected) }, { signal }),
-    [client, keyOf(group)],
+    [client, toGroupKey(group)],
   );
   const graph = parseSelected(list[0]).graph;
   const title = `${group.differ === 'faults' ? 'Faults' : 'Strategies'} on ${graph}`;
@@ -122,7 +122,7 @@ function RankingAnswer({ group, about, isLarge }: AnswerProps) {
           {value !== undefined && <Ranking executions={all} label={title} />}
         </div>
         <p>
-          <a href={linkOf(group)}>Compare run by run</a>
+          <a href={createGroupLink(group)}>Compare run by run</a>
         </p>
       </div>
       {isLarge && <Film compared={filmed} />}
@@ -130,39 +130,39 @@ function RankingAnswer({ group, about, isLarge }: AnswerProps) {
   );
 }
 
-function keyOf({ members }: SimulationGroup): string {
+function toGroupKey({ members }: SimulationGroup): string {
   return members.map(({ folder, finished }) => `${folder} ${finished}`).join('\n');
 }
 
 /** Graphs with more nodes are not drawn as thumbnails. */
-const MOST_NODES = 1500;
+const MAX_NODES = 1500;
 
 /** Shows the first run of a strategy as a strip of thumbnails, each of which links to its round. */
 function Film({ compared }: { compared: Compared | undefined }) {
   const client = useClient();
   const { folder = '', graph = '', execution = 1 } = compared?.contestant ?? {};
   const run = compared?.runs[0] ?? 1;
-  const asked = useRequest(
+  const graphRequest = useRequest(
     async (signal) => {
       if (folder === '') return null;
       const { graphs } = await client.getSimulation({ folder }, { signal });
       const nodes = graphs.find(({ name }) => name === graph)?.nodes ?? 0;
-      if (nodes === 0 || nodes > MOST_NODES) return 'large';
+      if (nodes === 0 || nodes > MAX_NODES) return 'large';
       return (await client.getGraph({ folder, graph }, { signal })).graph ?? 'large';
     },
     [client, folder, graph],
   );
-  const picture = typeof asked.value === 'object' ? asked.value : null;
+  const picture = typeof graphRequest.value === 'object' ? graphRequest.value : null;
   const history = useHistory(picture === null ? null : { folder, graph, execution, run });
   const frames = useMemo(
-    () => (history.isWhole && picture !== null ? framesOf(history.decoder) : []),
+    () => (history.isWhole && picture !== null ? selectFrames(history.decoder) : []),
     [history, picture],
   );
   const isMean = history.decoder.beginning?.aggregate === Aggregate.MEAN;
-  const isRumor = rumorOf(history.decoder.beginning) !== null;
+  const isRumor = getRumorValue(history.decoder.beginning) !== null;
   if (
-    asked.error !== undefined ||
-    asked.value === 'large' ||
+    graphRequest.error !== undefined ||
+    graphRequest.value === 'large' ||
     history.error !== undefined ||
     isMean
   ) {
@@ -174,7 +174,7 @@ function Film({ compared }: { compared: Compared | undefined }) {
       aria-label={`Run ${run} with ${nameText(compared?.algorithm ?? '')}, round by round`}
     >
       {frames.length === 0
-        ? Array.from({ length: MOST_FRAMES }, (_, index) => (
+        ? Array.from({ length: MAX_FRAMES }, (_, index) => (
             <li key={index} class="empty" aria-hidden="true" />
           ))
         : frames.map(({ round, states, heard }) => (

@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import type { HistoryBeginning } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { framesOf, MOST_FRAMES } from './frames.ts';
+import { MAX_FRAMES, selectFrames } from './frames.ts';
 
 /** A history of 10 nodes, of which this many hold the final value, 0, after each round. */
 function history(holding: readonly number[]) {
@@ -15,7 +15,7 @@ function history(holding: readonly number[]) {
 }
 
 test('shows all rounds of a short run, and which nodes changed', () => {
-  const frames = framesOf(history([1, 2, 10]));
+  const frames = selectFrames(history([1, 2, 10]));
   assert.equal(
     frames.map(({ round, heard }) => [round, heard]),
     [
@@ -29,11 +29,11 @@ test('shows all rounds of a short run, and which nodes changed', () => {
 
 test('shows a few rounds of a long run, with its start and its end', () => {
   const late = Array.from({ length: 101 }, (_, round) => (round < 95 ? 1 : round - 90));
-  const frames = framesOf(history(late));
-  assert.ok(frames.length <= MOST_FRAMES);
+  const frames = selectFrames(history(late));
+  assert.ok(frames.length <= MAX_FRAMES);
   assert.equal([frames[0].round, frames.at(-1)!.round], [0, 100]);
   assert.ok(frames.filter(({ round }) => round >= 90).length >= 3);
-  assert.is(framesOf(history([10])).length, 1);
+  assert.is(selectFrames(history([10])).length, 1);
 });
 
 test.run();

@@ -2,7 +2,7 @@ import type { HistoryDecoder } from '../../../../replay/history-decoder.ts';
 import { HEARD, NEWS, UNHEARD } from '../../../sketch/sketch.ts';
 
 /** The maximum number of thumbnails: two rows of four. */
-export const MOST_FRAMES = 8;
+export const MAX_FRAMES = 8;
 
 /** A moment of a run. */
 export interface FilmFrame {
@@ -20,7 +20,7 @@ export interface FilmFrame {
  * Selects a few rounds of a complete history, from the start to the end. The rounds are evenly spaced by the sum of
  * elapsed time and progress, so that most frames show rounds in which many nodes change.
  */
-export function framesOf(
+export function selectFrames(
   decoder: Pick<HistoryDecoder, 'beginning' | 'rounds' | 'codes' | 'valueOf'>,
 ): FilmFrame[] {
   const { rounds } = decoder;
@@ -28,7 +28,7 @@ export function framesOf(
   const nodes = decoder.beginning?.nodes ?? 1;
   const progress = rounds.map(({ round, holding }) => round / Math.max(1, last) + holding / nodes);
   const [first = 0, end = 0] = [progress[0], progress.at(-1)];
-  const steps = Math.max(1, Math.min(rounds.length, MOST_FRAMES) - 1);
+  const steps = Math.max(1, Math.min(rounds.length, MAX_FRAMES) - 1);
   const chosen = new Set(
     Array.from({ length: steps + 1 }, (_, step) =>
       progress.findLastIndex((at) => at <= first + ((end - first) * step) / steps + 1e-9),

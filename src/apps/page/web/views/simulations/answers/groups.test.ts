@@ -1,6 +1,12 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
-import { conditionsOf, type Grouped, groupsOf, groupTitle, mainGroups } from './groups.ts';
+import {
+  describeGroupConditions,
+  type Grouped,
+  groupSimulations,
+  groupTitle,
+  mainGroups,
+} from './groups.ts';
 
 function simulation(changes: Partial<Grouped> = {}): Grouped {
   const { algorithm = 'default', timestamp = '1' } = changes;
@@ -19,7 +25,7 @@ function simulation(changes: Partial<Grouped> = {}): Grouped {
 }
 
 const foldersOf = (all: readonly Grouped[]) =>
-  groupsOf(all).map(({ members }) => members.map(({ folder }) => folder));
+  groupSimulations(all).map(({ members }) => members.map(({ folder }) => folder));
 
 test('groups simulations that differ only in their strategy, with default first', () => {
   const weighted = { schedule: 'ascending', factor: '1.5' };
@@ -36,7 +42,7 @@ test('groups simulations that differ only in their strategy, with default first'
 test('sorts groups by their latest simulation', () => {
   const on = (graph: string, timestamp: string) =>
     ['default', 'b'].map((algorithm) => simulation({ algorithm, timestamp, graphs: [graph] }));
-  const groups = groupsOf([...on('old', '1'), ...on('new', '3'), ...on('middle', '2')]);
+  const groups = groupSimulations([...on('old', '1'), ...on('new', '3'), ...on('middle', '2')]);
   assert.equal(
     groups.map(({ graphs }) => graphs[0]),
     ['new', 'middle', 'old'],
@@ -55,8 +61,8 @@ test('uses the newest simulation of each strategy, and only those with finished 
 });
 
 test('omits strategies that cannot be compared with another one', () => {
-  assert.equal(groupsOf([simulation(), simulation({ timestamp: '2' })]), []);
-  assert.equal(groupsOf([]), []);
+  assert.equal(groupSimulations([simulation(), simulation({ timestamp: '2' })]), []);
+  assert.equal(groupSimulations([]), []);
 });
 
 /** Returns simulations of two strategies with each of these fields, as separate commands would play them. */
@@ -75,8 +81,8 @@ function sweep(all: readonly Grouped['fields'][], timestamp?: string): Grouped[]
 }
 
 function titlesOf(all: readonly Grouped[]): string[] {
-  const groups = groupsOf(all);
-  const apart = conditionsOf(groups);
+  const groups = groupSimulations(all);
+  const apart = describeGroupConditions(groups);
   return groups.map((group) => groupTitle(group, apart.get(group)));
 }
 
@@ -103,14 +109,14 @@ test('ranks a simulation with faults against the same without them', () => {
     simulation({ folder: 'a', fields: { faults: 'loss 0.1' } }),
     simulation({ fields: {} }),
   ];
-  assert.equal(groupsOf([lossy, plain]), [
+  assert.equal(groupSimulations([lossy, plain]), [
     { differ: 'faults', members: [plain, lossy], graphs: ['karate'] },
   ]);
 });
 
 test('a sweep has all its simulations, and stands for its parts', () => {
   const all = sweep(Array.from({ length: 20 }, (_, at) => ({ faults: `loss 0.${at + 10}` })));
-  const main = mainGroups(groupsOf(all), 3);
+  const main = mainGroups(groupSimulations(all), 3);
   assert.equal(
     main.map(({ differ, members }) => [differ, members.length]),
     [['settings', 40]],
@@ -121,7 +127,7 @@ test('other conditions form a sweep only if one command has played them', () => 
   const schedules = [{ schedule: 'ascending' }, { schedule: 'random' }];
   assert.is(titlesOf(sweep(schedules, '1'))[0], 'karate · 4 simulations by strategy, schedule');
   assert.equal(
-    groupsOf(sweep(schedules)).map(({ differ }) => differ),
+    groupSimulations(sweep(schedules)).map(({ differ }) => differ),
     ['strategies', 'strategies'],
   );
 });

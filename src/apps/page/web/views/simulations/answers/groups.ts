@@ -1,8 +1,8 @@
 import type { Simulation } from '../../../../../../base/gen/gossip/v1/simulation_pb.ts';
 import { placeLink } from '../../../place.ts';
-import { fieldName, nameText, titlesOf } from '../../../simulation-titles.ts';
-import { differingFields, OF_STRATEGIES } from '../differences.ts';
-import { comparisonOf, MOST_COMPARED, MOST_IN_TREND, parseSelected } from '../selection.ts';
+import { createTitles, fieldName, nameText } from '../../../simulation-titles.ts';
+import { differingFields, STRATEGY_FIELDS } from '../differences.ts';
+import { MAX_COMPARED, MAX_IN_TREND, parseSelected, resolveComparison } from '../selection.ts';
 
 /** The fields of a simulation that grouping depends on. */
 export type Grouped = Pick<
@@ -40,26 +40,32 @@ const SWEPT = ['faults', 'protocol', 'fan_out', 'interest'];
  * Groups simulations into possible comparisons, the most recent first. A sweep comes before the groups that are subsets
  * of it.
  */
-export function groupsOf<T extends Grouped>(simulations: readonly T[]): SimulationGroup<T>[] {
+export function groupSimulations<T extends Grouped>(
+  simulations: readonly T[],
+): SimulationGroup<T>[] {
   const usable = simulations.filter(({ finished, hasManifest }) => hasManifest && finished > 0);
-  const groupBy = (key: (one: T) => string) => [...Map.groupBy(usable, key).values()];
-  const strategies = groupBy((one) => keyOf(one, OF_STRATEGIES)).map((members) =>
-    newest(members)
-      .slice(0, MOST_COMPARED)
-      .sort((a, b) => Number(a.algorithm !== 'default') - Number(b.algorithm !== 'default')),
+  const groupBy = (key: (simulation: T) => string) => [...Map.groupBy(usable, key).values()];
+  const strategies = groupBy((simulation) => toSettingsKey(simulation, STRATEGY_FIELDS)).map(
+    (members) =>
+      newest(members)
+        .slice(0, MAX_COMPARED)
+        .sort((a, b) => Number(a.algorithm !== 'default') - Number(b.algorithm !== 'default')),
   );
   // Simulations from the same command or study share a timestamp and form a group, whichever fields they vary.
   const sweeps = [
-    ...groupBy((one) => keyOf(one, [...OF_STRATEGIES, ...SWEPT])),
+    ...groupBy((simulation) => toSettingsKey(simulation, [...STRATEGY_FIELDS, ...SWEPT])),
     ...groupBy(({ graphs, seed, timestamp }) => JSON.stringify([graphs, `${seed}`, timestamp])),
   ]
-    .filter((members) => new Set(members.map((one) => keyOf(one, OF_STRATEGIES))).size > 1)
+    .filter(
+      (members) =>
+        new Set(members.map((member) => toSettingsKey(member, STRATEGY_FIELDS))).size > 1,
+    )
     .map((members) => newest(members).sort((a, b) => (a.folder < b.folder ? -1 : 1)))
-    .filter(({ length }) => length <= MOST_IN_TREND)
+    .filter(({ length }) => length <= MAX_IN_TREND)
     .sort((a, b) => b.length - a.length)
-    .filter((members, at, all) => !all.slice(0, at).some((other) => isPart(members, other)));
+    .filter((members, at, all) => !all.slice(0, at).some((other) => isSubset(members, other)));
   const groups = [
-    ...sweeps.map((members) => withAndWithout(members) ?? { differ: 'settings' as const, members }),
+    ...sweeps.map((members) => toFaultsGroup(members) ?? { differ: 'settings' as const, members }),
     ...strategies.map((members) => ({ differ: 'strategies' as const, members })),
   ];
   return groups
@@ -72,7 +78,7 @@ export function groupsOf<T extends Grouped>(simulations: readonly T[]): Simulati
  * Returns a `faults` group if the members are two simulations on one graph that differ only in that one has faults.
  * Otherwise returns null.
  */
-function withAndWithout<T extends Grouped>(members: readonly T[]) {
+function toFaultsGroup<T extends Grouped>(members: readonly T[]) {
   const [plain, faulty] = [false, true].map((has) =>
     members.find(({ fields }) => 'faults' in fields === has),
   );
@@ -81,25 +87,25 @@ function withAndWithout<T extends Grouped>(members: readonly T[]) {
   return isSame ? { differ: 'faults' as const, members: [plain, faulty] } : null;
 }
 
-/** Returns the first `most` groups, skipping any group that is a subset of an earlier one. */
+/** Returns the first `maxGroups` groups, skipping any group that is a subset of an earlier one. */
 export function mainGroups<T extends SimulationGroup<Grouped>>(
   groups: readonly T[],
-  most: number,
+  maxGroups: number,
 ): T[] {
   const main: T[] = [];
   for (const group of groups) {
-    if (main.length < most && !main.some(({ members }) => isPart(group.members, members)))
+    if (main.length < maxGroups && !main.some(({ members }) => isSubset(group.members, members)))
       main.push(group);
   }
   return main;
 }
 
-function isPart(members: readonly Grouped[], whole: readonly Grouped[]): boolean {
-  return members.every((one) => whole.includes(one));
+function isSubset(members: readonly Grouped[], whole: readonly Grouped[]): boolean {
+  return members.every((member) => whole.includes(member));
 }
 
 /** Returns a key that identifies a simulation's settings, ignoring its algorithm and the fields in `except`. */
-function keyOf({ graphs, seed, fields }: Grouped, except: readonly string[] = []): string {
+function toSettingsKey({ graphs, seed, fields }: Grouped, except: readonly string[] = []): string {
   const conditions = Object.entries(fields)
     .filter(([name, value]) => value !== '-' && !except.includes(name))
     .sort(([a], [b]) => (a < b ? -1 : 1));
@@ -109,7 +115,7 @@ function keyOf({ graphs, seed, fields }: Grouped, except: readonly string[] = []
 /** Returns the newest simulation for each combination of strategy and settings, newest first. */
 function newest<T extends Grouped>(members: readonly T[]): T[] {
   const newestFirst = members.toSorted((a, b) => (a.timestamp < b.timestamp ? 1 : -1));
-  const same = Map.groupBy(newestFirst, (one) => one.algorithm + keyOf(one));
+  const same = Map.groupBy(newestFirst, (member) => member.algorithm + toSettingsKey(member));
   return [...same.values()].map(([first]) => first);
 }
 
@@ -125,7 +131,7 @@ export function groupTitle(
   const algorithms = new Set(members.map(({ algorithm }) => algorithm));
   const varied = [
     ...(algorithms.size > 1 ? ['strategy'] : []),
-    ...differingFields(members).filter((name) => !OF_STRATEGIES.includes(name)),
+    ...differingFields(members).filter((name) => !STRATEGY_FIELDS.includes(name)),
   ].map(fieldName);
   const [{ algorithm }] = members;
   const strategy = algorithm === 'default' ? 'the default strategy' : nameText(algorithm);
@@ -141,36 +147,36 @@ export function groupTitle(
  * Describes the conditions of each group: its faults, its other non-default settings, and how it differs from other
  * groups on the same graphs.
  */
-export function conditionsOf<T extends SimulationGroup<Grouped>>(
+export function describeGroupConditions<T extends SimulationGroup<Grouped>>(
   groups: readonly T[],
 ): ReadonlyMap<T, string> {
   const conditions = ({ members }: T) => {
     const [{ fields, seed, faults }] = members;
     // A field that varies within the group is not one of its conditions.
-    const varied = [...OF_STRATEGIES, ...differingFields(members)];
+    const varied = [...STRATEGY_FIELDS, ...differingFields(members)];
     const fixed = Object.entries(fields).filter(([name]) => !varied.includes(name));
-    const own = varied.includes('faults') ? [] : faults;
-    return { algorithm: 'default', seed, fields: Object.fromEntries(fixed), faults: own };
+    const fixedFaults = varied.includes('faults') ? [] : faults;
+    return { algorithm: 'default', seed, fields: Object.fromEntries(fixed), faults: fixedFaults };
   };
   return new Map(
-    [...Map.groupBy(groups, ({ graphs }) => graphs.join()).values()].flatMap((some) =>
-      titlesOf(some.map(conditions)).map(
-        ({ details }, index) => [some[index], details.join(' · ')] as const,
+    [...Map.groupBy(groups, ({ graphs }) => graphs.join()).values()].flatMap((siblings) =>
+      createTitles(siblings.map(conditions)).map(
+        ({ details }, index) => [siblings[index], details.join(' · ')] as const,
       ),
     ),
   );
 }
 
 /** Returns the link to the view that compares a group. */
-export function linkOf({ differ, members }: SimulationGroup): string {
+export function createGroupLink({ differ, members }: SimulationGroup): string {
   return differ !== 'settings'
-    ? placeLink('compare', { with: withOf(members) })
+    ? placeLink('compare', { with: toWithParams(members) })
     : placeLink('trend', { with: members.map(({ folder }) => folder) });
 }
 
 /** Returns the values of the URL parameter `with` that compare these simulations, which must all have the same graphs. */
-export function withOf(members: readonly Simulation[]): string[] {
+export function toWithParams(members: readonly Simulation[]): string[] {
   const choices = members.map(({ folder }) => parseSelected(folder));
-  const found = comparisonOf(choices, members);
+  const found = resolveComparison(choices, members);
   return 'with' in found ? found.with : [];
 }

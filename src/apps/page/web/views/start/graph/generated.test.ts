@@ -7,7 +7,7 @@ import { generatedGraph, generatedResource, PAGE_FAMILIES } from './generated.ts
 
 test('generates valid graphs at both ends of each slider', () => {
   for (const family of PAGE_FAMILIES) {
-    for (const end of ['usual', 'low', 'high'] as const) {
+    for (const end of ['defaultValue', 'low', 'high'] as const) {
       const given = Object.fromEntries(family.sliders.map((slider) => [slider.name, slider[end]]));
       const graph = generatedGraph(family, given);
       assert.is(nameProblem(graph.name), null, graph.name);

@@ -6,7 +6,7 @@ interface Slider {
   readonly low: number;
   readonly high: number;
   readonly step: number;
-  readonly usual: number;
+  readonly defaultValue: number;
 }
 
 /** A graph family that the web UI can generate. `gossip generate` supports more families. */
@@ -18,10 +18,16 @@ interface PageFamily {
 }
 
 const nodes: Slider = {
-  ...{ name: 'nodeCount', label: 'Nodes', low: 20, high: 500, step: 10, usual: 100 },
+  ...{ name: 'nodeCount', label: 'Nodes', low: 20, high: 500, step: 10, defaultValue: 100 },
 };
-const share = (name: string, label: string, usual: number, high = 1, step = 0.05): Slider => ({
-  ...{ name, label, low: 0, high, step, usual },
+const share = (
+  name: string,
+  label: string,
+  defaultValue: number,
+  high = 1,
+  step = 0.05,
+): Slider => ({
+  ...{ name, label, low: 0, high, step, defaultValue },
 });
 
 /** The families that the web UI offers. Values spread differently on each of them. */
@@ -32,7 +38,7 @@ export const PAGE_FAMILIES: readonly PageFamily[] = [
     summary: 'A few nodes have many neighbors, as in social networks.',
     sliders: [
       nodes,
-      { name: 'newEdges', label: 'Edges per new node', low: 1, high: 8, step: 1, usual: 2 },
+      { name: 'newEdges', label: 'Edges per new node', low: 1, high: 8, step: 1, defaultValue: 2 },
       share('triangleProbability', 'Triangles', 0.5),
     ],
   },
@@ -42,7 +48,7 @@ export const PAGE_FAMILIES: readonly PageFamily[] = [
     summary: 'Groups with many edges inside and few between them.',
     sliders: [
       nodes,
-      { name: 'communityCount', label: 'Communities', low: 1, high: 10, step: 1, usual: 4 },
+      { name: 'communityCount', label: 'Communities', low: 1, high: 10, step: 1, defaultValue: 4 },
       share('probabilityIntraCommunityEdge', 'Edges inside', 0.25),
       share('probabilityInterCommunityEdge', 'Edges between', 0.005, 0.1, 0.005),
     ],
@@ -53,7 +59,7 @@ export const PAGE_FAMILIES: readonly PageFamily[] = [
     summary: 'A ring of near neighbors, with some edges moved to random nodes.',
     sliders: [
       nodes,
-      { name: 'neighbors', label: 'Neighbors', low: 2, high: 12, step: 2, usual: 4 },
+      { name: 'neighbors', label: 'Neighbors', low: 2, high: 12, step: 2, defaultValue: 4 },
       share('probability', 'Moved edges', 0.1),
     ],
   },
@@ -61,15 +67,18 @@ export const PAGE_FAMILIES: readonly PageFamily[] = [
     name: 'random-regular',
     title: 'Random',
     summary: 'Random edges. Every node has the same number of neighbors.',
-    sliders: [nodes, { name: 'degree', label: 'Neighbors', low: 2, high: 12, step: 2, usual: 4 }],
+    sliders: [
+      nodes,
+      { name: 'degree', label: 'Neighbors', low: 2, high: 12, step: 2, defaultValue: 4 },
+    ],
   },
   {
     name: 'grid',
     title: 'Grid',
     summary: 'Rows and columns, as for sensors in a field.',
     sliders: [
-      { name: 'rows', label: 'Rows', low: 2, high: 25, step: 1, usual: 8 },
-      { name: 'columns', label: 'Columns', low: 2, high: 25, step: 1, usual: 12 },
+      { name: 'rows', label: 'Rows', low: 2, high: 25, step: 1, defaultValue: 8 },
+      { name: 'columns', label: 'Columns', low: 2, high: 25, step: 1, defaultValue: 12 },
     ],
   },
 ];
@@ -84,14 +93,16 @@ export interface GeneratedGraph {
   readonly parameters: Readonly<Record<string, number>>;
 }
 
-const MOST_SEED = 999;
+const MAX_SEED = 999;
 
 /** Returns a graph of a family. Missing parameters take their default values. */
 export function generatedGraph(
   family: PageFamily,
   given: Readonly<Record<string, number>> = {},
 ): GeneratedGraph {
-  const values = family.sliders.map(({ name, usual }) => [name, given[name] ?? usual] as const);
+  const values = family.sliders.map(
+    ({ name, defaultValue }) => [name, given[name] ?? defaultValue] as const,
+  );
   const { seed = 1 } = given;
   const name = [family.name, ...values.map(([, value]) => value), ...(seed === 1 ? [] : [seed])];
   return {
@@ -120,8 +131,8 @@ export function parseGenerated([
   const given: Record<string, number> = {};
   for (const part of text.split(',').filter(Boolean)) {
     const [key, value = ''] = part.split('=');
-    const slider = family.sliders.find((one) => one.name === key);
-    const [low, high] = key === 'seed' ? [0, MOST_SEED] : [slider?.low ?? 1, slider?.high ?? 0];
+    const slider = family.sliders.find((candidate) => candidate.name === key);
+    const [low, high] = key === 'seed' ? [0, MAX_SEED] : [slider?.low ?? 1, slider?.high ?? 0];
     const number = Number(value);
     if (!/^[\d.]+$/.test(value) || !(number >= low && number <= high)) return null;
     given[key] = number;

@@ -1,5 +1,5 @@
 import { useId } from 'preact/hooks';
-import { giveFiles } from '../../../files.ts';
+import { openFiles } from '../../../files.ts';
 import { Field } from '../field.tsx';
 import { type GraphChoice, graphParam, parseGraph } from '../form.ts';
 import { type GeneratedGraph, generatedGraph, PAGE_FAMILIES } from './generated.ts';
@@ -84,7 +84,7 @@ export function FileButton() {
           const files = [...(currentTarget.files ?? [])];
           // Reset the input; otherwise the same file could not be selected again after it is edited.
           currentTarget.value = '';
-          if (files.length > 0) giveFiles(files);
+          if (files.length > 0) openFiles(files);
         }}
       />
     </label>
@@ -108,15 +108,15 @@ export function Sliders({
     <div class="generated">
       <fieldset class="families">
         <legend class="unseen">Kind of graph</legend>
-        {PAGE_FAMILIES.map((one) => (
-          <label key={one.name} class="pill">
+        {PAGE_FAMILIES.map((option) => (
+          <label key={option.name} class="pill">
             <input
               type="radio"
               name={id}
-              checked={one === family}
-              onChange={() => onChange(generatedGraph(one))}
+              checked={option === family}
+              onChange={() => onChange(generatedGraph(option))}
             />
-            {one.title}
+            {option.title}
           </label>
         ))}
       </fieldset>

@@ -51,9 +51,9 @@ export function missingGraphs(
   contents: readonly Contents[],
   { examples, stored }: Pick<GraphOptions, 'examples' | 'stored'>,
 ): GraphChoice[] {
-  const there = contents.flatMap(({ graphs }) => graphs);
+  const namesInFiles = contents.flatMap(({ graphs }) => graphs);
   const selected = contents.flatMap(({ simulations }) => simulations.map(({ graph }) => graph));
   return [...new Set(selected)]
-    .filter((name) => name !== '' && !there.includes(name))
+    .filter((name) => name !== '' && !namesInFiles.includes(name))
     .flatMap((name) => [...examples, ...stored].find((graph) => graph.name === name) ?? []);
 }

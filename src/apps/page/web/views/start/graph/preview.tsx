@@ -6,12 +6,12 @@ import { tokenHeaders } from '../../../calls/token.ts';
 import { type RequestState, useRequest } from '../../../calls/use-request.ts';
 import { MAIN_MEASURES, measureText } from '../../../measures/words.ts';
 import { Sketch } from '../../../sketch/index.tsx';
-import type { AskedFile } from '../check.ts';
+import type { RequestFile } from '../check.ts';
 import { type GraphChoice, graphParam } from '../form.ts';
 import { generatedResource } from './generated.ts';
 
 /** The measures that the preview shows: the most useful ones before a graph has been simulated. */
-const SHOWN = [
+const PREVIEW_MEASURES = [
   'nodeCount',
   'numEdges',
   'averageNodeDegree',
@@ -51,7 +51,7 @@ export function GraphPreview({
         )}
       </div>
       <dl>
-        {SHOWN.map((measure) => {
+        {PREVIEW_MEASURES.map((measure) => {
           const found = measures.get(measure);
           return (
             <div key={measure} title={found?.meaning}>
@@ -73,7 +73,7 @@ export function GraphPreview({
 type Preview = Pick<PreviewGraphResponse, 'graph' | 'measures' | 'remarks'>;
 
 /** The debounce delay after a slider move or keystroke, in milliseconds. */
-const PAUSE = 120;
+const DEBOUNCE_MS = 120;
 
 /**
  * Requests the layout and measures of the selected graph. The previous preview is kept until the next one arrives.
@@ -83,7 +83,7 @@ const PAUSE = 120;
  */
 export function usePreview(
   graph: GraphChoice | null,
-  files: readonly AskedFile[],
+  files: readonly RequestFile[],
   mayRead: boolean,
   token: string,
 ): RequestState<Preview | null> {
@@ -96,26 +96,29 @@ export function usePreview(
         setSettled((before) =>
           before.key === key && before.files === files ? before : { key, files },
         ),
-      PAUSE,
+      DEBOUNCE_MS,
     );
     return () => clearTimeout(timer);
   }, [key, files]);
-  const asked = useRequest(
+  const previewRequest = useRequest(
     (signal) =>
       graph === null || (graph.kind !== 'stored' && !mayRead)
         ? Promise.resolve(null)
-        : previewOf(client, graph, files, signal),
+        : fetchPreview(client, graph, files, signal),
     [client, settled, mayRead, token],
   );
-  const before = useRef(asked.value);
-  if (!asked.isPending) before.current = asked.value;
-  return { ...asked, value: asked.value ?? (asked.isPending ? before.current : undefined) };
+  const before = useRef(previewRequest.value);
+  if (!previewRequest.isPending) before.current = previewRequest.value;
+  return {
+    ...previewRequest,
+    value: previewRequest.value ?? (previewRequest.isPending ? before.current : undefined),
+  };
 }
 
-async function previewOf(
+async function fetchPreview(
   client: SimulationClient,
   graph: GraphChoice,
-  files: readonly AskedFile[],
+  files: readonly RequestFile[],
   signal: AbortSignal,
 ): Promise<Preview> {
   if (graph.kind === 'stored') {
@@ -126,7 +129,7 @@ async function previewOf(
     ]);
     return { graph: drawn.graph, measures: measured.measures, remarks: measured.remarks };
   }
-  const request = { graph: graph.name, files: [] as AskedFile[], examples: [] as string[] };
+  const request = { graph: graph.name, files: [] as RequestFile[], examples: [] as string[] };
   if (graph.kind === 'example') request.examples.push(graph.name);
   if (graph.kind === 'file') request.files.push(...files);
   if (graph.kind === 'generated') {

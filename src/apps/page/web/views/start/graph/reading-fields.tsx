@@ -1,13 +1,13 @@
 import { useMemo, useState } from 'preact/hooks';
-import { flagOf } from '../../../../../../base/errors/index.ts';
+import { toFlag } from '../../../../../../base/errors/index.ts';
 import { readingFlags } from '../../../../../../graph/formats/reading.ts';
-import type { AskedFile } from '../check.ts';
+import type { RequestFile } from '../check.ts';
 import { takesReading } from '../contents.ts';
-import { Folded, SchemaField } from '../field.tsx';
+import { CollapsibleSection, SchemaField } from '../field.tsx';
 import type { GraphChoice } from '../form.ts';
 import type { ServerProblem } from '../problems.ts';
-import { propertiesOf } from '../schema.ts';
-import type { Given } from '../use-contents.ts';
+import { parseSchemaProperties } from '../schema.ts';
+import type { OpenedFile } from '../use-contents.ts';
 
 type Texts = Readonly<Record<string, string>>;
 
@@ -20,14 +20,14 @@ export interface FileReading {
   /** The same options as command-line flags. */
   readonly flags: string;
   /** The graph's file with its parsing options. Other opened files are omitted, because they may need different options. */
-  readonly files: readonly AskedFile[];
+  readonly files: readonly RequestFile[];
   readonly onChange: (texts: Texts) => void;
 }
 
 const NONE: Texts = {};
 
 /** Stores parsing options for each opened file, and returns the options for the selected graph's file. */
-export function useReading(graph: GraphChoice | null, opened: readonly Given[]): FileReading {
+export function useReading(graph: GraphChoice | null, opened: readonly OpenedFile[]): FileReading {
   const given = opened.find(
     ({ contents }) => graph?.kind === 'file' && contents.graphs.includes(graph.name),
   );
@@ -38,7 +38,7 @@ export function useReading(graph: GraphChoice | null, opened: readonly Given[]):
     const reading = Object.fromEntries(filled);
     const typed = filled.map(([field, text]) => [
       field,
-      SWITCHES.includes(field) ? text === 'true' : text,
+      BOOLEAN_FIELDS.includes(field) ? text === 'true' : text,
     ]);
     return {
       file: given && takesReading(given.name) ? given.name : undefined,
@@ -50,7 +50,7 @@ export function useReading(graph: GraphChoice | null, opened: readonly Given[]):
   }, [given, texts]);
 }
 
-const SWITCHES = ['header', 'comments'];
+const BOOLEAN_FIELDS = ['header', 'comments'];
 
 /** The inputs for a graph file's parsing options. The section expands automatically if the server rejects the file. */
 export function ReadingFields({
@@ -64,31 +64,31 @@ export function ReadingFields({
   problems: readonly ServerProblem[];
 }) {
   if (file === undefined) return null;
-  const own = problems.filter((problem) => problem.file === file);
+  const fileProblems = problems.filter((problem) => problem.file === file);
   return (
-    <Folded
+    <CollapsibleSection
       title="How to read the file"
       says={flags || 'detected automatically'}
-      isOpen={own.length > 0}
+      isOpen={fileProblems.length > 0}
     >
       <div class="fields">
-        {Object.entries(propertiesOf(schema)).map(([field, one]) => (
+        {Object.entries(parseSchemaProperties(schema)).map(([field, fieldSchema]) => (
           <SchemaField
             key={field}
             name={field}
-            schema={one}
+            schema={fieldSchema}
             value={texts[field] ?? ''}
             // Show the flag, because error messages refer to the option by its flag.
             help={
               <>
-                <code>{flagOf(field)}</code>: {one.description}
+                <code>{toFlag(field)}</code>: {fieldSchema.description}
               </>
             }
-            problem={own.find((problem) => problem.field === field)?.text}
+            problem={fileProblems.find((problem) => problem.field === field)?.text}
             onInput={(text) => onChange({ ...texts, [field]: text })}
           />
         ))}
       </div>
-    </Folded>
+    </CollapsibleSection>
   );
 }

@@ -1,0 +1,155 @@
+/**
+ * Applies the self-descriptions of timed protocols (methods, caveats and features) to the rows in which those protocols
+ * ran.
+ */
+import { parseAmount } from '../../base/schema/units.ts';
+import type { Caveat, ConditionalText } from '../../model/protocols/description.ts';
+import type { StoredDescription } from '../../model/protocols/stored-description.ts';
+import type { TimedKind } from '../../simulation/record/timed-outcomes.ts';
+import { listText } from '../answer/format.ts';
+import { FAULTS, hasFault } from '../results/faults.ts';
+
+/** The row fields that determine which statements in a protocol's description apply. */
+export interface DescribedRow {
+  readonly timedKind?: TimedKind;
+  readonly settings: Readonly<Record<string, number | string>>;
+  readonly parameterValues: Readonly<Record<string, number | string>>;
+}
+
+/** Returns a parameter, a setting or a fault of a row as a number. Durations are in milliseconds. */
+function readNumber(row: DescribedRow, name: string): number {
+  const { settings, parameterValues } = row;
+  if (Object.hasOwn(parameterValues, name)) {
+    const value = parameterValues[name];
+    if (typeof value === 'number') return value;
+    return value === 'true' ? 1 : (parseAmount(value, 'duration') ?? 0) / 1000;
+  }
+  const fault = FAULTS.find((known) => known === name);
+  if (fault !== undefined) return Number(hasFault(row, fault));
+  return Number(settings[name === 'warmUp' ? 'warm_up_ms' : name] ?? 0);
+}
+
+function holds(row: DescribedRow, { when = {} }: ConditionalText): boolean {
+  return Object.entries(when).every(([name, wanted]) => {
+    const value = readNumber(row, name);
+    return typeof wanted === 'boolean' ? (value !== 0) === wanted : value < wanted.below;
+  });
+}
+
+/** Returns the methods sentences of the protocols in these rows, without duplicates. */
+export function methodSentences(rows: readonly DescribedRow[]): string[] {
+  const all = rows.flatMap((row) => row.timedKind?.description?.methods ?? []);
+  const textOf = (method: string | ConditionalText) =>
+    typeof method === 'string' ? method : method.text;
+  const applicable = new Set(
+    rows.flatMap((row) =>
+      (row.timedKind?.description?.methods ?? [])
+        .filter((method) => typeof method === 'string' || holds(row, method))
+        .map(textOf),
+    ),
+  );
+  // Keep the order of the descriptions, regardless of which row comes first.
+  return [...new Set(all.map(textOf))].filter((text) => applicable.has(text));
+}
+
+/** Returns the caveats of a row that apply to its runs. */
+function findCaveats(row: DescribedRow, isWanted: (caveat: Caveat) => boolean): Caveat[] {
+  const { caveats = [] } = row.timedKind?.description ?? {};
+  return caveats.filter((caveat) => isWanted(caveat) && holds(row, caveat));
+}
+
+/** Returns one sentence per caveat, naming the protocols that it applies to. */
+function stateCaveats(rows: readonly DescribedRow[], isWanted: (caveat: Caveat) => boolean) {
+  const found = rows.flatMap((row) =>
+    findCaveats(row, isWanted).map(({ text }) => ({ text, protocol: `${row.settings.protocol}` })),
+  );
+  return Array.from(
+    Map.groupBy(found, ({ text }) => text),
+    ([text, same]) => {
+      const protocols = new Set(same.map(({ protocol }) => protocol));
+      return `With ${listText([...protocols])}, ${text}.`;
+    },
+  );
+}
+
+/** Returns the caveats of these rows that apply to all outcomes. */
+export function generalCaveats(rows: readonly DescribedRow[]): string[] {
+  return stateCaveats(rows, ({ about }) => about === undefined);
+}
+
+/** Returns the caveats of these rows that concern the values of the given outcomes. */
+export function outcomeCaveats(
+  rows: readonly DescribedRow[],
+  outcomes: readonly string[],
+): string[] {
+  return stateCaveats(
+    rows,
+    ({ about = [], explainsAbsence }) =>
+      !explainsAbsence && about.some((name) => outcomes.includes(name)),
+  );
+}
+
+/** Returns the reasons, as declared by the protocols, why even longer runs would lack the given outcome. */
+export function absenceCaveats(rows: readonly DescribedRow[], outcome: string): string[] {
+  return stateCaveats(
+    rows,
+    ({ about = [], explainsAbsence = false }) => explainsAbsence && about.includes(outcome),
+  );
+}
+
+/**
+ * Maps each full-view outcome that only some protocols have to the description field that declares the required
+ * feature.
+ */
+const FEATURES: ReadonlyMap<string, 'probes' | 'suspects'> = new Map([
+  ['false_suspicions', 'probes'],
+  ['first_suspect_ms', 'suspects'],
+]);
+
+/** The outcomes of a run that reveal whether nodes send probes and raise suspicions. */
+interface ObservedRun {
+  readonly false_suspicions?: number;
+  readonly first_suspect_ms?: number | null;
+  readonly first_dead_ms?: number | null;
+}
+
+/**
+ * Adds the features observed in runs to a protocol's description. For example, a protocol with failed probes evidently
+ * probes, regardless of what it declares.
+ */
+export function withObserved(kind: TimedKind, runs: readonly ObservedRun[]): TimedKind {
+  if (kind.views !== 'full') return kind;
+  const description: StoredDescription = {
+    ...kind.description,
+    ...(runs.some((run) => run.false_suspicions) && { probes: true }),
+    ...(runs.some((run) => run.first_suspect_ms !== run.first_dead_ms) && { suspects: true }),
+  };
+  return { ...kind, description };
+}
+
+/**
+ * Checks whether a full-view outcome is meaningful for a row's protocol. Without probes, there are no false suspicions.
+ * Without a suspect state, the time of the first suspicion equals the time of the first death.
+ */
+export function isMeaningful(
+  { timedKind }: Pick<DescribedRow, 'timedKind'>,
+  outcome: string,
+): boolean {
+  const feature = FEATURES.get(outcome);
+  return (
+    feature === undefined ||
+    timedKind?.views !== 'full' ||
+    timedKind.description?.[feature] === true
+  );
+}
+
+/** Returns the feature that an outcome requires, if the protocol explicitly declares that it lacks that feature. */
+export function findMissingFeature(
+  timedKind: Partial<TimedKind> | undefined,
+  outcome: string,
+): 'probes' | 'suspects' | undefined {
+  const feature = FEATURES.get(outcome);
+  const isDenied =
+    feature && timedKind?.views === 'full' && timedKind.description?.[feature] === false;
+  return isDenied ? feature : undefined;
+}

@@ -1,0 +1,41 @@
+import { excerpt } from '../../base/errors/index.ts';
+import type { Start } from '../../model/index.ts';
+import type { SimulationSpec } from '../../simulation/plan/index.ts';
+
+/** Descriptions of how the runs of a simulation start on one graph. */
+export interface StartTexts {
+  /** For example "random" or "source", or "random each run" if each run draws new values. */
+  readonly start: string;
+  /** The population that intervals apply to: "further runs on the same graph with the same start values". */
+  readonly furtherRuns: string;
+}
+
+const RUNS = 'further runs on the same graph';
+
+/**
+ * Describes how runs start. `redraw: run` only affects random starts, not a named source.
+ *
+ * @param named the node ids of the sources as given in the spec, if there are several
+ */
+export function describeStart(
+  start: Start,
+  redraw: SimulationSpec['redraw'],
+  named?: SimulationSpec['source'],
+): StartTexts {
+  const redrawsEachRun = redraw === 'run';
+  if (start.kind === 'source') {
+    const { count = 1 } = start;
+    const which = typeof start.source === 'object' ? ` (${excerpt(String(named))})` : '';
+    const source = count === 1 ? 'source' : `${count} sources${which}`;
+    const node = count === 1 ? 'informed node' : 'informed nodes';
+    return redrawsEachRun && start.source === 'random'
+      ? {
+          start: `random ${source} each run`,
+          furtherRuns: `${RUNS}, each from ${count === 1 ? 'a ' : ''}newly drawn ${node}`,
+        }
+      : { start: source, furtherRuns: `${RUNS} from the same ${node}` };
+  }
+  return redrawsEachRun && start.kind === 'random'
+    ? { start: 'random each run', furtherRuns: `${RUNS}, each with newly drawn start values` }
+    : { start: start.kind, furtherRuns: `${RUNS} with the same start values` };
+}

@@ -1,0 +1,58 @@
+import { describeRuns } from '../../simulation/index.ts';
+import { CONNECTION_COLUMNS } from '../../simulation/record/describe-runs.ts';
+import type { Cell } from '../../simulation/storage/index.ts';
+import type { StoredSimulation } from './simulations.ts';
+
+/** Maps each field of a simulation to the distinct values that the field has across the simulation's runs. */
+export type Fields = ReadonlyMap<string, readonly Cell[]>;
+
+/** Fields to omit: they differ only when another field does, or the list of simulations already shows them. */
+const IMPLIED = ['id', 'version', 'nodes', 'edges'];
+/** Maximum number of executions to read, since sweeps may be long. */
+const MAX_EXECUTIONS = 1000;
+
+/** Collects the fields of a simulation. The result is empty if the simulation has no manifest. */
+export function collectFields({ manifest }: Pick<StoredSimulation, 'manifest'>): Fields {
+  const fields = new Map<string, Cell[]>();
+  if (manifest === null) return fields;
+  const { columns, cellsOf } = describeRuns(manifest);
+  const add = (name: string, value: Cell) => {
+    const values = fields.get(name) ?? [];
+    fields.set(name, values);
+    if (!values.includes(value)) values.push(value);
+  };
+  for (const [index, parameters] of manifest.executions.slice(0, MAX_EXECUTIONS).entries()) {
+    for (const name of ['factor', 'priorPartnerFactor', 'weightingParamA']) {
+      const value = parameters[name];
+      // Values that are not numbers have a separate column.
+      add(name, typeof value === 'number' ? value : null);
+    }
+    const cells = cellsOf(manifest.graphs[0]?.name ?? '', index + 1);
+    for (const { name } of columns) {
+      if (!IMPLIED.includes(name) && name !== 'graph_hash') add(name, cells[name]);
+    }
+  }
+  // These counts differ between graphs, so use their sum for the simulation.
+  for (const column of CONNECTION_COLUMNS.filter((name) => fields.has(name))) {
+    const counts = manifest.graphs.map(({ name }) => Number(cellsOf(name, 1)[column]));
+    fields.set(column, [counts.reduce((sum, count) => sum + count, 0)]);
+  }
+  for (const { name, sha256 } of manifest.graphs) add(`graph ${name}`, sha256.slice(0, 8));
+  return fields;
+}
+
+/**
+ * Returns the names of fields in which these simulations differ. Graphs are only compared with graphs of the same name.
+ */
+export function differingFields(simulations: readonly Fields[]): string[] {
+  const names = new Set(simulations.flatMap((fields) => [...fields.keys()]));
+  return [...names].filter((name) => {
+    const known = simulations.filter((fields) => fields.has(name) || !name.startsWith('graph '));
+    return new Set(known.map((fields) => formatFieldValues(fields.get(name)))).size > 1;
+  });
+}
+
+/** Formats the values of a field, such as "1.5, 3". */
+export function formatFieldValues(values: readonly Cell[] | undefined): string {
+  return (values ?? []).map((value) => value ?? '-').join(', ') || '-';
+}

@@ -1,0 +1,266 @@
+import { setImmediate } from 'node:timers/promises';
+import { GossipError } from '../../base/errors/index.ts';
+import { VERSION } from '../../base/runtime/index.ts';
+import {
+  type CompletedRun,
+  createExecutor,
+  createRecorder,
+  createRunRecord,
+  describeRuns,
+  listLeadingColumns,
+  openDrawer,
+  type RecordedExecution,
+  type RecordingExecutor,
+  recordRounds,
+} from '../../simulation/index.ts';
+import {
+  type Manifest,
+  parseManifest,
+  rulesOf,
+  runsPerBlockOf,
+  type SimulationPlan,
+} from '../../simulation/plan/index.ts';
+import { LATEST_RULES } from '../../simulation/plan/rules.ts';
+import { evaluateStoredTrace } from '../../simulation/run/live.ts';
+import {
+  type Content,
+  csvRecords,
+  firstLines,
+  manifestKey,
+  parseBlockKey,
+  type RunRow,
+  recordLine,
+  rowOfRecord,
+  runsCsvKey,
+  runsCsvLine,
+  type Storage,
+} from '../../simulation/storage/index.ts';
+import { type Difference, firstDifference, lineDifference } from './difference.ts';
+import { type RebuildOptions, rebuildSimulation } from './rebuilt-simulation.ts';
+import { readObject, type StoredRun } from './stored-run.ts';
+
+/**
+ * Repeats finished runs in memory, using the manifests of their simulations. For each run, yields the first difference
+ * between the stored and the new results, or null if they are byte-identical. The run's line of runs.csv is compared
+ * too. A live run cannot be repeated, so its results are recomputed from its trace; if the trace is missing or invalid,
+ * an error is yielded.
+ *
+ * @throws GossipError `input` if a simulation cannot be repeated, because its manifest, graph or strategy is missing
+ */
+export async function* repeatRuns(
+  storage: Storage,
+  runs: readonly StoredRun[],
+  options: RebuildOptions,
+): AsyncGenerator<Difference | GossipError | null> {
+  let compare: Compare | null = null;
+  let folder: string | null = null;
+  const executor = recordRounds(createExecutor());
+  const close = () => void executor.close();
+  options.signal.addEventListener('abort', close);
+  try {
+    for (const run of runs) {
+      if (compare === null || run.folder !== folder) {
+        compare = await createComparer(storage, run.folder, executor.execute, options);
+        folder = run.folder;
+      }
+      yield await compare(run);
+      // Gives the event loop time to handle Ctrl-C.
+      await setImmediate();
+      options.signal.throwIfAborted();
+    }
+  } catch (error) {
+    options.signal.throwIfAborted();
+    throw error;
+  } finally {
+    options.signal.removeEventListener('abort', close);
+    await executor.close();
+  }
+}
+
+type Compare = (run: StoredRun) => Promise<Difference | GossipError | null>;
+
+/** Creates a function that repeats a run of one simulation and compares it with the stored results. */
+async function createComparer(
+  storage: Storage,
+  folder: string,
+  execute: RecordingExecutor['execute'],
+  options: RebuildOptions,
+): Promise<Compare> {
+  const { signal, notice } = options;
+  const key = manifestKey(folder);
+  const place = `${storage.describe()}/${key}`;
+  const manifest = parseManifest(await readObject(storage, key), place);
+  if (rulesOf(manifest) > LATEST_RULES) {
+    notice(
+      `${folder} was run by gossip ${manifest.versions.gossip}; this version (${VERSION.gossip}) has different simulation rules, so the ${manifest.spec.live ? 'outcomes may' : 'runs'} differ`,
+    );
+  }
+  const { plan, executionOf } = await rebuildSimulation(storage, folder, manifest, options);
+  const compareRun = runsPerBlockOf(manifest) === null ? compareObjects : compareLines;
+  const compare = compareRun(storage, { plan, manifest, signal, notice });
+  const compareRow = await createCompareRow(storage, manifest, folder);
+
+  return async (run) => {
+    const graph = manifest.graphs.findIndex(({ name }) => name === run.graph);
+    const { repetitions } = plan.spec;
+    const isPlanned = graph >= 0 && run.execution <= plan.executions.length;
+    if (!isPlanned || run.run > repetitions) return unplanned(run);
+    const { setup, recorded } = await executionOf(graph, run.execution);
+    const outcome = plan.spec.live
+      ? await evaluateStoredTrace(
+          storage,
+          { ...recorded.place, folder, run: run.run },
+          setup.host,
+        ).catch(asInputError)
+      : await execute(setup, run.run);
+    if (outcome instanceof GossipError) return outcome;
+    const difference = await compare(run, graph, recorded, outcome);
+    if (difference !== null) return difference;
+    const record = (graph * plan.executions.length + run.execution - 1) * repetitions + run.run;
+    return compareRow(record, rowOfRecord(createRunRecord(recorded, run.run, outcome)));
+  };
+}
+
+function asInputError(error: unknown): GossipError {
+  if (error instanceof GossipError && error.code === 'input') return error;
+  throw error;
+}
+
+function unplanned({ key }: StoredRun): Difference {
+  return { key, where: '', stored: 'a run', played: 'nothing: its manifest has no such run' };
+}
+
+/** Compares the stored results of a run with the results of repeating it. Resolves to null if they are equal. */
+type CompareRun = (
+  run: StoredRun,
+  /** The graph's index in the plan. */
+  graph: number,
+  recorded: RecordedExecution,
+  outcome: CompletedRun,
+) => Promise<Difference | null>;
+
+interface Comparison {
+  readonly plan: SimulationPlan;
+  readonly manifest: Manifest;
+  readonly signal: AbortSignal;
+  readonly notice: (text: string) => void;
+}
+
+/** Creates the comparison function for runs that are stored as separate objects. */
+function compareObjects(
+  storage: Storage,
+  { plan, manifest, signal, notice }: Comparison,
+): CompareRun {
+  const { objects, storage: memory } = createMemoryStorage();
+  const drawers = new Map<number, ReturnType<typeof openDrawer>>();
+  return async (run, graph, recorded, outcome) => {
+    if (!drawers.has(graph)) {
+      drawers.clear();
+      drawers.set(graph, openDrawer(plan, manifest, graph, { storage: memory, signal, notice }));
+    }
+    objects.clear();
+    await createRecorder(memory, recorded, await drawers.get(graph)!).record(run.run, outcome);
+    if (!objects.has(run.key)) {
+      return {
+        key: run.key,
+        where: '',
+        stored: 'a run',
+        played: 'nothing: the repeated run is stored under a different key',
+      };
+    }
+    // Compare histories first, because a difference in a specific round is more informative than a difference in the
+    // final result.
+    for (const [key, repeated] of [...objects].sort(([a], [b]) => rank(a) - rank(b))) {
+      const difference = firstDifference(key, await storage.get(key), repeated);
+      if (difference !== null) return difference;
+    }
+    return null;
+  };
+}
+
+function rank(key: string): number {
+  return /_(node_value_history\.json|changes\.jsonl)$/.test(key) ? 0 : 1;
+}
+
+/** Creates the comparison function for runs that are stored as lines of blocks. It caches the most recently read block. */
+function compareLines(storage: Storage, { manifest }: Comparison): CompareRun {
+  let cached: { readonly key: string; readonly lines: readonly string[] } | null = null;
+  return async (run, _graph, recorded, outcome) => {
+    if (cached?.key !== run.key) {
+      const bytes = await storage.get(run.key);
+      cached = { key: run.key, lines: new TextDecoder().decode(bytes ?? undefined).split('\n') };
+    }
+    const position = (run.execution - 1) * manifest.spec.repetitions + run.run;
+    const index = position - (parseBlockKey(run.key)?.first ?? 1);
+    const stored = cached.lines[index];
+    const bytes = stored === undefined ? null : Buffer.from(`${stored}\n`);
+    const repeated = Buffer.from(recordLine(createRunRecord(recorded, run.run, outcome)));
+    const found = firstDifference(run.key, bytes, repeated);
+    return found && { ...found, where: `line ${index + 1}, ${found.where}`.replace(/, $/, '') };
+  };
+}
+
+/**
+ * Creates a function that compares a run with its record in runs.csv, if that file exists. Records are numbered from 1;
+ * record 0 is the header.
+ */
+async function createCompareRow(
+  storage: Storage,
+  manifest: Manifest,
+  folder: string,
+): Promise<(record: number, row: RunRow) => Difference | null> {
+  const key = runsCsvKey(folder);
+  const table = await storage.get(key);
+  if (table === null) return () => null;
+  const records = [...csvRecords(new TextDecoder().decode(table))];
+  const lines = firstLines(records);
+  const { columns, cellsOf } = describeRuns(manifest);
+  const further = manifest.format === 1 ? [] : columns.map(({ name }) => name);
+  const names = [...listLeadingColumns([manifest]), ...further];
+  const { executions, graphs, spec } = manifest;
+  const wholeTable = 1 + graphs.length * executions.length * spec.repetitions;
+  const last = records.length - 1;
+  return (record, row) => {
+    if (records[last] === null && record >= last) {
+      const stored = 'a quote or the end of the line is missing';
+      return { key, where: `line ${lines[last]}`, stored, played: 'a run' };
+    }
+    const wrongHeader = lineDifference(key, 1, names, records[0] ?? null, names);
+    if (wrongHeader !== null) return wrongHeader;
+    if (records.length > wholeTable) {
+      const repeated = 'nothing: its manifest has no such run';
+      return { key, where: `line ${lines[wholeTable]}`, stored: 'a run', played: repeated };
+    }
+    const text = runsCsvLine({ ...row, ...cellsOf(row.graph, row.execution) }, names);
+    const repeated = csvRecords(text).next().value!;
+    const line = lines[Math.min(record, records.length)];
+    return lineDifference(key, line, names, records[record] ?? null, repeated);
+  };
+}
+
+/** Creates a write-only storage in memory, and returns it with its objects. */
+function createMemoryStorage(): { objects: Map<string, Uint8Array>; storage: Storage } {
+  const objects = new Map<string, Uint8Array>();
+  async function* nothing() {}
+  return {
+    objects,
+    storage: {
+      async put(key, content) {
+        objects.set(key, toBytes(content));
+        return true;
+      },
+      get: async () => null,
+      async remove(key) {
+        objects.delete(key);
+      },
+      list: nothing,
+      folders: nothing,
+      describe: () => 'memory',
+    },
+  };
+}
+
+function toBytes(content: Content): Uint8Array {
+  if (typeof content === 'string') return Buffer.from(content);
+  return content instanceof Uint8Array ? content : Buffer.concat(content);
+}

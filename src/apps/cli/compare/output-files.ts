@@ -1,0 +1,124 @@
+import { writeFile } from 'node:fs/promises';
+import { extname } from 'node:path';
+import { type Command, InvalidArgumentError } from 'commander';
+import { type Comparison, splitByKind } from '../../../analysis/compare/index.ts';
+import type { LiveSummary } from '../../../analysis/live/index.ts';
+import { inputError, shellWord } from '../../../base/errors/index.ts';
+import type { CompletedSimulation } from '../../../simulation/index.ts';
+import {
+  checkParentFolder,
+  type Storage,
+  writeAtomically,
+} from '../../../simulation/storage/index.ts';
+import { notice } from '../terminal/print.ts';
+import { formatComparison } from './print.ts';
+
+/** Names of the flags in OutputFileFlags. */
+export const OUTPUT_FILE_FLAGS = ['report', 'figures', 'allFigures', 'table'] as const;
+
+/** Matches the file extensions that --table supports. */
+export const TABLE_FILE = /\.(tex|md|csv)$/;
+
+/** Adds the flags of all commands that write reports. */
+export function addOutputFileOptions(command: Command): Command {
+  return command
+    .option('--report <file.html>', 'write an HTML report with figures, tables and methods')
+    .option(
+      '--figures <folder>',
+      'write the main figures for a paper, as SVG and PDF, with their captions',
+    )
+    .option(
+      '--all-figures',
+      'with --figures: write all figures, in both one-column and two-column widths',
+    )
+    .option('--table <file>', 'write the tables for a paper, as .tex, .md or .csv', (file) => {
+      if (TABLE_FILE.test(file)) return file;
+      throw new InvalidArgumentError('It must end in .tex, .md or .csv.');
+    });
+}
+
+/** The flags that select the output files of a comparison. */
+export interface OutputFileFlags {
+  /** The file of the report. */
+  readonly report?: string;
+  /** The folder of the figures. */
+  readonly figures?: string;
+  /** Whether to write every figure in both widths. */
+  readonly allFigures?: boolean;
+  /** The file of the tables. Its extension selects the format. */
+  readonly table?: string;
+}
+
+/**
+ * Checks, before any run starts, that the output files can be written. Throws GossipError `input` if a folder does not
+ * exist.
+ */
+export function checkOutputFiles({ report, figures, allFigures, table }: OutputFileFlags): void {
+  if (allFigures && figures === undefined)
+    throw inputError(
+      '--all-figures needs a folder: add --figures FOLDER, or the field figures in a study',
+    );
+  if (report !== undefined) checkParentFolder(report);
+  if (table !== undefined) checkParentFolder(table);
+}
+
+/**
+ * Writes the requested report, figures and tables for a comparison, using run data from `storages`.
+ *
+ * @param comparison null if all runs were late (a host fell behind its clock)
+ * @param more extra arguments that are needed to reproduce the runs; the report appends them to the command line that
+ * it shows
+ */
+export async function writeOutputFiles(
+  comparison: Comparison | null,
+  { report, figures, allFigures = false, table }: OutputFileFlags,
+  storages: readonly Storage[],
+  more: readonly string[] = [],
+  live?: LiveSummary,
+): Promise<void> {
+  if (table !== undefined) {
+    const format = ({ '.tex': 'latex', '.md': 'markdown', '.csv': 'csv' } as const)[
+      extname(table)
+    ]!;
+    await writeAtomically(table, (path) =>
+      writeFile(path, formatComparison(comparison, format, live)),
+    );
+    console.error(`Table: ${table}`);
+  }
+  if (report === undefined && figures === undefined) return;
+  const { hasOverviews, readFigureData, writeFigures, writeReport } = await import(
+    '../../../analysis/report/index.ts'
+  );
+  // Only the figures of rankings and of timed runs need the curves of the runs and the measures of the graphs.
+  const isNeeded = splitByKind(comparison).some((part) => part.isRanked || hasOverviews(part));
+  const read =
+    comparison !== null && (report !== undefined || allFigures || isNeeded)
+      ? await readFigureData(comparison, storages, notice)
+      : { spreads: [], measures: [] };
+  const figureData = { ...read, live };
+  if (report !== undefined) {
+    const command = ['gossip', ...process.argv.slice(2), ...more].map(shellWord).join(' ');
+    await writeReport(comparison, { ...figureData, command }, report);
+    console.error(`Report: ${report}`);
+  }
+  if (figures !== undefined) {
+    const files = await writeFigures(comparison, figureData, figures, allFigures);
+    console.error(
+      `Figures: ${files.length} files in ${figures}${allFigures ? '' : ' (--all-figures writes all figures, in two widths)'}`,
+    );
+  }
+}
+
+/**
+ * Returns the --seed arguments that reproduce these simulations, or an empty array if the command line already
+ * determines the seed or the simulations have different seeds.
+ */
+export function seedArguments(
+  simulations: readonly CompletedSimulation[],
+  { seed, from }: { readonly seed?: unknown; readonly from?: string },
+): string[] {
+  const seeds = new Set(simulations.map(({ plan }) => plan.seed));
+  return seed === undefined && from === undefined && seeds.size === 1
+    ? ['--seed', `${[...seeds][0]}`]
+    : [];
+}

@@ -1,0 +1,147 @@
+import type { Command, Option } from 'commander';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { gossip } from '../command.fixture.ts';
+import { COMMANDS } from '../main.ts';
+import { isList } from './validate-flags.ts';
+
+/** The words that call a command, and its definition. */
+interface Called {
+  readonly words: readonly string[];
+  readonly command: Command;
+}
+
+/**
+ * Returns the subcommands to test. One family of graphs is enough, since all share their flags except for parameters.
+ */
+const childrenOf = (command: Command) =>
+  command.name() === 'generate' ? command.commands.slice(0, 1) : command.commands;
+
+/** Returns all commands and subcommands. */
+async function allCommands(): Promise<Called[]> {
+  const below = (words: readonly string[], command: Command): Called[] => [
+    { words, command },
+    ...childrenOf(command).flatMap((child) => below([...words, child.name()], child)),
+  ];
+  const loaded = Object.entries(COMMANDS).map(async ([name, load]) =>
+    below(
+      [name],
+      (await load())(() => {}),
+    ),
+  );
+  return (await Promise.all(loaded)).flat();
+}
+
+/** Finds a valid value for an option, among some texts and the words of its description. */
+function valuesFor(option: Option): string[] {
+  if (option.isBoolean() || option.negate) return [];
+  const words = [
+    '1',
+    '2',
+    'x',
+    'x=1',
+    'feedback,counter,2',
+    'true',
+    '1Gi',
+    'http://localhost',
+    's3://bucket',
+  ];
+  const choices = option.argChoices ?? option.description.split(/[\s:,(;]+/);
+  const found = [...words, ...choices].find((text) => {
+    try {
+      option.parseArg?.(text, undefined as never);
+      return true;
+    } catch {
+      return false;
+    }
+  });
+  assert.ok(found !== undefined, `a value for ${option.flags}`);
+  return [found as string];
+}
+
+/** Returns the required flags of a command, with values. */
+function neededBy({ options }: Command): string[] {
+  const needed = options.filter(({ mandatory }) => mandatory);
+  return needed.flatMap((option) => [option.long!, ...valuesFor(option)]);
+}
+
+async function refused(args: readonly string[], ...words: string[]): Promise<void> {
+  const { code, stdout, stderr } = await gossip(...args);
+  assert.equal([code, stdout], [2, ''], `${args.join(' ')}: ${stderr}`);
+  for (const word of words) assert.match(stderr, word);
+  assert.not.match(stderr, /^ +at /m);
+}
+
+const commands = await allCommands();
+
+for (const { words, command } of commands) {
+  for (const option of command.options) {
+    const flag = option.long!;
+    const name = `gossip ${words.join(' ')} ${flag}`;
+    const value = valuesFor(option);
+
+    if (value.length > 0) {
+      test(`${name}: rejects an empty or missing value`, async () => {
+        for (const empty of [[flag, ''], [`${flag}=`], [flag, ' ']]) {
+          await refused([...words, ...empty], flag, 'is empty');
+        }
+        if (option.required) await refused([...words, flag, flag], flag, 'has no value');
+      });
+    }
+
+    test(`${name}: ${isList(option) ? 'accepts' : 'rejects'} a second value`, async () => {
+      if (!isList(option)) {
+        await refused([...words, flag, ...value, flag, ...value], flag, 'is given twice');
+        return;
+      }
+      const parse = option.parseArg as (text: string, before?: unknown) => object;
+      const once = parse(value[0]);
+      const twice = parse(`${value[0]}2`, once);
+      const count = (all: object) => Object.values(all).flat().length;
+      assert.is(count(twice), 2 * count(once));
+    });
+
+    if (option.flags.includes(',…')) {
+      test(`${name}: rejects an empty item`, () =>
+        refused([...words, flag, `${value[0]},,${value[0]}`], flag, 'empty item'));
+    }
+  }
+
+  for (const [place, argument] of command.registeredArguments.entries()) {
+    test(`gossip ${words.join(' ')}: rejects an empty ${argument.name()}`, () => {
+      const before = Array(place).fill('x');
+      return refused([...words, ...neededBy(command), ...before, ''], argument.name(), 'is empty');
+    });
+  }
+}
+
+test('rejects an unknown flag, and suggests another one only if it is similar', async () => {
+  for (const { words, command } of commands) {
+    const args = [...words, ...neededBy(command)];
+    const { stderr } = await gossip(...args, '--xyzzy');
+    assert.match(stderr, "unknown option '--xyzzy'");
+    assert.not.match(stderr, /did you mean/i);
+    for (const { long } of command.options) {
+      const wrong = `${long}s`;
+      if (command.options.some((option) => option.long === wrong)) continue;
+      const { code, stderr } = await gossip(...args, wrong);
+      assert.is(code, 2);
+      if (long!.length > 5)
+        assert.match(stderr, `unknown option '${wrong}'; did you mean ${long}?`);
+    }
+  }
+});
+
+test('suggests flags also for a single dash and for --flag=value', async () => {
+  for (const wrong of ['-repetitions', '--repetition=5']) {
+    await refused(['run', wrong], `unknown option '${wrong}'; did you mean --repetitions?`);
+  }
+});
+
+test('rejects an unknown command, and suggests another one only if it is similar', async () => {
+  await refused(['resuls'], "unknown command 'resuls'; did you mean results?");
+  const { stderr } = await gossip('xyzzy');
+  assert.not.match(stderr, /did you mean/i);
+});
+
+test.run();

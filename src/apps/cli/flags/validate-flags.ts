@@ -1,0 +1,43 @@
+import type { EventEmitter } from 'node:events';
+import type { Command, Option } from 'commander';
+import { inputError } from '../../../base/errors/index.ts';
+
+/** Returns whether a flag takes a list, so that it may be given several times. Help shows it as <a,b,…>. */
+export function isList({ flags, variadic }: Option): boolean {
+  return variadic || flags.includes('…');
+}
+
+/**
+ * Makes a command reject empty flags and arguments, repeated flags that do not take a list, and flags whose value is
+ * missing (commander would use the next flag as the value). Each problem is thrown as a GossipError `input` that names
+ * the flag.
+ */
+export function addFlagValidation(command: Command): void {
+  const given = new Set<Option>();
+  for (const option of command.options) {
+    const reject = (problem: string) => {
+      throw inputError(`${option.long} ${problem}`);
+    };
+    const check = (value: string | null | undefined) => {
+      if (given.has(option) && !isList(option)) reject('is given twice: specify it only once');
+      given.add(option);
+      // The flag has no value, or its optional value was left out.
+      if (typeof value !== 'string') return;
+      if (value.trim() === '') reject('is empty: add a value, or remove the flag');
+      if (command.options.some(({ long }) => long === value)) {
+        reject(`has no value: it is followed by the flag ${value}`);
+      }
+      if (option.flags.includes(',…') && value.split(',').some((item) => item.trim() === '')) {
+        reject(`has an empty item in ${JSON.stringify(value)}: remove the extra comma`);
+      }
+    };
+    // This must run before commander's own listener, which consumes the value.
+    (command as unknown as EventEmitter).prependListener(`option:${option.name()}`, check);
+  }
+  command.hook('preAction', (_, { args, registeredArguments }) => {
+    const empty = args.findIndex((text) => text.trim() === '');
+    if (empty === -1) return;
+    const { [empty]: argument = registeredArguments.at(-1) } = registeredArguments;
+    throw inputError(`the argument ${argument?.name()} is empty: add a value, or remove it`);
+  });
+}

@@ -1,0 +1,186 @@
+import { statSync } from 'node:fs';
+import { basename, resolve } from 'node:path';
+import { inputError, joinErrors } from '../../../base/errors/index.ts';
+import { nameFromFile, nameFromGraphFile, pickReading } from '../../../graph/formats/index.ts';
+import type { GraphSource } from '../../../graph/index.ts';
+import { readNodeData } from '../../../graph/node-data/index.ts';
+import { readNodeTables } from '../../../graph/node-data/read-node-table.ts';
+import { createNodeNames } from '../../../graph/node-names.ts';
+import { parseSelection } from '../../../model/faults/selection.ts';
+import type { Strategies } from '../../../model/strategies/index.ts';
+import { LISTABLE_SETTINGS, planCombinations } from '../../../simulation/plan/combinations.ts';
+import { nodesName } from '../../../simulation/plan/graphs/nodes-graph.ts';
+import {
+  isYaml,
+  type PlannedSimulation,
+  type Planning,
+  plainSimulation,
+  type Resources,
+  readResources,
+  type SimulationSource,
+  summarizeReadGraphs,
+} from '../../../simulation/plan/index.ts';
+import { readLatencyTables } from '../../../simulation/plan/latency/read-table.ts';
+import { listFlag } from '../flags/flags.ts';
+import { openCustomCode } from '../flags/named-code.ts';
+import { flagForField, parseNameFlag, type RunFlags } from '../flags/run-flags.ts';
+import { toSpecFields } from '../flags/setting-flags.ts';
+import { fileContext, notice, printRead } from '../terminal/print.ts';
+import { checkLivePlans } from './live.ts';
+
+/**
+ * Plans the Simulations in the given files. If the files contain none, plans a single simulation, defined by the flags,
+ * on all graphs. Flags with several values produce one simulation per combination.
+ *
+ * @throws GossipError `input` if a simulation cannot run
+ */
+export async function planFromFlags(
+  paths: readonly string[],
+  flags: RunFlags,
+): Promise<readonly PlannedSimulation[]> {
+  if (paths.length === 0 && (flags.nodes ?? flags.nodeTable) === undefined) {
+    throw inputError(
+      'no graphs: pass files or folders, such as examples/karate.yaml, or a number of nodes, such as --nodes 200',
+    );
+  }
+  const strategies = openCustomCode(flags);
+  const resources = await readResources(paths, pickReading(flags));
+  let planning: Planning | undefined;
+  try {
+    planning = await planAll(resources, strategies, paths, flags);
+  } finally {
+    const plans = planning?.planned.map(({ plan }) => plan);
+    printRead(summarizeReadGraphs(resources.graphs, plans));
+    for (const warning of [...resources.warnings, ...(planning?.warnings ?? [])]) notice(warning);
+  }
+  if (planning.problems.length > 0) throw joinErrors(planning.problems.map(({ error }) => error));
+  checkLivePlans(
+    planning.planned.map(({ plan }) => plan),
+    flags,
+  );
+  return planning.planned;
+}
+
+async function planAll(
+  { graphs, simulations }: Resources,
+  strategies: Strategies,
+  paths: readonly string[],
+  flags: RunFlags,
+): Promise<Planning> {
+  if (flags.name !== undefined && simulations.length > 1) {
+    throw inputError(
+      `--name cannot be combined with ${simulations.length} Simulations, which have their own names`,
+    );
+  }
+  if (paths.length > 0 && simulations.length + graphs.length === 0) {
+    throw inputError(
+      `there is no graph in ${paths.join(', ').slice(0, 200)}: pass a graph file, such as examples/karate.yaml`,
+    );
+  }
+  const { complete, implied } = await loadNodeData(flags);
+  const name = parseNameFlag(flags);
+  const given = Object.entries(
+    toSpecFields({
+      ...flags,
+      ...implied,
+      clock: parseClocks(flags, graphs),
+      source: parseSources(flags, graphs),
+    }),
+  );
+  const isListed = ([path]: [string, unknown]) =>
+    LISTABLE_SETTINGS.some((field) => field === path.split('.')[0]);
+  const isDefinedByFlags = simulations.length === 0;
+  const files = fileContext((path) => path);
+  return planCombinations({
+    strategies,
+    complete,
+    tables: await readLatencyTables(flags.latency, flags, files),
+    nodeTables: await readNodeTables(flags.nodeTable, files),
+    resources: {
+      graphs,
+      simulations: isDefinedByFlags ? [createDefaultSimulation(paths, flags)] : simulations,
+    },
+    values: Object.fromEntries(given.filter(isListed)),
+    groups: [
+      {
+        name,
+        algorithms: flags.algorithm ?? (isDefinedByFlags ? ['default'] : undefined),
+        fields: Object.fromEntries(given.filter((entry) => !isListed(entry))),
+        parameters: flags.parameter ?? {},
+        written: flagForField,
+      },
+    ],
+  });
+}
+
+/** Parses the values of --clock. Commas separate values, unless the whole string is the name of a node attribute. */
+function parseClocks({ clock }: RunFlags, graphs: readonly GraphSource[]) {
+  const text = `${clock?.rate}`;
+  if (!text.includes(',') || graphs.some((graph) => graph.numericAttributes?.has(text)))
+    return clock;
+  return listFlag(text).map((rate) => ({ rate: rate === '1' ? 1 : rate }));
+}
+
+/**
+ * Parses the values of --source. A list of selections produces one simulation per selection. Any other list names the
+ * source nodes of a single simulation.
+ */
+function parseSources({ source }: RunFlags, graphs: readonly GraphSource[]) {
+  const items = typeof source === 'string' ? listFlag(source) : [];
+  if (items.length < 2 || !items.every(parseSelection)) return source;
+  const isName = (name: string) =>
+    graphs.some((graph) => createNodeNames(graph).find(name).length > 0);
+  return [`${source}`, ...items].some(isName) ? source : items;
+}
+
+/** Creates a default Simulation that runs on all graphs. The flags later override its fields. */
+function createDefaultSimulation(
+  [first]: readonly string[],
+  { name, nodes, nodeTable }: RunFlags,
+): SimulationSource {
+  if (first === undefined) {
+    // With several values, use a generic base name, because each value later adds its own suffix.
+    const [value, ...more] = [nodes ?? nodeTable!].flat();
+    const derivedName =
+      typeof value === 'number' ? nodesName(value) : nameFromGraphFile(basename(value));
+    return plainSimulation(name ?? (more.length > 0 ? 'gossip' : derivedName), 'the command line');
+  }
+  const nameFrom =
+    isYaml(first) || statSync(first).isDirectory() ? nameFromFile : nameFromGraphFile;
+  return plainSimulation(name ?? nameFrom(basename(resolve(first))), 'the command line');
+}
+
+/** The keywords of --communities. Any other value names a file or an attribute. */
+const COMMUNITY_KEYWORDS = ['louvain', 'planted'];
+
+const CHOICES = {
+  communities:
+    'louvain, planted, or a file or a node attribute with the community of each node; a list may contain only louvain and planted',
+  values: 'a table or a node attribute with the value of each node',
+};
+
+/**
+ * Reads the files that --communities and --values name.
+ *
+ * @returns `complete`, a function that adds the data to a graph, and `implied`, the flag values that the data implies
+ * @throws GossipError `input` if a file is invalid, or if --start would not use the values
+ */
+async function loadNodeData({ communities: which, values, start = 'values' }: RunFlags) {
+  const words = which === undefined ? undefined : listFlag(which);
+  const communities = words?.every((word) => COMMUNITY_KEYWORDS.includes(word)) ? undefined : which;
+  if (values !== undefined && ![start].flat().includes('values'))
+    throw inputError(`--values cannot be combined with --start ${start}: remove one of them`);
+  const complete = await readNodeData(
+    { communities, values },
+    {
+      pathOf: (text) => text,
+      missing: (kind, text) => `--${kind} ${text}: there is no such file; use ${CHOICES[kind]}`,
+      notice,
+    },
+  );
+  const implied = {
+    communities: communities === undefined ? words : 'planted',
+    ...(values !== undefined && { start }),
+  };
+  return { complete, implied };
+}

@@ -1,0 +1,216 @@
+import { join } from 'node:path';
+import { inputError, shellWord } from '../../../base/errors/index.ts';
+import type { ProcessSettings } from '../../../cluster/index.ts';
+import { onProcesses, validatePlansForProcesses } from '../../../cluster/processes/on-processes.ts';
+import { rejectTooLarge } from '../../../simulation/estimate/views.ts';
+import { countRuns, createMeasurer, runSimulations } from '../../../simulation/index.ts';
+import { gexfBytes } from '../../../simulation/pictures/limits.ts';
+import {
+  describeOutdated,
+  findBetweennessSample,
+  type Manifest,
+  resolveHistory,
+  type SimulationPlan,
+  timestamp,
+} from '../../../simulation/plan/index.ts';
+import { manifestKey, openStorageToWrite } from '../../../simulation/storage/index.ts';
+import { DEFAULT_RESULTS } from '../flags/flags.ts';
+import type { RunFlags } from '../flags/run-flags.ts';
+import { type WatchedRuns, watchRuns } from '../terminal/progress.ts';
+import { answerSettings, printAnswer, printResults } from './answer.ts';
+import { openCountdown } from './live.ts';
+import { planFromFlags } from './plan-from-flags.ts';
+import { isNewMeasurement, resumePlans, type SimulationRequest } from './resume.ts';
+
+/** Returns the settings for the host processes that run these plans, or null to run them in memory. */
+export type ProcessSettingsResolver = (
+  plans: readonly SimulationPlan[],
+  notice: (text: string) => void,
+) => ProcessSettings | null;
+
+/** The simulations to run, and how. */
+export interface RunPlannedRequest {
+  readonly asked: readonly SimulationRequest[];
+  /** The manifests of the simulations that are being repeated. Empty for new simulations. */
+  readonly manifests: readonly Manifest[];
+  readonly resolveProcesses: ProcessSettingsResolver;
+  readonly print: typeof printAnswer;
+  /** The timestamp for the manifests of new simulations, as YYYY-MM-DD-HH-MM-SS. Default: now. */
+  readonly timestamp?: string;
+  /** A sentence that tells the user how to continue after an interruption. The default suggests --seed or --resume. */
+  readonly resumeHint?: string;
+}
+
+/**
+ * Runs the simulations that the flags of `gossip run` or `gossip runner` define, prints the results, and returns the
+ * exit code.
+ *
+ * @param print prints the results; defaults to the output of `gossip run`
+ * @param check validates the plans of new simulations before any run starts, and throws if `print` could not handle
+ * their results
+ */
+export async function runFromFlags(
+  paths: readonly string[],
+  flags: RunFlags,
+  resolveProcesses: ProcessSettingsResolver,
+  print: typeof printAnswer = printAnswer,
+  check: (plans: readonly SimulationPlan[]) => void = () => {},
+): Promise<number> {
+  if (flags.from !== undefined && flags.resume)
+    throw inputError('--resume cannot be combined with --from, which already resumes');
+  if (flags.from === undefined) {
+    const requested = await planFromFlags(paths, flags);
+    check(requested.map(({ plan }) => plan));
+    return runPlanned({ asked: requested, manifests: [], resolveProcesses, print }, flags);
+  }
+  const { resolveMeasurement, loadRepetition } = await import('./from-manifest.ts');
+  const repeated = await loadRepetition(flags.from, paths, flags);
+  const { plan, results, isNew } = repeated.plan.spec.live
+    ? await resolveMeasurement(flags.from, repeated.plan, flags.results)
+    : { ...repeated, results: flags.results, isNew: false };
+  const request = { asked: [{ plan, drawn: false }], manifests: [repeated.manifest] };
+  const resumeHint = isNew ? undefined : SAME_COMMAND;
+  return runPlanned({ ...request, resolveProcesses, print, resumeHint }, { ...flags, results });
+}
+
+/** Runs planned simulations, prints the results, and returns the exit code. */
+export async function runPlanned(
+  { asked, manifests, resolveProcesses, print, ...options }: RunPlannedRequest,
+  flags: RunFlags,
+): Promise<number> {
+  const isRepeated = manifests.length > 0;
+  const answer = answerSettings(
+    asked.map(({ plan }) => plan),
+    flags,
+  );
+  const results = flags.results ?? DEFAULT_RESULTS;
+  const sample = isRepeated
+    ? (manifests.map(findBetweennessSample).find((sampleSize) => sampleSize !== null) ?? null)
+    : (flags.sample ?? null);
+  let plans = asked.map(({ plan }) => plan);
+  rejectTooLarge(plans);
+
+  async function runAll({ signal, step, move, end, ...runs }: WatchedRuns): Promise<void> {
+    let skipped = 0;
+    const reported = new Set<string>();
+    const notice = (text: string) => {
+      if (!reported.has(text)) runs.notice(text);
+      reported.add(text);
+    };
+    for (const { warnings } of plans) warnings.forEach(notice);
+    warnOfSize(plans, flags, notice);
+    const processes = resolveProcesses(plans, notice);
+    if (processes !== null) validatePlansForProcesses(plans, processes);
+    const storage = await openStorageToWrite(results, process.env, { notice, signal });
+    if (flags.resume) plans = await resumePlans(asked, storage, notice);
+    const countdown = await openCountdown(plans, storage);
+    if (countdown.sentence !== null) notice(countdown.sentence);
+    const onProgress = (share: number) => move(share, countdown.left(share));
+    onProgress(0);
+    const exact = flags.exact === true || isRepeated;
+    const measurer = createMeasurer({ jobs: flags.jobs, exact, sample, signal, notice });
+    if (flags.overlay !== undefined) {
+      const { writeOverlay } = await import('./overlay.ts');
+      await writeOverlay(flags.overlay, plans, { measurer, notice, signal });
+    }
+    if (flags.trace !== undefined) {
+      const { traceFirstRun } = await import('./trace.ts');
+      await traceFirstRun(flags.trace, plans, { measurer, notice, signal });
+    }
+    const simulations = await runSimulations(plans, {
+      storage,
+      measurer,
+      onProgress,
+      jobs: flags.jobs,
+      processes: processes && onProcesses(processes),
+      history: manifests[0]?.history ?? flags.history ?? null,
+      sample,
+      timestamp: options.timestamp ?? timestamp(new Date()),
+      manifests,
+      signal,
+      notice,
+      onRun(_, wasExecuted) {
+        step();
+        if (wasExecuted) countdown.step();
+        else skipped++;
+        if (countdown.sentence !== null) onProgress(0);
+      },
+    });
+    end();
+    for (const text of simulations.flatMap(({ manifest }) => describeOutdated(manifest) ?? []))
+      notice(text);
+    if (skipped > 0)
+      console.error(
+        `gossip: skipped ${skipped} of ${countRuns(plans)} runs, which were already finished`,
+      );
+    await print(simulations, answer, storage, signal);
+    printResults(storage, plans);
+  }
+
+  return watchRuns(
+    countRuns(plans),
+    results,
+    runAll,
+    (finished) =>
+      `. ${options.resumeHint ?? (asked.some(isNewMeasurement) ? liveResumeHint(plans, finished, flags) : defaultResumeHint(plans, flags))}`,
+  );
+}
+
+const SAME_COMMAND = 'To continue, run the same command again.';
+
+/**
+ * Returns a sentence that explains how to complete an interrupted measurement. If no run has finished yet, it does not
+ * suggest --resume, which would find an earlier measurement.
+ */
+function liveResumeHint(
+  [{ folder }]: readonly SimulationPlan[],
+  finished: number,
+  { resume, from, results = DEFAULT_RESULTS }: RunFlags,
+): string {
+  if (resume) return SAME_COMMAND;
+  if (finished === 0) return 'To start the measurement, run the same command again.';
+  if (from === undefined)
+    return 'To continue, run the same command with --resume; without it, a new measurement begins.';
+  if (results.startsWith('s3://'))
+    return 'To continue, run the command that created the manifest, with this --results and --resume.';
+  return `To continue, run the same command with --from ${shellWord(join(results, manifestKey(folder)))}`;
+}
+
+/** Returns a sentence that explains how to execute the missing runs. */
+function defaultResumeHint(plans: readonly SimulationPlan[], { seed }: RunFlags): string {
+  if (Array.isArray(seed)) return SAME_COMMAND;
+  const seeds = new Set(plans.map(({ seed }) => seed));
+  if (seeds.size === 1) return `To continue, run the same command with --seed ${plans[0].seed}.`;
+  return 'To continue, use gossip run --from MANIFEST.json with the same --results for each simulation.';
+}
+
+const LARGE_OUTPUT_BYTES = 1e9;
+/** Assumptions for estimating the size of histories: bytes per value, and rounds per run. */
+const BYTES_PER_VALUE = 17;
+const ROUNDS_PER_RUN = 30;
+
+/** Prints the estimated size of histories and GEXF files if it is large. */
+function warnOfSize(
+  plans: readonly SimulationPlan[],
+  flags: RunFlags,
+  notice: (text: string) => void,
+): void {
+  let histories = 0;
+  let gexf = 0;
+  for (const plan of plans) {
+    for (const { source } of plan.graphs) {
+      const rounds = ROUNDS_PER_RUN * plan.executions.length * plan.spec.repetitions;
+      if (resolveHistory(plan, flags.history ?? null) === 'rounds')
+        histories += source.graph.nodeCount * BYTES_PER_VALUE * rounds;
+      if (plan.spec.visualize) gexf += gexfBytes(source.graph) * rounds;
+    }
+  }
+  const warnIfLarge = (what: string, bytes: number, advice: string) => {
+    if (bytes < LARGE_OUTPUT_BYTES) return;
+    notice(
+      `the ${what} will take about ${(bytes / 1e9).toFixed(1)} GB, assuming ${ROUNDS_PER_RUN} rounds per run; ${advice}`,
+    );
+  };
+  warnIfLarge('histories', histories, 'use --history changes or none to store less');
+  warnIfLarge('GEXF files', gexf, 'use --visualize false to write none');
+}

@@ -1,0 +1,175 @@
+import { readFile } from 'node:fs/promises';
+import { inputError } from '../../../base/errors/index.ts';
+import type { Identity } from '../../../cluster/host/client/index.ts';
+import {
+  type Log,
+  metricsPage,
+  type ServedPages,
+  servePages,
+  textPage,
+} from '../../../cluster/http/index.ts';
+import {
+  type AssignmentResult,
+  createLookup,
+  createProgressTracker,
+  executeAssignment,
+  type ProgressTracker,
+  readClusterDomain,
+  runnerMetrics,
+} from '../../../cluster/index.ts';
+import { HOST_PORT, PROGRESS_PORT } from '../../../cluster/kubernetes/operator/names.ts';
+import { metricsText } from '../../../cluster/telemetry/metrics.ts';
+import { openTracing } from '../../../cluster/telemetry/tracing.ts';
+import { type Assignment, parseAssignment } from '../../../simulation/plan/index.ts';
+import type { CodeFlags } from '../flags/code-folders.ts';
+import { openCustomCode } from '../flags/named-code.ts';
+import { guardToken, loadCredentials, type TlsFlags } from '../flags/tls-flags.ts';
+import { openWithRetries } from '../retrying-storage.ts';
+import { onSignals } from '../terminal/interruption.ts';
+import { createPodReport } from './pod-report.ts';
+import { traceRunner } from './trace.ts';
+
+/** The flags that can be combined with --assignment. */
+export interface AssignmentFlags extends TlsFlags, CodeFlags {
+  readonly jobs: number;
+  /** The port of /progress, /metrics and /healthz. Default: 8080. */
+  readonly port?: number;
+}
+
+/** The folder in which custom strategies are mounted, unless --strategies overrides it. */
+const STRATEGIES = '/etc/gossip-strategies';
+
+/** Cleanup functions, called in reverse order. If the pod failed, they receive the error message. */
+type Cleanups = ((failure?: string) => unknown)[];
+
+/**
+ * Runs an operator's assignment in this pod and returns the exit code. Serves the progress over HTTP. Logs the result
+ * and writes it as the termination message of the pod.
+ */
+export async function runAssignmentInPod(file: string, flags: AssignmentFlags): Promise<number> {
+  const progress = createProgressTracker();
+  const report = createPodReport(progress);
+  const interruption = onSignals(() => void report.interrupted(signal));
+  const { signal } = interruption;
+  const open: Cleanups = [() => interruption.stop()];
+  let assignment: Assignment | undefined;
+  let failure: string | undefined;
+  try {
+    assignment = parseAssignment(await readAssignmentFile(file), file);
+    const { log } = report;
+    return report.finished(await openAndRun(assignment, flags, { progress, log, signal, open }));
+  } catch (error) {
+    failure = (error as Error).message;
+    const code = signal.aborted ? report.interrupted(signal) : report.failed(error as Error);
+    if (assignment !== undefined) await report.storeLog(assignment.results);
+    return code;
+  } finally {
+    for (const close of open.reverse()) await close(failure);
+  }
+}
+
+interface PodContext {
+  readonly progress: ProgressTracker;
+  readonly log: Log;
+  readonly signal: AbortSignal;
+  readonly open: Cleanups;
+}
+
+/** Opens the resources that an assignment needs, and runs it. */
+async function openAndRun(
+  assignment: Assignment,
+  flags: AssignmentFlags,
+  { progress, log, signal, open }: PodContext,
+): Promise<AssignmentResult> {
+  const pages = await serveRunnerPages(progress, flags.port ?? PROGRESS_PORT);
+  open.push(() => pages.close());
+  const tracing = await openTracing('gossip-runner', log);
+  const trace = tracing && traceRunner(tracing, assignment.simulation.uid, progress);
+  open.push((failure) => trace?.end(failure));
+  // Imported lazily, because the module is large.
+  const { openGraphs } = await import('../../../cluster/kubernetes/api/graphs.ts');
+  const graphs = await openGraphs();
+  open.push(() => graphs.close());
+  const notice = noticeOnce(log);
+  const storage = await openWithRetries(assignment.results, {
+    notice,
+    onTrouble: (problem) => progress.update({ trouble: problem }),
+    signal,
+  });
+  return executeAssignment(assignment, {
+    readGraph: (namespace, name) => graphs.read(namespace, name, signal),
+    storage: trace?.storage(storage) ?? storage,
+    strategies: openCustomCode({
+      strategies: flags.strategies ?? (assignment.strategies ? STRATEGIES : undefined),
+      protocols: flags.protocols,
+    }),
+    worker: parseWorkerIndex(process.env.JOB_COMPLETION_INDEX),
+    jobs: flags.jobs,
+    identity: await loadIdentity(assignment, flags, notice),
+    domain: await readClusterDomain(),
+    hostPort: HOST_PORT,
+    lookup: createLookup(),
+    progress: trace?.progress ?? progress,
+    signal,
+    notice,
+  });
+}
+
+/** Returns the token and credentials for the hosts of an assignment, which run in other pods. */
+async function loadIdentity(
+  { play }: Assignment,
+  flags: AssignmentFlags,
+  notice: (text: string) => void,
+): Promise<Identity> {
+  const identity = {
+    token: process.env.GOSSIP_TOKEN ?? '',
+    credentials: await loadCredentials(flags),
+  };
+  const addresses = play.on === 'hosts' ? [{ host: 'its hosts' }] : [];
+  guardToken({ ...identity, addresses }, flags, notice);
+  return identity;
+}
+
+async function readAssignmentFile(file: string): Promise<string> {
+  try {
+    return await readFile(file, 'utf8');
+  } catch (error) {
+    throw inputError(`--assignment ${file}: ${(error as Error).message}`, { cause: error });
+  }
+}
+
+/** Returns a function that logs each distinct message only once, since many runs may produce the same message. */
+function noticeOnce(log: Log): (text: string) => void {
+  const logged = new Set<string>();
+  return (text) => {
+    if (!logged.has(text)) log(text);
+    logged.add(text);
+  };
+}
+
+function parseWorkerIndex(text = '0'): number {
+  if (/^\d{1,9}$/.test(text)) return Number(text);
+  throw inputError(
+    `JOB_COMPLETION_INDEX is ${JSON.stringify(text)}: it must be a non-negative integer`,
+  );
+}
+
+/**
+ * Serves /progress (as JSON), /metrics and /healthz of a runner on all addresses of this machine.
+ *
+ * @param port the port to listen on; 0 selects a free port
+ * @throws GossipError `input` if the port is not available
+ */
+export function serveRunnerPages(progress: ProgressTracker, port: number): Promise<ServedPages> {
+  const metrics = metricsText(runnerMetrics(progress));
+  const pages = {
+    '/progress': () => ({
+      status: 200,
+      type: 'application/json',
+      body: `${JSON.stringify(progress.now())}\n`,
+    }),
+    '/metrics': async () => metricsPage(await metrics()),
+    '/healthz': () => textPage('serving\n'),
+  };
+  return servePages(pages, { port });
+}

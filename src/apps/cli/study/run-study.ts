@@ -1,0 +1,242 @@
+import { dirname } from 'node:path';
+import { buildCompletedSamples, type Comparison } from '../../../analysis/compare/index.ts';
+import { validatePlansForProcesses } from '../../../cluster/processes/on-processes.ts';
+import type { MeasureName } from '../../../graph/measures/index.ts';
+import { rejectTooLarge } from '../../../simulation/estimate/views.ts';
+import type { CompletedSimulation } from '../../../simulation/index.ts';
+import { createMeasurer } from '../../../simulation/index.ts';
+import {
+  rejectTimedOnHosts,
+  type SimulationPlan,
+  timestamp,
+  withRepetitions,
+} from '../../../simulation/plan/index.ts';
+import { openStorageToWrite, type Storage } from '../../../simulation/storage/index.ts';
+import {
+  checkOutputFiles,
+  type OutputFileFlags,
+  writeOutputFiles,
+} from '../compare/output-files.ts';
+import type { ComparisonFormat } from '../compare/print.ts';
+import { printComparison } from '../compare/print.ts';
+import {
+  answerQuestion,
+  checkAnswerable,
+  checkQuestion,
+  type QuestionFlags,
+} from '../compare/question.ts';
+import { DEFAULT_RESULTS } from '../flags/flags.ts';
+import { measureGraphs, measuresAnswer } from '../run/measured-graphs.ts';
+import { type RunPlannedRequest, runPlanned } from '../run/run-planned.ts';
+import { resolveProcessSettings, type WhereFlags } from '../run.ts';
+import { notice } from '../terminal/print.ts';
+import { findEarlierStudy } from './earlier.ts';
+import { pathFrom } from './graphs.ts';
+import {
+  loadStudyRepetition,
+  readStudyManifest,
+  type StudyManifest,
+  studyId,
+  studyKey,
+  writeStudyManifest,
+} from './manifest.ts';
+import { describeAccuracy, findRepetitionCount } from './repetitions.ts';
+import type { PlannedStudy } from './simulations.ts';
+import type { Study } from './spec.ts';
+
+/** The flags of `gossip study`. */
+export interface StudyFlags extends WhereFlags, QuestionFlags, OutputFileFlags {
+  readonly results?: string;
+  readonly strategies?: string;
+  readonly protocols?: string;
+  readonly exact?: boolean;
+  readonly sample?: number;
+  readonly jobs: number;
+  readonly format: ComparisonFormat;
+  readonly explain?: boolean;
+}
+
+/** Executes the missing runs of a study, prints its results, and returns the exit code. */
+export async function runStudy(planned: PlannedStudy, flags: StudyFlags): Promise<number> {
+  const { study } = planned;
+  const { until, history, baseline } = study.spec;
+  const { outcome, by, panels, details, require, minimize } = study.spec;
+  const settingsWithFlags = {
+    ...resolveOutputFiles(study),
+    outcome,
+    by,
+    panels,
+    details,
+    require,
+    minimize,
+    ...flags,
+  };
+  const plans = planned.simulations.map(({ plan }) => plan);
+  checkAnswerable(plans, settingsWithFlags);
+  checkOutputFiles(settingsWithFlags);
+  if (flags.on !== 'kubernetes') checkRunnable(plans, flags);
+  const storage = await openResultsStorage(flags);
+  // The operator of a cluster plans Simulations itself, with the current defaults, so it cannot continue an earlier
+  // version's study.
+  const earlier = flags.on === 'kubernetes' ? null : await findEarlierStudy(planned, storage);
+  if (earlier !== null) {
+    notice(
+      'an earlier version started this study, so it continues with the rules and defaults of that version. For current results, run the command again when it has finished, or choose another --results',
+    );
+  }
+  const manifest = await openStudyManifest(earlier ?? planned, storage, flags);
+  const { repetitions, measures } = manifest;
+  const requested = (earlier ?? planned).simulations.map(({ simulation, plan, ...rest }) => ({
+    ...rest,
+    simulation: { ...simulation, spec: { ...simulation.spec, repetitions } },
+    plan: withRepetitions(plan, repetitions),
+  }));
+  const print: RunPlannedRequest['print'] = async (simulations, { baseline }) => {
+    const comparison = await printStudy(
+      simulations,
+      { baseline, measures, storage },
+      settingsWithFlags,
+    );
+    await writeOutputFiles(comparison, settingsWithFlags, [storage]);
+    if (until === undefined) return;
+    notice(describeAccuracy(until, repetitions, comparison));
+  };
+  const settings = { ...flags, format: 'table', history, baseline } as const;
+  if (flags.on === 'kubernetes') {
+    const { runOnKubernetes } = await import('../run/on-kubernetes.ts');
+    return runOnKubernetes(requested, settings, print);
+  }
+  return runPlanned(
+    {
+      ...sharedRequestFields(flags),
+      asked: requested,
+      manifests: [],
+      print,
+      timestamp: manifest.timestamp,
+    },
+    settings,
+  );
+}
+
+/** Repeats the study of a manifest, which produces byte-identical results. Returns the exit code. */
+export async function repeatStudy(file: string, flags: StudyFlags): Promise<number> {
+  checkOutputFiles(flags);
+  const { manifest, simulations } = await loadStudyRepetition(file, flags);
+  const plans = simulations.map(({ plan }) => plan);
+  checkQuestion(flags, plans);
+  checkRunnable(plans, flags);
+  const { measures } = manifest;
+  const storage = await openResultsStorage(flags);
+  await writeStudyManifest(storage, manifest);
+  const request: RunPlannedRequest = {
+    ...sharedRequestFields(flags),
+    asked: simulations.map(({ plan }) => ({ plan, drawn: false })),
+    manifests: simulations.map((repetition) => repetition.manifest),
+    print: async (completed, { baseline }) =>
+      writeOutputFiles(await printStudy(completed, { baseline, measures, storage }, flags), flags, [
+        storage,
+      ]),
+  };
+  const baseline = manifest.baseline ?? undefined;
+  return runPlanned(request, { ...flags, format: 'table', baseline });
+}
+
+/** Rejects plans that cannot run on this machine with these flags. Called before the study's manifest is written. */
+function checkRunnable(plans: readonly SimulationPlan[], flags: StudyFlags): void {
+  rejectTooLarge(plans);
+  const processes = resolveProcessSettings(plans, flags, notice);
+  if (processes === null) return;
+  // Override the default advice, which suggests --live. Studies do not support that flag.
+  for (const plan of plans) rejectTimedOnHosts(plan, 'remove --on processes and its flags');
+  validatePlansForProcesses(plans, processes);
+}
+
+/**
+ * Returns the output files (report, figures and tables) that a study file requests. Their paths are relative to the
+ * study's folder.
+ */
+function resolveOutputFiles({
+  file,
+  spec: { report, figures, allFigures, table },
+}: Study): OutputFileFlags {
+  const folder = dirname(file);
+  return {
+    report: report && pathFrom(folder, report),
+    figures: figures && pathFrom(folder, figures),
+    allFigures,
+    table: table && pathFrom(folder, table),
+  };
+}
+
+/** Returns the stored manifest of a study that was started before, or creates and stores a new manifest. */
+async function openStudyManifest(
+  { study, simulations }: PlannedStudy,
+  storage: Storage,
+  flags: StudyFlags,
+): Promise<StudyManifest> {
+  const { until, baseline, measures } = study.spec;
+  const plans = simulations.map(({ plan }) => plan);
+  const id = studyId(study, simulations);
+  const begun = await readStudyManifest(storage, studyKey({ study: study.name, id }));
+  if (begun !== null) return begun;
+  const options = { jobs: flags.jobs, notice };
+  const exact = { exact: flags.exact === true, sample: flags.sample ?? null };
+  const manifest: StudyManifest = {
+    ...{ format: 1, study: study.name, id, timestamp: timestamp(new Date()) },
+    baseline: baseline ?? null,
+    measures: [...(measures ?? [])],
+    repetitions:
+      until === undefined
+        ? plans[0].spec.repetitions
+        : await findRepetitionCount(plans, until, {
+            ...{ ...options, baseline, measurer: createMeasurer({ ...options, ...exact }) },
+          }),
+    simulations: [],
+  };
+  const folders = plans.map((plan) => withRepetitions(plan, manifest.repetitions).folder);
+  const whole = { ...manifest, simulations: folders };
+  await writeStudyManifest(storage, whole);
+  return whole;
+}
+
+function openResultsStorage({ results = DEFAULT_RESULTS }: StudyFlags): Promise<Storage> {
+  return openStorageToWrite(results, process.env, { notice });
+}
+
+function sharedRequestFields(
+  flags: StudyFlags,
+): Pick<RunPlannedRequest, 'resolveProcesses' | 'resumeHint'> {
+  return {
+    resolveProcesses: (plans, notice) => resolveProcessSettings(plans, flags, notice),
+    resumeHint: 'To continue, run the same command again.',
+  };
+}
+
+/** The settings for printing the results of a study. */
+interface StudyOutputSettings {
+  /** The algorithm that the others are compared with. */
+  readonly baseline: string;
+  /** The measures to print for each graph. */
+  readonly measures: readonly MeasureName[];
+  readonly storage: Storage;
+}
+
+/** Prints and returns the comparison of a study's simulations. */
+async function printStudy(
+  simulations: readonly CompletedSimulation[],
+  { baseline, measures, storage }: StudyOutputSettings,
+  flags: StudyFlags,
+): Promise<Comparison> {
+  const { format, jobs } = flags;
+  const samples = simulations.flatMap(buildCompletedSamples);
+  const comparison = await answerQuestion(samples, { ...flags, baseline }, [storage]);
+  const plans = simulations.map(({ plan }) => plan);
+  const isMeasured = measures.length > 0 && format === 'table';
+  const further = isMeasured
+    ? [measuresAnswer(await measureGraphs(plans, measures, { jobs, notice }))]
+    : [];
+  printComparison(comparison, flags, undefined, further);
+  if (measures.length > 0 && !isMeasured)
+    notice('the measures of graphs are printed only with --format table');
+  return comparison;
+}

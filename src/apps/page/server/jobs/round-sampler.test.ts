@@ -1,0 +1,136 @@
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { ring } from '../../../../graph/generators/index.ts';
+import { computeRunStart } from '../../../../model/node/progress.ts';
+import type { RunSetup } from '../../../../simulation/index.ts';
+import {
+  createRoundSampler,
+  FOLLOWERS,
+  PENDING_ROUNDS,
+  type RoundSamplerEvent,
+} from './round-sampler.ts';
+
+const SETUP: RunSetup = {
+  host: {
+    graph: ring(10),
+    graphWords: [1, 2, 3, 4],
+    seed: 5,
+    weights: null,
+    memory: 'none',
+    priorPartnerFactor: 1,
+    aggregate: 'minimum',
+    schedule: 'ascending',
+    start: { kind: 'random' },
+    redraw: 'run',
+    tolerance: 0.001,
+  },
+  run: { maxRounds: 100, aggregate: 'minimum' },
+};
+const place = (run: number) => ({
+  simulation: 's',
+  folder: 's-1',
+  graph: 'ring',
+  execution: 1,
+  run,
+  executions: 1,
+  repetitions: 9,
+});
+
+/** A thread with a manual clock. */
+function thread() {
+  const counters = new Int32Array(2);
+  const posted: RoundSamplerEvent[] = [];
+  const clock = { now: 1000 };
+  const watch = createRoundSampler(
+    counters,
+    (news) => posted.push(news),
+    () => clock.now,
+  );
+  const values = new Float64Array(10);
+  const play = (run: number, rounds: number, milliseconds: number) => {
+    const onRound = watch(SETUP, place(run));
+    for (let round = 0; round <= rounds; round++) {
+      onRound(round, values.fill(round), round === rounds);
+      clock.now += milliseconds;
+    }
+  };
+  const told = () =>
+    posted.splice(0).map((news) => {
+      if (news.kind === 'run') return `run ${news.place.run}`;
+      assert.equal([...news.values], Array(10).fill(news.round));
+      return news.round;
+    });
+  return { counters, posted, clock, watch, play, told };
+}
+
+test('sends nothing without followers', () => {
+  const { counters, play, told } = thread();
+  play(1, 50, 100);
+  assert.equal(told(), []);
+  counters[FOLLOWERS] = 1;
+  play(2, 2, 100);
+  assert.equal(told(), ['run 2', 0, 1, 2]);
+  counters[FOLLOWERS] = 0;
+  counters[PENDING_ROUNDS] = 0;
+  play(3, 3, 100);
+  assert.equal(told(), []);
+});
+
+test('sends the start values to followers that join during a run', () => {
+  const { counters, watch, posted, told } = thread();
+  const onRound = watch(SETUP, place(3));
+  const values = new Float64Array(10);
+  onRound(0, values, false);
+  counters[FOLLOWERS] = 30;
+  onRound(7, values.fill(7), false);
+  const [run] = posted;
+  assert.is(run.kind, 'run');
+  const { values: start } = computeRunStart(SETUP.host, 3);
+  assert.equal(run.kind === 'run' ? run.start : null, start);
+  assert.equal(told(), ['run 3', 7]);
+});
+
+test('limits rounds to 15 per second, but always sends the last one of a run', () => {
+  const { counters, play, told, clock } = thread();
+  counters[FOLLOWERS] = 1;
+  const begin = clock.now;
+  const all: (string | number)[] = [];
+  for (let run = 1; run <= 1000; run++) {
+    play(run, 9, 1);
+    all.push(...told());
+    counters[PENDING_ROUNDS] = 0;
+  }
+  const seconds = (clock.now - begin) / 1000;
+  const rounds = all.filter((one) => typeof one === 'number');
+  assert.ok(rounds.length <= 15 * seconds + 2, `${rounds.length} rounds in ${seconds} s`);
+  assert.ok(rounds.length > 10 * seconds, `${rounds.length} rounds in ${seconds} s`);
+  // The last round of each started run is sent.
+  const runs = all.join(' ').split('run ').slice(1);
+  assert.ok(runs.every((run) => / 9 ?$/.test(run)));
+});
+
+test('pauses while the server is busy, but always sends the last round of a run', () => {
+  const { counters, play, told } = thread();
+  counters[FOLLOWERS] = 1;
+  play(1, 20, 100);
+  assert.equal(told(), ['run 1', 0, 1, 20]);
+  assert.is(counters[PENDING_ROUNDS], 3);
+  play(2, 20, 100);
+  assert.equal(told(), []);
+});
+
+test('shows one run at a time if several are played together', () => {
+  const { counters, watch, told, clock } = thread();
+  counters[FOLLOWERS] = 1;
+  const listeners = [1, 2].map((run) => watch(SETUP, place(run)));
+  for (let round = 0; round <= 2; round++) {
+    for (const onRound of listeners) {
+      onRound(round, new Float64Array(10).fill(round), round === 2);
+      clock.now += 100;
+      counters[PENDING_ROUNDS] = 0;
+    }
+  }
+  assert.equal(told(), ['run 1', 0, 1, 2, 'run 2', 2]);
+});
+
+test.run();

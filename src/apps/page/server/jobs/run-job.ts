@@ -1,0 +1,147 @@
+import { GossipError } from '../../../../base/errors/index.ts';
+import { createMeasurer, runSimulations } from '../../../../simulation/index.ts';
+import {
+  type HistoryKind,
+  planOn,
+  type SimulatedGraph,
+  type SimulationSource,
+} from '../../../../simulation/plan/index.ts';
+import { openProtocols, openStrategies } from '../../../../simulation/plugins/index.ts';
+import { openStorageToWrite, type RunRow } from '../../../../simulation/storage/index.ts';
+import { createRoundSampler, type RoundSamplerEvent } from './round-sampler.ts';
+
+/** The input of the worker thread that runs a simulation. */
+export interface JobRequest {
+  /** The results folder. It is passed to `openStorageToWrite` together with `environment`. */
+  readonly results: string;
+  readonly environment: Readonly<Record<string, string | undefined>>;
+  readonly strategies: readonly string[];
+  readonly protocols: readonly string[];
+  readonly simulation: SimulationSource;
+  readonly seed: number;
+  readonly graphs: readonly SimulatedGraph[];
+  readonly history: HistoryKind | null;
+  /** The timestamp to record in the manifest. */
+  readonly timestamp: string;
+  /** Number of threads that measure graphs. */
+  readonly jobs: number;
+  /** Counters that the thread and the server share, at the indices `FOLLOWERS` and `UNTAKEN`. */
+  readonly counters: Int32Array;
+}
+
+/** A message from the worker thread to the server. */
+export type JobEvent =
+  | RoundSamplerEvent
+  | { readonly kind: 'measured' }
+  | { readonly kind: 'notice'; readonly text: string }
+  /** A batch of finished runs. */
+  | { readonly kind: 'rows'; readonly rows: readonly RunRow[] }
+  /** The thread's final message. */
+  | ({ readonly kind: 'over' } & JobResult);
+
+/** The result of a job. */
+export interface JobResult {
+  readonly state: 'finished' | 'canceled' | 'failed';
+  /** The reason for a failure, for users. */
+  readonly problem: string;
+  /** Further details of a failure, for developers; can be empty. */
+  readonly detail: string;
+  /** The CPU time that the thread spent on the simulation, or 0 if it is unknown. */
+  readonly cpuSeconds: number;
+}
+
+type Post = (event: JobEvent, transfer?: ArrayBuffer[]) => void;
+
+/** How long rows are collected before they are sent as a batch, in milliseconds. */
+const ROW_BATCH_MS = 200;
+
+/**
+ * Runs a simulation as `gossip run` does, but with all runs in sequence in this thread. Posts the progress and the
+ * result.
+ */
+export async function runJob(request: JobRequest, post: Post, signal: AbortSignal): Promise<void> {
+  const before = cpuSeconds();
+  const ending = await planAndRun(request, post, signal);
+  post({ kind: 'over', ...ending, cpuSeconds: cpuSeconds() - before });
+}
+
+async function planAndRun(
+  request: JobRequest,
+  post: Post,
+  signal: AbortSignal,
+): Promise<Omit<JobResult, 'cpuSeconds'>> {
+  const { simulation, graphs, seed, results, environment, jobs, history, timestamp } = request;
+  const rows = createRowBatcher((rows) => post({ kind: 'rows', rows }));
+  const notice = (text: string) => post({ kind: 'notice', text });
+  try {
+    // Plan again in this thread, because a plan contains functions, which cannot be sent between threads.
+    const plan = await planOn(
+      simulation,
+      graphs.map(({ source }) => source),
+      openStrategies(request.strategies, openProtocols(request.protocols)),
+      seed,
+      graphs.map(({ connection }) => connection),
+    );
+    await runSimulations([plan], {
+      storage: await openStorageToWrite(results, environment, { notice, signal }),
+      measurer: createMeasurer({ jobs, exact: false, sample: null, signal, notice }),
+      jobs: 1,
+      processes: null,
+      history,
+      sample: null,
+      timestamp,
+      signal,
+      notice,
+      onRun: rows.add,
+      onMeasured: () => post({ kind: 'measured' }),
+      watch: createRoundSampler(request.counters, post),
+    });
+    return { state: 'finished', problem: '', detail: '' };
+  } catch (error) {
+    if (signal.aborted) return { state: 'canceled', problem: '', detail: '' };
+    return toFailure(error);
+  } finally {
+    rows.flush();
+  }
+}
+
+/** Converts an error to the result of a failed job. */
+export function toFailure(error: unknown): Omit<JobResult, 'cpuSeconds'> {
+  const state = 'failed';
+  if (error instanceof GossipError) return { state, problem: error.message, detail: '' };
+  const detail = error instanceof Error ? (error.stack ?? error.message) : String(error);
+  return { state, problem: 'internal error: see the log of this server', detail };
+}
+
+/** Collects rows, and sends them in batches. */
+function createRowBatcher(post: (rows: readonly RunRow[]) => void) {
+  let waiting: RunRow[] = [];
+  let timer: NodeJS.Timeout | undefined;
+  let due = 0;
+  function flush(): void {
+    clearTimeout(timer);
+    timer = undefined;
+    if (waiting.length > 0) post(waiting);
+    waiting = [];
+  }
+  return {
+    add(row: RunRow): void {
+      waiting.push(row);
+      if (timer === undefined) {
+        timer = setTimeout(flush, ROW_BATCH_MS);
+        due = performance.now() + ROW_BATCH_MS;
+      } else if (performance.now() >= due) {
+        // The timer cannot fire while runs block the event loop, so flush the overdue batch here.
+        flush();
+      }
+    },
+    flush,
+  };
+}
+
+/** Returns the CPU time of this thread, in seconds. Returns 0 on Deno, which cannot measure it. */
+function cpuSeconds(): number {
+  if (typeof process.threadCpuUsage !== 'function') return 0;
+  const { user, system } = process.threadCpuUsage();
+  return (user + system) / 1e6;
+}

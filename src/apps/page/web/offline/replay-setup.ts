@@ -1,0 +1,45 @@
+/**
+ * Serializes run setups to JSON for an exported page. A setup is written without its graph, because simulations share
+ * their graphs.
+ */
+import { type Graph, numberOf } from '../../../../graph/index.ts';
+import type { HostConfiguration } from '../../../../model/index.ts';
+import { BUILTIN_PROTOCOLS } from '../../../../model/protocols/index.ts';
+import type { NodeCode } from '../../../../model/setup.ts';
+import { loadSetup, parseSetup, toSetup } from '../../../../model/setup.ts';
+
+/** Returns why an exported page cannot replay the runs of this configuration, or null if it can. */
+export function findReplayProblem({ behavior }: HostConfiguration): string | null {
+  if (behavior === undefined) return null;
+  const { protocol } = behavior.origin;
+  if (protocol.sha256 !== null) return `the protocol ${protocol.name} is not built in`;
+  return behavior.createLearner === null ? null : 'its algorithm learns from exchanges';
+}
+
+/** Serializes the setup of a configuration that an exported page can replay. */
+export function serializeSetup(configuration: HostConfiguration): string {
+  const { graph, start, ...setup } = toSetup(configuration);
+  // The exported graph does not include the numeric node ids, so start values that are based on them are listed
+  // explicitly.
+  const numbers = () =>
+    Float64Array.from({ length: graph.nodeCount }, (_, node) => numberOf(graph, node));
+  const listed = start.kind === 'numbers' ? { kind: 'values', values: numbers() } : start;
+  return JSON.stringify({ ...setup, start: listed }, (_, value) => {
+    if (value instanceof Float64Array) return { float64: Array.from(value) };
+    return value === Infinity ? { infinite: true } : value;
+  });
+}
+
+/** Restores a configuration from the output of `serializeSetup`. Throws GossipError `input` if the text is invalid. */
+export function deserializeSetup(text: string, graph: Graph): Promise<HostConfiguration> {
+  const setup = JSON.parse(text, (_, value) => {
+    if (value?.float64 !== undefined) return Float64Array.from(value.float64);
+    return value?.infinite ? Infinity : value;
+  });
+  return loadSetup(parseSetup({ ...setup, graph }), BUILTIN);
+}
+
+const BUILTIN: NodeCode = {
+  loadProtocol: async ({ name }) => BUILTIN_PROTOCOLS[name as keyof typeof BUILTIN_PROTOCOLS],
+  loadStrategy: () => Promise.reject(new Error('an exported page has no strategies')),
+};

@@ -1,0 +1,52 @@
+import type { HostConfiguration } from '../../../../model/index.ts';
+import type { Row, SimulateOptions } from '../../../library/index.ts';
+
+/** The choices that define a generated graph, as for `gossip generate`. */
+export interface GraphChoices {
+  readonly family: string;
+  readonly parameters: Readonly<Record<string, number | string | boolean>>;
+  readonly seed: number;
+}
+
+/** The input of a playground experiment: one or two sets of options (its sides) to simulate on the same graph. */
+export interface ExperimentChoices {
+  readonly graph: GraphChoices;
+  readonly sides: readonly {
+    /** A label that distinguishes this side from the other side. */
+    readonly label: string;
+    readonly options: Omit<SimulateOptions, 'signal' | 'strategies' | 'rounds'>;
+  }[];
+}
+
+/** The graph of an experiment, as an edge list. */
+export interface ExperimentGraph {
+  readonly names: string[];
+  readonly sources: number[];
+  readonly targets: number[];
+  /** The community of each node, as detected by the Louvain method. */
+  readonly communities: number[];
+}
+
+/** The results of one side of an experiment. */
+export interface SideResult {
+  readonly label: string;
+  readonly rows: readonly Row[];
+  /** The configuration needed to replay this side's runs. */
+  readonly host: HostConfiguration;
+  readonly maxRounds: number;
+}
+
+/** A completed playground experiment. */
+export interface Experiment {
+  /**
+   * `key` identifies the experiment and is the JSON of all its choices. `graphKey` is the JSON of the graph's choices
+   * alone.
+   */
+  readonly key: string;
+  readonly graphKey: string;
+  readonly graph: ExperimentGraph;
+  readonly sides: readonly SideResult[];
+}
+
+/** The maximum number of nodes that the playground simulates in the browser. */
+export const MAX_NODES = 2000;

@@ -1,0 +1,51 @@
+import { Code, ConnectError, type ServiceImpl } from '@connectrpc/connect';
+import { useRef } from 'preact/hooks';
+import type { SimulationService } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
+import { createReplay, openReplay, runHandlers } from '../../replay/index.ts';
+import { useWork } from '../work/use-work.ts';
+import type { Experiment, ExperimentChoices } from './experiment.ts';
+import GameWorker from './experiment.worker.ts?worker&inline';
+
+/** All completed experiments, keyed by the JSON of their choices. */
+const experiments = new Map<string, Experiment>();
+
+/** Creates the worker of the playground. */
+export const startWorker = (): Worker => new GameWorker();
+
+/** Runs an experiment in a worker. Keeps returning the previous experiment until the new one has finished. */
+export function useExperiment(choices: ExperimentChoices): {
+  game: Experiment | null;
+  problem: string;
+  isPlaying: boolean;
+} {
+  const [{ found, problem = '', isOver }] = useWork(startWorker, [choices], experiments);
+  const latest = useRef<Experiment | null>(null);
+  latest.current = found ?? latest.current;
+  return { game: latest.current, problem, isPlaying: !isOver };
+}
+
+/**
+ * Implements the SimulationService methods that display runs, for experiments that ran in the browser. In a request for
+ * a run, `folder` is the experiment's key and `execution` is the side, numbered from 1. In a request for a graph,
+ * `folder` is the `graphKey`.
+ */
+export function createExperimentHandlers(): Partial<ServiceImpl<typeof SimulationService>> {
+  const missing = () => new ConnectError('this experiment has not been run', Code.NotFound);
+  return {
+    ...runHandlers({
+      async open({ folder, execution, run }) {
+        const experiment = [...experiments.values()].find(({ key }) => key === folder);
+        const side = experiment?.sides[execution - 1];
+        if (experiment === undefined || side === undefined) throw missing();
+        const replay = createReplay(side, run);
+        return openReplay(replay, experiment.graph.names, side.rows[run - 1]?.num_rounds ?? null);
+      },
+    }),
+    getServer: () => ({}),
+    getGraph({ folder }) {
+      const experiment = [...experiments.values()].find(({ graphKey }) => graphKey === folder);
+      if (experiment === undefined) throw missing();
+      return { graph: { name: 'graph', ...experiment.graph } };
+    },
+  };
+}

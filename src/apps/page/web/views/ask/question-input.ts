@@ -1,0 +1,116 @@
+/** The settings that a question offers, the values that the user has chosen, and their encoding in the URL. */
+import { count } from '../../format.ts';
+
+/** The value of a setting: a number in the setting's unit, or the name of a choice. */
+export type Value = number | string;
+
+/** Setting values, keyed by setting name. */
+export type Values = Readonly<Record<string, Value>>;
+
+/** The setting values that the user has chosen for a question. */
+export interface QuestionInput {
+  /** The values that the user set explicitly. All other settings have their defaults. */
+  readonly given: Values;
+  /** A second value for one setting, to compare with that setting's first value. */
+  readonly other?: { readonly name: string; readonly value: Value };
+}
+
+/** One setting of a question, shown as a form control. */
+export type Setting = {
+  /** The name of the setting's URL parameter. */
+  readonly name: string;
+  readonly label: string;
+  /**
+   * A template for mentioning a value in a sentence, where # stands for the value: "a mesh of #". A setting without a
+   * phrase cannot be used to compare two values.
+   */
+  readonly phrase?: string;
+  /** The default value, or a function that derives it from the values of the preceding settings. */
+  readonly defaultValue: Value | ((before: Values) => Value);
+  /** Returns whether the setting applies, given the other choices. If omitted, the setting always applies. */
+  readonly matters?: (input: QuestionInput) => boolean;
+  /** The settings that are reset to their defaults when this setting changes. */
+  readonly resets?: readonly string[];
+} & (Range | { readonly choices: Readonly<Record<string, string>> });
+
+/** The range of a numeric setting. */
+export interface Range {
+  /** The slider's positions, in ascending order. The user can also type any number between the first and the last. */
+  readonly stops: readonly number[];
+  /** The unit of the value. A setting without a unit is a count, and so must be an integer. */
+  readonly unit?: string;
+}
+
+/** Parses a value for a setting. Returns undefined if the value is invalid or out of range. */
+export function parseValue(setting: Setting, text: string): Value | undefined {
+  if ('choices' in setting) return Object.hasOwn(setting.choices, text) ? text : undefined;
+  const { stops, unit } = setting;
+  // Round to 3 decimal places, because more would be lost in the conversion to bytes or microseconds.
+  const value = text.trim() === '' ? Number.NaN : Number(Number(text).toFixed(3));
+  const isInRange = value >= stops[0] && value <= stops.at(-1)!;
+  return isInRange && (unit !== undefined || Number.isInteger(value)) ? value : undefined;
+}
+
+/**
+ * Parses URL parameters such as "nodes=500&mesh=8,4". Invalid values are ignored. Only one setting can have a second
+ * value; further second values are ignored too.
+ */
+export function parseQuestionInput(
+  settings: readonly Setting[],
+  params: URLSearchParams,
+): QuestionInput {
+  const given: Record<string, Value> = {};
+  let other: QuestionInput['other'];
+  for (const setting of settings) {
+    const { name, phrase } = setting;
+    const texts = params.get(name)?.split(',') ?? [];
+    const [first, second] = texts.map((text) => parseValue(setting, text));
+    if (first === undefined) continue;
+    given[name] = first;
+    if (second !== undefined && phrase !== undefined) other ??= { name, value: second };
+  }
+  return { given, other };
+}
+
+/**
+ * Converts the chosen values to URL parameters; the inverse of `parseQuestionInput`. Settings that the user has not set map to
+ * null.
+ */
+export function toUrlParams(
+  settings: readonly Setting[],
+  { given, other }: QuestionInput,
+): Record<string, string | null> {
+  const formatParam = (name: string) =>
+    `${given[name]}${other?.name === name ? `,${other.value}` : ''}`;
+  return Object.fromEntries(
+    settings.map(({ name }) => [name, name in given ? formatParam(name) : null]),
+  );
+}
+
+/**
+ * Returns the value of every setting, with defaults filled in. If `isOther` is true, the compared setting has its
+ * second value.
+ */
+export function resolveValues(
+  settings: readonly Setting[],
+  input: QuestionInput,
+  isOther = false,
+): Values {
+  const values: Record<string, Value> = {};
+  for (const { name, defaultValue, matters } of settings) {
+    const chosen = isOther && input.other?.name === name ? input.other.value : input.given[name];
+    const isSet = chosen !== undefined && (matters?.(input) ?? true);
+    values[name] = isSet
+      ? chosen
+      : typeof defaultValue === 'function'
+        ? defaultValue(values)
+        : defaultValue;
+  }
+  return values;
+}
+
+/** Formats a value for display: "1,000", "50 ms", "WAN". */
+export function valueText(setting: Setting, value: Value): string {
+  if ('choices' in setting) return setting.choices[value];
+  return [count(Number(value)), setting.unit].filter(Boolean).join(' ');
+}

@@ -1,0 +1,21 @@
+import { extname } from 'node:path';
+
+/**
+ * Returns the URL of a file that ships with the program and is read rather than imported. Such files have the same
+ * relative paths in the bundle (`npm run build`) and in a checkout.
+ *
+ * @param path relative to the root of the checkout
+ */
+export function resolveProgramFile(path: string): URL {
+  return new URL(`../../../${path}`, import.meta.url);
+}
+
+/**
+ * Returns the URL of one of the program's modules, for example to start a worker thread. Modules are TypeScript in a
+ * checkout and JavaScript in the bundle.
+ *
+ * @param path relative to the root of the checkout, without the file extension
+ */
+export function resolveProgramModule(path: string): URL {
+  return resolveProgramFile(path + extname(import.meta.url));
+}

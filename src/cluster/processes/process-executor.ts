@@ -1,0 +1,216 @@
+import { GossipError } from '../../base/errors/index.ts';
+import { histogramQuantile } from '../../base/statistics/index.ts';
+import {
+  concurrentRunsFor,
+  MAX_CONCURRENT_RUNS,
+  processesFor,
+  type Sharing,
+} from '../../simulation/plan/index.ts';
+import { executeRun } from '../../simulation/run/executors/execute-run.ts';
+import type { Executor, RunSetup } from '../../simulation/run/executors/executor.ts';
+import type { RunResult, RunTiming } from '../../simulation/run/executors/tally.ts';
+import type { LiveRun } from './live-run.ts';
+import { type Processes, startProcesses } from './processes.ts';
+import { createRemoteHosts, type HostsInProcesses } from './remote-host.ts';
+import type { RemoteRun } from './remote-run.ts';
+
+/** How nodes are distributed over local processes. */
+export interface ProcessSettings extends Sharing {
+  /** How many times a failed run is retried. */
+  readonly retries: number;
+  readonly notice: (text: string) => void;
+  /** Extra arguments for the hosts that this program starts, such as directories with custom code. */
+  readonly hostArguments?: readonly string[];
+  /** Starts the processes. By default, spawns copies of this program. */
+  readonly start?: (count: number, signal: AbortSignal) => Promise<Processes>;
+  /** How long a host may take to respond to a liveness check, in milliseconds. */
+  readonly livenessTimeoutMs?: number;
+  /**
+   * Whether hosts may run ahead, past the end of a run, which saves calls (default: true). Disable this for hosts that
+   * users inspect afterward, because those hosts would show rounds that are not part of the run.
+   */
+  readonly runsAhead?: boolean;
+}
+
+/** A slot on the hosts that executes runs one after another. */
+type Run = RemoteRun | LiveRun;
+
+/** A set of host processes. If any process fails, the whole set is replaced. */
+interface Deployment {
+  readonly processes: Processes;
+  readonly hosts: HostsInProcesses;
+  /** The setup for which the hosts are configured. */
+  setup: RunSetup | null;
+  /** Run slots that are free for another repetition. */
+  free: Run[];
+  /** Number of runs in progress. */
+  playing: number;
+  /** The first error of any run on these processes. It aborts the other runs too. */
+  failure: unknown;
+}
+
+/**
+ * Creates an executor whose nodes run on hosts in local processes, which communicate over TCP. It can execute several
+ * runs concurrently. If a host dies or stops responding, the runs in progress are restarted from their seeds on new
+ * processes. When the retries are exhausted, the last error is thrown.
+ */
+export function createProcessExecutor(settings: ProcessSettings): Executor {
+  const { hostArguments } = settings;
+  const { start = (count, signal) => startProcesses(count, { signal, hostArguments }) } = settings;
+  const abort = new AbortController();
+  let deployment: Deployment | null = null;
+  let acquisitions: Promise<unknown> = Promise.resolve();
+  let wake = () => {};
+
+  async function release(): Promise<void> {
+    const old = deployment;
+    deployment = null;
+    await old?.processes.kill();
+  }
+
+  async function deploy(count: number): Promise<Deployment> {
+    const processes = await start(count, abort.signal);
+    if (abort.signal.aborted) await processes.kill();
+    abort.signal.throwIfAborted();
+    const { nodesPerHost, livenessTimeoutMs, runsAhead } = settings;
+    const hosts = createRemoteHosts(processes.remotes, nodesPerHost, livenessTimeoutMs, runsAhead);
+    return { processes, hosts, setup: null, free: [], playing: 0, failure: null };
+  }
+
+  /** Waits for a free run slot configured for `setup`. Runs with a different setup must finish first. */
+  async function acquire(setup: RunSetup, repetition: number): Promise<[Deployment, Run]> {
+    const { nodeCount } = setup.host.graph;
+    const count = processesFor(nodeCount, settings);
+    for (;;) {
+      abort.signal.throwIfAborted();
+      deployment ??= await deploy(count);
+      const { failure, processes, playing, free } = deployment;
+      const isReady = deployment.setup === setup && failure === null;
+      const run = isReady ? free.find((run) => run.repetition < repetition) : undefined;
+      if (run !== undefined) {
+        free.splice(free.indexOf(run), 1);
+        deployment.playing++;
+        return [deployment, run];
+      }
+      if (playing > 0) {
+        await new Promise<void>((resolve) => {
+          wake = resolve;
+        });
+      } else if (failure !== null || processes.remotes.length !== count) await release();
+      else {
+        deployment.setup = setup;
+        const { hosts } = deployment;
+        const runs: Promise<readonly Run[]> = setup.host.time
+          ? Promise.all([hosts.configureLive(setup.host)])
+          : hosts.configure(setup.host, concurrentRunsFor(nodeCount, settings));
+        deployment.free = await runs.then(
+          (runs) => [...runs],
+          async (error) => {
+            await release();
+            throw error;
+          },
+        );
+      }
+    }
+  }
+
+  /**
+   * Serializes calls to `acquire`, so that each call sees the processes and configuration that the previous call
+   * prepared.
+   */
+  function acquireInOrder(setup: RunSetup, repetition: number): Promise<[Deployment, Run]> {
+    const acquired = acquisitions.then(() => acquire(setup, repetition));
+    acquisitions = acquired.catch(() => {});
+    return acquired;
+  }
+
+  /** Makes one attempt at a run. Returns null if the attempt failed only because another run had failed. */
+  async function executeOnce<Result>(
+    setup: RunSetup,
+    repetition: number,
+    execute: (run: Run) => Promise<Result>,
+  ): Promise<Result | null> {
+    const [on, run] = await acquireInOrder(setup, repetition);
+    try {
+      return await execute(run);
+    } catch (error) {
+      if (on.failure !== null && !abort.signal.aborted) return null;
+      on.failure = error;
+      // Kill the processes to abort the other runs too, so that they do not wait for missing hosts.
+      void on.processes.kill();
+      throw error;
+    } finally {
+      on.playing--;
+      on.free.push(run);
+      wake();
+    }
+  }
+
+  async function executeWithRetries<Result>(
+    setup: RunSetup,
+    repetition: number,
+    execute: (run: Run, replays: number) => Promise<Result>,
+  ): Promise<Result> {
+    let failures = 0;
+    for (let replays = 0; ; replays++) {
+      try {
+        const outcome = await executeOnce(setup, repetition, (run) => execute(run, replays));
+        if (outcome !== null) return outcome;
+      } catch (error) {
+        const isRetryable = error instanceof GossipError && error.code === 'failed';
+        if (!isRetryable || failures++ >= settings.retries || abort.signal.aborted) throw error;
+        settings.notice(`run ${repetition}: ${error.message}; retrying the run`);
+      }
+    }
+  }
+
+  return {
+    atOnce: settings.runsAtOnce ?? MAX_CONCURRENT_RUNS,
+    execute: (setup, repetition, onRound) =>
+      executeWithRetries(setup, repetition, async (given, replays) => {
+        const [run, begin] = [given as RemoteRun, performance.now()];
+        const outcome = await executeRun(run, setup.run, repetition, abort.signal, onRound);
+        const seconds = (performance.now() - begin) / 1000;
+        return {
+          ...outcome,
+          timing: computeRunTiming(settings, setup, outcome, run, seconds, replays),
+        };
+      }),
+    executeLive: (setup, repetition, onProgress) =>
+      executeWithRetries(setup, repetition, (run) => (run as LiveRun).play(repetition, onProgress)),
+    async close() {
+      abort.abort(new Error('the executor is closed'));
+      wake();
+      await release();
+      await acquisitions;
+    },
+  };
+}
+
+function computeRunTiming(
+  settings: Sharing,
+  setup: RunSetup,
+  { counts: { exchanges } }: RunResult,
+  run: RemoteRun,
+  wallSeconds: number,
+  replays: number,
+): RunTiming {
+  const { nodeCount } = setup.host.graph;
+  const { bytes, retries, latencies } = run.traffic();
+  const milliseconds = (share: number) => {
+    const microseconds = histogramQuantile(latencies, share);
+    return microseconds === null ? null : microseconds / 1000;
+  };
+  return {
+    processes: processesFor(nodeCount, settings),
+    nodesPerHost: settings.nodesPerHost,
+    runsAtOnce: concurrentRunsFor(nodeCount, settings),
+    wallSeconds,
+    exchangesPerSecond: exchanges / wallSeconds,
+    latencyP50: milliseconds(0.5),
+    latencyP99: milliseconds(0.99),
+    bytes,
+    retries,
+    replays,
+  };
+}

@@ -1,0 +1,71 @@
+/** Reassembles one-way messages from their parts, with one memory limit shared by all connections. */
+import { MAX_LIVE_MESSAGE_BYTES } from '../../model/time/settings.ts';
+import { garbage, type MessageHandler, refused, type TransportError } from './transport.ts';
+
+/**
+ * Minimum length of every part except the last, in bytes. For shorter parts, the overhead would make the real memory
+ * use far exceed the counted bytes.
+ */
+const MIN_PART_BYTES = 1024;
+
+/** Reassembles the messages of one connection. */
+export interface Reassembler {
+  /** Adds the next part. Throws TransportError `garbage` if the part is too short or the message is too long. */
+  add(part: Uint8Array, isLast: boolean): void;
+  /** Discards the partially received message. */
+  clear(): void;
+}
+
+/**
+ * Returns a factory that creates a reassembler for each connection. While the partial messages of all connections total
+ * more than `maxBytes` bytes, the oldest is dropped, so that a stalled sender cannot block other senders. The affected
+ * connection's `onDropped` callback must then close that connection.
+ */
+export function createReassemblerFactory(
+  onMessage: MessageHandler,
+  maxBytes: number,
+): (onDropped: (error: TransportError) => void) => Reassembler {
+  /** The `drop` function of each partial message, oldest first. */
+  const unfinished = new Set<() => void>();
+  let held = 0;
+
+  return (onDropped) => {
+    let parts: Uint8Array[] = [];
+    let length = 0;
+
+    function clear(): void {
+      unfinished.delete(drop);
+      held -= length;
+      [parts, length] = [[], 0];
+    }
+
+    function drop(): void {
+      clear();
+      onDropped(refused('overloaded', `more than ${maxBytes / 2 ** 20} MiB are arriving at once`));
+    }
+
+    return {
+      clear,
+      add(part, isLast) {
+        if (isLast && length === 0) return onMessage(part);
+        if (length + part.length > MAX_LIVE_MESSAGE_BYTES) {
+          throw garbage(`a message is longer than ${MAX_LIVE_MESSAGE_BYTES} bytes`);
+        }
+        if (isLast) {
+          const message = Buffer.concat([...parts, part]);
+          clear();
+          return onMessage(message);
+        }
+        if (part.length < MIN_PART_BYTES) {
+          throw garbage(`a part of a message is shorter than ${MIN_PART_BYTES} bytes`);
+        }
+        // Copy the part, because a view would keep the whole underlying chunk in memory.
+        parts.push(new Uint8Array(part));
+        length += part.length;
+        held += part.length;
+        unfinished.add(drop);
+        while (held > maxBytes) unfinished.values().next().value!();
+      },
+    };
+  };
+}

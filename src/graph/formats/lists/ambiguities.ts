@@ -1,0 +1,135 @@
+/** Checks for lines of an edge list that may not be edges. */
+import { quoted } from '../../../base/errors/index.ts';
+import type { Graph } from '../../graph.ts';
+import { readingFlags } from '../reading.ts';
+import { isInteger, isNumber, MISSING } from '../tables/cells.ts';
+import { separatorName } from '../tables/table.ts';
+import { type Layout, quotedList } from './columns.ts';
+import { findNamedEndpoints } from './names.ts';
+
+/**
+ * Checks the rows above a table that has no header. They must be a title, or state the node and edge counts.
+ *
+ * @param count number of edges that were read
+ * @throws GossipError `input` if the rows may be part of the graph
+ */
+export function checkAbove(layout: Layout, count: number): void {
+  const { above, rows, names, firstLine, reading, warn, error } = layout;
+  if (above.length === 0 || names !== null) return;
+  const cells = above.flatMap((row) => row.cells).filter((cell) => cell !== '');
+  const text = cells.join(' ');
+  if (cells.every(isInteger) && (cells.length === 1 || declaresEdgeCount(cells, count))) return;
+  const isTitle = /\p{L}{2}/u.test(text);
+  if (isTitle && rows.every(({ cells }) => isNumber(cells[0]) && isNumber(cells[1]))) return;
+  if (isTitle && !/[,;\t|]/.test(text)) warn(`skipped ${quoted(text)} as a title.`);
+  else
+    throw error(
+      `${quoted(text)} differs from the next lines. If it is not part of the graph, use --skip-lines ${firstLine - 1}${isTitle || reading.inputFormat ? '' : '. If each line is a node and its neighbors, use --input-format adjlist'}`,
+      above[0].line,
+    );
+}
+
+/**
+ * Checks whether a row such as "34 78" or "34 34 78" ends with the edge count. Half or twice the count also matches,
+ * because some files list or count each edge in both directions.
+ */
+function declaresEdgeCount(cells: readonly string[], count: number): boolean {
+  return [count, count / 2, count * 2].includes(Number(cells.at(-1)));
+}
+
+/** Checks whether the first row looks like an edge but could instead be the node and edge counts of the remaining rows. */
+export function mayBeCounts({ rows, above, ends, reading }: Layout): boolean {
+  const [first, ...others] = rows.map(({ cells }) => cells);
+  const isNode = (cell: string) => /^(0|[1-9]\d{0,9})$/.test(cell) && +cell <= +first[0];
+  return (
+    (reading.header ?? reading.skipLines ?? above[0]) === undefined &&
+    ends.join() === '0,1' &&
+    (first.length === 2 || (first.length === 3 && first[0] === first[1])) &&
+    others.length > 2 &&
+    2 * Number(first.at(-1)) >= others.length &&
+    others.every((cells) => isNode(cells[0]) && isNode(cells[1]))
+  );
+}
+
+/**
+ * Decides whether a first row that passed `mayBeCounts` really holds the counts, given the number of other edges and
+ * their largest node id. Warns whenever the counts match, because the row is then ambiguous.
+ */
+export function areCounts(
+  { rows, firstLine, warn }: Layout,
+  count: number,
+  largest: number,
+): boolean {
+  const [first, ...others] = rows.map(({ cells }) => cells);
+  const nodes = Number(first[0]);
+  if (!declaresEdgeCount(first, count) || largest > nodes) return false;
+  // In a small file, the counts may match by chance.
+  const labels = new Set(others.flatMap((cells) => cells.slice(0, 2)));
+  const hasAll = count > 100 || (labels.size === nodes && others[0].some((cell) => +cell <= 1));
+  const isSure = hasAll && nodes - largest <= 1 && Number(first.at(-1)) <= count;
+  warn(
+    isSure
+      ? `line ${firstLine} was read as the node and edge counts. If it is an edge, use --no-header.`
+      : `line ${firstLine} was read as an edge. If it holds the node and edge counts, use --skip-lines ${firstLine}.`,
+  );
+  return isSure;
+}
+
+/** Warns about guesses that nothing in the file confirms, and about node labels that stand out from the rest. */
+export function reviewEdges(
+  layout: Layout,
+  { labels, offsets, neighbors, nodeCount }: Graph,
+): void {
+  const {
+    names,
+    hasHeader,
+    ends,
+    rows,
+    separator,
+    alternativeSeparator,
+    firstLine,
+    file,
+    reading,
+    warn,
+  } = layout;
+  const [{ cells }] = rows;
+  const first = ends.map((end) => (names ?? cells)[end] ?? '');
+  const both = quotedList(first, ' and ');
+  const matchesExtension = /\.tsv(\.gz)?$/i.test(file)
+    ? separator === '\t'
+    : /\.csv(\.gz)?$/i.test(file) && alternativeSeparator !== ',';
+  if (
+    names === null &&
+    alternativeSeparator !== undefined &&
+    !matchesExtension &&
+    /[\s,;|]/.test(cells.join(''))
+  ) {
+    const name = separatorName(alternativeSeparator);
+    warn(
+      `line ${firstLine} was split into ${both}. If ${name}s separate cells, use --separator ${name}.`,
+    );
+  }
+  // Text labels are indexed in file order, so the first nodes are the nodes of the first line.
+  const isAlone =
+    labels !== null &&
+    nodeCount > ends.length &&
+    neighbors.subarray(0, offsets[ends.length]).every((node) => node < ends.length);
+  // pandas names unnamed columns 0, 1, 2 …
+  const isNumbering =
+    separator !== ' ' && firstLine === 1 && cells.every((cell, at) => cell === `${at}`);
+  if (names === null && reading.header === undefined && (isAlone || isNumbering))
+    warn(`line ${firstLine} was read as an edge between ${both}. If it is a header, use --header.`);
+  const isGuess = (reading.columns ?? reading.inputFormat ?? findNamedEndpoints(rows)) === null;
+  if (hasHeader && labels === null && isGuess && first.every(({ length }) => length > 1))
+    warn(
+      `the same number in ${both} is read as the same node. If the columns hold different kinds of nodes, use --input-format bipartite.`,
+    );
+
+  const words = labels?.filter((label) => !isNumber(label) || label[0] === '-') ?? [];
+  const isOdd = (word: string) => MISSING.includes(word) || (hasHeader && first.includes(word));
+  const odd = words.length < 3 && nodeCount >= words.length + 3 ? words : words.filter(isOdd);
+  if (odd.length > 0 && reading.missing === undefined)
+    warn(
+      `the nodes include ${quotedList(odd, ' and ')}. If that is wrong, use ${readingFlags({ missing: odd })} to skip such cells.`,
+    );
+}

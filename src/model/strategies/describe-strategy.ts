@@ -1,0 +1,70 @@
+import type { MemoryKind } from '../index.ts';
+import type { Strategies } from './algorithms.ts';
+import type { ParameterSchema, Strategy } from './strategy.ts';
+
+/** What a node must know in order to weight its neighbors. */
+export type Knowledge = 'nothing' | 'its neighbors' | 'the whole graph';
+
+/**
+ * Returns what each node must know to run a strategy. All measures except the degree require the whole graph. A
+ * strategy that learns from exchanges or reads edge attributes only needs information about its neighbors.
+ */
+export function knowledge({
+  measures,
+  learning,
+  edgeAttributes = [],
+}: Pick<Strategy, 'measures' | 'learning' | 'edgeAttributes'>): Knowledge {
+  if (measures.length === 0)
+    return learning === undefined && edgeAttributes.length === 0 ? 'nothing' : 'its neighbors';
+  return measures.every((measure) => measure === 'degree') ? 'its neighbors' : 'the whole graph';
+}
+
+/** The description of an algorithm. */
+export interface DescribedStrategy {
+  readonly name: string;
+  /** What the algorithm does, including its memory. */
+  readonly summary: string;
+  readonly knows: Knowledge;
+  readonly parameters: Readonly<Record<string, ParameterSchema>>;
+  readonly memory: MemoryKind;
+}
+
+const MEMORY_SUMMARIES: Readonly<Record<MemoryKind, string>> = {
+  none: '',
+  plain: '; previous partners weigh less',
+  complex: "; previous partners weigh less until the node's value changes",
+};
+
+/**
+ * Describes an algorithm.
+ *
+ * @throws GossipError `input` if the algorithm's file does not export a valid strategy
+ */
+export async function describeStrategy(
+  strategies: Pick<Strategies, 'load'>,
+  name: string,
+): Promise<DescribedStrategy> {
+  const { strategy, parameters, memory } = await strategies.load(name);
+  return {
+    name,
+    summary: strategy.summary + MEMORY_SUMMARIES[memory],
+    knows: knowledge(strategy),
+    parameters,
+    memory,
+  };
+}
+
+/**
+ * Returns a function that looks up what nodes must know for an algorithm. The function returns null for unknown names,
+ * such as a custom strategy that is not loaded in this process.
+ */
+export function createKnowledgeLookup(
+  strategies: Strategies,
+): (algorithm: string) => Promise<Knowledge | null> {
+  let names: ReadonlySet<string> | null = null;
+  return async (algorithm) => {
+    names ??= new Set(strategies.names());
+    if (!names.has(algorithm)) return null;
+    return knowledge((await strategies.load(algorithm)).strategy);
+  };
+}

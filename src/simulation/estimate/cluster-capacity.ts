@@ -1,0 +1,78 @@
+import type { DeploymentSpec } from '../plan/index.ts';
+import { clusterNeeds, findLargestSizes } from './cluster.ts';
+import { type Machine, podsThatFit, usableMachines } from './fit.ts';
+import { countText, formatCountWithNoun } from './format.ts';
+import type { SimulationSizes } from './sizes.ts';
+
+/** The capacity that a cluster's machines have for a simulation, assuming that nothing else runs there. */
+export interface ClusterCapacity {
+  /** The number of machines that the simulation's pods can be scheduled on. */
+  readonly machines: number;
+  /** The reasons why the simulation does not fit, as sentences without a final period. */
+  readonly problems: readonly string[];
+  readonly notes: readonly string[];
+}
+
+/** The factor by which the search for a fix increases the nodes per host, until all hosts fit. */
+const GROWTH = 1.1;
+
+/**
+ * Compares the needs of a simulation with the machines of a cluster. Other pods on those machines are not taken into
+ * account.
+ */
+export function checkClusterCapacity(
+  all: readonly Machine[],
+  sizes: SimulationSizes,
+  deployment: DeploymentSpec,
+): ClusterCapacity {
+  const machines = usableMachines(all, deployment.pod);
+  const room = { machines: machines.length, problems: [], notes: [] };
+  if (machines.length === 0) {
+    const why = `its pods cannot be scheduled on any of the ${formatCountWithNoun(all.length, 'machine')} of the cluster`;
+    const fix = 'change nodeSelector or tolerations of spec.pod, or wait until a machine is ready';
+    return { ...room, problems: [`${why}: ${fix}`] };
+  }
+  const { holders, runner } = clusterNeeds(sizes, deployment);
+  const fitting = podsThatFit(machines, holders, runner);
+  const word = runner === null ? 'worker' : 'host';
+  const where = `the ${formatCountWithNoun(machines.length, 'machine')} that its pods may use`;
+  if (fitting === 0) {
+    const { cpu, memory } = holders.requests;
+    const requestText = `a ${word} requests ${cpu} CPU and ${memory} memory`;
+    const beside = runner === null ? '' : ' beside the runner';
+    return { ...room, problems: [`${requestText}, but ${where} cannot hold one${beside}`] };
+  }
+  const held = `${where} can hold ${countText(fitting)}`;
+  const alone = 'if nothing else runs there';
+  if (fitting >= holders.count) return { ...room, notes: [`${held} such ${word}s ${alone}`] };
+  // Workers can run one after the other, so it is enough if some of them fit.
+  if (runner === null)
+    return { ...room, notes: [`${held} of the ${holders.count} workers at once ${alone}`] };
+  const fix = suggestNodesPerHost(machines, sizes, deployment, fitting);
+  return {
+    ...room,
+    problems: [
+      `it needs ${formatCountWithNoun(holders.count, 'host')}, but ${held} ${alone}: ${fix}`,
+    ],
+  };
+}
+
+/**
+ * Suggests a `nodesPerHost` value with which all hosts fit. A higher value means fewer hosts, but each needs more
+ * memory.
+ */
+function suggestNodesPerHost(
+  machines: readonly Machine[],
+  sizes: SimulationSizes,
+  deployment: DeploymentSpec,
+  fitting: number,
+): string {
+  const { nodes } = findLargestSizes(sizes.graphs);
+  for (let nodesPerHost = Math.ceil(nodes / fitting); ; ) {
+    const { holders, runner } = clusterNeeds(sizes, { ...deployment, nodesPerHost });
+    if (podsThatFit(machines, holders, runner) >= holders.count)
+      return `set nodesPerHost: ${nodesPerHost}`;
+    if (nodesPerHost === nodes) return 'it cannot run there';
+    nodesPerHost = Math.min(nodes, Math.ceil(nodesPerHost * GROWTH));
+  }
+}

@@ -1,0 +1,97 @@
+import { inputError } from '../../../base/errors/index.ts';
+import { fingerprint } from '../../../base/plugins/hashes.ts';
+import type { CodeOrigin } from '../../../base/plugins/registry.ts';
+import type { BehaviorOrigin } from '../../../model/index.ts';
+import type { LoadedProtocol } from '../../../model/protocols/index.ts';
+import { isTimedProtocol } from '../../../model/protocols/timed-protocol.ts';
+import {
+  extractNodeSettings,
+  hasNonDefaultBehavior,
+  type SimulationSpec,
+  withoutDefaults,
+} from '../../../model/settings.ts';
+
+/**
+ * Returns the node behavior that goes beyond a plain exchange, or null if there is none. The data that a learning
+ * strategy needs depends on the graph and the execution, and is added later.
+ *
+ * @param learns whether the strategy learns from exchanges
+ * @throws GossipError `input` if the fields of the spec cannot be combined
+ */
+export function resolveBehavior(
+  spec: SimulationSpec,
+  loaded: LoadedProtocol,
+  learns: boolean,
+): BehaviorOrigin | null {
+  const { name, protocol } = loaded;
+  if (isTimedProtocol(protocol)) return null;
+  const { aggregate, schedule, start, clock, sources } = spec;
+  const settings = extractNodeSettings(spec);
+  const { fanOut, interest } = settings;
+  const { aggregates, supports } = protocol;
+  const refuse = (field: string, problem: string, fix: string) => {
+    throw inputError(`${problem}: ${fix}`, { field: `spec.${field}` });
+  };
+  if (!aggregates.some((supported) => supported === aggregate)) {
+    const possible = aggregates.join(' or ');
+    refuse(
+      'aggregate',
+      `protocol ${name} cannot compute the ${aggregate}`,
+      `set aggregate: ${possible} (--aggregate ${aggregates[0]})`,
+    );
+  }
+  if (schedule === 'synchronous' && !supports.synchronous) {
+    refuse(
+      'schedule',
+      `protocol ${name} does not work with schedule synchronous`,
+      'choose another schedule',
+    );
+  }
+  if (fanOut > 1 && !supports.fanOut) {
+    refuse('fanOut', `protocol ${name} has one partner per turn`, 'remove fanOut');
+  }
+  if (clock !== undefined && schedule !== 'asynchronous') {
+    refuse(
+      'clock',
+      'clock applies only to the asynchronous schedule',
+      'add schedule: asynchronous (--schedule asynchronous)',
+    );
+  }
+  if (sources !== undefined && start !== 'source') {
+    refuse(
+      'sources',
+      'sources sets the number of initially informed nodes, so it needs a start at a source',
+      'add start: source (--start source)',
+    );
+  }
+  if (interest !== null) {
+    if (!supports.interest) {
+      refuse(
+        'interest',
+        `nodes cannot lose interest with protocol ${name}`,
+        'use push-pull, push or pull',
+      );
+    }
+    if (start !== 'source') {
+      refuse(
+        'interest',
+        'nodes can only lose interest in a rumor',
+        'add start: source (--start source)',
+      );
+    }
+    if (aggregate === 'mean') {
+      refuse(
+        'interest',
+        'a mean is not a rumor, and nodes cannot lose interest in it',
+        'set aggregate: minimum',
+      );
+    }
+  }
+  if (!learns && !hasNonDefaultBehavior(withoutDefaults(spec))) return null;
+  return { protocol: toCodeOrigin(loaded), ...settings };
+}
+
+/** Returns the name, file and hash that identify a protocol to threads and hosts. */
+export function toCodeOrigin({ name, file, sha256, imports }: LoadedProtocol): CodeOrigin {
+  return { name, file: sha256 === null ? null : file, sha256: fingerprint({ sha256, imports }) };
+}

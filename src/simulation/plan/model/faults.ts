@@ -1,0 +1,369 @@
+import { type GossipError, inputError } from '../../../base/errors/index.ts';
+import { gamma, log } from '../../../base/random/index.ts';
+import { amountText, parseAmount } from '../../../base/schema/units.ts';
+import type { GraphSource } from '../../../graph/index.ts';
+import type { FaultSpec, LengthsSpec, SelectionSpec } from '../../../model/faults/fault-spec.ts';
+import type {
+  Duration,
+  FaultSettings,
+  LateJoin,
+  Outage,
+  Partition,
+  Selection,
+} from '../../../model/index.ts';
+import { namedNode } from '../graphs/named-nodes.ts';
+import { type Selectable, selectNodes } from '../graphs/selection.ts';
+
+const FOREVER: Duration = { kind: 'fixed', rounds: Infinity };
+const MIN_PARETO_SHAPE = 1.1;
+
+/** A number of rounds, or a duration. */
+type Time = number | string;
+
+/** Converts a time to a number: rounds stay as they are, and a duration becomes microseconds. */
+const parseTime = (time: Time) =>
+  typeof time === 'number' ? time : parseAmount(time, 'duration')!;
+/** Returns the time that has elapsed in a run at the given point. Rounds count from 1. */
+const elapsedAt = (time: Time) => (typeof time === 'number' ? time - 1 : parseTime(time));
+
+/**
+ * Returns every time value in a fault spec with its field path, such as `faults.crash.at`. Each is either a point in
+ * time or a length. `join.over` is reported as the time at which the last node joins.
+ */
+export function faultTimes({
+  crash,
+  churn,
+  partition,
+  pause,
+  restart,
+  slow,
+  join,
+}: FaultSpec = {}) {
+  const lastJoin = join?.over && amountText(parseTime(join.at) + parseTime(join.over), 'duration');
+  const all = {
+    ...{ 'crash.at': crash?.at, 'crash.recover': crash?.recover },
+    ...{ 'churn.session.mean': churn?.session.mean, 'churn.pause.mean': churn?.pause.mean },
+    ...{ 'partition.from': partition?.from, 'partition.until': partition?.until },
+    ...{ 'pause.from': pause?.from, 'pause.until': pause?.until },
+    ...{ 'pause.length': pause?.length, 'pause.every': pause?.every },
+    ...{ 'restart.from': restart?.from, 'restart.until': restart?.until },
+    ...{ 'slow.delay': slow?.delay, 'slow.from': slow?.from, 'slow.until': slow?.until },
+    ...{ 'join.at': join?.at, 'join.over': lastJoin },
+  };
+  return Object.entries(all).flatMap(([path, value]) =>
+    value === undefined
+      ? []
+      : [{ field: `faults.${path}`, value, isLength: !/\.(at|from|until|over)$/.test(path) }],
+  );
+}
+
+/**
+ * Returns the fault settings for the simulations on a graph, or null if there are no faults.
+ *
+ * @param communities the planted community of each node; null if planted communities are not used
+ * @param isTimed whether the simulation is timed, so that all times in `spec` are durations
+ * @throws GossipError `input` if the fields cannot be combined or do not match the graph
+ */
+export function resolveFaults(
+  source: Selectable,
+  spec: FaultSpec | undefined,
+  communities: Uint32Array | null,
+  isTimed = false,
+): FaultSettings | null {
+  if (isWithoutEffect(spec)) return null;
+  const { loss = 0, churn, partition, pause, restart, slow, join } = spec!;
+  return {
+    loss,
+    outages: [
+      ...resolveCrash(source, spec!, isTimed),
+      ...(churn === undefined
+        ? []
+        : [
+            {
+              nodes: resolveSelection(source, churn, 'faults.churn', true),
+              first: resolveDuration(churn.session, 'faults.churn.session'),
+              down: resolveDuration(churn.pause, 'faults.churn.pause'),
+              up: resolveDuration(churn.session, 'faults.churn.session'),
+              forgets: churn.amnesia,
+            },
+          ]),
+      ...(pause === undefined ? [] : [resolvePause(source, pause)]),
+      ...(restart === undefined
+        ? []
+        : [createSingleOutage(source, restart, 'faults.restart', true)]),
+    ],
+    partitions: partition === undefined ? [] : [resolvePartition(source, partition, communities)],
+    ...(slow && {
+      slow: {
+        nodes: resolveSelection(source, slow, 'faults.slow', false),
+        ...{ delay: parseTime(slow.delay), ...resolveSpan(slow, 'faults.slow') },
+      },
+    }),
+    ...(join && { join: resolveJoin(source, join) }),
+  };
+}
+
+/** Checks whether a spec describes no fault at all. */
+export function isWithoutEffect(spec: FaultSpec | undefined): boolean {
+  return Object.entries(spec ?? {}).every(([, fault]) => fault === undefined || fault === 0);
+}
+
+function resolveCrash(source: Selectable, { crash }: FaultSpec, isTimed: boolean): Outage[] {
+  if (crash === undefined) return [];
+  const field = 'faults.crash';
+  const { at, rate, recover, amnesia } = crash;
+  if (at === undefined && rate === undefined) {
+    throw createFieldError(field, 'the crash time is missing: add at or rate');
+  }
+  if (at !== undefined && rate !== undefined) {
+    throw createFieldError(`${field}.rate`, 'at and rate are both given: remove one');
+  }
+  if (amnesia && recover === undefined) {
+    throw createFieldError(
+      `${field}.amnesia`,
+      'it applies only to nodes that recover: add recover',
+    );
+  }
+  const nodes = resolveSelection(source, crash, field, rate !== undefined);
+  if (at !== undefined && recover === undefined && countSelected(nodes) >= source.graph.nodeCount) {
+    throw createFieldError(
+      field,
+      'all nodes would be down permanently: choose fewer, or add recover (the mean time until a node is up again)',
+    );
+  }
+  // With this mean, a running node crashes within one round (or one second, if timed) with probability `rate`.
+  const random: Duration = {
+    kind: 'exponential',
+    mean: -(isTimed ? 1e6 : 1) / log(1 - (rate ?? 0.5)),
+  };
+  return [
+    {
+      nodes,
+      first: at === undefined ? random : { kind: 'fixed', rounds: elapsedAt(at) },
+      down: recover === undefined ? FOREVER : { kind: 'exponential', mean: parseTime(recover) },
+      up: at === undefined ? random : FOREVER,
+      forgets: amnesia,
+    },
+  ];
+}
+
+function resolvePause(source: Selectable, pause: NonNullable<FaultSpec['pause']>): Outage {
+  const field = 'faults.pause';
+  const { length, every, from, until } = pause;
+  if (length === undefined && every === undefined && from !== undefined && until !== undefined) {
+    const once = createSingleOutage(source, { ...pause, from, until }, field, false);
+    return typeof from === 'string' ? { ...once, isPause: true } : once;
+  }
+  if (length === undefined || every === undefined) {
+    const pair = (length ?? every) === undefined ? { from, until } : { length, every };
+    const missing = Object.entries(pair).flatMap(([name, value]) =>
+      value === undefined ? name : [],
+    );
+    throw createFieldError(
+      field,
+      `a single pause needs from and until, and repeated pauses (timed simulations only) need length and every: add ${missing.join(' and ')}`,
+    );
+  }
+  const span = resolveSpan(pause, field);
+  const between: Duration = { kind: 'exponential', mean: parseTime(every) };
+  return {
+    nodes: resolveSelection(source, pause, field, false),
+    ...{ first: between, down: { kind: 'fixed', rounds: parseTime(length) }, up: between },
+    ...{ forgets: false, isPause: true, from: span.from },
+    ...(until !== undefined && { until: span.until }),
+  };
+}
+
+function createSingleOutage(
+  source: Selectable,
+  fault: SelectionSpec & { readonly from: Time; readonly until: Time },
+  field: string,
+  forgets: boolean,
+): Outage {
+  const { from, until } = resolveSpan(fault, field);
+  return {
+    nodes: resolveSelection(source, fault, field, false),
+    first: { kind: 'fixed', rounds: elapsedAt(fault.from) },
+    down: { kind: 'fixed', rounds: until - from },
+    up: FOREVER,
+    forgets,
+  };
+}
+
+function resolveJoin(source: Selectable, join: NonNullable<FaultSpec['join']>): LateJoin {
+  const field = 'faults.join';
+  const nodes = resolveSelection(source, join, field, false);
+  if (countSelected(nodes) >= source.graph.nodeCount) {
+    throw createFieldError(
+      field,
+      'all nodes would join late, leaving none for them to contact: choose fewer',
+    );
+  }
+  const contact =
+    join.contact === undefined ? null : namedNode(source, join.contact, `${field}.contact`);
+  if (nodes.kind === 'nodes' && nodes.nodes.some((node) => node === contact)) {
+    throw createFieldError(
+      `${field}.contact`,
+      'it is one of the joining nodes: choose a node that is present from the start',
+    );
+  }
+  return { nodes, at: parseTime(join.at), over: parseTime(join.over ?? 0), contact };
+}
+
+function resolvePartition(
+  source: Selectable,
+  partition: NonNullable<FaultSpec['partition']>,
+  communities: Uint32Array | null,
+): Partition {
+  const field = 'faults.partition';
+  const { community, oneWay: isOneWay, inbound, datagrams, peers } = partition;
+  const { nodeCount } = source.graph;
+  if (isOneWay && inbound) {
+    throw createFieldError(
+      `${field}.inbound`,
+      'oneWay (drop only outgoing messages) and inbound (drop only incoming messages) cannot be combined: remove one, or remove both to drop all messages',
+    );
+  }
+  const span = resolveSpan(partition, field);
+  const nodes =
+    community === undefined
+      ? resolveSelection(source, partition, field, false)
+      : selectCommunityMembers(source, partition, communities);
+  if (peers === undefined && countSelected(nodes) >= nodeCount) {
+    throw createFieldError(field, 'all nodes are on one side, so no link would fail: choose fewer');
+  }
+  const otherSide =
+    peers === 'all'
+      ? [...Array(nodeCount).keys()]
+      : peers && selectNodes(source, peers, `${field}.peers`);
+  if (
+    otherSide?.length === 1 &&
+    nodes.kind === 'nodes' &&
+    nodes.nodes.every((node) => node === otherSide[0])
+  ) {
+    throw createFieldError(
+      `${field}.peers`,
+      'both sides are the same node, so no link would fail: select others',
+    );
+  }
+  return {
+    nodes,
+    ...span,
+    isOneWay,
+    ...(inbound && { isInbound: true }),
+    ...(datagrams && { isOfDatagrams: true }),
+    ...(otherSide && { peers: { kind: 'nodes', nodes: otherSide } }),
+  };
+}
+
+function selectCommunityMembers(
+  { name }: GraphSource,
+  { community, share, count, nodes, where }: NonNullable<FaultSpec['partition']>,
+  communities: Uint32Array | null,
+): Selection {
+  const field = 'faults.partition.community';
+  if ((share ?? count ?? nodes ?? where) !== undefined) {
+    throw createFieldError(
+      field,
+      'community already chooses the nodes: remove share, count, nodes and where',
+    );
+  }
+  if (communities === null) {
+    throw createFieldError(
+      field,
+      "a partition by community uses the graph's own communities: add communities: planted (--communities planted)",
+    );
+  }
+  const members = Array.from(communities.keys()).filter(
+    (node) => String(communities[node]) === community,
+  );
+  if (members.length > 0) return { kind: 'nodes', nodes: members };
+  const known = [...new Set(communities)].sort((a, b) => a - b).slice(0, 10);
+  throw createFieldError(
+    field,
+    `the graph ${name} has no community ${community}: it has ${known.join(', ')}`,
+  );
+}
+
+/** Returns when a fault begins and ends. By default, it lasts for the whole run. Throws unless `until` is after `from`. */
+function resolveSpan({ from = '0ms', until }: { from?: Time; until?: Time }, field: string) {
+  const span = { from: parseTime(from), until: parseTime(until ?? Infinity) };
+  if (span.until > span.from) return span;
+  throw createFieldError(`${field}.until`, `${until} must be after from, ${from}`);
+}
+
+function resolveDuration(lengths: LengthsSpec, field: string): Duration {
+  const { distribution, shape } = lengths;
+  const mean = parseTime(lengths.mean);
+  if (distribution === 'exponential') {
+    if (shape === undefined) return { kind: 'exponential', mean };
+    throw createFieldError(
+      `${field}.shape`,
+      'an exponential distribution has no shape: remove it, or add distribution',
+    );
+  }
+  if (shape === undefined) throw createFieldError(field, `${distribution} requires shape`);
+  if (distribution === 'weibull') {
+    return { kind: 'weibull', shape, scale: mean / gamma(1 + 1 / shape) };
+  }
+  if (shape >= MIN_PARETO_SHAPE)
+    return { kind: 'pareto', shape, minimum: (mean * (shape - 1)) / shape };
+  throw createFieldError(
+    `${field}.shape`,
+    `${shape} must be at least ${MIN_PARETO_SHAPE}, since a Pareto distribution has no finite mean if its shape is 1 or less`,
+  );
+}
+
+/** Returns the number of distinct nodes in a selection. */
+function countSelected(selection: Selection): number {
+  return selection.kind === 'random' ? selection.count : new Set(selection.nodes).size;
+}
+
+/** Returns the error for a field of the spec, such as faults.crash. */
+export function createFieldError(field: string, problem: string): GossipError {
+  return inputError(`${field}: ${problem}`, { field: `spec.${field}` });
+}
+
+/**
+ * Returns the nodes that a fault affects.
+ *
+ * @param field the path of the fault, such as faults.crash
+ * @param defaultsToAll whether to select all nodes if the spec selects none
+ * @throws GossipError `input` if the fields select no nodes of this graph
+ */
+function resolveSelection(
+  source: Selectable,
+  { share, count, nodes, where }: SelectionSpec,
+  field: string,
+  defaultsToAll: boolean,
+): Selection {
+  const { graph, name } = source;
+  const { nodeCount } = graph;
+  const refuse = (which: string, problem: string) =>
+    createFieldError(which === '' ? field : `${field}.${which}`, problem);
+  const selected = where === undefined ? undefined : selectNodes(source, where, `${field}.where`);
+  const ways = { share, count: count === selected?.length ? undefined : count, nodes, where };
+  const given = Object.entries(ways).filter(([, value]) => value !== undefined);
+  if (given.length > 1) {
+    const names = given.map(([key]) => key).join(' and ');
+    throw refuse(given[1][0], `${names} are given: remove all but one`);
+  }
+  if (given.length === 0 && !defaultsToAll) {
+    throw refuse('', 'no nodes are chosen: add share, count, nodes or where');
+  }
+  if (selected !== undefined) return { kind: 'nodes', nodes: selected };
+  if (count !== undefined && count > nodeCount) {
+    throw refuse('count', `count is ${count}, but the graph ${name} has ${nodeCount} nodes`);
+  }
+  if (nodes !== undefined) {
+    return { kind: 'nodes', nodes: nodes.map((text) => namedNode(source, text, `${field}.nodes`)) };
+  }
+  const chosen = count ?? Math.round((share ?? 1) * nodeCount);
+  if (chosen === 0) {
+    throw refuse(
+      'share',
+      `share ${share} of the ${nodeCount} nodes of ${name} rounds to 0 nodes: use count: 1`,
+    );
+  }
+  return { kind: 'random', count: chosen };
+}

@@ -1,0 +1,329 @@
+/**
+ * Determines whether a simulation is round-based or timed, which settings each mode allows, and the defaults of timed
+ * simulations.
+ */
+
+import { inputError, toFlag } from '../../../base/errors/index.ts';
+import { amountText, durationText, microseconds, parseAmount } from '../../../base/schema/units.ts';
+import { TIMED_ONLY_FAULTS } from '../../../model/faults/fault-spec.ts';
+import type { LoadedProtocol, TimedProtocol } from '../../../model/protocols/index.ts';
+import { TYPICAL_PROTOCOLS } from '../../../model/protocols/protocols.ts';
+import { storeDescription } from '../../../model/protocols/stored-description.ts';
+import { parseTimedValues } from '../../../model/protocols/timed-parameters.ts';
+import {
+  isMembership,
+  isTimedProtocol,
+  type TimedDefaults,
+} from '../../../model/protocols/timed-protocol.ts';
+import {
+  appliesIn,
+  type Mode,
+  SETTINGS,
+  type Setting,
+  type SimulationSpec,
+  settingsWhere,
+} from '../../../model/settings.ts';
+import type { LoadedStrategy, Parameters } from '../../../model/strategies/index.ts';
+import {
+  DEFAULT_ITEM_BYTES,
+  DEFAULT_PERIODS,
+  hasWindow,
+  type Latency,
+  MAX_LIVE_MESSAGE_BYTES,
+  MAX_TIME_MICROS,
+  type TimeSettings,
+} from '../../../model/time/settings.ts';
+import { isReservedColumn } from '../../record/describe-runs.ts';
+import { withAddedOutcomes } from '../../record/outcomes.ts';
+import type { TimedKind } from '../../record/timed-outcomes.ts';
+import { ADDED_PARAMETERS, hasUplinks } from '../rules.ts';
+import { toCodeOrigin } from './behavior.ts';
+import { faultTimes } from './faults.ts';
+import { latestFault, resolveProtocolDefaults, resolveWorkload, specError } from './workload.ts';
+
+interface Planned {
+  readonly spec: SimulationSpec;
+  readonly protocol: LoadedProtocol;
+  readonly timedKind?: TimedKind;
+}
+
+/** The default latency for a broadcast protocol, except in live runs. */
+export const DEFAULT_LATENCY = '50ms';
+const DEFAULT_ITEM_SIZE = amountText(DEFAULT_ITEM_BYTES, 'size');
+/** Maximum item size in a live run, in bytes. It leaves room in a message for the protocol's overhead. */
+const MAX_LIVE_ITEM_BYTES = MAX_LIVE_MESSAGE_BYTES - 1024;
+
+/** Returns the mode in which an unplanned spec runs with the given protocol. */
+export function inferModeWith(
+  spec: Partial<SimulationSpec>,
+  protocol: LoadedProtocol['protocol'],
+): Mode {
+  if (isTimedProtocol(protocol)) return 'broadcasts';
+  const hasTimedSetting = spec.live || (spec.latency ?? spec.regions ?? spec.period) !== undefined;
+  return hasTimedSetting ? 'exchanges' : 'rounds';
+}
+
+/**
+ * Fills in the defaults of a timed simulation. A round-based spec, or one that already has these fields, is unchanged.
+ *
+ * @throws GossipError `input` if a setting does not apply to the protocol, or the times are inconsistent
+ */
+export function withTime(
+  spec: SimulationSpec,
+  loaded: LoadedProtocol,
+  algorithm: LoadedStrategy,
+): SimulationSpec {
+  const { name, protocol } = loaded;
+  const mode = inferModeWith(spec, protocol);
+  if (spec.measurement !== undefined && !spec.live) {
+    throw specError(
+      'measurement',
+      'measurement has no meaning without live: add live: true (--live), or remove it',
+    );
+  }
+  for (const [field, setting] of settingsWhere((candidate) => !appliesIn(candidate, mode))) {
+    const defaultValue = setting.default ?? setting.schema.safeParse(undefined).data;
+    if (JSON.stringify(spec[field] ?? defaultValue) === JSON.stringify(defaultValue)) continue;
+    throw specError(field, describeInapplicableSetting(field, setting, mode, name));
+  }
+  checkFaultUnits(spec, mode);
+  if (mode === 'rounds') return spec;
+  const modeSettings =
+    mode === 'broadcasts'
+      ? resolveBroadcastSettings(spec, loaded, algorithm)
+      : resolveExchangeSettings(spec);
+  const timed = { ...spec, itemSize: spec.itemSize ?? DEFAULT_ITEM_SIZE, ...modeSettings };
+  if (spec.live && parseAmount(timed.itemSize!, 'size')! > MAX_LIVE_ITEM_BYTES) {
+    const maxItemSize = amountText(MAX_LIVE_ITEM_BYTES, 'size');
+    throw specError(
+      'itemSize',
+      `itemSize is ${timed.itemSize}, but a live message has at most ${amountText(MAX_LIVE_MESSAGE_BYTES, 'size')} with its header: lower it (--item-size ${maxItemSize}), or remove live to simulate in memory`,
+    );
+  }
+  return timed;
+}
+
+/**
+ * Returns the settings that a spec needs in order to do the same work as the other protocols in its list, omitting
+ * those that it would have anyway. The settings go into the spec, so that a cluster arrives at the same plan.
+ *
+ * @throws GossipError `input` in the same cases as `withTime`
+ */
+export function findSharedWork(
+  spec: SimulationSpec,
+  loaded: LoadedProtocol,
+  { items, itemBytes }: TimedDefaults,
+): Partial<SimulationSpec> {
+  if (!isTimedProtocol(loaded.protocol)) {
+    const itemSize = amountText(itemBytes!, 'size');
+    return spec.itemSize !== undefined || itemSize === DEFAULT_ITEM_SIZE ? {} : { itemSize };
+  }
+  checkFaultUnits(spec, 'broadcasts');
+  const defaults = resolveProtocolDefaults(loaded, spec);
+  const alone = resolveWorkload(spec, loaded, defaults);
+  const listed = resolveWorkload(spec, loaded, { ...defaults, items, itemBytes });
+  return {
+    ...(listed.items !== alone.items && { items: listed.items }),
+    ...(listed.itemSize !== alone.itemSize && { itemSize: listed.itemSize }),
+  };
+}
+
+function describeInapplicableSetting(
+  field: string,
+  setting: Setting,
+  mode: Mode,
+  protocol: string,
+): string {
+  const remove = `remove it (${toFlag(field)})`;
+  if (mode === 'rounds' && appliesIn(setting, 'exchanges')) {
+    return `${field} has no meaning in rounds: make the simulation timed by adding latency (--latency ${DEFAULT_LATENCY}), or ${remove}`;
+  }
+  if (appliesIn(setting, 'broadcasts')) {
+    return `${field} has no meaning for the exchange protocol ${protocol}: choose a broadcast protocol (--protocol ${TYPICAL_PROTOCOLS.broadcast}), or ${remove}`;
+  }
+  return mode === 'broadcasts'
+    ? `${field} has no meaning for the broadcast protocol ${protocol}: ${remove}`
+    : `${field} has no meaning in a timed simulation, only in rounds: ${remove}`;
+}
+
+/**
+ * Rejects fault times in the wrong unit: round-based simulations need rounds, and timed simulations need durations.
+ * Also rejects timed-only faults in a round-based simulation.
+ */
+function checkFaultUnits({ faults }: SimulationSpec, mode: Mode): void {
+  for (const path of mode === 'rounds' ? TIMED_ONLY_FAULTS : []) {
+    if (path.reduce((fields, name) => Object(fields)[name], faults) === undefined) continue;
+    const field = `faults.${path.join('.')}`;
+    throw specError(
+      field,
+      `${field} has no meaning in rounds: make the simulation timed by adding latency (--latency ${DEFAULT_LATENCY}), or remove faults.${path[0]} (${toFlag(path[0])})`,
+    );
+  }
+  for (const { field, value } of faultTimes(faults)) {
+    if ((typeof value === 'number') === (mode === 'rounds')) continue;
+    throw specError(
+      field,
+      mode === 'rounds'
+        ? `${field}: ${value} is a duration, but the simulation runs in rounds: write a number of rounds, or make the simulation timed by adding latency (--latency ${DEFAULT_LATENCY})`
+        : `${field}: ${value} has no unit, but the simulation is timed: add a unit, as in ${value}s`,
+    );
+  }
+}
+
+function resolveBroadcastSettings(
+  spec: SimulationSpec,
+  loaded: LoadedProtocol,
+  algorithm: LoadedStrategy,
+): Partial<SimulationSpec> {
+  const { name } = loaded;
+  const { picks } = loaded.protocol as TimedProtocol;
+  if (!picks && algorithm.name !== 'default') {
+    throw specError(
+      'algorithm',
+      `algorithm has no meaning for ${name}, which does not use a strategy to pick partners: remove it (--algorithm)`,
+    );
+  }
+  if (algorithm.strategy.learning !== undefined) {
+    throw specError(
+      'algorithm',
+      `${algorithm.name} learns from exchanges, and the broadcast protocol ${name} has none: choose another algorithm (--algorithm)`,
+    );
+  }
+  if ((spec.start ?? 'source') !== 'source') {
+    throw specError(
+      'start',
+      `start ${spec.start} has no meaning for the broadcast protocol ${name}, whose nodes publish items: remove it (--start, --values); source (--source) selects the publishers`,
+    );
+  }
+  if (isMembership(loaded.protocol)) rejectEdgeSettings(spec, name);
+  return {
+    ...{ start: 'source', ...resolveWorkload(spec, loaded, resolveProtocolDefaults(loaded, spec)) },
+    latency: spec.latency ?? (spec.live ? '0ms' : DEFAULT_LATENCY),
+  };
+}
+
+/** Returns the suggested fix if a setting's value depends on the graph's edges, and undefined otherwise. */
+function fixWithoutEdges(field: string, value: unknown): string | undefined {
+  if (field === 'peers' && value !== undefined) return 'remove it (--peers)';
+  if (field === 'connect' && value === 'edges') return 'remove it (--connect)';
+  if (field === 'source' && value === 'max-degree') return 'name a node, or use --source random';
+  if (field !== 'latency' || !/^edges(:|$)/.test(`${value}`)) return undefined;
+  return 'use a latency that every pair of nodes has, such as --latency 10ms..150ms or --latency regions';
+}
+
+function rejectEdgeSettings(spec: SimulationSpec, protocol: string): void {
+  for (const [field, value] of Object.entries(spec)) {
+    const fix = fixWithoutEdges(field, value);
+    if (fix === undefined) continue;
+    throw specError(
+      field,
+      `${field} ${value} has no meaning for ${protocol}, whose nodes find their peers themselves and ignore the graph's edges: ${fix}`,
+    );
+  }
+}
+
+function resolveExchangeSettings(spec: SimulationSpec): Partial<SimulationSpec> {
+  const { schedule, latency = '0ms', period = SETTINGS.period.assumed, warmUp = '0ms' } = spec;
+  if (schedule !== 'ascending' && schedule !== 'asynchronous') {
+    throw specError(
+      'schedule',
+      `schedule ${schedule} has no meaning in a timed simulation: remove it to get one turn per period, or choose exponential waits (--schedule asynchronous)`,
+    );
+  }
+  const limit = Math.min(
+    MAX_TIME_MICROS,
+    latestFault(spec) + DEFAULT_PERIODS * microseconds(period),
+  );
+  const hasSource = (spec.source ?? spec.sources) !== undefined;
+  return {
+    ...{ latency, period, warmUp, duration: spec.duration ?? durationText(limit) },
+    ...(spec.start === undefined && hasSource && { start: 'source' }),
+  };
+}
+
+/** Checks whether `start` can default to `source`. */
+export function canStartAtSource(spec: Partial<SimulationSpec>): boolean {
+  return spec.aggregate !== 'mean' && (spec.start ?? spec.randomInitialization) === undefined;
+}
+
+/** The network settings that depend on the graph. */
+interface GraphNetwork {
+  readonly latency: Latency;
+  /** The uplink of each node, with `upload: nodes`. */
+  readonly uploads?: Float64Array;
+  /** Whether all nodes are neighbors, although the graph has no edges. */
+  readonly isComplete: boolean;
+}
+
+/** Returns the settings of a timed execution. */
+export function createTimeSettings(
+  { spec, protocol: loaded, timedKind }: Planned,
+  execution: Parameters,
+  { latency, uploads, isComplete }: GraphNetwork,
+): TimeSettings {
+  const { protocol } = loaded;
+  const time = (text = '0ms') => microseconds(text);
+  return {
+    network: {
+      latency,
+      jitter: time(spec.jitter),
+      upload: uploads ?? (spec.upload === undefined ? null : parseAmount(spec.upload, 'rate')),
+      ...(spec.uplink && { uplink: spec.uplink }),
+      streams: spec.streams ?? SETTINGS.streams.default,
+      streamTimeout: time(spec.streamTimeout),
+    },
+    workload: isTimedProtocol(protocol)
+      ? {
+          kind: 'broadcast',
+          protocol: toCodeOrigin(loaded),
+          parameters: parseTimedValues(protocol, { ...ADDED_PARAMETERS, ...execution }),
+          ...(spec.live && { counters: Object.keys(timedKind!.counters) }),
+          items: spec.items!,
+          interval: time(spec.itemInterval),
+        }
+      : { kind: 'exchanges', period: time(spec.period), isComplete },
+    itemBytes: parseAmount(spec.itemSize!, 'size')!,
+    warmUp: time(spec.warmUp),
+    duration: time(spec.duration),
+    ...(spec.live && { isLive: true }),
+  };
+}
+
+/**
+ * Returns the `TimedKind` of a planned timed spec, which determines its outcome columns.
+ *
+ * @throws GossipError `input` if one of the protocol's counters has the same name as another column
+ */
+export function inferTimedKind(
+  spec: SimulationSpec,
+  { protocol, file, sha256 }: LoadedProtocol,
+): TimedKind {
+  const isBroadcast = isTimedProtocol(protocol);
+  const { kinds = [], counters = {} } = isBroadcast ? protocol : {};
+  const { membership } = isMembership(protocol) ? protocol : {};
+  const taken = Object.keys(counters).find((name) => isReservedColumn(name, !!membership, spec));
+  if (taken !== undefined) {
+    throw inputError(`${file}: the counter ${taken} has the name of another column: rename it`);
+  }
+  // A protocol can send messages of many segments even if its items are small.
+  const hasWindows = isBroadcast && hasWindow(spec.streams) && !spec.live;
+  const hasRegions = spec.regions !== undefined;
+  // Only custom protocols store a description. Built-in protocols use their current description when results are read.
+  const description = isBroadcast && sha256 !== null && storeDescription(protocol, spec.preset);
+  return withAddedOutcomes({
+    isBroadcast,
+    isMean: spec.aggregate === 'mean',
+    hasRegions,
+    ...(membership && { views: membership.views }),
+    ...(spec.items === 0 && { isWithoutItems: true }),
+    ...(spec.live && { isLive: true }),
+    // A counter whose name predates the outcome of the same name keeps its column, so the outcome is omitted.
+    ...((hasUplinks(spec) || hasWindows) && !('backlog_bytes' in counters) && { hasBacklog: true }),
+    ...(membership?.supersedes &&
+      spec.items! > 1 &&
+      !('superseded' in counters || 'newest_delivered' in counters) && { hasUpdates: true }),
+    kinds,
+    counters,
+    ...(description && { description }),
+  });
+}

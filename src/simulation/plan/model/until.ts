@@ -1,0 +1,68 @@
+import type { Graph } from '../../../graph/index.ts';
+import type { Until } from '../../../model/index.ts';
+import { SETTINGS, type SimulationSpec } from '../../../model/settings.ts';
+import { getComponents } from '../graphs/connected-graph.ts';
+import { createFieldError } from './faults.ts';
+
+/**
+ * Returns the condition that ends a run. Null means the default: all running nodes agree.
+ *
+ * @throws GossipError `input` if the fields cannot be combined
+ */
+export function resolveUntil({
+  until = {},
+  interest,
+  maxRounds = SETTINGS.maxRounds.assumed,
+}: Pick<SimulationSpec, 'until' | 'interest' | 'maxRounds'>): Until | null {
+  const { among = 'up', rounds = 1, coverage, fixed } = until;
+  const given = Object.entries(until).filter(([, value]) => value !== undefined);
+  const refuse = (problem: string, field: string) => {
+    throw createFieldError(`until${field}`, problem);
+  };
+  if (given.length > 0 && interest !== undefined) {
+    refuse('with interest, a run ends when no node spreads the rumor: remove until', '');
+  }
+  if ((coverage ?? fixed) !== undefined && given.length > 1) {
+    const names = given.map(([name]) => name).join(' and ');
+    refuse(
+      `${names} are given, but coverage and fixed cannot be combined with other fields: keep one`,
+      '',
+    );
+  }
+  if (fixed !== undefined && fixed > maxRounds) {
+    refuse(
+      `maxRounds stops runs after ${maxRounds} rounds, before round ${fixed}: raise maxRounds`,
+      '.fixed',
+    );
+  }
+  if (coverage !== undefined) return { kind: 'coverage', share: coverage };
+  if (fixed !== undefined) return { kind: 'rounds', rounds: fixed };
+  return among === 'up' && rounds === 1 ? null : { kind: 'agreement', among, rounds };
+}
+
+/** Checks whether a graph's nodes can be permanently cut off from each other in runs that have no fixed end. */
+export function canBeCutOff(spec: SimulationSpec, graph: Graph): boolean {
+  if (spec.until?.fixed !== undefined) return false;
+  const crash = spec.faults?.crash;
+  return (crash !== undefined && crash.recover === undefined) || getComponents(graph).count > 1;
+}
+
+/** Returns a phrase that describes when runs end, such as "until all nodes agree". */
+export function describeEnd(spec: Parameters<typeof describeGoal>[0], endsCutOff = false): string {
+  if (!endsCutOff) return describeGoal(spec);
+  const cutOff = spec.interest ? 'only nodes that are cut off do' : 'no value can change';
+  return `${describeGoal(spec)}, or until ${cutOff}`;
+}
+
+function describeGoal({
+  until = {},
+  interest,
+  faults,
+}: Pick<SimulationSpec, 'until' | 'interest' | 'faults'>): string {
+  const { among = 'up', rounds = 1, coverage, fixed } = until;
+  if (interest !== undefined) return 'until no node spreads the rumor';
+  if (coverage !== undefined) return `until ${100 * coverage} % of the nodes hold the final value`;
+  if (fixed !== undefined) return `until the fixed end after round ${fixed}`;
+  const who = among === 'up' && faults !== undefined ? 'all nodes that are up' : 'all nodes';
+  return `until ${who} agree${rounds === 1 ? '' : ` for ${rounds} rounds in a row`}`;
+}

@@ -1,0 +1,218 @@
+/**
+ * Resolves the workload and duration of a timed protocol. Explicit settings take precedence over the protocol's
+ * defaults, which take precedence over the global defaults.
+ */
+
+import { z } from 'zod';
+import { type GossipError, inputError } from '../../../base/errors/index.ts';
+import { amountText, durationText, microseconds, parseAmount } from '../../../base/schema/units.ts';
+import type { LoadedProtocol, TimedProtocol } from '../../../model/protocols/index.ts';
+import { TYPICAL_PROTOCOLS } from '../../../model/protocols/protocols.ts';
+import { parseTimedValues, timedExecutions } from '../../../model/protocols/timed-parameters.ts';
+import { isMembership, type TimedDefaults } from '../../../model/protocols/timed-protocol.ts';
+import { SETTINGS, type SimulationSpec } from '../../../model/settings.ts';
+import { MAX_EXECUTIONS } from '../../../model/strategies/parameters.ts';
+import {
+  DEFAULT_ITEM_BYTES,
+  DEFAULT_TAIL_MS,
+  MAX_ITEMS,
+  MAX_TIME_MICROS,
+} from '../../../model/time/settings.ts';
+import { withoutAliases } from './executions.ts';
+import { faultTimes } from './faults.ts';
+
+const DEFAULTS: Required<Pick<TimedDefaults, 'items' | 'itemBytes' | 'streamTimeout'>> = {
+  items: SETTINGS.items.assumed,
+  itemBytes: DEFAULT_ITEM_BYTES,
+  streamTimeout: microseconds(SETTINGS.streamTimeout.assumed) / 1000,
+};
+/** After this multiple of the mean recovery time, 95% of the crashed nodes have recovered. */
+const RECOVERIES = 3;
+/** The default workload is extended past a fault only if at most this many items are published before the fault. */
+const MAX_ITEMS_BEFORE_FAULT = 2000;
+
+/** Returns an error about a field of the spec. Its message must name the field itself. */
+export function specError(field: string, message: string): GossipError {
+  return inputError(message, { field: `spec.${field}` });
+}
+
+const range = (min: number, max: number, schema = z.int) => {
+  const error = `it must be ${schema === z.int ? 'an integer' : 'milliseconds'} from ${min} to ${max}`;
+  return schema(error).min(min, error).max(max, error).optional();
+};
+/**
+ * A time without an upper limit. Such a default derives from parameters that may be large, so it is clamped to the
+ * maximum run duration instead of being rejected.
+ */
+const anyTime = z.number('it must be milliseconds').min(0, 'it must be at least 0').optional();
+const defaultsShape = z.strictObject(
+  {
+    items: range(0, MAX_ITEMS),
+    itemBytes: range(1, 2 ** 30),
+    streamTimeout: range(0.001, MAX_TIME_MICROS / 1000, z.number as never),
+    warmUp: anyTime,
+    afterFaults: anyTime,
+  },
+  'it must be an object with only the fields items, itemBytes, streamTimeout, warmUp and afterFaults',
+);
+
+/** Returns the maximum of each field. An absent field counts as the global default. */
+export function maxDefaults(all: readonly TimedDefaults[]): TimedDefaults {
+  const fields = ['items', 'itemBytes', 'streamTimeout', 'warmUp', 'afterFaults'] as const;
+  return Object.fromEntries(
+    fields.flatMap((field) => {
+      const values = all.flatMap((defaults) => defaults[field] ?? Object(DEFAULTS)[field] ?? []);
+      return values.length === 0 ? [] : [[field, values.reduce((a, b) => Math.max(a, b))]];
+    }),
+  );
+}
+
+/**
+ * Returns defaults for a timed protocol that are large enough for every execution of a spec.
+ *
+ * @throws GossipError `input` if a parameter is invalid, or the protocol's `defaults` function fails
+ */
+export function resolveProtocolDefaults(
+  loaded: LoadedProtocol,
+  { preset, parameters }: Pick<SimulationSpec, 'preset' | 'parameters'>,
+): TimedDefaults {
+  const protocol = loaded.protocol as TimedProtocol;
+  if (!isMembership(protocol))
+    return {
+      ...DEFAULTS,
+      streamTimeout: protocol.libraryLimits?.streamTimeout ?? DEFAULTS.streamTimeout,
+    };
+  const { file } = loaded;
+  const minDefaults = { afterFaults: DEFAULT_TAIL_MS };
+  if (protocol.defaults === undefined) return { ...DEFAULTS, ...minDefaults };
+  const given = withoutAliases(parameters, loaded);
+  const executions = timedExecutions({ ...loaded, protocol }, preset, given, MAX_EXECUTIONS);
+  const all = executions.map((execution) => {
+    let returned: unknown;
+    try {
+      returned = protocol.defaults!(parseTimedValues(protocol, execution), preset);
+    } catch (cause) {
+      throw inputError(`${file}: defaults() threw ${cause}`, { cause });
+    }
+    const { data, error } = defaultsShape.safeParse(returned);
+    if (error !== undefined) {
+      const [{ path, message }] = error.issues;
+      throw inputError(
+        `${file}: defaults() returned an invalid ${String(path[0] ?? 'value')}: ${message}`,
+      );
+    }
+    return data;
+  });
+  return { ...minDefaults, ...maxDefaults(all) };
+}
+
+/**
+ * Returns the item and timing settings for a timed protocol. If there are no items, the settings that apply only to
+ * items are undefined.
+ *
+ * @throws GossipError `input` if the settings conflict with each other or with the protocol
+ */
+export function resolveWorkload(
+  spec: SimulationSpec,
+  { name, protocol }: LoadedProtocol,
+  defaults: TimedDefaults,
+): Partial<SimulationSpec> {
+  const merged = { ...DEFAULTS, ...defaults };
+  const {
+    itemInterval = SETTINGS.itemInterval.assumed,
+    itemSize = amountText(merged.itemBytes, 'size'),
+  } = spec;
+  const interval = microseconds(itemInterval);
+  const given = spec.duration === undefined ? null : microseconds(spec.duration);
+  const areWanted = (spec.source ?? spec.itemInterval) !== undefined;
+  const count = merged.items || (areWanted ? DEFAULTS.items : 0);
+  const items = spec.items ?? defaultItemCount(spec, count, interval, given ?? Infinity);
+  if (items === 0 && !isMembership(protocol)) {
+    throw specError(
+      'items',
+      `items is 0, but ${name} does nothing but spread items: raise items (--items), or choose a membership protocol (--protocol ${TYPICAL_PROTOCOLS.fullViews})`,
+    );
+  }
+  const { warmUp = 0 } = protocol as TimedProtocol;
+  const { mostItemBytes = Infinity } = isMembership(protocol) ? protocol : {};
+  if (parseAmount(itemSize, 'size')! > mostItemBytes) {
+    const maxItemSize = amountText(Math.floor(mostItemBytes), 'size');
+    throw specError(
+      'itemSize',
+      `itemSize is ${itemSize}, but an item of ${name} has at most ${maxItemSize}: lower it (--item-size ${maxItemSize})`,
+    );
+  }
+  const itemsDuration = items === 0 ? 1 : items * interval + DEFAULT_TAIL_MS * 1000;
+  // Without faults, a protocol whose purpose is to spread items has nothing to wait for after the last item. Idle time
+  // at the end would lower its average traffic.
+  const hasFaults = Object.entries(spec.faults ?? {}).some(
+    ([name, fault]) => name !== 'loss' && fault !== undefined,
+  );
+  const waits =
+    merged.afterFaults !== undefined && (hasFaults || items === 0 || merged.items === 0);
+  const faultsDuration = waits
+    ? Math.max(0, ...faultChanges(spec)) + merged.afterFaults! * 1000
+    : 0;
+  const duration = given ?? Math.max(itemsDuration, Math.min(faultsDuration, MAX_TIME_MICROS));
+  const fewer = 'lower items (--items) or itemInterval (--item-interval)';
+  if (duration > MAX_TIME_MICROS) {
+    throw specError(
+      'items',
+      `${items} items, one every ${itemInterval}, exceed the maximum run duration of ${MAX_TIME_MICROS / 3.6e9}h: ${fewer}`,
+    );
+  }
+  if ((items - 1) * interval >= duration) {
+    throw specError(
+      'duration',
+      `the last of ${items} items is published at ${durationText((items - 1) * interval)}, but the run ends at ${spec.duration}: raise duration (--duration), or ${fewer}`,
+    );
+  }
+  return {
+    ...{ items, itemSize, duration: durationText(duration) },
+    ...(items === 0 ? { source: undefined, itemInterval: undefined } : { itemInterval }),
+    streamTimeout: spec.streamTimeout ?? durationText(merged.streamTimeout * 1000),
+    warmUp:
+      spec.warmUp ?? durationText(Math.min((merged.warmUp ?? warmUp) * 1000, MAX_TIME_MICROS)),
+  };
+}
+
+/**
+ * Returns the default number of items: `count`, or fewer if they do not fit in the duration. If a fault begins or ends
+ * after the last item, publishing continues until `count` more items have followed the fault. Times are in
+ * microseconds.
+ */
+function defaultItemCount(
+  spec: SimulationSpec,
+  count: number,
+  interval: number,
+  duration: number,
+): number {
+  const fitting = Math.min(count, Math.max(1, Math.floor(duration / interval)));
+  const horizon = Math.min(duration, MAX_TIME_MICROS);
+  const before = Math.max(
+    0,
+    ...faultChanges(spec)
+      .filter((time) => time < horizon)
+      .map((time) => Math.ceil(time / interval))
+      .filter((items) => items <= MAX_ITEMS_BEFORE_FAULT),
+  );
+  if (count === 0 || before < fitting) return fitting;
+  const drained = Math.floor((horizon - DEFAULT_TAIL_MS * 1000) / interval);
+  return Math.max(fitting, Math.min(before + count, drained));
+}
+
+/** Returns the points in time that the fault settings specify, in microseconds. */
+function faultMoments({ faults }: SimulationSpec): number[] {
+  return faultTimes(faults).flatMap(({ value, isLength }) => (isLength ? [] : microseconds(value)));
+}
+
+/** Returns the latest point in time that the fault settings specify, in microseconds; 0 if there is none. */
+export function latestFault(spec: SimulationSpec): number {
+  return Math.max(0, ...faultMoments(spec));
+}
+
+/** Returns the `faultMoments`, plus the time by which most crashed nodes have recovered. */
+function faultChanges(spec: SimulationSpec): number[] {
+  const { at = '0s', recover = '0s' } = spec.faults?.crash ?? {};
+  return [...faultMoments(spec), microseconds(at) + RECOVERIES * microseconds(recover)];
+}

@@ -1,0 +1,158 @@
+import { existsSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { inputError, shellWord } from '../../base/errors/index.ts';
+import type { CodeHashes } from '../../base/plugins/hashes.ts';
+import type { Registry } from '../../base/plugins/registry.ts';
+import { sourceHash } from '../../graph/content-hash.ts';
+import { type GraphSource, orderNodes } from '../../graph/index.ts';
+import type { Strategies } from '../../model/strategies/index.ts';
+import type { CodeKind } from '../storage/index.ts';
+import { codeKey, simulationFolder } from '../storage/index.ts';
+import {
+  connectionOf,
+  endsCutOff,
+  type Manifest,
+  parsePluginName,
+  rulesOf,
+  timedKindOf,
+} from './manifest.ts';
+import { planOn, type SimulationPlan } from './plan.ts';
+import { withStoredParameters } from './rules.ts';
+import { simulationId } from './simulation-id.ts';
+
+/**
+ * Rebuilds the plan that a manifest describes.
+ *
+ * @param place the name of the manifest in messages
+ * @param graphs all or some of the manifest's graphs, in manifest order; for a disconnected graph, the graph that was
+ * actually simulated
+ * @throws GossipError `input` if a graph or the custom code has changed, or the id does not match the manifest
+ */
+export async function planFromManifest(
+  manifest: Manifest,
+  place: string,
+  graphs: readonly GraphSource[],
+  strategies: Strategies,
+): Promise<SimulationPlan> {
+  for (const source of graphs) {
+    const { sha256 } = manifest.graphs.find(({ name }) => name === source.name) ?? {};
+    if (sourceHash(orderNodes(source, manifest.spec.orderNodes)) !== sha256) {
+      throw inputError(`the graph ${source.name} is not the one in ${place}: its SHA-256 differs`, {
+        place: source.file,
+      });
+    }
+  }
+  const pinned: Strategies = {
+    ...pinVersion(strategies, manifest.strategy),
+    protocols: pinVersion(strategies.protocols, manifest.protocol ?? null),
+  };
+  const simulation = {
+    name: manifest.simulation,
+    spec: manifest.spec,
+    place,
+    isStored: true as const,
+  };
+  const connections = graphs.map(({ name }) =>
+    connectionOf(manifest.graphs.find((graph) => graph.name === name)!),
+  );
+  const current = await planOn(simulation, graphs, pinned, manifest.seed, connections);
+  const plan = {
+    ...current,
+    rules: rulesOf(manifest),
+    timedKind: timedKindOf(manifest),
+    executions: withStoredParameters(current, manifest.executions),
+  };
+  const id = simulationId(plan.spec, plan.executions, plan, manifest.graphs);
+  const folder = simulationFolder(plan.name, id);
+  if (id === manifest.id) return { ...plan, id, folder, endsCutOff: endsCutOff(manifest) };
+  throw inputError(
+    `its id ${manifest.id} does not match its content (${id}): someone edited the file, or gossip ${manifest.versions.gossip} computes ids differently. Restore the file, or use that version`,
+    { place },
+  );
+}
+
+/**
+ * Returns a registry that loads only the recorded version of the code. If the manifest recorded no imports, they are
+ * also excluded from the id.
+ */
+function pinVersion<Loaded extends CodeHashes>(
+  registry: Registry<Loaded>,
+  recorded: CodeHashes | null,
+): Registry<Loaded> {
+  return {
+    ...registry,
+    load: async (name) => ({
+      ...(await registry.load(name, recorded)),
+      imports: recorded?.imports,
+    }),
+  };
+}
+
+/**
+ * Rejects a simulation whose custom code is not available. Code runs only from folders that the user has specified,
+ * because the manifest may come from someone else.
+ *
+ * @param results path of the simulation's folder, which may contain a copy of the code
+ * @throws GossipError `input` that names the flag to add
+ */
+export function rejectUnavailableCode(
+  manifest: Manifest,
+  strategies: Strategies,
+  results: string,
+): void {
+  const missing = findMissingCode(manifest, strategies);
+  if (missing === null) return;
+  const { kind, name, file, sha256, imports, flag } = missing;
+  const found = [codeKey(results, missing), file].find((path) => existsSync(path));
+  const folder = found === undefined ? '<its folder>' : shellWord(dirname(found));
+  throw inputError(
+    `${results}: ${name} is a custom ${kind}, whose code runs only with your permission: read ${found ?? file} (SHA-256 ${sha256})${imports ? ' and its imports' : ''}, then add ${flag} ${folder}`,
+  );
+}
+
+/** Returns the number of pivots for the estimate of betweenness; null if it is exact or not used. */
+export function findBetweennessSample({ graphs }: Manifest): number | null {
+  return (
+    graphs.find(({ betweennessSample }) => betweennessSample !== null)?.betweennessSample ?? null
+  );
+}
+
+/** A custom strategy or protocol of a simulation. */
+export interface CustomCode extends CodeHashes {
+  readonly kind: CodeKind;
+  /** The name in the simulation's spec. For a combination of two protocols, the name of the custom protocol. */
+  readonly name: string;
+  /** Path of its file on the machine that started the simulation. */
+  readonly file: string;
+  /** SHA-256 of that file, in hex. */
+  readonly sha256: string;
+  /** The flag that names its folder. */
+  readonly flag: '--strategies' | '--protocols';
+}
+
+/** Returns the custom code of a simulation: its strategy, then its protocol. */
+export function listCustomCode({ spec, strategy, protocol }: Manifest): CustomCode[] {
+  const codes: CustomCode[] = [];
+  if (strategy !== null) {
+    codes.push({ kind: 'strategy', name: spec.algorithm, ...strategy, flag: '--strategies' });
+  }
+  if (protocol !== undefined) {
+    codes.push({
+      kind: 'protocol',
+      name: spec.protocol!.includes('+') ? parsePluginName(protocol.file)! : spec.protocol!,
+      ...protocol,
+      flag: '--protocols',
+    });
+  }
+  return codes;
+}
+
+/**
+ * Returns the simulation's first custom strategy or protocol that is not available, or null if all are available. Does
+ * not execute any custom code.
+ */
+export function findMissingCode(manifest: Manifest, strategies: Strategies): CustomCode | null {
+  const known = { strategy: strategies, protocol: strategies.protocols };
+  const isMissing = ({ kind, name }: CustomCode) => !known[kind].isCustom(name);
+  return listCustomCode(manifest).find(isMissing) ?? null;
+}

@@ -1,0 +1,132 @@
+import type { TimedMeasurements } from '../../engine/events/measurements.ts';
+import type { Aggregate } from '../../model/index.ts';
+import { BUILTIN_PROTOCOLS, type Protocol } from '../../model/protocols/index.ts';
+import type { SimulationSpec } from '../../model/settings.ts';
+import { hasNonDefaultBehavior } from '../../model/settings.ts';
+import type { Parameters } from '../../model/strategies/index.ts';
+import { CORRECTIONS } from '../plan/rules.ts';
+import type { RunResult } from '../run/executors/tally.ts';
+import type { RunPlace, RunRecord, Summary } from '../storage/index.ts';
+import { namedOutcomes, OUTCOMES, type RunOutcome, recordedOutcomes } from './outcomes.ts';
+import { outcomesOfProtocol, type TimedKind } from './timed-outcomes.ts';
+
+/** The values that all rows of an execution share. */
+export interface RowsOrigin {
+  readonly place: Pick<RunPlace, 'simulation' | 'graph' | 'execution'>;
+  readonly aggregate: Aggregate;
+  /** Null if the seeds that the nodes use are unknown. */
+  readonly seed: number | null;
+  readonly played: ConfiguredAlgorithm;
+  /** The outcomes that the simulation has; see listRunOutcomes. */
+  readonly outcomes: readonly RunOutcome[];
+  /** Whether a timed protocol spreads items. */
+  readonly isBroadcast?: boolean;
+  /** The revision of the rules (default: 1). */
+  readonly rules?: number;
+}
+
+/**
+ * An algorithm's name, and the parameters that the original Python implementation has. A parameter is null if the
+ * algorithm does not use it.
+ */
+export type ConfiguredAlgorithm = Pick<
+  Summary,
+  'algorithm' | 'factor' | 'priorPartnerFactor' | 'weightingParamA'
+>;
+
+/** The fields of a plan or manifest that determine which outcomes its runs have. */
+export interface OutcomesOrigin {
+  readonly spec: SimulationSpec;
+  readonly endsCutOff?: boolean;
+  readonly timedKind?: TimedKind;
+}
+
+/** Returns the outcomes that the runs of a plan or a manifest have, in the order of runs.csv. */
+export function listRunOutcomes({
+  spec,
+  endsCutOff = false,
+  timedKind,
+}: OutcomesOrigin): RunOutcome[] {
+  if (timedKind !== undefined) {
+    return [
+      ...recordedOutcomes(timedKind),
+      ...namedOutcomes(outcomesOfProtocol(timedKind.kinds, timedKind.counters)),
+    ];
+  }
+  const builtIn: Readonly<Record<string, Protocol>> = BUILTIN_PROTOCOLS;
+  const protocol = builtIn[spec.protocol ?? 'push-pull'];
+  const isPlain = !hasNonDefaultBehavior(spec);
+  return OUTCOMES.filter(({ exists }) => exists?.(spec, protocol, isPlain, endsCutOff) ?? true);
+}
+
+/** Creates the stored record of a run from its result. */
+export function createRunRecord(
+  { place, seed, played, aggregate, outcomes, isBroadcast = false, rules = 1 }: RowsOrigin,
+  run: number,
+  result: RunResult | TimedMeasurements,
+): RunRecord {
+  const record: Record<string, unknown> = {
+    simulation: place.simulation,
+    graph: place.graph,
+    algorithm: played.algorithm,
+    factor: played.factor ?? null,
+    prior_partner_factor: played.priorPartnerFactor ?? null,
+    weighting_param_a: played.weightingParamA ?? null,
+    execution: place.execution,
+    run,
+    seed,
+    // In stored records, this outcome must precede the next two fields.
+    ...('rounds' in result && { num_rounds: result.rounds }),
+    converged: 'rounds' in result ? result.converged : hasConverged(result, isBroadcast, rules),
+    value: result.value,
+  };
+  for (const { name, of, storedDecimals } of outcomes) {
+    record[name] = rounded(of(result as never), storedDecimals);
+  }
+  if ('rounds' in result) record[aggregate === 'mean' ? 'spread' : 'holding'] = result.curve;
+  else record.delivery = computeDeliveryCurve(result);
+  return record as RunRecord;
+}
+
+function hasConverged(
+  { spread, value, membership }: TimedMeasurements,
+  isBroadcast: boolean,
+  rules: number,
+): boolean {
+  if (membership?.isWhole === false) return false;
+  const isDelivered = spread.delivered === spread.pairs;
+  if (isBroadcast) return isDelivered;
+  return value !== null && (isDelivered || rules < CORRECTIONS.converged.revision);
+}
+
+/**
+ * Returns a run's delivery curve as shares with 4 decimal places. They are rounded down, so that 1 means that
+ * everything was delivered.
+ */
+function computeDeliveryCurve({ spread: { curve, pairs } }: TimedMeasurements): number[] {
+  return curve.map((count) => (pairs === 0 ? 1 : Math.floor((count * 1e4) / pairs) / 1e4));
+}
+
+function rounded(value: number | null, decimals: number | undefined): number | null {
+  if (value === null || decimals === undefined) return value;
+  const scale = 10 ** decimals;
+  return Math.round(value * scale) / scale;
+}
+
+/** Returns an algorithm's name together with its parameter values in an execution. */
+export function toConfiguredAlgorithm(
+  algorithm: string,
+  parameters: Parameters,
+): ConfiguredAlgorithm {
+  return {
+    algorithm,
+    factor: numberIn(parameters, 'factor'),
+    priorPartnerFactor: numberIn(parameters, 'priorPartnerFactor'),
+    weightingParamA: numberIn(parameters, 'weightingParamA'),
+  };
+}
+
+function numberIn(parameters: Parameters, name: string): number | null {
+  const value = parameters[name];
+  return typeof value === 'number' ? value : null;
+}

@@ -1,0 +1,286 @@
+import { collectGarbage } from '../../../base/runtime/memory.ts';
+import { nextTurn } from '../../../base/runtime/next-turn.ts';
+import type {
+  TimedMeasurements,
+  TimedRun,
+  TracedMessage,
+} from '../../../engine/events/measurements.ts';
+import type { Host, Lanes } from '../../../engine/index.ts';
+import type { TraceSoFar } from '../../../engine/live/trace.ts';
+import {
+  type Aggregate,
+  type Damage,
+  finalValue,
+  type HostConfiguration,
+  isOver,
+  spread,
+} from '../../../model/index.ts';
+import { addCounts, type Counts, ZERO_COUNTS } from '../../../model/node/counters.ts';
+import type { CutOff } from '../../../model/node/cut-off.ts';
+import { hasFullViews } from '../../../model/protocols/timed-protocol.ts';
+import { createTally, type RunResult, type RunTally } from './tally.ts';
+
+/** Settings that all runs of an execution share, in addition to the host's configuration. */
+export interface RunSettings {
+  readonly maxRounds: number;
+  readonly aggregate: Aggregate;
+}
+
+/**
+ * Called after each round of a run, starting with round 0. `values` is valid only during the call, and the run waits
+ * for the call to return. A second call with round 0 means that the run failed and is starting over.
+ *
+ * @param over whether this round is the last
+ */
+export type OnRound = (round: number, values: Float64Array, over: boolean) => void;
+
+/**
+ * Executes one repetition on a configured host, until the run is over or reaches `maxRounds`. A run has at least one
+ * round.
+ *
+ * @throws the signal's reason if it aborts
+ */
+export async function executeRun(
+  host: Pick<Host, 'reset' | 'play' | 'values' | 'participations' | 'timeOf' | 'damage'>,
+  settings: RunSettings,
+  repetition: number,
+  signal?: AbortSignal,
+  onRound?: OnRound,
+): Promise<RunResult> {
+  let progress = await host.reset(repetition);
+  let values = await host.values();
+  onRound?.(0, values, false);
+  const isMean = settings.aggregate === 'mean';
+  const { holding } = progress;
+  const counts = { ...ZERO_COUNTS };
+  const tally = createTally(values.length, holding, isMean ? roundedSpread(values) : holding);
+  do {
+    const round = tally.rounds + 1;
+    const roundResult = await host.play(round);
+    progress = roundResult;
+    addCounts(counts, roundResult);
+    tally.add(
+      roundResult.holding,
+      isMean ? roundedSpread(await host.values()) : roundResult.holding,
+    );
+    if (roundResult.arrivals.length > 0) {
+      await tally.addTimes(roundResult.arrivals, (place) => host.timeOf!(round, place));
+    }
+    const over = isOver(progress) || round === settings.maxRounds;
+    onRound?.(round, await host.values(), over);
+    if (isYieldDue()) await yieldNow(signal);
+  } while (!isOver(progress) && tally.rounds < settings.maxRounds);
+  const damage = await host.damage?.();
+  values = await host.values();
+  if (damage) values = valuesUp(values, damage);
+  // A run can end before all nodes agree, if they lose interest in a rumor or another end condition applies.
+  const agree = isMean || spread(values) === 0;
+  let busiest = 0;
+  const participations = await host.participations();
+  for (let node = 0; node < participations.length; node++) {
+    if (participations[node] > busiest) busiest = participations[node];
+  }
+  return tally.end({
+    converged: progress.converged,
+    cutOff: progress.cutOff,
+    value: progress.converged && agree ? finalValue(settings.aggregate, values) : null,
+    counts,
+    busiest,
+    damage,
+  });
+}
+
+/** Returns the values of the nodes that are up. It copies them only if a node is down. */
+function valuesUp(values: Float64Array, { isDown }: Damage): Float64Array {
+  let count = 0;
+  while (count < values.length && !isDown(count)) count++;
+  if (count === values.length) return values;
+  const up = values.slice();
+  for (let node = count; node < values.length; node++)
+    if (!isDown(node)) up[count++] = values[node];
+  return up.subarray(0, count);
+}
+
+function roundedSpread(values: Float64Array): number {
+  return Number(spread(values).toPrecision(4));
+}
+
+/** Receives the result of a repetition. The executor waits for the returned promise. */
+export type OnResult<Result> = (repetition: number, result: Result) => Promise<void>;
+/** Called when a repetition begins. Returns the listener for its rounds. */
+export type RoundListenerFactory = (repetition: number) => OnRound | undefined;
+
+/** A run in a lane. */
+interface LaneRun {
+  readonly repetition: number;
+  readonly tally: RunTally;
+  readonly onRound: OnRound | undefined;
+  readonly counts: Counts;
+  /** Number of nodes that the final value can reach. */
+  readonly reach: number;
+  /** See Measurements. */
+  cutOff: number;
+}
+
+/**
+ * Executes repetitions in the kernel's vector lanes, with the same results as `executeRun` on a host. When a run ends, its
+ * lane starts the next repetition. Runs stop for permanently cut-off nodes only if `cutOff` is given.
+ *
+ * @throws the signal's reason if it aborts
+ */
+export async function executeInLanes(
+  lanes: Lanes,
+  { maxRounds, cutOff }: Pick<RunSettings, 'maxRounds'> & { readonly cutOff?: CutOff },
+  repetitions: readonly number[],
+  done: OnResult<RunResult>,
+  listenTo?: RoundListenerFactory,
+  signal?: AbortSignal,
+): Promise<void> {
+  const { nodeCount } = lanes;
+  const waiting = [...repetitions].reverse();
+
+  function begin(lane: number): LaneRun | null {
+    const repetition = waiting.pop();
+    if (repetition === undefined) return null;
+    const holding = lanes.begin(lane, repetition);
+    const onRound = listenTo?.(repetition);
+    onRound?.(0, lanes.valuesOf(lane), false);
+    return {
+      repetition,
+      onRound,
+      counts: { ...ZERO_COUNTS },
+      tally: createTally(nodeCount, holding, holding),
+      reach: cutOff?.countReachable(() => lanes.valuesOf(lane), lanes.finalOf(lane)) ?? nodeCount,
+      cutOff: 0,
+    };
+  }
+
+  function countCutOff(lane: number): number {
+    const values = lanes.valuesOf(lane);
+    const beginning = { final: lanes.finalOf(lane), allowed: 0 };
+    return cutOff!.count({ values, beginning, faults: null, isStuck: false });
+  }
+
+  const runs = Array.from({ length: lanes.count }, (_, lane) => begin(lane));
+  while (runs.some((run) => run !== null)) {
+    const rounds = lanes.play();
+    const over: number[] = [];
+    for (let lane = 0; lane < runs.length; lane++) {
+      const run = runs[lane];
+      if (run === null) continue;
+      const holding = rounds.holding[lane];
+      run.counts.useful += rounds.useful[lane];
+      run.tally.add(holding, holding);
+      // Check only once all reachable nodes hold the value, because reading a lane's values takes longer than
+      // simulating its round.
+      if (holding === run.reach && holding < nodeCount) run.cutOff = countCutOff(lane);
+      const isLast = holding === nodeCount || run.cutOff > 0 || run.tally.rounds === maxRounds;
+      run.onRound?.(run.tally.rounds, lanes.valuesOf(lane), isLast);
+      if (isLast) over.push(lane);
+    }
+    const busiest = over.length > 0 ? lanes.busiest(over) : [];
+    for (const [index, lane] of over.entries()) {
+      const { repetition, tally, counts, cutOff } = runs[lane]!;
+      const converged = rounds.holding[lane] === nodeCount;
+      const value = converged ? lanes.finalOf(lane) : null;
+      counts.exchanges = tally.rounds * lanes.exchanges;
+      counts.messages = 2 * counts.exchanges;
+      const result = tally.end({ converged, value, counts, cutOff, busiest: busiest[index] });
+      lanes.end(lane);
+      runs[lane] = begin(lane);
+      await done(repetition, result);
+    }
+    if (isYieldDue()) await yieldNow(signal);
+  }
+}
+
+/** The abort signal and callbacks of a timed run. */
+export interface TimedListeners {
+  readonly signal?: AbortSignal;
+  readonly onMessage?: (message: TracedMessage) => void;
+  /**
+   * Called about 20 times per second with the completed fraction of the run's duration. For a live run, `live` gives
+   * access to the trace so far.
+   */
+  readonly onProgress?: (share: number, live?: { run: number; soFar(): TraceSoFar }) => void;
+  readonly onEnd?: (run: TimedRun) => void;
+}
+
+/** Number of events to process between checks of the clock. */
+const SLICE = 4096;
+
+/**
+ * Starts one repetition of a timed simulation. The event engine is loaded on demand, so that round-based simulations
+ * start faster.
+ */
+export async function startTimedRun(
+  host: HostConfiguration,
+  repetition: number,
+  onMessage?: TimedListeners['onMessage'],
+): Promise<TimedRun> {
+  const { createTimedRun } = await import('../../../engine/events/run.ts');
+  return createTimedRun(host, repetition, onMessage);
+}
+
+/**
+ * Executes one repetition of a timed simulation.
+ *
+ * @throws GossipError `input` if a handler throws or exceeds a limit; the signal's reason if it aborts
+ */
+export async function executeTimedRun(
+  host: HostConfiguration,
+  repetition: number,
+  listeners: TimedListeners,
+): Promise<TimedMeasurements> {
+  const measured = await runToEnd(host, repetition, listeners);
+  if (hasFullViews(host.timedProtocol) && host.graph.nodeCount > MANY_MEMBERS) collectGarbage();
+  return measured;
+}
+
+/**
+ * Above this many nodes, it pays to garbage-collect a run's membership lists before the next run allocates as much
+ * memory again.
+ */
+const MANY_MEMBERS = 2000;
+
+async function runToEnd(
+  host: HostConfiguration,
+  repetition: number,
+  { signal, onMessage, onProgress, onEnd }: TimedListeners,
+): Promise<TimedMeasurements> {
+  const run = await startTimedRun(host, repetition, onMessage);
+  for (;;) {
+    if (isYieldDue()) {
+      onProgress?.(run.progress());
+      await yieldNow(signal);
+    }
+    const measured = run.advance(SLICE);
+    if (measured === null) continue;
+    onEnd?.(run);
+    return measured;
+  }
+}
+
+/** Longest time for which runs block the event loop, in milliseconds. */
+const MAX_BLOCKING_MS = 50;
+/**
+ * When the event loop last ran. All runs in this thread share it, because many short runs block the event loop just as
+ * one long run does.
+ */
+let lastYield = 0;
+
+/** Whether runs have blocked the event loop for so long that they should call `yieldNow`. */
+function isYieldDue(): boolean {
+  return performance.now() - lastYield > MAX_BLOCKING_MS;
+}
+
+/**
+ * Lets the event loop run.
+ *
+ * @throws the signal's reason if it aborts
+ */
+async function yieldNow(signal?: AbortSignal): Promise<void> {
+  await nextTurn();
+  signal?.throwIfAborted();
+  lastYield = performance.now();
+}

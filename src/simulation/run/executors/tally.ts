@@ -1,0 +1,173 @@
+import type { Damage } from '../../../model/index.ts';
+import type { Counts } from '../../../model/node/counters.ts';
+import type { Measurements } from '../../record/outcomes.ts';
+
+/** The result of a round-based run. */
+export interface RunResult extends Measurements {
+  readonly converged: boolean;
+  /** The value that all running nodes hold at the end (for `mean`, the mean of their values); null if they do not agree. */
+  readonly value: number | null;
+  /**
+   * The number of nodes that hold the final value, by round (see `Curve`). For `mean`, the largest value minus the
+   * smallest, to 4 significant digits.
+   */
+  readonly curve: readonly number[];
+  /** Present if the nodes were in other processes. */
+  readonly timing?: RunTiming;
+}
+
+/** The measured costs of a run on other processes. They vary between repeats, and no result depends on them. */
+export interface RunTiming {
+  /** Processes that held the nodes. */
+  readonly processes: number;
+  readonly nodesPerHost: number;
+  /** Maximum number of runs that share the processes at a time. */
+  readonly runsAtOnce: number;
+  /** Duration of the run in seconds, excluding the startup and configuration of the processes. */
+  readonly wallSeconds: number;
+  readonly exchangesPerSecond: number;
+  /**
+   * The p50 and p99 latency of exchanges between hosts, in milliseconds, overestimated by at most 9%. They include the
+   * time spent waiting for the partner's turn. Null if all partners were on the same host.
+   */
+  readonly latencyP50: number | null;
+  readonly latencyP99: number | null;
+  /** Bytes that hosts sent each other in the rounds of this run, without TCP's overhead. */
+  readonly bytes: number;
+  /** Exchanges that were retried. */
+  readonly retries: number;
+  /** How often the whole run was repeated after a failure. */
+  readonly replays: number;
+}
+
+/** The state of a run at its end. */
+interface RunEnd extends Pick<RunResult, 'converged' | 'value'> {
+  /** The counters, summed over all rounds. */
+  readonly counts: Counts;
+  /** The number of exchanges that the busiest node took part in. */
+  readonly busiest: number;
+  readonly damage?: Damage;
+  /** See Progress. */
+  readonly cutOff?: number;
+}
+
+/** Measures a run round by round. */
+export interface RunTally {
+  /** Number of rounds so far. */
+  readonly rounds: number;
+  /**
+   * Adds a round.
+   *
+   * @param holding the number of nodes that hold the final value after the round
+   * @param height the round's value in the curve (see `RunResult.curve`)
+   */
+  add(holding: number, height: number): void;
+  /**
+   * Records when the coverage thresholds were reached within the last round. Used only if nodes have clocks.
+   *
+   * @param arrivals the positions, in the round's turn order, of the turns in which a node received the final value
+   * @param timeOf returns the time of the turn at such a position
+   */
+  addTimes(arrivals: readonly number[], timeOf: (place: number) => Promise<number>): Promise<void>;
+  end(end: RunEnd): RunResult;
+}
+
+/** Creates the tally of a run. `holding` and `height` are the values before round 1; see `RunTally.add`. */
+export function createTally(nodes: number, holding: number, height: number): RunTally {
+  const half = Math.ceil(0.5 * nodes);
+  const ninetyPercent = Math.ceil(0.9 * nodes);
+  const nearlyAll = Math.ceil(0.99 * nodes);
+  let t50 = holding >= half ? 0 : null;
+  let t90 = holding >= ninetyPercent ? 0 : null;
+  let t99 = holding >= nearlyAll ? 0 : null;
+  let times: (number | null)[] | null =
+    t50 === null ? null : [t50, t90, t99, holding === nodes ? 0 : null];
+  let tLast = 0;
+  const curve = createCurve();
+  curve.add(height);
+  // A getter for `rounds` would make this object many times slower to create.
+  const tally: RunTally & { rounds: number } = {
+    rounds: 0,
+    add(now, next) {
+      const rounds = ++tally.rounds;
+      if (now >= half) t50 ??= rounds;
+      if (now >= ninetyPercent) t90 ??= rounds;
+      if (now >= nearlyAll) t99 ??= rounds;
+      if (now > holding) tLast = rounds;
+      holding = now;
+      curve.add(next);
+    },
+    async addTimes(arrivals, timeOf) {
+      // Nodes can forget the value only between rounds, so subtracting the arrivals gives the count at the start of
+      // this round.
+      const before = holding - arrivals.length;
+      times ??= [null, null, null, null];
+      for (const [index, size] of [half, ninetyPercent, nearlyAll, nodes].entries()) {
+        if (holding >= size) times[index] ??= await timeOf(arrivals[size - before - 1]);
+      }
+    },
+    end: ({ converged, value, counts, busiest, damage, cutOff = 0 }) => ({
+      rounds: tally.rounds,
+      converged,
+      value,
+      nodes,
+      holding,
+      cutOff,
+      t50,
+      t90,
+      t99,
+      tLast,
+      times,
+      maxLoad: busiest / tally.rounds,
+      curve: curve.values,
+      sums: damage ? computeSums(damage) : null,
+      counts,
+    }),
+  };
+  return tally;
+}
+
+/**
+ * Totals the nodes' shares of the sum in node order, so that floating-point results do not depend on how nodes are
+ * distributed over hosts.
+ */
+function computeSums({ isDown, sums }: Damage): Measurements['sums'] {
+  if (sums === null) return null;
+  const total = { up: 0, down: 0, missing: 0 };
+  for (let node = 0; node < sums.held.length; node++) {
+    total[isDown(node) ? 'down' : 'up'] += sums.held[node];
+    total.missing += sums.missing[node];
+  }
+  return total;
+}
+
+/** Maximum number of rounds in a curve. The curves of longer runs are truncated. */
+const MAX_CURVE_ROUNDS = 100_000;
+
+/** Collects one number per round that shows how far a value has spread. */
+interface Curve {
+  /** Adds the number for the next round. The first call receives the number before round 1. */
+  add(value: number): void;
+  /**
+   * The numbers by round, from round 0 to the last change. The last number applies until the run ends. At most 100,001
+   * entries.
+   */
+  readonly values: readonly number[];
+}
+
+/** Creates an empty curve. Trailing rounds without a change take no memory. */
+export function createCurve(): Curve {
+  const values: number[] = [];
+  let round = 0;
+  return {
+    values,
+    add(value) {
+      const last = values.at(-1);
+      if (value !== last && round <= MAX_CURVE_ROUNDS) {
+        while (values.length < round) values.push(last!);
+        values.push(value);
+      }
+      round++;
+    },
+  };
+}

@@ -1,0 +1,40 @@
+import { createNaive } from '../src/engine/testing/naive.ts';
+import { createFaults } from '../src/model/index.ts';
+import { createOrder } from '../src/model/schedule/turns.ts';
+import { type Executor, executeRun } from '../src/simulation/index.ts';
+
+/**
+ * Creates a player whose nodes are those of the naive implementation. It only knows the built-in protocols, and does not
+ * report `sums`.
+ */
+export function createNaivePlayer(): Executor {
+  return {
+    atOnce: 1,
+    execute({ host: configuration, run }, repetition, onRound) {
+      const naive = createNaive(configuration);
+      const order = createOrder(configuration);
+      const faults = createFaults(configuration);
+      let last = 0;
+      const host: Parameters<typeof executeRun>[0] = {
+        async reset(next) {
+          order.reset(next);
+          faults?.begin(next);
+          return naive.reset(next);
+        },
+        async play(round) {
+          last = round;
+          return naive.play(round);
+        },
+        values: async () => Float64Array.from(naive.nodes, ({ value }) => value),
+        participations: async () => Uint32Array.from(naive.nodes, (node) => node.participations),
+        timeOf: async (round, place) => order.timeOf(round, place),
+        async damage() {
+          const ofRound = faults?.ofRound(last);
+          return { isDown: (node) => ofRound?.isDown(node) ?? false, sums: null };
+        },
+      };
+      return executeRun(host, run, repetition, undefined, onRound);
+    },
+    async close() {},
+  };
+}
