@@ -144,7 +144,14 @@ modules.push(...(await buildLibrary(BUNDLE)));
 await cp('docs/reference/library.md', `${BUNDLE}/README.md`);
 const { name, version, description, license, type, engines, bin, dependencies } = manifest;
 const own = {
-  ...{ name, version, description, license, type, engines, bin, dependencies },
+  name,
+  version,
+  description,
+  license,
+  type,
+  engines,
+  bin,
+  dependencies,
   exports: EXPORTS,
   bundleDependencies: [BUNDLED],
 };

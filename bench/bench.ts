@@ -39,8 +39,18 @@ try {
   const { values, positionals } = parseArgs({
     allowPositionals: true,
     options: {
-      ...{ rows: text, nodes: text, seconds: text, beside: text, share: text, help: flag },
-      ...{ time: flag, spreading: flag, large: flag, graphs: flag, sockets: flag, soak: flag },
+      rows: text,
+      nodes: text,
+      seconds: text,
+      beside: text,
+      share: text,
+      help: flag,
+      time: flag,
+      spreading: flag,
+      large: flag,
+      graphs: flag,
+      sockets: flag,
+      soak: flag,
     },
   });
   const others = {

@@ -114,7 +114,9 @@ export async function measureRounds(table: Table, folder: string): Promise<void>
       const ratios = over(c).sort((a, b) => a - b);
       firstRatios[index] ??= middle(ratios);
       const cells = [
-        ...[shown(ours.length, 0), shown(middle(ours), 1), shown(middle(c), 1)],
+        shown(ours.length, 0),
+        shown(middle(ours), 1),
+        shown(middle(c), 1),
         ...[middle(ratios), ratios[0], ratios.at(-1)].map((ratio) => shown(ratio, 2)),
       ];
       print(row.name, row.flags, cells, shown(middle(ratios) / firstRatios[index], 2), [
@@ -185,7 +187,8 @@ function speedOf({ results, seconds }: Batch): number {
 async function startPlayer(checkout: string, row: Row, nodes: number, files: readonly string[]) {
   const flags = `${COMMON} --seed 1 ${row.flags}`.trim().split(' ');
   const child = fork(PLAYER, [checkout, ...files, ...flags], {
-    ...{ cwd: HERE, serialization: 'advanced' },
+    cwd: HERE,
+    serialization: 'advanced',
     stdio: ['ignore', 'inherit', 'pipe', 'ipc'],
   });
   const ended = Promise.all([text(child.stderr!), once(child, 'exit')]);

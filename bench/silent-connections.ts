@@ -104,7 +104,9 @@ async function besiege(hosts: MeasuredHosts, game: Playing): Promise<Taken> {
   print([
     opened,
     closed,
-    ...[before.descriptors, most, after.descriptors],
+    before.descriptors,
+    most,
+    after.descriptors,
     ...[before.heap, during.heap, after.heap].map((bytes) => (bytes / 2 ** 20).toFixed(2)),
     ...[before.memory, during.memory, after.memory].map((bytes) => (bytes / 2 ** 20).toFixed(0)),
     rounds,

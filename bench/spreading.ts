@@ -46,8 +46,16 @@ export async function compareSpreading(): Promise<void> {
 async function play(graph: ReturnType<typeof benchGraph>) {
   const host = createHost();
   await host.configure({
-    ...{ graph, graphWords: [1], seed: 1, weights: null, memory: 'none', priorPartnerFactor: 1 },
-    ...{ aggregate: 'minimum', schedule: 'asynchronous', redraw: 'run', tolerance: 0 },
+    graph,
+    graphWords: [1],
+    seed: 1,
+    weights: null,
+    memory: 'none',
+    priorPartnerFactor: 1,
+    aggregate: 'minimum',
+    schedule: 'asynchronous',
+    redraw: 'run',
+    tolerance: 0,
     start: { kind: 'source', source: 'random' },
   });
   const times: number[] = [];

@@ -33,7 +33,9 @@ try {
   writeFileSync(file, edgeList(benchGraph(Number(flags.nodes))));
   const { graphs } = await readResources([file]);
   const spec = simulationSpec.parse({
-    ...{ graphSelector: { matchLabels: {} }, repetitions, algorithm: 'default' },
+    graphSelector: { matchLabels: {} },
+    repetitions,
+    algorithm: 'default',
   });
   const named = { name: 'bench', spec, place: file };
   const plan = await planSimulation(named, graphs, openStrategies([]), 1);
@@ -43,8 +45,15 @@ try {
   const store = async () => {
     const results = mkdtempSync(join(folder, 'results-'));
     await runSimulations([plan], {
-      ...{ storage: createDirectoryStorage(results), measurer, jobs: 1, processes: null },
-      ...{ history: 'none', sample: null, timestamp: '2026-01-01-00-00-00', signal, notice },
+      storage: createDirectoryStorage(results),
+      measurer,
+      jobs: 1,
+      processes: null,
+      history: 'none',
+      sample: null,
+      timestamp: '2026-01-01-00-00-00',
+      signal,
+      notice,
       onRun() {},
     });
   };

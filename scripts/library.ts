@@ -108,8 +108,14 @@ function writeTypes(folder: string): void {
   const project = {
     extends: resolve('tsconfig.json'),
     compilerOptions: {
-      ...{ noEmit: false, declaration: true, emitDeclarationOnly: true, noCheck: true },
-      ...{ incremental: false, tsBuildInfoFile: null, rootDir: resolve('src'), outDir: made },
+      noEmit: false,
+      declaration: true,
+      emitDeclarationOnly: true,
+      noCheck: true,
+      incremental: false,
+      tsBuildInfoFile: null,
+      rootDir: resolve('src'),
+      outDir: made,
       typeRoots: [resolve('node_modules/@types')],
     },
     include: [],

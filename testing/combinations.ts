@@ -33,9 +33,13 @@ const FIELDS: Readonly<Record<string, readonly unknown[]>> = {
   start: ['random', 'source'],
   sources: [undefined, 3],
   algorithm: [
-    ...['default', 'default_memory', 'default_complex_memory'],
-    ...['community_probabilities', 'hub_score_weighted_complex_memory'],
-    ...['community_label_propagation', 'least_recently_met'],
+    'default',
+    'default_memory',
+    'default_complex_memory',
+    'community_probabilities',
+    'hub_score_weighted_complex_memory',
+    'community_label_propagation',
+    'least_recently_met',
   ],
 };
 /** Folders with the custom code of some combinations. */
@@ -67,7 +71,10 @@ export async function planOf(
   const simulation = { name, spec, place: name };
   const plan = await planSimulation(simulation, graphs, strategies, SEED);
   validatePlansForProcesses([plan], {
-    ...{ nodesPerHost: 1, processes: 4, retries: 0, runsAtOnce: null },
+    nodesPerHost: 1,
+    processes: 4,
+    retries: 0,
+    runsAtOnce: null,
     notice() {},
   });
   return plan;

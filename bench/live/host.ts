@@ -16,8 +16,14 @@ const TICK = 10;
 /** Plays one run on a new process. Throws GossipError `failed` if its queue overflows. Needs Linux for the loads. */
 export async function probeHost(rate: number): Promise<Probe> {
   const spec = simulationSpec.parse({
-    ...{ live: true, seed: 1, nodes: NODES, protocol: 'chatter', items: 1, itemSize: `${BYTES}B` },
-    ...{ warmUp: `${WARM_UP}ms`, duration: `${DURATION}ms` },
+    live: true,
+    seed: 1,
+    nodes: NODES,
+    protocol: 'chatter',
+    items: 1,
+    itemSize: `${BYTES}B`,
+    warmUp: `${WARM_UP}ms`,
+    duration: `${DURATION}ms`,
     parameters: { wait: `${WAIT}ms`, batch: batchOf(rate) },
   });
   const { planned, problems } = await planResources({
@@ -29,7 +35,11 @@ export async function probeHost(rate: number): Promise<Probe> {
   const host = await loadSetup(plannedSetup(plan, plan.graphs[0]), createCodeFromPlan(plan));
   const pids = [process.pid];
   const player = createProcessExecutor({
-    ...{ nodesPerHost: NODES, processes: 1, runsAtOnce: 1, retries: 0, notice() {} },
+    nodesPerHost: NODES,
+    processes: 1,
+    runsAtOnce: 1,
+    retries: 0,
+    notice() {},
     async start(count, signal) {
       const hostArguments = ['--protocols', PROTOCOLS];
       const started = await startProcesses(count, { signal, hostArguments });

@@ -29,8 +29,18 @@ const FREE_PORTS = ['--port', '0', '--peer-port', '0'];
 
 /** Prints more than fits into a pipe, because a long name makes long lines. */
 export const MANY_RUNS = [
-  ...['run', KARATE, '--name', 'x'.repeat(180), '--seed', '1', '--format', 'csv'],
-  ...['--repetitions', '1500', '--history', 'none'],
+  'run',
+  KARATE,
+  '--name',
+  'x'.repeat(180),
+  '--seed',
+  '1',
+  '--format',
+  'csv',
+  '--repetitions',
+  '1500',
+  '--history',
+  'none',
 ];
 
 /** Busy states by command. A missing command fails the check. */
@@ -73,8 +83,11 @@ export const BUSY: Readonly<Record<string, readonly Busy[]>> = {
       when: /stuck/,
       args: () => ['node', ...FREE_PORTS],
       environment: {
-        ...{ HOSTNAME: 'a', NEIGHBORS: 'b', ALGORITHM: 'weighs' },
-        ...{ REPETITIONS: '1', RANDOM_INITIALIZATION: 'True' },
+        HOSTNAME: 'a',
+        NEIGHBORS: 'b',
+        ALGORITHM: 'weighs',
+        REPETITIONS: '1',
+        RANDOM_INITIALIZATION: 'True',
       },
     },
   ],

@@ -105,8 +105,12 @@ function variablesOf(server: string): Record<string, string> {
   const KUBECONFIG = join(folder, `${server.replace(':', '-')}.json`);
   writeFileSync(KUBECONFIG, kubeConfig(`http://${server}`));
   return {
-    ...{ STUCK: 'yes', STRATEGY_DIR: join(folder, 'strategies'), KUBECONFIG },
-    ...{ MINIO_ENDPOINT: server, MINIO_USER: 'user', MINIO_PASSWORD: 'password' },
+    STUCK: 'yes',
+    STRATEGY_DIR: join(folder, 'strategies'),
+    KUBECONFIG,
+    MINIO_ENDPOINT: server,
+    MINIO_USER: 'user',
+    MINIO_PASSWORD: 'password',
   };
 }
 

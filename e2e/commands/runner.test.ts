@@ -125,7 +125,11 @@ timedTest('nodes with the published protocol and a SEED give the same results as
           ADJ_LIST: `${adjacencyText},`,
           NODES: nodes,
         },
-        ...['runner', '--results', there, '--format', 'csv'],
+        'runner',
+        '--results',
+        there,
+        '--format',
+        'csv',
       );
       assert.is(runner.code, 0, runner.stderr);
       assert.is(runner.stdout, undescribed(memory.stdout));
@@ -220,7 +224,9 @@ timedTest('plays a simulation from the environment, and writes the published obj
           // An explicit location has priority.
           MINIO_ENDPOINT: 'minio:9000',
         },
-        ...['runner', '--results', folder],
+        'runner',
+        '--results',
+        folder,
       );
       assert.is(runner.code, 0, runner.stderr);
       assert.match(

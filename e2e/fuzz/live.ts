@@ -74,7 +74,7 @@ export function oddRunnerOf(host: { port: number; peerAddress: string }, token: 
   async function attempt(): Promise<void> {
     const [{ valid, changes, steps }] = fc.sample(attempts, { seed: ++epoch, numRuns: 1 });
     const [request] = liveRequests([host.peerAddress], valid, epoch);
-    const data = Object(parsePlainData(Object(request).live));
+    const data = parsePlainData(request.live);
     const leaves = leavesOf(data);
     for (const [place, value] of changes) {
       const [fields, field] = leaves[place % leaves.length];

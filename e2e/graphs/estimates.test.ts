@@ -28,7 +28,8 @@ const graphs: Readonly<Record<string, () => Promise<Graph>>> = {
     generate({
       family: 'erdos-renyi',
       parameters: { nodeCount: 400, numEdges: 420 },
-      ...{ seed: 1, connect: 'edges' },
+      seed: 1,
+      connect: 'edges',
     }).graph,
   'a graph with hubs': async () => {
     const file = fileURLToPath(new URL('../../examples/holme-kim.yaml', import.meta.url));

@@ -25,10 +25,26 @@ const INSTALL = ['apply', '-k', 'deploy/try'];
 
 /** Kinds of objects that must not be left in any namespace, or in the cluster. */
 const KINDS = [
-  ...['pods', 'jobs', 'services', 'deployments', 'replicasets', 'configmaps', 'secrets', 'leases'],
-  ...['networkpolicies', 'serviceaccounts', 'roles', 'rolebindings', 'poddisruptionbudgets'],
-  ...['endpointslices', 'persistentvolumeclaims', 'priorityclasses', 'customresourcedefinitions'],
-  ...['clusterroles', 'clusterrolebindings', 'namespaces'],
+  'pods',
+  'jobs',
+  'services',
+  'deployments',
+  'replicasets',
+  'configmaps',
+  'secrets',
+  'leases',
+  'networkpolicies',
+  'serviceaccounts',
+  'roles',
+  'rolebindings',
+  'poddisruptionbudgets',
+  'endpointslices',
+  'persistentvolumeclaims',
+  'priorityclasses',
+  'customresourcedefinitions',
+  'clusterroles',
+  'clusterrolebindings',
+  'namespaces',
 ];
 
 await check('a second installation changes nothing', async () => {

@@ -24,9 +24,18 @@ const READER = ['--set', 'clusterReader.enabled=true'];
 const [LABELED, BARE] = ['simulations', 'bare'];
 const LABEL = 'gossip.io/simulations';
 const INSTALLED = [
-  ...['deployments', 'services', 'secrets', 'networkpolicies', 'serviceaccounts', 'roles'],
-  ...['rolebindings', 'poddisruptionbudgets', 'priorityclasses', 'clusterroles'],
-  ...['clusterrolebindings', 'customresourcedefinitions'],
+  'deployments',
+  'services',
+  'secrets',
+  'networkpolicies',
+  'serviceaccounts',
+  'roles',
+  'rolebindings',
+  'poddisruptionbudgets',
+  'priorityclasses',
+  'clusterroles',
+  'clusterrolebindings',
+  'customresourcedefinitions',
 ];
 /** MinIO is not part of the chart, and Helm keeps the CRDs. */
 const STAYS = /\/minio$|\/(graphs|simulations)\.gossip\.io$/;

@@ -27,8 +27,12 @@ const HAMLETS = {
   metadata: { name: 'hamlets' },
   spec: {
     generate: {
-      ...{ family: 'simple-popularity', nodeCount: 60, communityCount: 4, seed: 7 },
-      ...{ probabilityIntraCommunityEdge: 0.3, probabilityInterCommunityEdge: 0.01 },
+      family: 'simple-popularity',
+      nodeCount: 60,
+      communityCount: 4,
+      seed: 7,
+      probabilityIntraCommunityEdge: 0.3,
+      probabilityInterCommunityEdge: 0.01,
     },
   },
 };

@@ -167,7 +167,7 @@ function compare(one: Costs, other: Costs): void {
   );
   const limit = read<{
     spec: { template: { spec: { containers: { resources: { limits: { memory: string } } }[] } } };
-  }>(...['get', 'deployment', 'gossip-operator']).spec.template.spec.containers[0].resources.limits
+  }>('get', 'deployment', 'gossip-operator').spec.template.spec.containers[0].resources.limits
     .memory;
   const room = parseQuantity(limit) ?? 0;
   report(

@@ -47,7 +47,11 @@ await check(
     const before = loadavg()[0];
     const look = setInterval(() => {
       const [{ status }] = read<{ items: [{ status: { active?: number } }] }>(
-        ...['get', 'jobs', '-l', 'gossip.io/simulation=waves', '--sort-by=.spec.completions'],
+        'get',
+        'jobs',
+        '-l',
+        'gossip.io/simulation=waves',
+        '--sort-by=.spec.completions',
       ).items.slice(-1);
       most = Math.max(most, status?.active ?? 0);
       load = Math.max(load, loadavg()[0]);

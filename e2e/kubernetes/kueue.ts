@@ -123,7 +123,12 @@ function queue(): object[] {
 function podsInQueue(): string[] {
   const label = 'app.kubernetes.io/component in (host,worker)';
   const { items } = read<{ items: { metadata: { labels: Record<string, string> } }[] }>(
-    ...['get', 'pods', '-l', label, '--field-selector', 'status.phase=Running'],
+    'get',
+    'pods',
+    '-l',
+    label,
+    '--field-selector',
+    'status.phase=Running',
   );
   return items.map(({ metadata }) => metadata.labels['gossip.io/simulation']);
 }

@@ -27,9 +27,31 @@ import { check, exitCode } from '../../testing/report.ts';
 const NAME = 'live-default';
 const RUNS = 3;
 const FLAGS = [
-  ...['--live', '--protocol', 'gossipsub', '--nodes', '12', '--nodes-per-host', '4', '--seed', '1'],
-  ...['--items', '3', '--item-interval', '200ms', '--warm-up', '2s', '--duration', '4s'],
-  ...['--repetitions', `${RUNS}`, '--name', 'live', '--on', 'kubernetes', '--namespace', NAMESPACE],
+  '--live',
+  '--protocol',
+  'gossipsub',
+  '--nodes',
+  '12',
+  '--nodes-per-host',
+  '4',
+  '--seed',
+  '1',
+  '--items',
+  '3',
+  '--item-interval',
+  '200ms',
+  '--warm-up',
+  '2s',
+  '--duration',
+  '4s',
+  '--repetitions',
+  `${RUNS}`,
+  '--name',
+  'live',
+  '--on',
+  'kubernetes',
+  '--namespace',
+  NAMESPACE,
 ];
 
 const results = mkdtempSync(join(tmpdir(), 'gossip-live-on-'));

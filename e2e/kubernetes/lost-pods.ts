@@ -64,7 +64,10 @@ async function started(name: string, repetitions: number): Promise<void> {
 
 function jobOf(name: string): string {
   const { items } = read<{ items: { metadata: { name: string } }[] }>(
-    ...['get', 'jobs', '-l', `gossip.io/simulation=${name}`],
+    'get',
+    'jobs',
+    '-l',
+    `gossip.io/simulation=${name}`,
   );
   return items[0].metadata.name;
 }

@@ -114,8 +114,13 @@ function assignmentOf(hosts: number): Assignment {
     graphs: [{ name, sha256: null }],
     results: resultsOf(hosts),
     play: {
-      ...{ on: 'hosts', graph: 0, hosts, nodesPerHost: 1, startDeadlineSeconds: 600 },
-      ...{ job: HOSTS, service: HOSTS },
+      on: 'hosts',
+      graph: 0,
+      hosts,
+      nodesPerHost: 1,
+      startDeadlineSeconds: 600,
+      job: HOSTS,
+      service: HOSTS,
     },
     strategies: false,
   };

@@ -17,8 +17,13 @@ export const FLAGS = `--seed 7 --repetitions 2 --factor 1.5,3 --algorithm ${ALGO
 
 /** The command fills the settings that do not apply, and appends columns. The library has the rows as they are stored. */
 const FILLED: Record<string, number | string> = {
-  ...{ factor: 1, prior_partner_factor: 1, weighting_param_a: 1 },
-  ...{ favor: 'none', source: 'none', betweenness_sample: -1, power: -1 },
+  factor: 1,
+  prior_partner_factor: 1,
+  weighting_param_a: 1,
+  favor: 'none',
+  source: 'none',
+  betweenness_sample: -1,
+  power: -1,
 };
 const FIRST_APPENDED = 'messages';
 

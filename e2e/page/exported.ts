@@ -161,7 +161,8 @@ async function storedRuns(): Promise<Stored[]> {
       runs.push({
         place: { folder, graph, execution: 1, run },
         values: rounds.map(({ nodes }: { nodes: Record<string, number> }) => Object.values(nodes)),
-        ...{ exchanges, isSynchronous },
+        exchanges,
+        isSynchronous,
       });
     }
   }

@@ -72,8 +72,10 @@ function encode(frames: readonly Frame[]): Uint8Array {
     );
     encoder.writeFrame(changed, frames[0].width, frames[0].height, {
       ...(at === 0 && { palette: [...colors, [0, 0, 0]] }),
-      ...{ delay: at === FRAMES - 1 ? 2000 : 120, dispose: 1 },
-      ...{ transparent: at > 0, transparentIndex: SAME },
+      delay: at === FRAMES - 1 ? 2000 : 120,
+      dispose: 1,
+      transparent: at > 0,
+      transparentIndex: SAME,
     });
   }
   encoder.finish();

@@ -60,7 +60,10 @@ export async function averageNetwork(network: Network, runs: number): Promise<Ra
   }
 
   const createLearner = createLearnerFactory(labelPropagation, {
-    ...{ parameters: {}, measures: {}, attributes: {}, numbers: null },
+    parameters: {},
+    measures: {},
+    attributes: {},
+    numbers: null,
   });
   return {
     random: await meanRate({}),

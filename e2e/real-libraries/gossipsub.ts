@@ -19,13 +19,23 @@ type Row = Record<string, string>;
 
 function playRow(row: Row) {
   const parameters = {
-    ...{ d: row.d, dLow: row.d_low, dHigh: row.d_high, dOut: row.d_out, windows: row.windows },
-    ...{ heartbeat: `${row.heartbeat_ms}ms`, validate: `${row.validate_ms}ms` },
-    ...{ floodPublish: row.flood_publish === '1', idontwant: row.idontwant === '1' },
+    d: row.d,
+    dLow: row.d_low,
+    dHigh: row.d_high,
+    dOut: row.d_out,
+    windows: row.windows,
+    heartbeat: `${row.heartbeat_ms}ms`,
+    validate: `${row.validate_ms}ms`,
+    floodPublish: row.flood_publish === '1',
+    idontwant: row.idontwant === '1',
   };
   const flags = {
-    ...{ protocol: row.protocol, columns: '1,2', latency: 'edges', repetitions: RUNS },
-    ...{ items: row.items, 'item-size': `${row.item_bytes}B` },
+    protocol: row.protocol,
+    columns: '1,2',
+    latency: 'edges',
+    repetitions: RUNS,
+    items: row.items,
+    'item-size': `${row.item_bytes}B`,
     ...(row.protocol === 'gossipsub' && {
       parameter: Object.entries(parameters).map((pair) => pair.join('=')),
     }),

@@ -15,7 +15,10 @@ const CLAIM = { delays: [8, 16], times: 3 };
 async function play(faults: object, duration: number, repetitions: number) {
   const options = { protocol: 'swim', nodes: NODES, latency: '1ms', seed: 1 };
   const { rows } = await simulate({
-    ...{ ...options, faults, duration: `${duration}s`, repetitions },
+    ...options,
+    faults,
+    duration: `${duration}s`,
+    repetitions,
     parameters: { lifeguard: [false, true] },
   });
   return [rows.slice(0, repetitions), rows.slice(repetitions)];

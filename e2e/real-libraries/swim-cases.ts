@@ -18,14 +18,23 @@ const DATAGRAMS = ['ping', 'ack', 'ping_req', 'nack', 'gossip'];
 
 async function play(given: Case, options: object, faults = {}): Promise<readonly TimedRow[]> {
   const { rows } = await simulate({
-    ...{ protocol: 'swim', preset: given.preset, nodes: Number(given.nodes), seed: 1 },
-    ...{ latency: `${given.latency_ms}ms`, streams: given.streams },
+    protocol: 'swim',
+    preset: given.preset,
+    nodes: Number(given.nodes),
+    seed: 1,
+    latency: `${given.latency_ms}ms`,
+    streams: given.streams,
     faults: { loss: Number(given.loss), ...faults },
-    ...{ items: 0, itemSize: '8B', repetitions: RUNS[given.scenario] },
+    items: 0,
+    itemSize: '8B',
+    repetitions: RUNS[given.scenario],
     parameters: {
-      ...{ gossipNodes: Number(given.gossip_nodes), tcpFallback: given.tcp_fallback === 'true' },
-      ...{ retransmitMult: Number(given.retransmit_mult), reconnectInterval: '0s' },
-      ...{ suspicionMult: Number(given.suspicion_mult), pushPullInterval: `${given.push_pull_s}s` },
+      gossipNodes: Number(given.gossip_nodes),
+      tcpFallback: given.tcp_fallback === 'true',
+      retransmitMult: Number(given.retransmit_mult),
+      reconnectInterval: '0s',
+      suspicionMult: Number(given.suspicion_mult),
+      pushPullInterval: `${given.push_pull_s}s`,
     },
     ...options,
   });

@@ -139,7 +139,8 @@ export async function compareSwim(): Promise<Section> {
     // Where neither has an event, a difference of 0 says little.
     const sizes = own.filter(({ theirs, ours }) => theirs + ours > 0).map(({ size }) => size);
     return [
-      ...[own[0].row.scenario, `\`${outcome}\``],
+      own[0].row.scenario,
+      `\`${outcome}\``,
       `${own.filter(({ isMet }) => isMet).length} of ${own.length}`,
       ...[median(sizes), Math.max(...sizes)].map((size) => sizeText(outcome, size)),
       toleranceText(outcome),

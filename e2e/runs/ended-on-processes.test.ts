@@ -17,8 +17,18 @@ import {
  */
 const RING = Array.from({ length: 300 }, (_, node) => `${node} ${(node + 1) % 300}\n`).join('');
 const LONG = [
-  ...['--start', 'source', '--schedule', 'synchronous', '--history', 'summaries'],
-  ...['--repetitions', '5000', '--on', 'processes', '--nodes-per-host', '150'],
+  '--start',
+  'source',
+  '--schedule',
+  'synchronous',
+  '--history',
+  'summaries',
+  '--repetitions',
+  '5000',
+  '--on',
+  'processes',
+  '--nodes-per-host',
+  '150',
 ];
 
 const finished = (folder: string) =>

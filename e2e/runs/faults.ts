@@ -44,8 +44,20 @@ async function play(
 ): Promise<Ended> {
   const begin = performance.now();
   const [program, args] = commandLine(
-    ...['run', ring, '--seed', '1', '--repetitions', '3', '--start', 'source', '--format', 'csv'],
-    ...['--schedule', 'synchronous', '--results', mkdtempSync(join(folder, 'results-'))],
+    'run',
+    ring,
+    '--seed',
+    '1',
+    '--repetitions',
+    '3',
+    '--start',
+    'source',
+    '--format',
+    'csv',
+    '--schedule',
+    'synchronous',
+    '--results',
+    mkdtempSync(join(folder, 'results-')),
     ...more,
   );
   const child = spawn('sh', ['-c', `${limit}; exec "$0" "$@"`, program, ...args]);
@@ -96,7 +108,10 @@ for (const limit of LIMITS) {
   const ended = await play(
     `ulimit ${limit}`,
     async () => {},
-    ...['--on', 'processes', '--nodes-per-host', '50'],
+    '--on',
+    'processes',
+    '--nodes-per-host',
+    '50',
   );
   const isSame = ended.code === 0 && ended.rows === memory.rows;
   tell(`ulimit ${limit}`, ended, isSame || ended.code === 1 || ended.code === 2);
@@ -105,7 +120,10 @@ for (let moment = 0; moment < Number(flags.moments) * STEP; moment += STEP) {
   const ended = await play(
     'true',
     (pid) => hang(pid, moment),
-    ...['--on', 'processes', '--nodes-per-host', '200'],
+    '--on',
+    'processes',
+    '--nodes-per-host',
+    '200',
   );
   const isSame = ended.code === 0 && ended.rows === memory.rows;
   tell(`a host hangs after ${moment} ms`, ended, isSame);

@@ -79,7 +79,10 @@ function disturbed(disturb: (command: Stopped) => Promise<void>) {
       const earlier = traces();
       assert.ok(earlier.length > 0 && earlier.length < RUNS, `${earlier.length} traces`);
       await disturb({
-        ...{ runner: child.pid!, hosts, stopped: hosts.find(isStopped)!, ended },
+        runner: child.pid!,
+        hosts,
+        stopped: hosts.find(isStopped)!,
+        ended,
         played() {
           // All rehearsals have the same draws, and the first comes before any run.
           const draws = readFileSync(join(folder, 'played'), 'utf8').trim().split(' ');

@@ -25,8 +25,19 @@ test('pictures of a run have the same bytes when it is repeated from its manifes
   inFolder({ 'pair.yaml': graphYaml('pair', ['0 1', '1']) }, async (folder) => {
     const [once, again] = ['once', 'again'].map((name) => join(folder, name));
     const { code, stderr } = await gossip(
-      ...['run', join(folder, 'pair.yaml'), '--algorithm', 'weighted_factor', '--seed', '3'],
-      ...['--repetitions', '1', '--history', 'none', '--visualize', '--results', once],
+      'run',
+      join(folder, 'pair.yaml'),
+      '--algorithm',
+      'weighted_factor',
+      '--seed',
+      '3',
+      '--repetitions',
+      '1',
+      '--history',
+      'none',
+      '--visualize',
+      '--results',
+      once,
     );
     assert.is(code, 0, stderr);
     const files = filesBelow(once);
@@ -37,7 +48,12 @@ test('pictures of a run have the same bytes when it is repeated from its manifes
     assert.is(Object.keys(files).filter(isPicture).length, rounds + 3);
     const processes = ['--on', 'processes', '--processes', '2'];
     const repeated = await gossip(
-      ...['run', '--from', join(once, manifest), '--results', again, ...processes],
+      'run',
+      '--from',
+      join(once, manifest),
+      '--results',
+      again,
+      ...processes,
     );
     assert.is(repeated.code, 0, repeated.stderr);
     const before = new Map(bytesBelow(once));
@@ -70,7 +86,14 @@ test('runs that are too large or too long for pictures are played, with one noti
       const results = join(folder, 'results');
       const paths = ['graphs.yaml', 'sim.yaml'].map((name) => join(folder, name));
       const { code, stderr } = await gossip(
-        ...['run', ...paths, '--seed', '1', '--history', 'none', '--results', results],
+        'run',
+        ...paths,
+        '--seed',
+        '1',
+        '--history',
+        'none',
+        '--results',
+        results,
       );
       assert.is(code, 0, stderr);
       const said = stderr.split('\n').filter((line) => /pictures|GEXF/.test(line));
@@ -98,7 +121,13 @@ test('--visualize false overrides a Simulation, and a long name is rejected', ()
         join(folder, `${name}.yaml`),
       );
       const { code, stderr } = await gossip(
-        ...['run', graph, sim, '--visualize', 'false', '--results', results],
+        'run',
+        graph,
+        sim,
+        '--visualize',
+        'false',
+        '--results',
+        results,
       );
       assert.is(code, 0, stderr);
       assert.equal(Object.keys(filesBelow(results)).filter(isPicture), []);

@@ -18,8 +18,14 @@ const play = (...args: string[]) =>
 const path = join(folder, 'path.edges');
 writeFileSync(path, Array.from({ length: 200 }, (_, node) => `${node} ${node + 1}\n`).join(''));
 play(
-  ...['examples/karate.yaml', '--algorithm', 'default,weighted_factor', '--favor', 'outside'],
-  ...['--repetitions', '2', '--visualize'],
+  'examples/karate.yaml',
+  '--algorithm',
+  'default,weighted_factor',
+  '--favor',
+  'outside',
+  '--repetitions',
+  '2',
+  '--visualize',
 );
 play(path, '--start', 'source', '--source', '200', '--repetitions', '1', '--visualize');
 python('e2e/runs/pictures.py', results);

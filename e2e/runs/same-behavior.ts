@@ -40,10 +40,15 @@ const hostArguments = ['--strategies', CODE.strategies, '--protocols', CODE.prot
 // All combinations are played on the same processes, which are configured again for each of them.
 const processes = recordRounds(
   createProcessExecutor({
-    ...{ nodesPerHost: NODES_PER_HOST, processes: PROCESSES, retries: 0, runsAtOnce: 1, notice },
+    nodesPerHost: NODES_PER_HOST,
+    processes: PROCESSES,
+    retries: 0,
+    runsAtOnce: 1,
+    notice,
     start: (count, signal) =>
       startProcesses(count, {
-        ...{ hostArguments, signal },
+        hostArguments,
+        signal,
         commandOf: (index) => (index % 2 === 0 ? NODE : DENO),
       }),
   }),

@@ -20,8 +20,20 @@ test('worker threads do not change the results', () =>
     const play = async (jobs: string) => {
       const results = join(folder, jobs);
       const { code, stdout, stderr } = await gossip(
-        ...['run', graph, '--seed', '3', '--repetitions', '17', '--max-rounds', '3'],
-        ...['--schedule', 'shuffled', '--jobs', jobs, '--results', results],
+        'run',
+        graph,
+        '--seed',
+        '3',
+        '--repetitions',
+        '17',
+        '--max-rounds',
+        '3',
+        '--schedule',
+        'shuffled',
+        '--jobs',
+        jobs,
+        '--results',
+        results,
       );
       assert.is(code, 0, stderr);
       return { stdout, files: timeless(filesBelow(results)) };

@@ -25,9 +25,16 @@ const FAMILIES = Math.min(2000, STUDIES);
 const TRIALS = 200;
 const COMPARISONS = 27;
 const OTHERS = [
-  ...['default_memory', 'default_complex_memory', 'community_based', 'weighted_factor'],
-  ...['betweenness_weighted', 'eigenvector_weighted', 'hub_score_weighted'],
-  ...['community_probabilities', 'hub_score_weighted_memory', 'weighted_factor_complex_memory'],
+  'default_memory',
+  'default_complex_memory',
+  'community_based',
+  'weighted_factor',
+  'betweenness_weighted',
+  'eigenvector_weighted',
+  'hub_score_weighted',
+  'community_probabilities',
+  'hub_score_weighted_memory',
+  'weighted_factor_complex_memory',
 ];
 
 const draw = sequence(deriveKey([Purpose.bootstrap, 1]));

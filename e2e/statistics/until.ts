@@ -40,7 +40,9 @@ for (const algorithm of ['betweenness_weighted', 'default_complex_memory']) {
 /** Returns the rounds of all runs of an algorithm. */
 async function roundsOf(algorithm: string): Promise<Float64Array> {
   const spec = simulationSpec.parse({
-    ...{ graphSelector: { matchLabels: {} }, algorithm, repetitions: POPULATION },
+    graphSelector: { matchLabels: {} },
+    algorithm,
+    repetitions: POPULATION,
   });
   const plan = await planOn({ name: 'until', spec, place: 'here' }, graphs, openStrategies(), 1);
   const all = { first: 1, end: POPULATION + 1 };

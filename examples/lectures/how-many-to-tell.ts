@@ -6,7 +6,12 @@ const graph = await readGraph(await readFile('examples/gnutella.yaml'), 'gnutell
 console.log('neighbors per turn  rounds  messages per node');
 for (const fanOut of [1, 2, 3, 5]) {
   const { rows } = await simulate(graph, {
-    ...{ fanOut, protocol: 'push', start: 'source', redraw: 'run', schedule: 'shuffled', seed: 1 },
+    fanOut,
+    protocol: 'push',
+    start: 'source',
+    redraw: 'run',
+    schedule: 'shuffled',
+    seed: 1,
   });
   const mean = (column: string) =>
     rows.reduce((sum, row) => sum + Number(row[column]), 0) / rows.length;

@@ -6,7 +6,11 @@ const graph = await readGraph(await readFile('examples/gnutella.yaml'), 'gnutell
 console.log('protocol   half of the nodes  99 %  all nodes  messages per node');
 for (const protocol of ['push', 'pull', 'push-pull']) {
   const { rows } = await simulate(graph, {
-    ...{ protocol, start: 'source', redraw: 'run', schedule: 'shuffled', seed: 1 },
+    protocol,
+    start: 'source',
+    redraw: 'run',
+    schedule: 'shuffled',
+    seed: 1,
   });
   const mean = (column: string) =>
     rows.reduce((sum, row) => sum + Number(row[column]), 0) / rows.length;
@@ -18,6 +22,8 @@ for (const protocol of ['push', 'pull', 'push-pull']) {
   console.log(
     protocol.padEnd(9),
     rounds[0].padStart(18),
-    ...[rounds[1].padStart(5), rounds[2].padStart(10), messages.padStart(18)],
+    rounds[1].padStart(5),
+    rounds[2].padStart(10),
+    messages.padStart(18),
   );
 }

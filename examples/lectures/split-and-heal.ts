@@ -5,8 +5,13 @@ import { readGraph, simulate } from 'gossip';
 const graph = await readGraph(await readFile('examples/gnutella.yaml'), 'gnutella.yaml');
 const informed = async (faults: { partition?: { share: number; from: number; until: number } }) => {
   const { rounds } = await simulate(graph, {
-    ...{ faults, start: 'source', redraw: 'run', schedule: 'shuffled', until: { fixed: 40 } },
-    ...{ seed: 1, rounds: true },
+    faults,
+    start: 'source',
+    redraw: 'run',
+    schedule: 'shuffled',
+    until: { fixed: 40 },
+    seed: 1,
+    rounds: true,
   });
   const shares = rounds.map((run) =>
     run.map((values) => values.filter((value) => value === 0).length / values.length),

@@ -26,7 +26,10 @@ type Ask = (outcome: string) => Promise<Answered>;
 /** Writes the answer of each study, by its name. Throws if the runs no longer bear it out. */
 export const ANSWERS: Readonly<Record<string, (own: Answered, ask: Ask) => Promise<Answer>>> = {
   'fast-detection': fastDetection,
-  ...{ flapping, isolation, retransmits, zones },
+  flapping,
+  isolation,
+  retransmits,
+  zones,
 };
 
 /** Returns the page with the section of a study written anew. */

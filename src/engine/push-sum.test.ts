@@ -16,7 +16,10 @@ for (const [name, graph, rounds] of GRAPHS) {
   test(`push-sum on ${name} keeps both sums, and all estimates converge to the mean`, async () => {
     for (const schedule of SCHEDULES) {
       const configuration = {
-        ...{ ...BASE, graph, schedule, aggregate: 'mean' as const },
+        ...BASE,
+        graph,
+        schedule,
+        aggregate: 'mean' as const,
         behavior: behaviorWith('push-sum'),
       };
       const host = await hostOf(configuration);

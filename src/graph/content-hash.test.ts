@@ -70,8 +70,15 @@ test('ignores an adjacency list in the canonical form', () => {
   const [graph, own] = [graphOf(['0', '2'], ['2', '7']), '0 2,2 7,7'];
   const hashOf = (adjacencyText: string | null) =>
     sourceHash({
-      ...{ name: 'g', labels: {}, graph, graphType: 'undefined', valueList: null, properties: {} },
-      ...{ adjacencyText, file: 'g', warnings: [] },
+      name: 'g',
+      labels: {},
+      graph,
+      graphType: 'undefined',
+      valueList: null,
+      properties: {},
+      adjacencyText,
+      file: 'g',
+      warnings: [],
     });
   assert.is(hashOf(own), hashOf(null));
   for (const other of ['2 7,0 2,7', '0 2,2 7,7 ', '0 2,2 7 ,7']) {

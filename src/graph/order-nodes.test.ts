@@ -16,9 +16,15 @@ function sourceOf(edges: readonly Edge[]): GraphSource {
   for (const [a, b] of edges) builder.addEdge(a, b);
   const { graph } = builder.build();
   return {
-    ...{ name: 'g', labels: {}, graph, graphType: 'undefined', properties: {} },
+    name: 'g',
+    labels: {},
+    graph,
+    graphType: 'undefined',
+    properties: {},
     valueList: `${graph.labels?.map((label) => ` ${label.length}`) ?? '1,2'},`,
-    ...{ adjacencyText: 'as written', file: 'g.txt', warnings: [] },
+    adjacencyText: 'as written',
+    file: 'g.txt',
+    warnings: [],
   };
 }
 

@@ -12,8 +12,16 @@ const rowOf = async (options) =>
 
 test('a spec has the defaults that released ids contain, and no others', () => {
   assert.equal(Object.keys(simulationSpec.parse({ graphSelector: { matchLabels: {} } })), [
-    ...['graphSelector', 'algorithm', 'repetitions', 'visualize', 'parameters', 'aggregate'],
-    ...['tolerance', 'schedule', 'redraw', 'simulationProperties'],
+    'graphSelector',
+    'algorithm',
+    'repetitions',
+    'visualize',
+    'parameters',
+    'aggregate',
+    'tolerance',
+    'schedule',
+    'redraw',
+    'simulationProperties',
   ]);
 });
 

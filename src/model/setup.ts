@@ -3,9 +3,11 @@
  * receive it, and all validate it with the schema in this file. The schema rejects unknown fields, so that no field can
  * be silently dropped in transit.
  */
+
 import { z } from 'zod';
 import { inputError } from '../base/errors/index.ts';
 import type { CodeOrigin } from '../base/plugins/registry.ts';
+import { toRecord } from '../base/schema/record.ts';
 import type { Graph } from '../graph/index.ts';
 import type { HostConfiguration } from './configuration.ts';
 import { AGGREGATES } from './node/aggregate.ts';
@@ -323,7 +325,7 @@ function findMismatch(given: Setup): [path: string[], problem: string] | undefin
   const ofLatency = (...fields: string[]) =>
     fields.map((field) => ({
       path: ['time', 'network', 'latency', field],
-      array: Object(latency)[field] as ArrayLike<number> | undefined,
+      array: toRecord(latency)[field] as ArrayLike<number> | undefined,
     }));
   const bySlot = [
     ...(latency?.kind === 'edges' ? ofLatency('delays') : []),
@@ -354,7 +356,9 @@ function findMismatch(given: Setup): [path: string[], problem: string] | undefin
     }
   }
   if (start.kind === 'source') {
-    const { node = 0, nodes = [node] }: { node?: number; nodes?: number[] } = Object(start.source);
+    const { node = 0, nodes = [node] }: { node?: number; nodes?: number[] } = toRecord(
+      start.source,
+    );
     if (
       nodes.length === 0 ||
       nodes.some((source) => source >= nodeCount) ||

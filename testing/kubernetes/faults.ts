@@ -43,7 +43,12 @@ export function podsOf(simulation: string, component: string): string {
 function podOf(selector: string): string {
   const running = 'status.phase=Running';
   const { items } = read<{ items: { metadata: { name: string } }[] }>(
-    ...['get', 'pods', '-l', selector, '--field-selector', running],
+    'get',
+    'pods',
+    '-l',
+    selector,
+    '--field-selector',
+    running,
   );
   if (items.length === 0) throw new Error(`no pod of ${selector} is running`);
   return items[0].metadata.name;

@@ -31,7 +31,9 @@ function admit({ metadata: { labels = {} }, spec: { securityContext: own, contai
   const patch = [
     { op: 'add', path: '/spec/securityContext/fsGroup', value: fsGroup },
     ...users.map((value, index) => ({
-      ...{ op: 'add', path: `/spec/containers/${index}/securityContext/runAsUser`, value },
+      op: 'add',
+      path: `/spec/containers/${index}/securityContext/runAsUser`,
+      value,
     })),
   ];
   return { allowed: true, patchType: 'JSONPatch', patch: btoa(JSON.stringify(patch)) };

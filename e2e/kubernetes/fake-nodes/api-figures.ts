@@ -48,7 +48,10 @@ export function total(counts: ReadonlyMap<string, number>): number {
 
 function operatorPage(): string {
   const { items } = read<{ items: { metadata: { name: string } }[] }>(
-    ...['get', 'pods', '-l', 'app.kubernetes.io/component=operator'],
+    'get',
+    'pods',
+    '-l',
+    'app.kubernetes.io/component=operator',
   );
   const { name } = items[0].metadata;
   return kubectl([

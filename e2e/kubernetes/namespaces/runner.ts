@@ -111,7 +111,9 @@ function larger(one: Figures, other: Figures): Figures {
 function kubeconfig({ api, folder }: RunnerToStart): string {
   const file = join(folder, 'kubeconfig');
   const config = {
-    ...{ apiVersion: 'v1', kind: 'Config', 'current-context': 'it' },
+    apiVersion: 'v1',
+    kind: 'Config',
+    'current-context': 'it',
     clusters: [{ name: 'it', cluster: { server: `http://${api}` } }],
     users: [{ name: 'it', user: { token: 'of the account' } }],
     contexts: [{ name: 'it', context: { cluster: 'it', user: 'it' } }],

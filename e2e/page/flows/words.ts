@@ -59,7 +59,8 @@ async function rumor(tab: Tab): Promise<string[]> {
     'Default strategy on karate, run 1 · 10 % loss · Gossip',
     'Default strategy on karate · 10 % loss',
     'round 2 of 6, exchange 5 of 34: 1 of 34 nodes know it',
-    ...['does not know', 'knows'],
+    'does not know',
+    'knows',
     ...['Default strategy', 'Default with complex memory'].flatMap((subject) => [
       `${subject} · seed 4821…`,
       `${subject} · seed 7`,

@@ -82,7 +82,13 @@ export function compareOverGraphs(
     const means = contrasts.flatMap((contrast) => contrast?.means ?? []);
     const probability = means.length < members.length ? null : sameRatioProbability(means);
     return {
-      ...{ algorithm, parameters, behavior, settings, knows, isBaseline, ratios },
+      algorithm,
+      parameters,
+      behavior,
+      settings,
+      knows,
+      isBaseline,
+      ratios,
       ...(name !== undefined && { name }),
       means: members.map(({ summary }) => {
         const { mean: value, interval } = summary.outcomes?.[shown] ?? {

@@ -220,7 +220,10 @@ test('compares rumors in which nodes lose interest by what they reach, not by ro
   const tired = sampleOf('default', FAST, { folder: 'a', ...TIRED });
   const runs = tired.runs.map((run) => ({
     ...run,
-    ...{ messages: 90, residue: 0.25, traffic: 3, t_last: 7 },
+    messages: 90,
+    residue: 0.25,
+    traffic: 3,
+    t_last: 7,
   }));
   const comparison = compare([
     { ...tired, runs },

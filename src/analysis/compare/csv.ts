@@ -182,13 +182,11 @@ function buildSettingCells(
   taken: ReadonlySet<string>,
 ): Cells {
   const settings = {
-    ...{
-      graph_hash: null,
-      parameters: null,
-      seed: -1,
-      interest: row.behavior.interest,
-      faults: null,
-    },
+    graph_hash: null,
+    parameters: null,
+    seed: -1,
+    interest: row.behavior.interest,
+    faults: null,
     ...valueCells(row.settings),
     ...(taken.has('end') && { end: describeEnd({}) }),
     ...(taken.has('seed_of_the_start') && { seed_of_the_start: -1 }),
@@ -250,8 +248,10 @@ function buildResultCells(
     t99: row.t99,
     ...(row.reached !== undefined && { reached: row.reached }),
     ...(!isPlain(row.behavior) && {
-      ...{ messages: row.messages, residue: row.rumor?.residue ?? null },
-      ...{ traffic: row.rumor?.traffic ?? null, t_last: row.rumor?.tLast ?? null },
+      messages: row.messages,
+      residue: row.rumor?.residue ?? null,
+      traffic: row.rumor?.traffic ?? null,
+      t_last: row.rumor?.tLast ?? null,
       ...Object.fromEntries(
         Object.entries(row.behavior).map(([name, value]) => [name.replaceAll('-', '_'), value]),
       ),

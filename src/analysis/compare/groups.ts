@@ -113,7 +113,10 @@ function createGroup(samples: readonly Sample[], by: ComparedBy, main?: MainOutc
     const known = values.length / sample.runs.length;
     const baseline = baselines.find(({ seed }) => seed === sample.seed) ?? baselines.at(0) ?? null;
     return {
-      ...{ sample, baseline, known, summary: summaries[index] },
+      sample,
+      baseline,
+      known,
+      summary: summaries[index],
       mean: known === 1 ? mean(values) : null,
       objection: objections[index],
       contrast:

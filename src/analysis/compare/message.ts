@@ -141,7 +141,8 @@ export function trendMessage(
     outcomes: STATISTIC_OUTCOMES.map((name) => parseStatistic(name))
       .filter((statistic) => !valuesIn(samples, statistic).every(Number.isNaN))
       .map(({ name, label, kind }) => ({
-        ...{ name, label: label.replace(/^mean /, '') },
+        name,
+        label: label.replace(/^mean /, ''),
         isShare: kind === 'share',
       })),
     variables: [...new Map(variables.map(({ name, label }) => [name, label]))].map(

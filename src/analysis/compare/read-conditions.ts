@@ -78,7 +78,11 @@ export function startOn({ spec, graphs }: Manifest, index: number): Start['kind'
 /** Returns the conditions of runs without a manifest, such as runs of the original Python implementation. */
 export function unknownConditions(graph: string): Conditions {
   return {
-    ...{ graph, sha256: null, nodes: null, edges: null, fields: {} },
+    graph,
+    sha256: null,
+    nodes: null,
+    edges: null,
+    fields: {},
     furtherRuns: 'further runs on the same graph',
   };
 }
@@ -119,11 +123,15 @@ function readRoundConditions({
   const which = sources > 1 ? `${source} (${sources} nodes)` : source;
   const isDrawn = start === 'random' || (start === 'source' && source === 'random');
   return {
-    ...{ graph: graph.name, sha256: graph.sha256, nodes: graph.nodes, edges: graph.edges },
+    graph: graph.name,
+    sha256: graph.sha256,
+    nodes: graph.nodes,
+    edges: graph.edges,
     ...(graph.connection && { connection: graph.connection }),
     ...(graph.origin && { origin: graph.origin }),
     fields: {
-      ...{ schedule, aggregate },
+      schedule,
+      aggregate,
       ...(clock !== undefined && { 'clock rate': String(clock.rate) }),
       ...(aggregate === 'mean' && { tolerance: String(tolerance) }),
       start: `${start}${start === 'source' ? ` ${which}` : ''}${isDrawn && redraw === 'run' ? ' each run' : ''}`,

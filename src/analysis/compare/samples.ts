@@ -134,8 +134,12 @@ export function describeSample(
     ...(correction && { correctedIn: correction.revision }),
     ...(conditions.isTimed && { timedKind: resolveDescribedKind(manifest) }),
     ...(conditions.isNetwork && { graph }),
-    ...{ folder, algorithm, execution, knows },
-    ...{ parameters: parametersText(parameterValues), parameterValues },
+    folder,
+    algorithm,
+    execution,
+    knows,
+    parameters: parametersText(parameterValues),
+    parameterValues,
     settings: isKnown
       ? {
           ...settingValues({ ...manifest.spec, start: startOn(manifest, index) }),

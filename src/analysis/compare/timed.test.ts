@@ -19,7 +19,12 @@ const THOROUGH = timed('thorough', { time: 400 });
 
 test('only 1 is 100 %, and amounts have three digits in a readable unit', () => {
   assert.equal([1, 0.99996, 1 - 1e-12, 0.9986, 0.623, 0].map(percentText), [
-    ...['100 %', '99.996 %', '99.9999999999 %', '99.86 %', '62.3 %', '0 %'],
+    '100 %',
+    '99.996 %',
+    '99.9999999999 %',
+    '99.86 %',
+    '62.3 %',
+    '0 %',
   ]);
   assert.is(formatValue(999.4, { dimension: 'time' }), '999 ms');
   assert.is(

@@ -314,14 +314,35 @@ function tableNotes(parts: readonly LivePart[]): Note[] {
 /** Returns the header row and the data rows of a CSV table, with one line for each outcome of each `LiveRow`. */
 export function liveCells({ parts }: LiveSummary): CsvCell[][] {
   const head = [
-    ...['folder', 'graph', 'execution', 'protocol', 'measurement', 'runs', 'is_late', 'outcome'],
-    ...['measured', 'predicted', 'difference', 'difference_low', 'difference_high'],
+    'folder',
+    'graph',
+    'execution',
+    'protocol',
+    'measurement',
+    'runs',
+    'is_late',
+    'outcome',
+    'measured',
+    'predicted',
+    'difference',
+    'difference_low',
+    'difference_high',
   ];
   const lines = parts.flatMap(({ row }) =>
     Object.entries(row.outcomes).map(([name, { measured, predicted, difference, interval }]) => [
-      ...[row.folder, row.graph, row.execution, row.protocol, row.measurement, row.runs],
-      ...[Number(row.isLate), name, measured, predicted, difference],
-      ...[interval?.low ?? null, interval?.high ?? null],
+      row.folder,
+      row.graph,
+      row.execution,
+      row.protocol,
+      row.measurement,
+      row.runs,
+      Number(row.isLate),
+      name,
+      measured,
+      predicted,
+      difference,
+      interval?.low ?? null,
+      interval?.high ?? null,
     ]),
   );
   return [head, ...lines];

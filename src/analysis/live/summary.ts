@@ -139,9 +139,19 @@ function createLiveRow(sample: LiveSample, name: string, isLate: boolean): LiveR
     (outcome) => outcome.summary !== undefined && runs[0][outcome.name] !== undefined,
   );
   return {
-    ...{ name, protocol: sample.behavior.protocol, algorithm, folder, execution },
-    ...{ graph: runs[0].graph, settings, parameterValues, seed },
-    ...{ measurement: measurementOf(sample), isLate, runs: runs.length, processes },
+    name,
+    protocol: sample.behavior.protocol,
+    algorithm,
+    folder,
+    execution,
+    graph: runs[0].graph,
+    settings,
+    parameterValues,
+    seed,
+    measurement: measurementOf(sample),
+    isLate,
+    runs: runs.length,
+    processes,
     latenciesMs: medianLatencies(runs.filter(({ hosts }) => hosts.length === processes)),
     emulated: Object.fromEntries(
       Object.entries(conditions.fields).filter(
@@ -165,7 +175,8 @@ function summarizeLiveOutcome(runs: readonly LiveRun[], name: OutcomeName): Live
   return {
     measured: measured.length === 0 ? null : mean(measured),
     predicted: predicted.length === 0 ? null : mean(predicted),
-    ...{ measuredRuns: measured.length, predictedRuns: predicted.length },
+    measuredRuns: measured.length,
+    predictedRuns: predicted.length,
     difference: isCompared ? mean(measured) - mean(predicted) : null,
     interval: isCompared ? differenceInterval(measured, predicted, MIN_LIVE_RUNS) : null,
   };

@@ -22,7 +22,9 @@ function sample({ algorithm = 'default', loss, ...fields }, rounds, more = {}) {
   const spec = { ...fields, ...(loss && { faults: { loss } }) };
   const one = sampleOf(algorithm, typeof rounds === 'number' ? around(rounds) : rounds, more);
   return {
-    ...{ ...one, settings: settingValues(spec), behavior: behaviorTexts(spec) },
+    ...one,
+    settings: settingValues(spec),
+    behavior: behaviorTexts(spec),
     folder: JSON.stringify([algorithm, spec]),
     conditions: { ...one.conditions, fields: loss ? { faults: `loss ${loss}` } : {} },
   };
@@ -58,8 +60,14 @@ test('curves are found under the name that the graph has in their own simulation
   const [one, other] = [sample({}, 5), sample({ protocol: 'push' }, 9)];
   const renamed = { ...other, conditions: { ...other.conditions, graph: 'copy' } };
   const spreads = [one, renamed].map(({ folder, conditions: { graph } }) => ({
-    ...{ folder, graph, parameters: '', kind: 'holding', rounds: [0, 1] },
-    ...{ low: [1, 9], median: [1, 9], high: [1, 9] },
+    folder,
+    graph,
+    parameters: '',
+    kind: 'holding',
+    rounds: [0, 1],
+    low: [1, 9],
+    median: [1, 9],
+    high: [1, 9],
   }));
   const { texts } = read(compare([one, renamed]), 'curves', { spreads });
   assert.equal(texts('.titles text'), ['default (push-pull)', 'default (push)']);
@@ -194,8 +202,10 @@ test('writes at most 12 files, with captions', async () => {
     const many = compare([...'abcdefgh'].map((graph) => sample({}, 5, { graph })));
     assert.is((await writeFigures(many, NOTHING, folder)).length, 12);
     assert.equal(await writeFigures(compare(LOSS), NOTHING, folder), [
-      ...['rounds-by-loss-2-columns.svg', 'rounds-by-loss-2-columns.pdf'],
-      ...['captions.tex', 'captions.md'],
+      'rounds-by-loss-2-columns.svg',
+      'rounds-by-loss-2-columns.pdf',
+      'captions.tex',
+      'captions.md',
     ]);
     const captions = await readFile(join(folder, 'captions.tex'), 'utf8');
     assert.match(

@@ -83,8 +83,10 @@ export function partsWithFigures(comparison: Comparison | null, figureData: Figu
         index === 0 ? figure : { ...figure, name: `in-time-${figure.name}` },
       );
     const figures: Figures = {
-      ...{ answers: named(answers), overviews: named(overviews) },
-      ...{ rankings: rankings.map(named), main: named(main) },
+      answers: named(answers),
+      overviews: named(overviews),
+      rankings: rankings.map(named),
+      main: named(main),
     };
     return { comparison: part, figures };
   });

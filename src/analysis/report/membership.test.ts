@@ -22,10 +22,21 @@ function swim(protocol, { deaths = 0, dead = null, ...settings } = {}) {
     runs: base.runs.map(({ run }) => {
       const ms = dead?.(run) ?? null;
       return {
-        ...{ run, converged: true, value: null, duration_ms: 1000, bytes_per_s: 100 + run },
-        ...{ crashes: dead ? 1 : 0, detected: dead && Number(ms !== null), agreed_ms: null },
-        ...{ first_suspect_ms: dead && 2000, first_dead_ms: ms && ms - 1000, all_dead_ms: ms },
-        ...{ node_hours: 1, false_suspicions: 2, false_deaths: deaths, healthy_deaths: deaths },
+        run,
+        converged: true,
+        value: null,
+        duration_ms: 1000,
+        bytes_per_s: 100 + run,
+        crashes: dead ? 1 : 0,
+        detected: dead && Number(ms !== null),
+        agreed_ms: null,
+        first_suspect_ms: dead && 2000,
+        first_dead_ms: ms && ms - 1000,
+        all_dead_ms: ms,
+        node_hours: 1,
+        false_suspicions: 2,
+        false_deaths: deaths,
+        healthy_deaths: deaths,
       };
     }),
   };
@@ -102,8 +113,15 @@ test('the methods describe the protocols that were played, and no items if there
   assert.not.match(text, /deliver|HyParView|With Lifeguard|random regular/);
   const upper = timed('plumtree+hyparview', { time: 100 });
   const runs = upper.runs.map((run) => ({
-    ...{ ...run, crashes: 0, detected: null, first_dead_ms: null, all_dead_ms: null },
-    ...{ view_size: 5, one_sided: 0, largest_part: 1, bytes_per_s: 50 },
+    ...run,
+    crashes: 0,
+    detected: null,
+    first_dead_ms: null,
+    all_dead_ms: null,
+    view_size: 5,
+    one_sided: 0,
+    largest_part: 1,
+    bytes_per_s: 50,
   }));
   const other = await textOf({
     ...upper,

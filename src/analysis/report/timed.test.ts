@@ -113,7 +113,8 @@ test('a report in time never speaks of rounds, and credits only the table that i
   const textOf = async (latency) => {
     const samples = ['a', 'b'].flatMap((graph) =>
       [QUICK, SLOW].map((one) => ({
-        ...{ ...one, settings: { ...one.settings, latency } },
+        ...one,
+        settings: { ...one.settings, latency },
         conditions: { ...one.conditions, graph, sha256: graph },
       })),
     );

@@ -61,13 +61,17 @@ export function lineDifference(
   if (column < 0 && stored.length === repeated.length) return null;
   if (stored.length !== repeated.length || header[column] === undefined) {
     return {
-      ...{ key, where, stored: `${stored.length} fields` },
+      key,
+      where,
+      stored: `${stored.length} fields`,
       played: `${repeated.length} fields`,
     };
   }
   return {
-    ...{ key, where: `${where}, column ${truncate(header[column])}` },
-    ...{ stored: quoted(stored[column]), played: quoted(repeated[column]) },
+    key,
+    where: `${where}, column ${truncate(header[column])}`,
+    stored: quoted(stored[column]),
+    played: quoted(repeated[column]),
   };
 }
 

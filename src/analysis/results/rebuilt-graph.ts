@@ -145,7 +145,8 @@ function resource(
     metadata: { name },
     spec: {
       adjacencyList: adj_list.split(','),
-      ...{ graphType, graphProperties },
+      graphType,
+      graphProperties,
       ...(valueList === null ? {} : { valueList }),
     },
   };

@@ -58,7 +58,12 @@ export async function rebuildSimulation(
   const plan = await planFromManifest(manifest, place, graphs, strategies);
   rejectTooLarge([plan]);
   const measurer = createMeasurer({
-    ...{ jobs, signal, notice, exact: true, anew: true, sample: findBetweennessSample(manifest) },
+    jobs,
+    signal,
+    notice,
+    exact: true,
+    anew: true,
+    sample: findBetweennessSample(manifest),
   });
   let last: { readonly of: string; readonly setup: Promise<RecordingSetup> } | null = null;
   return {

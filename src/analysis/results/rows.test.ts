@@ -41,9 +41,17 @@ test('reads a finished simulation only from its manifest and its runs.csv', asyn
   const [{ manifest, ...simulation }] = simulations;
   assert.is(manifest!.simulation, 'own');
   assert.equal(simulation, {
-    ...{ folder, name: 'own', id: folder.slice(4), algorithm: 'default', seed: 5 },
-    ...{ timestamp: '2026-11-23-01-02-03', graphs: ['a', 'b'], finished: 24, runs: 24 },
-    ...{ kind: 'finished', hasRunsCsv: true },
+    folder,
+    name: 'own',
+    id: folder.slice(4),
+    algorithm: 'default',
+    seed: 5,
+    timestamp: '2026-11-23-01-02-03',
+    graphs: ['a', 'b'],
+    finished: 24,
+    runs: 24,
+    kind: 'finished',
+    hasRunsCsv: true,
   });
   assert.equal(read, [`${folder}/manifest.json`]);
   assert.equal(await all(readRows(storage, simulations[0], null)), rows);
@@ -71,9 +79,18 @@ test('reads results of the published system from their summaries, with an unknow
     [folder, PUBLISHED],
   );
   assert.equal(simulations[1], {
-    ...{ folder: PUBLISHED, name: 'sim-wf', id: PUBLISHED.slice(7), algorithm: 'weighted_factor' },
-    ...{ seed: null, timestamp: '2026-11-22-21-34-58', graphs: ['holme-n10'] },
-    ...{ finished: 11, runs: null, manifest: null, kind: 'summary', hasRunsCsv: false },
+    folder: PUBLISHED,
+    name: 'sim-wf',
+    id: PUBLISHED.slice(7),
+    algorithm: 'weighted_factor',
+    seed: null,
+    timestamp: '2026-11-22-21-34-58',
+    graphs: ['holme-n10'],
+    finished: 11,
+    runs: null,
+    manifest: null,
+    kind: 'summary',
+    hasRunsCsv: false,
   });
   const read11 = await all(readRows(storage, simulations[1], null));
   assert.equal(
@@ -81,10 +98,24 @@ test('reads results of the published system from their summaries, with an unknow
     [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11],
   );
   assert.equal(read11[10], {
-    ...{ simulation: 'sim-wf', graph: 'holme-n10', algorithm: 'weighted_factor', factor: 3 },
-    ...{ prior_partner_factor: null, weighting_param_a: null, execution: 1, run: 11, seed: null },
-    ...{ num_rounds: 2, converged: true, value: null, exchanges: null, useful: null },
-    ...{ t50: null, t90: null, t99: null, max_load: null },
+    simulation: 'sim-wf',
+    graph: 'holme-n10',
+    algorithm: 'weighted_factor',
+    factor: 3,
+    prior_partner_factor: null,
+    weighting_param_a: null,
+    execution: 1,
+    run: 11,
+    seed: null,
+    num_rounds: 2,
+    converged: true,
+    value: null,
+    exchanges: null,
+    useful: null,
+    t50: null,
+    t90: null,
+    t99: null,
+    max_load: null,
   });
   assert.is(read.filter((key) => /history|gexf|averaged/.test(key)).length, 0);
   assert.is((await rowsIn(storage)).length, rows.length + 11);
@@ -137,7 +168,9 @@ test('reads runs in the layout of the current manifest, and ignores those of an 
   for (const runsPerBlock of [null, 3]) {
     objects[`${folder}/manifest.json`] = JSON.stringify({
       ...manifest,
-      ...{ format: 2, rules: 1, runsPerBlock },
+      format: 2,
+      rules: 1,
+      runsPerBlock,
     });
     const { storage } = memoryStorage({ ...objects, ...blocks, ...others });
     const [simulation] = (await found(storage)).simulations;

@@ -95,10 +95,18 @@ async function readSimulation(storage: Storage, folder: string): Promise<StoredS
   const hasRunsCsv = await exists(storage, runsCsvKey(folder));
   const found = hasRunsCsv ? null : await countRuns(storage, `${folder}/_gossip/`, manifest);
   return {
-    ...{ folder, name: simulation, id, algorithm: spec.algorithm, seed, timestamp },
+    folder,
+    name: simulation,
+    id,
+    algorithm: spec.algorithm,
+    seed,
+    timestamp,
     graphs: graphs.map(({ name }) => name),
     finished: found?.finished.count ?? runs,
-    ...{ runs, manifest, kind: 'finished', hasRunsCsv },
+    runs,
+    manifest,
+    kind: 'finished',
+    hasRunsCsv,
   };
 }
 
@@ -124,10 +132,18 @@ async function readWithoutManifest(
       ? null
       : parseRunObject(await readObject(storage, first.key), describeKey(first.key), first);
   return {
-    ...{ folder, name, algorithm, seed: row?.seed ?? null, timestamp },
+    folder,
+    name,
+    algorithm,
+    seed: row?.seed ?? null,
+    timestamp,
     id: folder.startsWith(`${name}-`) ? folder.slice(name.length + 1) : '',
     graphs: [...graphs],
-    ...{ finished: count, runs: null, manifest: null, kind, hasRunsCsv: false },
+    finished: count,
+    runs: null,
+    manifest: null,
+    kind,
+    hasRunsCsv: false,
   };
 }
 
@@ -202,7 +218,10 @@ export async function* finishedRuns(
     if (block === null) continue;
     for (let position = block.first; position <= block.last; position++) {
       yield {
-        ...{ folder, simulation: name, key, kind: 'finished' },
+        folder,
+        simulation: name,
+        key,
+        kind: 'finished',
         ...runAt(block, position, repetitions),
       };
     }

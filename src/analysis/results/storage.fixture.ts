@@ -73,10 +73,24 @@ export function publishedObjects(folder: string, runs = 11): Record<string, stri
 /** For tests: returns the row of a run. */
 export function row(simulation: string, graph: string, run: number): RunRow {
   return {
-    ...{ simulation, graph, algorithm: 'default', execution: 1, run, seed: 5 },
-    ...{ factor: null, prior_partner_factor: null, weighting_param_a: null },
-    ...{ num_rounds: 3 + (run % 4), converged: true, value: 0, exchanges: 90, useful: 30 },
-    ...{ t50: 2, t90: 3, t99: 3, max_load: 4.5 },
+    simulation,
+    graph,
+    algorithm: 'default',
+    execution: 1,
+    run,
+    seed: 5,
+    factor: null,
+    prior_partner_factor: null,
+    weighting_param_a: null,
+    num_rounds: 3 + (run % 4),
+    converged: true,
+    value: 0,
+    exchanges: 90,
+    useful: 30,
+    t50: 2,
+    t90: 3,
+    t99: 3,
+    max_load: 4.5,
   };
 }
 
@@ -103,12 +117,26 @@ export function ownObjects(
   }
   const spec = { graphSelector: { matchLabels: {} }, algorithm: 'default', repetitions };
   objects[`${folder}/manifest.json`] = JSON.stringify({
-    ...{ format: 1, versions: { gossip: '0.1.0', louvain: '2.0.2' }, simulation: name, id },
-    ...{ timestamp: '2026-11-23-01-02-03', seed: 5, schedule: 'ascending', history: 'none', spec },
-    ...{ executions: [{}], strategy: null },
+    format: 1,
+    versions: { gossip: '0.1.0', louvain: '2.0.2' },
+    simulation: name,
+    id,
+    timestamp: '2026-11-23-01-02-03',
+    seed: 5,
+    schedule: 'ascending',
+    history: 'none',
+    spec,
+    executions: [{}],
+    strategy: null,
     graphs: graphs.map((graph) => ({
-      ...{ name: graph, file: `${graph}.yaml`, sha256: 'x', nodes: 30, edges: 60 },
-      ...{ measureDecimals: 4, communities: null, betweennessSample: null },
+      name: graph,
+      file: `${graph}.yaml`,
+      sha256: 'x',
+      nodes: 30,
+      edges: 60,
+      measureDecimals: 4,
+      communities: null,
+      betweennessSample: null,
     })),
   });
   return { folder, objects, rows };

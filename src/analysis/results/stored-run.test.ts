@@ -18,8 +18,13 @@ import { publishedFolder, runOfKey } from './stored-run.ts';
 const word = fc.constantFrom('a', 'exec-1', 'run-2', '0', 'b-1', 'x.y', 'rounds', 'run.json');
 const several = fc.integer({ min: 1, max: 3 });
 const anyPlace = fc.record({
-  ...{ simulation: word, folder: word, graph: word },
-  ...{ execution: several, executions: several, run: several, repetitions: several },
+  simulation: word,
+  folder: word,
+  graph: word,
+  execution: several,
+  executions: several,
+  run: several,
+  repetitions: several,
 });
 
 test('reads a run back from its key', () => {

@@ -333,8 +333,14 @@ test('rejects a strategy with a negative weight before any run, and names its fi
     async (folder) => {
       const results = join(folder, 'results');
       const { code, stderr } = await gossip(
-        ...['run', join(folder, 'graph.yaml'), '--strategies', join(folder, 'mine')],
-        ...['--algorithm', 'negative', '--results', results],
+        'run',
+        join(folder, 'graph.yaml'),
+        '--strategies',
+        join(folder, 'mine'),
+        '--algorithm',
+        'negative',
+        '--results',
+        results,
       );
       assert.is(code, 2);
       assert.match(stderr, /negative\.js: the strategy gives neighbor 1 of node 0 the weight -1:/);
@@ -361,8 +367,20 @@ test('runs a disconnected graph only with --max-rounds, and reports that it did 
   inFolder({ 'graph.yaml': graphYaml('parts', ['0 1', '1', '2 3', '3']) }, async (folder) => {
     const results = join(folder, 'results');
     const { code, stdout } = await gossip(
-      ...['run', join(folder, 'graph.yaml'), '--results', results, '--start', 'numbers'],
-      ...['--max-rounds', '6', '--format', 'csv', '--repetitions', '1', '--seed', '1'],
+      'run',
+      join(folder, 'graph.yaml'),
+      '--results',
+      results,
+      '--start',
+      'numbers',
+      '--max-rounds',
+      '6',
+      '--format',
+      'csv',
+      '--repetitions',
+      '1',
+      '--seed',
+      '1',
     );
     assert.is(code, 0);
     assert.match(stdout, ',6,false,,');

@@ -5,8 +5,20 @@ import * as assert from 'uvu/assert';
 import { asStored, filesBelow, gossip, inFolder, KARATE } from './command.fixture.ts';
 
 const SWEEP = [
-  ...['run', KARATE, '--seed', '3', '--repetitions', '100', '--name', 'club'],
-  ...['--algorithm', 'weighted_factor', '--favor', 'inside', '--factor', '1.5,3'],
+  'run',
+  KARATE,
+  '--seed',
+  '3',
+  '--repetitions',
+  '100',
+  '--name',
+  'club',
+  '--algorithm',
+  'weighted_factor',
+  '--favor',
+  'inside',
+  '--factor',
+  '1.5,3',
 ];
 const RUN = [...SWEEP, '--history', 'none'];
 

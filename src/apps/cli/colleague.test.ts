@@ -74,7 +74,14 @@ test('archives large graphs unless they are left out, and --from finds them by t
   inFolder({ 'ring.txt': LARGE }, async (folder) => {
     const ring = join(folder, 'ring.txt');
     const archive = await exported(
-      ...[folder, ring, '--max-rounds', '2', '--repetitions', '1', '--history', 'none'],
+      folder,
+      ring,
+      '--max-rounds',
+      '2',
+      '--repetitions',
+      '1',
+      '--history',
+      'none',
     );
     const results = join(folder, 'results');
     const graphs = (of: string) =>

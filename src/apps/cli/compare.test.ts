@@ -31,9 +31,7 @@ test('gives the same comparison for new and stored runs, in every format', () =>
     const json = await gossip('compare', results, '--format', 'json');
     const comparison = JSON.parse(json.stdout);
     // gossip run prints the same numbers for the same runs.
-    const run = await gossip(
-      ...['run', KARATE, ...PLAYED, '--results', results, '--format', 'json'],
-    );
+    const run = await gossip('run', KARATE, ...PLAYED, '--results', results, '--format', 'json');
     const speedUps = JSON.parse(run.stdout).rows.map(
       (row: { algorithm: string; speedUp: { interval: unknown } }) => [
         row.algorithm,
@@ -85,18 +83,25 @@ test('does not promise that further runs reach all nodes if 30 runs did', () => 
   );
   return inFolder({ 'k200.txt': edges.join('') }, async (folder) => {
     const flags = [
-      ...[join(folder, 'k200.txt'), '--results', join(folder, 'results'), '--seed', '7'],
-      ...[
-        '--protocol',
-        'push',
-        '--fan-out',
-        '3',
-        '--interest',
-        'blind,counter,9',
-        '--loss',
-        '0.05',
-      ],
-      ...['--schedule', 'asynchronous', '--start', 'source', '--repetitions', '30'],
+      join(folder, 'k200.txt'),
+      '--results',
+      join(folder, 'results'),
+      '--seed',
+      '7',
+      '--protocol',
+      'push',
+      '--fan-out',
+      '3',
+      '--interest',
+      'blind,counter,9',
+      '--loss',
+      '0.05',
+      '--schedule',
+      'asynchronous',
+      '--start',
+      'source',
+      '--repetitions',
+      '30',
     ];
     const { stdout } = await gossip('compare', ...flags);
     assert.match(stdout, 'reaches all nodes in 30 of 30 runs (88.4 to 100 %)');

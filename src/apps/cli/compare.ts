@@ -37,8 +37,15 @@ interface CompareFlags extends Omit<RunFlags, 'format'>, QuestionFlags, OutputFi
 
 /** The flags that apply to stored results. All other flags require new runs. */
 const STORED_RESULTS_FLAGS = [
-  ...['algorithm', 'baseline', 'format', 'graph', 'simulation', 'strategies'],
-  ...['protocols', 'saveLatency', 'explain'],
+  'algorithm',
+  'baseline',
+  'format',
+  'graph',
+  'simulation',
+  'strategies',
+  'protocols',
+  'saveLatency',
+  'explain',
   ...QUESTION_FLAGS,
   ...OUTPUT_FILE_FLAGS,
 ];

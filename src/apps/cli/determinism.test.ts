@@ -74,7 +74,11 @@ test('a graph gives the same runs alone and in a series', () =>
     const alone = await play(join(folder, '1'), KARATE, ...SEEDED, '--format', 'csv');
     const series = await play(
       join(folder, '2'),
-      ...[join(folder, 'tail.yaml'), KARATE, ...SEEDED, '--format', 'csv'],
+      join(folder, 'tail.yaml'),
+      KARATE,
+      ...SEEDED,
+      '--format',
+      'csv',
     );
     const karate = series.stdout.split('\n').filter((row) => row.includes(',karate,'));
     assert.is(karate.length, 9);
@@ -138,7 +142,14 @@ test('rejects a results folder with a different manifest', () =>
     const manifest = Object.keys(files).find((path) => path.endsWith('manifest.json'))!;
     writeFileSync(join(folder, manifest), files[manifest].replace('"edges": 78', '"edges": 77'));
     const { code, stderr } = await gossip(
-      ...['run', KARATE, '--seed', '7', '--repetitions', '2', '--results', folder],
+      'run',
+      KARATE,
+      '--seed',
+      '7',
+      '--repetitions',
+      '2',
+      '--results',
+      folder,
     );
     assert.is(code, 2);
     assert.match(stderr, 'holds results of another simulation');

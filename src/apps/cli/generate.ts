@@ -124,7 +124,11 @@ function familyCommand(name: string, family: Family): Command {
       validateGraphName('--name', flags.name);
       const given = await promptForMissing(parameters, flags, terminalStreams());
       const { requests, near: chosenBy } = await createGraphRequests(name, parameters, given, {
-        ...{ count: flags.count, near, measures: flags.measures, seed, connect },
+        count: flags.count,
+        near,
+        measures: flags.measures,
+        seed,
+        connect,
       });
       const tally = { addedEdges: 0, removedNodes: 0, graphs: 0 };
       await writeGraphs(

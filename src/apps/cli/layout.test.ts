@@ -72,8 +72,14 @@ test('stores a sweep of two factors with two repetitions under the published key
     assert.equal(new Set(communities.slice(0, 3)).size, 1);
     const summary = JSON.parse(files['twins/exec-2/run-1/sim-wf_summary.json']);
     assert.equal(Object.keys(summary), [
-      ...['timestamp', 'num_rounds', 'algorithm', 'adj_list', 'factor', 'prior_partner_factor'],
-      ...['graph_metadata', 'algorithm_metadata'],
+      'timestamp',
+      'num_rounds',
+      'algorithm',
+      'adj_list',
+      'factor',
+      'prior_partner_factor',
+      'graph_metadata',
+      'algorithm_metadata',
     ]);
     assert.equal(summary, {
       timestamp: manifest.timestamp,

@@ -9,7 +9,9 @@ const STRATEGIES = fileURLToPath(new URL('../../../examples/strategies', import.
 /** A ring whose nodes have a numeric attribute and an incomplete one. */
 const TEAM = JSON.stringify({
   nodes: ['ann', 'bob', 'cem', 'dan', 'eve'].map((id, index) => ({
-    ...{ id, battery: index / 4, idle: 0 },
+    id,
+    battery: index / 4,
+    idle: 0,
     ...(id !== 'dan' && { age: 30 + index }),
   })),
   links: [0, 1, 2, 3, 4].map((source) => ({ source, target: (source + 1) % 5 })),

@@ -22,8 +22,21 @@ test('warns that the order of lines matters, and --order-nodes name makes the ro
       const results = join(folder, 'results');
       const run = async (file: string, ...args: string[]) => {
         const said = await gossip(
-          ...['run', join(folder, file), '--results', results, '--format', 'csv'],
-          ...['--start', 'source', '--source', 'v1', '--repetitions', '20', '--seed', '1', ...args],
+          'run',
+          join(folder, file),
+          '--results',
+          results,
+          '--format',
+          'csv',
+          '--start',
+          'source',
+          '--source',
+          'v1',
+          '--repetitions',
+          '20',
+          '--seed',
+          '1',
+          ...args,
         );
         assert.is(said.code, 0, said.stderr);
         return said;
@@ -58,8 +71,17 @@ test('warns that --order-nodes has no effect on integer labels', () =>
   inFolder({ 'g.yaml': graphYaml('g', ['0 1 2', '1', '2']) }, async (folder) => {
     const run = (...args: string[]) =>
       gossip(
-        ...['run', join(folder, 'g.yaml'), '--results', join(folder, 'results'), '--seed', '1'],
-        ...['--repetitions', '3', '--format', 'csv', ...args],
+        'run',
+        join(folder, 'g.yaml'),
+        '--results',
+        join(folder, 'results'),
+        '--seed',
+        '1',
+        '--repetitions',
+        '3',
+        '--format',
+        'csv',
+        ...args,
       );
     const plain = await run();
     assert.is(plain.stderr.includes('orderNodes'), false);

@@ -65,40 +65,71 @@ test('an exported page gives the same answers and runs as the stored results', (
     await run(
       folder,
       ...all,
-      ...['--seed', '9007199254740991', '--algorithm', 'weighted_factor_complex_memory'],
-      ...['--factor', '1,2', '--favor', 'inside', '--schedule', 'random', '--aggregate', 'mean'],
-      ...['--start', 'source', '--source', 'max-degree', '--redraw', 'run'],
+      '--seed',
+      '9007199254740991',
+      '--algorithm',
+      'weighted_factor_complex_memory',
+      '--factor',
+      '1,2',
+      '--favor',
+      'inside',
+      '--schedule',
+      'random',
+      '--aggregate',
+      'mean',
+      '--start',
+      'source',
+      '--source',
+      'max-degree',
+      '--redraw',
+      'run',
     );
     const rumor = [...all, '--seed', '3', '--start', 'source', '--algorithm', 'default'];
     await run(
       folder,
       ...rumor,
-      ...['--protocol', 'push', '--interest', 'feedback,counter,2', '--sources', '2'],
+      '--protocol',
+      'push',
+      '--interest',
+      'feedback,counter,2',
+      '--sources',
+      '2',
     );
     await run(
       folder,
       ...rumor,
-      ...['--schedule', 'asynchronous', '--clock', 'degree', '--fan-out', '2'],
+      '--schedule',
+      'asynchronous',
+      '--clock',
+      'degree',
+      '--fan-out',
+      '2',
     );
     await run(
       folder,
       ...rumor,
-      ...['--aggregate', 'mean', '--loss', '0.2', '--crash', '3@2', '--until', 'fixed=4'],
+      '--aggregate',
+      'mean',
+      '--loss',
+      '0.2',
+      '--crash',
+      '3@2',
+      '--until',
+      'fixed=4',
     );
     const results = await run(
       folder,
       ...all,
-      ...[
-        '--seed',
-        '1',
-        '--algorithm',
-        'default',
-        '--start',
-        'numbers',
-        '--schedule',
-        'synchronous',
-      ],
-      ...['--name', 'numbers'],
+      '--seed',
+      '1',
+      '--algorithm',
+      'default',
+      '--start',
+      'numbers',
+      '--schedule',
+      'synchronous',
+      '--name',
+      'numbers',
     );
     const { stored, offline, folders, exported } = await exportOf(results);
     assert.is(folders.length, 7);
@@ -234,8 +265,17 @@ test('describes each of very many executions once, without comparing them', () =
     const factors = Array.from({ length: 51 }, (_, i) => 1 + i / 10);
     const results = await run(
       folder,
-      ...[KARATE, '--algorithm', 'weighted_factor', '--factor', factors.join(',')],
-      ...['--seed', '7', '--repetitions', '1', '--history', 'none'],
+      KARATE,
+      '--algorithm',
+      'weighted_factor',
+      '--factor',
+      factors.join(','),
+      '--seed',
+      '7',
+      '--repetitions',
+      '1',
+      '--history',
+      'none',
     );
     const { signal } = new AbortController();
     const storage = await openStorage(results, {}, { notice: () => {}, signal });

@@ -87,7 +87,8 @@ async function exportPage(
   const source = openSource({
     storage: location.storage,
     strategies: openCustomCode(flags),
-    ...{ signal, notice },
+    signal,
+    notice,
   });
   const server = create(GetServerResponseSchema, {
     version: VERSION.gossip,

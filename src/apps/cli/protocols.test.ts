@@ -15,7 +15,12 @@ const RUN = ['run', KARATE, '--protocol', 'hear-twice', '--seed', '1', '--repeti
 async function played(folder: string, name = 'results', ...more: string[]) {
   const results = join(folder, name);
   const { code, stderr } = await gossip(
-    ...[...RUN, '--results', results, '--protocols', join(folder, 'mine'), ...more],
+    ...RUN,
+    '--results',
+    results,
+    '--protocols',
+    join(folder, 'mine'),
+    ...more,
   );
   assert.is(code, 0, stderr);
   const files = filesBelow(results);
@@ -25,7 +30,11 @@ async function played(folder: string, name = 'results', ...more: string[]) {
 
 test('gossip protocols lists all protocols, with those of a folder', async () => {
   const { code, stdout } = await gossip(
-    ...['protocols', '--format', 'json', '--protocols', dirname(EXAMPLE)],
+    'protocols',
+    '--format',
+    'json',
+    '--protocols',
+    dirname(EXAMPLE),
   );
   assert.is(code, 0);
   const rows = JSON.parse(stdout);
@@ -137,7 +146,8 @@ test('a custom protocol plays the same runs in memory, in threads and on process
     const threads = await played(folder, 'threads', '--jobs', '2');
     const processes = await played(
       ...([folder, 'processes', '--on', 'processes', '--processes', '2'] as const),
-      ...['--nodes-per-host', '17'],
+      '--nodes-per-host',
+      '17',
     );
     const expected = timeless(memory.files);
     assert.equal(timeless(threads.files), expected);

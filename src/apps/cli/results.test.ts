@@ -53,7 +53,12 @@ test('lists all or selected simulations, including those of the published system
     );
     assert.match(own[6], /^\d{4}-\d\d-\d\d \d\d:\d\d:\d\d$/);
     assert.equal(published, [
-      ...['sim-wf', PUBLISHED.slice(7), 'weighted_factor', 'holme-n10', '2 of ?', 'unknown'],
+      'sim-wf',
+      PUBLISHED.slice(7),
+      'weighted_factor',
+      'holme-n10',
+      '2 of ?',
+      'unknown',
       '2026-11-22 21:34:58',
     ]);
     const folder = join(results, `${memory[0]}-${memory[1]}`);

@@ -23,8 +23,19 @@ async function playAll(folder: string): Promise<string> {
   const results = join(folder, 'results');
   for (const experiment of EXPERIMENTS) {
     const { code, stderr } = await gossip(
-      ...['run', KARATE, '--name', 'club', '--repetitions', '4', '--seed', '1', ...experiment],
-      ...['--strategies', join(folder, 'mine'), '--results', results],
+      'run',
+      KARATE,
+      '--name',
+      'club',
+      '--repetitions',
+      '4',
+      '--seed',
+      '1',
+      ...experiment,
+      '--strategies',
+      join(folder, 'mine'),
+      '--results',
+      results,
     );
     assert.is(code, 0, stderr);
   }

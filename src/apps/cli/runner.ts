@@ -50,8 +50,15 @@ const HOSTS_ONLY = [
 ] as const;
 /** Flags that can be combined with --assignment, which defines everything else. */
 const WITH_ASSIGNMENT = [
-  ...['assignment', 'strategies', 'protocols', 'jobs', 'port'],
-  ...['tlsCert', 'tlsKey', 'tlsCa', 'insecure'],
+  'assignment',
+  'strategies',
+  'protocols',
+  'jobs',
+  'port',
+  'tlsCert',
+  'tlsKey',
+  'tlsCa',
+  'insecure',
 ];
 
 /**

@@ -21,17 +21,15 @@ async function started(file: keyof typeof FILES, ...args: string[]) {
   return inFolder(FILES, async (folder) => {
     const results = join(folder, 'results');
     const { code, stdout, stderr } = await gossip(
-      ...[
-        'run',
-        join(folder, file),
-        '--results',
-        results,
-        '--seed',
-        '5',
-        '--format',
-        'csv',
-        ...args,
-      ],
+      'run',
+      join(folder, file),
+      '--results',
+      results,
+      '--seed',
+      '5',
+      '--format',
+      'csv',
+      ...args,
     );
     assert.is(code, 0, stderr);
     const files = filesBelow(results);
@@ -126,7 +124,14 @@ test('rounds measures to 4 decimals up to 1,000 nodes, and not at all above', ()
     const decimals = async (...args: string[]) => {
       const results = join(folder, `results${args}`);
       const { code, stderr } = await gossip(
-        ...[...run, '--results', results, '--repetitions', '1', '--history', 'none', ...args],
+        ...run,
+        '--results',
+        results,
+        '--repetitions',
+        '1',
+        '--history',
+        'none',
+        ...args,
       );
       assert.is(code, 0, stderr);
       const files = filesBelow(results);
@@ -146,7 +151,11 @@ test('reports how many nodes pick uniformly because all their weights are 0', ()
   return inFolder({ 'star.yaml': graphYaml('star', lines) }, async (folder) => {
     const args = ['run', join(folder, 'star.yaml'), '--results', join(folder, 'results')];
     const { code, stderr } = await gossip(
-      ...[...args, '--algorithm', 'betweenness_weighted', '--weighting-param-a', '0'],
+      ...args,
+      '--algorithm',
+      'betweenness_weighted',
+      '--weighting-param-a',
+      '0',
     );
     assert.is(code, 0, stderr);
     assert.match(stderr, 'star: all weights are 0 at 1 of 31 nodes, which pick uniformly');
@@ -172,8 +181,13 @@ test('defaults to 30 repetitions from flags and 1 from a Simulation, and flags o
   inFolder({ ...FILES, 'sim.yaml': simulationYaml('sim', 'seed: 11') }, async (folder) => {
     const rows = async (...args: string[]) => {
       const { code, stdout, stderr } = await gossip(
-        ...['run', join(folder, 'valued.yaml'), '--format', 'csv', ...args],
-        ...['--results', join(folder, 'results')],
+        'run',
+        join(folder, 'valued.yaml'),
+        '--format',
+        'csv',
+        ...args,
+        '--results',
+        join(folder, 'results'),
       );
       assert.is(code, 0, stderr);
       return stdout.trim().split('\n').slice(1);

@@ -37,7 +37,14 @@ test('gives the same results as gossip run under each of the conditions', () =>
       const flags = ['--schedule', schedule, '--name', `club-${schedule}`, '--results', played];
       const algorithms = ['--algorithm', 'default,default_memory', '--history', 'none'];
       const said = await gossip(
-        ...['run', KARATE, '--seed', '1', '--repetitions', '8', ...flags, ...algorithms],
+        'run',
+        KARATE,
+        '--seed',
+        '1',
+        '--repetitions',
+        '8',
+        ...flags,
+        ...algorithms,
       );
       assert.is(said.code, 0, said.stderr);
     }
@@ -220,28 +227,53 @@ start: [source, random]
 source: max-degree
 repetitions: 2
 `,
-      ...['--format', 'json'],
+      '--format',
+      'json',
     );
     assert.is(code, 0, stderr);
     const { graphs } = JSON.parse(stdout);
     assert.is(graphs.length, 14);
     const names = graphs.map((graph: { conditions: { graph: string } }) => graph.conditions.graph);
     assert.equal([...new Set(names)].sort(), [
-      ...['holme-n40-e1.0-t0.5', 'holme-n40-e2.0-t0.5', 'holme-n40-e3.0-t0.5'],
-      ...['karate', 'path', 'ring-10', 'ring-12'],
+      'holme-n40-e1.0-t0.5',
+      'holme-n40-e2.0-t0.5',
+      'holme-n40-e3.0-t0.5',
+      'karate',
+      'path',
+      'ring-10',
+      'ring-12',
     ]);
     const parameters = graphs[0].rows.map((row: { parameters: string }) => row.parameters);
     assert.equal(parameters.sort(), ['', '', 'factor=2 favor=outside', 'factor=3 favor=outside']);
     const generated = join(folder, 'generated');
     const family = ['holme-kim', '--node-count', '40', '--new-edges', '1..3', '--seed', '4'];
     await gossip(
-      ...['generate', ...family, '--triangle-probability', '0.5', '--count', '3'],
-      ...['--output', generated],
+      'generate',
+      ...family,
+      '--triangle-probability',
+      '0.5',
+      '--count',
+      '3',
+      '--output',
+      generated,
     );
     const same = await gossip(
-      ...['run', generated, '--algorithm', 'default', '--seed', '1', '--repetitions', '2'],
-      ...['--start', 'source', '--source', 'max-degree', '--format', 'json'],
-      ...['--results', join(folder, 'others')],
+      'run',
+      generated,
+      '--algorithm',
+      'default',
+      '--seed',
+      '1',
+      '--repetitions',
+      '2',
+      '--start',
+      'source',
+      '--source',
+      'max-degree',
+      '--format',
+      'json',
+      '--results',
+      join(folder, 'others'),
     );
     const rounds = JSON.parse(same.stdout).rows.filter(
       (row: { graph: string }) => row.graph === names[0],

@@ -99,7 +99,9 @@ async function verify(
     reading: pickReading(flags),
     onRead: (graphs: readonly GraphSource[]) =>
       printRead(summarizeReadGraphs(graphs).filter(isNew)),
-    ...{ paths, signal, jobs: flags.jobs },
+    paths,
+    signal,
+    jobs: flags.jobs,
     notice: (text: string) => void (isNew(text) && notice(text)),
     strategies: openCustomCode(flags),
   };

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { inputError, nearest } from '../../base/errors/index.ts';
+import { isObject, toRecord } from '../../base/schema/record.ts';
 import { nameProblem } from '../../graph/formats/name.ts';
 import { namesWhere } from '../../model/settings.ts';
 
@@ -11,8 +12,8 @@ export const FIELDS = namesWhere(({ isInLibrary }) => isInLibrary !== false).fil
   (name) => name !== 'algorithm' && name !== 'parameters',
 );
 
-const isSignal = (value: unknown) => typeof Object(value).throwIfAborted === 'function';
-const isRecord = (value: unknown) => value === Object(value) && !Array.isArray(value);
+const isSignal = (value: unknown) => typeof toRecord(value).throwIfAborted === 'function';
+const isRecord = (value: unknown) => isObject(value) && !Array.isArray(value);
 const optionalRecord = z.custom(isRecord, 'it must be an object').optional();
 const others = z.object(
   {
@@ -46,7 +47,7 @@ const others = z.object(
 export function checkOptions(options: object, further: z.ZodRawShape = {}): void {
   const schema = others.extend(further);
   const known: string[] = [...new Set([...FIELDS, ...Object.keys(schema.shape)])];
-  const unknown = Object.keys(Object(options)).find((name) => !known.includes(name));
+  const unknown = Object.keys(toRecord(options)).find((name) => !known.includes(name));
   if (unknown === 'live') {
     throw inputError(
       'live: simulate runs in memory, but live runs need hosts: remove this option, or measure with gossip run --live --on processes',

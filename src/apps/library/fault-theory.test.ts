@@ -42,8 +42,12 @@ for (const nodes of IS_LONG ? [100, 1000] : [100]) {
     for (const loss of [0.1, 0.5]) {
       test(`K_${nodes}, asynchronous ${protocol}, loss ${loss}: all nodes are informed in the expected time`, async () => {
         const { rows } = await simulate(completeGraph(nodes), {
-          ...{ protocol, faults: { loss }, schedule: 'asynchronous', start: 'source' },
-          ...{ seed: 3, repetitions: IS_LONG ? 4000 : 250 },
+          protocol,
+          faults: { loss },
+          schedule: 'asynchronous',
+          start: 'source',
+          seed: 3,
+          repetitions: IS_LONG ? 4000 : 250,
         });
         let harmonic = 0;
         for (let known = 1; known < nodes; known++) harmonic += 1 / known;
@@ -69,8 +73,14 @@ for (const loss of [0.1, 0.5]) {
   test(`K_n, averaging, loss ${loss}: the variance falls as derived from lost messages`, async () => {
     const rounds = 5;
     const { rounds: runs } = await simulate(completeGraph(300), {
-      ...{ aggregate: 'mean', schedule: 'random', redraw: 'run', faults: { loss }, rounds: true },
-      ...{ until: { fixed: rounds }, seed: 1, repetitions: IS_LONG ? 1000 : 60 },
+      aggregate: 'mean',
+      schedule: 'random',
+      redraw: 'run',
+      faults: { loss },
+      rounds: true,
+      until: { fixed: rounds },
+      seed: 1,
+      repetitions: IS_LONG ? 1000 : 60,
     });
     const factors = runs.map((values) => {
       const variances = values.map((of) => varianceOf([...of]));
@@ -93,8 +103,13 @@ for (const loss of [0.1, 0.5]) {
 test('K_n, averaging with crashes: the error of the survivors is that of the theory', async () => {
   const [nodes, rounds, share] = [300, 5, 0.1];
   const { rows } = await simulate(completeGraph(nodes), {
-    ...{ aggregate: 'mean', schedule: 'random', redraw: 'run', faults: { crash: { rate: share } } },
-    ...{ until: { fixed: rounds }, seed: 1, repetitions: IS_LONG ? 10_000 : 800 },
+    aggregate: 'mean',
+    schedule: 'random',
+    redraw: 'run',
+    faults: { crash: { rate: share } },
+    until: { fixed: rounds },
+    seed: 1,
+    repetitions: IS_LONG ? 10_000 : 800,
   });
   const start = (101 ** 2 - 1) / 12;
   let [expected, spread, left] = [0, start, 1];
@@ -117,8 +132,14 @@ function startMeanOf(row: Row): number {
 test('under loss, flow updating finds the true mean, and push-sum and plain means do not', async () => {
   const errorsOf = async (protocol: string) => {
     const options: SimulateOptions = {
-      ...{ protocol, aggregate: 'mean', faults: { loss: 0.1 }, schedule: 'shuffled' },
-      ...{ until: { fixed: 300 }, redraw: 'run', seed: 1, repetitions: 20 },
+      protocol,
+      aggregate: 'mean',
+      faults: { loss: 0.1 },
+      schedule: 'shuffled',
+      until: { fixed: 300 },
+      redraw: 'run',
+      seed: 1,
+      repetitions: 20,
     };
     // A lost message is repaired when the same two nodes meet again, so they have few neighbors.
     const edges = [1, 2, 7].flatMap((step) =>

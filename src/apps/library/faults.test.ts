@@ -13,7 +13,11 @@ const COMPLETE = Array.from({ length: NODES }, (_, a) =>
 /** Plays one run for a fixed number of rounds. Returns its row, and the values of all nodes by round. */
 async function play(faults: SimulateOptions['faults'], more: SimulateOptions = {}) {
   const { rows, rounds } = await simulate(COMPLETE, {
-    ...{ seed: 1, repetitions: 1, aggregate: 'mean', until: { fixed: 12 }, faults },
+    seed: 1,
+    repetitions: 1,
+    aggregate: 'mean',
+    until: { fixed: 12 },
+    faults,
     ...more,
     rounds: true,
   });
@@ -86,9 +90,13 @@ test('partition: a community can be cut off', async () => {
   const { readGraph } = await import('./index.ts');
   const graph = { ...(await readGraph(COMPLETE)), communities };
   const { rows } = await simulate(graph, {
-    ...{ start: 'source', source: 0, communities: 'planted', until: { fixed: 8 } },
-    ...{ repetitions: 1, seed: 1 },
-    ...{ faults: { partition: { community: 1, from: 1, until: 20 } } },
+    start: 'source',
+    source: 0,
+    communities: 'planted',
+    until: { fixed: 8 },
+    repetitions: 1,
+    seed: 1,
+    faults: { partition: { community: 1, from: 1, until: 20 } },
   });
   assert.is(rows[0].reached, 8 / NODES);
 });

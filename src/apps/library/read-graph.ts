@@ -1,4 +1,5 @@
 import { inputError } from '../../base/errors/index.ts';
+import { toRecord } from '../../base/schema/record.ts';
 import { createCollector } from '../../graph/formats/collector.ts';
 import {
   collectListed,
@@ -45,21 +46,17 @@ async function toGraphSource(
   reading: Reading,
   name = 'graph',
 ): Promise<GraphSource> {
-  const isGraphology = isObject(input) && 'forEachEdge' in input;
+  const isGraphology = typeof input === 'object' && input !== null && 'forEachEdge' in input;
   const usable = isGraphology ? ['direction', 'weight'] : [];
   const field = Object.keys(reading).find((option) => !usable.includes(option));
   if (field !== undefined)
     throw inputError(`reading: ${field}: it applies only to the content of a file`);
   if (isGraphology) return withFieldNameHints(async () => readGraphology(input, name, reading));
   // Check `offsets` too, because networkx node-link objects also have a field `graph`.
-  if (isObject(input) && 'graph' in input && 'offsets' in Object(input.graph)) return input;
+  if ('offsets' in toRecord(toRecord(input).graph)) return input;
   throw inputError(
     'the graph must be a string, a Uint8Array, a graphology Graph, or the result of readGraph',
   );
-}
-
-function isObject(input: unknown): input is object {
-  return typeof input === 'object' && input !== null;
 }
 
 /** The part of a graphology Graph that `readGraph` uses. All versions of graphology have it. */
@@ -86,11 +83,11 @@ function readGraphology(graph: GraphologyGraph, name: string, reading?: Reading)
   const nodes: ListedNode[] = [];
   const edges: ListedEdge[] = [];
   graph.forEachNode((id, attributes) => {
-    nodes.push({ id, values: Object.entries(Object(attributes)), place });
+    nodes.push({ id, values: Object.entries(toRecord(attributes)), place });
   });
   graph.forEachEdge((_edge, attributes, source, target, _ofSource, _ofTarget, undirected) => {
     const isArc = graph.directedSize > 0 && !undirected;
-    edges.push({ source, target, isArc, values: Object.entries(Object(attributes)), place });
+    edges.push({ source, target, isArc, values: Object.entries(toRecord(attributes)), place });
   });
   const into = createCollector(name, reading);
   return into.finish({ format: collectListed(into, 'graphology', nodes, edges) });

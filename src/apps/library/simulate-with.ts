@@ -2,6 +2,7 @@ import { defaultStatistic } from '../../analysis/compare/statistic.ts';
 import { findObjection } from '../../analysis/compare/support/support.ts';
 import { inputError } from '../../base/errors/index.ts';
 import { sequence } from '../../base/random/index.ts';
+import { toRecord } from '../../base/schema/record.ts';
 import { createHost } from '../../engine/index.ts';
 import { labelOf } from '../../graph/index.ts';
 import { betweenness } from '../../graph/measures/betweenness/betweenness.ts';
@@ -48,7 +49,7 @@ export function splitArguments<Options extends object>(
   first: GraphInput | Options,
   options: Options | undefined,
 ): [graph: GraphInput | typeof NO_GRAPH, options: Options] {
-  const { nodes, nodeTable, latency, period, protocol } = Object(first);
+  const { nodes, nodeTable, latency, period, protocol } = toRecord(first);
   // `nodes` indicates options only if it is a number. In a graphology Graph it is a function, and in graphology JSON it
   // is an array of objects.
   const hasOption =

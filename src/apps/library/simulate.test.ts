@@ -102,8 +102,11 @@ test('custom strategies are functions or objects, with memory and parameters', a
         },
       },
     },
-    ...{ algorithm: ['default', 'flat', 'first_complex_memory'], parameters: { power: [2, 3] } },
-    ...{ seed: 1, repetitions: 2, maxRounds: 50 },
+    algorithm: ['default', 'flat', 'first_complex_memory'],
+    parameters: { power: [2, 3] },
+    seed: 1,
+    repetitions: 2,
+    maxRounds: 50,
   };
   const { rows } = await simulate(PATH, options);
   const roundsOf = (name: string) =>

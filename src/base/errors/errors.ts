@@ -65,8 +65,11 @@ export const MAX_ERRORS = 20;
 function withOthers(error: GossipError, others: readonly GossipError[]): GossipError {
   const { code, words, place, field, reason } = error;
   return new GossipError(code, words, {
-    ...{ place: place ?? undefined, field: field ?? undefined, reason: reason ?? undefined },
-    ...{ cause: error, others },
+    place: place ?? undefined,
+    field: field ?? undefined,
+    reason: reason ?? undefined,
+    cause: error,
+    others,
   });
 }
 

@@ -5,6 +5,7 @@ import { stripVTControlCharacters } from 'node:util';
 import type { z } from 'zod';
 import { inputError, nearest } from '../errors/index.ts';
 import { withDefaultSignals } from '../runtime/default-signals.ts';
+import { toRecord } from '../schema/record.ts';
 import { type ExpectedCode, findMismatch, fingerprint } from './hashes.ts';
 import {
   createRegistry,
@@ -118,7 +119,7 @@ export async function loadPluginFile<Code>(
   if (result.success) return { code: module.default as Code, file, ...hashes };
   const [issue] = result.error.issues;
   const place = issue.path.length === 0 ? 'its default export' : issue.path.join('.');
-  const fields = Object.keys(Object(module.default));
+  const fields = Object.keys(toRecord(module.default));
   const similar = issue.path.length === 1 && !fields.includes(place) && nearest(place, fields);
   const hint = similar ? `; should ${similar} be called ${place}?` : '';
   throw inputError(`${file}: ${place} is invalid: ${getIssueMessage(issue)}${hint}`);

@@ -29,7 +29,9 @@ export function rateInterval(
   const tail = (1 - level) / 2;
   const size = clusterSize(runs, events, rate, tail);
   return {
-    ...{ rate, events, exposure },
+    rate,
+    events,
+    exposure,
     low: events && (size * gammaQuantile(tail, events / size)) / exposure,
     high: (size * gammaQuantile(1 - tail, events / size + 1)) / exposure,
   };

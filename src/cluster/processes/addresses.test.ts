@@ -23,7 +23,12 @@ test('aborting during the lookup of addresses does not wait for the hosts', asyn
 
 hostConformance('behind its port', async () => {
   const served = await serveHost({
-    ...{ host: '127.0.0.1', port: 0, peerPort: 0, token: 'secret', allowOrigins: [], log() {} },
+    host: '127.0.0.1',
+    port: 0,
+    peerPort: 0,
+    token: 'secret',
+    allowOrigins: [],
+    log() {},
     version: VERSION.gossip,
   });
   const opened = openHostOn(

@@ -100,13 +100,11 @@ export function createLiveRun(
     const after = await probeAll(ask, hosts);
     return judge.end({
       hosts: hosts.map(({ first, end }, host) => ({
-        ...{
-          first,
-          end,
-          offset: offsets[host],
-          latencies: latencies[host],
-          lateness: lateness[host],
-        },
+        first,
+        end,
+        offset: offsets[host],
+        latencies: latencies[host],
+        lateness: lateness[host],
       })),
       clockUncertainty: Math.max(
         computeClockUncertainty(before, offsets),

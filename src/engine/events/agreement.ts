@@ -138,7 +138,8 @@ export function createAgreement(
     return {
       ...deliveries.end(),
       hops: max > 0 ? { mean, max } : null,
-      ...{ duplicates: copies, firstDuplicates: copies },
+      duplicates: copies,
+      firstDuplicates: copies,
     };
   }
 

@@ -30,8 +30,13 @@ export function createBroadcast(
     ? factories.createViews(run, hasFullViews(protocol))
     : undefined;
   const driver = createDriver(run, {
-    ...{ protocol, parameters, views, file: origin.file ?? origin.name },
-    ...{ has: deliveries.has, deliver: deliveries.deliver, pick: throwPickUnsupported },
+    protocol,
+    parameters,
+    views,
+    file: origin.file ?? origin.name,
+    has: deliveries.has,
+    deliver: deliveries.deliver,
+    pick: throwPickUnsupported,
     ...(protocol.picks && createPicks(run, deliveries.deliver)),
   });
 

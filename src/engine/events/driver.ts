@@ -263,7 +263,10 @@ function createNodes(run: RunContext, program: Program, scheduler: Scheduler) {
   }
 
   return {
-    ...{ call, onChange, end, latest },
+    call,
+    onChange,
+    end,
+    latest,
     publish: (id: number, item: number) => void (holds(id) && call(PUBLISH, id, item, 0)),
     /** Schedules the initial start event of each local node, and returns the number of these events. */
     start(): number {

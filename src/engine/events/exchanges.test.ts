@@ -18,8 +18,12 @@ const down = (nodes, from, until, more = {}) => ({
   partitions: [],
   outages: [
     {
-      ...{ nodes: { kind: 'nodes', nodes }, first: fixed(from), down: fixed(until - from) },
-      ...{ up: fixed(Infinity), forgets: false, ...more },
+      nodes: { kind: 'nodes', nodes },
+      first: fixed(from),
+      down: fixed(until - from),
+      up: fixed(Infinity),
+      forgets: false,
+      ...more,
     },
   ],
 });
@@ -207,8 +211,10 @@ const SETUPS = {
   'a star with a fast hub': { graph: star(6), rates: Float64Array.of(5, 1, 1, 1, 0.5, 2) },
   'a regular graph with weights': { graph: REGULAR, weights: WEIGHTS },
   'weights and complex memory': {
-    ...{ graph: REGULAR, weights: WEIGHTS },
-    ...{ memory: 'complex', priorPartnerFactor: 0.1 },
+    graph: REGULAR,
+    weights: WEIGHTS,
+    memory: 'complex',
+    priorPartnerFactor: 0.1,
   },
 };
 

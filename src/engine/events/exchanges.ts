@@ -150,8 +150,12 @@ export function createExchanges(
     run.onMessage?.(traced);
   };
   const driver = createDriver(faults.hasOutages ? { ...run, onMessage } : run, {
-    ...{ protocol: protocol as TimedProtocol, parameters: {}, file: file ?? name },
-    ...{ has: unused, deliver: unused, pick: unused },
+    protocol: protocol as TimedProtocol,
+    parameters: {},
+    file: file ?? name,
+    has: unused,
+    deliver: unused,
+    pick: unused,
   });
   const agreement = factories.createAgreement(run, driver, values, beginning);
   return { driver, agreement, end: agreement.end };

@@ -25,7 +25,9 @@ const LATENCIES = {
     longitudes: drawn(NODES, -180, 180),
   },
   regions: {
-    ...{ kind: 'regions', count: 3, delays: drawn(9, 1000, 90_000).map(Math.floor) },
+    kind: 'regions',
+    count: 3,
+    delays: drawn(9, 1000, 90_000).map(Math.floor),
     regionOf: Uint32Array.from({ length: NODES }, (_, node) => node % 3),
   },
 };
@@ -35,7 +37,10 @@ const pareto = { kind: 'pareto', shape: 1.5, minimum: 300_000 };
 const exponential = { kind: 'exponential', mean: 3e6 };
 const forever = { kind: 'fixed', rounds: Infinity };
 const ROUGH = {
-  ...{ graph, jitter: 5000, upload: 777_777, streamTimeout: 2e6 },
+  graph,
+  jitter: 5000,
+  upload: 777_777,
+  streamTimeout: 2e6,
   faults: {
     loss: 0.05,
     outages: [
@@ -63,7 +68,10 @@ const dialing = {
   },
 };
 const MEMBERS = {
-  ...{ ...ITEMS, ...ROUGH, latency: LATENCIES.regions, duration: 40e6 },
+  ...ITEMS,
+  ...ROUGH,
+  latency: LATENCIES.regions,
+  duration: 40e6,
   faults: {
     ...ROUGH.faults,
     slow: { nodes: some(3), delay: 2e6, from: 0, until: 20e6 },
@@ -111,11 +119,18 @@ export const SCENARIOS = {
   }),
   'push-pull among all': exchangesOf({
     graph: graphFromEdges(NODES, new Uint32Array(0), new Uint32Array(0)),
-    ...{ isComplete: true, fanOut: 2, latency: LATENCIES.regions },
+    isComplete: true,
+    fanOut: 2,
+    latency: LATENCIES.regions,
   }),
   'push-sum with clocks': exchangesOf({
-    ...{ ...ROUGH, ...MEAN, ...WEIGHTED, protocol: 'push-sum', latency: LATENCIES.distance },
-    ...{ schedule: 'asynchronous', rates: drawn(NODES, 0.5, 2) },
+    ...ROUGH,
+    ...MEAN,
+    ...WEIGHTED,
+    protocol: 'push-sum',
+    latency: LATENCIES.distance,
+    schedule: 'asynchronous',
+    rates: drawn(NODES, 0.5, 2),
   }),
 };
 

@@ -23,7 +23,10 @@ export function clusterOf(
     latency: { kind: 'constant', delay: 1000 },
     start: { kind: 'source', source: 'random' },
     faults: { loss: 0, outages: [], partitions: [], ...faults },
-    ...{ items: 0, itemBytes: 8, duration: 60e6, ...changes },
+    items: 0,
+    itemBytes: 8,
+    duration: 60e6,
+    ...changes,
   });
 }
 

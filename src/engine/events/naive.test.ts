@@ -51,12 +51,16 @@ const partitions = fc
   )
   .map((parts) => Object.assign({}, ...parts));
 const slow = fc.record({
-  ...{ nodes: selections, from: instants, delay: one(0, 1, 50_000, 1e6) },
+  nodes: selections,
+  from: instants,
+  delay: one(0, 1, 50_000, 1e6),
   until: one(300_000, 1e6, 4e6, Infinity),
 });
 const join = fc.record({
-  ...{ nodes: selections, at: fc.oneof(instants, one(6e6)) },
-  ...{ over: one(0, 0, 1, 1e6, 10e6), contact: one(null, 0) },
+  nodes: selections,
+  at: fc.oneof(instants, one(6e6)),
+  over: one(0, 0, 1, 1e6, 10e6),
+  contact: one(null, 0),
 });
 const networks = fc.record({
   latency: one('zero', 'constant', 'uniform', 'edges', 'distance', 'regions'),
@@ -94,7 +98,9 @@ function latencyOf(kind, { graph, seed }) {
       longitudes: drawn(nodeCount, (draw) => 360 * draw - 180),
     },
     regions: {
-      ...{ kind, count: 3, delays: delays(9) },
+      kind,
+      count: 3,
+      delays: delays(9),
       regionOf: Uint32Array.from(drawn(nodeCount, (draw) => 3 * draw)),
     },
   }[kind];
@@ -107,7 +113,8 @@ function uploadOf(upload, { nodeCount }) {
 
 /** The configurations of rounds, with a network and with faults in time. */
 const settings = fc.tuple(configurations, networks).map(([base, network]) => ({
-  ...{ ...base, ...network },
+  ...base,
+  ...network,
   latency: latencyOf(network.latency, base),
   upload: uploadOf(network.upload, base.graph),
 }));
@@ -191,8 +198,13 @@ const steps = fc.array(
 );
 const optional = fc.option(steps, { nil: undefined });
 const programs = fc.record({
-  ...{ publish: steps, receive: steps, timeout: steps },
-  ...{ start: optional, unreachable: optional, reachable: optional, end: optional },
+  publish: steps,
+  receive: steps,
+  timeout: steps,
+  start: optional,
+  unreachable: optional,
+  reachable: optional,
+  end: optional,
 });
 
 /** Returns a protocol whose handlers take these steps. `note` gets all that a node tells them. */
@@ -241,7 +253,9 @@ function protocolOf(program, { graph, latency }, note) {
     end: (node) => take(node, 'end', undefined, -1),
   };
   return {
-    ...{ kinds: ['a', 'b'], counters: { counted: '' }, picks: true },
+    kinds: ['a', 'b'],
+    counters: { counted: '' },
+    picks: true,
     ...Object.fromEntries(Object.entries(handlers).filter(([name]) => program[name])),
   };
 }
@@ -307,7 +321,9 @@ test('messages that overlap in congestion windows and bounded queues', () => {
 const exchanges = fc
   .tuple(settings, one(50_000, 200_000), fc.boolean())
   .map(([{ behavior, schedule, ...base }, period, isAsynchronous]) => ({
-    ...{ ...base, period, duration: 15 * period },
+    ...base,
+    period,
+    duration: 15 * period,
     schedule: isAsynchronous ? 'asynchronous' : 'ascending',
     ...(behavior && { behavior: { ...behavior, interest: null } }),
   }));

@@ -40,16 +40,22 @@ export function broadcastOf(code: object, changes: BroadcastChanges = {}): HostC
     one.default,
   ]);
   return {
-    ...{ ...BASE, start: { kind: 'source', source: { node: 0 } }, ...others },
+    ...BASE,
+    start: { kind: 'source', source: { node: 0 } },
+    ...others,
     timedProtocol: protocol,
     time: {
       network: { latency, jitter, upload, ...(uplink && { uplink }), streams, streamTimeout },
       workload: {
-        ...{ kind: 'broadcast', items, interval },
+        kind: 'broadcast',
+        items,
+        interval,
         protocol: { name: 'tested', file: null, sha256: null },
         parameters: { ...Object.fromEntries(defaults), ...parameters },
       },
-      ...{ itemBytes, warmUp, duration },
+      itemBytes,
+      warmUp,
+      duration,
     },
   };
 }

@@ -15,8 +15,12 @@ const fixed = (seconds) => ({ kind: 'fixed', rounds: seconds * 1e6 });
 const nodes = (...some) => ({ kind: 'nodes', nodes: some });
 const faults = (some) => ({ loss: 0, outages: [], partitions: [], ...some });
 const outage = (node, from, until, more = {}) => ({
-  ...{ nodes: nodes(node), first: fixed(from), down: fixed(until - from), up: FOREVER },
-  ...{ forgets: false, ...more },
+  nodes: nodes(node),
+  first: fixed(from),
+  down: fixed(until - from),
+  up: FOREVER,
+  forgets: false,
+  ...more,
 });
 const cut = (from, until) =>
   faults({
@@ -135,7 +139,8 @@ test('distances are along great circles, at 200 km per millisecond', () => {
   ];
   const latency = {
     kind: 'distance',
-    ...{ latitudes: Float64Array.from(latitudes), longitudes: Float64Array.from(longitudes) },
+    latitudes: Float64Array.from(latitudes),
+    longitudes: Float64Array.from(longitudes),
   };
   const radians = (degrees) => (degrees * Math.PI) / 180;
   const expected = [1, 2, 3, 4].map((node) => {

@@ -54,7 +54,10 @@ export function createTrafficMeter(
       }
       const [messages, datagrams, crossRegionBytes, ...byKind] = totals;
       return {
-        ...{ messages, datagrams, crossRegionBytes, busiestBytes },
+        messages,
+        datagrams,
+        crossRegionBytes,
+        busiestBytes,
         bytes: byKind.reduce((sum, bytes) => sum + bytes, 0),
         bytesByKind: Object.fromEntries(kinds.map((kind, index) => [kind, byKind[index]])),
       };

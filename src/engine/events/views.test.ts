@@ -31,9 +31,17 @@ test('a crash is timed until one suspects it, one believes it dead, and all do',
   ];
   const crash = { outages: [outage([2], 1)] };
   assert.equal(play(scripted(script), 3, crash), {
-    ...{ crashes: 1, detected: 1, times: { firstSuspect: 1000, firstDead: 3000, allDead: 6000 } },
-    ...{ falseSuspicions: 0, falseDeaths: 0, healthyDeaths: 0, upTime: 21_000 },
-    ...{ wrongShare: 9 / 42, agreed: null, overlay: null, isWhole: true },
+    crashes: 1,
+    detected: 1,
+    times: { firstSuspect: 1000, firstDead: 3000, allDead: 6000 },
+    falseSuspicions: 0,
+    falseDeaths: 0,
+    healthyDeaths: 0,
+    upTime: 21_000,
+    wrongShare: 9 / 42,
+    agreed: null,
+    overlay: null,
+    isWhole: true,
   });
   const { detected, times, isWhole } = play(scripted(script.slice(0, 2)), 3, crash);
   assert.equal([detected, times.firstDead, times.allDead, isWhole], [0, 3000, null, false]);
@@ -41,19 +49,15 @@ test('a crash is timed until one suspects it, one believes it dead, and all do',
 
 test('a false death counts once until nobody believes it, and a paused node is up but not healthy', () => {
   const script = [
-    ...[
-      [1, 0, 2, 'accuse'],
-      [1, 0, 2, 'dead'],
-      [2, 1, 2, 'dead'],
-      [3, 0, 2, 'alive'],
-    ],
-    ...[
-      [4, 0, 2, 'dead'],
-      [5, 0, 2, 'alive'],
-      [5, 1, 2, 'suspect'],
-      [6, 0, 2, 'dead'],
-    ],
-    ...[[7, 0, 3, 'dead']],
+    [1, 0, 2, 'accuse'],
+    [1, 0, 2, 'dead'],
+    [2, 1, 2, 'dead'],
+    [3, 0, 2, 'alive'],
+    [4, 0, 2, 'dead'],
+    [5, 0, 2, 'alive'],
+    [5, 1, 2, 'suspect'],
+    [6, 0, 2, 'dead'],
+    [7, 0, 3, 'dead'],
   ];
   const measured = play(scripted(script), 4, { outages: [outage([3], 6, 2, { isPause: true })] });
   const { falseSuspicions, falseDeaths, healthyDeaths, upTime, crashes } = measured;
@@ -143,8 +147,12 @@ test('running totals equal a count of all pairs after each report', () => {
   });
   const cases = fc.integer({ min: 2, max: 5 }).chain((nodes) =>
     fc.record({
-      ...{ nodes: fc.constant(nodes), faults: randomFaults(nodes, 6), reports, seed: fc.nat() },
-      ...{ views: fc.constantFrom('full', 'full', 'partial'), warmUp: fc.constantFrom(0, 1e6) },
+      nodes: fc.constant(nodes),
+      faults: randomFaults(nodes, 6),
+      reports,
+      seed: fc.nat(),
+      views: fc.constantFrom('full', 'full', 'partial'),
+      warmUp: fc.constantFrom(0, 1e6),
     }),
   );
   const seen = new Set();

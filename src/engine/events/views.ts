@@ -130,7 +130,10 @@ export function createViews(run: RunContext, isFull: boolean): Views {
       tally.advance(time);
       const overlay = isFull ? null : summarizeOverlay(beliefs, up);
       return {
-        ...{ ...detections.end(), ...alarms, agreed, overlay },
+        ...detections.end(),
+        ...alarms,
+        agreed,
+        overlay,
         upTime: tally.upTime() / 1000,
         wrongShare: isFull ? tally.wrongShare() : null,
         isWhole: overlay === null ? tally.isRight() : overlay.largestPart === overlay.nodes,
@@ -192,7 +195,9 @@ function createTally(up: Uint8Array, isFull: boolean, warmUp: number) {
 
   for (let node = 0; isFull && node < up.length; node++) add(node, ALIVE, up[node] * (upCount - 1));
   return {
-    ...{ count, listing, add },
+    count,
+    listing,
+    add,
     /** Toggles a node between up and down. */
     toggle(node: number): void {
       entries[up[node]] -= listing(node);

@@ -7,7 +7,9 @@ import { withMeasuredLatencies } from './trace.ts';
 export function hostsOf({ graph: { nodeCount } }, latency = (a, b) => 100 + 3000 * (a + b)) {
   const ends = [1, nodeCount >> 1, nodeCount];
   return ends.map((end, a) => ({
-    ...{ first: ends[a - 1] ?? 0, end, offset: 0 },
+    first: ends[a - 1] ?? 0,
+    end,
+    offset: 0,
     latencies: ends.map((_, b) => latency(a, b)),
   }));
 }

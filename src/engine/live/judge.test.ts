@@ -122,7 +122,10 @@ test('a run is late if the timers of one host often are, or once by much, but no
   assert.equal(
     timekeeping((due) => due + 5001),
     {
-      ...{ latenessP99: 5.001, latenessMax: 5.001, isLate: true, clockUncertainty: 0 },
+      latenessP99: 5.001,
+      latenessMax: 5.001,
+      isLate: true,
+      clockUncertainty: 0,
     },
   );
   assert.not.ok(timekeeping(stall(2e6, 100_000)).isLate);

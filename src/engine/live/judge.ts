@@ -215,7 +215,9 @@ function computeTimekeeping({ hosts, clockUncertainty }: TraceHead): Timekeeping
     (name) => Math.max(...hosts.map(({ lateness }) => lateness[name])) / 1000,
   );
   return {
-    ...{ latenessP99, latenessMax, clockUncertainty: clockUncertainty / 1000 },
+    latenessP99,
+    latenessMax,
+    clockUncertainty: clockUncertainty / 1000,
     isLate: hosts.some(({ lateness }) => isLate(lateness)),
   };
 }

@@ -2,7 +2,9 @@
  * Chooses the loop that runs a simulation in memory. The executors, the cost estimate and `gossip plan` all use this
  * module.
  */
+
 import type { CodeOrigin } from '../../base/plugins/registry.ts';
+import { toRecord } from '../../base/schema/record.ts';
 import type { HostConfiguration } from '../../model/configuration.ts';
 import type { Interest } from '../../model/node/interest.ts';
 import type { BehaviorSettings } from '../../model/node/settings.ts';
@@ -33,8 +35,16 @@ const PROTOCOLS = ['push-pull', 'push', 'pull', 'push-sum', 'flow-updating'];
  * schedule reads `rates`.
  */
 const SHARED = {
-  ...{ graph: ANY, graphWords: ANY, seed: ANY, weights: ANY, priorPartnerFactor: ANY },
-  ...{ start: ANY, redraw: ANY, tolerance: ANY, rates: ANY, endsCutOff: ANY },
+  graph: ANY,
+  graphWords: ANY,
+  seed: ANY,
+  weights: ANY,
+  priorPartnerFactor: ANY,
+  start: ANY,
+  redraw: ANY,
+  tolerance: ANY,
+  rates: ANY,
+  endsCutOff: ANY,
 } as const satisfies Supported;
 
 const INTEREST = { after: ['feedback', 'blind'], by: ['counter', 'coin'], k: ANY } as const;
@@ -104,7 +114,7 @@ export function chooseLoop(given: Setup | HostConfiguration, runs: number): Loop
  * any name.
  */
 export function isBuiltIn({ origin, protocol }: BehaviorSettings): boolean {
-  return protocol === Object(BUILTIN_PROTOCOLS)[origin.protocol.name];
+  return protocol === toRecord(BUILTIN_PROTOCOLS)[origin.protocol.name];
 }
 
 function supports(support: Support | undefined, value: unknown): boolean {
@@ -114,6 +124,6 @@ function supports(support: Support | undefined, value: unknown): boolean {
   if (typeof support === 'function') return support(value as never);
   if (Array.isArray(support)) return support.includes(value);
   return Object.entries(value!).every(([field, fieldValue]) =>
-    supports(Object(support)[field], fieldValue),
+    supports(toRecord(support)[field] as Support | undefined, fieldValue),
   );
 }

@@ -79,8 +79,14 @@ export function naiveNodes(configuration: HostConfiguration, repetition: number,
         if (!clock.isOver) node.sender.send({ ...sent, isUrgent });
       };
     return {
-      ...{ id, state, now: clock.now / 1000, itemBytes: time!.itemBytes, ...more(id) },
-      ...{ send: sender('stream'), dial: sender('dialed'), sendDatagram: sender('datagram') },
+      id,
+      state,
+      now: clock.now / 1000,
+      itemBytes: time!.itemBytes,
+      ...more(id),
+      send: sender('stream'),
+      dial: sender('dialed'),
+      sendDatagram: sender('datagram'),
       sendUrgent: sender('stream', true),
       backlog: node.sender.backlog,
       neighbors: () => [...graph.neighbors.subarray(graph.offsets[id], graph.offsets[id + 1])],
@@ -144,7 +150,9 @@ export function naiveNodes(configuration: HostConfiguration, repetition: number,
       nodes.flatMap(({ sender }) => sender.unsent()).map(({ bytes }) => bytes),
     );
     return {
-      ...{ liveNodes: live.length, duration: ms(clock.end), events: clock.calls },
+      liveNodes: live.length,
+      duration: ms(clock.end),
+      events: clock.calls,
       traffic: {
         bytes: bytesOf(() => true),
         ...(backlogBytes > 0 && { backlogBytes }),
@@ -163,7 +171,9 @@ export function naiveNodes(configuration: HostConfiguration, repetition: number,
       ),
       trace: trace.map((one) => ({
         ...one,
-        ...{ sent: ms(one.sent), left: ms(one.left), arrives: ms(one.arrives) },
+        sent: ms(one.sent),
+        left: ms(one.left),
+        arrives: ms(one.arrives),
       })),
     };
   }
@@ -186,7 +196,9 @@ export function naiveSpread(items: { pairs: number; duplicates: number; firsts }
   }
   const any = reached.length > 0;
   return {
-    ...{ items: items.length, delivered: times.length, curve },
+    items: items.length,
+    delivered: times.length,
+    curve,
     pairs: sum(items.map(({ pairs }) => pairs)),
     duplicates: sum(items.map(({ duplicates }) => duplicates)),
     firstDuplicates: items[0].duplicates,

@@ -60,7 +60,10 @@ export function naiveFaults(configuration: HostConfiguration, repetition: number
         covers(cut, time) && cut.links.has(`${from}>${to}`) && (isDatagram || !cut.isOfDatagrams),
     );
   return {
-    ...{ stops, joins, isCrashed, isCut },
+    stops,
+    joins,
+    isCrashed,
+    isCut,
     /** Returns when a node takes up a message that has arrived. */
     taken(node: number, arrival: number) {
       if (!slowNodes.includes(node) || !covers(slow, arrival - warmUp)) return arrival;

@@ -84,8 +84,12 @@ export function naiveMembership(
     .map(reached)
     .map((all) => (all.length === 0 ? null : all.reduce((a, b) => a + b) / all.length / 1000));
   return {
-    ...{ crashes: counted.length, detected: reached(2).length, ...counts, agreed },
-    ...{ times: { firstSuspect, firstDead, allDead }, upTime: upTime / 1000 },
+    crashes: counted.length,
+    detected: reached(2).length,
+    ...counts,
+    agreed,
+    times: { firstSuspect, firstDead, allDead },
+    upTime: upTime / 1000,
     wrongShare: isFull ? wrongTime && wrongTime / upTime / (nodes.length - 1) : null,
   };
 }

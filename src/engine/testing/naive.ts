@@ -56,14 +56,27 @@ export function createNaive(configuration: HostConfiguration) {
     for (let i = 0; i < graph.nodeCount; i++) {
       const value = values[i];
       const node: NaiveNode = {
-        ...{ index: i, value, participations: 0, sides: [], sum: value, weight: 1 },
-        ...{ hasLost: false, count: 0, answers: [] },
+        index: i,
+        value,
+        participations: 0,
+        sides: [],
+        sum: value,
+        weight: 1,
+        hasLost: false,
+        count: 0,
+        answers: [],
       };
       for (let slot = graph.offsets[i]; slot < graph.offsets[i + 1]; slot++) {
         const start = weights === null ? 1 : weights[slot];
         const neighbor = graph.neighbors[slot];
         node.sides.push({
-          ...{ owner: node, slot, neighbor, start, weight: start, met: false, flow: 0 },
+          owner: node,
+          slot,
+          neighbor,
+          start,
+          weight: start,
+          met: false,
+          flow: 0,
         });
       }
       nodes.push(node);

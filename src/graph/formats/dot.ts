@@ -123,6 +123,12 @@ export async function readDot(
   return { format: collectListed(into, 'DOT', [...nodes.values()], edges.values()) };
 }
 
+/** The cause that the DOT parser attaches to a syntax error. */
+interface ParserError {
+  readonly location?: { readonly start: { readonly line: number } };
+  readonly found?: string | null;
+}
+
 async function parseDot(file: string, text: string): Promise<DotASTNode> {
   const { parse } = await import('@ts-graphviz/ast');
   try {
@@ -136,7 +142,7 @@ async function parseDot(file: string, text: string): Promise<DotASTNode> {
     return parse(simple, { maxInputSize: 0, maxASTNodes: MAX_ITEMS, maxEdgeChainDepth: 2000 });
   } catch (cause) {
     const { message, cause: inner } = cause as Error;
-    const { location, found } = Object(inner);
+    const { location, found } = (inner ?? {}) as ParserError;
     const reason = message.startsWith('Expected')
       ? found
         ? `${JSON.stringify(found)} is unexpected here`

@@ -23,32 +23,26 @@ export function nameProblem(name: string): string | null {
 
 /** The format that each file extension usually indicates. */
 const EXTENSIONS: Readonly<Record<string, InputFormat>> = {
-  ...{
-    txt: 'edgelist',
-    edges: 'edgelist',
-    edgelist: 'edgelist',
-    el: 'edgelist',
-    csv: 'edgelist',
-    tsv: 'edgelist',
-  },
-  ...{
-    adj: 'adjlist',
-    adjlist: 'adjlist',
-    gexf: 'gexf',
-    graphml: 'graphml',
-    gml: 'gml',
-    net: 'pajek',
-    mtx: 'mtx',
-  },
-  ...{
-    json: 'json',
-    cyjs: 'json',
-    sif: 'sif',
-    dot: 'dot',
-    gv: 'dot',
-    graph: 'metis',
-    metis: 'metis',
-  },
+  txt: 'edgelist',
+  edges: 'edgelist',
+  edgelist: 'edgelist',
+  el: 'edgelist',
+  csv: 'edgelist',
+  tsv: 'edgelist',
+  adj: 'adjlist',
+  adjlist: 'adjlist',
+  gexf: 'gexf',
+  graphml: 'graphml',
+  gml: 'gml',
+  net: 'pajek',
+  mtx: 'mtx',
+  json: 'json',
+  cyjs: 'json',
+  sif: 'sif',
+  dot: 'dot',
+  gv: 'dot',
+  graph: 'metis',
+  metis: 'metis',
 };
 
 /** Returns the format that a file's extension indicates, ignoring a trailing .gz. */

@@ -1,4 +1,5 @@
 import { inputError, type Place, quoted } from '../../base/errors/index.ts';
+import { toRecord, type UnknownRecord } from '../../base/schema/record.ts';
 import type { GraphSource } from '../source.ts';
 import { type Collector, createCollector, type FileMetadata } from './collector.ts';
 import { collectListed, type ListedEdge, type ListedNode } from './listed-graph.ts';
@@ -10,8 +11,6 @@ const MAX_BYTES = 256 << 20;
 
 /** Matches JSON that may contain numeric ids that `JSON.parse` would round. */
 const longId = /"(id|name|source|target|from|to)"\s*:\s*-?(\d{16}|\d+[.eE])|^\s*\[\s*\[/;
-
-type Item = Readonly<Record<string, unknown>>;
 
 /** The node and edge lists of a graph, and how to interpret them for the program that wrote the JSON. */
 interface Lists {
@@ -27,7 +26,7 @@ interface Lists {
   /** The names of an edge's two endpoint fields. */
   readonly ends?: readonly [string, string];
   /** Absent if the file does not say whether edges are directed. */
-  readonly isArc?: ((edge: Item) => boolean) | undefined;
+  readonly isArc?: ((edge: UnknownRecord) => boolean) | undefined;
   /** The name of the edge field that is used as the weight by default. */
   readonly weight?: string;
 }
@@ -78,7 +77,7 @@ function collectJson(text: string, into: Collector): FileMetadata | null {
     into.warn(`skipped ${quoted(skipped)}: only "${lists.field}" is read.`);
   const nodes = readNodes(lists, file);
   const hasWeight =
-    weight !== undefined && lists.edges.some((edge) => isNumeric(Object(edge)[weight]));
+    weight !== undefined && lists.edges.some((edge) => isNumeric(toRecord(edge)[weight]));
   return {
     format: collectListed(into, lists.format, nodes, readEdges(lists, nodes, file)),
     mayBeArcs: isArc === undefined,
@@ -87,9 +86,9 @@ function collectJson(text: string, into: Collector): FileMetadata | null {
 }
 
 /** Parses JSON. Returns null for a YAML resource in a file with the extension .json. */
-function parseJson(file: string, text: string): Item | null {
-  const parse = (json: string): Item =>
-    Object(JSON.parse(json, longId.test(json) ? (keepNumber as () => unknown) : undefined));
+function parseJson(file: string, text: string): UnknownRecord | null {
+  const parse = (json: string): UnknownRecord =>
+    toRecord(JSON.parse(json, longId.test(json) ? (keepNumber as () => unknown) : undefined));
   try {
     try {
       return parse(text);
@@ -117,8 +116,8 @@ function keepNumber(_key: string, value: unknown, { source }: { source: string }
 }
 
 /** Detects which program wrote the JSON, and returns its node and edge lists. */
-function findLists(json: Item, file: string): Lists {
-  const { nodes, directed, channels = Object(json.result).channels } = json;
+function findLists(json: UnknownRecord, file: string): Lists {
+  const { nodes, directed, channels = toRecord(json.result).channels } = json;
   if (directed !== undefined && typeof directed !== 'boolean')
     throw inputError('it must be true or false', { place: { file, field: 'directed' } });
   const isArc = directed === undefined ? undefined : () => directed;
@@ -149,7 +148,7 @@ function findLists(json: Item, file: string): Lists {
       };
     }
     const isByKey = has(nodes, 'key') && !has(nodes, 'id') && !has(nodes, 'name');
-    if (!isByKey || typeof Object(edges[0]).source === 'number')
+    if (!isByKey || typeof toRecord(edges[0]).source === 'number')
       return {
         format: 'node-link JSON',
         nodes,
@@ -159,31 +158,33 @@ function findLists(json: Item, file: string): Lists {
         ...inferEndpointFields(edges),
       };
     const flat = (item: unknown) => {
-      const { attributes, ...rest } = Object(item);
-      return { ...attributes, ...rest };
+      const { attributes, ...rest } = toRecord(item);
+      return { ...toRecord(attributes), ...rest };
     };
     return {
-      ...{
-        format: 'JSON of graphology',
-        nodes: nodes.map(flat),
-        edges: edges.map(flat),
-        field,
-        id: 'key',
-      },
-      isArc: (edge) => Object(json.options).type !== 'undirected' && edge.undirected !== true,
+      format: 'JSON of graphology',
+      nodes: nodes.map(flat),
+      edges: edges.map(flat),
+      field,
+      id: 'key',
+      isArc: (edge) => toRecord(json.options).type !== 'undirected' && edge.undirected !== true,
     };
   }
-  const elements = Object(json.elements ?? json);
+  const elements = toRecord(json.elements ?? json);
   const all: unknown[] = Array.isArray(elements)
     ? elements
     : [elements.nodes ?? [], elements.edges ?? []].flat();
   if (has(all, 'data') && !has(all, 'source')) {
-    const items = all.map((element) => Object(Object(element).data));
-    const isEdge = (item: Item) => item.source !== undefined && item.target !== undefined;
+    const items = all.map((element) => toRecord(toRecord(element).data));
+    const isEdge = (item: UnknownRecord) => item.source !== undefined && item.target !== undefined;
     // If nodes have their own list, split by position, because a node may have an attribute named "source".
     const count = Array.isArray(elements.nodes) ? elements.nodes.length : undefined;
     return {
-      ...{ format: 'JSON of Cytoscape', field: 'edges', id: 'id', label: 'name', isArc },
+      format: 'JSON of Cytoscape',
+      field: 'edges',
+      id: 'id',
+      label: 'name',
+      isArc,
       nodes: count === undefined ? items.filter((item) => !isEdge(item)) : items.slice(0, count),
       edges: count === undefined ? items.filter(isEdge) : items.slice(count),
     };
@@ -205,7 +206,8 @@ function findLists(json: Item, file: string): Lists {
   if (Array.isArray(list) && arePairs(list)) {
     const objects = list.map(([source, target, more]) => ({
       ...(typeof more === 'object' ? more : { weight: more }),
-      ...{ source, target },
+      source,
+      target,
     }));
     return { ...plain, edges: objects };
   }
@@ -217,7 +219,7 @@ function findLists(json: Item, file: string): Lists {
 
 /** Checks whether the first item of a list has a field. */
 function has(list: unknown, key: string): boolean {
-  return Array.isArray(list) && Object(list[0])[key] !== undefined;
+  return Array.isArray(list) && toRecord(list[0])[key] !== undefined;
 }
 
 /** Defaults for Lightning Network channels. Payments flow in both directions, and the capacity is in satoshis. */
@@ -227,10 +229,10 @@ const CHANNELS = { isArc: () => false, weight: 'capacity' };
  * Keeps one entry per channel. Core Lightning lists a channel once for each direction, with the fees for that
  * direction.
  */
-function deduplicateChannels(channels: readonly unknown[]): Item[] {
-  const found = new Map<unknown, Item>();
+function deduplicateChannels(channels: readonly unknown[]): UnknownRecord[] {
+  const found = new Map<unknown, UnknownRecord>();
   for (const channel of channels) {
-    const { source, destination, short_channel_id: id, satoshis, amount_msat } = Object(channel);
+    const { source, destination, short_channel_id: id, satoshis, amount_msat } = toRecord(channel);
     // Older versions write "1000msat".
     const msat = typeof amount_msat === 'string' ? Number.parseInt(amount_msat, 10) : amount_msat;
     const capacity = typeof msat === 'number' ? msat / 1000 : satoshis;
@@ -265,12 +267,12 @@ function readNodes(
     return Array.from(new Set(ids), (id) => ({ id, values: [], place: { file } }));
   }
   const key =
-    id ?? ['id', 'name'].find((key) => nodes.some((item) => Object(item)[key] !== undefined));
+    id ?? ['id', 'name'].find((key) => nodes.some((item) => toRecord(item)[key] !== undefined));
   return nodes.map((item, index) => {
     const place = { file, field: `nodes[${index}]` };
     if (typeof item !== 'object' || item === null)
       throw inputError('a node must be an object, such as {"id": "ann"}', { place });
-    const name = label && (item as Item)[label];
+    const name = label && (item as UnknownRecord)[label];
     return {
       id: key === undefined ? String(index) : readId(item, key, place),
       // Ignore a display name that is not a valid label: it may be empty or span several lines.
@@ -294,9 +296,9 @@ function* readEdges(
 ): Generator<ListedEdge> {
   const { edges, field, ends = ENDS, isArc } = lists;
   const hasPositions =
-    lists.id === undefined && lists.nodes?.every((node) => typeof Object(node).id !== 'number');
+    lists.id === undefined && lists.nodes?.every((node) => typeof toRecord(node).id !== 'number');
   const ids = new Set(hasPositions ? nodes.map(({ id }) => id) : []);
-  const find = (edge: Item, end: string, place: Place): string => {
+  const find = (edge: UnknownRecord, end: string, place: Place): string => {
     const id = readId(edge, end, place);
     const atPosition =
       hasPositions && typeof edge[end] === 'number' ? nodes[Number(id)]?.id : undefined;
@@ -309,7 +311,7 @@ function* readEdges(
     );
   };
   for (const [index, item] of edges.entries()) {
-    const edge: Item = Object(item);
+    const edge = toRecord(item);
     const place = { file, field: `${field}[${index}]` };
     const [source, target] = ends.map((end) => find(edge, end, place));
     const values = Object.entries(edge).filter(([name]) => name !== ends[0] && name !== ends[1]);
@@ -319,7 +321,7 @@ function* readEdges(
 
 /** Returns an id as a string. networkx writes a tuple such as (0, 1), which names a node of a grid, as [0, 1]. */
 function readId(item: unknown, key: string, place: Place): string {
-  const id = Object(item)[key];
+  const id = toRecord(item)[key];
   if (typeof id === 'string' || Number.isSafeInteger(id)) return String(id);
   if (Array.isArray(id) && id.length > 1 && id.every(Number.isSafeInteger))
     return `(${id.join(', ')})`;

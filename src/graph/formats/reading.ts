@@ -2,8 +2,21 @@ import { shellWord, splitCamelCase } from '../../base/errors/index.ts';
 
 /** The formats of graph files. docs/guides/graph-files.md describes them. */
 export const INPUT_FORMATS = [
-  ...['edgelist', 'bipartite', 'adjlist', 'matrix', 'edge-index', 'metis', 'dimacs', 'sif'],
-  ...['mtx', 'pajek', 'gml', 'graphml', 'gexf', 'json', 'dot'],
+  'edgelist',
+  'bipartite',
+  'adjlist',
+  'matrix',
+  'edge-index',
+  'metis',
+  'dimacs',
+  'sif',
+  'mtx',
+  'pajek',
+  'gml',
+  'graphml',
+  'gexf',
+  'json',
+  'dot',
 ] as const;
 
 export type InputFormat = (typeof INPUT_FORMATS)[number];

@@ -138,7 +138,11 @@ export function toGraphSource(
     graphType: family,
     properties,
     origin: {
-      ...{ family, parameters, seed, connect, generator: GENERATOR_VERSION },
+      family,
+      parameters,
+      seed,
+      connect,
+      generator: GENERATOR_VERSION,
       ...(near !== undefined && { near }),
     },
     adjacencyText: null,

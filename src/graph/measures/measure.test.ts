@@ -57,8 +57,10 @@ test('computes all measures of two triangles joined by an edge', async () => {
 
 test('returns null for undefined measures and explains why', async () => {
   const star = generate({
-    ...{ family: 'star', parameters: { nodeCount: 9 } },
-    ...{ seed: 1, connect: 'none' },
+    family: 'star',
+    parameters: { nodeCount: 9 },
+    seed: 1,
+    connect: 'none',
   }).graph;
   const ofStar = await valuesOf(star);
   assert.is(ofStar.values.averageHubScore, null);

@@ -10,7 +10,8 @@ const NODES = 9;
 function readRound(of: Faults, round: number) {
   const { isDown, isRestarted, drawFate } = of.ofRound(round);
   return Array.from({ length: NODES }, (_, node) => [
-    ...[isDown(node), isRestarted(node)],
+    isDown(node),
+    isRestarted(node),
     drawFate(node, node, (node + 1) % NODES),
   ]);
 }
@@ -35,7 +36,11 @@ test('a node that comes back without its state forgets it even if another outage
   const nodes = { kind: 'nodes', nodes: [0] } as const;
   const fixed = (rounds: number) => ({ kind: 'fixed', rounds }) as const;
   const outage = (first: number, down: number, forgets: boolean) => ({
-    ...{ nodes, first: fixed(first), down: fixed(down), up: fixed(Infinity), forgets },
+    nodes,
+    first: fixed(first),
+    down: fixed(down),
+    up: fixed(Infinity),
+    forgets,
   });
   const outages = [outage(0, 2, true), outage(1, 4, false)];
   const settings = { loss: 0, outages, partitions: [] };

@@ -22,7 +22,10 @@ const fixed = (rounds: number): Duration => ({ kind: 'fixed', rounds });
 /** These nodes are down from a round on, for so many rounds. */
 const outage = (nodes: number[], from: number, rounds = Infinity, forgets = false): Outage => ({
   nodes: { kind: 'nodes', nodes },
-  ...{ first: fixed(from - 1), down: fixed(rounds), up: fixed(Infinity), forgets },
+  first: fixed(from - 1),
+  down: fixed(rounds),
+  up: fixed(Infinity),
+  forgets,
 });
 const faultsOf = (outages: Outage[], partitions: Partition[] = []): FaultSettings => ({
   loss: 0,
@@ -90,7 +93,8 @@ test('a run is cut off in the round of its last change, and only if it would nev
       const configuration: HostConfiguration = {
         ...given,
         // Weights of 0 could keep neighbors apart.
-        ...{ weights: null, memory: 'none' },
+        weights: null,
+        memory: 'none',
         behavior: { ...(given.behavior ?? PLAIN), createLearner: null },
         faults: faultsOf([{ ...outage([], 1), nodes: { kind: 'random', count } }]),
       };

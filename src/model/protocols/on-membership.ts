@@ -3,6 +3,7 @@
  * own state, messages and timers. The upper protocol uses the lower protocol's view as its neighbors, and is notified
  * when peers enter or leave that view.
  */
+import { toRecord } from '../../base/schema/record.ts';
 import { joinCosts, joinDescriptions } from './join-declarations.ts';
 import { findDescription } from './stored-description.ts';
 import type {
@@ -171,7 +172,7 @@ function mergeDrawings(upper: TimedProtocol, lower: MembershipProtocol): Drawing
   const edges = { upper, lower }[layer].drawing?.edges;
   return {
     edges: edges && { name: edges.name, of: (state) => edges.of(state[layer]) },
-    timerName: (timer) => describeTimer(Object(timer).isLower ? lower : upper, unwrap(timer)),
+    timerName: (timer) => describeTimer(toRecord(timer).isLower ? lower : upper, unwrap(timer)),
   };
 }
 
@@ -195,7 +196,9 @@ function createLayer(
 ): Layer {
   const isBare = (value: unknown): value is number => !isLower && typeof value === 'number';
   const wrap = (value: unknown): Wrapped =>
-    isBare(value) ? value : { kind: toOuterKind(Object(value).kind), isLower, value };
+    isBare(value)
+      ? value
+      : { kind: toOuterKind(toRecord(value).kind as string | undefined), isLower, value };
   return {
     ...(node as unknown as Layer),
     send: (peer, message, bytes) => node.send(peer, wrap(message), bytes),

@@ -6,6 +6,7 @@ import {
   type PluginKind,
   type Registry,
 } from '../../base/plugins/registry.ts';
+import { isObject } from '../../base/schema/record.ts';
 import flood from './builtin/flood.ts';
 import { BUILTIN_PROTOCOLS } from './builtin-protocols.ts';
 import type { ProtocolDescription } from './description.ts';
@@ -90,7 +91,7 @@ export const PROTOCOL: PluginKind<Protocol | TimedProtocol> = {
   shape: z.unknown().superRefine((code, context) => {
     // Also recognize a timed protocol whose two handlers are both misnamed, as onPublish and onReceive.
     const isTimed =
-      isTimedProtocol(code) || ('onReceive' in Object(code) && !('hear' in Object(code)));
+      isTimedProtocol(code) || (isObject(code) && 'onReceive' in code && !('hear' in code));
     const { error } = (isTimed ? createTimedProtocolSchema(code) : exchangeShape).safeParse(code);
     for (const issue of error?.issues ?? []) context.addIssue({ ...issue });
   }),

@@ -3,9 +3,11 @@
  * executions store the values as users write them: numbers, duration strings such as `700ms`, and the strings `true`
  * and `false`.
  */
+
 import { inputError, quoted } from '../../base/errors/index.ts';
 import { suggestion } from '../../base/plugins/registry.ts';
 import { amountProblem } from '../../base/schema/amount.ts';
+import { toRecord } from '../../base/schema/record.ts';
 import { durationText, parseAmount } from '../../base/schema/units.ts';
 import { MAX_TIME_MICROS } from '../time/settings.ts';
 import type { TimedParameter, TimedProtocol, TimedValues } from './timed-protocol.ts';
@@ -171,9 +173,9 @@ function applySettle(
     throw inputError(`${name}: ${result}`, { field: 'spec.parameters' });
   }
   const written = Object.entries(parameters).map(([key, parameter]): [string, Written] => {
-    const value = Object(result)[key];
+    const value = toRecord(result)[key];
     const problem = parameterProblem(parameter, value);
-    if (problem === null) return [key, writtenValue(parameter, value)];
+    if (problem === null) return [key, writtenValue(parameter, value as number | boolean)];
     throw inputError(`${file}: settle returned ${value} for ${key}: ${problem}`);
   });
   return Object.fromEntries(written);

@@ -3,6 +3,7 @@
  * time passes during a handler. Handlers act only through their `node` argument. They report events, such as
  * deliveries, from which the driver computes all outcomes.
  */
+import { toRecord } from '../../base/schema/record.ts';
 import type { ProtocolCost } from './cost.ts';
 import type { ProtocolDescription } from './description.ts';
 
@@ -287,7 +288,7 @@ export interface MembershipProtocol<
 /** Returns whether a protocol, or a file's unvalidated export, is a timed protocol rather than an exchange protocol. */
 export function isTimedProtocol(protocol: unknown): protocol is TimedProtocol {
   // An exchange protocol may have extra methods with any name, so `receive` or `publish` alone is not conclusive.
-  const has = (name: string) => name in Object(protocol);
+  const has = (name: string) => name in toRecord(protocol);
   return (has('receive') || has('publish')) && !has('hear');
 }
 
@@ -296,7 +297,9 @@ export function isTimedProtocol(protocol: unknown): protocol is TimedProtocol {
  * unrelated fields with the same names as the fields of `MembershipProtocol`.
  */
 export function isMembership(protocol: unknown): protocol is MembershipProtocol {
-  return isTimedProtocol(protocol) && typeof Object(protocol).membership?.views === 'string';
+  return (
+    isTimedProtocol(protocol) && typeof toRecord(toRecord(protocol).membership).views === 'string'
+  );
 }
 
 /** Returns whether a protocol has full views, in which each node lists all other nodes. */

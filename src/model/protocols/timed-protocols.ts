@@ -1,5 +1,7 @@
 /** Timed protocols as plugins: the built-in protocols, and the schema that validates a custom protocol. */
+
 import { z } from 'zod';
+import { toRecord } from '../../base/schema/record.ts';
 import { faultSpec } from '../faults/fault-spec.ts';
 import { MAX_TIME_MICROS } from '../time/settings.ts';
 import flood from './builtin/flood.ts';
@@ -147,7 +149,7 @@ const membershipFields = fields.extend({
 
 /** Creates the schema for a custom timed protocol, which is the default export of its file. */
 export function createTimedProtocolSchema(code: unknown): z.ZodType {
-  const { publish, membership } = Object(code);
+  const { publish, membership } = toRecord(code);
   const hasViews = publish === undefined ? membership !== undefined : isMembership(code);
   return (hasViews ? membershipFields : fields).superRefine(
     ({ parameters = {}, presets = {} }, context) => {

@@ -43,7 +43,9 @@ export function simulateLearning(
   };
   const written: number[] = [];
   const create = (number: number) => ({
-    ...{ number, value: VALUES[0], round: 0 },
+    number,
+    value: VALUES[0],
+    round: 0,
     neighbors: padded(sizes.neighbors, guardValue, (k) => 2 * k + 1),
     lastMet: padded(sizes.lastMet, guardValue, () => 0),
     kept: padded(sizes.kept, guardValue, () => 0),

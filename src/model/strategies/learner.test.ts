@@ -46,7 +46,10 @@ test('community_label_propagation takes the most frequent label, and chooses com
 test('shows each node its own state, and its neighbors by their numbers', () => {
   const seen: unknown[] = [];
   const strategy: Strategy = {
-    ...{ summary: '', parameters: {}, measures: ['degree'], attributes: ['battery'] },
+    summary: '',
+    parameters: {},
+    measures: ['degree'],
+    attributes: ['battery'],
     learning: {
       numbers: { told: 1, node: 1, neighbor: 1 },
       hear({ node }, _, neighbor, told) {

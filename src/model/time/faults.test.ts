@@ -17,7 +17,10 @@ const slow = (from, until) => ({
   until: until * 1e6,
 });
 const join = (some, at, over = 0, contact = null) => ({
-  ...{ nodes: some, at: at * 1e6, over: over * 1e6, contact },
+  nodes: some,
+  at: at * 1e6,
+  over: over * 1e6,
+  contact,
 });
 
 function drawn(some, changes = {}, repetition = 1) {
@@ -123,8 +126,12 @@ test('a joiner starts once, and neither publishes nor lacks the items before', (
   };
   const { spread, liveNodes } = playTraced(
     broadcastOf(protocol, {
-      ...{ graph: complete(3), start: { kind: 'source', source: 'random' }, warmUp: 1e6 },
-      ...{ items: 30, interval: 1e6, faults: faults({ join: join(nodes(1, 2), 20, 100) }) },
+      graph: complete(3),
+      start: { kind: 'source', source: 'random' },
+      warmUp: 1e6,
+      items: 30,
+      interval: 1e6,
+      faults: faults({ join: join(nodes(1, 2), 20, 100) }),
     }),
   );
   assert.equal(calls, ['start 0 at 0', ...Array(20).fill('publish 0'), 'start 1 at 21000']);
@@ -136,7 +143,8 @@ test('a joiner knows nobody but gets its contact, and its absence is no crash', 
   const protocol = {
     membership: { views: 'full' },
     start: (node) => void seen.push([node.id, node.neighbors(), node.now > 0 && node.contact()]),
-    ...{ publish() {}, receive() {} },
+    publish() {},
+    receive() {},
   };
   const changes = { graph: complete(3), faults: faults({ join: join(nodes(0), 3, 0, 2) }) };
   const { membership } = playTraced(broadcastOf(protocol, changes));
@@ -164,7 +172,8 @@ test('nodes that join or restart together do not form a cluster of their own', (
         membership: { views: 'full' },
         start: (node) => void (node.now > 0 && node.setTimer(0, 0)),
         timeout: (node) => links.push([node.id, node.contact()]),
-        ...{ publish() {}, receive() {} },
+        publish() {},
+        receive() {},
       };
       playTraced(broadcastOf(protocol, { graph: complete(12), faults: faults(some) }), run);
       const reached = new Set([0]);
@@ -187,7 +196,8 @@ test('a setup keeps these faults, and refuses nodes that its graph lacks', () =>
     parseSetup(toSetup(broadcastOf(flood, { graph: complete(3), faults: faults(some) })));
   const pause = { nodes: nodes(0), first: fixed(1), down: fixed(1), up: fixed(1), forgets: false };
   const valid = {
-    ...{ slow: slow(0, Infinity), join: join(nodes(1), 1, 2, 0) },
+    slow: slow(0, Infinity),
+    join: join(nodes(1), 1, 2, 0),
     outages: [{ ...pause, isPause: true, from: 0, until: 9e6 }],
   };
   assert.equal(check(valid).faults, faults(valid));

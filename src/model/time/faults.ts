@@ -97,7 +97,9 @@ export function createTimedFaults(
   const crashes = outages.filter(({ isPause }) => !isPause);
   const pauses = outages.filter(({ isPause }) => isPause);
   const toSpan = <Fault extends Span>(fault: Fault, key: Key) => ({
-    ...{ ...fault, from: warmUp + fault.from, until: warmUp + fault.until },
+    ...fault,
+    from: warmUp + fault.from,
+    until: warmUp + fault.until,
     side: createNodeMask(fault.nodes, nodeCount, key),
   });
   const partitions = (configuration.faults?.partitions ?? []).map((partition, index) => {

@@ -6,12 +6,23 @@ import type { Machine } from './fit.ts';
 import type { SimulationSizes } from './sizes.ts';
 
 const sizesOf = (nodes: number): SimulationSizes => ({
-  ...{ name: 'simulation', executions: 1, repetitions: 30, memory: 'none', measures: [] },
-  ...{ aggregate: 'minimum', history: 'rounds', runsPerBlock: null },
+  name: 'simulation',
+  executions: 1,
+  repetitions: 30,
+  memory: 'none',
+  measures: [],
+  aggregate: 'minimum',
+  history: 'rounds',
+  runsPerBlock: null,
   graphs: [
     {
-      ...{ name: 'graph', nodes, edges: 4 * nodes, informed: 1 / nodes },
-      ...{ resourceBytes: 1000, picturedRounds: 0, isDrawn: false },
+      name: 'graph',
+      nodes,
+      edges: 4 * nodes,
+      informed: 1 / nodes,
+      resourceBytes: 1000,
+      picturedRounds: 0,
+      isDrawn: false,
     },
   ],
 });

@@ -109,7 +109,9 @@ function computeNeed(cluster: ClusterNeeds, resource: string): Need | null {
     return `set nodesPerHost: ${Math.ceil(nodes / (maxPods - others))} or more`;
   };
   const counted = (amount: number, noun: string, instead?: Need['instead']): Need => ({
-    ...{ amount, verb: 'needs', instead },
+    amount,
+    verb: 'needs',
+    instead,
     text: (count) => formatCountWithNoun(count, noun),
   });
   const quantityNeed = (amount: number | null, text: Need['text'], verb: string): Need | null =>
@@ -125,7 +127,9 @@ function computeNeed(cluster: ClusterNeeds, resource: string): Need | null {
       return counted(objects.Pod, 'pod', suggestFewerPods);
     case 'secret':
       return {
-        ...{ amount: secretBytes, text: bytesText, verb: 'lists its graphs in a Secret of' },
+        amount: secretBytes,
+        text: bytesText,
+        verb: 'lists its graphs in a Secret of',
         instead: () => 'split it into several Simulations',
       };
     case 'cpu':

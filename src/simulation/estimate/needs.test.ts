@@ -18,8 +18,15 @@ function sizesOf(
   more: Partial<SimulationSizes> = {},
 ): SimulationSizes {
   return {
-    ...{ name: 'simulation', executions: 1, repetitions: 30, memory: 'none', measures: [] },
-    ...{ aggregate: 'minimum', history: 'rounds', runsPerBlock: null, graphs },
+    name: 'simulation',
+    executions: 1,
+    repetitions: 30,
+    memory: 'none',
+    measures: [],
+    aggregate: 'minimum',
+    history: 'rounds',
+    runsPerBlock: null,
+    graphs,
     ...more,
   };
 }
@@ -54,7 +61,12 @@ test('estimates pods for the largest graph of a series, and keeps all runners', 
   assert.is(runs, 90);
   assert.is(cluster?.pods, 31);
   assert.equal(cluster?.objects, {
-    ...{ Pod: 33, Job: 4, Service: 1, EndpointSlice: 1, Secret: 3, NetworkPolicy: 3 },
+    Pod: 33,
+    Job: 4,
+    Service: 1,
+    EndpointSlice: 1,
+    Secret: 3,
+    NetworkPolicy: 3,
   });
 });
 

@@ -150,7 +150,10 @@ function withViews(sizes: SimulationSizes, views: ViewSizes, jobs: number, limit
     threads < jobs ? fewerThreadsText(threads, jobs) : [],
   ];
   return {
-    ...{ processes: 0, threads, memory: viewBytes(views, nodes, threads), cluster: null },
+    processes: 0,
+    threads,
+    memory: viewBytes(views, nodes, threads),
+    cluster: null,
     time: timeInMemory(sizes, [], threads),
     problems: problem === null ? [] : [problem],
     notes: problem === null ? notes.flat() : [],

@@ -122,8 +122,12 @@ export function timeOnWorkers(
   const { playing, storing } = inMemory(sizes, rounds, 'minio');
   const total = starting + measuring + (playing + storing) / atOnce;
   return {
-    ...{ starting, measuring, configuring: 0 },
-    ...{ playing: playing / atOnce, storing: storing / atOnce, total },
+    starting,
+    measuring,
+    configuring: 0,
+    playing: playing / atOnce,
+    storing: storing / atOnce,
+    total,
   };
 }
 

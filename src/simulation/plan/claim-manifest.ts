@@ -78,13 +78,22 @@ function comparable({ simulation, id, seed, schedule, spec, ...rest }: Manifest)
   // algorithm used communities.
   const isPlanted = spec.communities === 'planted';
   return {
-    ...{ simulation, id, seed, schedule, spec: pickIdFields(spec) },
+    simulation,
+    id,
+    seed,
+    schedule,
+    spec: pickIdFields(spec),
     executions: rest.executions,
     strategy: rest.strategy && fingerprint(rest.strategy),
     protocol: rest.protocol && fingerprint(rest.protocol),
     graphs: rest.graphs.map((graph) => [
-      ...[graph.name, graph.sha256, graph.nodes, graph.edges],
-      ...[graph.measureDecimals, isPlanted ? null : graph.communities, graph.betweennessSample],
+      graph.name,
+      graph.sha256,
+      graph.nodes,
+      graph.edges,
+      graph.measureDecimals,
+      isPlanted ? null : graph.communities,
+      graph.betweennessSample,
     ]),
   };
 }

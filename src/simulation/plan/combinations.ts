@@ -3,6 +3,7 @@
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { inputError, toFlag } from '../../base/errors/index.ts';
 import { createSha256 } from '../../base/runtime/sha256.ts';
+import { toRecord } from '../../base/schema/record.ts';
 import { AMOUNTS, faultSpec } from '../../model/faults/fault-spec.ts';
 import type { SimulationSpec } from '../../model/settings.ts';
 import {
@@ -112,7 +113,9 @@ export async function planCombinations({
         spec: share.specFor(simulation.spec, { ...combination, ...group.fields }),
       }));
       const planning = await planResources({
-        ...{ ...request, ...drawn, resources: { ...resources, simulations } },
+        ...request,
+        ...drawn,
+        resources: { ...resources, simulations },
         overrides: overridesWith(group, combination),
         defaults: share.defaults,
       });
@@ -216,8 +219,8 @@ function normalizeFaults(values: readonly unknown[]): Fields[] {
     let isControl = false;
     const faults: Record<string, unknown> = {};
     for (const [kind, schema] of Object.entries(faultSpec.shape)) {
-      const fault = Object(value)[kind];
-      const isNone = AMOUNTS.some((field) => fault?.[field] === 0);
+      const fault = toRecord(value)[kind];
+      const isNone = AMOUNTS.some((field) => toRecord(fault)[field] === 0);
       if (fault !== undefined) faults[kind] = isNone ? 0 : (schema.safeParse(fault).data ?? fault);
       isControl ||= isNone;
     }
@@ -231,11 +234,11 @@ function normalizeFaults(values: readonly unknown[]): Fields[] {
 /** Returns the combinations to run, omitting settings from the combinations in which they would have no effect. */
 function listEffectiveCombinations(lists: Lists): Fields[] {
   // A single tolerance is part of the id for every aggregate, so only a list of tolerances is restricted to the mean.
-  const needs =
+  const needs: typeof ONLY_WITH =
     lists.tolerance?.length > 1 ? { ...ONLY_WITH, tolerance: ['aggregate', 'mean'] } : ONLY_WITH;
   let all: Fields[] = [{}];
   for (const [field, values] of Object.entries(lists)) {
-    const [other, needed] = Object(needs)[field] ?? [];
+    const [other, needed] = needs[field] ?? [];
     all = all.flatMap((partial) =>
       lists[other]?.includes(needed) && partial[other] !== needed
         ? [partial]

@@ -1,5 +1,6 @@
 import { inputError, placeText } from '../../base/errors/index.ts';
 import { UNCOMPILED } from '../../base/schema/index.ts';
+import { toRecord } from '../../base/schema/record.ts';
 import { LIVE_REPETITIONS, type SimulationSpec, simulationSpec } from '../../model/settings.ts';
 import { describeUnknownParameter, hasParameter, type SimulationCode } from './model/executions.ts';
 import type { SimulationSource } from './simulation.ts';
@@ -52,7 +53,9 @@ function applyOverrides(spec: SimulationSpec, { fields, parameters, written }: O
   const given: Record<string, unknown> = {
     ...spec,
     ...fields,
-    ...(fields.faults !== undefined && { faults: mergeFaults(spec.faults, Object(fields.faults)) }),
+    ...(fields.faults !== undefined && {
+      faults: mergeFaults(spec.faults, toRecord(fields.faults)),
+    }),
     parameters: { ...spec.parameters, ...parameters },
   };
   const result = simulationSpec.safeParse(given, UNCOMPILED);
@@ -60,11 +63,13 @@ function applyOverrides(spec: SimulationSpec, { fields, parameters, written }: O
   const { path, message } = result.error.issues[0];
   const isFault = path[0] === 'faults' && path.length > 1;
   const field = isFault ? `faults.${String(path[1])}` : String(path[0]);
-  const value = isFault ? Object(given.faults)[String(path[1])] : given[field];
+  const value = isFault ? toRecord(given.faults)[String(path[1])] : given[field];
   const inner = path.slice(isFault ? 2 : 1);
   // For a nested field, such as `after` in `interest`, report that field instead of the whole object.
   const isNamed = inner.length > 0 && inner.every((name) => typeof name === 'string');
-  const invalidValue = isNamed ? inner.reduce((group, name) => Object(group)[name], value) : value;
+  const invalidValue = isNamed
+    ? inner.reduce<unknown>((group, name) => toRecord(group)[name], value)
+    : value;
   const name = [written(field), ...(isNamed ? [inner.join('.')] : [])].join(': ');
   throw inputError(`${name}: ${JSON.stringify(invalidValue, replaceSpecialNumbers)}: ${message}`);
 }

@@ -246,9 +246,17 @@ export function plannedSetup(plan: SimulationPlan, planned: PlannedGraph, execut
   const { source, words, start, rates, faults, latency, uploads } = planned;
   const network = latency && { latency, uploads, isComplete: source.isComplete === true };
   return {
-    ...{ graph: source.graph, graphWords: words, seed, aggregate, schedule },
-    ...{ weights: null, memory: plan.algorithm.memory, priorPartnerFactor: 1 },
-    ...{ start, redraw: spec.redraw, tolerance: spec.tolerance },
+    graph: source.graph,
+    graphWords: words,
+    seed,
+    aggregate,
+    schedule,
+    weights: null,
+    memory: plan.algorithm.memory,
+    priorPartnerFactor: 1,
+    start,
+    redraw: spec.redraw,
+    tolerance: spec.tolerance,
     ...(rates !== null && { rates }),
     ...(behavior !== null && { behavior }),
     ...(faults !== null && { faults }),

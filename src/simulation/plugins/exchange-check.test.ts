@@ -25,7 +25,9 @@ const IN_TURN = { synchronous: false, fanOut: false, interest: false };
 
 /** Returns a protocol whose nodes move towards each other by this share of their difference. */
 const slow = (share: number): Protocol => ({
-  ...{ ...MEAN, keepsMean: false, supports: IN_TURN },
+  ...MEAN,
+  keepsMean: false,
+  supports: IN_TURN,
   hear(node, [heard]) {
     node.value += share * (heard - node.value);
   },
@@ -34,7 +36,8 @@ const slow = (share: number): Protocol => ({
 /** Protocols that only seem to break a rule. */
 const RIGHT: Record<string, Protocol> = {
   'only one node of an exchange tells that it is news': {
-    ...{ ...MINIMUM, supports: IN_TURN },
+    ...MINIMUM,
+    supports: IN_TURN,
     isNews: (node, [heard]) => node.isInitiator && heard !== node.value,
   },
   'say numbers its messages, but their order changes nothing': {
@@ -61,7 +64,7 @@ test('the limit for slow protocols stays where it is', async () => {
 
 /** Protocols that break one rule. */
 const WRONG: [check: string, wrong: Protocol][] = [
-  ['runs', { ...MINIMUM, say: () => void Object(null).no.such }],
+  ['runs', { ...MINIMUM, say: () => void {}.no.such }],
   ['runs', { ...MINIMUM, say: (node) => void Object.assign(node, { aggregate: 'maximum' }) }],
   ['messages complete', { ...MINIMUM, numbers: { ...MINIMUM.numbers, message: 2 } }],
   ['numbers finite', { ...MINIMUM, say: (_, message) => void message.fill(Number.NaN) }],

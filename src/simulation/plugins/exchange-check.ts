@@ -94,7 +94,9 @@ function listCases({ aggregates, supports }: Protocol): Case[] {
       .filter((aggregate) => settings.silence === 0 || aggregate !== 'mean')
       .flatMap((aggregate) =>
         Object.entries(STARTS).map(([name, start]) => ({
-          ...{ aggregate, start: Float64Array.from(start), ...settings },
+          aggregate,
+          start: Float64Array.from(start),
+          ...settings,
           name: `${aggregate}, ${name}, ${mode}`,
         })),
       ),
@@ -116,7 +118,9 @@ async function runCase(protocol: Protocol, testCase: Case, filler: number, isRev
   let round = 1;
   let useful = 0;
   const watched = watchExchanges(protocol, {
-    ...{ filler, isReversed, report },
+    filler,
+    isReversed,
+    report,
     isSilent: () => silence > 0 && random() < silence,
     exchanged(isNews, change) {
       // After the first round of computing a mean, a real change may be too small to distinguish from rounding.
@@ -150,7 +154,10 @@ function createConfiguration(
   random: () => number,
 ): HostConfiguration {
   const learner: Learner = {
-    ...{ tells: 0, begin() {}, tell() {}, hear() {} },
+    tells: 0,
+    begin() {},
+    tell() {},
+    hear() {},
     weigh(node, _value, _round, weights) {
       const places = new Set<number>();
       while (places.size < fanOut) {
@@ -164,14 +171,16 @@ function createConfiguration(
   };
   const origin = { ...PLAIN.origin, fanOut, protocol: { name: 'checked', file: '', sha256: null } };
   return {
-    ...{
-      graph: createTestGraph(NODES, () => true),
-      graphWords: [NODES],
-      seed: 1,
-      aggregate,
-      schedule,
-    },
-    ...{ weights: null, memory: 'none', priorPartnerFactor: 1, tolerance: 0, redraw: 'run' },
+    graph: createTestGraph(NODES, () => true),
+    graphWords: [NODES],
+    seed: 1,
+    aggregate,
+    schedule,
+    weights: null,
+    memory: 'none',
+    priorPartnerFactor: 1,
+    tolerance: 0,
+    redraw: 'run',
     start: { kind: 'values', values: start },
     behavior: { ...PLAIN, origin, protocol, fanOut, createLearner: () => learner },
   };

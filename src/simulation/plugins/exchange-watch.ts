@@ -104,7 +104,10 @@ export function watchExchanges(protocol: Protocol, watch: Watch): Protocol {
   }
 
   return {
-    ...{ summary, aggregates, supports, speakers: 'both' },
+    summary,
+    aggregates,
+    supports,
+    speakers: 'both',
     numbers: { message: 1, node: 1, neighbor: 1 },
     begin: (node) => void prepareCall('begin', node)(),
     say(node, index) {

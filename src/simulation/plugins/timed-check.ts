@@ -64,8 +64,11 @@ export function createTestGraph(nodes: number, isEdge: (a: number, b: number) =>
 
 const fixed = (seconds: number) => ({ kind: 'fixed', rounds: seconds * SECOND }) as const;
 const crash = (node: number, down: number, forgets: boolean): Outage => ({
-  ...{ nodes: { kind: 'nodes', nodes: [node] }, forgets },
-  ...{ first: fixed(1.03), down: fixed(down), up: fixed(Infinity) },
+  nodes: { kind: 'nodes', nodes: [node] },
+  forgets,
+  first: fixed(1.03),
+  down: fixed(down),
+  up: fixed(Infinity),
 });
 const RING = createTestGraph(12, (a, b) => [1, 3, 9, 11].includes(b - a));
 
@@ -101,7 +104,9 @@ const CASES: readonly Case[] = [
 
 /** A membership protocol must recover from these faults within its `afterFaults` time. */
 const MEMBERSHIP_FAULTS: FaultSettings = {
-  ...{ loss: 0, outages: [crash(0, Infinity, false)], partitions: [] },
+  loss: 0,
+  outages: [crash(0, Infinity, false)],
+  partitions: [],
   join: { nodes: { kind: 'nodes', nodes: [11] }, at: SECOND, over: 0, contact: null },
 };
 const MEMBERSHIP_CASES: readonly Case[] = [
@@ -222,13 +227,26 @@ function createConfiguration(
   const origin = { name: file, file, sha256: null };
   const { mostItemBytes = Infinity } = isMembership(protocol) ? protocol : {};
   return {
-    ...{ graph, graphWords: [graph.nodeCount], seed: 1, faults, timedProtocol: protocol },
-    ...{ weights: null, memory: 'none', priorPartnerFactor: 1, tolerance: 0, redraw: 'run' },
-    ...{ aggregate: 'minimum', schedule: 'ascending', start: { kind: 'source', source: 'random' } },
+    graph,
+    graphWords: [graph.nodeCount],
+    seed: 1,
+    faults,
+    timedProtocol: protocol,
+    weights: null,
+    memory: 'none',
+    priorPartnerFactor: 1,
+    tolerance: 0,
+    redraw: 'run',
+    aggregate: 'minimum',
+    schedule: 'ascending',
+    start: { kind: 'source', source: 'random' },
     time: {
       network: {
-        ...{ latency: { kind: 'uniform', low: 10_000, high: 50_000 }, jitter: 5000, upload: null },
-        ...{ streams: 'retransmitted', streamTimeout: SECOND },
+        latency: { kind: 'uniform', low: 10_000, high: 50_000 },
+        jitter: 5000,
+        upload: null,
+        streams: 'retransmitted',
+        streamTimeout: SECOND,
       },
       workload: { kind: 'broadcast', protocol: origin, parameters, items: ITEMS, interval: SECOND },
       itemBytes: Math.min(2048, mostItemBytes),

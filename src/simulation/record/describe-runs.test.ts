@@ -6,13 +6,29 @@ import { describeRuns, mergeColumns } from './describe-runs.ts';
 
 function manifest(spec: object, executions: Manifest['executions']): Manifest {
   return {
-    ...{ format: 2, rules: 1, versions: { gossip: '1.2.3', louvain: '2' } },
-    ...{ simulation: 'sim', id: '0a1b2c3d', timestamp: '', seed: 7, schedule: 'ascending' },
-    ...{ history: 'none', runsPerBlock: 10, executions, strategy: null },
+    format: 2,
+    rules: 1,
+    versions: { gossip: '1.2.3', louvain: '2' },
+    simulation: 'sim',
+    id: '0a1b2c3d',
+    timestamp: '',
+    seed: 7,
+    schedule: 'ascending',
+    history: 'none',
+    runsPerBlock: 10,
+    executions,
+    strategy: null,
     spec: simulationSpec.parse({ graphSelector: { matchLabels: {} }, ...spec }),
     graphs: ['a', 'b'].map((name, index) => ({
-      ...{ name, file: `${name}.txt`, sha256: `hash-${name}`, nodes: 3 + index, edges: 2 },
-      ...{ measureDecimals: 4, communities: null, betweennessSample: null, start: 'source' },
+      name,
+      file: `${name}.txt`,
+      sha256: `hash-${name}`,
+      nodes: 3 + index,
+      edges: 2,
+      measureDecimals: 4,
+      communities: null,
+      betweennessSample: null,
+      start: 'source',
     })),
   } as Manifest;
 }
@@ -26,11 +42,21 @@ test('has a column for every field in which two simulations may differ', () => {
     Object.keys(cells),
   );
   assert.equal(cells, {
-    ...{ id: '0a1b2c3d', version: '1.2.3', nodes: 4, edges: 2, graph_hash: 'hash-b' },
-    ...{ favor: 'outside', schedule: 'ascending', aggregate: 'mean', start: 'source' },
-    ...{ source: '007', redraw: 'run' },
-    ...{ tolerance: 0.001, max_rounds: 50 },
-    ...{ measure_decimals: 4, betweenness_sample: null },
+    id: '0a1b2c3d',
+    version: '1.2.3',
+    nodes: 4,
+    edges: 2,
+    graph_hash: 'hash-b',
+    favor: 'outside',
+    schedule: 'ascending',
+    aggregate: 'mean',
+    start: 'source',
+    source: '007',
+    redraw: 'run',
+    tolerance: 0.001,
+    max_rounds: 50,
+    measure_decimals: 4,
+    betweenness_sample: null,
   });
 });
 
@@ -46,8 +72,11 @@ test('custom parameters and simulationProperties have columns with unique names'
   assert.equal(
     own.map(({ name, type }) => `${name}: ${type}`),
     [
-      ...['power: number', 'parameter_nodes: number', 'mode: text'],
-      ...['property_season: text', 'property_nodes: text'],
+      'power: number',
+      'parameter_nodes: number',
+      'mode: text',
+      'property_season: text',
+      'property_nodes: text',
     ],
   );
   const cells = cellsOf('a', 2);

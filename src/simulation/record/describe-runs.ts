@@ -159,8 +159,10 @@ export function describeRuns(manifest: Manifest): RunsDescription {
   const settings = describeSettings(spec);
   const connected = spec.connect === undefined ? [] : [spec.connect === 'edges' ? ADDED : LEFT_OUT];
   const taken: readonly string[] = [
-    ...[...RUN_COLUMNS, ...Object.keys(FIXED)],
-    ...[...counted.map(({ name }) => name), ...settings.map(({ name }) => name)],
+    ...RUN_COLUMNS,
+    ...Object.keys(FIXED),
+    ...counted.map(({ name }) => name),
+    ...settings.map(({ name }) => name),
     ...connected.map(({ name }) => name),
   ];
   const columnNameFor = (parameter: string) =>

@@ -23,7 +23,10 @@ const STALE_AFTER_MS = 15_000;
 const count = z.int().min(0);
 const latencies = z.array(z.int().min(0).max(MAX_TIME_MICROS)).max(MAX_LIVE_HOSTS);
 const head = z.object({
-  ...{ folder: z.string(), graph: z.string(), execution: count, run: count },
+  folder: z.string(),
+  graph: z.string(),
+  execution: count,
+  run: count,
   hosts: z
     .array(z.object({ first: count, end: count, latencies }))
     .max(MAX_LIVE_HOSTS)

@@ -24,7 +24,9 @@ async function planIn(folder: string): Promise<SimulationPlan> {
   const { graphs } = await readResources([join(folder, 'graphs.yaml')]);
   const sweep = { algorithm: 'weighted_factor', favor: 'inside', factor: [1.5, 2, 3] };
   const spec = simulationSpec.parse({
-    ...{ graphSelector: { matchLabels: {} }, repetitions: 37, ...sweep },
+    graphSelector: { matchLabels: {} },
+    repetitions: 37,
+    ...sweep,
   });
   return planSimulation({ name: 'sim', spec, place: 'a test' }, graphs, openStrategies(), 7);
 }
@@ -36,8 +38,15 @@ async function left(plan: SimulationPlan, workers: number, order: readonly numbe
     const notice = () => {};
     const work = (worker: number) =>
       runSimulations([plan], {
-        ...{ storage: createDirectoryStorage(folder), jobs: 1, processes: null, history: 'none' },
-        ...{ sample: null, timestamp: '2026-01-02-03-04-05', signal, notice, onRun: notice },
+        storage: createDirectoryStorage(folder),
+        jobs: 1,
+        processes: null,
+        history: 'none',
+        sample: null,
+        timestamp: '2026-01-02-03-04-05',
+        signal,
+        notice,
+        onRun: notice,
         measurer: createMeasurer({ jobs: 1, exact: true, sample: null, signal, notice }),
         partOf: () => partOfWorker(plan, worker, workers),
       });

@@ -6,7 +6,10 @@ import { tidyRow, tidyRuns } from './tidy-runs.ts';
 
 function manifest(spec: object, parameters = {}, graph = {}): Manifest {
   return {
-    ...{ format: 2, rules: 1, versions: { gossip: '1', louvain: '2' }, id: '0a1b2c3d' },
+    format: 2,
+    rules: 1,
+    versions: { gossip: '1', louvain: '2' },
+    id: '0a1b2c3d',
     spec: simulationSpec.parse({ graphSelector: { matchLabels: {} }, ...spec }),
     executions: [parameters],
     graphs: [{ name: 'g', sha256: 'hash', nodes: 9, edges: 8, start: 'random', ...graph }],

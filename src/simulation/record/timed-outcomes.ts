@@ -484,7 +484,9 @@ export const TIMED_OUTCOMES = {
     summary: interval(1),
   },
   is_late: {
-    ...{ ...LIVE_OUTCOME, type: 'integer', max: 1 },
+    ...LIVE_OUTCOME,
+    type: 'integer',
+    max: 1,
     heading: 'late',
     unit: '0 or 1',
     definition:

@@ -12,7 +12,9 @@ const RUN = { folder: 'sim-0123abcd', graph: 'ring', execution: 1, run: 2 };
 
 function headOf(count: number, latency = 250): TraceHead {
   const hosts = Array.from({ length: count }, (_, at) => ({
-    ...{ first: 5 * at, end: 5 * at + 5, offset: 7 - 20 * at },
+    first: 5 * at,
+    end: 5 * at + 5,
+    offset: 7 - 20 * at,
     latencies: Array(count).fill(latency),
     lateness: { timers: 9, p99: 300, max: 412 },
   }));
@@ -54,8 +56,12 @@ test('reads back every fact exactly, whatever its amount', async () => {
   const index = fc.integer({ min: 0, max: 2 ** 32 - 1 });
   const odd = [Number.NaN, Infinity, -Infinity, -0, 1e-300, 5e-324, -1.2345678901234567e-6];
   const fact = fc.tuple(
-    ...[fc.integer({ min: 0, max: 2 * MAX_TIME_MICROS }), fc.nat(FACTS.length - 1)],
-    ...[index, index, index, fc.oneof(fc.double(), fc.constantFrom(...odd))],
+    fc.integer({ min: 0, max: 2 * MAX_TIME_MICROS }),
+    fc.nat(FACTS.length - 1),
+    index,
+    index,
+    index,
+    fc.oneof(fc.double(), fc.constantFrom(...odd)),
   );
   const property = fc.asyncProperty(fc.array(fact, { maxLength: 30 }), async (facts) => {
     const { head, numbers } = await read(fileOf(facts));

@@ -30,12 +30,18 @@ const time = z.int().min(0).max(MAX_TIME_MICROS);
 const count = z.int().min(0);
 const name = z.string().max(1000);
 const host = z.strictObject({
-  ...{ first: count, end: count, offset: z.int() },
+  first: count,
+  end: count,
+  offset: z.int(),
   latencies: z.array(time).max(MAX_LIVE_HOSTS),
   lateness: z.strictObject({ timers: count, p99: time, max: time }),
 });
 const head = z.strictObject({
-  ...{ format: z.literal(1), folder: name, graph: name, execution: count, run: count },
+  format: z.literal(1),
+  folder: name,
+  graph: name,
+  execution: count,
+  run: count,
   hosts: z
     .array(host)
     .min(1)

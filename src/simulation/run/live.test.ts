@@ -22,8 +22,11 @@ async function measured() {
   const storage = await openStorage(FLOOD, {});
   const manifest = parseManifest((await storage.get(manifestKey(folder)))!, folder);
   const { executionOf } = await rebuildSimulation(storage, folder, manifest, {
-    ...{ paths: [], strategies: openCustomCode({}), jobs: 1 },
-    ...{ signal: new AbortController().signal, notice: assert.unreachable },
+    paths: [],
+    strategies: openCustomCode({}),
+    jobs: 1,
+    signal: new AbortController().signal,
+    notice: assert.unreachable,
   });
   const { setup, recorded } = await executionOf(0, 1);
   const place = { ...recorded.place, run: 1 };

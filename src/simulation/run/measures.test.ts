@@ -28,8 +28,15 @@ test('does not announce short computations', () => {
 
 test('simulations on the same graph share its measures, however they prepare it', async () => {
   const given: GraphSource = {
-    ...{ name: 'ring', labels: {}, graphType: 'undefined', properties: {}, valueList: null },
-    ...{ adjacencyText: null, file: 'ring.gml', warnings: [], communities: '0,0,0,1,1' },
+    name: 'ring',
+    labels: {},
+    graphType: 'undefined',
+    properties: {},
+    valueList: null,
+    adjacencyText: null,
+    file: 'ring.gml',
+    warnings: [],
+    communities: '0,0,0,1,1',
     graph: { ...ring(5), labels: ['e', 'd', 'c', 'b', 'a'] },
     numericAttributes: new Map([['speed', new Float64Array(5).fill(2)]]),
   };
@@ -42,7 +49,8 @@ test('simulations on the same graph share its measures, however they prepare it'
   for (const fields of preparations) {
     const measurer = createMeasurer({ jobs: 1, exact: true, sample: null, notice() {} });
     const spec = simulationSpec.parse({
-      ...{ graphSelector: { matchLabels: {} }, algorithm: 'default' },
+      graphSelector: { matchLabels: {} },
+      algorithm: 'default',
       ...fields,
     });
     const measure = async (name: string) => {

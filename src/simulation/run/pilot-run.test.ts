@@ -14,19 +14,28 @@ const measurer = createMeasurer({ jobs: 1, exact: true, sample: null, notice: ()
 function path(nodes: number, name = `path-${nodes}`): GraphSource {
   const sources = Uint32Array.from({ length: nodes - 1 }, (_, node) => node);
   return {
-    ...{ name, labels: {}, graphType: 'undefined', valueList: null, properties: {} },
+    name,
+    labels: {},
+    graphType: 'undefined',
+    valueList: null,
+    properties: {},
     graph: graphFromEdges(
       nodes,
       sources,
       sources.map((node) => node + 1),
     ),
-    ...{ adjacencyText: null, file: name, warnings: [] },
+    adjacencyText: null,
+    file: name,
+    warnings: [],
   };
 }
 
 function planOf(graphs: readonly GraphSource[], more: object = {}): Promise<SimulationPlan> {
   const spec = simulationSpec.parse({
-    ...{ graphSelector: { matchLabels: {} }, repetitions: 5, start: 'source', source: 0 },
+    graphSelector: { matchLabels: {} },
+    repetitions: 5,
+    start: 'source',
+    source: 0,
     ...more,
   });
   return planSimulation({ name: 'trial', spec, place: 'test' }, graphs, openStrategies(), 1);

@@ -143,7 +143,9 @@ export async function estimateTimedByPilot(
     const guess = graphs[graph].inTime!;
     const unfinished = runs.filter(({ isOver }) => !isOver).length;
     const inTime = {
-      ...{ ...guess, tried: runs.length, unfinished },
+      ...guess,
+      tried: runs.length,
+      unfinished,
       events: mean(
         runs.map(({ events, isOver, share }) =>
           // A membership protocol is active throughout a run, so assume that the rest is at least as busy as the

@@ -81,7 +81,9 @@ export async function* generateTasks(
     const size = runsPerBlockOf(manifest);
     const part = partsOf === undefined ? alignPart(plan, partOf(plan), size) : partOfAllRuns(plan);
     const active = {
-      ...{ plan, manifest, done: createRowCollector({ plan, manifest, part, rows }, options) },
+      plan,
+      manifest,
+      done: createRowCollector({ plan, manifest, part, rows }, options),
       isBegun: manifest !== wanted || partsOf !== undefined,
       recorders: createSingleEntryCache<RecorderFactory>(),
       setups: createSingleEntryCache<RecordingSetup>(),

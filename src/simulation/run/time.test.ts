@@ -163,9 +163,24 @@ for (const jobs of ['1', '2']) {
   test(`with --jobs ${jobs}, the error of a handler arrives whole, and finished runs stay`, () =>
     inFolder({ 'code/throws.js': THROWS }, async (folder) => {
       const { code, stderr } = await gossip(
-        ...['run', '--nodes', '1000', '--protocols', join(folder, 'code'), '--protocol', 'throws'],
-        ...['--parameter', 'bad=0,1', '--repetitions', '7', '--source', '7', '--jobs', jobs],
-        ...[...SEED, '--results', join(folder, 'results')],
+        'run',
+        '--nodes',
+        '1000',
+        '--protocols',
+        join(folder, 'code'),
+        '--protocol',
+        'throws',
+        '--parameter',
+        'bad=0,1',
+        '--repetitions',
+        '7',
+        '--source',
+        '7',
+        '--jobs',
+        jobs,
+        ...SEED,
+        '--results',
+        join(folder, 'results'),
       );
       assert.is(code, 2, stderr);
       assert.match(stderr, /execution 2: .*throws\.js.*node 7.* 0ms in run \d: no luck/);

@@ -34,8 +34,14 @@ export class ServerError extends Error {
 }
 
 const ENTITIES: Readonly<Record<string, string>> = {
-  ...{ amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" },
-  ...{ '#34': '"', '#39': "'", '#xA': ' ' },
+  amp: '&',
+  lt: '<',
+  gt: '>',
+  quot: '"',
+  apos: "'",
+  '#34': '"',
+  '#39': "'",
+  '#xA': ' ',
 };
 /** Maximum number of characters of a server's text in a message. */
 const MAX_SERVER_TEXT_LENGTH = 400;

@@ -97,7 +97,8 @@ test('trusts a self-signed certificate only if it is in MINIO_CA', () =>
       assert.match(refused.message, /certificate.*MINIO_CA/);
       const AWS = {
         AWS_ENDPOINT_URL: `https://${environment.MINIO_ENDPOINT}`,
-        ...{ AWS_ACCESS_KEY_ID: 'a', AWS_SECRET_ACCESS_KEY: 'b' },
+        AWS_ACCESS_KEY_ID: 'a',
+        AWS_SECRET_ACCESS_KEY: 'b',
         AWS_CA_BUNDLE: fileURLToPath(import.meta.url),
       };
       const { message } = await failure(openStorage('s3://bucket', AWS));

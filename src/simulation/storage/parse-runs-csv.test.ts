@@ -11,11 +11,24 @@ const count = fc.nat();
 const maybe = fc.option(fc.double({ noNaN: true, noDefaultInfinity: true }).map((x) => x + 0));
 const anyRow: fc.Arbitrary<RunRow> = fc.record(
   {
-    ...{ simulation: fc.string(), graph: fc.string(), algorithm: fc.string() },
-    ...{ factor: maybe, prior_partner_factor: maybe, weighting_param_a: maybe, value: maybe },
-    ...{ execution: fc.integer({ min: 1 }), run: fc.integer({ min: 1 }), seed: fc.maxSafeNat() },
-    ...{ num_rounds: count, converged: fc.boolean(), exchanges: count, useful: count },
-    ...{ t50: fc.option(count), t90: fc.option(count), t99: fc.option(count), max_load: count },
+    simulation: fc.string(),
+    graph: fc.string(),
+    algorithm: fc.string(),
+    factor: maybe,
+    prior_partner_factor: maybe,
+    weighting_param_a: maybe,
+    value: maybe,
+    execution: fc.integer({ min: 1 }),
+    run: fc.integer({ min: 1 }),
+    seed: fc.maxSafeNat(),
+    num_rounds: count,
+    converged: fc.boolean(),
+    exchanges: count,
+    useful: count,
+    t50: fc.option(count),
+    t90: fc.option(count),
+    t99: fc.option(count),
+    max_load: count,
   },
   { noNullPrototype: true },
 );
@@ -31,9 +44,23 @@ test('reads any rows back from runs.csv unchanged', () => {
 
 test('rejects an invalid runs.csv with the line and the field', () => {
   const row: RunRow = {
-    ...{ simulation: 's', graph: 'g', algorithm: 'a', execution: 1, run: 1, seed: 1 },
-    ...{ factor: null, prior_partner_factor: null, weighting_param_a: null, value: 0 },
-    ...{ num_rounds: 5, converged: true, exchanges: 9, useful: 3, t50: 1, t90: 2, t99: 3 },
+    simulation: 's',
+    graph: 'g',
+    algorithm: 'a',
+    execution: 1,
+    run: 1,
+    seed: 1,
+    factor: null,
+    prior_partner_factor: null,
+    weighting_param_a: null,
+    value: 0,
+    num_rounds: 5,
+    converged: true,
+    exchanges: 9,
+    useful: 3,
+    t50: 1,
+    t90: 2,
+    t99: 3,
     max_load: 2,
   };
   const good = runsCsv([row, { ...row, run: 2 }]);

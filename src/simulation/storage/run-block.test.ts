@@ -8,10 +8,25 @@ const GRAPH = { folder: 'sim-0a1b2c3d', graph: 'karate' };
 
 function record(run: number): RunRecord {
   return {
-    ...{ simulation: 'sim', graph: 'karate', algorithm: 'default', execution: 1, run, seed: 7 },
-    ...{ factor: null, prior_partner_factor: null, weighting_param_a: null },
-    ...{ num_rounds: 4, converged: true, value: 0, exchanges: 9, useful: 3 },
-    ...{ t50: 2, t90: 3, t99: 4, max_load: 2.5, holding: [1, 2, 9, 34] },
+    simulation: 'sim',
+    graph: 'karate',
+    algorithm: 'default',
+    execution: 1,
+    run,
+    seed: 7,
+    factor: null,
+    prior_partner_factor: null,
+    weighting_param_a: null,
+    num_rounds: 4,
+    converged: true,
+    value: 0,
+    exchanges: 9,
+    useful: 3,
+    t50: 2,
+    t90: 3,
+    t99: 4,
+    max_load: 2.5,
+    holding: [1, 2, 9, 34],
   };
 }
 

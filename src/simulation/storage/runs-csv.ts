@@ -81,7 +81,9 @@ export type DescribedRow = PartialRunRow & Readonly<Record<string, Cell>>;
  */
 export const RUN_COLUMNS: readonly string[] = [
   ...new Set([
-    ...[...Object.keys(identity), 'num_rounds', ...Object.keys(end)],
+    ...Object.keys(identity),
+    'num_rounds',
+    ...Object.keys(end),
     ...COMMON_OUTCOMES.map(({ name }) => name),
   ]),
 ];

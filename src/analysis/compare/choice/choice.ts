@@ -205,11 +205,14 @@ export function computeChoice(
   const level = bonferroniLevel(splits.reduce((sum, { parts }) => sum + parts.length, 0));
   const question = { requirements, cost, outcome, ofCandidates };
   const cases = splits.map(({ levels, parts }) => ({
-    ...{ title: levelsText(levels, ofCases), levels },
+    title: levelsText(levels, ofCases),
+    levels,
     candidates: evaluateCandidates(parts, question, level),
   }));
   return {
-    ...{ ...question, ofCases, cases },
+    ...question,
+    ofCases,
+    cases,
     overall: cases.length > 1 ? combineCases(cases, cost) : [],
     isDetailed: request.details === true,
     setting: [
@@ -372,7 +375,8 @@ function combineCases(cases: readonly ChoiceCase[], statistic: Statistic): Alter
           .map(({ cost }) => cost.value ?? NaN);
         const value = mean(costs);
         return {
-          ...{ name: perCase[0].name, levels: perCase[0].levels },
+          name: perCase[0].name,
+          levels: perCase[0].levels,
           cost: { value: Number.isNaN(value) ? null : value },
           ...combineEvidence(
             perCase.map((candidate) => ({

@@ -73,7 +73,8 @@ test('runs without a crash have no time to detect one', () => {
   const quiet = (name, time) => members(name, { time, of: () => NO_CRASH });
   assert.throws(() => compare([quiet('swim')], { outcome: 'all_dead_ms' }), /no node crashes/);
   const samples = [
-    ...[quiet('a', 9000), quiet('b', 5000)],
+    quiet('a', 9000),
+    quiet('b', 5000),
     members('a', { time: 9000, crash_count: 1 }),
     members('b', { crash_count: 1, of: (run) => run > 8 && NO_CRASH }),
   ];

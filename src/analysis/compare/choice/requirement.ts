@@ -206,7 +206,9 @@ function testRequirement(
   const all = samples.flatMap(({ runs }) => runs).length;
   return {
     // Runs without a crash contribute no value but still have to be simulated, so scale up to the total number of runs.
-    ...{ verdict: 'undecided', isPromising, runsToDecide: Math.ceil((high * all) / values.length) },
+    verdict: 'undecided',
+    isPromising,
+    runsToDecide: Math.ceil((high * all) / values.length),
     ...(isRate && { exposure: computeExposure(samples, high / all) }),
   };
 }

@@ -161,7 +161,10 @@ function compareInPlace(
       : ranked[first].value !== ranked[other].value,
   );
   return {
-    ...{ levels, count: all.length, known: ranked.length, needed: isTested ? 0 : minRuns },
+    levels,
+    count: all.length,
+    known: ranked.length,
+    needed: isTested ? 0 : minRuns,
     leader: ranked[0].levels,
     names: leaders.map((index) => nameText(ranked[index].levels, compared)),
   };

@@ -19,7 +19,9 @@ function sample(fields, rounds = ROUNDS, more = {}) {
   const one = sampleOf(algorithm, rounds, more);
   const faults = JSON.stringify(fields.faults ?? {});
   return {
-    ...{ ...one, folder: JSON.stringify(fields), settings: settingValues(spec) },
+    ...one,
+    folder: JSON.stringify(fields),
+    settings: settingValues(spec),
     parameterValues: parameters,
     conditions: { ...one.conditions, fields: { faults }, origin: more.origin },
   };
@@ -35,7 +37,8 @@ const pointsOf = ({ trend }) =>
   );
 
 const LOSS = [
-  ...[sample({ protocol: 'push' }, times(2)), sample({ protocol: 'pull' }, times(1))],
+  sample({ protocol: 'push' }, times(2)),
+  sample({ protocol: 'pull' }, times(1)),
   sample({ protocol: 'push', faults: { loss: 0.3 } }, times(3)),
   sample({ protocol: 'pull', faults: { loss: 0.3 } }, times(2.5)),
 ];
@@ -87,7 +90,8 @@ test('names no winner where the runs show no difference', () => {
   const noisy = ROUNDS.toReversed();
   const [lead, robustness] = conclusionsOf(
     compare([
-      ...[sample({ protocol: 'push' }), sample({ protocol: 'pull' }, noisy)],
+      sample({ protocol: 'push' }),
+      sample({ protocol: 'pull' }, noisy),
       sample(
         { protocol: 'push', faults: { loss: 0.1 } },
         noisy.map((rounds) => rounds + 1),
@@ -193,7 +197,8 @@ test('uses the runs without a fault as the control of each of its variants', () 
     ['', 'crash at 5', '0: 12', '0.2: 48'],
   ]);
   const { panels } = compare([...samples, sample({ faults: { loss: 0.1 } })], {
-    ...{ by: 'loss', panels: ['crash_share'] },
+    by: 'loss',
+    panels: ['crash_share'],
   }).trend;
   assert.equal(
     panels.map(({ lines }) => lines.map(({ name }) => name)),
@@ -302,8 +307,11 @@ test('never mixes samples that differ in any setting, and drops none', () => {
   const optional = (...values) => fc.constantFrom(undefined, ...values);
   const churn = (mean) => ({ session: { mean }, pause: { mean: 2 } });
   const fields = fc.record({
-    ...{ protocol: optional('push'), fanOut: optional(2), communities: optional('planted') },
-    ...{ interest: optional({ k: 1 }, { k: 2, by: 'coin' }), maxRounds: fc.constantFrom(50, 99) },
+    protocol: optional('push'),
+    fanOut: optional(2),
+    communities: optional('planted'),
+    interest: optional({ k: 1 }, { k: 2, by: 'coin' }),
+    maxRounds: fc.constantFrom(50, 99),
     until: optional({ coverage: 0.5 }, { fixed: 9 }),
     faults: fc.record({
       loss: optional(0.1),

@@ -165,7 +165,8 @@ export function computeTrend(
       statistic,
     );
     return {
-      ...{ title: levelsText(levels, ofPanels), levels },
+      title: levelsText(levels, ofPanels),
+      levels,
       lines: lines.map((line) => {
         const versus = ratios[others.indexOf(line)];
         const points = computePoints(line.placed, by, statistic, objections);
@@ -180,7 +181,11 @@ export function computeTrend(
   const withheldRatios = robustness.flatMap(({ withheld }) => withheld);
   return {
     isAsked: isExplicitQuestion(question),
-    ...{ statistic, by, ofPanels, ofLines, panels },
+    statistic,
+    by,
+    ofPanels,
+    ofLines,
+    panels,
     ...(isVersus && { baseline: baseName }),
     degradations: robustness.flatMap(({ degradations }) => degradations),
     ...(withheldRatios.length > 0 && { withheldRatios }),

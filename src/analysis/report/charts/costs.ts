@@ -141,7 +141,9 @@ function drawChoice(canvas: Canvas, choice: Choice, x: Axis, y: Axis): SVGSVGEle
         .filter(Boolean)
         .map(visibleLine)
         .join('\n'),
-      ...{ cell: cells[index], x: xAxis.axis, xLabel: xAxis.label },
+      cell: cells[index],
+      x: xAxis.axis,
+      xLabel: xAxis.label,
       marks: (toX, toY, frame) => [
         ...lineMarks(
           known.map((candidate) => {
@@ -161,7 +163,8 @@ function drawChoice(canvas: Canvas, choice: Choice, x: Axis, y: Axis): SVGSVGEle
         ...lineMarks(inPixels(lines, toX, toY), palette),
         ...pointLabels(
           known.map((candidate) => ({
-            ...{ x: toX(plottedValue(candidate.cost)), y: toY(plottedValue(candidate.outcome)) },
+            x: toX(plottedValue(candidate.cost)),
+            y: toY(plottedValue(candidate.outcome)),
             text: caveatText({ ...labeledEstimate(candidate), objection: candidate.objection }),
           })),
           frame,
@@ -231,7 +234,9 @@ export function drawCosts(canvas: Canvas, costs: readonly Cost[], isReach: boole
   const lines = costs.map(({ name, spot }) => ({ style: styles.get(name)!, spots: [spot] }));
   const spots = costs.map(({ spot }) => spot);
   const panel: GridPanel = {
-    ...{ title: '', x: valueAxis([0, ...spots.map(({ x }) => x)]), xLabel: 'messages per node' },
+    title: '',
+    x: valueAxis([0, ...spots.map(({ x }) => x)]),
+    xLabel: 'messages per node',
     marks: (toX, toY) => lineMarks(inPixels(lines, toX, toY), palette),
   };
   const axis = valueAxis([0, ...numbersIn(spots)]);

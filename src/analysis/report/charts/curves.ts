@@ -51,7 +51,9 @@ export function drawCurves(
       const lines =
         baseline && panel !== baseline ? [{ style: dashed, spots: medians }, curve] : [curve];
       return {
-        ...{ title: rowName(panel.row), x, xLabel: 'round' },
+        title: rowName(panel.row),
+        x,
+        xLabel: 'round',
         marks: (toX, toY) => lineMarks(inPixels(lines, toX, toY), palette),
       };
     }),
@@ -85,13 +87,17 @@ function createCurveScale(panels: readonly Panel[], nodes: number | null) {
   const scaled = (value: number) => Math.max(minValue, isShare ? (100 * value) / nodes : value);
   function toSpots({ spread: { rounds, low, median, high } }: Panel): Spot[] {
     const spots = rounds.map((x, at) => ({
-      ...{ x, y: scaled(median[at]), low: scaled(low[at]), high: scaled(high[at]) },
+      x,
+      y: scaled(median[at]),
+      low: scaled(low[at]),
+      high: scaled(high[at]),
     }));
     // Extend each curve's last value to the end of the axis.
     return [...spots, { ...spots.at(-1)!, x: last }];
   }
   return {
-    ...{ spotsOf: toSpots, last },
+    spotsOf: toSpots,
+    last,
     axis: valueAxis(isShare ? [0, 100] : [minValue, ...values.map(scaled)], !isHolding),
     label: isHolding
       ? `${isShare ? '% of nodes' : 'nodes'} with the final value`

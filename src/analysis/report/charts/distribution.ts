@@ -35,7 +35,9 @@ export function drawDistribution(
   const bins = rows.map((row) => computeBins(row, toBin));
   const highest = Math.max(...bins.flat().map(({ runs }) => runs));
   return drawRows(canvas, {
-    ...{ rows, rowName, valueText: meanText },
+    rows,
+    rowName,
+    valueText: meanText,
     valueTitle: 'mean',
     x: {
       label: isWide ? 'rounds (logarithmic)' : 'rounds',
@@ -47,7 +49,9 @@ export function drawDistribution(
       const { height } = placed[0];
       const discs = placed.flatMap(({ y, color }, index) =>
         bins[index].map(({ rounds, runs }) => ({
-          ...{ rounds, color, y: y - height * 0.16 },
+          rounds,
+          color,
+          y: y - height * 0.16,
           r: height * 0.26 * Math.sqrt(runs / highest),
         })),
       );

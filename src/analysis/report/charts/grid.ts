@@ -132,7 +132,8 @@ function layOutFrames(canvas: Canvas, { panels, columns, y }: Grid, margin: numb
   const titleSize = step < 200 ? TICK_SIZE : FONT_SIZE;
   const isOneLabel = named === 0 && panels.every(({ xLabel }) => xLabel === panels[0].xLabel);
   const fitted = panels.map((panel, index) => ({
-    ...{ ...panel, cell: panel.cell ?? index },
+    ...panel,
+    cell: panel.cell ?? index,
     title: wrapped(panel.title, titleSize, step - GAP),
     xLabel: isOneLabel ? '' : wrapped(panel.xLabel, FONT_SIZE, width + GAP),
     rows: panel.rows?.map((name) => wrapped(name, TICK_SIZE, named - 10)) ?? [],
@@ -162,7 +163,15 @@ function layOutFrames(canvas: Canvas, { panels, columns, y }: Grid, margin: numb
       const inset = Math.max(INSET, widest(panel.x.ticks.flat().map(panel.x.text)) / 2 - 4);
       const toX: ToPixels = (value) => x1 + inset + panel.x.share(value) * (width - 2 * inset);
       return {
-        ...{ ...panel, x1, x2: x1 + width, y1, y2, toX, toY, yTicks, isFirst: index === 0 },
+        ...panel,
+        x1,
+        x2: x1 + width,
+        y1,
+        y2,
+        toX,
+        toY,
+        yTicks,
+        isFirst: index === 0,
         xTicks: fittingTicks(panel.x, width - 2 * inset, true),
         titleX: textWidth(panel.title, titleSize) > width ? x1 - named : x1,
       };
@@ -239,7 +248,10 @@ export function drawGrid(canvas: Canvas, grid: Grid): SVGSVGElement {
   const small = { fill: quiet, fontSize: TICK_SIZE };
   const pixels = { type: 'identity', axis: null } as const;
   return drawPlot(canvas, {
-    ...{ height: Math.ceil(bottom + (isOneLabel ? 16 : 2)), margin: 0, x: pixels, y: pixels },
+    height: Math.ceil(bottom + (isOneLabel ? 16 : 2)),
+    margin: 0,
+    x: pixels,
+    y: pixels,
     marks: [
       ...legend.marks,
       rect(frames, { ...ends, fill: 'none', stroke: 'none', className: 'frames' }),
@@ -278,7 +290,9 @@ function layOutLegend(canvas: Canvas, entries: readonly KeyEntry[], margin: numb
   const height = 3 + LINE_HEIGHT * linesIn(names);
   const rows = Math.ceil(entries.length / columns) || 0;
   const placed = entries.map(({ style }, index) => ({
-    ...{ style, text: names[index], y: 2 + ((index % rows) + 0.5) * height },
+    style,
+    text: names[index],
+    y: 2 + ((index % rows) + 0.5) * height,
     x: SWATCH_WIDTH + (isOneLine ? margin + before(index) : 2 + Math.floor(index / rows) * step),
   }));
   const samples = placed.flatMap(({ style, x, y }) => {

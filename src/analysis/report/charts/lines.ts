@@ -178,8 +178,11 @@ export function lineMarks(
         dash === undefined
           ? null
           : line(joined, {
-              ...{ ...stroke, strokeWidth: width ?? 1.5, className: 'line' },
-              ...{ strokeDasharray: dash, strokeLinecap: 'butt' },
+              ...stroke,
+              strokeWidth: width ?? 1.5,
+              className: 'line',
+              strokeDasharray: dash,
+              strokeLinecap: 'butt',
             }),
         bars.length === 0
           ? null
@@ -187,18 +190,24 @@ export function lineMarks(
         arrows.length === 0
           ? null
           : arrow(arrows, {
-              ...{ x1: 'x', y1: 'y', x2: 'x2', y2: 'y2', stroke: color },
-              ...{ strokeWidth: 1.2, headLength: 7, className: 'bounds' },
+              x1: 'x',
+              y1: 'y',
+              x2: 'x2',
+              y2: 'y2',
+              stroke: color,
+              strokeWidth: 1.2,
+              headLength: 7,
+              className: 'bounds',
             }),
         symbol === undefined
           ? null
           : dot(spots, {
-              ...{ ...stroke, symbol, r: width ?? (spots.length > 15 && dash ? 1.8 : 2.8) },
-              ...{
-                fill: width ? 'none' : isHollow ? ground : color,
-                strokeWidth: 1.1,
-                className: 'dots',
-              },
+              ...stroke,
+              symbol,
+              r: width ?? (spots.length > 15 && dash ? 1.8 : 2.8),
+              fill: width ? 'none' : isHollow ? ground : color,
+              strokeWidth: 1.1,
+              className: 'dots',
             }),
       ];
     },

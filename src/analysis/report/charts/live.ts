@@ -105,7 +105,10 @@ function outcomesFigure(parts: readonly LivePart[]): Drawing {
     const { measuredOf, predicted, key } = createLiveStyles(canvas, parts, false);
     const panels = drawn.map(
       ({ name, rows, x }): GridPanel => ({
-        ...{ title: '', x: x.axis, xLabel: x.label, rows: rows.map(formatTitle) },
+        title: '',
+        x: x.axis,
+        xLabel: x.label,
+        rows: rows.map(formatTitle),
         marks: (toX, toY) =>
           lineMarks(
             rows.flatMap((part, at) =>
@@ -148,11 +151,16 @@ function differencesFigure(parts: readonly LivePart[]): Drawing | null {
     const { measuredOf } = createLiveStyles(canvas, parts, false);
     const panels = drawn.map(
       ({ part, points }): GridPanel => ({
-        ...{ title: formatTitle(part), x, xLabel: 'measured - predicted (% of predicted)' },
+        title: formatTitle(part),
+        x,
+        xLabel: 'measured - predicted (% of predicted)',
         rows: points.map(({ name }) => OUTCOME[name].heading),
         marks(toX, toY, { y1, y2 }) {
           const placed = points.map(({ spot: { y, low, high } }, at) => ({
-            ...{ x: toX(y), y: toY(at), low: toX(low), high: toX(high) },
+            x: toX(y),
+            y: toY(at),
+            low: toX(low),
+            high: toX(high),
           }));
           return [
             ruleX([toX(0)], { y1, y2, stroke: palette.ink }),
@@ -204,7 +212,9 @@ function deliveryFigure(all: readonly LivePart[]): Drawing | null {
         spots: onAxis(spots, axis),
       }));
       return {
-        ...{ title: formatTitle(part), x: axis, xLabel: label },
+        title: formatTitle(part),
+        x: axis,
+        xLabel: label,
         marks: (toX, toY) => lineMarks(inPixels(lines, toX, toY), canvas.palette),
       };
     });

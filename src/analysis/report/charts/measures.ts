@@ -76,7 +76,8 @@ export function drawMeasures(
   const spotsIn = ({ lines }: (typeof drawn)[number]) => lines.flatMap(({ spots }) => spots);
   const panels = drawn.map(
     (panel): GridPanel => ({
-      ...{ title: '', xLabel: columnName(panel.name).replaceAll('_', ' ') },
+      title: '',
+      xLabel: columnName(panel.name).replaceAll('_', ' '),
       x: levelAxis(
         spotsIn(panel).map(({ x }) => x),
         { hasRoundTicks: true },

@@ -154,7 +154,10 @@ function dotsFigure(tables: readonly ComparedGraph[], question: Question): Drawi
     const dotStyle = (at: number) => ({ ...createLineStyle(palette, at), dash: undefined });
     const drawn = panels.map(
       ({ title, rows: panelRows }): GridPanel => ({
-        ...{ title, rows: panelRows.map(({ name }) => name), x: x.axis, xLabel: x.label },
+        title,
+        rows: panelRows.map(({ name }) => name),
+        x: x.axis,
+        xLabel: x.label,
         marks(toX, toY, frame) {
           const placed = panelRows.map(({ row }, place) => {
             const spots = outcomes.flatMap((name, at) => {
@@ -168,7 +171,8 @@ function dotsFigure(tables: readonly ComparedGraph[], question: Question): Drawi
           });
           const points = placed.flatMap(({ spots, text }) =>
             spots.map((spot) => ({
-              ...{ ...spot, across: [spot.low, spot.high] as const },
+              ...spot,
+              across: [spot.low, spot.high] as const,
               text: spot === spots.at(-1) ? text : '',
             })),
           );
@@ -189,11 +193,10 @@ function dotsFigure(tables: readonly ComparedGraph[], question: Question): Drawi
     );
     const key = outcomes.map((name, at) => ({ name: OUTCOME[name].heading, style: dotStyle(at) }));
     return drawGrid(canvas, {
-      ...{ panels: drawn, columns: isNarrow ? 1 : Math.min(2, drawn.length) },
-      ...{
-        y: 16 + outcomes.length * DODGE,
-        key: key.length > 1 || outcome.subject === 'detection' ? key : [],
-      },
+      panels: drawn,
+      columns: isNarrow ? 1 : Math.min(2, drawn.length),
+      y: 16 + outcomes.length * DODGE,
+      key: key.length > 1 || outcome.subject === 'detection' ? key : [],
     });
   }
 

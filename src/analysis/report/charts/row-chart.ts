@@ -63,7 +63,9 @@ export function drawRows<Row extends { readonly knows: Knowledge | null }>(
   const top = isNarrow && !hasKnowledgeKey(rows) ? 6 : 34;
   const bottom = top + rows.length * (above + height);
   const placed = rows.map((row, index) => ({
-    ...{ row, height, color: knowledgeColor(row.knows, palette) },
+    row,
+    height,
+    color: knowledgeColor(row.knows, palette),
     y: top + index * (above + height) + above + height / 2,
   }));
   const nameAt = ({ y }: PlacedRow<Row>) => (isNarrow ? y - height / 2 - NAME_OFFSET : y);
@@ -86,7 +88,11 @@ export function drawRows<Row extends { readonly knows: Knowledge | null }>(
     marks: [
       gridX({ stroke: palette.line, strokeOpacity: 1, ...ticks }),
       axisX({
-        ...{ label: x.label, labelAnchor: 'center', labelArrow: 'none', tickSize: 0, ...ticks },
+        label: x.label,
+        labelAnchor: 'center',
+        labelArrow: 'none',
+        tickSize: 0,
+        ...ticks,
         fill: palette.quiet,
       }),
       line === undefined ? null : ruleX([line], { stroke: palette.ink }),
@@ -99,10 +105,14 @@ export function drawRows<Row extends { readonly knows: Knowledge | null }>(
           })
         : text([valueTitle], { y: [top - 14], fill: palette.quiet, ...onRight }),
       text(placed, {
-        ...{ text: (_, index) => names[index].join('\n'), lineHeight: 1.05 },
+        text: (_, index) => names[index].join('\n'),
+        lineHeight: 1.05,
         // If a name is above its row, additional lines extend upward.
         y: (row, index) => nameAt(row) - (isNarrow ? 5 * (names[index].length - 1) : 0),
-        ...{ fontSize: size, fill: palette.ink, ...onLeft, dx: isNarrow ? -6 : -left },
+        fontSize: size,
+        fill: palette.ink,
+        ...onLeft,
+        dx: isNarrow ? -6 : -left,
       }),
       isNarrow ? null : text(placed, { y: 'y', text: values, fill: palette.ink, ...onRight }),
       ...marks(placed),

@@ -30,7 +30,9 @@ export function drawSpeedUps(
       contrast === null ? [] : [contrast.ratio, ...Object.values(contrast.interval ?? {})],
     );
   return drawRows(canvas, {
-    ...{ rows, rowName, valueText: ratioText },
+    rows,
+    rowName,
+    valueText: ratioText,
     valueTitle: 'speed-up (95 % CI)',
     x: speedUpAxis(ratios, baseline),
     line: 1,
@@ -39,7 +41,9 @@ export function drawSpeedUps(
         .filter(({ row }) => row.isBaseline || row.contrast !== null)
         .map(({ row: { contrast, isBaseline }, y, color }) => ({
           ...withEnds(contrast?.ratio ?? 1, contrast?.interval),
-          ...{ y, color, fill: isBaseline ? palette.ground : color },
+          y,
+          color,
+          fill: isBaseline ? palette.ground : color,
         }));
       const fill = { value: 'fill', scale: null };
       return [
@@ -77,7 +81,8 @@ export function drawOverGraphs(
   const all = rows.map((row) => (row.isBaseline ? [] : row.ratios));
   const ends = rows.flatMap(({ interval }) => Object.values(interval ?? {}));
   return drawRows(canvas, {
-    ...{ rows, rowName: names.rowName },
+    rows,
+    rowName: names.rowName,
     valueText: (row) => (row.isBaseline ? 'baseline' : formatValue(row.ratio, PLAIN, row.interval)),
     valueTitle: rows.some(({ interval }) => interval !== null) ? 'speed-up (95 % CI)' : 'speed-up',
     x: speedUpAxis([...all.flat(), ...ends], baseline),

@@ -72,7 +72,8 @@ export function computePanelLayout(tables: readonly ComparedGraph[]) {
       const { columns, cells } = assignCells(panels, given, maxColumns);
       return { columns, panels: drawn.map((panel, at) => ({ ...panel, cell: cells[at] })) };
     },
-    ...{ nameOf: formatName, names: [...groups.keys()] },
+    nameOf: formatName,
+    names: [...groups.keys()],
     /** With many combinations, those with the same level of the first variable share a hue. */
     hueOf: (name: string) =>
       groups.size > MAX_CURVES
@@ -95,8 +96,10 @@ export function deliveryFigure(
       const spread = findSpread(row, spreads);
       if (spread?.kind !== 'delivery') return [];
       const spots = spread.mean.map((share, at) => ({
-        ...{ x: curveTime(at), y: 100 * share },
-        ...{ low: 100 * spread.low[at], high: 100 * spread.high[at] },
+        x: curveTime(at),
+        y: 100 * share,
+        low: 100 * spread.low[at],
+        high: 100 * spread.high[at],
       }));
       return [{ row, spots }];
     });
@@ -145,7 +148,8 @@ export function deliveryFigure(
         title: [title, incomplete.length > 0 && `Delivered: ${incomplete.join('; ')}`]
           .filter(Boolean)
           .join('\n'),
-        ...{ x: x.axis, xLabel: x.label },
+        x: x.axis,
+        xLabel: x.label,
         marks: (toX, toY) => lineMarks(inPixels(lines, toX, toY), palette),
       };
     };
@@ -239,10 +243,13 @@ export function bytesFigure(tables: readonly ComparedGraph[]): Drawing | null {
     let isLegible = true;
     const panels = drawn.map(
       ({ title, points }): GridPanel => ({
-        ...{ title, x: x.axis, xLabel: x.label },
+        title,
+        x: x.axis,
+        xLabel: x.label,
         marks(toX, toY, frame) {
           const placed = points.map(({ row, bytes, time }) => ({
-            ...{ x: toX(bytes.y), y: toY(time.y) },
+            x: toX(bytes.y),
+            y: toY(time.y),
             style: { ...pointStyle(nameOf(row)), isHollow: deliveredShare(row) < 1 },
             across: [toX(bytes.low), toX(bytes.high)] as const,
             down: [toY(time.low), toY(time.high)] as const,

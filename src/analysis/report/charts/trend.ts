@@ -115,7 +115,10 @@ function drawLines(canvas: Canvas, trend: Trend, axis: Axis): SVGSVGElement {
       spots: points.map((point) => toSpot(point.at as number, point)),
     }));
     return {
-      ...{ title: visibleLine(title), cell: cells[index], x, xLabel: visibleLine(label) },
+      title: visibleLine(title),
+      cell: cells[index],
+      x,
+      xLabel: visibleLine(label),
       marks(toX, toY, frame) {
         const placed = inPixels(drawn, toX, toY);
         const shares = placed.flatMap(({ spots }, line) =>
@@ -213,7 +216,9 @@ function drawDots(canvas: Canvas, given: Trend, axis: Axis): SVGSVGElement {
   );
   return drawGrid(canvas, {
     panels: panels.map((panel, index) => ({ ...panel, cell: cells[index] })),
-    ...{ columns, y: height, key: by === null ? [] : createLegendEntries(styles) },
+    columns,
+    y: height,
+    key: by === null ? [] : createLegendEntries(styles),
   });
 }
 

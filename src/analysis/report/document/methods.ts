@@ -93,7 +93,8 @@ function intervalsText({ kind }: Statistic, estimates: readonly Estimate[]): str
 const LIMIT_TESTS = {
   mean: 'betting test for bounded means (Waudby-Smith and Ramdas 2024)',
   rate: 'Poisson bound, widened if the runs show that events come in clusters',
-  ...{ share: 'exact binomial test', quantile: 'exact binomial test' },
+  share: 'exact binomial test',
+  quantile: 'exact binomial test',
 };
 
 function choiceMethods({ requirements, cost, outcome, cases }: Choice): string {

@@ -90,7 +90,9 @@ export function createObjectClassifier({
     const several = (part: string | undefined) =>
       part === undefined ? 1 : Number.MAX_SAFE_INTEGER;
     const place: RunPlace = {
-      ...{ simulation, folder, graph },
+      simulation,
+      folder,
+      graph,
       execution: Number(execution ?? 1),
       executions: manifest?.executions.length ?? several(execution),
       run: Number(run ?? 1),

@@ -26,7 +26,11 @@ export async function measure(results: string, flags: string, options = {}): Pro
       return playOnHosts(host, { hosts, repetition, wakeAt: (_, due) => due + delay });
     }
     await runSimulations([plan], {
-      ...{ ...quiet, storage, history: null, timestamp: '2026-01-01-00-00-00', onRun() {} },
+      ...quiet,
+      storage,
+      history: null,
+      timestamp: '2026-01-01-00-00-00',
+      onRun() {},
       measurer: createMeasurer({ ...quiet, exact: true }),
       processes: {
         refuse() {},

@@ -55,8 +55,10 @@ test('a study of loss gives one figure of rounds against loss, and says which pr
       /push degrades least at fan-out 1, with a ratio of 1\.42 \(.*?\) on barabasi-albert and 1\.36 /,
     );
     assert.equal(readdirSync(join(folder, 'figures')).sort(), [
-      ...['captions.md', 'captions.tex'],
-      ...['rounds-by-loss-2-columns.pdf', 'rounds-by-loss-2-columns.svg'],
+      'captions.md',
+      'captions.tex',
+      'rounds-by-loss-2-columns.pdf',
+      'rounds-by-loss-2-columns.svg',
     ]);
   }));
 
@@ -96,8 +98,22 @@ test('reports all problems of the question in a study, each with its line', () =
 test('a combination that stops at the limit of rounds is not the cheapest', () =>
   inFolder({}, async (results) => {
     const { stdout } = await gossip(
-      ...['compare', KARATE, '--protocol', 'push,push-pull', '--loss', '0.6', '--max-rounds', '15'],
-      ...['--start', 'numbers', '--seed', '1', '--minimize', 'messages', '--results', results],
+      'compare',
+      KARATE,
+      '--protocol',
+      'push,push-pull',
+      '--loss',
+      '0.6',
+      '--max-rounds',
+      '15',
+      '--start',
+      'numbers',
+      '--seed',
+      '1',
+      '--minimize',
+      'messages',
+      '--results',
+      results,
     );
     assert.match(stdout, /^push +≥510\.00 \(30 of 30 did not converge/m);
     assert.not.match(stdout, 'push has the lowest');

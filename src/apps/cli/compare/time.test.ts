@@ -23,8 +23,16 @@ test('exchanges and broadcasts share one table, whose caption states both worklo
     const [, table, caption] = (await printed(...run, '--explain')).split('\n\n');
     const lines = table.split('\n');
     assert.equal(cellsOf(lines[0]), [
-      ...['protocol', 'loss', 'delivered', 'mean', 'p50', 'p99', 'max'],
-      ...['bytes/s', 'bytes/item', 'duplicates'],
+      'protocol',
+      'loss',
+      'delivered',
+      'mean',
+      'p50',
+      'p99',
+      'max',
+      'bytes/s',
+      'bytes/item',
+      'duplicates',
     ]);
     assert.is(lines.length, 2 + 6);
     // 20 of the 29 other nodes are peers of the source, and the rest are two hops away.

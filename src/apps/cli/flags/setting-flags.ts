@@ -4,6 +4,7 @@ import { type Command, InvalidArgumentError, Option } from 'commander';
 import { z } from 'zod';
 import { toFlag } from '../../../base/errors/index.ts';
 import { isList } from '../../../base/schema/index.ts';
+import { toRecord } from '../../../base/schema/record.ts';
 import { TIMED_ONLY_FAULTS } from '../../../model/faults/fault-spec.ts';
 import {
   appliesIn,
@@ -133,7 +134,7 @@ export function toSpecFields(flags: object): Record<string, unknown> {
   const faults = listAttributeNames('faults');
   return Object.fromEntries(
     SETTING_FLAGS.filter((name) => name !== 'algorithm' && name !== 'parameter')
-      .map((name) => [faults.includes(name) ? `faults.${name}` : name, Object(flags)[name]])
+      .map((name) => [faults.includes(name) ? `faults.${name}` : name, toRecord(flags)[name]])
       .filter(([, value]) => value !== undefined),
   );
 }

@@ -126,7 +126,9 @@ function simulationsTable(simulations: readonly ListedSimulation[]): string {
   const rows = simulations.map(
     ({ name, id, algorithm, graphs, seed, timestamp, measurement, ...simulation }, index) =>
       [
-        ...[name, id, algorithm],
+        name,
+        id,
+        algorithm,
         graphsText(graphs, simulation.fields),
         `${simulation.finished} of ${simulation.runs ?? '?'}`,
         seed === null ? 'unknown' : String(seed),

@@ -140,8 +140,14 @@ test('all combinations share a drawn seed, have rows that differ, and resume', (
     assert.match(stderr, `Results: 8 folders in ${results}\n`);
     for (const one of folders.slice(1)) rmSync(join(results, one), { recursive: true });
     const again = await gossip(
-      ...['run', KARATE, '--repetitions', '2', ...flags.split(' ')],
-      ...['--resume', '--results', results],
+      'run',
+      KARATE,
+      '--repetitions',
+      '2',
+      ...flags.split(' '),
+      '--resume',
+      '--results',
+      results,
     );
     assert.equal(readdirSync(results).sort(), folders);
     assert.match(again.stdout, /^pull +2 +0\.1 /m);

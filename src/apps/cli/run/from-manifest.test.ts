@@ -38,7 +38,12 @@ async function played(
   const results = join(folder, 'results');
   const paths = ['a.yaml', 'b.yaml', 'sim.yaml'].map((name) => join(folder, name));
   const { code, stderr } = await gossip(
-    ...['run', ...paths, '--strategies', join(folder, 'mine'), '--results', results],
+    'run',
+    ...paths,
+    '--strategies',
+    join(folder, 'mine'),
+    '--results',
+    results,
   );
   assert.is(code, 0, stderr);
   const files = filesBelow(results);
@@ -71,8 +76,13 @@ test('--from continues an interrupted simulation, and accepts other paths of its
       const { manifest, files } = await played(folder);
       writeFileSync(join(folder, 'a.yaml'), 'gone: true');
       const { code, stderr } = await gossip(
-        ...['run', '--from', manifest, '--results', join(folder, 'results')],
-        ...[join(folder, 'elsewhere'), ...mine(folder)],
+        'run',
+        '--from',
+        manifest,
+        '--results',
+        join(folder, 'results'),
+        join(folder, 'elsewhere'),
+        ...mine(folder),
       );
       assert.is(code, 0, stderr);
       assert.match(stderr, '16 of 16 runs, which were already finished');

@@ -15,8 +15,14 @@ const SHORT = ['--protocol', 'hyparview', '--repetitions', '1', '--seed', '1'];
 
 const run = (folder: string, graph: string, overlay: string, ...flags: string[]) =>
   gossip(
-    ...['run', join(folder, graph), ...SHORT, '--results', join(folder, 'results')],
-    ...['--overlay', join(folder, overlay), ...flags],
+    'run',
+    join(folder, graph),
+    ...SHORT,
+    '--results',
+    join(folder, 'results'),
+    '--overlay',
+    join(folder, overlay),
+    ...flags,
   );
 
 /** Returns the names of the nodes in a graph file, and its number of edges. */

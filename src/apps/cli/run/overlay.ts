@@ -25,8 +25,12 @@ const OVERLAY: Output = {
  */
 const FORMATS = new Map(
   Object.entries({
-    ...{ '.yaml': 'yaml', '.yml': 'yaml', '.adjlist': 'adjlist' },
-    ...{ '.txt': 'edgelist', '.edgelist': 'edgelist', '.edges': 'edgelist' },
+    '.yaml': 'yaml',
+    '.yml': 'yaml',
+    '.adjlist': 'adjlist',
+    '.txt': 'edgelist',
+    '.edgelist': 'edgelist',
+    '.edges': 'edgelist',
   }),
 );
 
@@ -127,8 +131,15 @@ function buildOverlay(graph: Graph, viewOf: TimedRun['viewOf']) {
 function serializeOverlay(graph: Graph, format: string): string {
   if (format === 'yaml') {
     const resource = toGraphResource({
-      ...{ graph, name: 'overlay', file: '', labels: {}, properties: {}, warnings: [] },
-      ...{ graphType: 'undefined', valueList: null, adjacencyText: null },
+      graph,
+      name: 'overlay',
+      file: '',
+      labels: {},
+      properties: {},
+      warnings: [],
+      graphType: 'undefined',
+      valueList: null,
+      adjacencyText: null,
     });
     return stringify(resource, { lineWidth: 0 });
   }

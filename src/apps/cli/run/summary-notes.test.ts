@@ -72,8 +72,18 @@ const ENDS: readonly Sentence[] = ['agree', 'noSpreader', 'eachEnd', 'agreeUp', 
 /** The sentences that only --explain prints. */
 const DEFINITIONS: readonly Sentence[] = [
   ...ENDS,
-  ...['t99', 'tolerance', 'speedUp', 'fewGraphs', 'common'],
-  ...['residue', 'messages', 'time', 'size', 'reached', 'unpaired', 'noSpeedUp'],
+  't99',
+  'tolerance',
+  'speedUp',
+  'fewGraphs',
+  'common',
+  'residue',
+  'messages',
+  'time',
+  'size',
+  'reached',
+  'unpaired',
+  'noSpeedUp',
 ];
 
 /** Command lines with the exact set of sentences that apply to them. */
@@ -202,15 +212,13 @@ for (const [args, sentences] of CASES) {
       const seed = args.includes('reseeded.yaml') ? [] : ['--seed', '9'];
       async function check(flags: string[], expected: readonly Sentence[]): Promise<string> {
         const { code, stdout, stderr } = await gossip(
-          ...[
-            'run',
-            ...paths,
-            ...repetitions,
-            ...seed,
-            '--results',
-            join(folder, 'results'),
-            ...flags,
-          ],
+          'run',
+          ...paths,
+          ...repetitions,
+          ...seed,
+          '--results',
+          join(folder, 'results'),
+          ...flags,
         );
         assert.is(code, 0, stderr);
         const caption = stdout;

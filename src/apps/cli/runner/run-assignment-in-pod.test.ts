@@ -78,7 +78,8 @@ async function withPod(
       writeFileSync(join(folder, 'kubeconfig'), kubeconfigOf(api));
       const port = await freePort();
       await use({
-        ...{ results, port },
+        results,
+        port,
         args: ['runner', '--assignment', file, '--port', String(port), '--insecure'],
         environment: {
           KUBECONFIG: join(folder, 'kubeconfig'),
@@ -102,7 +103,9 @@ async function listen(server: Server): Promise<number> {
 
 function kubeconfigOf(port: number): string {
   return JSON.stringify({
-    ...{ apiVersion: 'v1', kind: 'Config', 'current-context': 'test' },
+    apiVersion: 'v1',
+    kind: 'Config',
+    'current-context': 'test',
     clusters: [{ name: 'test', cluster: { server: `http://127.0.0.1:${port}` } }],
     users: [{ name: 'test', user: { token: 'of the account' } }],
     contexts: [{ name: 'test', context: { cluster: 'test', user: 'test' } }],

@@ -33,8 +33,12 @@ export async function estimateStudy(
   if (flags.format === 'json') {
     const nodes = simulations[0].plan.graphs.map(({ source }) => source.graph.nodeCount);
     const total = {
-      ...{ graphs: nodes.length, nodes: [Math.min(...nodes), Math.max(...nodes)] },
-      ...{ runs, bytes, seconds, until: until ?? null },
+      graphs: nodes.length,
+      nodes: [Math.min(...nodes), Math.max(...nodes)],
+      runs,
+      bytes,
+      seconds,
+      until: until ?? null,
     };
     console.log(
       JSON.stringify({ study: study.name, ...total, problems, simulations: all }, null, 2),

@@ -47,7 +47,9 @@ export function studyKey({ study, id }: Pick<StudyManifest, 'study' | 'id'>): st
 /** Returns the id of a study. `simulations` must be its simulations as planned with the maximum number of repetitions. */
 export function studyId({ spec }: Study, simulations: readonly PlannedSimulation[]): string {
   const content = [
-    ...[spec.until ?? null, spec.baseline ?? null, spec.measures ?? null],
+    spec.until ?? null,
+    spec.baseline ?? null,
+    spec.measures ?? null,
     simulations.map(({ plan }) => plan.folder),
   ];
   return createHash('sha256').update(JSON.stringify(content)).digest('hex').slice(0, 8);

@@ -182,14 +182,19 @@ async function openStudyManifest(
   const options = { jobs: flags.jobs, notice };
   const exact = { exact: flags.exact === true, sample: flags.sample ?? null };
   const manifest: StudyManifest = {
-    ...{ format: 1, study: study.name, id, timestamp: timestamp(new Date()) },
+    format: 1,
+    study: study.name,
+    id,
+    timestamp: timestamp(new Date()),
     baseline: baseline ?? null,
     measures: [...(measures ?? [])],
     repetitions:
       until === undefined
         ? plans[0].spec.repetitions
         : await findRepetitionCount(plans, until, {
-            ...{ ...options, baseline, measurer: createMeasurer({ ...options, ...exact }) },
+            ...options,
+            baseline,
+            measurer: createMeasurer({ ...options, ...exact }),
           }),
     simulations: [],
   };

@@ -52,7 +52,10 @@ function expectedStory(settings: ReplaySettings, repetition: number, node: numbe
     participations: steps.participations[node],
     weights: steps.weightsOf(node),
     meetings: meetings.map(([other, [initiated, answered, lastRound]]) => ({
-      ...{ node: other, initiated, answered, lastRound },
+      node: other,
+      initiated,
+      answered,
+      lastRound,
     })),
     choice: steps.explain(nameOf),
   } satisfies NodeHistory;

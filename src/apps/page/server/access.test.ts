@@ -45,9 +45,19 @@ test('loopback: accepts only its own names and port', () => {
     assert.ok(answers({}, host), host);
   }
   for (const host of [
-    ...['evil.example', 'evil.example:8080', 'localhost', 'localhost:8081', '127.0.0.2:8080'],
-    ...['localhost.evil.example:8080', '127.0.0.1.evil.example:8080', 'evil@localhost:8080'],
-    ...['localhost:8080/', 'localhost:8080@evil.example', '0.0.0.0:8080', '', 'localhost.:8080'],
+    'evil.example',
+    'evil.example:8080',
+    'localhost',
+    'localhost:8081',
+    '127.0.0.2:8080',
+    'localhost.evil.example:8080',
+    '127.0.0.1.evil.example:8080',
+    'evil@localhost:8080',
+    'localhost:8080/',
+    'localhost:8080@evil.example',
+    '0.0.0.0:8080',
+    '',
+    'localhost.:8080',
   ]) {
     assert.not(answers({}, host), host);
   }
@@ -63,9 +73,17 @@ test('loopback: accepts requests only from its own page', () => {
   const host = 'localhost:8080';
   assert.ok(answers({}, host, 'http://localhost:8080'));
   for (const origin of [
-    ...['http://evil.example', 'http://localhost:3000', 'http://localhost', 'null', ''],
-    ...['https://localhost:8080', 'http://127.0.0.1:8080', 'http://localhost:8080.evil.example'],
-    ...['file://', 'http://localhost:8080/', 'http://evil.example:8080'],
+    'http://evil.example',
+    'http://localhost:3000',
+    'http://localhost',
+    'null',
+    '',
+    'https://localhost:8080',
+    'http://127.0.0.1:8080',
+    'http://localhost:8080.evil.example',
+    'file://',
+    'http://localhost:8080/',
+    'http://evil.example:8080',
   ]) {
     assert.not(answers({}, host, origin), origin);
   }

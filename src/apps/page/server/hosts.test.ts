@@ -88,13 +88,19 @@ function drive(
       each((index) =>
         remotes[index].client.configure({
           ...configureRequest(of, epoch, token),
-          ...{ names, peers, nodes: [ranges[index]] },
+          names,
+          peers,
+          nodes: [ranges[index]],
         }),
       ),
     play: (repetition: number, firstRound: number, rounds: number, start: readonly number[] = []) =>
       each((index) =>
         remotes[index].client.play({
-          ...{ epoch: BigInt(epoch), repetition, firstRound, rounds, start: [...start] },
+          epoch: BigInt(epoch),
+          repetition,
+          firstRound,
+          rounds,
+          start: [...start],
         }),
       ),
   };

@@ -143,8 +143,12 @@ test('rejects other hosts and origins, even for reading', () =>
 test('rejects forms and preflight requests of other sites', () =>
   withServer({}, async (url) => {
     for (const type of [
-      ...['text/plain', 'application/x-www-form-urlencoded', 'multipart/form-data; boundary=x'],
-      ...['text/plain; application/json', 'application/grpc-web-text', ''],
+      'text/plain',
+      'application/x-www-form-urlencoded',
+      'multipart/form-data; boundary=x',
+      'text/plain; application/json',
+      'application/grpc-web-text',
+      '',
     ]) {
       const headers = type === '' ? {} : { 'Content-Type': type };
       const { status } = await ask(url, CALL, { method: 'POST', headers, body: '{}' });

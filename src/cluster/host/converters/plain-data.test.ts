@@ -38,7 +38,7 @@ test('keeps each kind of typed array, also a part of a buffer', () => {
   const types = Object.getOwnPropertyNames(globalThis).filter((name) => /\d\w*Array$/.test(name));
   assert.ok(types.length >= 11);
   for (const name of types) {
-    const array = new (Object(globalThis)[name])(Uint8Array.from(Array(32).keys()).buffer, 8, 2);
+    const array = new globalThis[name](Uint8Array.from(Array(32).keys()).buffer, 8, 2);
     deepStrictEqual(again({ array }), { array });
   }
   deepStrictEqual(again(Buffer.of(1, 2)), Uint8Array.of(1, 2));

@@ -8,10 +8,19 @@ const MARK = '\0';
 const MAX_DEPTH = 64;
 const ARRAYS = new Map(
   [
-    ...[Int8Array, Uint8Array, Uint8ClampedArray, Int16Array, Uint16Array, Int32Array, Uint32Array],
-    ...[Float32Array, Float64Array, BigInt64Array, BigUint64Array],
+    Int8Array,
+    Uint8Array,
+    Uint8ClampedArray,
+    Int16Array,
+    Uint16Array,
+    Int32Array,
+    Uint32Array,
+    Float32Array,
+    Float64Array,
+    BigInt64Array,
+    BigUint64Array,
     // Float16Array is missing in Node 22.
-    Object(globalThis).Float16Array ?? Float32Array,
+    globalThis.Float16Array ?? Float32Array,
   ].map((type) => [type.name, type as new (buffer: ArrayBuffer) => unknown]),
 );
 
@@ -59,7 +68,7 @@ function replace(this: Record<string, unknown>, field: string): unknown {
   const value = this[field];
   if (ArrayBuffer.isView(value)) {
     const bytes = Buffer.from(value.buffer, value.byteOffset, value.byteLength);
-    return `${MARK}${Object(value)[Symbol.toStringTag]}:${bytes.toString('base64')}`;
+    return `${MARK}${Reflect.get(value, Symbol.toStringTag)}:${bytes.toString('base64')}`;
   }
   if (typeof value === 'object' || isJson(value)) return value;
   if (typeof value === 'symbol') throw new Error('a message contains a symbol: use a string');

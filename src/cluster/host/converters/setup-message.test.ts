@@ -151,8 +151,10 @@ test('a setup may have a duration that was rounded beyond its bound', async () =
     );
   };
   assert.equal(await Promise.all([33.332, 33.333, 66.667, 66.668].map(problemOf)), [
-    ...['it must be at least 33.333ms', null],
-    ...[null, 'it must be at most 66.667ms'],
+    'it must be at least 33.333ms',
+    null,
+    null,
+    'it must be at most 66.667ms',
   ]);
 });
 

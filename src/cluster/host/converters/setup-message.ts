@@ -1,6 +1,8 @@
 /** Converts a setup to and from the fields of a Configure request. The setup schema validates what a host receives. */
+
 import { inputError, splitCamelCase } from '../../../base/errors/index.ts';
 import type * as proto from '../../../base/gen/gossip/v1/host_pb.ts';
+import { toRecord } from '../../../base/schema/record.ts';
 import { type Graph, numberOf } from '../../../graph/index.ts';
 import type {
   BehaviorOrigin,
@@ -94,7 +96,9 @@ export function parseSetupFromRequest(request: proto.ConfigureRequest): Setup {
     aggregate: findEnumName(AGGREGATE_CODES, request.aggregate),
     schedule: findEnumName(SCHEDULE_CODES, request.schedule),
     // Placeholders: shards do not read these three fields.
-    ...{ start: { kind: 'numbers' }, redraw: 'graph', tolerance: 0 },
+    start: { kind: 'numbers' },
+    redraw: 'graph',
+    tolerance: 0,
     ...(rates.length > 0 && { rates: toFloat64ArrayOrNull(rates) }),
     ...(behavior !== undefined && { behavior: fromBehaviorMessage(behavior) }),
     ...(faults !== undefined && { faults: fromFaultsMessage(faults) }),
@@ -105,8 +109,9 @@ export function parseSetupFromRequest(request: proto.ConfigureRequest): Setup {
 
 function parseLiveSettings(text: string): object {
   try {
-    const { time, start, redraw, tolerance, faults } = Object(parsePlainData(text));
-    if (time.isLive) return { time, start, redraw, tolerance, ...(faults && { faults }) };
+    const { time, start, redraw, tolerance, faults } = toRecord(parsePlainData(text));
+    if (toRecord(time).isLive)
+      return { time, start, redraw, tolerance, ...(faults ? { faults } : {}) };
   } catch {
     // Fall through to the error below.
   }
@@ -232,7 +237,9 @@ function toFaultsMessage({ loss, outages, partitions }: FaultSettings) {
       forgets,
     })),
     partitions: partitions.map(({ nodes, from, until, isOneWay }) => ({
-      ...{ nodes: toSelectionMessage(nodes), from, until },
+      nodes: toSelectionMessage(nodes),
+      from,
+      until,
       oneWay: isOneWay,
     })),
   };
@@ -243,15 +250,15 @@ function fromFaultsMessage({ loss, outages, partitions }: proto.Faults): object 
     loss,
     outages: outages.map(({ nodes, first, down, up, forgets }) => ({
       nodes: fromSelectionMessage(nodes, 'faults.outages.nodes'),
-      ...{
-        first: fromDurationMessage(first),
-        down: fromDurationMessage(down),
-        up: fromDurationMessage(up),
-        forgets,
-      },
+      first: fromDurationMessage(first),
+      down: fromDurationMessage(down),
+      up: fromDurationMessage(up),
+      forgets,
     })),
     partitions: partitions.map(({ nodes, from, until, oneWay }) => ({
-      ...{ nodes: fromSelectionMessage(nodes, 'faults.partitions.nodes'), from, until },
+      nodes: fromSelectionMessage(nodes, 'faults.partitions.nodes'),
+      from,
+      until,
       isOneWay: oneWay,
     })),
   };

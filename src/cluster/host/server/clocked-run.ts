@@ -97,7 +97,8 @@ export function createClockedRun(
   const speed = repetition === 0 ? Math.max(1, (warmUp + duration) / MAX_REHEARSAL_US) : 1;
   const now = () => Math.floor((clock() - begin) * speed);
   const hosted = createHostedRun(measured, repetition, {
-    ...{ nodes, clock: now },
+    nodes,
+    clock: now,
     transmit(envelope, bytes) {
       const { address } = processes[regionOf[envelope.to]];
       if (endedAt === Infinity) tcp.post(address, encodeEnvelope(id, envelope), bytes, onLost);
@@ -199,7 +200,12 @@ export function createClockedRun(
       if (repetition === 0) return undefined;
       const lateness = hosted.lateness();
       return {
-        ...{ ...hosted.counts, repetition, warmUp, duration, lateness, isLate: isLate(lateness) },
+        ...hosted.counts,
+        repetition,
+        warmUp,
+        duration,
+        lateness,
+        isLate: isLate(lateness),
         time: Math.max(0, Math.min(now(), endedAt, warmUp + duration)),
         queuedBytes: tcp.queued(),
         isOver: endedAt < Infinity,

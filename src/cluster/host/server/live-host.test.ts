@@ -204,8 +204,12 @@ timedTest('invalid messages close their own connections, and the run completes',
       ...[{ from: 10 }, { from: 1 }, { to: 5 }, { to: 2 ** 32 - 1 }].map((nodes) =>
         envelope(nodes),
       ),
-      ...[new Uint8Array(0), envelope({}).subarray(0, 22), envelope({}).fill(0x7b, 22)],
-      ...[bracketed(65), bracketed(1e6), new Uint8Array(2 ** 24 + 1)],
+      new Uint8Array(0),
+      envelope({}).subarray(0, 22),
+      envelope({}).fill(0x7b, 22),
+      bracketed(65),
+      bracketed(1e6),
+      new Uint8Array(2 ** 24 + 1),
     ]) {
       await (await send(SECRET, message)).closed;
     }
@@ -331,7 +335,8 @@ timedTest('the latencies of 100 processes fit into a step, and answers are not c
     const response = await fetch(
       `http://127.0.0.1:${hosts[0].port}/gossip.v1.HostService/Inspect`,
       {
-        ...{ method: 'POST', body: '{}' },
+        method: 'POST',
+        body: '{}',
         headers: { 'content-type': 'application/json', 'accept-encoding': 'gzip' },
       },
     );

@@ -21,8 +21,11 @@ export function liveFlood(changes: BroadcastChanges = {}): HostConfiguration {
   const nodes = Uint32Array.from(Array(10).keys());
   const next = nodes.map((node) => (node + 1) % 10);
   const { time, ...others } = broadcastOf(flood, {
-    ...{ graph: graphFromEdges(10, nodes, next), graphWords: [1, 2, 3, 4], duration: ENDLESS },
-    ...{ latency: { kind: 'constant', delay: 0 }, ...changes },
+    graph: graphFromEdges(10, nodes, next),
+    graphWords: [1, 2, 3, 4],
+    duration: ENDLESS,
+    latency: { kind: 'constant', delay: 0 },
+    ...changes,
   });
   const workload = { ...time!.workload, protocol: { name: 'flood', file: null, sha256: null } };
   return { ...others, time: { ...time!, workload, isLive: true } };
@@ -56,7 +59,8 @@ export function openLive(client: ReturnType<typeof clientOf>, epoch = 1) {
   const send = (step: Step) => void steps.write({ epoch: BigInt(epoch), step });
   const next = async (): Promise<unknown> => (await answers.next()).value.answer.value;
   return {
-    ...{ send, next },
+    send,
+    next,
     ask(step: Step): Promise<unknown> {
       send(step);
       return next();

@@ -33,7 +33,9 @@ test('a refused impersonation is reported in the words of the server', async () 
 test('an expired OIDC token is explained, and its issuer is not contacted', async () => {
   const config = {
     'id-token': `e30.${Buffer.from('{"exp":1}').toString('base64url')}.x`,
-    ...{ 'idp-issuer-url': mock.server, 'client-id': 'c', 'refresh-token': 'r' },
+    'idp-issuer-url': mock.server,
+    'client-id': 'c',
+    'refresh-token': 'r',
   };
   const environment = prepare(mock, { user: { 'auth-provider': { name: 'oidc', config } } });
   const error = await useCluster(environment, false).catch((error) => error);

@@ -29,7 +29,9 @@ const OBJECTS: Record<string, object> = {
   '/apis': { kind: 'APIGroupList', groups: [] },
   '/api/v1': { groupVersion: 'v1', resources: [{ name: 'pods', namespaced: true, kind: 'Pod' }] },
   '/api/v1/namespaces/default/pods/p': {
-    ...{ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'p', namespace: 'default' } },
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: 'p', namespace: 'default' },
     spec: { containers: [{ name: 'c' }] },
   },
 };

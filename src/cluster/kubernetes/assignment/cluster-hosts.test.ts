@@ -145,9 +145,17 @@ timedTest('reconfigures hosts whose earlier runner had a clock ahead of ours', (
   withCluster(async (cluster) => {
     const graph = ring(12);
     const configuration: HostConfiguration = {
-      ...{ graph, graphWords: [1, 2, 3, 4], seed: 5, weights: null, memory: 'none' },
-      ...{ priorPartnerFactor: 1, aggregate: 'minimum', schedule: 'ascending', tolerance: 0.001 },
-      ...{ start: { kind: 'numbers' }, redraw: 'graph' },
+      graph,
+      graphWords: [1, 2, 3, 4],
+      seed: 5,
+      weights: null,
+      memory: 'none',
+      priorPartnerFactor: 1,
+      aggregate: 'minimum',
+      schedule: 'ascending',
+      tolerance: 0.001,
+      start: { kind: 'numbers' },
+      redraw: 'graph',
     };
     const hosts = hostsOf(cluster);
     for (const name of hosts.names) await hostFor(cluster, name);
@@ -207,7 +215,9 @@ async function playGraph(
   const hosts = NODES[graph] / NODES_PER_HOST;
   const play = {
     ...({ on: 'hosts', graph, hosts, nodesPerHost: NODES_PER_HOST } as const),
-    ...{ job, service: job, startDeadlineSeconds: 120 },
+    job,
+    service: job,
+    startDeadlineSeconds: 120,
   };
   const names = hostNames({ job, service: job, namespace: NAMESPACE }, hosts, 'cluster.test');
   for (const name of names) await hostFor(cluster, name);
@@ -240,7 +250,12 @@ timedTest('two graphs on separate hosts give the same files as gossip run', () =
         const hosts = NODES[graph] / NODES_PER_HOST;
         assert.is(played.runs, 10);
         assert.equal(progress, {
-          ...{ phase: 'playing', hostsReady: hosts, hosts, runsDone: 10, runs: 10, runsKnown: 10 },
+          phase: 'playing',
+          hostsReady: hosts,
+          hosts,
+          runsDone: 10,
+          runs: 10,
+          runsKnown: 10,
           folder: played.folder,
         });
         assert.is(phases.at(-1), 'playing');
@@ -283,7 +298,9 @@ timedTest(
     withCluster((cluster) =>
       inFolder({ 'hosts/g.txt': PARTS, 'memory/g.txt': PARTS }, async (folder) => {
         const graph = {
-          ...{ apiVersion: 'gossip.io/v1', kind: 'Graph', metadata: { name: 'g' } },
+          apiVersion: 'gossip.io/v1',
+          kind: 'Graph',
+          metadata: { name: 'g' },
           spec: { source: { object: 'g.txt', nodes: 8 } },
         };
         // The operator knows only the size of the whole graph.
@@ -319,9 +336,16 @@ timedTest('the runners of two graphs fill one live folder, and the last counts t
   withCluster((cluster) =>
     inFolder({}, async (folder) => {
       const live = {
-        ...{ live: true, measurement: 'first', protocol: 'flood', items: 1, repetitions: 1 },
-        ...{ algorithm: 'default', favor: undefined, factor: undefined },
-        ...{ warmUp: '0s', duration: '300ms' },
+        live: true,
+        measurement: 'first',
+        protocol: 'flood',
+        items: 1,
+        repetitions: 1,
+        algorithm: 'default',
+        favor: undefined,
+        factor: undefined,
+        warmUp: '0s',
+        duration: '300ms',
       };
       const first = await playGraph(cluster, folder, 0, undefined, live);
       const last = await playGraph(cluster, folder, 1, undefined, live);
@@ -340,7 +364,8 @@ timedTest('missing hosts stop the assignment, even while graphs are measured', (
     inFolder({}, async (folder) => {
       const play = {
         ...({ on: 'hosts', graph: 0, hosts: 4, nodesPerHost: 4, startDeadlineSeconds: 1 } as const),
-        ...{ job: 'none', service: 'none' },
+        job: 'none',
+        service: 'none',
       };
       const { lookup, port } = cluster;
       const { code, message } = await failure(

@@ -136,16 +136,14 @@ test('shares runs with a worker of an earlier version, which only plays its own 
     const plan = await planOn(source, graphs, around.strategies, spec.seed);
     const { signal, notice, storage } = around;
     const earlier = runSimulations([plan], {
-      ...{
-        storage,
-        signal,
-        notice,
-        timestamp,
-        jobs: 1,
-        processes: null,
-        history: null,
-        sample: null,
-      },
+      storage,
+      signal,
+      notice,
+      timestamp,
+      jobs: 1,
+      processes: null,
+      history: null,
+      sample: null,
       measurer: createMeasurer({ jobs: 1, exact: true, sample: null, signal, notice }),
       onRun() {},
       partOf: () => partOfWorker(plan, 1, 3),

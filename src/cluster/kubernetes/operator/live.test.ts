@@ -15,14 +15,13 @@ import type { AcceptedStatus } from './status.ts';
 
 const UID = '0f8fad5b-d9cb-469f-a165-70867728950e';
 const SETTINGS = {
-  ...{
-    autoscaled: true,
-    image: 'gossip:test',
-    installedAt: null,
-    simulationsAtOnce: 4,
-    mostHosts: 5000,
-  },
-  ...{ results: 's3://simulations', storageSecret: 'gossip-storage' },
+  autoscaled: true,
+  image: 'gossip:test',
+  installedAt: null,
+  simulationsAtOnce: 4,
+  mostHosts: 5000,
+  results: 's3://simulations',
+  storageSecret: 'gossip-storage',
 };
 
 function live(fields: object = {}, name = 'a', uid = UID, namespace = 'n'): ParsedSimulation {
@@ -100,7 +99,8 @@ test('refuses workers and more than 100 hosts, and warns of a limit on the CPU',
     /spec\.live: live runs execute on hosts/,
   );
   assert.equal(await judge(live({ nodes: 250, nodesPerHost: 2 })), {
-    ...{ accepted: false, reason: 'DoesNotFit' },
+    accepted: false,
+    reason: 'DoesNotFit',
     message:
       'it needs 125 hosts, but a live run has at most 100 hosts: give nodesPerHost: 3 or more',
   });

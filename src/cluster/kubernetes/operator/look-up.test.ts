@@ -16,8 +16,14 @@ async function accepted(pods: number, autoscaled?: boolean) {
   const allocatable = { pods: `${pods}`, cpu: '2', memory: '8Gi' };
   cluster.put(CLUSTER_NODE, { metadata: { name: 'm' }, status: { allocatable } } as object);
   const settings = {
-    ...{ image: 'gossip:test', pullPolicy: undefined, installedAt: null, simulationsAtOnce: 4 },
-    ...{ mostHosts: 10, autoscaled, results: 's3://simulations', storageSecret: 'gossip-storage' },
+    image: 'gossip:test',
+    pullPolicy: undefined,
+    installedAt: null,
+    simulationsAtOnce: 4,
+    mostHosts: 10,
+    autoscaled,
+    results: 's3://simulations',
+    storageSecret: 'gossip-storage',
   };
   const spec = simulationSpec.parse({
     graphSelector: { matchLabels: { series: 's' } },

@@ -15,7 +15,8 @@ function containers(image: string, secret?: string) {
 
 const operator = (namespace: string) => ({
   metadata: {
-    ...{ name: 'gossip-operator', namespace },
+    name: 'gossip-operator',
+    namespace,
     labels: { [LABELS.name]: 'gossip', [LABELS.component]: 'operator' },
   },
   spec: { selector: {}, template: { spec: containers('operators:1') } },
@@ -23,7 +24,9 @@ const operator = (namespace: string) => ({
 
 const job = (name: string, uid: string, spec: object) => ({
   metadata: {
-    ...{ name, namespace: 'n', labels: { [LABELS.managedBy]: MANAGER } },
+    name,
+    namespace: 'n',
+    labels: { [LABELS.managedBy]: MANAGER },
     ownerReferences: [{ apiVersion: 'gossip.io/v1', kind: 'Simulation', name: 'x', uid }],
   },
   spec: { template: { spec: { ...spec } } },
@@ -51,7 +54,8 @@ test('copies the template from a Job of the simulation, or else from the operato
     ['mine:1', [{ secretRef: { name: 'store' } }], where.nodeSelector],
   );
   assert.equal(pod.metadata?.ownerReferences?.[0], {
-    ...{ apiVersion: 'gossip.io/v1', kind: 'Simulation' },
+    apiVersion: 'gossip.io/v1',
+    kind: 'Simulation',
     ...SIMULATION,
   });
 });
@@ -77,7 +81,8 @@ function withOperator(args: string[]) {
   const cluster = clusterFixture();
   const own = { name: 'operator', image: 'operators:1', args, envFrom: [{ prefix: 'OTEL_' }] };
   const spec = {
-    ...{ priorityClassName: 'gossip-operator', nodeSelector: { pool: 'system' } },
+    priorityClassName: 'gossip-operator',
+    nodeSelector: { pool: 'system' },
     containers: [{ name: 'proxy', image: 'proxy:1' }, own],
   };
   cluster.put(DEPLOYMENT, { ...operator('n'), spec: { selector: {}, template: { spec } } });
@@ -100,8 +105,10 @@ test("without Jobs, uses the runner's Secret, or else that of the operator's fla
 test("without Jobs, runs where the Simulation's pods ran, not where the operator does", async () => {
   const cluster = withOperator(['operator']);
   const pod = {
-    ...{ nodeSelector: { disk: 'fast' }, tolerations: [{ key: 'lab', operator: 'Exists' }] },
-    ...{ priorityClassName: 'low', imagePullSecrets: [{ name: 'own' }] },
+    nodeSelector: { disk: 'fast' },
+    tolerations: [{ key: 'lab', operator: 'Exists' }],
+    priorityClassName: 'low',
+    imagePullSecrets: [{ name: 'own' }],
   };
   const [placed, plain] = [await withoutJobs(cluster, { pod }), await withoutJobs(cluster)];
   for (const [field, value] of Object.entries(pod)) {
@@ -133,7 +140,11 @@ test('reports why a pod does not run in the words of Kubernetes', () => {
       conditions: [{ type: 'Ready', status: 'False', message: 'containers with unready status' }],
       containerStatuses: [
         {
-          ...{ name: 'fetch', image: '', imageID: '', ready: false, restartCount: 0 },
+          name: 'fetch',
+          image: '',
+          imageID: '',
+          ready: false,
+          restartCount: 0,
           state: { waiting },
         },
       ],

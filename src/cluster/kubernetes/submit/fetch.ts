@@ -216,8 +216,13 @@ function pickTemplateFields(
   { image, imagePullPolicy, envFrom }: Template,
 ): Template {
   return {
-    ...{ nodeSelector, tolerations, priorityClassName, imagePullSecrets },
-    ...{ image, imagePullPolicy, envFrom },
+    nodeSelector,
+    tolerations,
+    priorityClassName,
+    imagePullSecrets,
+    image,
+    imagePullPolicy,
+    envFrom,
   };
 }
 
@@ -237,7 +242,10 @@ export function fetchPod(
       namespace,
       labels: { [LABELS.name]: 'gossip', [LABELS.component]: 'fetch' },
       ownerReferences: simulations.map(({ name, uid }) => ({
-        ...{ apiVersion: 'gossip.io/v1', kind: 'Simulation', name, uid },
+        apiVersion: 'gossip.io/v1',
+        kind: 'Simulation',
+        name,
+        uid,
       })),
     },
     spec: {

@@ -71,7 +71,9 @@ async function following(
 test('follows all simulations until they finish, and counts their runs together', () =>
   following(async ({ cluster, ended, said, runs, over, seen }) => {
     const running = (done: number): SimulationStatus => ({
-      ...{ state: 'Running', conditions: RUNNING.slice(), runs: { done, total: 2 } },
+      state: 'Running',
+      conditions: RUNNING.slice(),
+      runs: { done, total: 2 },
     });
     cluster.setStatus(SIMULATION, 'path-default', running(1));
     cluster.setStatus(SIMULATION, 'path-default-memory', running(0));

@@ -87,7 +87,9 @@ test('reads every graph back unchanged from its resource', () => {
 test('sends only the parameters of a generated graph, unless its origin is wrong', () => {
   const asked = { family: 'holme-kim', nodeCount: 300, newEdges: 2, triangleProbability: 0.4 };
   const resource = {
-    ...{ apiVersion: 'gossip.io/v1', kind: 'Graph', metadata: { name: 'g' } },
+    apiVersion: 'gossip.io/v1',
+    kind: 'Graph',
+    metadata: { name: 'g' },
     spec: { generate: { ...asked, seed: 7 } },
   };
   const source = parseGraphResource(resource, 'Graph', () => undefined);
@@ -106,7 +108,9 @@ test('keeps the adjacency list of a resource unchanged', () => {
     fc.property(fc.array(line, { minLength: 10, maxLength: 10 }), (lines) => {
       const adjacencyList = lines.map((more, at) => `${9 - at} ${more},`.replace(' ,', ','));
       const value = {
-        ...{ apiVersion: 'gossip.io/v1', kind: 'Graph', metadata: { name: 'g' } },
+        apiVersion: 'gossip.io/v1',
+        kind: 'Graph',
+        metadata: { name: 'g' },
         spec: { adjacencyList },
       };
       const source = parseGraphResource(value, 'g.yaml', () => undefined);
@@ -182,7 +186,9 @@ test('treats Simulations with equivalent specs as equal', () => {
   const there = (spec: object) =>
     splitResourceSpec(
       simulationResource.parse({
-        ...{ apiVersion: 'gossip.io/v1', kind: 'Simulation', metadata: { name: 'sim' } },
+        apiVersion: 'gossip.io/v1',
+        kind: 'Simulation',
+        metadata: { name: 'sim' },
         spec: { graphSelector: { matchLabels: { name: 'g' } }, ...spec },
       }).spec,
     );

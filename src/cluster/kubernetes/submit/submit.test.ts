@@ -15,7 +15,9 @@ import { type ClusterFixture, clusterFixture } from '../operator/cluster.fixture
 import { type Submitted, submit } from './submit.ts';
 
 const OF_NODES = {
-  ...{ apiVersion: 'gossip.io/v1', kind: 'Simulation', metadata: { name: 'a', namespace: 'n' } },
+  apiVersion: 'gossip.io/v1',
+  kind: 'Simulation',
+  metadata: { name: 'a', namespace: 'n' },
   spec: { live: true, protocol: 'gossipsub', nodes: 40 },
 };
 const FILES = {
@@ -65,7 +67,9 @@ async function bring(
   const all = await planFromFlags(paths, { ...FLAGS, ...flags });
   const begun: Submitted[] = [];
   const options = {
-    ...{ cluster, namespace: 'n', deployment },
+    cluster,
+    namespace: 'n',
+    deployment,
     strategies: flags.strategies === undefined ? [] : [flags.strategies],
     protocols: flags.protocols === undefined ? [] : [flags.protocols],
     signal: new AbortController().signal,
@@ -107,7 +111,9 @@ test(
   inCluster(async (cluster, folder) => {
     const algorithm = ['default', 'weighted_factor_memory'];
     const { all } = await bring(cluster, folder, ['path.txt', 'ring.txt', 'star.yaml'], {
-      ...{ algorithm, name: 'three', repetitions: 5 },
+      algorithm,
+      name: 'three',
+      repetitions: 5,
     });
     assert.equal(cluster.changes, [
       'create Graph path',
@@ -205,14 +211,12 @@ test(
     const asked = (repetitions: number) =>
       planFromFlags([join(folder, 'ring.txt')], { ...FLAGS, repetitions });
     const options = {
-      ...{
-        cluster,
-        namespace: 'n',
-        deployment: {},
-        strategies: [],
-        protocols: [],
-        notice: () => {},
-      },
+      cluster,
+      namespace: 'n',
+      deployment: {},
+      strategies: [],
+      protocols: [],
+      notice: () => {},
       signal: new AbortController().signal,
     };
     const both = [...(await asked(2)), ...(await asked(3))];

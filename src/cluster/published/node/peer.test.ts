@@ -34,14 +34,24 @@ test('published message: parses what it has encoded', () => {
 });
 
 const NO_MESSAGES = [
-  ...['', 'a', ':', 'a:', ':5', 'a:b', 'a:5:6', 'a::5', 'a:5x', 'a:1.5', 'a:0x5', 'a:1 2', 'a:--1'],
-  ...[
-    'a:2147483648',
-    'a:-2147483649',
-    `a:${'9'.repeat(400)}`,
-    `${'a'.repeat(1023)}:5`,
-    'GET / HTTP/1.1\r\n',
-  ],
+  '',
+  'a',
+  ':',
+  'a:',
+  ':5',
+  'a:b',
+  'a:5:6',
+  'a::5',
+  'a:5x',
+  'a:1.5',
+  'a:0x5',
+  'a:1 2',
+  'a:--1',
+  'a:2147483648',
+  'a:-2147483649',
+  `a:${'9'.repeat(400)}`,
+  `${'a'.repeat(1023)}:5`,
+  'GET / HTTP/1.1\r\n',
 ];
 
 test('published message: refuses invalid messages and random bytes', () => {

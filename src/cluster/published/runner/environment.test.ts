@@ -83,8 +83,13 @@ test('reads addresses of nodes', () => {
 
 test('accepts missing and empty optional variables', () => {
   const optional = [
-    ...['NODE_COMMUNITIES', 'FACTOR', 'PRIOR_PARTNER_FACTOR', 'WEIGHTING_PARAM_A', 'VISUALIZE'],
-    ...['SIMULATION_PROPERTIES', 'GRAPH_PROPERTIES'],
+    'NODE_COMMUNITIES',
+    'FACTOR',
+    'PRIOR_PARTNER_FACTOR',
+    'WEIGHTING_PARAM_A',
+    'VISUALIZE',
+    'SIMULATION_PROPERTIES',
+    'GRAPH_PROPERTIES',
   ];
   for (const name of optional) {
     for (const value of [undefined, '']) assert.is(complaint({ [name]: value }), '', name);
@@ -97,8 +102,14 @@ test('accepts missing and empty optional variables', () => {
 });
 
 const REQUIRED = [
-  ...['SIMULATION', 'SIMULATION_ID', 'SERIES_SIMULATION', 'GRAPH_NAME', 'ALGORITHM'],
-  ...['REPETITIONS', 'ADJ_LIST', 'NODES'],
+  'SIMULATION',
+  'SIMULATION_ID',
+  'SERIES_SIMULATION',
+  'GRAPH_NAME',
+  'ALGORITHM',
+  'REPETITIONS',
+  'ADJ_LIST',
+  'NODES',
 ];
 for (const name of REQUIRED) {
   test(`refuses a missing or empty ${name}`, () => {

@@ -97,7 +97,11 @@ onRing('all calls, in the order of the original runner', [5, 1, 7, 3], async (ri
   // 2 takes 3 from 3, 0 takes 1, 3 takes 1 from 0, 1 gives 2 its 1.
   assert.equal(
     rows.map(({ num_rounds, converged, value, exchanges, useful }) => [
-      ...[num_rounds, converged, value, exchanges, useful],
+      num_rounds,
+      converged,
+      value,
+      exchanges,
+      useful,
     ]),
     Array(4).fill([1, true, 1, 4, 4]),
   );
@@ -124,10 +128,14 @@ onRing('all calls, in the order of the original runner', [5, 1, 7, 3], async (ri
     ...all('history'),
   ];
   const expected = [
-    ...[...run, ...all('reset')],
-    ...[...run, ...all('reset')],
-    ...[...run, ...all('reset')],
-    ...[...run, ...all('stopApplication')],
+    ...run,
+    ...all('reset'),
+    ...run,
+    ...all('reset'),
+    ...run,
+    ...all('reset'),
+    ...run,
+    ...all('stopApplication'),
   ];
   // Parallel calls can arrive in any order.
   const calls = ring.calls;

@@ -29,7 +29,9 @@ function splitMatrix({ rows, reading }: Table) {
   );
   const size = second.length - offset;
   return {
-    ...{ size, offset, entries: body.map((cells) => cells.slice(offset)) },
+    size,
+    offset,
+    entries: body.map((cells) => cells.slice(offset)),
     columns: hasHeader ? first.slice(-size) : [],
     rows: offset === 1 ? body.map(([name]) => name) : [],
   };

@@ -89,8 +89,12 @@ test("messages have the sizes of iroh's", () => {
     ([kind, all]) => [kind, Math.max(...all.map(({ bytes }) => bytes))],
   );
   assert.equal(Object.fromEntries(largest), {
-    ...{ join: 14, forward_join: 47, neighbor: 15, disconnect: 4 },
-    ...{ shuffle: 36 + 8 * 44, shuffle_reply: 3 + 8 * 44 },
+    join: 14,
+    forward_join: 47,
+    neighbor: 15,
+    disconnect: 4,
+    shuffle: 36 + 8 * 44,
+    shuffle_reply: 3 + 8 * 44,
   });
 });
 
@@ -215,7 +219,9 @@ function assertSettles(runs: fc.Arbitrary<Changes & { size: number }>): void {
 
 test('if no write is lost, views are symmetric without a shuffle, however messages cross', () => {
   const faults = fc.record({
-    ...{ loss: fc.constantFrom(0, 0.2), outages: fc.array(pauses, { maxLength: 1 }), ...delays },
+    loss: fc.constantFrom(0, 0.2),
+    outages: fc.array(pauses, { maxLength: 1 }),
+    ...delays,
     partitions: fc.constant([]),
   });
   const always = { quiet: fc.constant(-Infinity), streamTimeout: fc.constant(3600 * SECOND) };
@@ -232,8 +238,10 @@ test('after any faults, views are symmetric and without the dead once each neigh
   const streams = fc.constantFrom([0, 0.3], [0, 2], [0, 10], [0.1, 30]);
   assertSettles(
     fc.record({ ...networks, faults, streams }).map(({ streams: [loss, timeout], ...run }) => ({
-      ...{ ...run, faults: { ...run.faults, loss } },
-      ...{ streamTimeout: timeout * SECOND, quiet: 30 + timeout + 5 * 5 },
+      ...run,
+      faults: { ...run.faults, loss },
+      streamTimeout: timeout * SECOND,
+      quiet: 30 + timeout + 5 * 5,
     })),
   );
 });

@@ -219,8 +219,14 @@ export default {
     node.setTimer(wait, 'join');
     node.setTimer(wait + node.random() * node.parameters.shuffleInterval, 'shuffle');
     return {
-      ...{ active: [], passive: [], candidates: [], offered: [] },
-      ...{ asked: undefined, requests: 0, repairs: 0, contact: node.contact() },
+      active: [],
+      passive: [],
+      candidates: [],
+      offered: [],
+      asked: undefined,
+      requests: 0,
+      repairs: 0,
+      contact: node.contact(),
     };
   },
 

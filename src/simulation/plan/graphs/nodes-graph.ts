@@ -203,6 +203,8 @@ function make({ nodes, peers, isListed }: NodesShape, seed: number): GraphSource
     graph: { nodeCount: nodes, edgeCount: 0, ...rows, numbers: null, labels: null },
     graphType: 'complete',
     isComplete: true,
-    ...{ properties: { nodeCount: nodes }, adjacencyText: null, warnings: [] },
+    properties: { nodeCount: nodes },
+    adjacencyText: null,
+    warnings: [],
   };
 }

@@ -50,8 +50,14 @@ test('translates the faults that exist only in time', () => {
   const between = { kind: 'exponential', mean: 60e6 };
   assert.equal(outages, [
     {
-      ...{ nodes: some, first: between, down: fixed(2e6), up: between },
-      ...{ forgets: false, isPause: true, from: 0, until: 300e6 },
+      nodes: some,
+      first: between,
+      down: fixed(2e6),
+      up: between,
+      forgets: false,
+      isPause: true,
+      from: 0,
+      until: 300e6,
     },
     { nodes: some, first: fixed(1e6), down: fixed(3e6), up: fixed(Infinity), forgets: true },
   ]);
@@ -62,8 +68,11 @@ test('translates the faults that exist only in time', () => {
 test('faultTimes has every time of every fault, and the moment of the last join', () => {
   const [one, span, mean] = [{ count: 1 }, { from: '1s', until: '2s' }, { mean: '3s' }];
   const spec = faultSpec.parse({
-    ...{ crash: { at: '1s', recover: '3s' }, churn: { session: mean, pause: mean } },
-    ...{ partition: span, restart: span, slow: { delay: '3s', ...span } },
+    crash: { at: '1s', recover: '3s' },
+    churn: { session: mean, pause: mean },
+    partition: span,
+    restart: span,
+    slow: { delay: '3s', ...span },
     pause: { length: '3s', every: '3s', ...span },
     join: { ...one, at: '1s', over: '1s' },
   });

@@ -41,14 +41,23 @@ export function faultTimes({
 }: FaultSpec = {}) {
   const lastJoin = join?.over && amountText(parseTime(join.at) + parseTime(join.over), 'duration');
   const all = {
-    ...{ 'crash.at': crash?.at, 'crash.recover': crash?.recover },
-    ...{ 'churn.session.mean': churn?.session.mean, 'churn.pause.mean': churn?.pause.mean },
-    ...{ 'partition.from': partition?.from, 'partition.until': partition?.until },
-    ...{ 'pause.from': pause?.from, 'pause.until': pause?.until },
-    ...{ 'pause.length': pause?.length, 'pause.every': pause?.every },
-    ...{ 'restart.from': restart?.from, 'restart.until': restart?.until },
-    ...{ 'slow.delay': slow?.delay, 'slow.from': slow?.from, 'slow.until': slow?.until },
-    ...{ 'join.at': join?.at, 'join.over': lastJoin },
+    'crash.at': crash?.at,
+    'crash.recover': crash?.recover,
+    'churn.session.mean': churn?.session.mean,
+    'churn.pause.mean': churn?.pause.mean,
+    'partition.from': partition?.from,
+    'partition.until': partition?.until,
+    'pause.from': pause?.from,
+    'pause.until': pause?.until,
+    'pause.length': pause?.length,
+    'pause.every': pause?.every,
+    'restart.from': restart?.from,
+    'restart.until': restart?.until,
+    'slow.delay': slow?.delay,
+    'slow.from': slow?.from,
+    'slow.until': slow?.until,
+    'join.at': join?.at,
+    'join.over': lastJoin,
   };
   return Object.entries(all).flatMap(([path, value]) =>
     value === undefined
@@ -96,7 +105,8 @@ export function resolveFaults(
     ...(slow && {
       slow: {
         nodes: resolveSelection(source, slow, 'faults.slow', false),
-        ...{ delay: parseTime(slow.delay), ...resolveSpan(slow, 'faults.slow') },
+        delay: parseTime(slow.delay),
+        ...resolveSpan(slow, 'faults.slow'),
       },
     }),
     ...(join && { join: resolveJoin(source, join) }),
@@ -168,8 +178,12 @@ function resolvePause(source: Selectable, pause: NonNullable<FaultSpec['pause']>
   const between: Duration = { kind: 'exponential', mean: parseTime(every) };
   return {
     nodes: resolveSelection(source, pause, field, false),
-    ...{ first: between, down: { kind: 'fixed', rounds: parseTime(length) }, up: between },
-    ...{ forgets: false, isPause: true, from: span.from },
+    first: between,
+    down: { kind: 'fixed', rounds: parseTime(length) },
+    up: between,
+    forgets: false,
+    isPause: true,
+    from: span.from,
     ...(until !== undefined && { until: span.until }),
   };
 }

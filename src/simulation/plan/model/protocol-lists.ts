@@ -179,7 +179,8 @@ function withBroadcastDefaults(spec: SimulationSpec, overriding: Fields): Simula
 }
 
 function settingOf(field: string): Setting | undefined {
-  return Object(SETTINGS)[field];
+  const settings: Readonly<Record<string, Setting>> = SETTINGS;
+  return settings[field];
 }
 
 /** Checks whether a setting's value applies to a protocol in a timed simulation. */

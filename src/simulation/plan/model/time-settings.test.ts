@@ -54,9 +54,13 @@ test('a broadcast has the stated defaults, in microseconds and bytes', async () 
     workload: {
       kind: 'broadcast',
       protocol: { name: 'flood', file: null, sha256: null },
-      ...{ parameters: {}, items: 20, interval: 3e6 },
+      parameters: {},
+      items: 20,
+      interval: 3e6,
     },
-    ...{ itemBytes: 200, warmUp: 0, duration: 70e6 },
+    itemBytes: 200,
+    warmUp: 0,
+    duration: 70e6,
   });
   assert.equal([start, behavior], [{ kind: 'source', source: 'random' }, undefined]);
   assert.is((await plan({ protocol: 'gossipsub' })).spec.warmUp, '90s');
@@ -81,9 +85,18 @@ test('equal amounts and stated defaults give one id, and a planned spec plans as
   const same = { latency: '0.05s..50000us', jitter: 0, itemSize: '0.2kB', warmUp: '1.5min' };
   assert.is((await plan({ protocol: 'gossipsub', ...same })).id, one.id);
   const others = [
-    ...[{ latency: '51ms' }, { jitter: '1ms' }, { upload: '1Mbit' }, { streams: 'reliable' }],
-    ...[{ streamTimeout: '1s' }, { items: 2 }, { itemSize: '1B' }, { itemInterval: '1s' }],
-    ...[{ warmUp: '1s' }, { duration: '99s' }, { preset: 'ethereum' }, { parameters: { d: 5 } }],
+    { latency: '51ms' },
+    { jitter: '1ms' },
+    { upload: '1Mbit' },
+    { streams: 'reliable' },
+    { streamTimeout: '1s' },
+    { items: 2 },
+    { itemSize: '1B' },
+    { itemInterval: '1s' },
+    { warmUp: '1s' },
+    { duration: '99s' },
+    { preset: 'ethereum' },
+    { parameters: { d: 5 } },
     { source: '1,2' },
     { streams: 'quic' },
     { streams: 'retransmitted' },
@@ -177,10 +190,24 @@ test('a setup in time passes its schema, and gets its protocol back', async () =
 
 test('each setting is refused by name wherever it has no meaning', async () => {
   const values = {
-    ...{ randomInitialization: true, visualize: true, aggregate: 'maximum', fanOut: 2 },
-    ...{ interest: {}, tolerance: 0.1, schedule: 'asynchronous', sources: 2, redraw: 'run' },
-    ...{ clock: { rate: 'degree' }, until: { fixed: 3 }, maxRounds: 9, peers: 4, items: 2 },
-    ...{ upload: '1Mbit', streams: 'reliable', itemSize: '1B', preset: 'default' },
+    randomInitialization: true,
+    visualize: true,
+    aggregate: 'maximum',
+    fanOut: 2,
+    interest: {},
+    tolerance: 0.1,
+    schedule: 'asynchronous',
+    sources: 2,
+    redraw: 'run',
+    clock: { rate: 'degree' },
+    until: { fixed: 3 },
+    maxRounds: 9,
+    peers: 4,
+    items: 2,
+    upload: '1Mbit',
+    streams: 'reliable',
+    itemSize: '1B',
+    preset: 'default',
     uplink: 'fifo',
     roundTrip: true,
     latencyUnit: 's',

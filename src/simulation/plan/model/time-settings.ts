@@ -4,6 +4,7 @@
  */
 
 import { inputError, toFlag } from '../../../base/errors/index.ts';
+import { toRecord } from '../../../base/schema/record.ts';
 import { amountText, durationText, microseconds, parseAmount } from '../../../base/schema/units.ts';
 import { TIMED_ONLY_FAULTS } from '../../../model/faults/fault-spec.ts';
 import type { LoadedProtocol, TimedProtocol } from '../../../model/protocols/index.ts';
@@ -152,7 +153,8 @@ function describeInapplicableSetting(
  */
 function checkFaultUnits({ faults }: SimulationSpec, mode: Mode): void {
   for (const path of mode === 'rounds' ? TIMED_ONLY_FAULTS : []) {
-    if (path.reduce((fields, name) => Object(fields)[name], faults) === undefined) continue;
+    if (path.reduce<unknown>((fields, name) => toRecord(fields)[name], faults) === undefined)
+      continue;
     const field = `faults.${path.join('.')}`;
     throw specError(
       field,
@@ -197,7 +199,8 @@ function resolveBroadcastSettings(
   }
   if (isMembership(loaded.protocol)) rejectEdgeSettings(spec, name);
   return {
-    ...{ start: 'source', ...resolveWorkload(spec, loaded, resolveProtocolDefaults(loaded, spec)) },
+    start: 'source',
+    ...resolveWorkload(spec, loaded, resolveProtocolDefaults(loaded, spec)),
     latency: spec.latency ?? (spec.live ? '0ms' : DEFAULT_LATENCY),
   };
 }
@@ -236,7 +239,10 @@ function resolveExchangeSettings(spec: SimulationSpec): Partial<SimulationSpec> 
   );
   const hasSource = (spec.source ?? spec.sources) !== undefined;
   return {
-    ...{ latency, period, warmUp, duration: spec.duration ?? durationText(limit) },
+    latency,
+    period,
+    warmUp,
+    duration: spec.duration ?? durationText(limit),
     ...(spec.start === undefined && hasSource && { start: 'source' }),
   };
 }

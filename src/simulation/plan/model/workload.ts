@@ -59,9 +59,10 @@ const defaultsShape = z.strictObject(
 /** Returns the maximum of each field. An absent field counts as the global default. */
 export function maxDefaults(all: readonly TimedDefaults[]): TimedDefaults {
   const fields = ['items', 'itemBytes', 'streamTimeout', 'warmUp', 'afterFaults'] as const;
+  const fallback: TimedDefaults = DEFAULTS;
   return Object.fromEntries(
     fields.flatMap((field) => {
-      const values = all.flatMap((defaults) => defaults[field] ?? Object(DEFAULTS)[field] ?? []);
+      const values = all.flatMap((defaults) => defaults[field] ?? fallback[field] ?? []);
       return values.length === 0 ? [] : [[field, values.reduce((a, b) => Math.max(a, b))]];
     }),
   );
@@ -168,7 +169,9 @@ export function resolveWorkload(
     );
   }
   return {
-    ...{ items, itemSize, duration: durationText(duration) },
+    items,
+    itemSize,
+    duration: durationText(duration),
     ...(items === 0 ? { source: undefined, itemInterval: undefined } : { itemInterval }),
     streamTimeout: spec.streamTimeout ?? durationText(merged.streamTimeout * 1000),
     warmUp:

@@ -32,9 +32,22 @@ const hash = (text: string) => createHash('sha256').update(text).digest('hex').s
 async function trace(schedule: string, aggregate: string): Promise<Record<string, Trace>> {
   return inFolder({}, async (folder) => {
     const { code, stderr } = await gossip(
-      ...['run', KARATE, '--seed', '42', '--repetitions', '3'],
-      ...['--algorithm', ALGORITHMS.join(','), '--favor', 'outside', '--schedule', schedule],
-      ...['--aggregate', aggregate, '--results', folder],
+      'run',
+      KARATE,
+      '--seed',
+      '42',
+      '--repetitions',
+      '3',
+      '--algorithm',
+      ALGORITHMS.join(','),
+      '--favor',
+      'outside',
+      '--schedule',
+      schedule,
+      '--aggregate',
+      aggregate,
+      '--results',
+      folder,
     );
     assert.is(code, 0, stderr);
     const files = Object.entries(filesBelow(folder));

@@ -3,8 +3,10 @@
  * event in which it was sent or set, so that a delivery can be traced back to its origin. Times are microseconds since
  * the nodes started.
  */
+
 import type { MessageInitShape } from '@bufbuild/protobuf';
 import { type RecordedStepSchema, StepKind } from '../../../../base/gen/gossip/v1/recording_pb.ts';
+import { toRecord } from '../../../../base/schema/record.ts';
 import type { Instrument } from '../../../../engine/events/driver.ts';
 import type { TracedMessage } from '../../../../engine/events/measurements.ts';
 import type { RunContext } from '../../../../engine/events/post.ts';
@@ -65,11 +67,16 @@ export function followCauses(recorder: Recorder): Instrument {
 
     function nodeFor(node: Node): Node {
       const post = (send: Node['send']) => (to: number, value: unknown, bytes: number) => {
-        const { kind } = Object(value);
+        const { kind }: { kind?: string } = toRecord(value);
         const name = protocol.kinds ? (kind ?? kinds[0]) : kinds[0];
         const message = { to, left: 0, index: -1, isDialed: false };
         inFlight.set(++lastCauseId, {
-          ...{ before: before(), begin: now, node: node.id, name, due: 0, message },
+          before: before(),
+          begin: now,
+          node: node.id,
+          name,
+          due: 0,
+          message,
         });
         send(to, { kind, cause: lastCauseId, value } satisfies Envelope, bytes);
       };

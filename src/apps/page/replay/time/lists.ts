@@ -63,9 +63,12 @@ export function createMessages(begin: number): Messages {
     until(end, ms) {
       const truncate = upTo(lefts, end);
       return {
-        ...{ senders: truncate(senders), receivers: truncate(receivers) },
-        ...{ kinds: truncate(kinds), fates: truncate(fates) as MessageFate[] },
-        ...{ left: truncate(lefts).map(ms), arrived: truncate(arrivals).map(ms) },
+        senders: truncate(senders),
+        receivers: truncate(receivers),
+        kinds: truncate(kinds),
+        fates: truncate(fates) as MessageFate[],
+        left: truncate(lefts).map(ms),
+        arrived: truncate(arrivals).map(ms),
         cutAt: cutAt < end ? ms(cutAt) : undefined,
       };
     },
@@ -98,8 +101,11 @@ export function createChanges(): Changes {
     until(end, ms) {
       const truncate = upTo(times, end);
       return {
-        ...{ times: truncate(times).map(ms), nodes: truncate(nodes), peers: truncate(peers) },
-        ...{ values: truncate(values), cutAt: cutAt < end ? ms(cutAt) : undefined },
+        times: truncate(times).map(ms),
+        nodes: truncate(nodes),
+        peers: truncate(peers),
+        values: truncate(values),
+        cutAt: cutAt < end ? ms(cutAt) : undefined,
       };
     },
   };
@@ -150,7 +156,8 @@ export function createEdges(nodeCount: number, begin: number): Edges {
   }
 
   return {
-    ...{ changes, updateEdges },
+    changes,
+    updateEdges,
     beginEdges(time, peersOf) {
       if (time < begin || known.length > 0) return;
       for (let node = 0; node < nodeCount; node++) {

@@ -80,7 +80,9 @@ export function createRecorder(
   const copies = createCopies(faults, item, messages);
 
   return {
-    ...{ ...edges, messages, explainBy: copies.explainBy },
+    ...edges,
+    messages,
+    explainBy: copies.explainBy,
     meters: { ...copies.meters, createViews: beliefs?.createViews ?? createViews },
     followsHops: (now) => item > 0 && now >= begin,
     end(now, isOver) {
@@ -96,7 +98,11 @@ export function createRecorder(
       const end = Math.max(first, Math.min(now, first + wanted));
       const joiners = Array.from(faults.goneAt.keys()).filter((node) => !faults.isFounder(node));
       return create(RecordingSchema, {
-        ...{ items, item, edgesName, begin: (first - warmUp) / 1000, length: ms(end) },
+        items,
+        item,
+        edgesName,
+        begin: (first - warmUp) / 1000,
+        length: ms(end),
         messages: messages.until(end, ms),
         hops: copies.hops.map((hop) => ({ ...hop, time: ms(hop.time) })),
         duplicates: copies.duplicates.map(ms),
@@ -244,7 +250,8 @@ function createCopies(faults: TimedFaults, followed: number, messages: Messages)
   };
 
   return {
-    ...{ hops, duplicates },
+    hops,
+    duplicates,
     meters: {
       createDeliveries: createRecordingDeliveries,
       createAgreement: createRecordingAgreement,

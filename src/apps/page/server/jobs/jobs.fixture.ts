@@ -48,7 +48,10 @@ export function openJobs(
     router.service(SimulationService, jobHandlers(jobs)),
   );
   return {
-    ...{ client: createClient(SimulationService, transport), jobs, results, notices },
+    client: createClient(SimulationService, transport),
+    jobs,
+    results,
+    notices,
     async end() {
       await jobs.stop();
       rmSync(folder, { recursive: true });

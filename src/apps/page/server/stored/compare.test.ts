@@ -139,7 +139,8 @@ test('explains why runs cannot be compared', () =>
     for (const [expected, asked] of cases) {
       const { plan } = await playInto(storage, 'default_memory', asked);
       const contestants = [first.plan, plan].map(({ folder, graphs }) => ({
-        ...{ folder, graph: graphs[0].source.name },
+        folder,
+        graph: graphs[0].source.name,
       }));
       const answer = await reader(storage).compareSimulations({ contestants });
       const [, { unpaired, speedUp, quartiles, converged }] = answer.contestants;

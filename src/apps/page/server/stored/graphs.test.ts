@@ -143,7 +143,9 @@ test('explains why a measure is undefined', () =>
     const graphs = [sourceOf('ring', ring(8))];
     const { plan } = await playInto(storage, 'default', { graphs, spec: { repetitions: 1 } });
     const call = reader(storage).getMeasure({
-      ...{ folder: plan.folder, graph: 'ring', measure: 'hubScore' },
+      folder: plan.folder,
+      graph: 'ring',
+      measure: 'hubScore',
     });
     assert.match(await refused(call, Code.InvalidArgument), /hub score is not defined .*bipartite/);
   }));
@@ -162,7 +164,10 @@ test('returns the original graph for new simulations', () =>
   inResults(async (storage) => {
     const { plan } = await playInto(storage, 'default', { spec: { repetitions: 1 } });
     const reading = openStoredReader({
-      ...{ storage, strategies: openStrategies(), graphs: new Map(), notice: () => {} },
+      storage,
+      strategies: openStrategies(),
+      graphs: new Map(),
+      notice: () => {},
       ended: () => 0,
       signal: new AbortController().signal,
     });

@@ -16,16 +16,36 @@ const SECRET = 'a secret that is elsewhere';
 
 /** Invalid names of folders and graphs. */
 const HOSTILE = [
-  ...['', '.', '..', '/', '//', '../', '../secret', '..\\secret', 'a/../../secret', '/etc/passwd'],
-  ...['C:\\', 'a\0b', '\0', 'a/b', 'a//b', './a', '\\\\server\\share', '%2e%2e%2fsecret', '~'],
-  ...[
-    '<script>alert(1)</script>',
-    '"><img src=x onerror=alert(1)>',
-    '\u001b[2J',
-    '\u009b2J',
-    '\u202egpj',
-  ],
-  ...['a'.repeat(256), 'ä'.repeat(255), 'x'.repeat(60_000), '__proto__', 'constructor', 'con'],
+  '',
+  '.',
+  '..',
+  '/',
+  '//',
+  '../',
+  '../secret',
+  '..\\secret',
+  'a/../../secret',
+  '/etc/passwd',
+  'C:\\',
+  'a\0b',
+  '\0',
+  'a/b',
+  'a//b',
+  './a',
+  '\\\\server\\share',
+  '%2e%2e%2fsecret',
+  '~',
+  '<script>alert(1)</script>',
+  '"><img src=x onerror=alert(1)>',
+  '\u001b[2J',
+  '\u009b2J',
+  '\u202egpj',
+  'a'.repeat(256),
+  'ä'.repeat(255),
+  'x'.repeat(60_000),
+  '__proto__',
+  'constructor',
+  'con',
 ];
 
 /** Returns all calls with a folder and a graph. */
@@ -117,7 +137,9 @@ test('rejects paths in names of a manifest', async () => {
     const renamed = memoryStorage(objects);
     const { getValues, getNode, getExchanges } = calls(renamed.storage, folder, 'a');
     await allRefused({ getValues, getNode, getExchanges }, '/etc/passwd', [
-      ...[Code.InvalidArgument, Code.NotFound, Code.FailedPrecondition],
+      Code.InvalidArgument,
+      Code.NotFound,
+      Code.FailedPrecondition,
     ]);
     for (const key of [...read, ...renamed.read]) assert.not(key.startsWith('secret'), key);
   }
@@ -129,9 +151,21 @@ test('rejects invalid tokens and page sizes', async () => {
   const json = (value: unknown) => Buffer.from(JSON.stringify(value)).toString('base64url');
   const { nextPageToken } = await client.listRuns({ folder, pageSize: 2 });
   for (const pageToken of [
-    ...['x', '../..', '<script>', '\0', 'A'.repeat(100_000), json(null), json({}), json([])],
-    ...[json(['a', 'b']), json([1]), json(['a', 1]), json(['a', -1, 1e99]), json([['a']])],
-    ...[Buffer.from('[').toString('base64url'), Buffer.from([255, 254]).toString('base64url')],
+    'x',
+    '../..',
+    '<script>',
+    '\0',
+    'A'.repeat(100_000),
+    json(null),
+    json({}),
+    json([]),
+    json(['a', 'b']),
+    json([1]),
+    json(['a', 1]),
+    json(['a', -1, 1e99]),
+    json([['a']]),
+    Buffer.from('[').toString('base64url'),
+    Buffer.from([255, 254]).toString('base64url'),
   ]) {
     assert.match(
       await refused(client.listRuns({ folder, pageToken }), Code.InvalidArgument),

@@ -63,7 +63,7 @@ function specSchema(): string {
   }
   for (const path of TIMED_ONLY_FAULTS) {
     const field = ['faults', ...path].reduce(
-      (parent, name) => Object(parent.properties![name]),
+      (parent, name) => parent.properties![name] as typeof schema,
       schema,
     );
     Object.assign(field, { 'x-in-time': true });

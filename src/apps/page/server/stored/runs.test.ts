@@ -41,8 +41,13 @@ async function storedValues(storage: Storage, key: string): Promise<number[][]> 
 }
 
 const placeOf = (folder: string, executions: number, execution: number, run: number) => ({
-  ...{ simulation: 'club-weighted-factor-memory', folder, graph: 'karate' },
-  ...{ execution, executions, run, repetitions: 6 },
+  simulation: 'club-weighted-factor-memory',
+  folder,
+  graph: 'karate',
+  execution,
+  executions,
+  run,
+  repetitions: 6,
 });
 
 test('plays a run again with the same rounds as stored', () =>
@@ -83,7 +88,10 @@ test('plays a run on one of several graphs with a strategy that needs measures',
     const { plan } = await playInto(storage, 'betweenness_community_probabilities', { graphs });
     const place = { folder: plan.folder, graph: 'other', execution: 1, run: 2 };
     const key = historyKey({
-      ...{ simulation: plan.name, executions: 1, repetitions: 6, ...place },
+      simulation: plan.name,
+      executions: 1,
+      repetitions: 6,
+      ...place,
     });
     const stored = await storedValues(storage, key);
     assert.equal(await valuesByRound(reader(storage), place, stored.length - 1), stored);
@@ -172,9 +180,20 @@ test('rejects invalid histories', async () => {
   const values = Array.from({ length: 10 }, (_, node) => node);
   const round = (nodes: unknown, round_num = 0) => JSON.stringify([{ round_num, nodes }]);
   for (const text of [
-    ...['', '<script>', '[]', '{}', '[1]', 'null', '[{"round_num":0}]'],
-    ...[round({ ...values }, 1), round({ ...values, 3: '1' }), round({ ...values, 3: null })],
-    ...[round({ 0: 1 }), round({ 0: null }), round({ x: 1 }), round([1, 2])],
+    '',
+    '<script>',
+    '[]',
+    '{}',
+    '[1]',
+    'null',
+    '[{"round_num":0}]',
+    round({ ...values }, 1),
+    round({ ...values, 3: '1' }),
+    round({ ...values, 3: null }),
+    round({ 0: 1 }),
+    round({ 0: null }),
+    round({ x: 1 }),
+    round([1, 2]),
   ]) {
     const objects = { ...publishedObjects(PUBLISHED, 1), [key]: text };
     // The tests' other runs are folded into one.

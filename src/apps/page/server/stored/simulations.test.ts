@@ -19,7 +19,11 @@ const PUBLISHED = 'sim-wf-18946627-0e7d-45dd-8abb-66cb11d4e211';
 function told(row: SummaryRow, graph: string, execution: number) {
   const { interval } = row;
   return {
-    ...{ graph, execution, runs: row.runs, converged: row.converged, cutOff: row.cutOff ?? 0 },
+    graph,
+    execution,
+    runs: row.runs,
+    converged: row.converged,
+    cutOff: row.cutOff ?? 0,
     messages: row.messages ?? undefined,
     mean: row.meanRounds ?? undefined,
     interval: interval === null ? undefined : { low: interval.low, high: interval.high },
@@ -173,7 +177,8 @@ test('an invalid manifest does not affect other simulations', async () => {
     'x-id': JSON.stringify({ ...manifest, id: '../..' }),
     'x-when': JSON.stringify({ ...manifest, timestamp: '\u0000' }),
     'x-odd': JSON.stringify({
-      ...{ ...manifest, seed: 2 ** 53 - 1 },
+      ...manifest,
+      seed: 2 ** 53 - 1,
       spec: { ...manifest.spec, repetitions: 1e6 },
       executions: Array.from({ length: 5000 }, () => ({ 'a\ud800': 1 })),
       graphs: [{ ...manifest.graphs[0], nodes: -5, edges: 2 ** 50 }],

@@ -53,14 +53,18 @@ export function getTimedSimulation(find: FindSimulation, loadRows: LoadRows) {
         const execution = index + 1;
         const runs = groups.get(`${execution} ${graph}`) ?? [];
         return {
-          ...{ graph: wellFormed(graph), execution, nodes: uint32(nodes), runs: runs.length },
+          graph: wellFormed(graph),
+          execution,
+          nodes: uint32(nodes),
+          runs: runs.length,
           fields: fieldsMessage(simulation, { graph, execution }),
           ...(runs.length > 0 && estimatesMessage(buildSamples(simulation, null, runs)[0])),
         };
       }),
     );
     return {
-      ...{ simulation: simulationMessage(simulation), summaries },
+      simulation: simulationMessage(simulation),
+      summaries,
       repetitions: uint32(manifest.spec.repetitions),
       isLive: timedKindOf(manifest)!.isLive,
     };

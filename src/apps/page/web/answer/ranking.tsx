@@ -51,7 +51,13 @@ export function Ranking({
       </thead>
       <tbody>
         {all.map((shown) => (
-          <Row key={shown.key} shown={shown} span={span} {...{ hasColors, hasSpeedUps }} />
+          <Row
+            key={shown.key}
+            shown={shown}
+            span={span}
+            hasColors={hasColors}
+            hasSpeedUps={hasSpeedUps}
+          />
         ))}
       </tbody>
       {/* Screen readers get the intervals as numbers. */}

@@ -51,8 +51,11 @@ export function useExecutions(
         if (answer.status === 'rejected') return [];
         const about = answer.value;
         return about.summaries.map((summary) => ({
-          ...{ ...about.simulation!, about, summary },
-          ...{ fields: summary.fields, graphs: [summary.graph] },
+          ...about.simulation!,
+          about,
+          summary,
+          fields: summary.fields,
+          graphs: [summary.graph],
         }));
       });
     },

@@ -22,7 +22,7 @@ import {
   RunSchema,
   type SimulationService,
 } from '../../../../base/gen/gossip/v1/simulation_pb.ts';
-import { graphFromEdges } from '../../../../graph/index.ts';
+import { type Graph, graphFromEdges } from '../../../../graph/index.ts';
 import { OUTCOMES } from '../../../../simulation/record/outcomes.ts';
 import { createReplay, type OpenedRun, openReplay, runHandlers } from '../../replay/index.ts';
 import { outcomeIn } from '../../run-outcomes.ts';
@@ -73,19 +73,14 @@ export function exportedHandlers(
 
   async function open(place: RunPlace): Promise<OpenedRun> {
     const exportedExecution = findExecution(place);
-    const { names, sources, targets }: GraphPicture = pictures[exportedExecution.on];
-    const graph = graphFromEdges(
-      names.length,
-      Uint32Array.from(sources),
-      Uint32Array.from(targets),
-    );
-    const host = await deserializeSetup(exportedExecution.setup, graph);
+    const picture = pictures[exportedExecution.on];
+    const host = await deserializeSetup(exportedExecution.setup, toGraph(picture));
     const replay = createReplay({ host, maxRounds: exportedExecution.maxRounds }, place.run);
     const row = findSimulation(place.folder).runs.find(
       ({ graph, execution, run }) =>
         graph === place.graph && execution === place.execution && run === place.run,
     );
-    return openReplay(replay, names, row?.rounds ?? null);
+    return openReplay(replay, picture.names, row?.rounds ?? null);
   }
 
   function findCandidateIndex({ folder, graph, execution }: Contestant): number {
@@ -186,6 +181,10 @@ export function exportedHandlers(
       throw new ConnectError('an exported page cannot start simulations', Code.PermissionDenied);
     },
   };
+}
+
+function toGraph({ names, sources, targets }: GraphPicture): Graph {
+  return graphFromEdges(names.length, Uint32Array.from(sources), Uint32Array.from(targets));
 }
 
 /** Implements GetTrend. The response has no figure, because an exported page does not include the code that draws it. */

@@ -23,7 +23,11 @@ export function Figure({ game, communities = false }: FigureProps) {
   const { picture, places } = usePicture(game.graphKey, 'graph');
   const exact = game.graph.names.length <= 1000;
   const placed = (side: number): HistoryPlace => ({
-    ...{ folder: game.key, graph: 'graph', execution: side + 1, run: 1, exact },
+    folder: game.key,
+    graph: 'graph',
+    execution: side + 1,
+    run: 1,
+    exact,
   });
   const sides = game.sides.map((_, side) => placed(side));
   const histories = useHistories(sides);
@@ -49,7 +53,11 @@ export function Figure({ game, communities = false }: FigureProps) {
   const { track, beside } = pair;
   if (picture === undefined || track === null) return <p class="quiet waiting">Simulating…</p>;
   const view = {
-    ...{ picture, places, selected, link, onSelect: select },
+    picture,
+    places,
+    selected,
+    link,
+    onSelect: select,
     communities: communities ? game.graph.communities : null,
   };
   return (

@@ -27,7 +27,7 @@ function RoundLessonView({ lesson }: { lesson: Lesson }) {
   const { game, problem, isPlaying } = useExperiment(lesson.variants[chosen].choices);
   return (
     <div class="lesson">
-      <Article {...{ lesson, chosen, choose }} text={lesson.text}>
+      <Article lesson={lesson} chosen={chosen} choose={choose} text={lesson.text}>
         <p class="result" role="status" aria-busy={isPlaying}>
           {game === null ? 'Simulating…' : lesson.result(game)}
         </p>
@@ -48,7 +48,7 @@ function TimedLessonView({ lesson }: { lesson: TimedLesson }) {
   const text = lesson.paragraphs.map((paragraph) => <p key={paragraph}>{paragraph}</p>);
   return (
     <div class="lesson">
-      <Article {...{ lesson, chosen, choose, text }}>
+      <Article lesson={lesson} chosen={chosen} choose={choose} text={text}>
         <p class="result" role="status" aria-busy={!isOver}>
           {headline ?? 'Simulating…'}
         </p>

@@ -24,7 +24,9 @@ const plain = (graph: GraphChoices, label = 'any neighbor'): ExperimentChoices =
   sides: [{ label, options: RUMOR }],
 });
 const regular = (nodeCount: number, degree: number): GraphChoices => ({
-  ...{ family: 'random-regular', parameters: { nodeCount, degree }, seed: 1 },
+  family: 'random-regular',
+  parameters: { nodeCount, degree },
+  seed: 1,
 });
 const villages = (between: number): GraphChoices => ({
   family: 'simple-popularity',
@@ -87,7 +89,9 @@ export const ROUND_LESSONS: readonly Lesson[] = [
       {
         label: 'With hubs',
         choices: plain({
-          ...{ family: 'barabasi-albert', parameters: { nodeCount: 200, newEdges: 2 }, seed: 1 },
+          family: 'barabasi-albert',
+          parameters: { nodeCount: 200, newEdges: 2 },
+          seed: 1,
         }),
       },
       { label: 'Without hubs', choices: plain(regular(200, 4)) },

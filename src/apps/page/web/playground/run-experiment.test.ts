@@ -40,13 +40,18 @@ test('50 random games have the rows of gossip run', async () => {
     const request = { ...graph, connect: 'edges' } as const;
     const name = 'playground';
     const source = toGraphSource(request, generate(request), {
-      ...{ name, labels: {}, valueList: null, file: name },
+      name,
+      labels: {},
+      valueList: null,
+      file: name,
     });
     const { planned, problems } = await planResources({
       resources: { graphs: [source], simulations: [plainSimulation(name, 'test')] },
       strategies: openStrategies(),
       overrides: {
-        ...{ algorithms: [algorithm], fields: options, parameters: {} },
+        algorithms: [algorithm],
+        fields: options,
+        parameters: {},
         written: (field) => field,
       },
     });

@@ -30,7 +30,10 @@ export async function runExperiment({
     throw inputError(`the playground supports graphs with up to ${MAX_NODES} nodes`);
   }
   const source = toGraphSource(request, made, {
-    ...{ name: 'playground', labels: {}, valueList: null, file: 'playground' },
+    name: 'playground',
+    labels: {},
+    valueList: null,
+    file: 'playground',
   });
   const results: SideResult[] = [];
   let seed = 0;

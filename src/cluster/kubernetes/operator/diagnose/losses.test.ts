@@ -30,7 +30,10 @@ function playing() {
     pod(index: number, status: object, name = `p${++pods}`, more: object = {}) {
       const { uid } = cluster.find(JOB, 'j').metadata ?? {};
       const metadata = {
-        ...{ name, namespace: 'n', labels: { [NAME]: 'j' }, annotations: { [INDEX]: `${index}` } },
+        name,
+        namespace: 'n',
+        labels: { [NAME]: 'j' },
+        annotations: { [INDEX]: `${index}` },
         creationTimestamp: new Date(pods * 1000).toISOString(),
         ownerReferences: [{ uid }],
         ...more,

@@ -125,7 +125,9 @@ function mounting(conditions: readonly object[], ready = 0) {
     status: { phase: 'Pending', startTime: TIME, conditions },
   } as object);
   cluster.put(EVENT, {
-    ...{ metadata: { name: 'e', namespace: 'n' }, reason: 'FailedMount', firstTimestamp: TIME },
+    metadata: { name: 'e', namespace: 'n' },
+    reason: 'FailedMount',
+    firstTimestamp: TIME,
     message: 'configmap "c" not found',
   } as object);
   return findObstacle(cluster, [job, job, undefined]);
@@ -145,8 +147,11 @@ test('ignores Events from before a Job was resumed', async () => {
   const cluster = clusterFixture();
   const time = (seconds: number) => new Date(Date.parse(TIME) + seconds * 1000).toISOString();
   cluster.put(EVENT, {
-    ...{ metadata: { name: 'e', namespace: 'n' }, reason: 'FailedCreate' },
-    ...{ message: 'forbidden: a policy', firstTimestamp: time(0), lastTimestamp: time(5) },
+    metadata: { name: 'e', namespace: 'n' },
+    reason: 'FailedCreate',
+    message: 'forbidden: a policy',
+    firstTimestamp: time(0),
+    lastTimestamp: time(5),
   } as object);
   const resumed = (seconds: number) =>
     ({

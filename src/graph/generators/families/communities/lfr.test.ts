@@ -61,8 +61,12 @@ test('rejects impossible parameters and suggests changes', () => {
     // One of the two communities has more edge ends than the other.
     [
       {
-        ...{ nodeCount: 300, averageDegree: 140, maximumDegree: 150, mixing: 1 },
-        ...{ minimumCommunitySize: 149, maximumCommunitySize: 151 },
+        nodeCount: 300,
+        averageDegree: 140,
+        maximumDegree: 150,
+        mixing: 1,
+        minimumCommunitySize: 149,
+        maximumCommunitySize: 151,
       },
       /no graph was found in 10 tries: some edges between communities could not be placed: lower mixing/,
     ],

@@ -47,8 +47,11 @@ test("simple-popularity: estimates an upper bound of a graph's size", () => {
     [2, 0.5, 0, false],
   ] as const) {
     const parameters = {
-      ...{ nodeCount: 200, communityCount, equalSizedCommunities },
-      ...{ probabilityIntraCommunityEdge: inside, probabilityInterCommunityEdge: between },
+      nodeCount: 200,
+      communityCount,
+      equalSizedCommunities,
+      probabilityIntraCommunityEdge: inside,
+      probabilityInterCommunityEdge: between,
     };
     const { edgeCount } = simple.make(parameters, deriveKey([1])).graph;
     const { edges } = simple.sizeOf(parameters);

@@ -151,8 +151,13 @@ export const SETTINGS = {
     lan: {},
     wan: WAN,
     local: {
-      ...{ probeTimeout: 200, indirectChecks: 1, gossipInterval: 100, retransmitMult: 2 },
-      ...{ suspicionMult: 3, pushPullInterval: 15_000, gossipToDead: 15_000 },
+      probeTimeout: 200,
+      indirectChecks: 1,
+      gossipInterval: 100,
+      retransmitMult: 2,
+      suspicionMult: 3,
+      pushPullInterval: 15_000,
+      gossipToDead: 15_000,
     },
     'consul-lan': { coordinates: true },
     // Consul fills in gossip_wan.gossip_nodes from the LAN profile (agent/config/default.go).

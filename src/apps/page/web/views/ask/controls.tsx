@@ -44,7 +44,8 @@ export function Controls({ settings, asked, onChange }: ControlsProps) {
           return (
             <div key={name} class={isCompared ? 'setting compared' : 'setting'}>
               <Control
-                {...{ setting, label }}
+                setting={setting}
+                label={label}
                 value={values[name]}
                 onChange={(value) => set(setting, value)}
               />
@@ -60,7 +61,9 @@ export function Controls({ settings, asked, onChange }: ControlsProps) {
               )}
               {isCompared && (
                 <Control
-                  {...{ setting, label: 'Compared with', value: other.value }}
+                  setting={setting}
+                  label="Compared with"
+                  value={other.value}
                   onChange={(value) => onChange({ given, other: { name, value } })}
                 />
               )}

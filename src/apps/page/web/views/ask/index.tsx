@@ -56,7 +56,8 @@ function QuestionView({ name, params }: { name: Name; params: URLSearchParams })
   const question = QUESTIONS[name];
   const { settings } = question;
   const [input, setInput] = useInUrl('ask', parseQuestionInput(settings, params), (nextInput) => ({
-    ...{ question: name, ...toUrlParams(settings, nextInput) },
+    question: name,
+    ...toUrlParams(settings, nextInput),
   }));
   const trial = createTrial(question, input);
   const { played, headline, details, basis, isOver, problem } = useAnswer(

@@ -1,4 +1,5 @@
 /** Defines the questions: their settings, and the simulations that answer them. */
+import type { UnknownRecord } from '../../../../../base/schema/record.ts';
 import { SETTINGS as SWIM } from '../../../../../model/protocols/builtin/swim/parameters.ts';
 import type { TimedOptions } from '../../../../library/options.ts';
 import { BROADCAST_CHARTS, type Chart, CRASH_CHARTS, CRASH_COMPARED } from './measures.ts';
@@ -37,28 +38,34 @@ export interface Question {
 }
 
 const nodes = (defaultValue: number): Setting => ({
-  ...{ name: 'nodes', label: 'Nodes', phrase: '# nodes', defaultValue },
+  name: 'nodes',
+  label: 'Nodes',
+  phrase: '# nodes',
+  defaultValue,
   stops: [5, 10, 20, 30, 50, 100, 200, 300, 500, 750, 1000, 1500, 2000],
 });
 const latency = (defaultValue: number): Setting => ({
-  ...{
-    name: 'latency',
-    label: 'Latency, one way',
-    phrase: 'a latency of #',
-    unit: 'ms',
-    defaultValue,
-  },
+  name: 'latency',
+  label: 'Latency, one way',
+  phrase: 'a latency of #',
+  unit: 'ms',
+  defaultValue,
   stops: [0.1, 0.5, 1, 2, 5, 10, 20, 30, 50, 75, 100, 150, 200, 300, 500],
 });
 const LOSS: Setting = {
-  ...{ name: 'loss', label: 'Lost messages', phrase: '# loss', unit: '%', defaultValue: 0 },
+  name: 'loss',
+  label: 'Lost messages',
+  phrase: '# loss',
+  unit: '%',
+  defaultValue: 0,
   stops: [0, 0.5, 1, 2, 5, 10, 15, 20, 30, 40, 50],
 };
 
 function toNetworkOptions({ nodes, latency, loss }: Values, faults?: TimedOptions['faults']) {
   const all = { ...(loss !== 0 && { loss: Number((Number(loss) / 100).toFixed(5)) }), ...faults };
   return {
-    ...{ nodes: Number(nodes), latency: `${latency}ms` },
+    nodes: Number(nodes),
+    latency: `${latency}ms`,
     ...(Object.keys(all).length > 0 && { faults: all }),
   };
 }
@@ -66,7 +73,8 @@ function toNetworkOptions({ nodes, latency, loss }: Values, faults?: TimedOption
 const PRESET_PARAMETERS = ['probeInterval', 'probeTimeout', 'suspicionMult'] as const;
 
 function presetValue(name: (typeof PRESET_PARAMETERS)[number], { preset }: Values): number {
-  return Object(SWIM.presets)[preset][name] ?? SWIM.parameters[name].default;
+  const presets: Readonly<Record<string, UnknownRecord>> = SWIM.presets;
+  return Number(presets[preset][name] ?? SWIM.parameters[name].default);
 }
 
 /**
@@ -85,31 +93,37 @@ const CRASH: Question = {
     latency(1),
     LOSS,
     {
-      ...{ name: 'preset', label: 'Preset', phrase: 'the preset #', defaultValue: 'lan' },
-      ...{
-        choices: {
-          lan: 'LAN',
-          wan: 'WAN',
-          local: 'Local',
-          'consul-lan': 'Consul LAN',
-          'consul-wan': 'Consul WAN',
-        },
-        resets: PRESET_PARAMETERS,
+      name: 'preset',
+      label: 'Preset',
+      phrase: 'the preset #',
+      defaultValue: 'lan',
+      choices: {
+        lan: 'LAN',
+        wan: 'WAN',
+        local: 'Local',
+        'consul-lan': 'Consul LAN',
+        'consul-wan': 'Consul WAN',
       },
+      resets: PRESET_PARAMETERS,
     },
     {
       ...presetSetting('probeInterval'),
-      ...{ label: 'Probe interval', phrase: 'a probe every #', unit: 'ms' },
+      label: 'Probe interval',
+      phrase: 'a probe every #',
+      unit: 'ms',
       stops: [200, 300, 500, 750, 1000, 1500, 2000, 3000, 5000, 10_000],
     },
     {
       ...presetSetting('probeTimeout'),
-      ...{ label: 'Probe timeout', phrase: 'a probe timeout of #', unit: 'ms' },
+      label: 'Probe timeout',
+      phrase: 'a probe timeout of #',
+      unit: 'ms',
       stops: [50, 100, 200, 300, 500, 750, 1000, 2000, 3000, 5000],
     },
     {
       ...presetSetting('suspicionMult'),
-      ...{ label: 'Suspicion multiplier', phrase: 'a suspicion multiplier of #' },
+      label: 'Suspicion multiplier',
+      phrase: 'a suspicion multiplier of #',
       stops: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10],
     },
   ],
@@ -137,8 +151,10 @@ const CRASH: Question = {
 };
 
 const PROTOCOLS = {
-  ...{ flood: 'flooding', gossipsub: 'gossipsub' },
-  ...{ plumtree: 'Plumtree', 'push-pull': 'push-pull' },
+  flood: 'flooding',
+  gossipsub: 'gossipsub',
+  plumtree: 'Plumtree',
+  'push-pull': 'push-pull',
 };
 
 const choosesProtocol = ({ other }: QuestionInput) => other !== undefined && other.name !== 'mesh';
@@ -146,28 +162,36 @@ const choosesProtocol = ({ other }: QuestionInput) => other !== undefined && oth
 const BROADCAST: Question = {
   settings: [
     {
-      ...{ name: 'protocol', label: 'Protocol', defaultValue: 'gossipsub' },
-      ...{ choices: PROTOCOLS, matters: choosesProtocol },
+      name: 'protocol',
+      label: 'Protocol',
+      defaultValue: 'gossipsub',
+      choices: PROTOCOLS,
+      matters: choosesProtocol,
     },
     nodes(100),
     latency(50),
     LOSS,
     {
-      ...{ name: 'size', label: 'Item size', phrase: 'items of #', unit: 'kB', defaultValue: 1 },
+      name: 'size',
+      label: 'Item size',
+      phrase: 'items of #',
+      unit: 'kB',
+      defaultValue: 1,
       stops: [0.1, 0.2, 0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1000],
     },
     {
-      ...{
-        name: 'upload',
-        label: 'Upload',
-        phrase: 'an upload of #',
-        unit: 'Mbit/s',
-        defaultValue: 100,
-      },
+      name: 'upload',
+      label: 'Upload',
+      phrase: 'an upload of #',
+      unit: 'Mbit/s',
+      defaultValue: 100,
       stops: [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 10_000],
     },
     {
-      ...{ name: 'mesh', label: 'Mesh size of gossipsub', phrase: 'a mesh of #', defaultValue: 6 },
+      name: 'mesh',
+      label: 'Mesh size of gossipsub',
+      phrase: 'a mesh of #',
+      defaultValue: 6,
       stops: [2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 14, 16],
       matters: (input) =>
         !choosesProtocol(input) || (input.given.protocol ?? 'gossipsub') === 'gossipsub',
@@ -184,13 +208,16 @@ const BROADCAST: Question = {
       .map(([protocol, label]) => ({
         label,
         options: {
-          ...{ protocol, ...toNetworkOptions(values) },
-          ...{ itemSize: `${values.size}kB`, upload: `${values.upload}Mbit` },
+          protocol,
+          ...toNetworkOptions(values),
+          itemSize: `${values.size}kB`,
+          upload: `${values.upload}Mbit`,
           ...(protocol === 'gossipsub' && { parameters: { d: values.mesh } }),
           // Match how `gossip run` runs push-pull alongside broadcast protocols: one rumor, from a new source in each
           // run.
           ...(protocol === 'push-pull' && ({ start: 'source', redraw: 'run' } as const)),
-          ...{ repetitions: 10, seed: 1 },
+          repetitions: 10,
+          seed: 1,
         },
       })),
   words: broadcastWords,

@@ -27,8 +27,14 @@ const spread = (
 ) => side(protocol, { p99_ms, bytes_per_item, delivered }, runs);
 const swim = (columns: Columns) =>
   side('swim', {
-    ...{ detected: 1, first_suspect_ms: 2000, first_dead_ms: 9000, all_dead_ms: 10_000 },
-    ...{ false_deaths: 0, node_hours: 2, bytes_per_s: 300, ...columns },
+    detected: 1,
+    first_suspect_ms: 2000,
+    first_dead_ms: 9000,
+    all_dead_ms: 10_000,
+    false_deaths: 0,
+    node_hours: 2,
+    bytes_per_s: 300,
+    ...columns,
   });
 const headline = (...played: SideResults[]) => broadcastWords(played).headline;
 const [FLOOD, MESH, TREE] = [

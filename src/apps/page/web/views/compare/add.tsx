@@ -77,7 +77,9 @@ export function Add({ list, graph, onAdd }: AddProps) {
                 <Name text={name} /> <Name text={apart.get(simulation) ?? ''} />
                 <span class="quiet moment">{timestampText(timestamp)}</span>
               </div>
-              {opened === folder && <Executions {...{ folder, list, onAdd }} graph={only} />}
+              {opened === folder && (
+                <Executions folder={folder} list={list} onAdd={onAdd} graph={only} />
+              )}
             </li>
           );
         })}

@@ -70,7 +70,7 @@ export function Comparison({
       {pairing !== null && <p class="notice">{pairing}</p>}
       <div class="evidence">
         <Ranking executions={executions} hasColors label="Ranking" />
-        <RunsChart {...{ all, run, title }} />
+        <RunsChart all={all} run={run} title={title} />
       </div>
       <section aria-labelledby="run-by-run">
         <h2 id="run-by-run">One run of each, side by side</h2>
@@ -95,7 +95,7 @@ export function Comparison({
         />
       </section>
       {children}
-      <AllRuns {...{ all, baseline, caption, params, title }} />
+      <AllRuns all={all} baseline={baseline} caption={caption} params={params} title={title} />
     </>
   );
 }

@@ -47,11 +47,14 @@ export function RunScreen({ about, picture, places, known, place, run, params }:
     names,
     [
       {
-        ...{ place, known, label: titles.labels[0] },
+        place,
+        known,
+        label: titles.labels[0],
         isAtOnce: isAtOnce(simulation?.schedule),
       },
       {
-        ...{ place: beside.place, known: beside.known },
+        place: beside.place,
+        known: beside.known,
         label: titles.labels[1] ?? '',
         isAtOnce: isAtOnce(beside.simulation?.schedule),
       },
@@ -112,10 +115,23 @@ export function RunScreen({ about, picture, places, known, place, run, params }:
       </div>
       <Panel isOpen={isOpen} onOpen={setOpen}>
         <RunDetails
-          {...{ about, run, params, picture, known, place, moments, track, measure, communities }}
+          about={about}
+          run={run}
+          params={params}
+          picture={picture}
+          known={known}
+          place={place}
+          moments={moments}
+          track={track}
+          measure={measure}
+          communities={communities}
           places={places ?? picture}
           areCommunitiesShown={areCommunitiesShown}
-          {...{ title, sized, change, select, field }}
+          title={title}
+          sized={sized}
+          change={change}
+          select={select}
+          field={field}
           onFind={(node) => {
             select(node);
             setFound({ node });

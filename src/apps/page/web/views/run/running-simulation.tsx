@@ -148,7 +148,14 @@ function LatestRoundScreen({
   const last = beginning.lastRound ?? round;
   const { isRumor = false, affected } = shown.paint;
   const now = momentText({
-    ...{ ...shown, isRumor, affected, position, last, isWhole, exchanges: null, nodes },
+    ...shown,
+    isRumor,
+    affected,
+    position,
+    last,
+    isWhole,
+    exchanges: null,
+    nodes,
   });
   const text = `run ${count(beginning.place?.run ?? 1)}, ${now}`;
   const still = { exchange: null, flight: null, exchangeText: '' };

@@ -3,7 +3,11 @@ import * as assert from 'uvu/assert';
 import { exampleTitle, roundsText, speedUpText } from './words.ts';
 
 const on = (graph: string, mean?: number, converged = 30) => ({
-  ...{ graph, execution: 1, runs: 30, converged, mean },
+  graph,
+  execution: 1,
+  runs: 30,
+  converged,
+  mean,
 });
 
 test('shows the mean rounds, or their range', () => {

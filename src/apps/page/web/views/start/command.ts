@@ -21,7 +21,7 @@ export function formatRunCommands(
   // Fall back to the YAML file where flags do not suffice: object values have no flag, and a generated graph exists
   // only in that file.
   const hasObjects = resources.some(({ spec }) =>
-    Object.entries(spec).some(([field, value]) => !NO_FLAGS.includes(field) && isObject(value)),
+    Object.entries(spec).some(([field, value]) => !NO_FLAGS.includes(field) && isNested(value)),
   );
   if (graph.kind === 'generated') return [fileCommand([FORM_FILE], [])];
   if (hasObjects) return [fileCommand([file, FORM_FILE], [])];
@@ -59,7 +59,7 @@ function formatRunCommand(
   return `gossip run ${shellPath(file)} ${flags.map(shellWord).join(' ')}`;
 }
 
-function isObject(value: unknown): boolean {
+function isNested(value: unknown): boolean {
   return typeof value === 'object' && !Array.isArray(value);
 }
 

@@ -45,7 +45,9 @@ export function computeReputation({ recording, names }: Scene, subject: number):
 
   const events = [
     ...outages.times.map((time, at) => ({
-      ...{ time, node: outages.nodes[at], belief: null },
+      time,
+      node: outages.nodes[at],
+      belief: null,
       up: +(outages.values[at] !== CRASHED),
     })),
     ...times.flatMap((time, at) =>

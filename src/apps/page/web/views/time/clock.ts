@@ -86,7 +86,13 @@ export function useClock(
 
   const time = Math.min(state.time, length);
   const clock: Clock = {
-    ...{ time, length, isPlaying: state.isPlaying, speed, speeds, setSpeed, goTo },
+    time,
+    length,
+    isPlaying: state.isPlaying,
+    speed,
+    speeds,
+    setSpeed,
+    goTo,
     toggle: () =>
       setState({ time: time < length || isGrowing ? time : 0, isPlaying: !state.isPlaying }),
     step: (steps) => goTo(time + (steps * length) / STEPS),

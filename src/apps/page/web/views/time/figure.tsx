@@ -99,7 +99,10 @@ export function TimedFigure(props: TimedFigureProps) {
       <aside class="timed-panel" aria-label="Details">
         {controls}
         <Explanations
-          {...{ scenes, labels, subjects, onSelect }}
+          scenes={scenes}
+          labels={labels}
+          subjects={subjects}
+          onSelect={onSelect}
           node={choices.node}
           onTime={goTo}
         />
@@ -133,7 +136,13 @@ export function TimedFigure(props: TimedFigureProps) {
           {scenes.map((scene, side) => (
             <Stage
               key={side}
-              {...{ scene, time, arrangement, latest, section, onSection, onSelect }}
+              scene={scene}
+              time={time}
+              arrangement={arrangement}
+              latest={latest}
+              section={section}
+              onSection={onSection}
+              onSelect={onSelect}
               progress={tracks[side].progress}
               selected={subjects[side]}
             >

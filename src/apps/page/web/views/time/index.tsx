@@ -55,7 +55,8 @@ const TimeView: PageView = ({ params }) => {
   });
   const predicted = first &&
     besideKey === PREDICTION && {
-      ...{ label: 'Its prediction', request: { ...first.request, predicted: true } },
+      label: 'Its prediction',
+      request: { ...first.request, predicted: true },
     };
   const loaded = useRecordings(first, predicted || second);
   const title = own
@@ -140,7 +141,10 @@ const TimeView: PageView = ({ params }) => {
   return (
     <div class="timed-run">
       <TimedFigure
-        {...{ sides, subject, choices, controls }}
+        sides={sides}
+        subject={subject}
+        choices={choices}
+        controls={controls}
         onChoose={choose}
         isGrowing={recording.isRunning}
       >

@@ -170,11 +170,9 @@ function project(
     (0.6 * Math.min(width, height) ** 2) / section.ratio,
   );
   return {
-    ...{
-      x: Float32Array.from(x, toX),
-      y: Float32Array.from(y, toY),
-      radius: Math.min(9, defaultRadius),
-    },
+    x: Float32Array.from(x, toX),
+    y: Float32Array.from(y, toY),
+    radius: Math.min(9, defaultRadius),
     guides: guides.map((guide) => ({
       ...guide,
       x: toX(guide.x),

@@ -47,7 +47,11 @@ export function createScene(recording: Recording): Scene {
   const flying = new Uint32Array(left.length);
   const states = new Uint8Array(names.length);
   return {
-    ...{ recording, names, hopOf, flying, edges: computeEdgeSpans(recording.edges!, names.length) },
+    recording,
+    names,
+    hopOf,
+    flying,
+    edges: computeEdgeSpans(recording.edges!, names.length),
     deliveries: recording.hops.filter(({ counts }) => counts),
     findFlying(time) {
       const end = countUpTo(left, time);

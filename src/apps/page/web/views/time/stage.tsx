@@ -62,7 +62,7 @@ export function Stage(props: StageProps) {
       ? `Shown until ${timeText(time)}: ${text}`
       : `At ${timeText(time)}: ${text}; ${count(moment.flying)} in flight`;
   const legend = useMemo(
-    () => <Legend {...{ scene, progress, hidden }} onHidden={setHidden} />,
+    () => <Legend scene={scene} progress={progress} hidden={hidden} onHidden={setHidden} />,
     [scene, progress, hidden],
   );
   return (

@@ -87,7 +87,12 @@ export function RunDetails(props: RunDetailsProps) {
           name={`${file} round ${track.position.round}`}
           moment={() => ({
             graph: { ...picture, x: Array.from(places.x), y: Array.from(places.y) },
-            ...{ paint, scale, final, isMean, communities, title: props.title },
+            paint,
+            scale,
+            final,
+            isMean,
+            communities,
+            title: props.title,
             sizes: props.sized.sizes,
             exchange: track.exchange,
             caption: [track.text, track.exchangeText].filter(Boolean).join('; '),

@@ -13,8 +13,12 @@ function rumor() {
   decoder.add(
     create(HistoryPartSchema, {
       beginning: {
-        ...{ nodes: 4, aggregate: Aggregate.MINIMUM, levels: [0, 1] },
-        ...{ least: 0, greatest: 1, final: 0 },
+        nodes: 4,
+        aggregate: Aggregate.MINIMUM,
+        levels: [0, 1],
+        least: 0,
+        greatest: 1,
+        final: 0,
       },
       rounds: [
         { round: 0, changed: [0, 1, 1, 1], levels: [0, 1, 1, 1], holding: 1, ...figures },

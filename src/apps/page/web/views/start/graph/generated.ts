@@ -18,7 +18,12 @@ interface PageFamily {
 }
 
 const nodes: Slider = {
-  ...{ name: 'nodeCount', label: 'Nodes', low: 20, high: 500, step: 10, defaultValue: 100 },
+  name: 'nodeCount',
+  label: 'Nodes',
+  low: 20,
+  high: 500,
+  step: 10,
+  defaultValue: 100,
 };
 const share = (
   name: string,
@@ -27,7 +32,12 @@ const share = (
   high = 1,
   step = 0.05,
 ): Slider => ({
-  ...{ name, label, low: 0, high, step, defaultValue },
+  name,
+  label,
+  low: 0,
+  high,
+  step,
+  defaultValue,
 });
 
 /** The families that the web UI offers. Values spread differently on each of them. */

@@ -1,0 +1,16 @@
+/** Guards for reading values of unknown shape, such as parsed JSON. Imports nothing, so any module can use it. */
+
+/** An object whose properties have not been validated. */
+export type UnknownRecord = Readonly<Record<string, unknown>>;
+
+const EMPTY: UnknownRecord = Object.freeze({});
+
+/** Checks whether a value is an object or an array. */
+export function isObject(value: unknown): value is UnknownRecord {
+  return typeof value === 'object' && value !== null;
+}
+
+/** Returns the value if it is an object or an array, and otherwise an empty object. */
+export function toRecord(value: unknown): UnknownRecord {
+  return isObject(value) ? value : EMPTY;
+}
