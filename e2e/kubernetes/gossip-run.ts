@@ -2,7 +2,7 @@
 // deploy/try. Its output and the fetched results must be the same as those of `gossip run` in memory with the same
 // seed.
 import { type ChildProcess, spawn } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { openStorage } from '../../src/simulation/storage/index.ts';
@@ -114,7 +114,7 @@ async function sameAsInMemory(
   if (second.code !== 0 || second.stdout !== first.stdout)
     wrong.push('repeating the command gives a different answer', second.stderr);
   wrong.push(...fetchPods());
-  const names = simulationsOf(first.stderr);
+  const names = readdirSync(there).map((folder) => folder.replace(/-[0-9a-f]{8}$/, ''));
   return [...wrong, ...(await removed(names))];
 }
 
@@ -190,12 +190,6 @@ async function objectsIn(place: string): Promise<Map<string, string>> {
     objects.set(key, JSON.stringify(manifest));
   }
   return objects;
-}
-
-/** Returns the Simulations whose results a command has fetched, according to its output. */
-function simulationsOf(stderr: string): string[] {
-  const [, places = ''] = /^Results: (.*)$/m.exec(stderr) ?? [];
-  return places.split(', ').map((place) => place.replace(/^.*\/(.*)-[0-9a-f]{8}$/, '$1'));
 }
 
 /** Returns the graphs of a Simulation. */

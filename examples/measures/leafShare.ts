@@ -1,4 +1,4 @@
-import type { OwnMeasure } from 'gossip/measures';
+import type { CustomMeasure } from 'gossip/measures';
 
 /** Leaves can receive a value from only one neighbor, so they are often the last to get it. */
 export default {
@@ -10,4 +10,4 @@ export default {
     }
     return leaves / nodeCount;
   },
-} satisfies OwnMeasure;
+} satisfies CustomMeasure;

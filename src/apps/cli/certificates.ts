@@ -1,10 +1,11 @@
 import { existsSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { Command, InvalidArgumentError } from 'commander';
+import { type Command, InvalidArgumentError } from 'commander';
 import { inputError, shellWord } from '../../base/errors/index.ts';
 import { makeCertificates } from '../../cluster/tls/make-certificates.ts';
-import { formatExamples, integerFlag } from './flags/flags.ts';
+import { integerFlag } from './flags/flags.ts';
+import { DocumentedCommand } from './help/command.ts';
 
 interface CertificatesFlags {
   readonly days: number;
@@ -15,7 +16,7 @@ const DAY = 86_400_000;
 
 /** Creates `gossip certificates FOLDER`, which writes the TLS certificates for a runner and its hosts. */
 export function certificatesCommand(): Command {
-  return new Command('certificates')
+  return new DocumentedCommand('certificates')
     .description('create TLS certificates for a runner and its hosts')
     .argument('<folder>', 'folder for the files; existing files are not overwritten')
     .option('--days <n>', 'number of days until the certificates expire', integerFlag(1, 3650), 90)
@@ -25,7 +26,7 @@ export function certificatesCommand(): Command {
       namesFlag,
       ['localhost'],
     )
-    .addHelpText('after', formatExamples('gossip certificates certificates --name lab.example.org'))
+    .examples('gossip certificates certificates --name lab.example.org')
     .action(async (folder: string, { days, name }: CertificatesFlags) => {
       const { runner, host } = await makeCertificates(new Date(Date.now() + days * DAY), name);
       await writeNew(folder, {

@@ -1,4 +1,4 @@
-import { Command } from 'commander';
+import type { Command } from 'commander';
 import { buildCompletedSamples, withoutLate } from '../../analysis/compare/index.ts';
 import { liveSummary } from '../../analysis/live/index.ts';
 import { inputError, shellWord } from '../../base/errors/index.ts';
@@ -21,8 +21,10 @@ import {
   questionOptions,
 } from './compare/question.ts';
 import { readSamples, tryOpenResults } from './compare/stored.ts';
-import { DEFAULT_RESULTS, formatExamples, listFlag } from './flags/flags.ts';
+import { DEFAULT_RESULTS, listFlag } from './flags/flags.ts';
 import { type RunFlags, runOptions } from './flags/run-flags.ts';
+import { DocumentedCommand } from './help/command.ts';
+import { COMPARISON_FLAGS, SIMULATION_FLAGS, SIMULATION_SECTIONS } from './help/common-flags.ts';
 import { runStoppable } from './results/location.ts';
 import { checkSaveLatency } from './run/live.ts';
 import { writeLatency } from './run/live-answer.ts';
@@ -52,7 +54,7 @@ const STORED_RESULTS_FLAGS = [
 
 /** Creates `gossip compare [RESULTS…|PATH…]`, which compares algorithms and settings, with confidence intervals. */
 export function compareCommand(done: (code: number) => void): Command {
-  const command = new Command('compare')
+  const command = new DocumentedCommand('compare')
     .description('compare algorithms and settings by any outcome, with confidence intervals')
     .argument(
       '[where...]',
@@ -61,14 +63,15 @@ export function compareCommand(done: (code: number) => void): Command {
     )
     .option('--simulation <a,b,…>', 'only stored simulations with these names', listFlag)
     .option('--graph <a,b,…>', 'only stored runs on these graphs', listFlag)
-    .addHelpText(
-      'after',
-      formatExamples(
-        'gossip compare results --baseline default',
-        'gossip compare results --outcome rounds:p90 --by loss --figures figures',
-        'gossip compare graph.txt --algorithm default,default_memory --report report.html',
-      ),
-    );
+    .examples(
+      'gossip compare results --baseline default',
+      'gossip compare results --outcome rounds:p90 --by loss --figures figures',
+      'gossip compare graph.txt --algorithm default,default_memory --report report.html',
+    )
+    .shortHelp({
+      flags: { ...SIMULATION_FLAGS, ...COMPARISON_FLAGS },
+      sections: SIMULATION_SECTIONS,
+    });
   return runOptions(addOutputFileOptions(questionOptions(command)), COMPARISON_FORMATS).action(
     (where: string[], flags: CompareFlags) =>
       runStoppable(done, async (signal) => {

@@ -1,7 +1,7 @@
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
-import { Command } from 'commander';
+import type { Command } from 'commander';
 import { GossipError, inputError } from '../../base/errors/index.ts';
 import { contentHash } from '../../graph/content-hash.ts';
 import { isGraphFile } from '../../graph/formats/index.ts';
@@ -21,7 +21,7 @@ import {
   readResources,
   summarizeReadGraphs,
 } from '../../simulation/plan/index.ts';
-import { createChoiceOption, formatExamples, integerFlag } from './flags/flags.ts';
+import { createChoiceOption, integerFlag } from './flags/flags.ts';
 import { MEASURES_FLAG } from './flags/measure-names.ts';
 import {
   createGraphRequests,
@@ -36,6 +36,7 @@ import {
   promptForMissing,
   terminalStreams,
 } from './generate/parameters.ts';
+import { DocumentedCommand } from './help/command.ts';
 import { notice, printRead } from './terminal/print.ts';
 import { writeTexts } from './terminal/write-texts.ts';
 
@@ -50,19 +51,16 @@ interface GenerateFlags extends Destination, NamingFlags {
 
 /** Creates `gossip generate FAMILY` for random and regular graphs, and `gossip generate --check FILE`. */
 export function generateCommand(done: (code: number) => void): Command {
-  const command = new Command('generate')
+  const command = new DocumentedCommand('generate')
     .description('generate graphs of a family, such as barabasi-albert')
     .argument('[family]', 'graph family; gossip generate FAMILY --help lists its parameters')
     .option(
       '--check <file>',
       'regenerate the graphs in this file and check that they match the file',
     )
-    .addHelpText(
-      'after',
-      formatExamples(
-        'gossip generate barabasi-albert --node-count 500 --new-edges 2 --output graph.gexf',
-        'gossip generate erdos-renyi --node-count 100 --probability 0.1..0.3 --count 5 --output graphs',
-      ),
+    .examples(
+      'gossip generate barabasi-albert --node-count 500 --new-edges 2 --output graph.gexf',
+      'gossip generate erdos-renyi --node-count 100 --probability 0.1..0.3 --count 5 --output graphs',
     )
     .action(async (family: string | undefined, { check }: { check?: string }) => {
       // Each known family is a subcommand, so a family that reaches this action is unknown, and `getFamily` throws.
@@ -78,7 +76,9 @@ export function generateCommand(done: (code: number) => void): Command {
 
 function familyCommand(name: string, family: Family): Command {
   const parameters = parameterFlags(family);
-  const command = new Command(name).description(family.summary).optionsGroup('Parameters:');
+  const command = new DocumentedCommand(name)
+    .description(family.summary)
+    .optionsGroup('Parameters:');
   for (const { option } of parameters) command.addOption(option);
   return command
     .optionsGroup('Graphs:')

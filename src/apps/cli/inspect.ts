@@ -1,5 +1,5 @@
 import { toJson } from '@bufbuild/protobuf';
-import { Command, Option } from 'commander';
+import { type Command, Option } from 'commander';
 import { inputError, visibleLine } from '../../base/errors/index.ts';
 import {
   type DescribeResponse,
@@ -15,8 +15,9 @@ import {
 } from '../../base/gen/gossip/v1/host_pb.ts';
 import { createInspector, type Inspector } from '../../cluster/host/client/inspector.ts';
 import { parseAddress } from '../../cluster/transport/address.ts';
-import { createChoiceOption, formatExamples } from './flags/flags.ts';
+import { createChoiceOption } from './flags/flags.ts';
 import { guardToken, loadCredentials, type TlsFlags, tlsOptions } from './flags/tls-flags.ts';
+import { DocumentedCommand } from './help/command.ts';
 import { liveLine, liveText, shouldPrint } from './terminal/live-status.ts';
 import { notice } from './terminal/print.ts';
 import { plainTable } from './terminal/table.ts';
@@ -33,7 +34,7 @@ const JSON_OPTIONS = { alwaysEmitImplicit: true } as const;
 
 /** Creates `gossip inspect ADDRESS`, which shows the state of a running host. */
 export function inspectCommand(done: (code: number) => void): Command {
-  const command = new Command('inspect')
+  const command = new DocumentedCommand('inspect')
     .summary('show the nodes of a running host')
     .description(
       'show the nodes of a running host: values, weights and last exchanges; for a live run, its time, its messages and how far it lags behind the clock\n\nIf the host requires a token, set GOSSIP_TOKEN.',
@@ -49,13 +50,7 @@ export function inspectCommand(done: (code: number) => void): Command {
     .addOption(
       createChoiceOption('--format <format>', 'output format', ['table', 'json']).default('table'),
     )
-    .addHelpText(
-      'after',
-      formatExamples(
-        'gossip inspect localhost:50051 --watch',
-        'gossip inspect localhost:50051 --why 5',
-      ),
-    );
+    .examples('gossip inspect localhost:50051 --watch', 'gossip inspect localhost:50051 --why 5');
   return tlsOptions(command).action(async (address: string, flags: InspectFlags) => {
     const token = process.env.GOSSIP_TOKEN ?? '';
     const credentials = await loadCredentials(flags);

@@ -1,5 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Command } from 'commander';
+import type { Command } from 'commander';
 import { GossipError, inputError } from '../../base/errors/index.ts';
 import {
   type Cluster,
@@ -24,8 +24,8 @@ import { simulationLabel } from '../../cluster/kubernetes/operator/names.ts';
 import { hasHosts } from '../../cluster/kubernetes/operator/simulation.ts';
 import { isFinal } from '../../cluster/kubernetes/operator/status.ts';
 import { logsFolder } from '../../simulation/storage/index.ts';
-import { formatExamples } from './flags/flags.ts';
 import { CONTEXT_FLAG } from './flags/on-kubernetes-flags.ts';
+import { DocumentedCommand } from './help/command.ts';
 import { createPrinter, notice, type Printer } from './terminal/print.ts';
 
 interface LogsFlags {
@@ -37,7 +37,7 @@ interface LogsFlags {
 
 /** Creates `gossip logs NAME`, which prints the logs of a Simulation's pods in a cluster. */
 export function logsCommand(done: (code: number) => void): Command {
-  return new Command('logs')
+  return new DocumentedCommand('logs')
     .summary('print the logs of a Simulation in a cluster')
     .description(
       'print the logs of a Simulation in a cluster\n\nPrints the logs of its runners or workers in the order of the graphs, including those of failed pods.',
@@ -47,7 +47,7 @@ export function logsCommand(done: (code: number) => void): Command {
     .option('--hosts', 'print the logs of its hosts, which exist only while it runs')
     .option('--namespace <name>', "namespace of the Simulation (default: the context's namespace)")
     .option(...CONTEXT_FLAG)
-    .addHelpText('after', formatExamples('gossip logs karate --namespace gossip --follow'))
+    .examples('gossip logs karate --namespace gossip --follow')
     .action(async (name: string, flags: LogsFlags) => done(await printLogs(name, flags)));
 }
 

@@ -1,3 +1,4 @@
+import { formatTopic, isTopic } from './help/topics.ts';
 import { type Commands, runProgram } from './program.ts';
 
 /** The commands. Each is loaded only when it is used, so that hosts start fast. */
@@ -32,6 +33,16 @@ const GROUPS = {
 };
 
 /** Runs one command line, without the program's name, and returns the exit code. */
-export function main(args: readonly string[]): Promise<number> {
+export async function main(args: readonly string[]): Promise<number> {
+  if (args[0] === 'help' && isTopic(args[1])) {
+    const createRunCommand = await COMMANDS.run();
+    console.log(
+      formatTopic(
+        createRunCommand(() => {}),
+        args[1],
+      ),
+    );
+    return 0;
+  }
   return runProgram(COMMANDS, args, GROUPS);
 }

@@ -1,5 +1,5 @@
 import { basename } from 'node:path';
-import { Command, Option } from 'commander';
+import { type Command, Option } from 'commander';
 import { type TypedColumn, writeParquetRows } from '../../analysis/results/parquet.ts';
 import { inputError, visibleLine } from '../../base/errors/index.ts';
 import { pickReading, type Reading } from '../../graph/formats/index.ts';
@@ -26,10 +26,11 @@ import {
   summarizeReadGraphs,
 } from '../../simulation/plan/index.ts';
 import { guardedField, pythonFloat, writeAtomically } from '../../simulation/storage/index.ts';
-import { createChoiceOption, formatExamples, integerFlag, listFlag } from './flags/flags.ts';
+import { createChoiceOption, integerFlag, listFlag } from './flags/flags.ts';
 import { createJobsOption } from './flags/jobs-flag.ts';
 import { MEASURES_FLAG, measureNames } from './flags/measure-names.ts';
 import { readingOptions } from './flags/reading-flags.ts';
+import { DocumentedCommand } from './help/command.ts';
 import { notice, printRead } from './terminal/print.ts';
 import { plainTable } from './terminal/table.ts';
 import { OUTPUT_FLAG, writeTexts } from './terminal/write-texts.ts';
@@ -55,7 +56,7 @@ interface MeasureFlags extends Reading {
  * graphProperties of the original Python implementation.
  */
 export function measureCommand(): Command {
-  const command = new Command('measure')
+  const command = new DocumentedCommand('measure')
     .description('measure graphs: distances, centralities, communities, connectivity and more')
     .argument('<path...>', 'files and folders with graphs')
     .option('--only <a,b,…>', 'compute only these measures', listFlag)
@@ -98,27 +99,23 @@ export function measureCommand(): Command {
     .option('--exact', 'compute exact values for graphs of any size')
     .option('--sample <k>', 'estimate distances and betweenness from k nodes', integerFlag(2, 1e9))
     .addOption(createJobsOption());
-  return readingOptions(command)
-    .addHelpText(
-      'after',
-      formatExamples(
-        'gossip measure graph.txt --only density,diameter',
-        'gossip measure graph.txt --nodes --output nodes.csv',
-      ),
-    )
-    .action(async (paths: string[], flags: MeasureFlags) => {
-      const { graphs: read, warnings } = await readResources(paths, pickReading(flags));
-      printRead(summarizeReadGraphs(read));
-      for (const warning of warnings) notice(warning);
-      const graphs = read.map((source) => connected(source, flags));
-      if (graphs.length === 0) throw inputError(`there is no graph in ${paths.join(', ')}`);
-      if (needsExactBetweenness(flags)) {
-        const { jobs } = flags;
-        for (const graph of graphs) announceBetweenness(graph, { jobs, exact: true, notice });
-      }
-      const write = flags.nodes ? writeNodes : flags.published ? writePublished : writeMeasures;
-      await write(graphs, flags);
-    });
+  command.examples(
+    'gossip measure graph.txt --only density,diameter',
+    'gossip measure graph.txt --nodes --output nodes.csv',
+  );
+  return readingOptions(command).action(async (paths: string[], flags: MeasureFlags) => {
+    const { graphs: read, warnings } = await readResources(paths, pickReading(flags));
+    printRead(summarizeReadGraphs(read));
+    for (const warning of warnings) notice(warning);
+    const graphs = read.map((source) => connected(source, flags));
+    if (graphs.length === 0) throw inputError(`there is no graph in ${paths.join(', ')}`);
+    if (needsExactBetweenness(flags)) {
+      const { jobs } = flags;
+      for (const graph of graphs) announceBetweenness(graph, { jobs, exact: true, notice });
+    }
+    const write = flags.nodes ? writeNodes : flags.published ? writePublished : writeMeasures;
+    await write(graphs, flags);
+  });
 }
 
 /** Returns the graph that `gossip run` would simulate with the same --connect. */

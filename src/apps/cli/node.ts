@@ -1,4 +1,4 @@
-import { Command, InvalidArgumentError } from 'commander';
+import { type Command, InvalidArgumentError } from 'commander';
 import { inputError } from '../../base/errors/index.ts';
 import { VERSION } from '../../base/runtime/index.ts';
 import { serveHost } from '../../cluster/host/server/serve-host.ts';
@@ -12,8 +12,9 @@ import {
   PROTOCOLS_FLAG,
   STRATEGIES_FLAG,
 } from './flags/code-folders.ts';
-import { formatExamples, integerFlag } from './flags/flags.ts';
+import { integerFlag } from './flags/flags.ts';
 import { guardToken, loadCredentials, type TlsFlags, tlsOptions } from './flags/tls-flags.ts';
+import { DocumentedCommand } from './help/command.ts';
 import { exitCodeOf, onSignals } from './terminal/interruption.ts';
 
 const HOST_PORT = 50051;
@@ -37,7 +38,7 @@ interface NodeFlags extends TlsFlags, CodeFlags {
  */
 export function nodeCommand(done: (code: number) => void): Command {
   const port = integerFlag(0, 65535);
-  const command = new Command('node')
+  const command = new DocumentedCommand('node')
     .summary('serve a host for a runner to configure')
     .description(
       'serve a host: a process that holds the nodes that a runner assigns to it (gossip runner --hosts)\n\nIf the environment describes a node of the original Python implementation (HOSTNAME, NEIGHBORS, ALGORITHM …), this command serves that node instead. GRPC_PORT (default: 50051) sets its port for the runner, on all addresses. PEER_PORT (default: 90) sets its port for exchanges, on the address of HOSTNAME.',
@@ -62,10 +63,7 @@ export function nodeCommand(done: (code: number) => void): Command {
     .option(...PROTOCOLS_FLAG)
     .option('--no-token', 'allow anyone who can reach this host to control it')
     .option('--with-parent', 'print the ports, and exit when standard input closes')
-    .addHelpText(
-      'after',
-      formatExamples('gossip node', 'gossip node --port 50061 --peer-port 50062'),
-    );
+    .examples('gossip node', 'gossip node --port 50061 --peer-port 50062');
   return tlsOptions(command).action(async (flags: NodeFlags) => done(await serve(flags)));
 }
 

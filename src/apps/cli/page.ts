@@ -1,7 +1,7 @@
 import { readFile, writeFile } from 'node:fs/promises';
 import { create } from '@bufbuild/protobuf';
 import { Code, ConnectError } from '@connectrpc/connect';
-import { Command } from 'commander';
+import type { Command } from 'commander';
 import type { ResultsLocation } from '../../analysis/results/index.ts';
 import { inputError } from '../../base/errors/index.ts';
 import { GetServerResponseSchema } from '../../base/gen/gossip/v1/simulation_pb.ts';
@@ -10,8 +10,9 @@ import { timedKindOf } from '../../simulation/plan/index.ts';
 import { writeAtomically } from '../../simulation/storage/index.ts';
 import { offlineFolder, playgroundFolder } from '../page/server/index.ts';
 import { type CodeFlags, PROTOCOLS_FLAG, STRATEGIES_FLAG } from './flags/code-folders.ts';
-import { DEFAULT_RESULTS, formatExamples } from './flags/flags.ts';
+import { DEFAULT_RESULTS } from './flags/flags.ts';
 import { openCustomCode } from './flags/named-code.ts';
+import { DocumentedCommand } from './help/command.ts';
 import { exportedDocument, type PageParts, playgroundDocument } from './page/document.ts';
 import { gatherExportData, openSource } from './page/gather.ts';
 import {
@@ -31,7 +32,7 @@ const MAX_PAGE_BYTES = 32 * 2 ** 20;
 
 /** Creates `gossip page`, which writes standalone HTML pages that need no server. */
 export function pageCommand(done: (code: number) => void): Command {
-  const command = new Command('page').description(
+  const command = new DocumentedCommand('page').description(
     'write standalone HTML files that need no server',
   );
   command
@@ -42,7 +43,7 @@ export function pageCommand(done: (code: number) => void): Command {
     .requiredOption('--output <file>', 'HTML file to write, such as lecture.html')
     .option(...STRATEGIES_FLAG)
     .option(...PROTOCOLS_FLAG)
-    .addHelpText('after', formatExamples('gossip page export results --output lecture.html'))
+    .examples('gossip page export results --output lecture.html')
     .action((where: string, names: string[], flags: ExportFlags) =>
       runStoppable(done, async (signal) => {
         const location = await openLocation(where, signal);
@@ -56,7 +57,7 @@ export function pageCommand(done: (code: number) => void): Command {
       'write an HTML file that teaches gossip protocols and runs small simulations in the browser',
     )
     .requiredOption('--output <file>', 'HTML file to write, such as playground.html')
-    .addHelpText('after', formatExamples('gossip page playground --output playground.html'))
+    .examples('gossip page playground --output playground.html')
     .action(({ output }: Pick<ExportFlags, 'output'>) =>
       runStoppable(done, async () => {
         const parts = await readParts(await playgroundFolder(notice), 'playground');

@@ -1,11 +1,13 @@
-import { Command, InvalidArgumentError } from 'commander';
+import { type Command, InvalidArgumentError } from 'commander';
 import { inputError } from '../../base/errors/index.ts';
 import { parseQuantity } from '../../base/schema/index.ts';
 import { type ExecutionTarget, liveTimeText, type Needs } from '../../simulation/estimate/index.ts';
-import { formatExamples, integerFlag, numberFlag } from './flags/flags.ts';
+import { integerFlag, numberFlag } from './flags/flags.ts';
 import { checkKubernetesFlags } from './flags/on-kubernetes-flags.ts';
 import type { RunFlags } from './flags/run-flags.ts';
 import { runOptions } from './flags/run-flags.ts';
+import { DocumentedCommand } from './help/command.ts';
+import { SIMULATION_FLAGS, SIMULATION_SECTIONS } from './help/common-flags.ts';
 import {
   type CapacityFlags,
   estimateEach,
@@ -23,35 +25,41 @@ type PlanFlags = RunFlags & WhereFlags & CapacityFlags;
 
 const BAD_INPUT = 2;
 /** Flags that describe a cluster. */
-const CLUSTER_FLAGS = ['mostPods', 'machines', 'cpu'] as const;
+const CLUSTER_FLAGS = ['maxPods', 'machines', 'cpu'] as const;
 
 /**
  * Creates `gossip plan [PATH…]`, which estimates the resources that `gossip run` would need with the same flags, and
  * checks that they fit the available capacity.
  */
 export function planCommand(done: (code: number) => void): Command {
-  const command = new Command('plan')
+  const command = new DocumentedCommand('plan')
     .summary('estimate the time, memory and pods that simulations need')
     .description(
       'estimate the time, memory and pods that simulations need\n\nTakes the arguments and flags of gossip run, but stores nothing.',
     )
     .argument('[path...]', 'files and folders, as for gossip run')
-    .addHelpText(
-      'after',
-      formatExamples(
-        'gossip plan graph.txt --repetitions 1000',
-        'gossip plan graph.txt --on kubernetes --nodes-per-host 10 --most-pods 100',
-      ),
-    );
+    .examples(
+      'gossip plan graph.txt --repetitions 1000',
+      'gossip plan graph.txt --on kubernetes --nodes-per-host 10 --max-pods 100',
+    )
+    .shortHelp({
+      flags: {
+        ...SIMULATION_FLAGS,
+        '--on': 'memory, processes or kubernetes',
+        '--nodes-per-host': 'nodes per process or pod',
+        '--max-pods': 'maximum number of pods',
+      },
+      sections: SIMULATION_SECTIONS,
+    });
   return whereOptions(runOptions(command))
-    .option('--most-pods <n>', 'maximum number of pods', integerFlag(1, 1e9))
+    .optionsGroup('Capacity:')
+    .option('--most-pods, --max-pods <n>', 'maximum number of pods', integerFlag(1, 1e9))
     .option(
       '--machines <n>',
       'number of machines (default: as many as the cluster has, or one per 110 pods)',
       integerFlag(1, 1e6),
     )
     .option('--cpu <cores>', 'total number of available cores on all machines', numberFlag)
-    .optionsGroup('Capacity:')
     .option(
       '--memory <bytes>',
       'available memory, such as 16Gi (default: all memory of this machine; unlimited on kubernetes)',

@@ -2,7 +2,8 @@
  * `gossip strategies` and `gossip protocols`, which list the available strategies or protocols, and check a custom
  * file.
  */
-import { Command } from 'commander';
+
+import type { Command } from 'commander';
 import { CHECK_TIMEOUT_SECONDS } from '../../base/plugins/index.ts';
 import { checkProtocolFile, checkStrategyFile } from '../../simulation/plugins/index.ts';
 import {
@@ -11,7 +12,8 @@ import {
   PROTOCOLS_FLAG,
   STRATEGIES_FLAG,
 } from './flags/code-folders.ts';
-import { createChoiceOption, formatExamples } from './flags/flags.ts';
+import { createChoiceOption } from './flags/flags.ts';
+import { DocumentedCommand } from './help/command.ts';
 import {
   describeFeatures,
   describeSettings,
@@ -145,12 +147,9 @@ function createCommand<Row>(
   done: (code: number) => void,
   { name, help, folderFlag, list, tables, check }: PluginCommand<Row>,
 ): Command {
-  const command = new Command(name)
+  const command = new DocumentedCommand(name)
     .description(help.command)
-    .addHelpText(
-      'after',
-      formatExamples(`gossip ${name}`, `gossip ${name} check ${help.exampleFile}`),
-    );
+    .examples(`gossip ${name}`, `gossip ${name} check ${help.exampleFile}`);
   command
     .command('list', { isDefault: true })
     .description(help.list)

@@ -1,7 +1,9 @@
 import { Command, CommanderError } from 'commander';
-import { GossipError, MAX_ERRORS, nearest } from '../../base/errors/index.ts';
+import { GossipError, MAX_ERRORS } from '../../base/errors/index.ts';
 import { VERSION } from '../../base/runtime/index.ts';
 import { addFlagValidation } from './flags/validate-flags.ts';
+import { TOPICS_SECTION } from './help/topics.ts';
+import { describeUsageError, UsageError } from './help/usage-error.ts';
 import { notice } from './terminal/print.ts';
 import { makeOutputVisible } from './terminal/visible-output.ts';
 
@@ -36,6 +38,11 @@ export async function runProgram(
     await program.parseAsync(args, { from: 'user' });
     return code;
   } catch (error) {
+    if (error instanceof UsageError) {
+      const loadCommands = async () => (await createProgram(commands, '', groups, done)).commands;
+      notice(await describeUsageError(error, loadCommands));
+      return BAD_INPUT;
+    }
     if (error instanceof CommanderError) return error.exitCode === 0 ? 0 : BAD_INPUT;
     if (error instanceof GossipError) {
       const errors = [error, ...error.others];
@@ -63,52 +70,36 @@ export async function createProgram(
     .exitOverride()
     // A command and its subcommands may have options with the same name.
     .enablePositionalOptions()
-    .showSuggestionAfterError(false)
-    .showHelpAfterError('(see gossip --help)');
+    .showSuggestionAfterError(false);
+  if (Object.keys(groups).length > 0) program.addHelpText('after', `\n${TOPICS_SECTION}`);
   for (const name of Object.hasOwn(commands, commandName) ? [commandName] : Object.keys(commands)) {
     const create = await commands[name]();
     const group = Object.keys(groups).find((heading) => groups[heading].includes(name));
     program.addCommand(create(done).helpGroup(group ?? ''));
   }
   for (const command of program.commands) applySharedSettings(command, program);
-  addSuggestions(program);
+  throwUsageErrors(program);
   return program;
 }
 
 /** Adds the settings that all commands share to a command and its subcommands. */
 function applySharedSettings(command: Command, from: Command): void {
-  command
-    .copyInheritedSettings(from)
-    .showHelpAfterError(`(see ${formatCommandPath(command)} --help)`);
+  command.copyInheritedSettings(from);
   addFlagValidation(command);
   for (const parameter of [...command.options, ...command.registeredArguments]) {
     // By default, commander prints string defaults in quotes.
     if (parameter.defaultValue !== undefined)
       parameter.defaultValueDescription ??= `${parameter.defaultValue}`;
   }
-  addSuggestions(command);
+  throwUsageErrors(command);
   for (const child of command.commands) applySharedSettings(child, command);
 }
 
-/** Returns the full invocation of a command, such as "gossip results export". */
-function formatCommandPath(command: Command): string {
-  return command.parent === null
-    ? command.name()
-    : `${formatCommandPath(command.parent)} ${command.name()}`;
-}
-
-/** Makes errors about unknown flags and commands suggest a similar name, if there is one. */
-function addSuggestions(command: Command): void {
+/** Makes a command throw a UsageError instead of printing commander's message. */
+function throwUsageErrors(command: Command): void {
   command.configureOutput({
-    outputError(text, write) {
-      // The unknown word may have the form --factr, -factr or --factr=2.
-      const [, dashes = '', word = ''] = /^error: unknown \w+ '(-*)([^=']*)/.exec(text) ?? [];
-      const known = dashes === '' ? command.commands : command.options;
-      const near = nearest(
-        word,
-        known.map((candidate) => candidate.name()),
-      );
-      write(near === null ? text : `${text.trimEnd()}; did you mean ${dashes && '--'}${near}?\n`);
+    outputError(text) {
+      throw new UsageError(command, text);
     },
   });
 }

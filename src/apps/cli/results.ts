@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { Command } from 'commander';
+import type { Command } from 'commander';
 import {
   missingSources,
   packInto,
@@ -10,14 +10,9 @@ import {
 import { inputError, shellWord } from '../../base/errors/index.ts';
 import { listCustomCode, type Manifest } from '../../simulation/plan/index.ts';
 import { codeKey, manifestKey, openStorageToWrite } from '../../simulation/storage/index.ts';
-import {
-  createChoiceOption,
-  DEFAULT_RESULTS,
-  formatExamples,
-  listFlag,
-  numberFlag,
-} from './flags/flags.ts';
+import { createChoiceOption, DEFAULT_RESULTS, listFlag, numberFlag } from './flags/flags.ts';
 import { MEASURES_FLAG } from './flags/measure-names.ts';
+import { DocumentedCommand } from './help/command.ts';
 import {
   choiceOptions,
   findSingleSimulation,
@@ -57,8 +52,13 @@ function printCodeAdvice(place: string, manifest: Manifest): void {
 
 /** Creates `gossip results`, which prints, exports and imports stored simulations. */
 export function resultsCommand(done: (code: number) => void): Command {
-  const command = new Command('results')
+  const command = new DocumentedCommand('results')
     .description('list, export and import stored simulations')
+    .examples(
+      'gossip results',
+      'gossip results --algorithm default --format csv --output runs.csv',
+      'gossip results export results karate-default --output karate.tar.gz',
+    )
     .argument('[where]', LOCATION_ARGUMENT, DEFAULT_RESULTS);
   choiceOptions(command)
     .option('--graph <a,b,…>', 'only these graphs', listFlag)
@@ -73,14 +73,6 @@ export function resultsCommand(done: (code: number) => void): Command {
     .option('--with-measures <a,b,…>', 'add columns with these measures of the graphs', listFlag)
     .option(...MEASURES_FLAG)
     .option(...OUTPUT_FLAG)
-    .addHelpText(
-      'after',
-      formatExamples(
-        'gossip results',
-        'gossip results --algorithm default --format csv --output runs.csv',
-        'gossip results export results karate-default --output karate.tar.gz',
-      ),
-    )
     .action((where: string, flags: ResultsFlags) =>
       (flags.output === undefined ? runStoppable : runInterruptible)(done, async (signal) => {
         const flagNeedingFormat = (['output', 'withMeasures'] as const).find((flag) => flags[flag]);
@@ -128,13 +120,13 @@ export function resultsCommand(done: (code: number) => void): Command {
     .description('unpack an exported simulation; existing files are not overwritten')
     .argument('<file>', 'file written by gossip results export')
     .option('--results <where>', 'results folder or s3://bucket[/prefix]', DEFAULT_RESULTS)
-    .option('--most <gb>', 'maximum unpacked size, in GB', numberFlag, 10)
-    .action((file: string, { results, most }: { results: string; most: number }) =>
+    .option('--most, --max-size <gb>', 'maximum unpacked size, in GB', numberFlag, 10)
+    .action((file: string, { results, maxSize }: { results: string; maxSize: number }) =>
       // Shut down gracefully: on some storage servers, a write holds a claim on its key, and the next import would have
       // to wait for an abandoned claim.
       runInterruptible(done, async (signal) => {
         const storage = await openStorageToWrite(results, process.env, { notice, signal });
-        const unpacked = await unpackSimulation(file, storage, most * 1e9, signal);
+        const unpacked = await unpackSimulation(file, storage, maxSize * 1e9, signal);
         const { folder, written, found, manifest } = unpacked;
         const place = `${storage.describe()}/${folder}`;
         const before = found === 0 ? '' : `, ${found} already existed`;

@@ -1,11 +1,11 @@
 import { availableParallelism } from 'node:os';
-import { Command } from 'commander';
+import type { Command } from 'commander';
 import { inputError } from '../../base/errors/index.ts';
 import type { ProcessSettings } from '../../cluster/index.ts';
 import { MAX_LIVE_HOSTS } from '../../model/time/settings.ts';
 import type { SimulationPlan } from '../../simulation/plan/index.ts';
 import { type CodeFlags, codeArguments } from './flags/code-folders.ts';
-import { createChoiceOption, formatExamples, integerFlag } from './flags/flags.ts';
+import { createChoiceOption, integerFlag } from './flags/flags.ts';
 import {
   checkKubernetesFlags,
   type KubernetesFlags,
@@ -13,6 +13,9 @@ import {
 } from './flags/on-kubernetes-flags.ts';
 import type { RunFlags } from './flags/run-flags.ts';
 import { runOptions } from './flags/run-flags.ts';
+import { DocumentedCommand } from './help/command.ts';
+import { SIMULATION_FLAGS, SIMULATION_SECTIONS } from './help/common-flags.ts';
+import { TOPICS } from './help/topics.ts';
 import { planFromFlags } from './run/plan-from-flags.ts';
 import { runFromFlags } from './run/run-planned.ts';
 
@@ -44,23 +47,30 @@ export const RETRIES_FLAG = [
  * single simulation, defined by the flags, on all graphs.
  */
 export function runCommand(done: (code: number) => void): Command {
-  const command = new Command('run')
+  const command = new DocumentedCommand('run')
     .description('run simulations and report how fast a value spreads')
     .argument(
       '[path...]',
       'files and folders with graphs (see --input-format) or with Graph and Simulation resources (YAML)',
     )
-    .addHelpText(
-      'after',
-      formatExamples(
-        'gossip run graph.txt',
-        'gossip run graph.txt --algorithm default,default_memory --repetitions 100',
-        'gossip run graph.txt --protocol push,pull --fan-out 1..3 --loss 0,0.1,0.3',
-        'gossip run --nodes 200 --protocol swim --loss 0.05 --crash 1@10s',
-        'gossip run --nodes 50 --protocol flood --items 3 --latency 50ms --live --on processes',
-        'gossip run graph.yaml simulation.yaml --results s3://simulations',
-      ),
-    );
+    .examples(
+      '# Which strategy spreads a rumor fastest on this graph?',
+      'gossip run graph.txt --start source --algorithm default,default_memory',
+      '# How does message loss slow down a broadcast?',
+      'gossip run --nodes 200 --protocol gossipsub --loss 0,0.05,0.1',
+      '# How soon is a crash detected?',
+      'gossip run --nodes 200 --protocol swim --crash 1@10s',
+      '# Do real processes match the simulation?',
+      'gossip run --nodes 50 --protocol flood --items 3 --live --on processes',
+    )
+    .shortHelp({
+      flags: {
+        ...SIMULATION_FLAGS,
+        '--explain': 'also explain the columns and methods',
+        '--on': 'memory, processes or kubernetes',
+      },
+      sections: SIMULATION_SECTIONS,
+    });
   runOptions(command)
     .option(
       '--trace <file>',
@@ -92,7 +102,7 @@ export function runCommand(done: (code: number) => void): Command {
 /** Adds the options of WhereFlags. */
 export function whereOptions(command: Command): Command {
   command
-    .optionsGroup('Deployment:')
+    .optionsGroup(TOPICS.deployment)
     .addOption(
       createChoiceOption('--on <where>', 'where nodes run', [
         'memory',
@@ -105,10 +115,9 @@ export function whereOptions(command: Command): Command {
       'nodes per host, on processes and kubernetes (default: 1)',
       integerFlag(1, 2 ** 32),
     )
-    .optionsGroup('With --on processes:')
     .option(
       '--processes <p>',
-      'number of processes that share the hosts (default: one per host; with --live and without --nodes-per-host, one per core, and at least 2)',
+      'with --on processes, the number of processes that share the hosts (default: one per host; with --live and without --nodes-per-host, one per core, and at least 2)',
       integerFlag(1, 1024),
     )
     .option(...RUNS_AT_ONCE_FLAG, integerFlag(1, MAX_RUNS_AT_ONCE))

@@ -1,14 +1,16 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Command } from 'commander';
+import type { Command } from 'commander';
 import { inputError, toFlag } from '../../base/errors/index.ts';
 import type { Identity } from '../../cluster/host/client/index.ts';
 import { openHosts, stopHosts } from '../../cluster/index.ts';
 import { parseAddress } from '../../cluster/transport/address.ts';
 import { READING_FIELDS } from '../../graph/formats/index.ts';
 import type { SimulationPlan } from '../../simulation/plan/index.ts';
-import { DEFAULT_RESULTS, formatExamples, integerFlag, listFlag } from './flags/flags.ts';
+import { DEFAULT_RESULTS, integerFlag, listFlag } from './flags/flags.ts';
 import { type RunFlags, runOptions, simulationFlags } from './flags/run-flags.ts';
 import { guardToken, loadCredentials, type TlsFlags, tlsOptions } from './flags/tls-flags.ts';
+import { DocumentedCommand } from './help/command.ts';
+import { SIMULATION_FLAGS, SIMULATION_SECTIONS } from './help/common-flags.ts';
 import { type ProcessSettingsResolver, runFromFlags } from './run/run-planned.ts';
 import { DEFAULT_RETRIES, MAX_RUNS_AT_ONCE, RETRIES_FLAG, RUNS_AT_ONCE_FLAG } from './run.ts';
 import { runFromEnvironment } from './runner/run-from-environment.ts';
@@ -67,16 +69,21 @@ const WITH_ASSIGNMENT = [
  * implementation, and reads its nodes from the environment.
  */
 export function runnerCommand(done: (code: number) => void): Command {
-  const command = new Command('runner')
+  const command = new DocumentedCommand('runner')
     .summary('run simulations on running hosts')
     .description(
       'run simulations on running hosts (gossip node)\n\nWithout --hosts, this command acts as the runner of the original Python implementation. The environment (SIMULATION, NODES, ADJ_LIST …) then defines the simulation and its nodes.',
     )
     .argument('[path...]', 'files and folders, as for gossip run')
-    .addHelpText(
-      'after',
-      formatExamples('gossip runner graph.txt --hosts localhost:50051,localhost:50061'),
-    );
+    .examples('gossip runner graph.txt --hosts localhost:50051,localhost:50061')
+    .shortHelp({
+      flags: {
+        ...SIMULATION_FLAGS,
+        '--hosts': 'addresses of running hosts',
+        '--stop': 'stop the hosts afterward',
+      },
+      sections: SIMULATION_SECTIONS,
+    });
   runOptions(command)
     .optionsGroup('Hosts:')
     .option(

@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { Command, InvalidArgumentError } from 'commander';
+import { type Command, InvalidArgumentError } from 'commander';
 import { openResults } from '../../analysis/results/index.ts';
 import { inputError, shellPath } from '../../base/errors/index.ts';
 import type { Identity } from '../../cluster/host/client/index.ts';
@@ -14,8 +14,9 @@ import {
   PROTOCOLS_FLAG,
   STRATEGIES_FLAG,
 } from './flags/code-folders.ts';
-import { DEFAULT_RESULTS, formatExamples, integerFlag, listFlag } from './flags/flags.ts';
+import { DEFAULT_RESULTS, integerFlag, listFlag } from './flags/flags.ts';
 import { guardToken, loadCredentials, type TlsFlags, tlsOptions } from './flags/tls-flags.ts';
+import { DocumentedCommand } from './help/command.ts';
 import { runInterruptible } from './results/location.ts';
 import { openWithRetries } from './retrying-storage.ts';
 import { exitCodeOf } from './terminal/interruption.ts';
@@ -27,9 +28,9 @@ interface ServeFlags extends TlsFlags, CodeFlags {
   readonly port: number;
   readonly publicUrl?: readonly URL[];
   readonly allowStart?: boolean;
-  readonly mostNodes?: number;
-  readonly mostRuns?: number;
-  readonly mostWaiting?: number;
+  readonly maxNodes?: number;
+  readonly maxRuns?: number;
+  readonly maxWaiting?: number;
   readonly simulationsAtOnce: number;
   readonly hosts?: readonly string[];
 }
@@ -47,7 +48,7 @@ const STOP_DEADLINE_MS = 1500;
 /** Creates `gossip serve`, which serves the web UI for viewing and starting simulations. */
 export function serveCommand(done: (code: number) => void): Command {
   const limit = integerFlag(0, 2 ** 32 - 1);
-  const command = new Command('serve')
+  const command = new DocumentedCommand('serve')
     .summary('show and start simulations in a browser')
     .description(
       'show and start simulations in a browser\n\nThe web UI and its gRPC service share one port. On addresses other than loopback they are read-only, unless --allow-start is given.',
@@ -65,17 +66,17 @@ export function serveCommand(done: (code: number) => void): Command {
       'let anyone who has the token (env: GOSSIP_TOKEN) start and cancel simulations',
     )
     .option(
-      '--most-nodes <n>',
+      '--most-nodes, --max-nodes <n>',
       `maximum number of nodes per graph in a simulation that users start; 0: no limit (default: ${LIMITS.nodes}, or 0 on loopback)`,
       limit,
     )
     .option(
-      '--most-runs <n>',
+      '--most-runs, --max-runs <n>',
       `maximum number of runs in a simulation that users start; 0: no limit (default: ${LIMITS.runs}, or 0 on loopback)`,
       limit,
     )
     .option(
-      '--most-waiting <n>',
+      '--most-waiting, --max-waiting <n>',
       `maximum number of queued simulations; 0: no limit (default: ${LIMITS.waiting}, or 0 on loopback)`,
       limit,
     )
@@ -92,10 +93,7 @@ export function serveCommand(done: (code: number) => void): Command {
       'show these hosts while a runner uses them; GOSSIP_HOSTS_TOKEN is their token',
       listFlag,
     )
-    .addHelpText(
-      'after',
-      formatExamples('gossip serve', 'gossip serve --results s3://simulations --port 9000'),
-    );
+    .examples('gossip serve', 'gossip serve --results s3://simulations --port 9000');
   return tlsOptions(
     command,
     'certificate authority of the hosts in --hosts; with it, --tls-cert is also presented to those hosts',
@@ -173,9 +171,9 @@ async function hostsIdentity(flags: ServeFlags): Promise<Identity> {
 function resolveLimits({ host, publicUrl: publicUrls = [], ...flags }: ServeFlags): JobLimits {
   const defaults = isLocal({ host, publicUrls }) ? NO_LIMITS : LIMITS;
   return {
-    nodes: flags.mostNodes ?? defaults.nodes,
-    runs: flags.mostRuns ?? defaults.runs,
-    waiting: flags.mostWaiting ?? defaults.waiting,
+    nodes: flags.maxNodes ?? defaults.nodes,
+    runs: flags.maxRuns ?? defaults.runs,
+    waiting: flags.maxWaiting ?? defaults.waiting,
     atOnce: flags.simulationsAtOnce,
   };
 }

@@ -1,13 +1,16 @@
-import { Command } from 'commander';
+import type { Command } from 'commander';
 import { inputError, splitCamelCase } from '../../base/errors/index.ts';
 import { addOutputFileOptions, OUTPUT_FILE_FLAGS } from './compare/output-files.ts';
 import { COMPARISON_FORMATS } from './compare/print.ts';
 import { QUESTION_FLAGS, questionOptions } from './compare/question.ts';
-import { createChoiceOption, formatExamples, RESULTS_FLAG } from './flags/flags.ts';
+import { createChoiceOption, RESULTS_FLAG } from './flags/flags.ts';
 import { openCustomCode } from './flags/named-code.ts';
 import { checkKubernetesFlags } from './flags/on-kubernetes-flags.ts';
 import { EXPLAIN_FLAG, preparingOptions } from './flags/run-flags.ts';
 import { terminalStreams } from './generate/parameters.ts';
+import { DocumentedCommand } from './help/command.ts';
+import { COMPARISON_FLAGS } from './help/common-flags.ts';
+import { TOPICS } from './help/topics.ts';
 import { whereOptions } from './run.ts';
 import { estimateStudy } from './study/estimate.ts';
 import { initStudy, studyCommandLine } from './study/init.ts';
@@ -22,7 +25,7 @@ interface DryRun {
 
 /** Creates `gossip study FILE`, which runs and compares the simulations of a study. */
 export function studyCommand(done: (code: number) => void): Command {
-  const command = new Command('study')
+  const command = new DocumentedCommand('study')
     .summary('run and compare the simulations of a study file')
     .description(
       'run and compare the simulations of a study file\n\nAn interrupted study continues when you run the same command again.',
@@ -30,24 +33,31 @@ export function studyCommand(done: (code: number) => void): Command {
     .argument(
       '[file]',
       'study file (YAML); to repeat a study, pass the .study.json file from its results',
-    )
-    .option(...RESULTS_FLAG);
+    );
   addOutputFileOptions(questionOptions(preparingOptions(command)))
+    .optionsGroup(TOPICS.output)
+    .option(...RESULTS_FLAG)
     .option('--dry-run', 'estimate runs, time and storage without running anything')
     .addOption(
       createChoiceOption('--format <format>', 'output format', COMPARISON_FORMATS).default('table'),
     )
-    .option(...EXPLAIN_FLAG)
-    .addHelpText(
-      'after',
-      formatExamples(
-        'gossip study init study.yaml',
-        'gossip study study.yaml --dry-run',
-        'gossip study study.yaml --report report.html',
-      ),
-    );
+    .option(...EXPLAIN_FLAG);
+  command
+    .examples(
+      'gossip study init study.yaml',
+      'gossip study study.yaml --dry-run',
+      'gossip study study.yaml --report report.html',
+    )
+    .shortHelp({
+      flags: {
+        ...COMPARISON_FLAGS,
+        '--dry-run': 'estimate runs, time and storage',
+        '--results': 'results folder, or s3://bucket',
+        '--on': 'memory, processes or kubernetes',
+      },
+    });
   command.addCommand(
-    new Command('init')
+    new DocumentedCommand('init')
       .description('create a study file, interactively or with default values')
       .argument('[file]', 'file to create', 'study.yaml')
       .action(async (file: string) => {

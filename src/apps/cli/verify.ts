@@ -1,4 +1,4 @@
-import { Command } from 'commander';
+import type { Command } from 'commander';
 import {
   type Difference,
   drawSample,
@@ -14,10 +14,11 @@ import { pickReading, type Reading } from '../../graph/formats/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import { summarizeReadGraphs } from '../../simulation/plan/index.ts';
 import { type CodeFlags, PROTOCOLS_FLAG, STRATEGIES_FLAG } from './flags/code-folders.ts';
-import { formatExamples, integerFlag } from './flags/flags.ts';
+import { integerFlag } from './flags/flags.ts';
 import { createJobsOption } from './flags/jobs-flag.ts';
 import { openCustomCode } from './flags/named-code.ts';
 import { readingOptions } from './flags/reading-flags.ts';
+import { DocumentedCommand } from './help/command.ts';
 import {
   type ChoiceFlags,
   choiceOptions,
@@ -38,10 +39,11 @@ interface VerifyFlags extends ChoiceFlags, CodeFlags, Reading {
 
 /** Creates `gossip verify WHERE [PATH…]`, which repeats stored runs and reports differences. */
 export function verifyCommand(done: (code: number) => void): Command {
-  const command = new Command('verify')
+  const command = new DocumentedCommand('verify')
     .description(
       'repeat a random sample of stored runs and compare the results; for live runs, recompute the outcomes from their traces',
     )
+    .examples('gossip verify results --sample 100')
     .argument('<where>', LOCATION_ARGUMENT)
     .argument('[path...]', 'files and folders with the graphs, if the results do not contain them');
   choiceOptions(command)
@@ -54,13 +56,11 @@ export function verifyCommand(done: (code: number) => void): Command {
     .option(...STRATEGIES_FLAG)
     .option(...PROTOCOLS_FLAG)
     .addOption(createJobsOption());
-  return readingOptions(command)
-    .addHelpText('after', formatExamples('gossip verify results --sample 100'))
-    .action((where: string, paths: string[], flags: VerifyFlags) =>
-      runStoppable(done, async (signal) =>
-        verify(await openLocation(where, signal), paths, flags, signal),
-      ),
-    );
+  return readingOptions(command).action((where: string, paths: string[], flags: VerifyFlags) =>
+    runStoppable(done, async (signal) =>
+      verify(await openLocation(where, signal), paths, flags, signal),
+    ),
+  );
 }
 
 async function verify(

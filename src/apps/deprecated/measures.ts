@@ -54,7 +54,7 @@ export {
   type Scores,
 } from '../../graph/measures/index.ts';
 export type {
-  /** @deprecated Use `OwnMeasure`. */
+  /** @deprecated Use `CustomMeasure`. */
   Measure,
 } from '../../graph/measures/table.ts';
 

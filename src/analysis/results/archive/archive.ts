@@ -111,7 +111,7 @@ function limitSize(budget: { all: number; beyondObjects: number }, file: string,
       budget.beyondObjects -= piece.length;
       if (budget.all < 0) {
         throw inputError(
-          `${file} is larger than ${maxBytes / 1e9} GB unpacked; if this is correct, raise the limit with --most`,
+          `${file} is larger than ${maxBytes / 1e9} GB unpacked; if this is correct, raise the limit with --max-size`,
         );
       }
       if (budget.beyondObjects < 0) {

@@ -22,6 +22,7 @@ export const TABLE_FILE = /\.(tex|md|csv)$/;
 /** Adds the flags of all commands that write reports. */
 export function addOutputFileOptions(command: Command): Command {
   return command
+    .optionsGroup('Reports and papers:')
     .option('--report <file.html>', 'write an HTML report with figures, tables and methods')
     .option(
       '--figures <folder>',

@@ -39,6 +39,7 @@ export type QuestionFlags = Pick<ComparisonRequest, (typeof QUESTION_FLAGS)[numb
 /** Adds the options of QuestionFlags. */
 export function questionOptions(command: Command): Command {
   return command
+    .optionsGroup('Question:')
     .option(
       '--outcome <name>',
       'what to compare, such as rounds, messages, residue or reached_all; in a timed simulation, such as p99_ms, delivered or bytes_per_item; for a quantile over runs, add :median or :p90, as in rounds:p90 (default: rounds; residue with --interest; mean_ms in a timed simulation; for membership protocols, an outcome that suits the faults)',

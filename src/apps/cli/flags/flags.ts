@@ -85,11 +85,6 @@ export function expandRange(value: unknown): number[] | string | null {
   return Array.from({ length }, (_, index) => from + index * Math.sign(to - from));
 }
 
-/** Formats the examples at the end of a command's help, for `addHelpText('after', …)`. */
-export function formatExamples(...commandLines: readonly string[]): string {
-  return ['\nExamples:', ...commandLines].join('\n  ');
-}
-
 /** The default results folder. */
 export const DEFAULT_RESULTS = './results';
 

@@ -3,6 +3,7 @@ import { inputError, toFlag } from '../../../base/errors/index.ts';
 import { deploymentFor } from '../../../simulation/plan/deployment.ts';
 import type { DeploymentSpec } from '../../../simulation/plan/index.ts';
 import { type PlannedSimulation, rejectTimedOnHosts } from '../../../simulation/plan/index.ts';
+import { TOPICS } from '../help/topics.ts';
 import { createChoiceOption, integerFlag } from './flags.ts';
 
 /** The flags of `gossip run --on kubernetes` that describe the deployment. */
@@ -39,7 +40,7 @@ export const CONTEXT_FLAG = [
 /** Adds the flags that require --on kubernetes. */
 export function kubernetesOptions(command: Command): Command {
   return command
-    .optionsGroup('With --on kubernetes:')
+    .optionsGroup(TOPICS.kubernetes)
     .option('--namespace <name>', "namespace of the Simulations (default: the context's namespace)")
     .option(...CONTEXT_FLAG)
     .addOption(

@@ -8,6 +8,7 @@ import {
   type Reading,
   readingSpec,
 } from '../../../graph/formats/index.ts';
+import { TOPICS } from '../help/topics.ts';
 import { createChoiceOption } from './flags.ts';
 
 /** The placeholders that the help shows for the values of the flags. */
@@ -24,7 +25,7 @@ const VALUES: Partial<Record<keyof Reading, string>> = {
  * them from the parsed flags.
  */
 export function readingOptions(command: Command): Command {
-  command.optionsGroup('Reading graph files (default: detected from their content):');
+  command.optionsGroup(TOPICS.files);
   for (const field of READING_FIELDS) {
     const description = readingSpec.shape[field].description!;
     const flag = toFlag(field);

@@ -2,6 +2,7 @@ import type { Command } from 'commander';
 import { inputError, toFlag } from '../../../base/errors/index.ts';
 import { nameProblem, type Reading } from '../../../graph/formats/index.ts';
 import type { HistoryKind } from '../../../simulation/plan/index.ts';
+import { TOPICS } from '../help/topics.ts';
 import { PROTOCOLS_FLAG, STRATEGIES_FLAG } from './code-folders.ts';
 import { createChoiceOption, integerFlag, listFlag, RESULTS_FLAG } from './flags.ts';
 import { createJobsOption } from './jobs-flag.ts';
@@ -42,22 +43,24 @@ export function runOptions(
   command: Command,
   formats: readonly string[] = ['table', 'json', 'csv'],
 ): Command {
-  command.optionsGroup(
-    'Simulation (flags override Simulation resources, and take lists: a,b or 1..3):',
+  readingOptions(settingOptions(command, 'graphs'));
+  settingOptions(command, 'algorithms');
+  settingOptions(command, 'messages');
+  settingOptions(command, 'values').option(
+    '--values <which>',
+    'start values: a table file with the value of each node, or the name of a node attribute; implies --start values',
   );
-  settingOptions(command)
-    .option(
-      '--values <which>',
-      'start values: a table file with the value of each node, or the name of a node attribute; implies --start values',
-    )
+  settingOptions(command, 'faults');
+  settingOptions(command, 'network');
+  settingOptions(command, 'workload');
+  settingOptions(command, 'runs')
     .option('--name <name>', 'name of the simulation (default: from the first path)')
     .option(
       '--from <manifest>',
       'repeat the simulation of this manifest.json; a live simulation resumes in its folder, or is measured again if --results names another location',
     );
-  readingOptions(command).optionsGroup('Preparation:');
-  return preparingOptions(command)
-    .optionsGroup('Results:')
+  preparingOptions(command);
+  return settingOptions(command, 'output')
     .option(...RESULTS_FLAG)
     .option(
       '--resume',
@@ -87,6 +90,7 @@ export function runOptions(
 /** Adds the options for custom code, betweenness and threads. */
 export function preparingOptions(command: Command): Command {
   return command
+    .optionsGroup(TOPICS.code)
     .option(...STRATEGIES_FLAG)
     .option(...PROTOCOLS_FLAG)
     .option('--exact', 'compute exact betweenness, even if it takes over 10 minutes')

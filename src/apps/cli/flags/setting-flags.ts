@@ -5,9 +5,7 @@ import { z } from 'zod';
 import { toFlag } from '../../../base/errors/index.ts';
 import { isList } from '../../../base/schema/index.ts';
 import { toRecord } from '../../../base/schema/record.ts';
-import { TIMED_ONLY_FAULTS } from '../../../model/faults/fault-spec.ts';
 import {
-  appliesIn,
   formatSettingHelp,
   SETTINGS,
   type Setting,
@@ -19,6 +17,7 @@ import {
 } from '../../../model/settings.ts';
 import { parseParameterValue } from '../../../model/strategies/parameters.ts';
 import type { LatencyReading } from '../../../simulation/plan/latency/meaning.ts';
+import { TOPICS, type Topic } from '../help/topics.ts';
 import { FAULT_FLAGS } from './fault-flags.ts';
 import {
   expandRange,
@@ -55,7 +54,7 @@ type Flag = readonly [flag: string, help: string, parse: (text: string, before: 
 
 /** The flags that need a special syntax, because the value of their setting is not a single word or number. */
 const SYNTAX: Readonly<Partial<Record<SettingName, readonly Flag[]>>> = {
-  algorithm: [['--algorithm <a,b,…>', formatSettingHelp(SETTINGS.algorithm), listFlag]],
+  algorithm: [['--strategy, --algorithm <a,b,…>', formatSettingHelp(SETTINGS.algorithm), listFlag]],
   parameters: [
     [
       '--parameter <name=x,…>',
@@ -109,18 +108,55 @@ const WITH_FLAGS = settingsWhere(({ flag }) => flag !== null);
 /** The attribute names under which commander stores the setting flags. */
 export const SETTING_FLAGS = WITH_FLAGS.flatMap(([name]) => listAttributeNames(name));
 
-const TIME_GROUP =
-  'Time (with --latency, --period or a broadcast protocol; units as in 50ms, 30s, 128KiB, 20Mbit):';
+/** The settings of each topic of the help. A setting that is not listed belongs to `runs`. */
+const SETTINGS_BY_TOPIC: Readonly<Partial<Record<Topic, readonly SettingName[]>>> = {
+  graphs: ['nodes', 'peers', 'nodeTable', 'connect', 'orderNodes', 'communities'],
+  algorithms: [
+    'algorithm',
+    'factor',
+    'favor',
+    'priorPartnerFactor',
+    'weightingParamA',
+    'measureDecimals',
+  ],
+  messages: [
+    'protocol',
+    'preset',
+    'parameters',
+    'aggregate',
+    'fanOut',
+    'interest',
+    'schedule',
+    'clock',
+    'period',
+  ],
+  values: ['start', 'source', 'sources', 'redraw', 'randomInitialization'],
+  faults: ['faults'],
+  network: [
+    'latency',
+    'roundTrip',
+    'latencyUnit',
+    'latencyColumn',
+    'jitter',
+    'upload',
+    'uplink',
+    'streams',
+    'streamTimeout',
+  ],
+  workload: ['items', 'itemSize', 'itemInterval', 'warmUp', 'duration'],
+  output: ['visualize'],
+};
 
-/** Adds the options of SettingFlags. */
-export function settingOptions(command: Command): Command {
-  for (const [name, setting] of WITH_FLAGS) {
-    for (const [flag, help, parse] of SYNTAX[name] ?? [plainFlag(name, setting)]) {
-      const option = new Option(flag, help).argParser(parse as (text: string) => unknown);
-      const isTimedOnly = TIMED_ONLY_FAULTS.some((path) => path.join() === option.name());
-      command.addOption(
-        appliesIn(setting, 'rounds') && !isTimedOnly ? option : option.helpGroup(TIME_GROUP),
-      );
+/** Adds the options of SettingFlags that belong to a topic, and makes it the topic of the options that follow. */
+export function settingOptions(command: Command, topic: Topic): Command {
+  const listed = Object.values(SETTINGS_BY_TOPIC).flat();
+  const names =
+    SETTINGS_BY_TOPIC[topic] ??
+    WITH_FLAGS.map(([name]) => name).filter((name) => !listed.includes(name));
+  command.optionsGroup(TOPICS[topic]);
+  for (const name of names) {
+    for (const [flag, help, parse] of SYNTAX[name] ?? [plainFlag(name, SETTINGS[name])]) {
+      command.addOption(new Option(flag, help).argParser(parse as (text: string) => unknown));
     }
   }
   return command;

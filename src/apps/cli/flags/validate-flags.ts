@@ -24,7 +24,11 @@ export function addFlagValidation(command: Command): void {
       // The flag has no value, or its optional value was left out.
       if (typeof value !== 'string') return;
       if (value.trim() === '') reject('is empty: add a value, or remove the flag');
-      if (command.options.some(({ long }) => long === value)) {
+      if (
+        command.options.some(
+          ({ short, long }) => value === long || (value === short && value.startsWith('--')),
+        )
+      ) {
         reject(`has no value: it is followed by the flag ${value}`);
       }
       if (option.flags.includes(',…') && value.split(',').some((item) => item.trim() === '')) {

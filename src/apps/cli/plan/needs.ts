@@ -82,7 +82,7 @@ export async function* estimateEach(
 
 /** The flags that describe the available capacity. */
 export interface CapacityFlags {
-  readonly mostPods?: number;
+  readonly maxPods?: number;
   readonly machines?: number;
   readonly cpu?: number;
   readonly memory?: number;
@@ -90,7 +90,7 @@ export interface CapacityFlags {
 
 /** The flags that limit the capacity of a cluster, each with its spelling on the command line. */
 const CAPACITY_FLAGS = [
-  ['mostPods', '--most-pods'],
+  ['maxPods', '--max-pods'],
   ['cpu', '--cpu'],
   ['memory', '--memory'],
 ] as const;
@@ -99,7 +99,7 @@ const CAPACITY_FLAGS = [
 export async function resolveCapacity(
   flags: WhereFlags & CapacityFlags,
 ): Promise<{ limits: Limits; fits: string }> {
-  const { on, mostPods: pods, machines, cpu, memory } = flags;
+  const { on, maxPods: pods, machines, cpu, memory } = flags;
   if (on !== 'kubernetes')
     return { limits: memory === undefined ? getMemoryLimits() : { memory }, fits: 'It fits.' };
   // Imported lazily, because the module is large.

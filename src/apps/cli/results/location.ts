@@ -29,7 +29,7 @@ export interface ChoiceFlags {
 export function choiceOptions(command: Command): Command {
   return command
     .option('--simulation <a,b,…>', 'only simulations with these names or folders', listFlag)
-    .option('--algorithm <a,b,…>', 'only these algorithms', listFlag);
+    .option('--strategy, --algorithm <a,b,…>', 'only these algorithms', listFlag);
 }
 
 /** Converts the flags to a filter for the simulations of a location. */

@@ -142,13 +142,10 @@ export async function printAnswer(
   console.log(renderAnswers(answers, { width: process.stdout.columns, explain }));
 }
 
-/** Maximum number of simulations that a message names. */
-export const MAX_NAMED = 6;
-
-/** Prints where the results of simulations are. */
+/** Prints where the results are: the folder of a single simulation, or else the parent folder. */
 export function printResults(storage: Storage, plans: readonly SimulationPlan[]): void {
   const place = storage.describe();
-  const folders = plans.map(({ folder }) => `${place}/${folder}`);
-  const isFew = folders.length <= MAX_NAMED;
-  console.error(`Results: ${isFew ? folders.join(', ') : `${folders.length} folders in ${place}`}`);
+  const text =
+    plans.length === 1 ? `${place}/${plans[0].folder}` : `${plans.length} folders in ${place}`;
+  console.error(`Results: ${text}`);
 }

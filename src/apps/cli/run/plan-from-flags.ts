@@ -21,6 +21,7 @@ import {
   summarizeReadGraphs,
 } from '../../../simulation/plan/index.ts';
 import { readLatencyTables } from '../../../simulation/plan/latency/read-table.ts';
+import { COMMAND_LINE, withFlagNames } from '../flags/flag-names.ts';
 import { listFlag } from '../flags/flags.ts';
 import { openCustomCode } from '../flags/named-code.ts';
 import { flagForField, parseNameFlag, type RunFlags } from '../flags/run-flags.ts';
@@ -53,7 +54,8 @@ export async function planFromFlags(
     printRead(summarizeReadGraphs(resources.graphs, plans));
     for (const warning of [...resources.warnings, ...(planning?.warnings ?? [])]) notice(warning);
   }
-  if (planning.problems.length > 0) throw joinErrors(planning.problems.map(({ error }) => error));
+  if (planning.problems.length > 0)
+    throw joinErrors(planning.problems.map(({ error }) => withFlagNames(error, flags)));
   checkLivePlans(
     planning.planned.map(({ plan }) => plan),
     flags,
@@ -143,11 +145,11 @@ function createDefaultSimulation(
     const [value, ...more] = [nodes ?? nodeTable!].flat();
     const derivedName =
       typeof value === 'number' ? nodesName(value) : nameFromGraphFile(basename(value));
-    return plainSimulation(name ?? (more.length > 0 ? 'gossip' : derivedName), 'the command line');
+    return plainSimulation(name ?? (more.length > 0 ? 'gossip' : derivedName), COMMAND_LINE);
   }
   const nameFrom =
     isYaml(first) || statSync(first).isDirectory() ? nameFromFile : nameFromGraphFile;
-  return plainSimulation(name ?? nameFrom(basename(resolve(first))), 'the command line');
+  return plainSimulation(name ?? nameFrom(basename(resolve(first))), COMMAND_LINE);
 }
 
 /** The keywords of --communities. Any other value names a file or an attribute. */

@@ -16,7 +16,9 @@ import {
 } from '../../../simulation/plan/index.ts';
 import { ADDED_PARAMETERS } from '../../../simulation/plan/rules.ts';
 import { manifestKey, type Storage } from '../../../simulation/storage/index.ts';
-import { MAX_NAMED } from './answer.ts';
+
+/** Maximum number of simulations that a message names. */
+const MAX_NAMED = 6;
 
 /** A simulation to resume. */
 export type SimulationRequest = Pick<PlannedSimulation, 'plan' | 'drawn'> &

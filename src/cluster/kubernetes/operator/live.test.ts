@@ -19,7 +19,7 @@ const SETTINGS = {
   image: 'gossip:test',
   installedAt: null,
   simulationsAtOnce: 4,
-  mostHosts: 5000,
+  maxHosts: 5000,
   results: 's3://simulations',
   storageSecret: 'gossip-storage',
 };

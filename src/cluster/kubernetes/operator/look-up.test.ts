@@ -20,7 +20,7 @@ async function accepted(pods: number, autoscaled?: boolean) {
     pullPolicy: undefined,
     installedAt: null,
     simulationsAtOnce: 4,
-    mostHosts: 10,
+    maxHosts: 10,
     autoscaled,
     results: 's3://simulations',
     storageSecret: 'gossip-storage',

@@ -56,7 +56,7 @@ async function acceptance(
     // removed.
     const checksMachines = !settings.autoscaled && jobs.length === 0;
     const machines = checksMachines ? await listMachines(cluster, { signal }) : null;
-    const limits = { hosts: settings.mostHosts, quotas, cluster: machines ?? undefined };
+    const limits = { hosts: settings.maxHosts, quotas, cluster: machines ?? undefined };
     const spec = { ...requested.spec, ...resolveMeasurement(simulation) };
     return await accept({ name, namespace, ...requested, spec, selected, limits });
   } catch (error) {

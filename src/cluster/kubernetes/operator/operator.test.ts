@@ -54,7 +54,7 @@ function operate(cluster: ClusterFixture, signal: AbortSignal, image?: string): 
     namespaces: ['n'],
     settings: {
       simulationsAtOnce: 1,
-      mostHosts: 10,
+      maxHosts: 10,
       results: 's3://simulations',
       storageSecret: 'gossip-storage',
       environment: ENVIRONMENT,

@@ -11,7 +11,7 @@ const SETTINGS = {
   pullPolicy: undefined,
   installedAt: null,
   simulationsAtOnce: 4,
-  mostHosts: 10,
+  maxHosts: 10,
   results: 's3://simulations',
   storageSecret: 'gossip-storage',
 };

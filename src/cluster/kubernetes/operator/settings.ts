@@ -17,7 +17,7 @@ export interface OperatorSettings {
   /** Maximum number of Simulations that run concurrently. */
   readonly simulationsAtOnce: number;
   /** Maximum number of hosts (or workers) of a Simulation. */
-  readonly mostHosts: number;
+  readonly maxHosts: number;
   /** Whether an autoscaler adds machines. If so, the cluster's current capacity does not limit Simulations. */
   readonly autoscaled?: boolean;
   /** Where results go, such as s3://simulations. */

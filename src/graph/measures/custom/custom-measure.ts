@@ -6,7 +6,7 @@ export type { Graph } from '../../graph.ts';
  * A custom measure of a whole graph. Each file in a measures folder has one as its default export. The measure is named
  * after the file: `leafShare.ts` becomes `leafShare`.
  */
-export interface OwnMeasure {
+export interface CustomMeasure {
   /** A description in one line. */
   readonly meaning: string;
   /** Whether the measure counts something, so that its value is an integer. */
@@ -17,3 +17,6 @@ export interface OwnMeasure {
    */
   measure(graph: Graph): number | null;
 }
+
+/** An alias of `CustomMeasure`. */
+export type OwnMeasure = CustomMeasure;

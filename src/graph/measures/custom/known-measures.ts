@@ -9,7 +9,7 @@ import {
 import { withDefaultSignals } from '../../../base/runtime/index.ts';
 import { exactly, missing } from '../finding.ts';
 import { MEASURES, type Measure } from '../table.ts';
-import type { OwnMeasure } from './custom-measure.ts';
+import type { CustomMeasure } from './custom-measure.ts';
 
 /** Measures of whole graphs by name, in display order. */
 export type Measures = Readonly<Record<string, Measure>>;
@@ -40,7 +40,7 @@ const shape = z.strictObject(
 );
 
 /** The plugin kind for measures of whole graphs. */
-const MEASURE: PluginKind<OwnMeasure, Measure> = {
+const MEASURE: PluginKind<CustomMeasure, Measure> = {
   noun: 'measure',
   builtin: MEASURES,
   shape,

@@ -58,7 +58,7 @@ async function leading(
         pullPolicy: undefined,
         installedAt: null,
         simulationsAtOnce: 4,
-        mostHosts: 10,
+        maxHosts: 10,
         results: 's3://simulations',
         storageSecret: 'gossip-storage',
       },

@@ -32,7 +32,7 @@ export function estimateEdgeCount({
  * same objects.
  */
 export interface Blueprint
-  extends Omit<OperatorSettings, 'installedAt' | 'simulationsAtOnce' | 'mostHosts'> {
+  extends Omit<OperatorSettings, 'installedAt' | 'simulationsAtOnce' | 'maxHosts'> {
   readonly simulation: { readonly name: string; readonly namespace: string; readonly uid: string };
   /** Labels for Kueue. If they name a queue, the Job of hosts or workers is suspended until Kueue admits it. */
   readonly kueue: Readonly<Record<string, string>>;

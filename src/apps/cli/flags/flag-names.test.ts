@@ -1,0 +1,50 @@
+import { join } from 'node:path';
+import { test } from 'uvu';
+import * as assert from 'uvu/assert';
+import { gossip, inFolder, KARATE } from '../command.fixture.ts';
+
+async function errorOf(...args) {
+  const { code, stderr } = await gossip('run', KARATE, ...args);
+  assert.is(code, 2, stderr);
+  return stderr.trimEnd().split('\n').at(-1);
+}
+
+for (const [flags, message] of [
+  [
+    '--protocol swim --fan-out 2',
+    '--fan-out has no meaning for the broadcast protocol swim: remove it',
+  ],
+  ['--crash 50@3', '--crash: count is 50, but the graph karate has 34 nodes'],
+  ['--source 3', '--source 3 is given, but start is random: add --start source'],
+  [
+    '--protocol flood --items 100 --duration 1s --item-interval 3s',
+    'the last of 100 items is published at 297s, but the run ends at 1s: raise --duration, or lower --items or --item-interval',
+  ],
+]) {
+  test(`the error of ${flags} names flags`, async () => {
+    assert.is(await errorOf(...flags.split(' ')), `gossip: ${message}`);
+  });
+}
+
+test("the user's text stays as it is, even if it is the name of a field", async () => {
+  assert.match(await errorOf('--protocol', 'fanOut'), 'unknown protocol "fanOut"');
+  assert.match(await errorOf('--start', 'source', '--source', 'fanOut'), '--source fanOut is not');
+  assert.match(await errorOf('--parameter', 'fanOut=2'), /[^-]fanOut/);
+});
+
+test('a field of a file keeps its name, unless a flag overrides it', () => {
+  const simulation = (field) =>
+    `{apiVersion: gossip.io/v1, kind: Simulation, metadata: {name: s}, spec: {graphSelector: {matchLabels: {name: karate}}, protocol: swim${field}}}`;
+  return inFolder(
+    { 'a.yaml': simulation(', fanOut: 2'), 'b.yaml': simulation('') },
+    async (folder) => {
+      assert.match(await errorOf(join(folder, 'a.yaml')), /a\.yaml.*: fanOut has no meaning/);
+      assert.match(
+        await errorOf(join(folder, 'b.yaml'), '--fan-out', '2'),
+        /^gossip: --fan-out has no/,
+      );
+    },
+  );
+});
+
+test.run();

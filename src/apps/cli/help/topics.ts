@@ -1,0 +1,42 @@
+/** The topics by which the help groups the flags of simulations. `gossip help TOPIC` prints one of them. */
+import type { Command } from 'commander';
+import { createHelp, formatList } from './command.ts';
+
+/** The heading of each topic. No topic may have the name of a command, because `gossip help` also takes those. */
+export const TOPICS = {
+  graphs: 'Graphs:',
+  files: 'Reading graph files (default: detected from their content):',
+  algorithms: 'Strategies (whom a node picks):',
+  messages: 'Protocols (what nodes send):',
+  values: 'Start values:',
+  faults: 'Faults (times are rounds, or durations such as 30s in a timed simulation):',
+  network: 'Network of a timed simulation (units as in 50ms, 128KiB, 20Mbit):',
+  workload: 'Workload of a timed simulation:',
+  runs: 'Runs:',
+  code: 'Custom code and computation:',
+  output: 'Results:',
+  deployment: 'Deployment:',
+  kubernetes: 'With --on kubernetes:',
+} as const;
+
+/** The name of a topic. */
+export type Topic = keyof typeof TOPICS;
+
+/** The names of the topics, as a section of a help. */
+export const TOPICS_SECTION = `Topics, for gossip help TOPIC:\n  ${Object.keys(TOPICS)
+  .join(', ')
+  .replace(/(.{1,76},) /, '$1\n  ')}`;
+
+/** Checks whether a word is the name of a topic. */
+export function isTopic(word: string): word is Topic {
+  return Object.hasOwn(TOPICS, word);
+}
+
+/** Formats the flags of a command that belong to a topic. */
+export function formatTopic(command: Command, topic: Topic): string {
+  const help = createHelp(command);
+  const flags = command.options
+    .filter((option) => option.helpGroupHeading === TOPICS[topic])
+    .map((option) => [option.flags, help.optionDescription(option)] as const);
+  return formatList(help, TOPICS[topic], flags);
+}

@@ -1,0 +1,45 @@
+/** Errors of commander's parser, such as an unknown flag, in the form of all other errors and with hints. */
+import type { Command } from 'commander';
+import { nearest } from '../../../base/errors/index.ts';
+import { formatCommandPath } from './command.ts';
+
+/** An invalid command line. */
+export class UsageError extends Error {
+  /** The command or subcommand that rejected it. */
+  readonly command: Command;
+
+  /** @param text commander's message */
+  constructor(command: Command, text: string) {
+    super(text.replace(/^error: /, '').trimEnd());
+    this.command = command;
+  }
+}
+
+/**
+ * Returns the message of an error with hints: the commands that have an unknown flag, a similar name, and the help.
+ *
+ * @param loadCommands loads all commands; it is slow, so it is called only for an unknown flag
+ */
+export async function describeUsageError(
+  { command, message }: UsageError,
+  loadCommands: () => Promise<readonly Command[]>,
+): Promise<string> {
+  // The unknown word may have the form --factr, -factr or --factr=2.
+  const [, dashes = '', word = ''] = /^unknown \w+ '(-*)([^=']*)/.exec(message) ?? [];
+  const candidates = dashes === '' ? command.commands : command.options;
+  const similar = nearest(
+    word,
+    candidates.map((candidate) => candidate.name()),
+  );
+  const owners = (dashes === '' ? [] : await loadCommands())
+    .filter(({ options }) =>
+      options.some(({ short, long }) => [short, long].includes(dashes + word)),
+    )
+    .map(formatCommandPath);
+  const sentence = [
+    message,
+    ...(owners.length === 0 ? [] : [`it is a flag of ${owners.join(', ')}`]),
+    ...(similar === null ? [] : [`did you mean ${dashes && '--'}${similar}?`]),
+  ].join('; ');
+  return `${sentence}\n(see ${formatCommandPath(command)} --help)`;
+}
