@@ -60,11 +60,11 @@ spec:
                   message: "remove this field: it is set automatically for a generated graph"
                   fieldPath: .origin
                 - rule: "!has(self.nodeLabels) || has(self.adjacencyList)"
-                  message: remove this field or add an adjacencyList; the file of a source has its own labels
+                  message: remove this field or add an adjacencyList; with spec.source, the labels come from the file
                   fieldPath: .nodeLabels
               properties:
                 adjacencyList:
-                  description: 'one line per node: its number and its neighbors, such as "4 2 6,"'
+                  description: 'one line per node: its id and its neighbors, such as "4 2 6,"'
                   maxItems: 10000000
                   type: array
                   items:
@@ -116,7 +116,7 @@ spec:
                         - json
                         - dot
                     columns:
-                      description: columns with the nodes, by name or by number from 1, such as 2,3; with more than two, the first is joined with each of the others
+                      description: columns that contain the nodes, by name or by number from 1, such as 2,3; with more than two, the first is connected to each of the others
                       minimum: -9007199254740991
                       maximum: 9007199254740991
                       maxLength: 1000
@@ -140,7 +140,7 @@ spec:
                       description: "whether a word such as #ann begins a comment"
                       type: boolean
                     missing:
-                      description: cells that mean no node, such as NA,-1; none if all cells are nodes
+                      description: cell values that stand for a missing node, such as NA,-1; none treats every value as a node
                       minimum: -9007199254740991
                       maximum: 9007199254740991
                       maxLength: 1000
@@ -149,13 +149,13 @@ spec:
                       maxProperties: 0
                       x-kubernetes-preserve-unknown-fields: true
                     direction:
-                      description: "which arcs become edges: any, or only mutual ones, which have a reverse"
+                      description: "which arcs become edges: any, or mutual for only those whose reverse is also listed"
                       type: string
                       enum:
                         - any
                         - mutual
                     weight:
-                      description: column or attribute with the weights of edges; count is how often an edge is listed
+                      description: column or attribute with the edge weights; count uses the number of times an edge is listed
                       minimum: -9007199254740991
                       maximum: 9007199254740991
                       maxLength: 1000
@@ -200,7 +200,7 @@ spec:
                       minimum: 0
                       maximum: 9007199254740991
                     connect:
-                      description: "edges: join disconnected parts with random edges; none: leave the graph as it is (default: edges)"
+                      description: "edges: join the connected components with random edges; none: leave the graph as it is (default: edges)"
                       type: string
                       enum:
                         - edges
@@ -276,7 +276,7 @@ spec:
                       description: probability that an edge leads from an existing node to a new one; alpha + beta + gamma must be 1; or strength of the preference for nodes of similar degree; negative prefers different degrees
                       type: number
                     edgeMultiplier:
-                      description: number of such graphs to merge; a fraction adds part of another one
+                      description: number of scale-free graphs to merge; a fractional part adds that share of the edges of one more graph
                       type: number
                     branching:
                       description: children per node
@@ -303,7 +303,7 @@ spec:
                       description: probability of an extra edge to each neighbor of a new neighbor
                       type: number
                     program:
-                      description: "follow the program of FARZ's authors where it differs from the paper: new neighbors have common neighbors (otherwise they are random), degrees are compared by the square of their difference, and epsilon is the probability of a random neighbor (default: false)"
+                      description: "follow the FARZ authors' implementation where it differs from the paper: a node picks among nodes with common neighbors (or at random if there are none), degrees are compared by the square of their difference, and epsilon is the probability of a random neighbor (default: false)"
                       type: boolean
                     numIntraCommunityEdges:
                       description: total number of edges within communities
@@ -367,15 +367,15 @@ spec:
                   type: string
                   maxLength: 10000
                 valueList:
-                  description: start values in the order of the node numbers, such as 51,14,98
+                  description: start values in ascending order of node id, such as 51,14,98
                   type: string
                   maxLength: 268435456
                 communities:
-                  description: communities in the order of the node numbers, such as 0,0,1
+                  description: the community of each node, in ascending order of node id, such as 0,0,1
                   type: string
                   maxLength: 268435456
                 nodeAttributes:
-                  description: "numeric node attributes that strategies and clock.rate can name: each a list in the order of the node numbers, such as 0.5,1,0.25"
+                  description: "numeric node attributes that strategies and clock.rate can refer to: each is a list in ascending order of node id, such as 0.5,1,0.25"
                   type: object
                   maxProperties: 1000
                   x-kubernetes-validations:
@@ -385,7 +385,7 @@ spec:
                     type: string
                     maxLength: 268435456
                 edgeAttributes:
-                  description: "numeric edge attributes that strategies can name, such as weight: each a list with a number per edge, sorted by the smaller node of the edge and then by its larger one"
+                  description: "numeric edge attributes that strategies can refer to, such as weight: each is a list with one number per edge, sorted by the smaller node of the edge and then by its larger one"
                   type: object
                   maxProperties: 1000
                   x-kubernetes-validations:
@@ -435,9 +435,9 @@ spec:
                       type: integer
                       minimum: 1
                       maximum: 1000000
-                      description: version of the generators; another version may give another graph
+                      description: version of the generators; a different version may produce a different graph
                     near:
-                      description: "the criterion that chose this graph among others: a measure near a value"
+                      description: "how this graph was selected among candidates: by a measure close to a target value"
                       type: object
                       required:
                         - measure

@@ -68,10 +68,10 @@ spec:
                   message: it must have a label, such as name or series, unless the spec has nodes
                   fieldPath: .graphSelector.matchLabels
                 - rule: "!has(self.nodes) || !(has(self.graphSelector) && size(self.graphSelector.matchLabels) > 0)"
-                  message: "it stands in place of a graph: remove nodes or graphSelector"
+                  message: "it cannot be combined with graphSelector: remove one of them"
                   fieldPath: .nodes
                 - rule: "!has(self.live) || !self.live || !has(self.deployment) || self.deployment == 'hosts'"
-                  message: "live runs are played on hosts, and not by workers: remove deployment and parallelism, or live"
+                  message: "live runs execute on hosts, not on workers: remove deployment and parallelism, or remove live"
                   fieldPath: .live
                 - rule: "!has(self.nodesPerHost) || !has(self.deployment) || self.deployment == 'hosts'"
                   message: "it is valid only with deployment: hosts"
@@ -270,7 +270,7 @@ spec:
                   reason: FieldValueForbidden
               properties:
                 graphSelector:
-                  description: 'which Graphs to play on: name: X selects the Graph X, series: X every Graph with this label; not with nodes (default: {"matchLabels":{}})'
+                  description: 'which Graphs to simulate: name: X selects the Graph named X, and series: X selects every Graph with that label; cannot be combined with nodes (default: {"matchLabels":{}})'
                   type: object
                   required:
                     - matchLabels
@@ -286,7 +286,7 @@ spec:
                         type: string
                         maxLength: 1000
                 algorithm:
-                  description: "the strategy that chooses a node's partner; gossip strategies lists them (default: default)"
+                  description: "the strategy that chooses a node's partner; run gossip strategies for a list (default: default)"
                   type: string
                   maxLength: 1000
                 repetitions:
@@ -295,13 +295,13 @@ spec:
                   minimum: 1
                   maximum: 1000000
                 randomInitialization:
-                  description: "draw start values from 0 to 100 (default: true if the graph has no valueList)"
+                  description: "draw random start values from 0 to 100 (default: true if the graph has no valueList)"
                   type: boolean
                 visualize:
                   description: "write pictures of each run: every round as GEXF, all rounds as GIF and PNG (default: false)"
                   type: boolean
                 factor:
-                  description: "weight of the neighbors that favor selects; other neighbors have weight 1; multiple values define a sweep (default: 1.5)"
+                  description: "weight of the favored neighbors (see favor); other neighbors have weight 1; multiple values define a sweep (default: 1.5)"
                   minItems: 1
                   maxItems: 1000
                   type: array
@@ -310,7 +310,7 @@ spec:
                     minimum: 0
                     exclusiveMinimum: true
                 priorPartnerFactor:
-                  description: "with memory, the factor from 0 to 1 that the weight of a previous partner is multiplied by; multiple values define a sweep (default: 0.5)"
+                  description: "for algorithms with memory, the factor from 0 to 1 that multiplies the weight of a previous partner; multiple values define a sweep (default: 0.5)"
                   minItems: 1
                   maxItems: 1000
                   type: array
@@ -319,7 +319,7 @@ spec:
                     minimum: 0
                     maximum: 1
                 weightingParamA:
-                  description: "for strategies that mix weights, the share from 0 to 1 of the community weights beside the measure; multiple values define a sweep (default: 0.5)"
+                  description: "for strategies that mix weights, the share from 0 to 1 given to the community weights, with the rest given to the centrality; multiple values define a sweep (default: 0.5)"
                   minItems: 1
                   maxItems: 1000
                   type: array
@@ -352,7 +352,7 @@ spec:
                     - maximum
                     - mean
                 protocol:
-                  description: "what two nodes tell each other; gossip protocols lists all protocols (default: push-pull)"
+                  description: "the protocol that defines what nodes send each other; run gossip protocols for a list (default: push-pull)"
                   type: string
                   maxLength: 1000
                 fanOut:
@@ -365,24 +365,24 @@ spec:
                   type: object
                   properties:
                     after:
-                      description: "exchanges that count: those with a node that knew the rumor (feedback), or all (blind) (default: feedback)"
+                      description: "which exchanges count toward losing interest: those in which the other node already knew the rumor (feedback), or all (blind) (default: feedback)"
                       type: string
                       enum:
                         - feedback
                         - blind
                     by:
-                      description: "lose interest after k such exchanges, or with probability 1 / k after each (default: counter)"
+                      description: "lose interest after k counted exchanges (counter), or with probability 1 / k after each one (coin) (default: counter)"
                       type: string
                       enum:
                         - counter
                         - coin
                     k:
-                      description: "number of such exchanges until a node loses interest; with coin, their mean (default: 1)"
+                      description: "number of counted exchanges until a node loses interest; with coin, the mean number (default: 1)"
                       type: integer
                       minimum: 1
                       maximum: 1000000
                 tolerance:
-                  description: "with aggregate: mean, a run has converged when max - min has fallen to this share of its start (default: 0.001)"
+                  description: "with aggregate: mean, a run has converged when the spread of the values (max - min) has fallen to this fraction of the initial spread (default: 0.001)"
                   type: number
                   minimum: 0
                   exclusiveMinimum: true
@@ -398,20 +398,20 @@ spec:
                     - synchronous
                     - asynchronous
                 orderNodes:
-                  description: "the order of nodes with text labels, as in the file or sorted by name (default: file)"
+                  description: "how to order nodes that have text labels: as in the file, or sorted by name (default: file)"
                   type: string
                   enum:
                     - file
                     - name
                 connect:
-                  description: "what to play of a graph in several parts: largest is the largest part, or that of a named source; edges joins the parts with random edges; none plays the graph as it is (default: largest, but none if the rounds are limited or with a membership protocol)"
+                  description: "how to handle a disconnected graph: largest uses the largest connected component, or the component of a named source; edges joins the components with random edges; none uses the graph as it is (default: largest; none with a round limit or a membership protocol)"
                   type: string
                   enum:
                     - edges
                     - largest
                     - none
                 start:
-                  description: "what nodes start with: the graph's values (its valueList, or else the node attribute value), their numbers, random values, or a rumor at a source (default: values if the graph has a valueList, or else random)"
+                  description: "the start values of the nodes: the graph's values (its valueList, or else the node attribute named value), the numeric node ids, random values, or a rumor at a source (default: values if the graph has a valueList, or else random)"
                   type: string
                   enum:
                     - values
@@ -419,13 +419,13 @@ spec:
                     - random
                     - source
                 source:
-                  description: "with start: source, the informed nodes by id or name, such as ann,bob; by an attribute, such as class=home; or random or max-degree (default: random)"
+                  description: "with start: source, the nodes that know the rumor first: ids or names, such as ann,bob; an attribute, such as class=home; random; or max-degree (default: random)"
                   minimum: 0
                   maximum: 9007199254740991
                   maxLength: 10000
                   x-kubernetes-int-or-string: true
                 sources:
-                  description: "with start: source, the number of informed nodes; they are random unless source names them (default: 1)"
+                  description: "with start: source, the number of nodes that know the rumor first; they are chosen at random unless source names them (default: 1)"
                   type: integer
                   minimum: 1
                   maximum: 9007199254740991
@@ -436,7 +436,7 @@ spec:
                     - rate
                   properties:
                     rate:
-                      description: "mean number of turns per round of each node: 1, degree, or the name of a numeric node attribute in the graph's file"
+                      description: "each node's mean number of turns per round: 1, degree, or the name of a numeric node attribute in the graph's file"
                       maxLength: 1000
                       minItems: 1
                       maxItems: 0
@@ -458,18 +458,18 @@ spec:
                       type: object
                       properties:
                         share:
-                          description: share of the nodes that it affects, above 0 to 1; each run draws them
+                          description: share of nodes affected, above 0 and at most 1; drawn at random for each run
                           type: number
                           minimum: 0
                           exclusiveMinimum: true
                           maximum: 1
                         count:
-                          description: number of nodes that it affects; each run draws them
+                          description: number of nodes affected; drawn at random for each run
                           type: integer
                           minimum: 1
                           maximum: 9007199254740991
                         nodes:
-                          description: the nodes that it affects, by id or name
+                          description: the affected nodes, by id or name
                           minItems: 1
                           maxItems: 1000
                           type: array
@@ -479,17 +479,17 @@ spec:
                             maxLength: 1000
                             x-kubernetes-int-or-string: true
                         where:
-                          description: the nodes that it affects, by an attribute, such as class=home or region=east-us+west-europe; != selects the others
+                          description: the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection
                           type: string
                           maxLength: 10000
                         at:
-                          description: the round or time from which on the nodes are down
+                          description: the round or time at which the nodes go down
                           minimum: 1
                           maximum: 1000000000
                           maxLength: 1000
                           x-kubernetes-int-or-string: true
                         rate:
-                          description: probability per round, or in time per second, that a node crashes, instead of at
+                          description: probability that a node crashes, per round (per second in a timed simulation); an alternative to the field at
                           type: number
                           minimum: 0.000001
                           maximum: 1
@@ -508,25 +508,25 @@ spec:
                           description: "nodes come back with their start value, instead of their last state (default: false)"
                           type: boolean
                     churn:
-                      description: "nodes that leave and come back, again and again (default: all nodes)"
+                      description: "nodes that repeatedly leave and come back (default: all nodes)"
                       type: object
                       required:
                         - session
                         - pause
                       properties:
                         share:
-                          description: share of the nodes that it affects, above 0 to 1; each run draws them
+                          description: share of nodes affected, above 0 and at most 1; drawn at random for each run
                           type: number
                           minimum: 0
                           exclusiveMinimum: true
                           maximum: 1
                         count:
-                          description: number of nodes that it affects; each run draws them
+                          description: number of nodes affected; drawn at random for each run
                           type: integer
                           minimum: 1
                           maximum: 9007199254740991
                         nodes:
-                          description: the nodes that it affects, by id or name
+                          description: the affected nodes, by id or name
                           minItems: 1
                           maxItems: 1000
                           type: array
@@ -536,7 +536,7 @@ spec:
                             maxLength: 1000
                             x-kubernetes-int-or-string: true
                         where:
-                          description: the nodes that it affects, by an attribute, such as class=home or region=east-us+west-europe; != selects the others
+                          description: the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection
                           type: string
                           maxLength: 10000
                         session:
@@ -571,7 +571,7 @@ spec:
                           type: object
                           required:
                             - mean
-                          description: how long it is down each time
+                          description: how long a node is down each time
                           properties:
                             mean:
                               description: mean length, in rounds or as a duration
@@ -599,25 +599,25 @@ spec:
                           description: "nodes come back with their start value, instead of their last state (default: false)"
                           type: boolean
                     partition:
-                      description: a split of the network into the chosen nodes and the others
+                      description: a split of the network into the selected nodes and the others
                       type: object
                       required:
                         - from
                         - until
                       properties:
                         share:
-                          description: share of the nodes that it affects, above 0 to 1; each run draws them
+                          description: share of nodes affected, above 0 and at most 1; drawn at random for each run
                           type: number
                           minimum: 0
                           exclusiveMinimum: true
                           maximum: 1
                         count:
-                          description: number of nodes that it affects; each run draws them
+                          description: number of nodes affected; drawn at random for each run
                           type: integer
                           minimum: 1
                           maximum: 9007199254740991
                         nodes:
-                          description: the nodes that it affects, by id or name
+                          description: the affected nodes, by id or name
                           minItems: 1
                           maxItems: 1000
                           type: array
@@ -627,7 +627,7 @@ spec:
                             maxLength: 1000
                             x-kubernetes-int-or-string: true
                         where:
-                          description: the nodes that it affects, by an attribute, such as class=home or region=east-us+west-europe; != selects the others
+                          description: the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection
                           type: string
                           maxLength: 10000
                         community:
@@ -637,28 +637,28 @@ spec:
                           maxLength: 1000
                           x-kubernetes-int-or-string: true
                         from:
-                          description: the round or time from which on links between the two sides fail
+                          description: the round or time at which the links between the two sides fail
                           minimum: 1
                           maximum: 1000000000
                           maxLength: 1000
                           x-kubernetes-int-or-string: true
                         until:
-                          description: the round or time from which on they work again
+                          description: the round or time at which the links work again
                           minimum: 1
                           maximum: 1000000000
                           maxLength: 1000
                           x-kubernetes-int-or-string: true
                         oneWay:
-                          description: "lose only messages from the chosen nodes to the others (default: false)"
+                          description: "drop only messages from the selected nodes to the others (default: false)"
                           type: boolean
                         inbound:
-                          description: "in time: lose only messages from the others to the chosen nodes"
+                          description: "timed only: drop only messages from the other nodes to the selected nodes"
                           type: boolean
                         datagrams:
-                          description: "in time: lose only datagrams, as if UDP were blocked"
+                          description: "timed only: drop only datagrams, as if UDP were blocked"
                           type: boolean
                         peers:
-                          description: "in time: the nodes on the other side, such as region=west-europe; all includes the chosen ones (default: the others)"
+                          description: "timed only: the nodes on the other side, such as region=west-europe, or all, which includes the selected nodes (default: all other nodes)"
                           type: string
                           maxLength: 10000
                     pause:
@@ -666,18 +666,18 @@ spec:
                       type: object
                       properties:
                         share:
-                          description: share of the nodes that it affects, above 0 to 1; each run draws them
+                          description: share of nodes affected, above 0 and at most 1; drawn at random for each run
                           type: number
                           minimum: 0
                           exclusiveMinimum: true
                           maximum: 1
                         count:
-                          description: number of nodes that it affects; each run draws them
+                          description: number of nodes affected; drawn at random for each run
                           type: integer
                           minimum: 1
                           maximum: 9007199254740991
                         nodes:
-                          description: the nodes that it affects, by id or name
+                          description: the affected nodes, by id or name
                           minItems: 1
                           maxItems: 1000
                           type: array
@@ -687,53 +687,53 @@ spec:
                             maxLength: 1000
                             x-kubernetes-int-or-string: true
                         where:
-                          description: the nodes that it affects, by an attribute, such as class=home or region=east-us+west-europe; != selects the others
+                          description: the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection
                           type: string
                           maxLength: 10000
                         length:
-                          description: "in time: the length of repeated pauses, which from and until may limit"
+                          description: "timed only: the length of each repeated pause; from and until can limit the period in which pauses occur"
                           minimum: -9007199254740991
                           maximum: 9007199254740991
                           maxLength: 1000
                           x-kubernetes-int-or-string: true
                         every:
-                          description: "with length: the mean of the random time before each pause"
+                          description: "with length: the mean time between pauses, which is random"
                           minimum: -9007199254740991
                           maximum: 9007199254740991
                           maxLength: 1000
                           x-kubernetes-int-or-string: true
                         from:
-                          description: the round or time from which on the nodes are down
+                          description: the round or time at which the nodes go down
                           minimum: 1
                           maximum: 1000000000
                           maxLength: 1000
                           x-kubernetes-int-or-string: true
                         until:
-                          description: the round or time from which on they are up again
+                          description: the round or time at which the nodes are up again
                           minimum: 1
                           maximum: 1000000000
                           maxLength: 1000
                           x-kubernetes-int-or-string: true
                     restart:
-                      description: "in time: nodes that crash, and come back without their state"
+                      description: "timed only: nodes that crash and come back without their state"
                       type: object
                       required:
                         - from
                         - until
                       properties:
                         share:
-                          description: share of the nodes that it affects, above 0 to 1; each run draws them
+                          description: share of nodes affected, above 0 and at most 1; drawn at random for each run
                           type: number
                           minimum: 0
                           exclusiveMinimum: true
                           maximum: 1
                         count:
-                          description: number of nodes that it affects; each run draws them
+                          description: number of nodes affected; drawn at random for each run
                           type: integer
                           minimum: 1
                           maximum: 9007199254740991
                         nodes:
-                          description: the nodes that it affects, by id or name
+                          description: the affected nodes, by id or name
                           minItems: 1
                           maxItems: 1000
                           type: array
@@ -743,7 +743,7 @@ spec:
                             maxLength: 1000
                             x-kubernetes-int-or-string: true
                         where:
-                          description: the nodes that it affects, by an attribute, such as class=home or region=east-us+west-europe; != selects the others
+                          description: the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection
                           type: string
                           maxLength: 10000
                         from:
@@ -753,30 +753,30 @@ spec:
                           maxLength: 1000
                           x-kubernetes-int-or-string: true
                         until:
-                          description: the time at which they start anew
+                          description: the time at which the nodes start again
                           minimum: -9007199254740991
                           maximum: 9007199254740991
                           maxLength: 1000
                           x-kubernetes-int-or-string: true
                     slow:
-                      description: "in time: overloaded nodes, which handle messages late while their timers run"
+                      description: "timed only: overloaded nodes, which handle messages late while their timers keep running"
                       type: object
                       required:
                         - delay
                       properties:
                         share:
-                          description: share of the nodes that it affects, above 0 to 1; each run draws them
+                          description: share of nodes affected, above 0 and at most 1; drawn at random for each run
                           type: number
                           minimum: 0
                           exclusiveMinimum: true
                           maximum: 1
                         count:
-                          description: number of nodes that it affects; each run draws them
+                          description: number of nodes affected; drawn at random for each run
                           type: integer
                           minimum: 1
                           maximum: 9007199254740991
                         nodes:
-                          description: the nodes that it affects, by id or name
+                          description: the affected nodes, by id or name
                           minItems: 1
                           maxItems: 1000
                           type: array
@@ -786,46 +786,46 @@ spec:
                             maxLength: 1000
                             x-kubernetes-int-or-string: true
                         where:
-                          description: the nodes that it affects, by an attribute, such as class=home or region=east-us+west-europe; != selects the others
+                          description: the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection
                           type: string
                           maxLength: 10000
                         delay:
-                          description: how long each message waits at such a node before it is handled
+                          description: how long each message waits at a slow node before it is handled
                           minimum: -9007199254740991
                           maximum: 9007199254740991
                           maxLength: 1000
                           x-kubernetes-int-or-string: true
                         from:
-                          description: "the time from which on the nodes are slow (default: 0s)"
+                          description: "the time at which the nodes become slow (default: 0s)"
                           minimum: -9007199254740991
                           maximum: 9007199254740991
                           maxLength: 1000
                           x-kubernetes-int-or-string: true
                         until:
-                          description: "the time from which on they are no longer slow (default: never)"
+                          description: "the time at which the nodes stop being slow (default: never)"
                           minimum: -9007199254740991
                           maximum: 9007199254740991
                           maxLength: 1000
                           x-kubernetes-int-or-string: true
                     join:
-                      description: "in time: nodes that are not there at first, and then start knowing nobody"
+                      description: "timed only: nodes that are absent at first, and start later without knowing any peers"
                       type: object
                       required:
                         - at
                       properties:
                         share:
-                          description: share of the nodes that it affects, above 0 to 1; each run draws them
+                          description: share of nodes affected, above 0 and at most 1; drawn at random for each run
                           type: number
                           minimum: 0
                           exclusiveMinimum: true
                           maximum: 1
                         count:
-                          description: number of nodes that it affects; each run draws them
+                          description: number of nodes affected; drawn at random for each run
                           type: integer
                           minimum: 1
                           maximum: 9007199254740991
                         nodes:
-                          description: the nodes that it affects, by id or name
+                          description: the affected nodes, by id or name
                           minItems: 1
                           maxItems: 1000
                           type: array
@@ -835,7 +835,7 @@ spec:
                             maxLength: 1000
                             x-kubernetes-int-or-string: true
                         where:
-                          description: the nodes that it affects, by an attribute, such as class=home or region=east-us+west-europe; != selects the others
+                          description: the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection
                           type: string
                           maxLength: 10000
                         at:
@@ -845,29 +845,29 @@ spec:
                           maxLength: 1000
                           x-kubernetes-int-or-string: true
                         over:
-                          description: they start one by one at equal intervals, the last this long after the first
+                          description: start the nodes one by one at equal intervals, with this much time between the first and the last
                           minimum: -9007199254740991
                           maximum: 9007199254740991
                           maxLength: 1000
                           x-kubernetes-int-or-string: true
                         contact:
-                          description: "with a membership protocol: the node through which nodes join, by id or name (default: a random one that is up)"
+                          description: "with a membership protocol: the node through which nodes join, by id or name (default: a random running node)"
                           minimum: 0
                           maximum: 9007199254740991
                           maxLength: 1000
                           x-kubernetes-int-or-string: true
                 until:
-                  description: "when a run ends (default: when all nodes that are up agree)"
+                  description: "when a run ends (default: when all running nodes agree)"
                   type: object
                   properties:
                     among:
-                      description: "nodes that must agree: those that are up, or all (default: up)"
+                      description: "which nodes must agree: up (running nodes only) or all (default: up)"
                       type: string
                       enum:
                         - up
                         - all
                     rounds:
-                      description: "number of rounds in a row after which they must agree (default: 1)"
+                      description: "number of consecutive rounds for which the nodes must agree (default: 1)"
                       type: integer
                       minimum: 1
                       maximum: 1000000
@@ -883,13 +883,13 @@ spec:
                       minimum: 1
                       maximum: 1000000000
                 redraw:
-                  description: "draw start values once per graph, or anew for each run (default: graph)"
+                  description: "draw start values once per graph, or again for each run (default: graph)"
                   type: string
                   enum:
                     - graph
                     - run
                 communities:
-                  description: "louvain finds the communities, planted uses the graph's own (default: louvain)"
+                  description: "where communities come from: louvain detects them, planted uses those stored with the graph (default: louvain)"
                   type: string
                   enum:
                     - louvain
@@ -905,12 +905,12 @@ spec:
                   minimum: 1
                   maximum: 1000000000
                 measureDecimals:
-                  description: "decimals that measures are rounded to (default: 4 up to 1,000 nodes, full precision above)"
+                  description: "number of decimal places to which graph measures are rounded (default: 4 up to 1,000 nodes, full precision above)"
                   type: integer
                   minimum: 1
                   maximum: 15
                 nodes:
-                  description: "play on this many nodes, without a graph file (default: the nodes of the graph)"
+                  description: "simulate this many nodes, without a graph file (default: the nodes of the graph)"
                   type: integer
                   minimum: 2
                   maximum: 10000000
@@ -920,18 +920,18 @@ spec:
                   minLength: 1
                   maxLength: 32000
                 peers:
-                  description: "number of neighbors of each node in the random graph that a broadcast protocol gets without a graph file (default: 20, or fewer on few nodes)"
+                  description: "number of neighbors per node in the random graph that is generated for a broadcast protocol if there is no graph file (default: 20, or fewer in a small network)"
                   type: integer
                   minimum: 1
                   maximum: 10000
                 latency:
-                  description: "the delay of a message, one way: 50ms; 10ms..150ms, drawn for each pair of nodes; edges or edges:NAME, a number of each edge; distance, from the nodes' coordinates; regions, or some of them as in regions:east-us,west-europe (East US, West US 2, Brazil South, West Europe, Central India, Southeast Asia, Japan East, Australia East); or a file with a table of sites (default: rounds instead of time; 50ms for a broadcast protocol; 0ms with a period)"
+                  description: "the one-way delay of a message: a duration such as 50ms; a range such as 10ms..150ms, drawn for each pair of nodes; edges or edges:NAME, read from an edge attribute; distance, computed from the nodes' coordinates; regions, or a subset such as regions:east-us,west-europe (East US, West US 2, Brazil South, West Europe, Central India, Southeast Asia, Japan East, Australia East); or a file with a table of latencies between sites (default: none, which simulates in rounds; 50ms for a broadcast protocol; 0ms with a period)"
                   minimum: -9007199254740991
                   maximum: 9007199254740991
                   maxLength: 1000
                   x-kubernetes-int-or-string: true
                 regions:
-                  description: "a table of your own for latency: regions, which is then the default latency (default: eight regions of Azure)"
+                  description: "a custom table of latencies between regions; setting it makes regions the default latency (default: eight Azure regions)"
                   type: object
                   required:
                     - names
@@ -948,7 +948,7 @@ spec:
                     ms:
                       maxItems: 100
                       type: array
-                      description: "one-way latencies in milliseconds: a row for each region that sends, with a number for each that receives, in the order of the names"
+                      description: "one-way latencies in milliseconds: one row per sending region, with one number per receiving region, in the order of the names"
                       items:
                         maxItems: 100
                         type: array
@@ -957,10 +957,10 @@ spec:
                           minimum: 0
                           maximum: 3600000
                 roundTrip:
-                  description: "whether the latencies of a table or of edges are round trips, which are halved (default: what their header, title or name says, or else false)"
+                  description: "whether the latencies in a table or an edge attribute are round-trip times, which are then halved (default: inferred from the header, title or name, or else false)"
                   type: boolean
                 latencyUnit:
-                  description: "the unit of the latencies of a table or of edges (default: what their header, title or name says, or else ms)"
+                  description: "the unit of the latencies in a table or an edge attribute (default: inferred from the header, title or name, or else ms)"
                   type: string
                   enum:
                     - s
@@ -968,30 +968,30 @@ spec:
                     - us
                     - ns
                 latencyColumn:
-                  description: "the column of a table with the latencies, by name or by number from 1; or the attribute of edges (default: the one that is named like a latency, a mean or a median)"
+                  description: "the table column that holds the latencies, by name or by position starting at 1; or the edge attribute that holds them (default: the column whose name suggests a latency, a mean or a median)"
                   type: string
                   minLength: 1
                   maxLength: 1000
                 jitter:
-                  description: "mean of a random extra delay of each message (default: 0ms)"
+                  description: "mean of the random extra delay added to each message (default: 0ms)"
                   minimum: -9007199254740991
                   maximum: 9007199254740991
                   maxLength: 1000
                   x-kubernetes-int-or-string: true
                 upload:
-                  description: "the uplink of each node, per second, such as 20Mbit; or nodes, for the node attribute upload or host_bandwidth_up (default: unlimited)"
+                  description: "each node's upload bandwidth per second, such as 20Mbit; or nodes, to read it from the node attribute upload or host_bandwidth_up (default: unlimited)"
                   minimum: -9007199254740991
                   maximum: 9007199254740991
                   maxLength: 1000
                   x-kubernetes-int-or-string: true
                 uplink:
-                  description: "whether a limited uplink gives equal shares to its peers, or sends one message after another (default: fair)"
+                  description: "how a limited uplink is shared: fair gives each peer an equal share, fifo sends one message at a time (default: fair)"
                   type: string
                   enum:
                     - fair
                     - fifo
                 streams:
-                  description: "tcp and quic have a congestion window and lose segments; without a window, a lost message is retransmitted, or streams are reliable (default: tcp)"
+                  description: "the transport model for streams: tcp and quic have a congestion window and lose individual segments; retransmitted has no window and resends a lost message whole; reliable has no window and no random loss (default: tcp)"
                   type: string
                   enum:
                     - tcp
@@ -999,18 +999,18 @@ spec:
                     - retransmitted
                     - reliable
                 streamTimeout:
-                  description: "how long a message on a stream is retransmitted (default: 30s for gossipsub and flood; else 10s, or the protocol's)"
+                  description: "how long a message on a stream is retransmitted before it times out (default: 30s for gossipsub and flood; otherwise the protocol's default, or 10s)"
                   minimum: -9007199254740991
                   maximum: 9007199254740991
                   maxLength: 1000
                   x-kubernetes-int-or-string: true
                 items:
-                  description: "number of items that are published in a run; 0 only with a membership protocol (default: 20, or as many as the duration has room for; 0 with swim)"
+                  description: "number of items that are published in a run; 0 only with a membership protocol (default: 20, or as many as fit into the duration; 0 with swim)"
                   type: integer
                   minimum: 0
                   maximum: 1000000
                 itemSize:
-                  description: "the payload of an item, or the size of a message of an exchange (default: 200B; 8B with swim)"
+                  description: "the payload size of an item, or the message size of an exchange protocol (default: 200B; 8B with swim)"
                   minimum: -9007199254740991
                   maximum: 9007199254740991
                   maxLength: 1000
@@ -1022,37 +1022,37 @@ spec:
                   maxLength: 1000
                   x-kubernetes-int-or-string: true
                 warmUp:
-                  description: "the time before anything is published, fails or is counted; all other times count from its end (default: the protocol's)"
+                  description: "the initial period before items are published, faults start and outcomes are counted; all other times are relative to its end (default: set by the protocol)"
                   minimum: -9007199254740991
                   maximum: 9007199254740991
                   maxLength: 1000
                   x-kubernetes-int-or-string: true
                 duration:
-                  description: "the length of a run after the warm-up; a run of an exchange protocol ends earlier if the live nodes agree (default: items times their interval, plus 10s; for a membership protocol, also time to react to the latest fault; for an exchange protocol, 1000 periods after the latest fault)"
+                  description: "the length of a run after the warm-up; a run of an exchange protocol ends earlier if the surviving nodes agree (default: the number of items times their interval, plus 10s; for a membership protocol, also enough time to react to the last fault; for an exchange protocol, 1000 periods after the last fault)"
                   minimum: -9007199254740991
                   maximum: 9007199254740991
                   maxLength: 1000
                   x-kubernetes-int-or-string: true
                 period:
-                  description: "the time between two turns of a node with an exchange protocol (default: rounds instead of time; 200ms with a latency)"
+                  description: "for an exchange protocol, the time between two turns of a node (default: none, which simulates in rounds; 200ms with a latency)"
                   minimum: -9007199254740991
                   maximum: 9007199254740991
                   maxLength: 1000
                   x-kubernetes-int-or-string: true
                 preset:
-                  description: "named values for the parameters of a broadcast protocol; gossip protocols lists them (default: none)"
+                  description: "a named set of parameter values for a broadcast protocol; run gossip protocols for a list (default: none)"
                   type: string
                   maxLength: 1000
                 live:
-                  description: "measure on hosts, with real timers and connections, and show the prediction beside it; requires processes or pods (default: false)"
+                  description: "run on hosts with real timers and connections, and show the simulated prediction next to the measurement; requires processes or pods (default: false)"
                   type: boolean
                 measurement:
-                  description: "with live, the name that tells a measurement from its repeats; results with the same name are resumed (default: a new one each time, which the results record)"
+                  description: "with live, a name that distinguishes repeated measurements; reusing a name resumes that measurement (default: a new name each time, which the results record)"
                   type: string
                   maxLength: 64
                   pattern: ^[a-z0-9-]{1,64}$
                 simulationProperties:
-                  description: further properties of the simulation, copied into its results
+                  description: additional properties of the simulation, copied into its results
                   type: object
                   maxProperties: 1000
                   x-kubernetes-validations:
@@ -1062,13 +1062,13 @@ spec:
                     type: string
                     maxLength: 1000
                 deployment:
-                  description: "hosts: nodes live in pods that exchange over the network; memory: each worker plays whole runs in memory (default: hosts)"
+                  description: "hosts: nodes run in pods that communicate over the network; memory: each worker simulates whole runs in memory (default: hosts)"
                   type: string
                   enum:
                     - hosts
                     - memory
                 nodesPerHost:
-                  description: "with deployment: hosts, number of nodes per pod (default: 1; with live, the fewest that take at most 100 pods)"
+                  description: "with deployment: hosts, number of nodes per pod (default: 1; with live, the smallest number that needs at most 100 pods)"
                   type: integer
                   minimum: 1
                   maximum: 10000000
@@ -1104,7 +1104,7 @@ spec:
                   minLength: 1
                   maxLength: 253
                 pod:
-                  description: further settings of the pods
+                  description: additional settings of the pods
                   type: object
                   properties:
                     labels:
@@ -1214,7 +1214,7 @@ spec:
                             pattern: ^([0-9]+(\.[0-9]*)?|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][-+]?[0-9]+)?$
                             x-kubernetes-int-or-string: true
                         limits:
-                          description: most resources that the container may use
+                          description: maximum resources that the container may use
                           type: object
                           maxProperties: 20
                           x-kubernetes-validations:

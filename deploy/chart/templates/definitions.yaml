@@ -51,21 +51,21 @@ spec:
               description: Specification of the Graph.
               properties:
                 adjacencyList:
-                  description: 'one line per node: its number and its neighbors, such as "4 2 6,"'
+                  description: 'one line per node: its id and its neighbors, such as "4 2 6,"'
                   items:
                     maxLength: 268435456
                     type: string
                   maxItems: 10000000
                   type: array
                 communities:
-                  description: communities in the order of the node numbers, such as 0,0,1
+                  description: the community of each node, in ascending order of node id, such as 0,0,1
                   maxLength: 268435456
                   type: string
                 edgeAttributes:
                   additionalProperties:
                     maxLength: 268435456
                     type: string
-                  description: "numeric edge attributes that strategies can name, such as weight: each a list with a number per edge, sorted by the smaller node of the edge and then by its larger one"
+                  description: "numeric edge attributes that strategies can refer to, such as weight: each is a list with one number per edge, sorted by the smaller node of the edge and then by its larger one"
                   maxProperties: 1000
                   type: object
                   x-kubernetes-validations:
@@ -106,7 +106,7 @@ spec:
                       maxLength: 10000
                       type: string
                     connect:
-                      description: "edges: join disconnected parts with random edges; none: leave the graph as it is (default: edges)"
+                      description: "edges: join the connected components with random edges; none: leave the graph as it is (default: edges)"
                       enum:
                         - edges
                         - none
@@ -131,7 +131,7 @@ spec:
                       minimum: 0
                       type: integer
                     edgeMultiplier:
-                      description: number of such graphs to merge; a fraction adds part of another one
+                      description: number of scale-free graphs to merge; a fractional part adds that share of the edges of one more graph
                       type: number
                     epsilon:
                       description: added to the number of common neighbors, so that nodes without any can be chosen
@@ -242,7 +242,7 @@ spec:
                       description: probability of an edge between two nodes of the same community
                       type: number
                     program:
-                      description: "follow the program of FARZ's authors where it differs from the paper: new neighbors have common neighbors (otherwise they are random), degrees are compared by the square of their difference, and epsilon is the probability of a random neighbor (default: false)"
+                      description: "follow the FARZ authors' implementation where it differs from the paper: a node picks among nodes with common neighbors (or at random if there are none), degrees are compared by the square of their difference, and epsilon is the probability of a random neighbor (default: false)"
                       type: boolean
                     radius:
                       description: maximum distance between neighbors; the side of the square is 1
@@ -292,7 +292,7 @@ spec:
                   additionalProperties:
                     maxLength: 268435456
                     type: string
-                  description: "numeric node attributes that strategies and clock.rate can name: each a list in the order of the node numbers, such as 0.5,1,0.25"
+                  description: "numeric node attributes that strategies and clock.rate can refer to: each is a list in ascending order of node id, such as 0.5,1,0.25"
                   maxProperties: 1000
                   type: object
                   x-kubernetes-validations:
@@ -320,12 +320,12 @@ spec:
                       maxLength: 10000
                       type: string
                     generator:
-                      description: version of the generators; another version may give another graph
+                      description: version of the generators; a different version may produce a different graph
                       maximum: 1000000
                       minimum: 1
                       type: integer
                     near:
-                      description: "the criterion that chose this graph among others: a measure near a value"
+                      description: "how this graph was selected among candidates: by a measure close to a target value"
                       properties:
                         measure:
                           description: name of the measure
@@ -370,7 +370,7 @@ spec:
                   description: location of a graph that is too large for a resource (about 1.4 MiB)
                   properties:
                     columns:
-                      description: columns with the nodes, by name or by number from 1, such as 2,3; with more than two, the first is joined with each of the others
+                      description: columns that contain the nodes, by name or by number from 1, such as 2,3; with more than two, the first is connected to each of the others
                       maxItems: 100
                       maxLength: 1000
                       maxProperties: 0
@@ -382,7 +382,7 @@ spec:
                       description: "whether a word such as #ann begins a comment"
                       type: boolean
                     direction:
-                      description: "which arcs become edges: any, or only mutual ones, which have a reverse"
+                      description: "which arcs become edges: any, or mutual for only those whose reverse is also listed"
                       enum:
                         - any
                         - mutual
@@ -410,7 +410,7 @@ spec:
                         - dot
                       type: string
                     missing:
-                      description: cells that mean no node, such as NA,-1; none if all cells are nodes
+                      description: cell values that stand for a missing node, such as NA,-1; none treats every value as a node
                       maxItems: 100
                       maxLength: 1000
                       maxProperties: 0
@@ -440,7 +440,7 @@ spec:
                       minimum: 0
                       type: integer
                     weight:
-                      description: column or attribute with the weights of edges; count is how often an edge is listed
+                      description: column or attribute with the edge weights; count uses the number of times an edge is listed
                       maxLength: 1000
                       maximum: 9007199254740991
                       minimum: -9007199254740991
@@ -450,7 +450,7 @@ spec:
                     - nodes
                   type: object
                 valueList:
-                  description: start values in the order of the node numbers, such as 51,14,98
+                  description: start values in ascending order of node id, such as 51,14,98
                   maxLength: 268435456
                   type: string
               type: object
@@ -464,7 +464,7 @@ spec:
                   message: "remove this field: it is set automatically for a generated graph"
                   rule: "!has(self.origin) || !has(self.generate)"
                 - fieldPath: .nodeLabels
-                  message: remove this field or add an adjacencyList; the file of a source has its own labels
+                  message: remove this field or add an adjacencyList; with spec.source, the labels come from the file
                   rule: "!has(self.nodeLabels) || has(self.adjacencyList)"
           required:
             - spec
@@ -541,14 +541,14 @@ spec:
                     - mean
                   type: string
                 algorithm:
-                  description: "the strategy that chooses a node's partner; gossip strategies lists them (default: default)"
+                  description: "the strategy that chooses a node's partner; run gossip strategies for a list (default: default)"
                   maxLength: 1000
                   type: string
                 clock:
                   description: "with schedule: asynchronous, the clocks of the nodes (default: rate 1)"
                   properties:
                     rate:
-                      description: "mean number of turns per round of each node: 1, degree, or the name of a numeric node attribute in the graph's file"
+                      description: "each node's mean number of turns per round: 1, degree, or the name of a numeric node attribute in the graph's file"
                       maxItems: 0
                       maxLength: 1000
                       maxProperties: 0
@@ -559,32 +559,32 @@ spec:
                     - rate
                   type: object
                 communities:
-                  description: "louvain finds the communities, planted uses the graph's own (default: louvain)"
+                  description: "where communities come from: louvain detects them, planted uses those stored with the graph (default: louvain)"
                   enum:
                     - louvain
                     - planted
                   type: string
                 connect:
-                  description: "what to play of a graph in several parts: largest is the largest part, or that of a named source; edges joins the parts with random edges; none plays the graph as it is (default: largest, but none if the rounds are limited or with a membership protocol)"
+                  description: "how to handle a disconnected graph: largest uses the largest connected component, or the component of a named source; edges joins the components with random edges; none uses the graph as it is (default: largest; none with a round limit or a membership protocol)"
                   enum:
                     - edges
                     - largest
                     - none
                   type: string
                 deployment:
-                  description: "hosts: nodes live in pods that exchange over the network; memory: each worker plays whole runs in memory (default: hosts)"
+                  description: "hosts: nodes run in pods that communicate over the network; memory: each worker simulates whole runs in memory (default: hosts)"
                   enum:
                     - hosts
                     - memory
                   type: string
                 duration:
-                  description: "the length of a run after the warm-up; a run of an exchange protocol ends earlier if the live nodes agree (default: items times their interval, plus 10s; for a membership protocol, also time to react to the latest fault; for an exchange protocol, 1000 periods after the latest fault)"
+                  description: "the length of a run after the warm-up; a run of an exchange protocol ends earlier if the surviving nodes agree (default: the number of items times their interval, plus 10s; for a membership protocol, also enough time to react to the last fault; for an exchange protocol, 1000 periods after the last fault)"
                   maxLength: 1000
                   maximum: 9007199254740991
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
                 factor:
-                  description: "weight of the neighbors that favor selects; other neighbors have weight 1; multiple values define a sweep (default: 1.5)"
+                  description: "weight of the favored neighbors (see favor); other neighbors have weight 1; multiple values define a sweep (default: 1.5)"
                   items:
                     exclusiveMinimum: true
                     minimum: 0
@@ -601,18 +601,18 @@ spec:
                   description: "simulated faults (default: none)"
                   properties:
                     churn:
-                      description: "nodes that leave and come back, again and again (default: all nodes)"
+                      description: "nodes that repeatedly leave and come back (default: all nodes)"
                       properties:
                         amnesia:
                           description: "nodes come back with their start value, instead of their last state (default: false)"
                           type: boolean
                         count:
-                          description: number of nodes that it affects; each run draws them
+                          description: number of nodes affected; drawn at random for each run
                           maximum: 9007199254740991
                           minimum: 1
                           type: integer
                         nodes:
-                          description: the nodes that it affects, by id or name
+                          description: the affected nodes, by id or name
                           items:
                             maxLength: 1000
                             maximum: 9007199254740991
@@ -622,7 +622,7 @@ spec:
                           minItems: 1
                           type: array
                         pause:
-                          description: how long it is down each time
+                          description: how long a node is down each time
                           properties:
                             distribution:
                               description: "distribution of the lengths (default: exponential)"
@@ -678,13 +678,13 @@ spec:
                             - mean
                           type: object
                         share:
-                          description: share of the nodes that it affects, above 0 to 1; each run draws them
+                          description: share of nodes affected, above 0 and at most 1; drawn at random for each run
                           exclusiveMinimum: true
                           maximum: 1
                           minimum: 0
                           type: number
                         where:
-                          description: the nodes that it affects, by an attribute, such as class=home or region=east-us+west-europe; != selects the others
+                          description: the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection
                           maxLength: 10000
                           type: string
                       required:
@@ -698,18 +698,18 @@ spec:
                           description: "nodes come back with their start value, instead of their last state (default: false)"
                           type: boolean
                         at:
-                          description: the round or time from which on the nodes are down
+                          description: the round or time at which the nodes go down
                           maxLength: 1000
                           maximum: 1000000000
                           minimum: 1
                           x-kubernetes-int-or-string: true
                         count:
-                          description: number of nodes that it affects; each run draws them
+                          description: number of nodes affected; drawn at random for each run
                           maximum: 9007199254740991
                           minimum: 1
                           type: integer
                         nodes:
-                          description: the nodes that it affects, by id or name
+                          description: the affected nodes, by id or name
                           items:
                             maxLength: 1000
                             maximum: 9007199254740991
@@ -719,7 +719,7 @@ spec:
                           minItems: 1
                           type: array
                         rate:
-                          description: probability per round, or in time per second, that a node crashes, instead of at
+                          description: probability that a node crashes, per round (per second in a timed simulation); an alternative to the field at
                           exclusiveMaximum: true
                           maximum: 1
                           minimum: 0.000001
@@ -735,18 +735,18 @@ spec:
                           minimum: 0.1
                           x-kubernetes-preserve-unknown-fields: true
                         share:
-                          description: share of the nodes that it affects, above 0 to 1; each run draws them
+                          description: share of nodes affected, above 0 and at most 1; drawn at random for each run
                           exclusiveMinimum: true
                           maximum: 1
                           minimum: 0
                           type: number
                         where:
-                          description: the nodes that it affects, by an attribute, such as class=home or region=east-us+west-europe; != selects the others
+                          description: the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection
                           maxLength: 10000
                           type: string
                       type: object
                     join:
-                      description: "in time: nodes that are not there at first, and then start knowing nobody"
+                      description: "timed only: nodes that are absent at first, and start later without knowing any peers"
                       properties:
                         at:
                           description: the time at which the nodes start
@@ -755,18 +755,18 @@ spec:
                           minimum: -9007199254740991
                           x-kubernetes-int-or-string: true
                         contact:
-                          description: "with a membership protocol: the node through which nodes join, by id or name (default: a random one that is up)"
+                          description: "with a membership protocol: the node through which nodes join, by id or name (default: a random running node)"
                           maxLength: 1000
                           maximum: 9007199254740991
                           minimum: 0
                           x-kubernetes-int-or-string: true
                         count:
-                          description: number of nodes that it affects; each run draws them
+                          description: number of nodes affected; drawn at random for each run
                           maximum: 9007199254740991
                           minimum: 1
                           type: integer
                         nodes:
-                          description: the nodes that it affects, by id or name
+                          description: the affected nodes, by id or name
                           items:
                             maxLength: 1000
                             maximum: 9007199254740991
@@ -776,19 +776,19 @@ spec:
                           minItems: 1
                           type: array
                         over:
-                          description: they start one by one at equal intervals, the last this long after the first
+                          description: start the nodes one by one at equal intervals, with this much time between the first and the last
                           maxLength: 1000
                           maximum: 9007199254740991
                           minimum: -9007199254740991
                           x-kubernetes-int-or-string: true
                         share:
-                          description: share of the nodes that it affects, above 0 to 1; each run draws them
+                          description: share of nodes affected, above 0 and at most 1; drawn at random for each run
                           exclusiveMinimum: true
                           maximum: 1
                           minimum: 0
                           type: number
                         where:
-                          description: the nodes that it affects, by an attribute, such as class=home or region=east-us+west-europe; != selects the others
+                          description: the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection
                           maxLength: 10000
                           type: string
                       required:
@@ -801,7 +801,7 @@ spec:
                       minimum: 0
                       type: number
                     partition:
-                      description: a split of the network into the chosen nodes and the others
+                      description: a split of the network into the selected nodes and the others
                       properties:
                         community:
                           description: "the community that is cut off; requires communities: planted"
@@ -810,24 +810,24 @@ spec:
                           minimum: 0
                           x-kubernetes-int-or-string: true
                         count:
-                          description: number of nodes that it affects; each run draws them
+                          description: number of nodes affected; drawn at random for each run
                           maximum: 9007199254740991
                           minimum: 1
                           type: integer
                         datagrams:
-                          description: "in time: lose only datagrams, as if UDP were blocked"
+                          description: "timed only: drop only datagrams, as if UDP were blocked"
                           type: boolean
                         from:
-                          description: the round or time from which on links between the two sides fail
+                          description: the round or time at which the links between the two sides fail
                           maxLength: 1000
                           maximum: 1000000000
                           minimum: 1
                           x-kubernetes-int-or-string: true
                         inbound:
-                          description: "in time: lose only messages from the others to the chosen nodes"
+                          description: "timed only: drop only messages from the other nodes to the selected nodes"
                           type: boolean
                         nodes:
-                          description: the nodes that it affects, by id or name
+                          description: the affected nodes, by id or name
                           items:
                             maxLength: 1000
                             maximum: 9007199254740991
@@ -837,26 +837,26 @@ spec:
                           minItems: 1
                           type: array
                         oneWay:
-                          description: "lose only messages from the chosen nodes to the others (default: false)"
+                          description: "drop only messages from the selected nodes to the others (default: false)"
                           type: boolean
                         peers:
-                          description: "in time: the nodes on the other side, such as region=west-europe; all includes the chosen ones (default: the others)"
+                          description: "timed only: the nodes on the other side, such as region=west-europe, or all, which includes the selected nodes (default: all other nodes)"
                           maxLength: 10000
                           type: string
                         share:
-                          description: share of the nodes that it affects, above 0 to 1; each run draws them
+                          description: share of nodes affected, above 0 and at most 1; drawn at random for each run
                           exclusiveMinimum: true
                           maximum: 1
                           minimum: 0
                           type: number
                         until:
-                          description: the round or time from which on they work again
+                          description: the round or time at which the links work again
                           maxLength: 1000
                           maximum: 1000000000
                           minimum: 1
                           x-kubernetes-int-or-string: true
                         where:
-                          description: the nodes that it affects, by an attribute, such as class=home or region=east-us+west-europe; != selects the others
+                          description: the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection
                           maxLength: 10000
                           type: string
                       required:
@@ -867,30 +867,30 @@ spec:
                       description: nodes that are down for a while and keep their state
                       properties:
                         count:
-                          description: number of nodes that it affects; each run draws them
+                          description: number of nodes affected; drawn at random for each run
                           maximum: 9007199254740991
                           minimum: 1
                           type: integer
                         every:
-                          description: "with length: the mean of the random time before each pause"
+                          description: "with length: the mean time between pauses, which is random"
                           maxLength: 1000
                           maximum: 9007199254740991
                           minimum: -9007199254740991
                           x-kubernetes-int-or-string: true
                         from:
-                          description: the round or time from which on the nodes are down
+                          description: the round or time at which the nodes go down
                           maxLength: 1000
                           maximum: 1000000000
                           minimum: 1
                           x-kubernetes-int-or-string: true
                         length:
-                          description: "in time: the length of repeated pauses, which from and until may limit"
+                          description: "timed only: the length of each repeated pause; from and until can limit the period in which pauses occur"
                           maxLength: 1000
                           maximum: 9007199254740991
                           minimum: -9007199254740991
                           x-kubernetes-int-or-string: true
                         nodes:
-                          description: the nodes that it affects, by id or name
+                          description: the affected nodes, by id or name
                           items:
                             maxLength: 1000
                             maximum: 9007199254740991
@@ -900,27 +900,27 @@ spec:
                           minItems: 1
                           type: array
                         share:
-                          description: share of the nodes that it affects, above 0 to 1; each run draws them
+                          description: share of nodes affected, above 0 and at most 1; drawn at random for each run
                           exclusiveMinimum: true
                           maximum: 1
                           minimum: 0
                           type: number
                         until:
-                          description: the round or time from which on they are up again
+                          description: the round or time at which the nodes are up again
                           maxLength: 1000
                           maximum: 1000000000
                           minimum: 1
                           x-kubernetes-int-or-string: true
                         where:
-                          description: the nodes that it affects, by an attribute, such as class=home or region=east-us+west-europe; != selects the others
+                          description: the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection
                           maxLength: 10000
                           type: string
                       type: object
                     restart:
-                      description: "in time: nodes that crash, and come back without their state"
+                      description: "timed only: nodes that crash and come back without their state"
                       properties:
                         count:
-                          description: number of nodes that it affects; each run draws them
+                          description: number of nodes affected; drawn at random for each run
                           maximum: 9007199254740991
                           minimum: 1
                           type: integer
@@ -931,7 +931,7 @@ spec:
                           minimum: -9007199254740991
                           x-kubernetes-int-or-string: true
                         nodes:
-                          description: the nodes that it affects, by id or name
+                          description: the affected nodes, by id or name
                           items:
                             maxLength: 1000
                             maximum: 9007199254740991
@@ -941,19 +941,19 @@ spec:
                           minItems: 1
                           type: array
                         share:
-                          description: share of the nodes that it affects, above 0 to 1; each run draws them
+                          description: share of nodes affected, above 0 and at most 1; drawn at random for each run
                           exclusiveMinimum: true
                           maximum: 1
                           minimum: 0
                           type: number
                         until:
-                          description: the time at which they start anew
+                          description: the time at which the nodes start again
                           maxLength: 1000
                           maximum: 9007199254740991
                           minimum: -9007199254740991
                           x-kubernetes-int-or-string: true
                         where:
-                          description: the nodes that it affects, by an attribute, such as class=home or region=east-us+west-europe; != selects the others
+                          description: the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection
                           maxLength: 10000
                           type: string
                       required:
@@ -961,27 +961,27 @@ spec:
                         - until
                       type: object
                     slow:
-                      description: "in time: overloaded nodes, which handle messages late while their timers run"
+                      description: "timed only: overloaded nodes, which handle messages late while their timers keep running"
                       properties:
                         count:
-                          description: number of nodes that it affects; each run draws them
+                          description: number of nodes affected; drawn at random for each run
                           maximum: 9007199254740991
                           minimum: 1
                           type: integer
                         delay:
-                          description: how long each message waits at such a node before it is handled
+                          description: how long each message waits at a slow node before it is handled
                           maxLength: 1000
                           maximum: 9007199254740991
                           minimum: -9007199254740991
                           x-kubernetes-int-or-string: true
                         from:
-                          description: "the time from which on the nodes are slow (default: 0s)"
+                          description: "the time at which the nodes become slow (default: 0s)"
                           maxLength: 1000
                           maximum: 9007199254740991
                           minimum: -9007199254740991
                           x-kubernetes-int-or-string: true
                         nodes:
-                          description: the nodes that it affects, by id or name
+                          description: the affected nodes, by id or name
                           items:
                             maxLength: 1000
                             maximum: 9007199254740991
@@ -991,19 +991,19 @@ spec:
                           minItems: 1
                           type: array
                         share:
-                          description: share of the nodes that it affects, above 0 to 1; each run draws them
+                          description: share of nodes affected, above 0 and at most 1; drawn at random for each run
                           exclusiveMinimum: true
                           maximum: 1
                           minimum: 0
                           type: number
                         until:
-                          description: "the time from which on they are no longer slow (default: never)"
+                          description: "the time at which the nodes stop being slow (default: never)"
                           maxLength: 1000
                           maximum: 9007199254740991
                           minimum: -9007199254740991
                           x-kubernetes-int-or-string: true
                         where:
-                          description: the nodes that it affects, by an attribute, such as class=home or region=east-us+west-europe; != selects the others
+                          description: the affected nodes, by attribute, such as class=home or region=east-us+west-europe; != inverts the selection
                           maxLength: 10000
                           type: string
                       required:
@@ -1017,7 +1017,7 @@ spec:
                     - outside
                   type: string
                 graphSelector:
-                  description: 'which Graphs to play on: name: X selects the Graph X, series: X every Graph with this label; not with nodes (default: {"matchLabels":{}})'
+                  description: 'which Graphs to simulate: name: X selects the Graph named X, and series: X selects every Graph with that label; cannot be combined with nodes (default: {"matchLabels":{}})'
                   properties:
                     matchLabels:
                       additionalProperties:
@@ -1036,19 +1036,19 @@ spec:
                   description: "when nodes that spread a rumor lose interest in it (default: never)"
                   properties:
                     after:
-                      description: "exchanges that count: those with a node that knew the rumor (feedback), or all (blind) (default: feedback)"
+                      description: "which exchanges count toward losing interest: those in which the other node already knew the rumor (feedback), or all (blind) (default: feedback)"
                       enum:
                         - feedback
                         - blind
                       type: string
                     by:
-                      description: "lose interest after k such exchanges, or with probability 1 / k after each (default: counter)"
+                      description: "lose interest after k counted exchanges (counter), or with probability 1 / k after each one (coin) (default: counter)"
                       enum:
                         - counter
                         - coin
                       type: string
                     k:
-                      description: "number of such exchanges until a node loses interest; with coin, their mean (default: 1)"
+                      description: "number of counted exchanges until a node loses interest; with coin, the mean number (default: 1)"
                       maximum: 1000000
                       minimum: 1
                       type: integer
@@ -1060,35 +1060,35 @@ spec:
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
                 itemSize:
-                  description: "the payload of an item, or the size of a message of an exchange (default: 200B; 8B with swim)"
+                  description: "the payload size of an item, or the message size of an exchange protocol (default: 200B; 8B with swim)"
                   maxLength: 1000
                   maximum: 9007199254740991
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
                 items:
-                  description: "number of items that are published in a run; 0 only with a membership protocol (default: 20, or as many as the duration has room for; 0 with swim)"
+                  description: "number of items that are published in a run; 0 only with a membership protocol (default: 20, or as many as fit into the duration; 0 with swim)"
                   maximum: 1000000
                   minimum: 0
                   type: integer
                 jitter:
-                  description: "mean of a random extra delay of each message (default: 0ms)"
+                  description: "mean of the random extra delay added to each message (default: 0ms)"
                   maxLength: 1000
                   maximum: 9007199254740991
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
                 latency:
-                  description: "the delay of a message, one way: 50ms; 10ms..150ms, drawn for each pair of nodes; edges or edges:NAME, a number of each edge; distance, from the nodes' coordinates; regions, or some of them as in regions:east-us,west-europe (East US, West US 2, Brazil South, West Europe, Central India, Southeast Asia, Japan East, Australia East); or a file with a table of sites (default: rounds instead of time; 50ms for a broadcast protocol; 0ms with a period)"
+                  description: "the one-way delay of a message: a duration such as 50ms; a range such as 10ms..150ms, drawn for each pair of nodes; edges or edges:NAME, read from an edge attribute; distance, computed from the nodes' coordinates; regions, or a subset such as regions:east-us,west-europe (East US, West US 2, Brazil South, West Europe, Central India, Southeast Asia, Japan East, Australia East); or a file with a table of latencies between sites (default: none, which simulates in rounds; 50ms for a broadcast protocol; 0ms with a period)"
                   maxLength: 1000
                   maximum: 9007199254740991
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
                 latencyColumn:
-                  description: "the column of a table with the latencies, by name or by number from 1; or the attribute of edges (default: the one that is named like a latency, a mean or a median)"
+                  description: "the table column that holds the latencies, by name or by position starting at 1; or the edge attribute that holds them (default: the column whose name suggests a latency, a mean or a median)"
                   maxLength: 1000
                   minLength: 1
                   type: string
                 latencyUnit:
-                  description: "the unit of the latencies of a table or of edges (default: what their header, title or name says, or else ms)"
+                  description: "the unit of the latencies in a table or an edge attribute (default: inferred from the header, title or name, or else ms)"
                   enum:
                     - s
                     - ms
@@ -1096,7 +1096,7 @@ spec:
                     - ns
                   type: string
                 live:
-                  description: "measure on hosts, with real timers and connections, and show the prediction beside it; requires processes or pods (default: false)"
+                  description: "run on hosts with real timers and connections, and show the simulated prediction next to the measurement; requires processes or pods (default: false)"
                   type: boolean
                 maxRounds:
                   description: "stop a run after this many rounds, even if it has not converged (default: 10000)"
@@ -1104,12 +1104,12 @@ spec:
                   minimum: 1
                   type: integer
                 measureDecimals:
-                  description: "decimals that measures are rounded to (default: 4 up to 1,000 nodes, full precision above)"
+                  description: "number of decimal places to which graph measures are rounded (default: 4 up to 1,000 nodes, full precision above)"
                   maximum: 15
                   minimum: 1
                   type: integer
                 measurement:
-                  description: "with live, the name that tells a measurement from its repeats; results with the same name are resumed (default: a new one each time, which the results record)"
+                  description: "with live, a name that distinguishes repeated measurements; reusing a name resumes that measurement (default: a new name each time, which the results record)"
                   maxLength: 64
                   pattern: ^[a-z0-9-]{1,64}$
                   type: string
@@ -1119,17 +1119,17 @@ spec:
                   minLength: 1
                   type: string
                 nodes:
-                  description: "play on this many nodes, without a graph file (default: the nodes of the graph)"
+                  description: "simulate this many nodes, without a graph file (default: the nodes of the graph)"
                   maximum: 10000000
                   minimum: 2
                   type: integer
                 nodesPerHost:
-                  description: "with deployment: hosts, number of nodes per pod (default: 1; with live, the fewest that take at most 100 pods)"
+                  description: "with deployment: hosts, number of nodes per pod (default: 1; with live, the smallest number that needs at most 100 pods)"
                   maximum: 10000000
                   minimum: 1
                   type: integer
                 orderNodes:
-                  description: "the order of nodes with text labels, as in the file or sorted by name (default: file)"
+                  description: "how to order nodes that have text labels: as in the file, or sorted by name (default: file)"
                   enum:
                     - file
                     - name
@@ -1151,18 +1151,18 @@ spec:
                   maxProperties: 100
                   type: object
                 peers:
-                  description: "number of neighbors of each node in the random graph that a broadcast protocol gets without a graph file (default: 20, or fewer on few nodes)"
+                  description: "number of neighbors per node in the random graph that is generated for a broadcast protocol if there is no graph file (default: 20, or fewer in a small network)"
                   maximum: 10000
                   minimum: 1
                   type: integer
                 period:
-                  description: "the time between two turns of a node with an exchange protocol (default: rounds instead of time; 200ms with a latency)"
+                  description: "for an exchange protocol, the time between two turns of a node (default: none, which simulates in rounds; 200ms with a latency)"
                   maxLength: 1000
                   maximum: 9007199254740991
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
                 pod:
-                  description: further settings of the pods
+                  description: additional settings of the pods
                   properties:
                     annotations:
                       additionalProperties:
@@ -1229,7 +1229,7 @@ spec:
                             minimum: 0
                             pattern: ^([0-9]+(\.[0-9]*)?|\.[0-9]+)([KMGTPE]i|[numkMGTPE]|[eE][-+]?[0-9]+)?$
                             x-kubernetes-int-or-string: true
-                          description: most resources that the container may use
+                          description: maximum resources that the container may use
                           maxProperties: 20
                           type: object
                           x-kubernetes-validations:
@@ -1285,11 +1285,11 @@ spec:
                       type: array
                   type: object
                 preset:
-                  description: "named values for the parameters of a broadcast protocol; gossip protocols lists them (default: none)"
+                  description: "a named set of parameter values for a broadcast protocol; run gossip protocols for a list (default: none)"
                   maxLength: 1000
                   type: string
                 priorPartnerFactor:
-                  description: "with memory, the factor from 0 to 1 that the weight of a previous partner is multiplied by; multiple values define a sweep (default: 0.5)"
+                  description: "for algorithms with memory, the factor from 0 to 1 that multiplies the weight of a previous partner; multiple values define a sweep (default: 0.5)"
                   items:
                     maximum: 1
                     minimum: 0
@@ -1298,7 +1298,7 @@ spec:
                   minItems: 1
                   type: array
                 protocol:
-                  description: "what two nodes tell each other; gossip protocols lists all protocols (default: push-pull)"
+                  description: "the protocol that defines what nodes send each other; run gossip protocols for a list (default: push-pull)"
                   maxLength: 1000
                   type: string
                 protocols:
@@ -1307,19 +1307,19 @@ spec:
                   minLength: 1
                   type: string
                 randomInitialization:
-                  description: "draw start values from 0 to 100 (default: true if the graph has no valueList)"
+                  description: "draw random start values from 0 to 100 (default: true if the graph has no valueList)"
                   type: boolean
                 redraw:
-                  description: "draw start values once per graph, or anew for each run (default: graph)"
+                  description: "draw start values once per graph, or again for each run (default: graph)"
                   enum:
                     - graph
                     - run
                   type: string
                 regions:
-                  description: "a table of your own for latency: regions, which is then the default latency (default: eight regions of Azure)"
+                  description: "a custom table of latencies between regions; setting it makes regions the default latency (default: eight Azure regions)"
                   properties:
                     ms:
-                      description: "one-way latencies in milliseconds: a row for each region that sends, with a number for each that receives, in the order of the names"
+                      description: "one-way latencies in milliseconds: one row per sending region, with one number per receiving region, in the order of the names"
                       items:
                         items:
                           maximum: 3600000
@@ -1347,7 +1347,7 @@ spec:
                   minimum: 1
                   type: integer
                 roundTrip:
-                  description: "whether the latencies of a table or of edges are round trips, which are halved (default: what their header, title or name says, or else false)"
+                  description: "whether the latencies in a table or an edge attribute are round-trip times, which are then halved (default: inferred from the header, title or name, or else false)"
                   type: boolean
                 schedule:
                   description: "the order in which nodes start their exchanges in a round (default: ascending)"
@@ -1367,25 +1367,25 @@ spec:
                   additionalProperties:
                     maxLength: 1000
                     type: string
-                  description: further properties of the simulation, copied into its results
+                  description: additional properties of the simulation, copied into its results
                   maxProperties: 1000
                   type: object
                   x-kubernetes-validations:
                     - message: a key has at most 1000 characters
                       rule: self.all(key, size(key) <= 1000)
                 source:
-                  description: "with start: source, the informed nodes by id or name, such as ann,bob; by an attribute, such as class=home; or random or max-degree (default: random)"
+                  description: "with start: source, the nodes that know the rumor first: ids or names, such as ann,bob; an attribute, such as class=home; random; or max-degree (default: random)"
                   maxLength: 10000
                   maximum: 9007199254740991
                   minimum: 0
                   x-kubernetes-int-or-string: true
                 sources:
-                  description: "with start: source, the number of informed nodes; they are random unless source names them (default: 1)"
+                  description: "with start: source, the number of nodes that know the rumor first; they are chosen at random unless source names them (default: 1)"
                   maximum: 9007199254740991
                   minimum: 1
                   type: integer
                 start:
-                  description: "what nodes start with: the graph's values (its valueList, or else the node attribute value), their numbers, random values, or a rumor at a source (default: values if the graph has a valueList, or else random)"
+                  description: "the start values of the nodes: the graph's values (its valueList, or else the node attribute named value), the numeric node ids, random values, or a rumor at a source (default: values if the graph has a valueList, or else random)"
                   enum:
                     - values
                     - numbers
@@ -1403,13 +1403,13 @@ spec:
                   minLength: 1
                   type: string
                 streamTimeout:
-                  description: "how long a message on a stream is retransmitted (default: 30s for gossipsub and flood; else 10s, or the protocol's)"
+                  description: "how long a message on a stream is retransmitted before it times out (default: 30s for gossipsub and flood; otherwise the protocol's default, or 10s)"
                   maxLength: 1000
                   maximum: 9007199254740991
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
                 streams:
-                  description: "tcp and quic have a congestion window and lose segments; without a window, a lost message is retransmitted, or streams are reliable (default: tcp)"
+                  description: "the transport model for streams: tcp and quic have a congestion window and lose individual segments; retransmitted has no window and resends a lost message whole; reliable has no window and no random loss (default: tcp)"
                   enum:
                     - tcp
                     - quic
@@ -1423,7 +1423,7 @@ spec:
                   description: "with deployment: hosts, encrypt all traffic between the pods (default: true)"
                   type: boolean
                 tolerance:
-                  description: "with aggregate: mean, a run has converged when max - min has fallen to this share of its start (default: 0.001)"
+                  description: "with aggregate: mean, a run has converged when the spread of the values (max - min) has fallen to this fraction of the initial spread (default: 0.001)"
                   exclusiveMaximum: true
                   exclusiveMinimum: true
                   maximum: 1
@@ -1435,10 +1435,10 @@ spec:
                   minimum: 0
                   type: integer
                 until:
-                  description: "when a run ends (default: when all nodes that are up agree)"
+                  description: "when a run ends (default: when all running nodes agree)"
                   properties:
                     among:
-                      description: "nodes that must agree: those that are up, or all (default: up)"
+                      description: "which nodes must agree: up (running nodes only) or all (default: up)"
                       enum:
                         - up
                         - all
@@ -1455,19 +1455,19 @@ spec:
                       minimum: 1
                       type: integer
                     rounds:
-                      description: "number of rounds in a row after which they must agree (default: 1)"
+                      description: "number of consecutive rounds for which the nodes must agree (default: 1)"
                       maximum: 1000000
                       minimum: 1
                       type: integer
                   type: object
                 uplink:
-                  description: "whether a limited uplink gives equal shares to its peers, or sends one message after another (default: fair)"
+                  description: "how a limited uplink is shared: fair gives each peer an equal share, fifo sends one message at a time (default: fair)"
                   enum:
                     - fair
                     - fifo
                   type: string
                 upload:
-                  description: "the uplink of each node, per second, such as 20Mbit; or nodes, for the node attribute upload or host_bandwidth_up (default: unlimited)"
+                  description: "each node's upload bandwidth per second, such as 20Mbit; or nodes, to read it from the node attribute upload or host_bandwidth_up (default: unlimited)"
                   maxLength: 1000
                   maximum: 9007199254740991
                   minimum: -9007199254740991
@@ -1476,13 +1476,13 @@ spec:
                   description: "write pictures of each run: every round as GEXF, all rounds as GIF and PNG (default: false)"
                   type: boolean
                 warmUp:
-                  description: "the time before anything is published, fails or is counted; all other times count from its end (default: the protocol's)"
+                  description: "the initial period before items are published, faults start and outcomes are counted; all other times are relative to its end (default: set by the protocol)"
                   maxLength: 1000
                   maximum: 9007199254740991
                   minimum: -9007199254740991
                   x-kubernetes-int-or-string: true
                 weightingParamA:
-                  description: "for strategies that mix weights, the share from 0 to 1 of the community weights beside the measure; multiple values define a sweep (default: 0.5)"
+                  description: "for strategies that mix weights, the share from 0 to 1 given to the community weights, with the rest given to the centrality; multiple values define a sweep (default: 0.5)"
                   items:
                     maximum: 1
                     minimum: 0
@@ -1496,10 +1496,10 @@ spec:
                   message: it must have a label, such as name or series, unless the spec has nodes
                   rule: has(self.nodes) || (has(self.graphSelector) && size(self.graphSelector.matchLabels) > 0)
                 - fieldPath: .nodes
-                  message: "it stands in place of a graph: remove nodes or graphSelector"
+                  message: "it cannot be combined with graphSelector: remove one of them"
                   rule: "!has(self.nodes) || !(has(self.graphSelector) && size(self.graphSelector.matchLabels) > 0)"
                 - fieldPath: .live
-                  message: "live runs are played on hosts, and not by workers: remove deployment and parallelism, or live"
+                  message: "live runs execute on hosts, not on workers: remove deployment and parallelism, or remove live"
                   rule: "!has(self.live) || !self.live || !has(self.deployment) || self.deployment == 'hosts'"
                 - fieldPath: .nodesPerHost
                   message: "it is valid only with deployment: hosts"
