@@ -27,21 +27,26 @@ measure() {
   HANG=0 shown=yes alone check "$@"
 }
 
+# skip NAME REASON: lists a check that cannot run on this machine.
+skip() { echo "skipped: $current: $1: $2" >>"$work/skipped"; }
+
 # begin_checks: creates the folder $work, which has the counts and the output of commands.
 begin_checks() {
   work=$(mktemp -d)
   export work
   : >"$work/counts"
+  : >"$work/skipped"
   trap 'rm -rf "$work"' EXIT
   # `timeout` has its own process group, which Ctrl-C does not reach. It passes a signal on to all that it started.
   trap 'for job in $(jobs -rp); do pkill -P "$job" -x timeout; done; wait; exit 130' INT TERM
 }
 
-# end_checks: waits for all checks, and prints the totals. Fails if a check has failed.
+# end_checks: waits for all checks, and prints the skipped checks and the totals. Fails if a check has failed.
 end_checks() {
   wait
   printf '\n%s\n' 'slowest checks:'
   sort -rn "$work/counts" | awk -F '\t' 'NR <= 5 { printf "%6d s  %s: %s\n", $1, $4, $5 }'
+  cat "$work/skipped"
   awk -F '\t' -v seconds=$SECONDS '
     { passed += $2; failed += $3 }
     $3 > 0 { print "failed: " $4 ": " $5 }
@@ -76,12 +81,13 @@ run_check() {
   fi
   [ "$failed" = 0 ] || verdict=FAIL
   printf '%s\t%s\t%s\t%s\t%s\n' $((SECONDS - begin)) "$passed" "$failed" "$current" "$name" >>"$work/counts"
+  sed -n "s/^skip  */skipped: $current: /p" "$log" >>"$work/skipped"
   local counted=
   [ "$counter" = by_exit_code ] || counted="$passed of $((passed + failed)), "
   # One write, so that the lines of two checks do not mix.
   echo "$(
     echo "$verdict  $current: $name ($counted$((SECONDS - begin)) s)"
-    { grep '^skip ' "$log"; cat "$log.wrong"; } | sed 's/^/      /'
+    sed 's/^/      /' "$log.wrong"
   )"
 }
 

@@ -21,6 +21,22 @@ provide() {
       cluster) [ -n "${KUBECONFIG:-}" ] || PATH=${MINIKLUSTER_CACHE:-${XDG_CACHE_HOME:-$HOME/.cache}/minikluster}/bin:$PATH ;;
     esac
   done
+  return 0
+}
+
+# why_absent NEED…: prints the reason and succeeds if one of these things is absent and cannot be installed.
+why_absent() {
+  if [[ " $* " == *' shared '* && ! -d ../shared ]]; then
+    echo 'needs the published runs and graphs in ../shared, which are not in the repository'
+  elif [[ " $* " == *' cluster '* && -z ${KUBECONFIG:-} && ! -x ../shared/kube/build ]]; then
+    echo 'needs a Kubernetes cluster: set KUBECONFIG, or provide ../shared/kube to create one'
+  else return 1; fi
+}
+
+# needing NEED check|tests|lines NAME COMMAND…: provides a thing and runs a check, or skips it if the thing is absent.
+needing() {
+  local reason
+  if reason=$(why_absent "$1"); then skip "$3" "$reason"; else provide "$1" && "${@:2}"; fi
 }
 
 # from_pypi NAME PACKAGE…: keeps the packages in a virtual environment in the user's cache.
@@ -99,7 +115,6 @@ has_kubectl() { kubectl version --client 2>/dev/null | grep '^Client Version' | 
 # need_cluster: the cluster that KUBECONFIG names, with the images of deploy/try, or else one of ../shared/kube (10 minutes, once)
 need_cluster() {
   [ -z "${KUBECONFIG:-}" ] || { kubectl version; return; }
-  [ -x ../shared/kube/build ] || missing 'no Kubernetes: set KUBECONFIG to a cluster, or provide ../shared/kube to create one' || return
   ../shared/kube/build && testing/minio-server
 }
 

@@ -27,13 +27,13 @@ suite_released() {
   check 'protocols are compatible with every released commit' protocols_are_compatible
 }
 
-suite smoke 'plain all' 4 'deno chromium minio cluster' 'one short path through each real part'
+suite smoke 'plain all' 4 'deno chromium minio' 'one short path through each real part, also through a cluster if there is one'
 suite_smoke() {
   # This also builds the page.
   alone lines 'the installed package' e2e/package/check short
-  lines 'a Simulation on a cluster' e2e/kubernetes/run 'example own'
+  needing cluster lines 'a Simulation on a cluster' e2e/kubernetes/run 'example own'
   check "the README's commands" node e2e/readme.ts README.md
-  lines 'the page in Chromium' node e2e/page/check.ts 'first minute' 'first answer' leaving insecure
+  lines 'the web UI in Chromium' node e2e/page/check.ts 'first minute' 'first answer' leaving insecure
   tests 'Deno: processes, stored results and the library' deno task test cli/on-processes cli/earlier-results library/simulate.
   check 'processes are killed and resumed, with results in a folder and in MinIO' node e2e/storage/killed-and-resumed.ts 1 processes
 }
@@ -64,7 +64,7 @@ suite_storage() {
   check 'a full disk' node e2e/storage/full-disk.ts
 }
 
-suite files all 2 'deno python shared' 'public networks, graph files, families and pictures, compared with networkx, pandas and Pillow'
+suite files all 2 'deno python' 'graph files, families and pictures, compared with networkx, pandas and Pillow'
 suite_files() {
   on_node_and_deno 'tests of graphs' e2e/graphs/
   check 'graph files of networkx, csv and pandas are read correctly or rejected' node e2e/graphs/graph-files.ts
@@ -73,13 +73,13 @@ suite_files() {
   check 'pandas keeps every exported run in groups over all settings' node e2e/runs/tidy.ts
 }
 
-suite theory all 5 python 'statistics: coverage of intervals, the numbers of SciPy and statsmodels, figures read back, and many runs in time'
+suite theory all 5 python 'statistics: coverage of intervals, the numbers of SciPy and statsmodels, figures read back, and many timed runs'
 suite_theory() {
   check 'intervals of `until` have the coverage that docs/guides/studies.md states' node e2e/statistics/until.ts 400
   check 'confidence intervals have the stated coverage' node e2e/statistics/coverage.ts 12000
   check 'intervals of rates cover events that come alone and in clusters' node e2e/statistics/rates.ts
   check 'shares of runs, quantiles and --require keep their guarantees' node e2e/statistics/guarantees.ts
-  check 'exchanges in time without latency have the distribution of the schedule asynchronous' env GOSSIP_RUNS=full node src/engine/events/exchanges.test.ts
+  check 'timed exchanges without latency have the distribution of the schedule asynchronous' env GOSSIP_RUNS=full node src/engine/events/exchanges.test.ts
   check 'the event engine equals a naive one in thousands of random runs' env GOSSIP_RUNS=full node src/engine/events/naive.test.ts
   check 'the outcomes of membership equal a count of all pairs' env GOSSIP_RUNS=full node src/engine/events/views.test.ts
   check "swim's views agree after a thousand random faults" env GOSSIP_RUNS=full node src/model/protocols/builtin/swim/swim.test.ts
@@ -91,13 +91,13 @@ suite_theory() {
   check 'every mark of every figure of 30 random studies is where pandas puts it' python -B e2e/report/figures.py
 }
 
-suite published all 1 'deno python shared' 'our runs and measures, compared with published ones'
+suite published all 1 'deno python shared' 'public networks, and our runs and measures compared with published ones'
 suite_published() {
   check 'measures agree with networkx' node e2e/graphs/measures.ts examples ../shared/published/graphs
   check 'our runs agree with the published runs' npm run --silent published -- ../shared/published
   check 'averaging on 10 community networks has the published rates' node e2e/published/averaging.ts ../shared/sirocchi/open.csv 10 1
   check 'files that were once misread without a message' node e2e/graphs/once-misread.ts
-  on_node_and_deno 'tests of the published protocol' e2e/published/
+  on_node_and_deno 'tests of public networks and of the original wire protocol' e2e/published/
 }
 
 suite libraries all 10 '' 'streams and the timed protocols, compared with Linux TCP and real libraries'
@@ -118,15 +118,15 @@ suite_clients() {
   check 'the same with a host on Deno' node e2e/clients/connect-web/check.ts deno run -A bin/gossip.js
 }
 
-suite page all 5 'deno chromium go page' 'the page, its export, the playground, reports and the engine in Chromium'
+suite page all 5 'deno chromium go page' 'the web UI, its export, the playground, reports and the engine in Chromium'
 suite_page() {
-  lines 'flows of the page' node e2e/page/check.ts
+  lines 'flows of the web UI' node e2e/page/check.ts
   check 'an exported page repeats stored runs, from disk and without a network' node e2e/page/exported.ts
   check 'the playground opens from disk, and its commands print the same numbers' node e2e/page/playground.ts
   check 'a report opens without a network, and its figures are vector graphics' node e2e/report/check.ts
   check 'Chromium and Node generate the same graphs' node e2e/graphs/browser.ts
-  check 'Chromium and Node play the same runs in lanes' node e2e/runs/lanes-in-browser.ts
-  check 'Chromium plays the golden traces in time' node e2e/runs/time-in-browser.ts
+  check 'Chromium and Node simulate the same runs in lanes' node e2e/runs/lanes-in-browser.ts
+  check 'Chromium reproduces the golden timed traces' node e2e/runs/time-in-browser.ts
 }
 
 suite docs all 8 python 'every command in the README and in docs/ prints what they show'

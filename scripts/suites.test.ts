@@ -1,8 +1,10 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { mkdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { parse } from 'yaml';
+import { temporaryFolder } from '../testing/temporary-folder.ts';
 import { ROWS, suitesFor } from './suites.ts';
 
 const output = (program, ...args) => execFileSync(program, args, { encoding: 'utf8' });
@@ -86,7 +88,29 @@ test('commands, tests and lines are counted, and skipped ones are shown', () => 
     `lines three printf 'ok a\\nok b\\nskip  c: no data\\nok d\\n'`,
   );
   assert.equal([status, last], [0, '6 passed, 0 failed']);
-  assert.match(stdout, 'skip  c: no data');
+  assert.match(stdout, /\nskipped: demo: c: no data\ntook /);
+});
+
+test('checks that need a cluster or ../shared are skipped only where those are absent', () => {
+  const folder = temporaryFolder();
+  mkdirSync(join(folder, 'clone'));
+  const lines = (kubeconfig) => [
+    '. .ci/needs.sh',
+    'provide() { :; }',
+    `cd ${folder}/clone; KUBECONFIG=${kubeconfig}`,
+    'needing cluster check pods true',
+    'needing shared check data true',
+  ];
+  const absent = run(...lines(''));
+  assert.equal([absent.status, absent.last], [0, '0 passed, 0 failed']);
+  assert.match(
+    absent.stdout,
+    /skipped: demo: pods: needs a Kubernetes .*\nskipped: demo: data: .*\.\.\/shared.*\ntook /,
+  );
+  mkdirSync(join(folder, 'shared'));
+  const present = run(...lines('config'));
+  assert.is(present.last, '2 passed, 0 failed');
+  assert.not.match(present.stdout, 'skipped');
 });
 
 for (const [what, line, counted] of [

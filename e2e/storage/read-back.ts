@@ -18,6 +18,7 @@ import { asStored } from '../../src/apps/cli/command.fixture.ts';
 import { createDirectoryStorage } from '../../src/simulation/storage/index.ts';
 import { startMinio } from '../../testing/minio.ts';
 import { differences, objectsOf } from '../../testing/objects.ts';
+import { skip } from '../../testing/report.ts';
 
 const RUNS = 10_000;
 const MAX = 200;
@@ -123,6 +124,7 @@ async function inBucket(): Promise<void> {
   const minio = await startMinio();
   try {
     if (existsSync(PUBLISHED)) cpSync(PUBLISHED, results, { recursive: true });
+    else skip('the published example in a bucket', `${PUBLISHED} is missing`);
     const place = 's3://simulations/below/it';
     for (const name of readdirSync(results)) {
       const file = join(folder, `${name}.tar.gz`);
