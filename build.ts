@@ -1,41 +1,34 @@
 /**
- * Bundles the program into dist/, which then needs neither node_modules nor a compiler: `node dist/bin/gossip.js`.
- * Whatever is named by a path (src/base/runtime/program-files.ts) lies at the same path below dist/ as in the checkout. With the
- * library in it, dist/ also is the package that others install.
+ * Builds dist/, which is the package that users install and the content of the container image.
+ *
+ *   node build.ts              bundles the dependencies too, for the image and the tarball, which need no registry
+ *   node build.ts --external   imports the dependencies from node_modules, for an install from git
+ *
+ * Files that the program opens by path (src/base/runtime/program-files.ts) have the same paths in dist/ as in the checkout.
  */
 import { globSync } from 'node:fs';
-import { cp, mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
+import { cp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { isBuiltin } from 'node:module';
 import { join, relative, resolve, sep } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { parseArgs } from 'node:util';
 import { build, type Metafile, type Plugin } from 'esbuild';
-import { build as buildPage, type Rolldown } from 'vite';
+import { build as buildWebUi } from 'vite';
 import manifest from './package.json' with { type: 'json' };
-import {
-  buildLibrary,
-  DEPRECATED,
-  EXPORTS,
-  errorsOfLibrary,
-  OUTPUT,
-  zodInParts,
-} from './scripts/library.ts';
+import { buildLibrary, DEPRECATED, EXPORTS, errorsOfLibrary, OUTPUT } from './scripts/library.ts';
 
-const BUNDLE = 'dist';
-/**
- * The only entry of `dependencies`, because a file is opened from its package. All that is imported is in the bundle and
- * in `devDependencies`: whoever installs from git gets the `dependencies` of the checkout, whatever is built here.
- */
-const [BUNDLED] = manifest.bundleDependencies;
+const DIST = 'dist';
+const { '#cli': CLI, '#host': HOST } = manifest.imports;
+/** The only dependency that cannot be bundled completely: the program reads its WebAssembly file. */
+const RESVG = '@resvg/resvg-wasm';
 
-/** What is opened at run time and not imported. */
-const OPENED = [
+/** Files that are copied unchanged. */
+const ASSETS = [
   'LICENSE',
+  'bin/gossip.js',
   'src/simulation/pictures/font/inter-latin-400.woff',
   'src/simulation/pictures/font/inter-latin-400.woff2',
   'src/simulation/pictures/font/inter-latin-600.woff2',
   'src/simulation/pictures/font/OFL.txt',
-  `node_modules/${BUNDLED}/index_bg.wasm`,
-  `node_modules/${BUNDLED}/package.json`,
   'src/analysis/report/document/page.css',
   'src/analysis/report/document/page.js',
   'src/apps/page/web/dist',
@@ -43,18 +36,19 @@ const OPENED = [
   'examples/gnutella.yaml',
   'examples/holme-kim.yaml',
 ];
+const RESVG_FILES = [`node_modules/${RESVG}/index_bg.wasm`, `node_modules/${RESVG}/package.json`];
 
-/** The page, and then what an exported one is made of: the first empties their folder. */
-const PAGES = ['', 'offline/', 'playground/'].map(
-  (page) => `src/apps/page/web/${page}vite.config.ts`,
+/** Build the main UI first: it clears the output directory. */
+const WEB_UI_CONFIGS = ['', 'offline/', 'playground/'].map(
+  (folder) => `src/apps/page/web/${folder}vite.config.ts`,
 );
 
 /**
- * Node's own modules are asked for as CommonJS asks for them. An `import` reads all their exports, also those that load
- * what nobody needs: that of node:http loads the whole of `fetch`, for a third of the time that a host takes to start.
+ * Loads Node's built-in modules as CommonJS does. An ESM import evaluates all lazy getters of a module: for node:http,
+ * that loads all of `fetch`, which costs every host 7 MB.
  */
-const builtinsWithoutGetters: Plugin = {
-  name: 'builtins-without-getters',
+const lazyBuiltins: Plugin = {
+  name: 'lazy-builtins',
   setup({ onResolve, onLoad }) {
     onResolve({ filter: /^[a-z]/ }, ({ path, kind }) =>
       isBuiltin(path) && kind !== 'dynamic-import' ? { path, namespace: 'builtin' } : null,
@@ -65,35 +59,12 @@ const builtinsWithoutGetters: Plugin = {
   },
 };
 
-/** unicode-properties, which fonts are embedded with, has its data in a module for browsers, and for Node in a file beside it. */
-const dataInModules: Plugin = {
-  name: 'data-in-modules',
-  setup({ onResolve }) {
-    onResolve({ filter: /^#binary-trie$/ }, ({ resolveDir }) => ({
-      path: join(resolveDir, 'binaryTrie.browser.js'),
-    }));
-  },
-};
-
-/** OpenTelemetry's exporter loads grpc-js by a `require` of its own, which would not be bundled, and by `import()`. */
-const grpcByRequire: Plugin = {
-  name: 'grpc-by-require',
-  setup({ onLoad }) {
-    onLoad({ filter: /otlp-grpc-exporter-base.*\.mjs$/ }, async ({ path }) => ({
-      contents: (await readFile(path, 'utf8')).replaceAll(
-        /(__require|await import)(?=\("@grpc\/grpc-js"\))/g,
-        'require',
-      ),
-    }));
-  },
-};
-
 /**
- * Keeps all that `gossip run` loads in one file instead of a hundred. esbuild cuts out a file for each set of lazily
- * loaded modules that share code, so all of them are made to share this.
+ * Puts the code of `gossip run` into one chunk instead of a hundred. esbuild has no option for this: it creates a chunk
+ * for each set of dynamic imports that share code, so this makes every dynamic import depend on that code.
  */
-const runInOneFile: Plugin = {
-  name: 'run-in-one-file',
+const oneChunkForRun: Plugin = {
+  name: 'one-chunk-for-run',
   setup({ onResolve, onLoad }) {
     onResolve({ filter: /^\..*\.ts$/ }, ({ path, kind, resolveDir }) =>
       kind === 'dynamic-import'
@@ -107,107 +78,132 @@ const runInOneFile: Plugin = {
   },
 };
 
-process.chdir(fileURLToPath(new URL('.', import.meta.url)));
-await rm(BUNDLE, { recursive: true, force: true });
-// bin/gossip.js names run.js, to compile it at once.
-const all = await bundle(['src/apps/cli/main.ts', 'src/apps/cli/run.ts'], runInOneFile);
-// By themselves, since they need little of that file.
-const threads = await bundle([
-  'src/base/runtime/program-files.ts',
-  ...globSync('src/**/*.worker.ts'),
-]);
-// Only so that LoadedStrategy.file exists: the command has its own copy, in fewer files.
-await bundle(globSync('src/model/strategies/builtin/*.ts'));
-// By itself, since modules are shared by being cut into files, each of which takes time to load.
-const host = await bundle(['src/apps/cli/node-main.ts']);
-if (Object.keys(host.metafile.inputs).some((file) => file.includes('/@kubernetes/'))) {
-  throw new Error('gossip node would load the Kubernetes client');
-}
-// By themselves, too: the command is not cut into more files for them.
-const deprecated = await bundle(DEPRECATED, errorsOfLibrary);
-const bundled = [all, threads, host, deprecated].map(({ metafile }) => metafile.inputs);
-for (const inputs of bundled) refuseLazyCommonJs(inputs);
-const modules = bundled.flatMap(Object.keys);
-for (const configFile of PAGES) {
-  const built = await buildPage({ configFile, logLevel: 'error' });
-  modules.push(...modulesOf(built as Rolldown.RolldownOutput | Rolldown.RolldownOutput[]));
-}
-for (const path of OPENED) await cp(path, `${BUNDLE}/${path}`, { recursive: true });
-await mkdir(`${BUNDLE}/bin`);
-const program = await readFile('bin/gossip.js', 'utf8');
-await writeFile(
-  `${BUNDLE}/bin/gossip.js`,
-  program.replaceAll(".ts')", ".js')").replace('isBuilt = false', 'isBuilt = true'),
-  { mode: 0o755 },
-);
-modules.push(...(await buildLibrary(BUNDLE)));
-await cp('docs/reference/library.md', `${BUNDLE}/README.md`);
-const { name, version, description, license, type, engines, bin, dependencies } = manifest;
-const own = {
-  name,
-  version,
-  description,
-  license,
-  type,
-  engines,
-  bin,
-  dependencies,
-  exports: EXPORTS,
-  bundleDependencies: [BUNDLED],
+/** Selects the browser build of unicode-properties' data, because the Node build reads it from a file at run time. */
+const inlineUnicodeData: Plugin = {
+  name: 'inline-unicode-data',
+  setup({ onResolve }) {
+    onResolve({ filter: /^#binary-trie$/ }, ({ resolveDir }) => ({
+      path: join(resolveDir, 'binaryTrie.browser.js'),
+    }));
+  },
 };
-await writeFile(`${BUNDLE}/package.json`, `${JSON.stringify(own, null, 2)}\n`);
-await writeFile(`${BUNDLE}/LICENSES`, await licenses(modules));
 
-/** The modules that a page is made of. */
-function modulesOf(built: Rolldown.RolldownOutput | Rolldown.RolldownOutput[]): string[] {
-  const files = [built].flat().flatMap(({ output }) => output);
-  const modules = files.flatMap((file) =>
-    file.type === 'chunk'
-      ? file.moduleIds
-      : // Fonts, which are named relative to the page.
-        file.originalFileNames.map((name) => resolve('src/apps/page/web', name)),
-  );
-  return modules.map((module) => relative('.', module).replaceAll(sep, '/'));
-}
-
-/**
- * What `import()` gives of a package in CommonJS has its names in the checkout, but only `default` in the bundle.
- *
- * @throws Error where a module does that: it should import one of ours, which imports the package as usual
- */
-function refuseLazyCommonJs(inputs: Metafile['inputs']): void {
-  for (const [module, { imports }] of Object.entries(inputs)) {
-    const wrong = imports.find(
-      ({ path, kind }) => kind === 'dynamic-import' && inputs[path]?.format === 'cjs',
+/** Lets esbuild bundle grpc-js for OpenTelemetry's gRPC exporter, which loads it in two ways that esbuild cannot follow. */
+const bundleGrpcExporter: Plugin = {
+  name: 'bundle-grpc-exporter',
+  setup({ onResolve, onLoad, resolve }) {
+    // The ESM build calls createRequire, so select the CommonJS build.
+    onResolve(
+      { filter: /^@opentelemetry\/otlp-grpc-exporter-base$/ },
+      ({ path, kind, resolveDir }) =>
+        kind === 'require-call' ? null : resolve(path, { kind: 'require-call', resolveDir }),
     );
-    if (wrong === undefined) continue;
-    throw new Error(
-      `${module} imports ${wrong.path} by import(), whose names a bundle loses: import() a module of ours that imports it`,
+    // It also uses import(), which loses the named exports of CommonJS: see checkDynamicImports.
+    onResolve({ filter: /^@grpc\/grpc-js$/ }, ({ path, kind }) =>
+      kind === 'dynamic-import' ? { path, namespace: 'grpc' } : null,
     );
-  }
-}
+    onLoad({ filter: /.*/, namespace: 'grpc' }, () => ({
+      contents: "export { makeGenericClientConstructor } from '@grpc/grpc-js';",
+      resolveDir: '.',
+    }));
+  },
+};
 
-/** Modules and all they import, in files that they share. */
-function bundle(entryPoints: string[], ...plugins: Plugin[]) {
-  return build({
+const { external } = parseArgs({ options: { external: { type: 'boolean' } } }).values;
+process.chdir(import.meta.dirname);
+await rm(DIST, { recursive: true, force: true });
+
+const hostModules = await bundle([HOST]);
+if (hostModules.some((path) => path.includes('/@kubernetes/'))) {
+  throw new Error('gossip node must not import the Kubernetes client, which is slow to load');
+}
+// Each group is bundled separately, because every further entry point splits shared code into more files to load.
+const modules = [
+  ...(await bundle([CLI], oneChunkForRun)),
+  ...hostModules,
+  ...(await bundle(['src/base/runtime/program-files.ts', ...globSync('src/**/*.worker.ts')])),
+  // The CLI has its own copy of the strategies. These files exist for the public field LoadedStrategy.file.
+  ...(await bundle(globSync('src/model/strategies/builtin/*.ts'))),
+  ...(await bundle(DEPRECATED, errorsOfLibrary)),
+  ...(await buildLibrary(DIST)),
+];
+for (const configFile of WEB_UI_CONFIGS) modules.push(...(await bundleWebUi(configFile)));
+
+for (const path of external ? ASSETS : [...ASSETS, ...RESVG_FILES]) {
+  await cp(path, join(DIST, path), { recursive: true });
+}
+await cp('docs/reference/library.md', join(DIST, 'README.md'));
+await writeFile(join(DIST, 'package.json'), `${JSON.stringify(createManifest(), null, 2)}\n`);
+await writeFile(join(DIST, 'LICENSES'), await collectLicenses(modules));
+
+/** Bundles entry points for Node and Deno, and returns the paths of the bundled modules. */
+async function bundle(entryPoints: string[], ...plugins: Plugin[]): Promise<string[]> {
+  const { metafile } = await build({
     ...OUTPUT,
     entryPoints,
-    outdir: BUNDLE,
+    outdir: DIST,
     outbase: '.',
-    // As deep as src/base/runtime/program-files.ts is.
+    // Chunks must be as deep as src/base/runtime/program-files.ts, which finds the root folder from its URL.
     chunkNames: 'src/base/chunks/[name]-[hash]',
     platform: 'node',
     target: 'node22',
-    // Packages in CommonJS ask for Node's own modules by require.
+    packages: external ? 'external' : 'bundle',
+    // Bundled CommonJS packages load Node's built-in modules with require.
     banner: {
       js: "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);",
     },
-    plugins: [builtinsWithoutGetters, dataInModules, grpcByRequire, zodInParts, ...plugins],
+    plugins: [lazyBuiltins, inlineUnicodeData, bundleGrpcExporter, ...plugins],
   });
+  checkDynamicImports(metafile);
+  return Object.keys(metafile.inputs);
 }
 
-/** The licenses of the packages that these files are of: they ask to be shipped with them. */
-async function licenses(files: readonly string[]): Promise<string> {
+/** Throws if a module loads a CommonJS package with import(): in a bundle, the result has only a default export. */
+function checkDynamicImports({ inputs }: Metafile): void {
+  for (const [module, { imports }] of Object.entries(inputs)) {
+    for (const { path, kind } of imports) {
+      if (kind !== 'dynamic-import' || inputs[path]?.format !== 'cjs') continue;
+      throw new Error(
+        `${module} loads ${path} with import(), which loses its named exports in a bundle: import() a module in src/ that imports it statically`,
+      );
+    }
+  }
+}
+
+/** Builds one part of the web UI, and returns the paths of the bundled modules and fonts. */
+async function bundleWebUi(configFile: string): Promise<string[]> {
+  const results = [await buildWebUi({ configFile, logLevel: 'error' })].flat();
+  return results
+    .flatMap((result) => ('output' in result ? result.output : []))
+    .flatMap((file) =>
+      file.type === 'chunk'
+        ? file.moduleIds
+        : file.originalFileNames.map((name) => resolve('src/apps/page/web', name)),
+    )
+    .map((path) => relative('.', path).replaceAll(sep, '/'));
+}
+
+/** Returns the package.json of dist/. It has no scripts, so npm does not build the package again. */
+function createManifest(): object {
+  const { name, version, description, license, type, engines, bin, dependencies } = manifest;
+  return {
+    name,
+    version,
+    description,
+    license,
+    type,
+    engines,
+    bin,
+    imports: { '#cli': CLI.replace(/ts$/, 'js'), '#host': HOST.replace(/ts$/, 'js') },
+    exports: EXPORTS,
+    ...(external
+      ? { dependencies }
+      : { dependencies: { [RESVG]: dependencies[RESVG] }, bundleDependencies: [RESVG] }),
+  };
+}
+
+/** Returns the license texts of the packages that these files belong to. Most licenses require shipping their text. */
+async function collectLicenses(files: readonly string[]): Promise<string> {
   const folders = files.map((file) => /^.*node_modules\/(@[^/]+\/)?[^/]+/.exec(file)?.[0] ?? '');
   const texts: string[] = [];
   for (const folder of [...new Set(folders)].filter(Boolean).sort()) {

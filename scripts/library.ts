@@ -1,6 +1,5 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join, posix, resolve } from 'node:path';
 import { type BuildOptions, build, type Plugin } from 'esbuild';
@@ -38,20 +37,6 @@ export const OUTPUT = {
   logLevel: 'warning',
 } as const satisfies BuildOptions;
 
-/** Imports zod so that esbuild leaves out unused parts. The object `z` holds all of them, such as messages in 40 languages. */
-export const zodInParts: Plugin = {
-  name: 'zod-in-parts',
-  setup({ onLoad }) {
-    onLoad({ filter: /[\\/]src[\\/].*\.ts$/ }, async ({ path }) => {
-      const text = await readFile(path, 'utf8');
-      return {
-        contents: text.replace("import { z } from 'zod'", "import * as z from 'zod'"),
-        loader: 'ts',
-      };
-    });
-  },
-};
-
 /** Gives the deprecated entries the library's GossipError instead of a copy, so that `instanceof` knows their errors. */
 export const errorsOfLibrary: Plugin = {
   name: 'errors-of-library',
@@ -79,7 +64,6 @@ export async function buildLibrary(folder: string): Promise<string[]> {
     // esbuild then refuses Node modules.
     platform: 'browser',
     target: 'es2024',
-    plugins: [zodInParts],
   });
   writeTypes(join(folder, LIBRARY, 'types'));
   return Object.keys(metafile.inputs);

@@ -4,7 +4,7 @@
  * not need zod.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
-import { z } from 'zod';
+import * as z from 'zod';
 import { FIELDS } from '../src/apps/library/check-options.ts';
 import { defaultValues } from '../src/model/setting-values.ts';
 import { formatSettingHelp, SETTINGS, unwrapSchema } from '../src/model/settings.ts';

@@ -1,5 +1,5 @@
 // npm runs this after `npm ci` and `npm install`, and before it packs a folder. In a checkout it does nothing. To install
-// from a git URL, npm packs a temporary clone: there it replaces the clone with dist/, which `npm run package` packs.
+// from a git URL, npm packs a temporary clone: there it replaces the clone with dist/, whose code imports the `dependencies`.
 // Plain JavaScript, because it runs on any Node.
 import { spawnSync } from 'node:child_process';
 import {
@@ -26,7 +26,7 @@ if (/[\\/]_cacache[\\/]tmp[\\/]git-clone\w+$/.test(root)) {
     process.exit(1);
   }
   if (!existsSync('node_modules')) repairGlobalInstall();
-  node('build.ts');
+  node('build.ts', '--external');
   for (const name of readdirSync('.')) {
     if (name !== 'dist') rmSync(name, { recursive: true });
   }

@@ -1,23 +1,22 @@
 // node e2e/bundle/commands.ts PROGRAM [--names]: prints the help of each command of the program in a folder, or only
 // the names of commands that do something.
-import { existsSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { execFileSync } from 'node:child_process';
+import { join } from 'node:path';
 import type { Command } from 'commander';
-import type { COMMANDS } from '../../src/apps/cli/main.ts';
+import { COMMANDS } from '../../src/apps/cli/main.ts';
 
-const main = resolve(process.argv[2], 'src/apps/cli/main.');
-const program = (await import(existsSync(`${main}js`) ? `${main}js` : `${main}ts`)) as {
-  COMMANDS: typeof COMMANDS;
-};
-for (const load of Object.values(program.COMMANDS))
-  tell(
+const [program, flag] = process.argv.slice(2);
+for (const load of Object.values(COMMANDS))
+  print(
     (await load())(() => {}),
-    '',
+    [],
   );
 
-function tell(command: Command, parents: string): void {
-  const name = `${parents}${command.name()}`;
-  if (process.argv[3] !== '--names') console.log(`== ${name}\n${command.helpInformation()}`);
-  else if (command.commands.length === 0) console.log(name);
-  for (const child of command.commands) tell(child, `${name} `);
+function print(command: Command, parents: readonly string[]): void {
+  const path = [...parents, command.name()];
+  if (flag !== '--names') {
+    const args = [join(program, 'bin/gossip.js'), ...path, '--help'];
+    console.log(`== ${path.join(' ')}\n${execFileSync(process.execPath, args)}`);
+  } else if (command.commands.length === 0) console.log(path.join(' '));
+  for (const child of command.commands) print(child, path);
 }

@@ -37,7 +37,7 @@ const BREACHES: readonly (readonly [rule: string, files: Files, message: string]
     'src/engine/lazy.ts → src/simulation/index.ts',
   ],
   [
-    'every file is in a wing',
+    'every file is in a layer',
     { 'src/utils/a.ts': "import './b.ts';", 'src/utils/b.ts': '' },
     'src/utils/a.ts → src/utils/b.ts',
   ],
@@ -127,7 +127,7 @@ test('reports the import or folder that breaks each rule', async () => {
 
 test('knip reports an unused file and an unused export', async () => {
   const files = {
-    'package.json': '{}',
+    'package.json': '{"imports": {"#cli": "./src/apps/cli/main.ts"}}',
     'src/apps/cli/main.ts': "import '../../cluster/tls/used.ts';",
     'src/cluster/tls/used.ts': 'export const unused = 1;',
     'src/cluster/tls/alone.ts': '',

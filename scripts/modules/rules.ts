@@ -1,7 +1,7 @@
 import type { IForbiddenRuleType } from 'dependency-cruiser';
 
 /** The folders of src/. Each imports only those before it. */
-const WINGS = ['base', 'graph', 'model', 'engine', 'simulation', 'analysis', 'cluster', 'apps'];
+const LAYERS = ['base', 'graph', 'model', 'engine', 'simulation', 'analysis', 'cluster', 'apps'];
 
 /** What a browser runs. No import of these files, direct or indirect, may be a Node module. */
 export const IN_BROWSERS = /^src\/(model|engine|apps\/library|apps\/page\/(replay|web))\//;
@@ -17,17 +17,17 @@ export const PROTOCOL_NEUTRAL = /^src\/(simulation|analysis|cluster)\//;
 /** It records which results of built-in protocols were corrected. */
 export const CORRECTIONS = 'src/simulation/plan/rules.ts';
 
-const wings = (names: readonly string[]): string => `^src/(${names.join('|')})/`;
+const layers = (names: readonly string[]): string => `^src/(${names.join('|')})/`;
 const production = { path: '^src/', pathNot: TESTS.source };
 
 /** The rules in the format of dependency-cruiser. Tests only need to avoid circular imports and files outside src/. */
 export const RULES: readonly IForbiddenRuleType[] = [
-  ...WINGS.map((wing, index) => ({
-    name: `${wing} may not import`,
-    from: { ...production, path: wings([wing]) },
-    to: { path: '^src/', pathNot: wings(WINGS.slice(0, index + 1)) },
+  ...LAYERS.map((layer, index) => ({
+    name: `${layer} may not import`,
+    from: { ...production, path: layers([layer]) },
+    to: { path: '^src/', pathNot: layers(LAYERS.slice(0, index + 1)) },
   })),
-  { name: 'every file is in a wing', from: { path: '^src/', pathNot: wings(WINGS) }, to: {} },
+  { name: 'every file is in a layer', from: { path: '^src/', pathNot: layers(LAYERS) }, to: {} },
   {
     name: 'built-in protocols import only gossip/protocols',
     from: { ...production, path: BUILT_IN },
@@ -37,6 +37,12 @@ export const RULES: readonly IForbiddenRuleType[] = [
     name: 'no knowledge of a built-in protocol',
     from: { ...production, path: PROTOCOL_NEUTRAL.source },
     to: { path: BUILT_IN },
+  },
+  {
+    name: 'what the program imports belongs in dependencies',
+    from: production,
+    // Only a checkout builds the web UI on demand.
+    to: { dependencyTypes: ['npm-dev'], pathNot: 'node_modules/vite/' },
   },
   { name: 'no circular imports', from: { path: '^src/' }, to: { circular: true } },
   { name: 'only tests import test files', from: production, to: { path: TESTS.source } },

@@ -5,7 +5,7 @@
  */
 
 import { bytesToHex } from '@noble/hashes/utils.js';
-import { z } from 'zod';
+import * as z from 'zod';
 import { splitCamelCase } from '../base/errors/index.ts';
 import { createSha256 } from '../base/runtime/sha256.ts';
 import { amountIn, amountProblem, withUnit } from '../base/schema/amount.ts';

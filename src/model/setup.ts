@@ -4,7 +4,7 @@
  * be silently dropped in transit.
  */
 
-import { z } from 'zod';
+import * as z from 'zod';
 import { inputError } from '../base/errors/index.ts';
 import type { CodeOrigin } from '../base/plugins/registry.ts';
 import { toRecord } from '../base/schema/record.ts';

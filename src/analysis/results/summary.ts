@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { inputError } from '../../base/errors/index.ts';
 import type { PartialRunRow } from '../../simulation/storage/index.ts';
 import type { StoredRun } from './stored-run.ts';

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { inputError, nearest } from '../../base/errors/index.ts';
 import { isObject, toRecord } from '../../base/schema/record.ts';
 import { nameProblem } from '../../graph/formats/name.ts';

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import type { Answer } from '../../analysis/answer/answer.ts';
 import { createComparisonAnswer } from '../../analysis/compare/answers/comparison.ts';
 import { parseCriteria } from '../../analysis/compare/choice/choice.ts';

@@ -1,5 +1,5 @@
 /** Schemas for numbers with a unit. The parser is separate, in units.ts, so that it can be loaded without zod. */
-import { z } from 'zod';
+import * as z from 'zod';
 import { amountText, type Dimension, parseAmount, unitsOf } from './units.ts';
 
 const EXAMPLES = { duration: '50ms or 30s', size: '200B or 128KiB', rate: '20Mbit' } as const;

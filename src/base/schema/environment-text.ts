@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { excerpt } from '../errors/index.ts';
 
 /* Schemas for environment variables. Their error messages are written to follow the name of the variable. */

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 
 /**
  * A validation rule that JSON Schema cannot express. It is defined both for this program and for Kubernetes API

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { GossipError, inputError, splitCamelCase } from '../../base/errors/index.ts';
 import { fieldError } from './field-error.ts';
 import { INPUT_FORMATS, type Reading, SEPARATORS } from './reading.ts';

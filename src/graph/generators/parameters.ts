@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { roundTo } from '../measures/round.ts';
 
 /** Maximum number of edges in a graph, because edge endpoints have 32-bit indices. */

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { FAMILIES } from './families/index.ts';
 import type { FamilyParameters, GraphRequest } from './generate.ts';
 import { getParameterTraits, MAX_TEXT_LENGTH, type ParameterType } from './parameters.ts';

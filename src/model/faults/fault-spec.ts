@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { amountIn, amountProblem } from '../../base/schema/amount.ts';
 import { orOne } from '../../base/schema/index.ts';
 import { amountText, parseAmount } from '../../base/schema/units.ts';

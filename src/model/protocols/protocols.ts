@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { inputError, quoted } from '../../base/errors/index.ts';
 import {
   createRegistry,

@@ -1,5 +1,5 @@
 /** The form in which a protocol's description is stored with results, and its schema. */
-import { z } from 'zod';
+import * as z from 'zod';
 import type { ConfigBlock, ProtocolDescription } from './description.ts';
 import { presetValues, writtenValue } from './timed-parameters.ts';
 import { isMembership, type TimedDefaults, type TimedProtocol } from './timed-protocol.ts';

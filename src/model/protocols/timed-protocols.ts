@@ -1,6 +1,6 @@
 /** Timed protocols as plugins: the built-in protocols, and the schema that validates a custom protocol. */
 
-import { z } from 'zod';
+import * as z from 'zod';
 import { toRecord } from '../../base/schema/record.ts';
 import { faultSpec } from '../faults/fault-spec.ts';
 import { MAX_TIME_MICROS } from '../time/settings.ts';

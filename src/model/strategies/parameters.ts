@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { inputError, nearest } from '../../base/errors/index.ts';
 import { quoted } from './name.ts';
 import type { ParameterSchema, Parameters } from './strategy.ts';

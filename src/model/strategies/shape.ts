@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { MEASURES } from './strategy.ts';
 
 const number = z.number('it must be a number');

@@ -1,5 +1,5 @@
 /** Tables of latencies between regions, including the built-in table. */
-import { z } from 'zod';
+import * as z from 'zod';
 
 /** The maximum number of regions. A packed table of this size takes half of the size limit of a manifest. */
 export const MAX_REGIONS = 2500;

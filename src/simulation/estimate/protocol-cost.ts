@@ -1,5 +1,5 @@
 /** Reads the costs that timed protocols declare, either for a plan or for a built-in protocol named in a spec. */
-import { z } from 'zod';
+import * as z from 'zod';
 import { inputError } from '../../base/errors/index.ts';
 import type { ProtocolCost } from '../../model/protocols/cost.ts';
 import { parseTimedValues, presetValues } from '../../model/protocols/timed-parameters.ts';

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { inputError } from '../../base/errors/index.ts';
 import { createMapSchema, orOne, type Rule, withRules } from '../../base/schema/index.ts';
 import { isTimed, type SimulationSpec } from '../../model/settings.ts';

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { inputError } from '../../base/errors/index.ts';
 import { MAX_IMPORTS } from '../../base/plugins/hashes.ts';
 import { createListSchema, createMapSchema } from '../../base/schema/index.ts';

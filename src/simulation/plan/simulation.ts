@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import type { Place } from '../../base/errors/index.ts';
 import { UNCOMPILED, withRules } from '../../base/schema/index.ts';
 import {

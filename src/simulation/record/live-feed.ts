@@ -5,7 +5,7 @@
  * them.
  */
 import pMap from 'p-map';
-import { z } from 'zod';
+import * as z from 'zod';
 import { type Cache, createCache } from '../../base/runtime/cache.ts';
 import { MAX_FACTS, type TraceSoFar, WIDTH } from '../../engine/live/trace.ts';
 import { MAX_LIVE_HOSTS, MAX_TIME_MICROS } from '../../model/time/settings.ts';

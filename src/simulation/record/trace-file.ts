@@ -5,7 +5,7 @@
  */
 import { createHash } from 'node:crypto';
 import { createGunzip, gzipSync } from 'node:zlib';
-import { z } from 'zod';
+import * as z from 'zod';
 import { inputError } from '../../base/errors/index.ts';
 import {
   FACT,

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { inputError } from '../../base/errors/index.ts';
 import type { RunOutcome } from '../record/outcomes.ts';
 import { RUN_COLUMNS, type RunRow, rowSchema } from './runs-csv.ts';

@@ -1,7 +1,7 @@
 /** The flags that set the fields of a Simulation. They are derived from the `SETTINGS` table. */
 
 import { type Command, InvalidArgumentError, Option } from 'commander';
-import { z } from 'zod';
+import * as z from 'zod';
 import { toFlag } from '../../../base/errors/index.ts';
 import { isList } from '../../../base/schema/index.ts';
 import { toRecord } from '../../../base/schema/record.ts';

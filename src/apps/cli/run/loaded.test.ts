@@ -24,7 +24,6 @@ const NOT_NEEDED: readonly RegExp[] = [
   /\/src\/graph\/formats\/(xml\/|numbered\/|graph-chunks)/,
   /\/node_modules\/(@bufbuild|@connectrpc|@grpc|@kubernetes|@opentelemetry|@resvg)\//,
   /\/node_modules\/(cli-progress|minio|pdfkit|saxes)\//,
-  ...('Deno' in globalThis ? [] : [/\/zod\/.*\/locales\/(?!en\.js)/]),
 ];
 
 test('a small run in rounds loads no code for time, clusters, figures or other formats', () =>

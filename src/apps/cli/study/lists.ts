@@ -1,6 +1,6 @@
 /** Schemas for the fields of a study, in which every value may also be a list or a range. */
 
-import { z } from 'zod';
+import * as z from 'zod';
 import { isList } from '../../../base/schema/index.ts';
 import { AMOUNTS, findRoundsSchema } from '../../../model/faults/fault-spec.ts';
 import { cartesianProduct, countCombinations } from '../../../simulation/plan/combinations.ts';

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { z } from 'zod';
+import * as z from 'zod';
 import { inputError } from '../../../base/errors/index.ts';
 import type { PlannedSimulation } from '../../../simulation/plan/index.ts';
 import type { Storage } from '../../../simulation/storage/index.ts';

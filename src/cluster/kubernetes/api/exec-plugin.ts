@@ -6,7 +6,7 @@ import { once } from 'node:events';
 import type { Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { isatty } from 'node:tty';
-import { z } from 'zod';
+import * as z from 'zod';
 import { inputError, visibleLine } from '../../../base/errors/index.ts';
 import type { Environment, KubeContext } from './kube-config.ts';
 

@@ -5,7 +5,7 @@ import { isIPv6 } from 'node:net';
 import { homedir } from 'node:os';
 import { basename, delimiter, dirname, join, resolve } from 'node:path';
 import { LineCounter, parseAllDocuments } from 'yaml';
-import { z } from 'zod';
+import * as z from 'zod';
 import { GossipError, inputError, quoted, visibleLine } from '../../../base/errors/index.ts';
 
 export type Environment = Readonly<Record<string, string | undefined>>;

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { SETTINGS } from '../../../model/settings.ts';
 import { MAXIMUM_SEED } from '../../../simulation/plan/index.ts';
 

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { inputError } from '../../../base/errors/index.ts';
 import { byName, createMapSchema, UNCOMPILED, withRules } from '../../../base/schema/index.ts';
 import { generateSpec, MAX_EDGES } from '../../generators/index.ts';

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { createMapSchema } from '../../../base/schema/index.ts';
 
 const MAX_STRING_LENGTH = 10_000;

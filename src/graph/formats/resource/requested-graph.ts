@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { GossipError, inputError, type Place } from '../../../base/errors/index.ts';
 import {
   estimateGraphSize,

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { sequence } from '../../../base/random/index.ts';
 import { createFamily, expectEdges } from '../family.ts';
 import { drawCount, newEdges, requireNodesFor } from '../growth.ts';

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { log, sequence } from '../../../base/random/index.ts';
 import { createFamily, expectEdges } from '../family.ts';
 import { nodeCount } from '../parameters.ts';

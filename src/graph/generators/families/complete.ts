@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import type { Graph } from '../../graph.ts';
 import { createFamily, requireNodeCount } from '../family.ts';
 import { nodeCount } from '../parameters.ts';

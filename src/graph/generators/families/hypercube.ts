@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { createEdgeList } from '../../edge-list.ts';
 import { createFamily } from '../family.ts';
 import { integer } from '../parameters.ts';

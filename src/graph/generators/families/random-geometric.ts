@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { type Key, unit } from '../../../base/random/index.ts';
 import type { EdgeList } from '../../edge-list.ts';
 import { createFamily, expectEdges } from '../family.ts';

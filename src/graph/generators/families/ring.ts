@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { graphFromEdges } from '../../csr.ts';
 import type { Graph } from '../../graph.ts';
 import { createFamily, requireNodeCount } from '../family.ts';

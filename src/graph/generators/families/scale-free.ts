@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { deriveKey, type Key, sequence } from '../../../base/random/index.ts';
 import { createEdgeList, type EdgeList } from '../../edge-list.ts';
 import { createFamily, expectEdges } from '../family.ts';

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { createFamily } from '../family.ts';
 import { nodeCount, probability } from '../parameters.ts';
 import { ringNeighbors, smallWorld, smallWorldSize } from '../small-world.ts';

@@ -3,7 +3,7 @@
  * defaults, which take precedence over the global defaults.
  */
 
-import { z } from 'zod';
+import * as z from 'zod';
 import { type GossipError, inputError } from '../../../base/errors/index.ts';
 import { amountText, durationText, microseconds, parseAmount } from '../../../base/schema/units.ts';
 import type { LoadedProtocol, TimedProtocol } from '../../../model/protocols/index.ts';

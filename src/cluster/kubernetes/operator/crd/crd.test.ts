@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { parse } from 'yaml';
-import { z } from 'zod';
+import * as z from 'zod';
 import { VALIDATIONS } from '../../../../base/schema/schema.ts';
 import { simulationResource } from '../../../../simulation/plan/index.ts';
 import { definitionFiles } from './definitions.ts';

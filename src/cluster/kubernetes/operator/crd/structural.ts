@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { VALIDATIONS } from '../../../../base/schema/index.ts';
 
 /** An OpenAPI schema in the form that CustomResourceDefinitions require (a structural schema). */

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { inputError } from '../../../../base/errors/index.ts';
 import { pow, sequence } from '../../../../base/random/index.ts';
 import { firstAbove } from '../../../search.ts';

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { inputError } from '../../../../base/errors/index.ts';
 import { deriveKey, integer as drawInteger, type Key } from '../../../../base/random/index.ts';
 import { createEdgeSet, type EdgeSet } from '../../edge-set.ts';

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { inputError } from '../../../../base/errors/index.ts';
 import {
   deriveKey,

@@ -1,4 +1,4 @@
-import { z } from 'zod';
+import * as z from 'zod';
 import { deriveKey } from '../../../../base/random/index.ts';
 import { createFamily, expectEdges } from '../../family.ts';
 import { formatReal, integer, nodeCount, probability } from '../../parameters.ts';

@@ -1,7 +1,7 @@
 import { test } from 'uvu';
 import * as assert from 'uvu/assert';
 import { parse, parseAllDocuments } from 'yaml';
-import { z } from 'zod';
+import * as z from 'zod';
 import { simulationSpec } from '../../../../../model/settings.ts';
 import { simulationResource } from '../../../../../simulation/plan/simulation.ts';
 import { openStrategies } from '../../../../../simulation/plugins/index.ts';

@@ -1,0 +1,5 @@
+/** The entry point of all commands except `gossip node`. bin/gossip.js imports it as `#cli`. */
+import { main } from './main.ts';
+import { runProcess } from './process.ts';
+
+runProcess(main);

@@ -1,0 +1,42 @@
+/**
+ * Runs a command line as the whole process: handles errors of the standard streams and signals, and sets the exit code.
+ *
+ * @param main takes the arguments without the program's name, and returns the exit code
+ */
+export function runProcess(main: (args: readonly string[]) => Promise<number>): void {
+  const args = process.argv.slice(2);
+  process.stdout.on('error', (error: NodeJS.ErrnoException) => {
+    // Ignore EPIPE: a reader such as head may close the pipe early.
+    if (error.code === 'EPIPE') return;
+    console.error(`gossip: cannot write to standard output: ${error.message}`);
+    process.exit(1);
+  });
+  // A closed standard error must not stop the command or change its exit code.
+  process.stderr.on('error', () => {});
+
+  // The first process of a container receives only the signals that it has a handler for.
+  if (process.pid === 1) {
+    for (const [signal, code] of Object.entries({ SIGINT: 130, SIGTERM: 143 })) {
+      process.on(signal, () => {
+        // A command with its own handler shuts down gracefully instead.
+        if (process.listenerCount(signal) === 1) process.exit(code);
+      });
+    }
+  }
+
+  // `gossip node` calls process.exit itself when its runner stops it.
+  let mayExit = args[0] === 'node';
+  process.on('exit', (code) => {
+    if (mayExit || code !== 0) return;
+    console.error(
+      'gossip: the process ended before its command did: a strategy must not call process.exit, or await a promise that never settles; run gossip strategies check',
+    );
+    process.exitCode = 2;
+  });
+
+  // Not awaited: if custom code awaits a promise that never settles, Node would blame the top-level await here.
+  main(args).then((code) => {
+    process.exitCode = code;
+    mayExit = true;
+  });
+}
