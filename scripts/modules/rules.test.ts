@@ -127,7 +127,7 @@ test('reports the import or folder that breaks each rule', async () => {
 
 test('knip reports an unused file and an unused export', async () => {
   const files = {
-    'package.json': '{"imports": {"#cli": "./src/apps/cli/main.ts"}}',
+    'package.json': '{"bin": "src/apps/cli/main.ts"}',
     'src/apps/cli/main.ts': "import '../../cluster/tls/used.ts';",
     'src/cluster/tls/used.ts': 'export const unused = 1;',
     'src/cluster/tls/alone.ts': '',

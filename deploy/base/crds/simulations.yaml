@@ -1413,7 +1413,7 @@ spec:
                       maxLength: 253
                       description: name of the Secret with the settings of the storage
                 accepted:
-                  description: the graphs in the order in which they are played
+                  description: the graphs in the order in which they are simulated
                   x-kubernetes-list-type: atomic
                   maxItems: 10000
                   type: array

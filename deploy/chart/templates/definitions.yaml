@@ -1702,7 +1702,7 @@ spec:
               description: Current state of the Simulation, as the operator reports it.
               properties:
                 accepted:
-                  description: the graphs in the order in which they are played
+                  description: the graphs in the order in which they are simulated
                   items:
                     properties:
                       edges:

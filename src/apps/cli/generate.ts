@@ -15,6 +15,7 @@ import {
 } from '../../graph/generators/index.ts';
 import type { GraphSource } from '../../graph/index.ts';
 import { WRITERS } from '../../graph/writers.ts';
+import { formatCountWithNoun } from '../../simulation/estimate/format.ts';
 import {
   drawSeed,
   isYaml,
@@ -138,7 +139,9 @@ function familyCommand(name: string, family: Family): Command {
       );
       const { addedEdges, removedNodes, graphs } = tally;
       if (addedEdges > 0)
-        notice(`added ${addedEdges} edges to connect the graphs (--connect none adds no edges)`);
+        notice(
+          `added ${formatCountWithNoun(addedEdges, 'edge')} to connect the graphs (--connect none adds no edges)`,
+        );
       if (removedNodes > 0)
         notice(`removed ${removedNodes} nodes that are not connected to the largest component`);
       notice(

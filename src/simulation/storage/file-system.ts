@@ -158,9 +158,13 @@ export function directoryError(
       );
     case 'EACCES':
     case 'EPERM':
-    case 'EROFS':
       return inputError(
         `${cannot}: permission denied (${code}); change the folder's permissions or choose another`,
+        cause,
+      );
+    case 'EROFS':
+      return inputError(
+        `${cannot}: the file system is read-only (EROFS); choose another folder`,
         cause,
       );
     // Node reports ENOENT if mkdir fails on a read-only file system.

@@ -136,7 +136,7 @@ export function createIfAbsentAttempts(
           );
         }
         if (pause >= MAX_BACKOFF_MS && pause < 2 * MAX_BACKOFF_MS)
-          notice(`waiting up to a minute for another command's claim on s3://${bucket}/${name} …`);
+          notice(`waiting up to 2 minutes for another command's claim on s3://${bucket}/${name} …`);
         await sleep(Math.min(pause, MAX_BACKOFF_MS));
         signal?.throwIfAborted();
       }

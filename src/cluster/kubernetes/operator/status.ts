@@ -124,7 +124,7 @@ export const simulationStatus = z.strictObject({
     )
     .max(MAX_GRAPHS)
     .optional()
-    .describe('the graphs in the order in which they are played')
+    .describe('the graphs in the order in which they are simulated')
     .meta({ 'x-kubernetes-list-type': 'atomic' }),
 });
 

@@ -136,7 +136,7 @@ export async function createPublishedNode(
         repetition = 1;
         choice = createExecutionChoice(execution);
       } else {
-        if (repetition === repetitions + 1) warn('reset after the last run: playing it again');
+        if (repetition === repetitions + 1) warn('reset after the last run: repeating it');
         resetChoice(choice);
       }
       round = 0;

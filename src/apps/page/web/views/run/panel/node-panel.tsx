@@ -125,7 +125,7 @@ function RumorChanges({
         </span>
       ))}
       {changes.length > INITIAL_ROWS &&
-        `${counted(changes.length - INITIAL_ROWS, 'more change')} follow.`}
+        `And ${counted(changes.length - INITIAL_ROWS, 'more change')}.`}
     </p>
   );
 }
